@@ -13,10 +13,10 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'cli/{main,check-worker}.ts!',
     'package/{index,playwright/fixture}.ts!',
     'scripts/*.{js,ts}!',
-    // Scripts bundle these, or open them in a browser, by their paths.
-    'scripts/*/{page,*programme}.{ts,css}!',
+    // Scripts refer to these files by path, to bundle them or open them in a browser.
+    'scripts/*/{page,*program}.{ts,css}!',
     'scripts/update/search-worker.ts!',
-    // All of its exports are offered to outside families.
+    // All of its exports are public API for outside families.
     'scenarios/vocabulary.ts!',
     // No lesson uses the sequential-consistency and convergence checkers yet. Planned ones will.
     'sim-core/checkers/sequentially-consistent.ts!',
@@ -32,7 +32,7 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
   // A type, or a function that its own file calls, may be exported for a test.
   ...(production ? { exclude: ['types'], ignoreExportsUsedInFile: true } : {}),
   compilers: { css: importsOfStylesheet },
-  // `scripts/command.ts` starts it by its name.
+  // `scripts/command.ts` starts oxlint by name.
   ignoreDependencies: ['oxlint'],
   // The compiler appends `/jsx-runtime` to this `jsxImportSource`, which knip cannot see.
   ignoreUnresolved: ['#jsx'],

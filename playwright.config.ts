@@ -1,13 +1,13 @@
-/** Browser tests: the build of these sources, served as published, seen by one Chromium. */
+/** Browser test configuration. The tests run the production build in Chromium. */
 import { defineConfig } from '@playwright/test';
 import { BROWSER_ARGS } from './scripts/browser.ts';
 
-/** Not a common one; if it is taken, Playwright says so and stops. */
+/** An uncommon port. If it is in use, Playwright reports an error and stops. */
 const PORT = Number(process.env['LIGHTCONE_PORT'] ?? 41_730);
 const ADDRESS = `http://127.0.0.1:${PORT}/`;
 const AT = `--host 127.0.0.1 --port ${PORT}`;
 
-/** Found by `npm test`; without it, Playwright takes its own. */
+/** Set by `npm test`. If unset, Playwright uses its bundled browser. */
 const executablePath = process.env['LIGHTCONE_BROWSER'];
 
 /** Timeouts only catch hangs. A slow or busy machine must never reach one. */
@@ -38,9 +38,9 @@ const DISABLED_FEATURES = [
 export default defineConfig({
   testDir: 'e2e',
   outputDir: 'test-results',
-  // Without the platform: the pictures of marks are the same on all, but for a tolerance.
+  // No platform suffix: the screenshots of marks match on all platforms, within a tolerance.
   snapshotPathTemplate: '{testDir}/pictures/{arg}{ext}',
-  // One more than the cores that `npm test` may count on: a page often waits for its worker.
+  // One more than the cores that `npm test` assumes, because a page often waits for its worker.
   workers: 3,
   retries: 0,
   fullyParallel: true,
@@ -71,7 +71,7 @@ export default defineConfig({
       args: [...BROWSER_ARGS, `--disable-features=${DISABLED_FEATURES.join()}`],
       ...(executablePath ? { executablePath } : {}),
     },
-    // Costs a third of the time; `npx playwright test --trace on` when a failure is hard to see.
+    // Tracing takes a third of the time. To debug a failure, use `npx playwright test --trace on`.
     trace: 'off',
     screenshot: 'only-on-failure',
   },

@@ -1,4 +1,4 @@
-/** The rules check themselves: each is seen to fire, then the whole repository is held to it. */
+/** Tidy checks. Each rule is tested on an example, and applied to the whole repository. */
 import { describe, expect, it } from 'vitest';
 import { arrows, ARROWS } from './scripts/tidy/arrows.ts';
 import { bans, BANS } from './scripts/tidy/bans.ts';
@@ -14,34 +14,34 @@ const files = repository();
 
 describe('this repository', () => {
   it.each([
-    ['follows the arrows', arrows],
-    ['writes nothing that is banned', bans],
-    ['names its files for what they hold', names],
-    ['fits two files side by side', sizes],
+    ['follows the import table', arrows],
+    ['contains no banned patterns', bans],
+    ['has specific file names and header comments', names],
+    ['has no overlong lines', sizes],
   ])('%s', (_, rule) => {
     expect(findingsIn(rule)).toEqual([]);
   });
 
-  it('loads no chart with the page', () => {
+  it('loads no state machine with the page', () => {
     expect(reach(files).map(inWords)).toEqual([]);
   });
 
-  it('has a page of layers: no folder is crowded, none imports what imports it', () => {
+  it('has layered page folders, with no cycles and not too many files', () => {
     const findings = [crowded(files), circles(files), upward(ARROWS)].flat();
     expect(findings.map(inWords)).toEqual([]);
   });
 
-  it('has documents that tell of what is there', () => {
+  it('has documents that name only existing files and commands', () => {
     expect(documents(files).map(inWords)).toEqual([]);
   });
 
-  it('is seen by these rules', () => {
+  it('is actually scanned by these rules', () => {
     expect(files.length).toBeGreaterThan(50);
     expect(files.map(({ path }) => path)).toContain('sim-core/kernel/world.ts');
   });
 });
 
-describe('an arrow that is not in the table does not exist', () => {
+describe('the import table', () => {
   it.each([
     ['sim-core/base/a.ts', '../kernel/world.ts'],
     ['sim-core/kernel/a.ts', '../../app/main.tsx'],
@@ -63,7 +63,7 @@ describe('an arrow that is not in the table does not exist', () => {
     ['package/a.ts', '../cli/run.ts'],
     ['e2e/a.ts', '../sim-core/run/run.ts'],
     ['attic/a.ts', './b.ts'],
-  ])('%s to %s', (path, specifier) => {
+  ])('rejects an import from %s of %s', (path, specifier) => {
     expect(arrows(path, `import { a } from '${specifier}';`)).toHaveLength(1);
   });
 
@@ -74,7 +74,7 @@ describe('an arrow that is not in the table does not exist', () => {
     ['app/worker/worker.ts', '../../scenarios/all.ts'],
     ['app/worker/worker.ts', './messages.ts'],
     ['sim-core/base/a.test.ts', '../kernel/world.ts'],
-  ])('%s to %s is in it', (path, specifier) => {
+  ])('allows an import from %s of %s', (path, specifier) => {
     expect(arrows(path, `import { a } from '${specifier}';`)).toEqual([]);
   });
 
@@ -91,55 +91,55 @@ describe('an arrow that is not in the table does not exist', () => {
     `import { a, b } from '../kernel/world.ts';\nexport { a, b };`,
     `import world from '../kernel/world.json' with { type: 'json' };`,
     `const a = <p>don't</p>;\nimport { run } from '../kernel/world.ts';`,
-  ])('however it is written: %s', (source) => {
+  ])('finds an import in any syntax: %s', (source) => {
     expect(arrows('sim-core/base/a.tsx', source)).toHaveLength(1);
   });
 
-  it('a syntax error is reported, because it would hide imports', () => {
+  it('reports a syntax error, because it would hide imports', () => {
     expect(() => arrows('sim-core/base/a.ts', 'import {')).toThrow('sim-core/base/a.ts: ');
   });
 
-  it('a comment or a string that looks like one is none', () => {
+  it('ignores imports in comments and strings', () => {
     const source = `// import '../kernel/world.ts'\nconst a = "import '../kernel/world.ts'";`;
     expect(arrows('sim-core/base/a.ts', source)).toEqual([]);
   });
 
-  it('types count as much as what runs', () => {
+  it('applies to type imports too', () => {
     const rows = '../../sim-core/explore/check.ts';
     expect(arrows('app/gallery/a.ts', `import type { CheckRow } from '${rows}';`)).toHaveLength(1);
     expect(arrows('app/gallery/a.ts', `import { check } from '${rows}';`)).toHaveLength(1);
   });
 });
 
-describe('a folder of the page is told', () => {
-  it('when it has more files than can be seen at once', () => {
+describe('a page folder is reported', () => {
+  it('when it has too many files', () => {
     const many = Array.from({ length: 41 }, (_, n) => ({ path: `app/a/${n}.ts`, source: '' }));
-    expect(crowded(many).map(inWords)).toEqual(['app/a: 41 files; 40 can be seen at once']);
+    expect(crowded(many).map(inWords)).toEqual(['app/a: 41 files; the limit is 40']);
     expect(crowded(many.slice(1))).toEqual([]);
   });
 
-  it('when it imports what imports it, by however long a way, and types count', () => {
+  it('when it is in an import cycle, even an indirect or type-only one', () => {
     const files = [
       { path: 'app/a/a.ts', source: `import type { b } from '../b/b.ts';` },
       { path: 'app/b/b.ts', source: `import { c } from '../c/c.ts';` },
       { path: 'app/c/c.ts', source: `import { a } from '../a/a.ts';` },
     ];
     expect(circles(files).map(inWords)).toEqual([
-      'app/a: a circle: app/a -> app/b -> app/c -> app/a',
+      'app/a: import cycle: app/a -> app/b -> app/c -> app/a',
     ]);
     expect(circles(files.slice(1))).toEqual([]);
   });
 
-  it('when its row of arrows has one that goes up', () => {
+  it('when its row allows an import from a higher layer', () => {
     const rows = { 'app/a': ['app/b', 'react'], 'app/b': ['app/a'] };
-    expect(upward(rows).map(inWords)).toEqual(['app/a: app/b stands above it']);
+    expect(upward(rows).map(inWords)).toEqual(['app/a: app/b is in a higher layer']);
   });
 });
 
-describe('the page brings along', () => {
+describe('the page import check', () => {
   const main = { path: PAGE, source: `import { a } from './a.ts';` };
 
-  it('no chart, by however long a way', () => {
+  it('reports a state machine that is imported indirectly', () => {
     const chart = `import { b } from '../sim-core/kernel/stepper.ts';`;
     const stepper = `import { createActor } from 'xstate';`;
     const found = reach([
@@ -152,7 +152,7 @@ describe('the page brings along', () => {
     ]);
   });
 
-  it('no types: they are gone by then', () => {
+  it('ignores type imports', () => {
     const types = `import type { b } from '../sim-core/protocols/store/index.ts';`;
     expect(reach([main, { path: 'app/a.ts', source: types }])).toEqual([]);
   });
@@ -175,7 +175,7 @@ describe('a ban catches its example', () => {
     ['sim-core/base/a.ts', 'declare const performance: Clock;'],
     ['scenarios/a.ts', 'const a = Promise.resolve();'],
     ['sim-core/run/a.test.ts', 'setTimeout(done, 10);'],
-  ])('in %s, however it hides: %s', (path, source) => {
+  ])('in %s, in any syntax: %s', (path, source) => {
     expect(bans(path, source)).toHaveLength(1);
   });
 
@@ -191,30 +191,33 @@ describe('a ban catches its example', () => {
     expect(bans(path, source)).toEqual([]);
   });
 
-  it('names the line', () => {
+  it('and reports the line', () => {
     expect(bans('sim-core/base/a.ts', '\n\nconst a = 2 ** b;')[0]?.line).toBe(3);
   });
 });
 
-describe('a name or a line out of order is told', () => {
+describe('the name and line length rules', () => {
   it.each([
-    ['app/utils.ts', '/** A drawer. */'],
-    ['sim-core/kernel/types.ts', '/** A drawer. */'],
+    ['app/utils.ts', '/** A generic name. */'],
+    ['sim-core/kernel/types.ts', '/** A generic name. */'],
     ['app/gallery/index.ts', '/** A barrel. */'],
     ['app/gallery/cards.ts', "import { a } from './a.ts';"],
   ])('%s', (path, source) => {
     expect(names(path, source)).toHaveLength(1);
   });
 
-  it.each(['sim-core/protocols/store/index.ts', 'package/index.ts'])('%s is no barrel', (door) => {
-    expect(names(door, '/** The door. */')).toEqual([]);
-  });
+  it.each(['sim-core/protocols/store/index.ts', 'package/index.ts'])(
+    'allow the entry point %s',
+    (door) => {
+      expect(names(door, '/** The entry point. */')).toEqual([]);
+    },
+  );
 
-  it('a line of 101 characters, not one of 100', () => {
+  it('report a line of 101 characters, but not one of 100', () => {
     expect(sizes('app/a.ts', `${'a'.repeat(100)}\n${'b'.repeat(101)}`)).toHaveLength(1);
   });
 
-  it('in a lesson a paragraph may run on, code may not', () => {
+  it('allow long paragraphs in a lesson, but not long code', () => {
     const paragraph = `  text: ['${'word '.repeat(40)}'],`;
     const code = `  text: [${'word, '.repeat(40)}],`;
     const source = `const lesson = {\n${paragraph}\n${code}\n};`;
@@ -222,7 +225,7 @@ describe('a name or a line out of order is told', () => {
   });
 });
 
-describe('a document that tells of what is not there is told', () => {
+describe('a document is reported if it names', () => {
   const told = (source: string) =>
     documents([
       { path: 'package.json', source: '{ "scripts": { "bench": "tsx scripts/bench.ts" } }' },
@@ -230,11 +233,11 @@ describe('a document that tells of what is not there is told', () => {
       { path: 'README.md', source },
     ]).map(({ sentence }) => sentence);
 
-  it('a file', () => {
+  it('a missing file', () => {
     expect(told('See `app/main.tsx` and `app/gone.ts`.')).toEqual(['app/gone.ts: no such file']);
   });
 
-  it('a command', () => {
+  it('a missing command', () => {
     expect(told('`npm run bench`, `npm run -s dance`')).toEqual(['dance: no such command']);
   });
 });

@@ -1,4 +1,6 @@
-/** How the page is served and built. The result works under any path of any host. */
+/**
+ * Vite configuration for serving and building the page. The build works under any host and path.
+ */
 import react from '@vitejs/plugin-react';
 import { readFileSync } from 'node:fs';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
@@ -15,21 +17,21 @@ export default defineConfig({
     wholeAddressOfTheCard(),
   ],
   worker: { format: 'es', rolldownOptions: { output: { keepNames: true } } },
-  // Found before the first visit, the worker's too: found later, they reload the page.
+  // Scan for dependencies at start-up, including the worker's. Finding one later reloads the page.
   optimizeDeps: { entries: ['index.html', 'app/worker/worker.ts'] },
   build: {
     target: 'es2023',
     manifest: true,
     license: { fileName: 'licenses.md' },
-    // The content security policy allows no data addresses.
+    // The content security policy forbids data URLs.
     assetsInlineLimit: 0,
-    // How much the first load may weigh is tested in `e2e/weight.test.ts`.
+    // `e2e/weight.test.ts` limits the size of the first load.
     chunkSizeWarningLimit: 1000,
     rolldownOptions: {
-      // How long plugins took is no warning to somebody who only starts the page.
+      // Plugin timings are not a useful warning for someone who only starts the app.
       checks: { bundlerTimings: false },
       output: {
-        // A file takes all that its modules need, so what is shared has to come first.
+        // A chunk absorbs its modules' dependencies, so shared chunks must come first.
         codeSplitting: {
           groups: [
             { name: rulesIn, priority: 20 },
@@ -45,7 +47,7 @@ export default defineConfig({
   },
 });
 
-/** Where loading begins, by the name of the file that it becomes. */
+/** Entry modules, by chunk name. */
 const PLACES = {
   page: /\/app\/main\.tsx$/,
   gallery: /\/app\/gallery\/Gallery\.tsx$/,
@@ -53,10 +55,10 @@ const PLACES = {
 } as const;
 
 /**
- * The page is one file, and so is each place in it; what two places share belongs to the page. Left
- * to itself the bundler cuts it all up by who else needs what, anew with every import, and many
- * small files weigh more than a large one. The cards grow with the lessons, and are a file of their
- * own.
+ * Assigns a module to a chunk. The page and each route get one chunk, and modules that two routes
+ * share go into the page's. By default the bundler would split by importers, differently after
+ * every new import, and many small files are larger in total than one big file. The cards grow with
+ * the number of lessons, so they get their own chunk.
  */
 function fileOf(id: string, graph: Rolldown.ChunkingContext): string | null {
   if (id.endsWith('/scenarios/cards.ts')) return 'cards';
@@ -69,13 +71,13 @@ function fileOf(id: string, graph: Rolldown.ChunkingContext): string | null {
   return another === undefined ? (place ?? null) : 'page';
 }
 
-/** The sources of a protocol, as text for those who want to read them: one file of each. */
+/** Puts each protocol's raw source text, which users can read in the page, into one chunk. */
 function rulesIn(id: string): string | null {
   const [, protocol] = /\/protocols\/([\w-]+)\/.*\?raw$/.exec(id) ?? [];
   return protocol === undefined ? null : `rules-${protocol}`;
 }
 
-/** What the first script has needs no other file. */
+/** True for modules of the start script, which must not depend on another chunk. */
 function isFirst(id: string, graph: Rolldown.ChunkingContext): boolean {
   return id.includes('vite/preload-helper') || isNeededBy(/\/app\/start\.ts$/, id, graph);
 }
@@ -92,13 +94,13 @@ function isNeededBy(begin: RegExp, id: string, graph: Rolldown.ChunkingContext):
 }
 
 /**
- * Only the lab uses these, and only what it fetches later the next. They would count as needed
- * everywhere, because radix-ui names all its parts in one file.
+ * Modules that only the lab uses, and (`LAZY_MODULES`) that only its lazy chunks use. They would
+ * appear to be needed everywhere, because radix-ui exports all its components from one file.
  */
 const OF_THE_LAB = /@floating-ui\/|@radix-ui\/react-(?:popover|popper|radio-group|arrow)\//;
 const LATER = /@radix-ui\/react-(?:menu|dropdown-menu|tabs|slider)\//;
 
-/** The lists of lessons and challenges as they are, without what they were made of. */
+/** Inlines the lists of lessons and challenges as data, without the modules that compute them. */
 function cardsWrittenOut(): Plugin {
   return {
     name: 'lightcone:cards',
@@ -110,7 +112,7 @@ function cardsWrittenOut(): Plugin {
   };
 }
 
-/** An engine reads a text that is JSON faster than an object that is code. */
+/** JavaScript engines parse JSON faster than an object literal. */
 function writtenOut(lists: Readonly<Record<string, unknown>>): string {
   return Object.entries(lists)
     .map(
@@ -120,7 +122,9 @@ function writtenOut(lists: Readonly<Record<string, unknown>>): string {
     .join('\n');
 }
 
-/** Their licence asks to stand beside them; the bundler gathers only those of scripts. */
+/**
+ * Emits the fonts' licences, which must ship with them. The bundler collects only those of scripts.
+ */
 function licensesOfTheFonts(): Plugin {
   return {
     name: 'lightcone:fonts',
@@ -135,8 +139,7 @@ function licensesOfTheFonts(): Plugin {
 }
 
 /**
- * Hot reloading puts scripts and styles into the page and talks over a socket; the build does
- * neither.
+ * Relaxes the content security policy for hot reloading, which injects code and uses a WebSocket.
  */
 function looserPolicyWhileServing(): Plugin {
   return {
@@ -151,8 +154,8 @@ function looserPolicyWhileServing(): Plugin {
 }
 
 /**
- * A chat that shows a card for a link wants the whole address of its picture, and only the
- * publisher of the page knows it: `LIGHTCONE_ADDRESS=https://example.org/lightcone/ npm run build`.
+ * Makes the social card's URL absolute, as link previews require. Only the publisher knows the URL:
+ * `LIGHTCONE_ADDRESS=https://example.org/lightcone/ npm run build`.
  */
 function wholeAddressOfTheCard(): Plugin {
   const address = process.env['LIGHTCONE_ADDRESS'];

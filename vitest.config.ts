@@ -1,6 +1,6 @@
 /**
- * Unit, property and scenario tests, beside what they test. `e2e` is Playwright's. A file's name
- * gives its tier: `*.slow.test.ts` is slow, and any other `*.test.ts` is quick.
+ * Vitest configuration. Unit, property and scenario tests sit beside the code, and Playwright runs
+ * `e2e`. The file name sets the tier: `*.slow.test.ts` is slow, and any other `*.test.ts` is quick.
  */
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
 
@@ -13,7 +13,7 @@ const HANG_MILLISECONDS = 60 * 60_000;
 export default defineConfig({
   test: {
     setupFiles: ['scripts/test/luck.ts', 'scripts/test/poison.ts'],
-    // All cores: by default one is left free, and of two that is half.
+    // Use all cores. The default leaves one idle, which is half of a two-core machine.
     maxWorkers: '100%',
     testTimeout: HANG_MILLISECONDS,
     hookTimeout: HANG_MILLISECONDS,

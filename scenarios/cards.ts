@@ -1,7 +1,6 @@
 /**
- * The catalogue as the page has it before a lesson is opened. The build works these lists out and
- * writes them into the page (`vite.config.ts`), so that the texts of lessons that are not open are
- * not loaded.
+ * Lesson cards: the catalogue that the page shows before a lesson is opened. The build computes
+ * these lists and inlines them (`vite.config.ts`), so the page loads only the open lesson's text.
  */
 import { cardOf, type LessonCard, type ThemeWords } from '../sim-core/run/lesson.ts';
 import { CATALOGUE } from './catalogue.ts';
@@ -10,7 +9,7 @@ import { THEMES as SHARED } from './themes.ts';
 
 export const CARDS: readonly LessonCard[] = CATALOGUE.map(cardOf);
 
-/** As they stand in the gallery: those of all families, then what one brings along. */
+/** Themes in gallery order: the shared ones first, then those of individual families. */
 export const THEMES: readonly ThemeWords[] = [
   ...SHARED,
   ...FAMILIES.flatMap(({ themes = [] }) => themes),

@@ -1,6 +1,6 @@
-/** Every lesson, without its charts: all that a page needs before something runs. */
+/** Lesson catalogue, without state machines. This is all that the page needs before a run. */
 import type { Lesson } from '../sim-core/run/lesson.ts';
 import { FAMILIES } from './families.ts';
 
-/** In the order of a course. */
+/** All lessons, in course order. */
 export const CATALOGUE: readonly Lesson[] = FAMILIES.flatMap(({ lessons }) => lessons);

@@ -1,4 +1,4 @@
-/** What all lessons have in common. Their promises are held family by family: `<family>/`. */
+/** Checks that apply to all lessons. Each family tests its own expectations in `<family>/`. */
 import { describe, expect, it } from 'vitest';
 import { parseLink, writeLink } from '../sim-core/run/link.ts';
 import { run } from '../sim-core/run/run.ts';
@@ -7,11 +7,11 @@ import { SCENARIOS } from './all.ts';
 import { CATALOGUE } from './catalogue.ts';
 
 describe('the catalogue', () => {
-  it('has the lessons of all scenarios, in one order', () => {
+  it('lists the lessons of all scenarios in the same order', () => {
     expect(SCENARIOS.map(({ lesson }) => lesson)).toEqual(CATALOGUE);
   });
 
-  it('gives every variant an *eventually* that holds: none may pass as nothing happened', () => {
+  it('gives every variant a liveness claim, so that none passes vacuously', () => {
     const idle = CATALOGUE.flatMap(({ id: lesson, claims, variants }) => {
       const eventual = claims.filter(({ kind }) => kind === 'eventually');
       return variants
@@ -24,7 +24,7 @@ describe('the catalogue', () => {
   });
 });
 
-it('has parameters that a link can say', () => {
+it('every parameter survives a round trip through a link', () => {
   for (const { id, variants, parameters } of CATALOGUE) {
     const turned = Object.fromEntries(parameters.map((one) => [one.name, turnsOf(one)[0]!]));
     const spec = {
@@ -39,7 +39,7 @@ it('has parameters that a link can say', () => {
   }
 });
 
-it('runs whatever a parameter is turned to, and breaks a claim only by what happened', () => {
+it('every parameter value runs, and every violation has a witness', () => {
   for (const scenario of SCENARIOS) {
     const { id, variants, parameters } = scenario.lesson;
     for (const parameter of parameters) {
@@ -59,16 +59,16 @@ it('runs whatever a parameter is turned to, and breaks a claim only by what happ
   }
 });
 
-/** What a visitor may well set a parameter to, wrong texts included. */
+/** Returns values that a user might give a parameter, including invalid text. */
 function turnsOf(parameter: Parameter): readonly (number | string)[] {
   if (parameter.unit === 'text') return ['7', '', ' (a:b, 60%'.slice(0, parameter.most)];
   const { least, most } = parameter;
-  // An odd one, too: not every number can be halved.
+  // Include an odd number, which cannot be halved exactly.
   return [least, most, Math.min(most, least + 17)];
 }
 
 describe('a story', () => {
-  it('tells of the violation of claims that its variant is asked', () => {
+  it('refers only to violations of claims that its variant checks', () => {
     for (const { variants } of CATALOGUE) {
       for (const { id, expect: asked, story } of variants) {
         const named = story.flatMap(({ when }) => ('violated' in when ? [when.violated] : []));
@@ -77,10 +77,10 @@ describe('a story', () => {
     }
   });
 
-  it('tells of a wronged client in the runs in which one was wronged, and in no others', () => {
+  it('reports a silent overwrite in exactly the runs that have one', () => {
     const scenario = SCENARIOS[0]!;
     for (const { id, story } of scenario.lesson.variants) {
-      const surprises = story.filter(({ text }) => text.includes('no answer ever said'));
+      const surprises = story.filter(({ text }) => text.includes('no reply ever said'));
       for (let seed = 1; seed <= 60; seed++) {
         const story = watchStory(surprises);
         const { verdicts } = run(

@@ -1,4 +1,4 @@
-/** Every family says what is there, and a mistake in a manifest or a lesson is named. */
+/** Family manifests: the generated lists are current, and validation reports each mistake. */
 import { describe, expect, it } from 'vitest';
 import { mistakesIn } from '../sim-core/run/check-family.ts';
 import type { Family } from '../sim-core/run/family.ts';
@@ -22,7 +22,7 @@ it('no manifest or lesson has a mistake', () => {
   expect(findMistakes()).toEqual([]);
 });
 
-it.each(FAMILIES)('the guide of $id has words for known claims only', ({ lessons, guide }) => {
+it.each(FAMILIES)('the guide of $id names only known claims', ({ lessons, guide }) => {
   const known = lessons.flatMap(({ claims }) => claims.map(({ name }) => name));
   const named = Object.keys({ ...guide.happened, ...guide.claims });
   expect(named.filter((name) => !known.includes(name))).toEqual([]);
@@ -33,7 +33,7 @@ it('every lesson has a theme that the gallery knows', () => {
   expect(CATALOGUE.filter(({ theme }) => !known.includes(theme)).map(({ id }) => id)).toEqual([]);
 });
 
-it('a scenario is loaded with its family, and with all others where there is none', async () => {
+it('loading a scenario loads its family, or all families if it is unknown', async () => {
   const around = await scenariosAround('raft/figure-8');
   expect(new Set(around.map(({ family }) => family?.id))).toEqual(new Set(['raft']));
   expect(await scenariosAround('raft/figure-9')).toEqual(SCENARIOS);
@@ -42,7 +42,7 @@ it('a scenario is loaded with its family, and with all others where there is non
   expect(await everyScenario()).toEqual(SCENARIOS);
 });
 
-describe('a mistake is named, with its file', () => {
+describe('validation reports a mistake and its file for', () => {
   const raft = FAMILIES.find(({ id }) => id === 'raft')!;
   const scenarios = SCENARIOS.filter(({ family }) => family === raft);
   const [first, ...others] = raft.lessons;
@@ -56,33 +56,32 @@ describe('a mistake is named, with its file', () => {
 
   it('a lesson without a scenario, and a scenario without a lesson', () => {
     expect(told({}, scenarios.slice(1))).toEqual([
-      'scenarios/raft/family.ts: its lesson “raft/election” has no scenario in ' +
+      'scenarios/raft/family.ts: lesson “raft/election” has no scenario in ' +
         'scenarios/raft/scenarios.ts.',
     ]);
     expect(told({ lessons: others })).toEqual([
-      'scenarios/raft/family.ts: it does not name the lesson “raft/election”, which has a ' +
-        'scenario.',
+      'scenarios/raft/family.ts: lesson “raft/election” has a scenario but is not listed.',
     ]);
   });
 
-  it('two lessons of one name, in one family or in two', () => {
-    const twice = 'scenarios/raft/family.ts: there are two lessons “raft/election”.';
+  it('duplicate lesson ids, within a family or across families', () => {
+    const twice = 'scenarios/raft/family.ts: duplicate lesson “raft/election”.';
     expect(told({ lessons: [...raft.lessons, first!] })).toEqual([twice]);
     expect(mistakesIn(raft, scenarios, [{ ...raft, lessons: [first!] }])).toEqual([twice]);
   });
 
-  it('a text that cannot be typed', () => {
+  it('an invalid text parameter', () => {
     const text = { name: 'who', title: 'Who', unit: 'text', most: 20, usual: '' } as const;
     expect(toldOf({ parameters: [text, { ...text, usual: 'a'.repeat(20) }] })).toEqual([]);
     expect(toldOf({ parameters: [{ ...text, most: 201 }] })).toEqual([
-      'scenarios/raft/election/lesson.ts: the text “who” can have at most 200 characters',
+      'scenarios/raft/election/lesson.ts: the text parameter “who” can have at most 200 characters',
     ]);
     expect(toldOf({ parameters: [{ ...text, usual: 'a\n' }] })).toEqual([
-      expect.stringMatching(/the text “who” should have no line breaks/),
+      expect.stringMatching(/the text parameter “who” .*line breaks/),
     ]);
   });
 
-  it('a choice without a name for each number, and a table of what there is not', () => {
+  it('missing choice names, and an outcome table with unknown names', () => {
     const way = { name: 'way', title: 'Way', unit: 'choice', least: 1, most: 3, usual: 1 } as const;
     const choices = ['by sea', 'by air', 'by land'];
     const outcomes = { parameter: 'way', claim: 'split-vote', title: 'How often' };
@@ -90,42 +89,44 @@ describe('a mistake is named, with its file', () => {
     expect(toldOf({ parameters: [{ ...way, choices }], outcomes })).toEqual([]);
     expect(toldOf({ parameters: [way] })).toEqual([`${lesson}: “way” has no choices`]);
     expect(toldOf({ parameters: [{ ...way, unit: 'ms', choices }] })).toEqual([
-      `${lesson}: “way” has choices, and is no “choice”`,
+      `${lesson}: “way” has choices, but its unit is not “choice”`,
     ]);
     expect(toldOf({ parameters: [{ ...way, choices: ['by sea', 'by air', 'by sea'] }] })).toEqual([
-      `${lesson}: “way” is one of 3 numbers, and its choices have 2 names`,
+      `${lesson}: “way” has 3 values, but its choices have 2 distinct names`,
     ]);
     const strange = { ...outcomes, parameter: 'ways', claim: 'one-leader' };
     expect(toldOf({ parameters: [{ ...way, choices }], outcomes: strange })).toEqual([
-      `${lesson}: its table has a row for each choice of “ways”; did you mean “way”?`,
-      expect.stringMatching(/its table asks of “equal” a claim “one-leader”; /),
+      `${lesson}: the outcome table names the unknown choice parameter “ways”. Did you mean way?`,
+      expect.stringMatching(/variant “equal” has no expectation for .* claim “one-leader”\. /),
     ]);
   });
 
-  it('a claim that there is not, wherever it is named', () => {
+  it('an unknown claim, wherever it is named', () => {
     const strange = { ...variant!, expect: { ...variant!.expect, 'one-king': { is: 'holds' } } };
     expect(toldOf({ variants: [strange as typeof variant & object, ...variants] })).toEqual([
       expect.stringMatching(
-        /^scenarios\/raft\/election\/lesson\.ts: variant “[\w-]+” expects a claim “one-king”; /,
+        /^scenarios\/raft\/election\/lesson\.ts: variant “[\w-]+” expects .* claim “one-king”\./,
       ),
     ]);
     const goal = { variant: 'thre', by: 'seed', keeps: ['peace'], why: '' } as const;
     expect(toldOf({ goal })).toEqual([
-      expect.stringContaining('the goal is about a variant “thre”; did you mean “three”?'),
-      expect.stringContaining('the goal keeps a claim “peace”; there are '),
+      expect.stringContaining('the goal names the unknown variant “thre”. Did you mean three'),
+      expect.stringContaining('the goal keeps the unknown claim “peace”. Did you mean '),
     ]);
   });
 
-  it('a table of a part that no node has', () => {
+  it('a table that names an unknown part', () => {
     const keeps = [{ shape: 'rows', part: 'rafd', field: 'log', title: 'Logs' }] as const;
     expect(told({ guide: { keeps } })).toEqual([
-      'scenarios/raft/family.ts: its guide has a table of a part “rafd”; did you mean “raft”?',
+      'scenarios/raft/family.ts: a table in the guide names the unknown part “rafd”. Did you ' +
+        'mean raft, work or master?',
     ]);
   });
 
-  it('a source that is no document of the family', () => {
+  it('a source that is not among the family’s documents', () => {
     expect(toldOf({ source: { document: 'hearsay', where: '' } })).toEqual([
-      'scenarios/raft/election/lesson.ts: its source “hearsay” is no document of the family',
+      'scenarios/raft/election/lesson.ts: the source “hearsay” is not one of the family’s ' +
+        'documents',
     ]);
   });
 });

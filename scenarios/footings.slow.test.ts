@@ -1,4 +1,4 @@
-/** What each *never* is said to stand on, held against a search. */
+/** Coverage of safety claims (model-checked or sampled), compared with actual searches. */
 import { describe, expect, it } from 'vitest';
 import { checkRows } from '../sim-core/explore/check.ts';
 import { searchLesson } from '../sim-core/explore/search-lesson.ts';
@@ -11,7 +11,7 @@ import type { Scenario, Smallest } from '../sim-core/run/scenario.ts';
 import { SCENARIOS } from './all.ts';
 
 describe('the stored search results (`npm run update`)', () => {
-  it('have every variant that has a smallest configuration, and no other', () => {
+  it('list exactly the variants that have a minimal model', () => {
     for (const { lesson, smallest, searched = {} } of SCENARIOS) {
       const variants = lesson.variants.map(({ id }) => id).filter((id) => smallest?.(id));
       expect(Object.keys(searched), lesson.id).toEqual(variants);
@@ -19,12 +19,12 @@ describe('the stored search results (`npm run update`)', () => {
   });
 });
 
-describe('a never', () => {
+describe('the coverage of a safety claim', () => {
   const counter = scenarioOf('store/counter');
   const fixed = 'compare-and-swap';
   const smallestOf = (variant: string): Smallest => {
     const config = counter.smallest?.(variant);
-    assert(!!config, 'the counter has a smallest configuration');
+    assert(!!config, 'the counter has a minimal model');
     return config;
   };
   const whyOf = (scenario: Scenario, variant: string, claim: string) => {
@@ -36,23 +36,23 @@ describe('a never', () => {
     return { scenario: { ...counter, smallest, searched }, differences };
   };
 
-  it('stands on as many states as a search counts, and says which time-outs these lack', () => {
+  it('gives the number of states searched, and the disabled timers', () => {
     const footing = footingsOf(counter, fixed)['update-lost'];
     expect(footing).toMatchObject({
       on: 'all states',
       states: searchAll(smallestOf(fixed)).states,
     });
-    expect(footing && footingLimits(footing)).toContain('store/timeout never runs out');
+    expect(footing && footingLimits(footing)).toContain('store/timeout never fires');
   });
 
-  it('is no claim that is to be violated, nor one that something happens', () => {
+  it('is omitted for expected violations and for liveness claims', () => {
     const claims = Object.keys(footingsOf(counter, 'get-update'));
     expect(claims).toContain('every-loss-is-noticed');
     expect(claims).not.toContain('update-lost');
     expect(claims).not.toContain('everybody-counts');
   });
 
-  it('does not stand on a search in which no variant could violate it', () => {
+  it('is sampled if the search finds no violation in any variant', () => {
     const { scenario, differences } = searchedWith(() => smallestOf(fixed));
     expect(whyOf(scenario, fixed, 'update-lost')).toContain('may be too small');
     expect(differences).toContain(
@@ -60,15 +60,15 @@ describe('a never', () => {
     );
   });
 
-  it('does not stand on a search in which nothing happens that it is about', () => {
+  it('is sampled if the search never exercises the claim', () => {
     const { scenario } = searchedWith((variant) => {
       const config = smallestOf(variant);
       return { ...config, nodes: config.nodes.filter(({ name }) => name === 'server') };
     });
-    expect(whyOf(scenario, fixed, 'exactly-once')).toContain('does not exercise it');
+    expect(whyOf(scenario, fixed, 'exactly-once')).toContain('does not exercise this claim');
   });
 
-  it('that neither states nor seeds exercise is marked as such', () => {
+  it('is marked as not exercised if neither states nor seeds exercise it', () => {
     const caches = scenarioOf('kvs/two-caches');
     const scenario = { ...caches, searched: searchLesson(caches).searched };
     const footings = footingsOf(scenario, caches.lesson.variants[0].id);
@@ -80,30 +80,32 @@ describe('a never', () => {
     expect(footings['root-seq-never-decreases']).not.toHaveProperty('exercised');
   });
 
-  it('does not stand on a search that violates it', () => {
+  it('is sampled if the search finds a violation', () => {
     const { scenario, differences } = searchedWith(() => smallestOf('get-and-update'));
-    expect(whyOf(scenario, fixed, 'update-lost')).toContain('violates it');
+    expect(whyOf(scenario, fixed, 'update-lost')).toContain('violates this claim');
     expect(differences).toHaveLength(1);
   });
 
-  it('stands on seeds where it is about time, or no search is on record', () => {
+  it('is sampled if the claim depends on time or no search is stored', () => {
     expect(
       whyOf(
         scenarioOf('kvs/slow-handler'),
         scenarioOf('kvs/slow-handler').lesson.variants[1]?.id ?? '',
         'short-requests-wait',
       ),
-    ).toContain('rests on time');
-    expect(whyOf({ ...counter, searched: {} }, fixed, 'update-lost')).toContain('No search');
+    ).toContain('depends on elapsed time');
+    expect(whyOf({ ...counter, searched: {} }, fixed, 'update-lost')).toContain(
+      'no result is stored',
+    );
   });
 
-  it('says its lesson’s reason where there is no smallest configuration', () => {
+  it('gives the lesson’s reason if there is no minimal model', () => {
     const whyNoSmallest = (variant: string, claim: string) => `${variant} has none for ${claim}.`;
     const scenario = { ...counter, smallest: () => null, whyNoSmallest };
     expect(whyOf(scenario, fixed, 'update-lost')).toBe(`${fixed} has none for update-lost.`);
   });
 
-  it('says in a check how many seeds were tried, and nothing where it has failed', () => {
+  it('gives the seed count in a check, and is omitted if the check failed', () => {
     const scenario = { ...counter, searched: {} };
     const tally = tallyRuns(scenario, { variant: fixed, parameters: {} }, { first: 1, last: 3 });
     const rows = checkRows(counter.lesson, fixed, tally).filter(
@@ -117,6 +119,6 @@ describe('a never', () => {
 
 function scenarioOf(id: string): Scenario {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id);
-  assert(scenario !== undefined, `there is ${id}`);
+  assert(scenario !== undefined, `the scenario ${id} exists`);
   return scenario;
 }

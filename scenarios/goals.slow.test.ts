@@ -1,4 +1,4 @@
-/** A challenge can be solved, says when it is, and is not solved before the first edit. */
+/** Lesson goals. Each is solvable, detects its solution, and is unsolved before the first edit. */
 import { describe, expect, it } from 'vitest';
 import { needsIntervention, watchGoal } from '../sim-core/run/goal.ts';
 import { builtOf, runBuilt } from '../sim-core/run/run.ts';
@@ -7,7 +7,7 @@ import type { RunSpec } from '../sim-core/run/spec.ts';
 import { SCENARIOS } from './all.ts';
 import { drop } from './vocabulary.ts';
 
-/** So many seeds are tried until one solves a challenge. */
+/** Maximum number of seeds to try for a solution. */
 const SEEDS = 60;
 
 const asked = SCENARIOS.filter(({ lesson }) => lesson.goal !== null);
@@ -16,7 +16,7 @@ describe.each(asked.map((scenario) => [scenario.lesson.id, scenario] as const))(
   const { goal, variants, parameters, seed } = of.lesson;
   const { variant = '', by = 'seed', shows = [], keeps = [] } = goal ?? {};
 
-  it('names a variant, its claims and parameters', () => {
+  it('names an existing variant, claims and parameters', () => {
     const expected = Object.keys(variants.find((one) => one.id === variant)?.expect ?? {});
     const violated = shows.flatMap((when) => ('violated' in when ? when.violated : []));
     expect(expected).toEqual(expect.arrayContaining([...violated, ...keeps]));
@@ -27,7 +27,7 @@ describe.each(asked.map((scenario) => [scenario.lesson.id, scenario] as const))(
     }
   });
 
-  it('is not solved by the run that a visitor meets first', () => {
+  it('is not solved by the default run', () => {
     for (const first of variants) expect(isSolved(of, { variant: first.id, seed })).toBe(false);
   });
 
@@ -45,7 +45,7 @@ describe.each(asked.map((scenario) => [scenario.lesson.id, scenario] as const))(
   });
 });
 
-it('is solved by no change that is in vain', () => {
+it('an edit that has no effect does not solve a goal', () => {
   const figure8 = SCENARIOS.find(({ lesson }) => lesson.id === 'raft/figure-8')!;
   const inVain = { ...drop('S2', 'S3', 'RequestVoteReply'), n: 99 };
   const variant = 'counts-old-terms';

@@ -9,12 +9,12 @@ import { goldenPath, printGolden } from '../scripts/update/golden.ts';
 import { SCENARIOS } from './all.ts';
 import { FAMILIES } from './families.ts';
 
-it.each(SCENARIOS)('$lesson.id runs as its golden file says', (scenario) => {
+it.each(SCENARIOS)('$lesson.id matches its golden file', (scenario) => {
   const hint = `npm run update -- ${scenario.lesson.id}`;
   expect(printGolden(scenario), hint).toBe(readText(goldenPath(scenario)));
 });
 
-it.each(FAMILIES)('the claims of $id are worded as its claims.txt says', (family) => {
+it.each(FAMILIES)('the claim wording of $id matches its claims.txt', (family) => {
   const hint = `npm run update -- ${family.id}`;
   expect(printClaimWording(family), hint).toBe(readText(claimWordingPath(family)));
 });

@@ -1,4 +1,4 @@
-/** Laws of runs, over random specs of every scenario. */
+/** Property tests of runs, over random specs of every scenario. */
 import { hasFewOrders } from '../sim-core/explore/every-order.ts';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -21,10 +21,10 @@ import { permutedNodes, withPermutedKeys } from '../sim-core/testing/permuted.ts
 import { runTwice } from '../sim-core/testing/twice.ts';
 import { SCENARIOS } from './all.ts';
 
-/** Random specs per lesson and law. */
+/** Number of random specs per lesson and property. */
 const options = { numRuns: 2 };
 
-/** Runs that come to rest by themselves are short. */
+/** Scenarios whose runs are short because they become quiescent. */
 const SHORT = SCENARIOS.filter((scenario) =>
   scenario.lesson.variants.some(({ id }) => hasFewOrders(scenario, id)),
 );
@@ -32,15 +32,15 @@ const LONG = SCENARIOS.filter((scenario) => !SHORT.includes(scenario));
 
 const sentIn = new Map<Scenario, readonly Sent[]>();
 
-/** Threads of one process share what they have, and send nothing. */
+/** Scenarios that send messages. Threads of one process share memory and send nothing. */
 const SPEAKING = SHORT.filter((scenario) => messagesOf(scenario).length > 0);
 
-/** Nothing befalls these: what is slower arrives all the same. */
+/** Scenarios without scripted faults, where a delayed message still arrives. */
 const QUIET = SPEAKING.filter(({ lesson: { variants }, build }) =>
   variants.every(({ id }) => build(id, {}, {}).script.length === 0),
 );
 
-/** Nothing but its latency says how long a message is on its way. */
+/** Scenarios in which the latency rule alone determines a message's time in flight. */
 const EVEN = QUIET.filter(({ lesson: { variants }, build }) =>
   variants.every(({ id }) =>
     build(id, {}, {}).network.rules.every(({ type }) => type === 'latency'),
@@ -48,9 +48,10 @@ const EVEN = QUIET.filter(({ lesson: { variants }, build }) =>
 );
 
 /**
- * To lose a message of a connection is to break it. Where a part heeds that, or has several calls
- * underway, each with a handle, more changes than what the receiver does. So it does where
- * connections break anyhow: there clients give up early, and ask again behind what is lost.
+ * Scenarios that ignore broken connections. Dropping a message breaks its connection. That affects
+ * more than the receiver if a part handles `link.down`, or has several calls in flight with a
+ * handle each. The same applies where connections break anyway: clients give up early, and retry
+ * behind the lost message.
  */
 const HEEDLESS = QUIET.filter(({ lesson: { variants }, build }) =>
   variants.every(({ id }) =>
@@ -60,20 +61,20 @@ const HEEDLESS = QUIET.filter(({ lesson: { variants }, build }) =>
   ),
 );
 
-/** Without faults that answer to events: those see everything, and no light cone holds them. */
+/** Long scenarios without event-triggered faults, whose effects no light cone bounds. */
 const STEADY = LONG.filter(({ lesson: { id } }) =>
   ['raft/election', 'raft/leader-in-the-minority', 'raft/duplicate-command'].includes(id),
 );
 
 describe.each(SCENARIOS)('a run of $lesson.id', (tested) => {
-  it('is the same run when its spec is the same', () => {
+  it('is identical for the same spec', () => {
     fc.assert(
       fc.property(specs(tested), ({ scenario, spec }) => void runTwice(scenario, spec)),
       options,
     );
   });
 
-  it('does not depend on the order in which its nodes, parts and keys are written down', () => {
+  it('does not depend on the declaration order of nodes, parts and keys', () => {
     fc.assert(
       fc.property(specs(tested), fc.nat(5), ({ scenario, spec }, turn) => {
         const built = builtOf(scenario, spec);
@@ -89,7 +90,7 @@ describe.each(SCENARIOS)('a run of $lesson.id', (tested) => {
 });
 
 describe('a run', () => {
-  it('is another run under another seed', () => {
+  it('differs for each seed', () => {
     const prints = new Set(
       Array.from({ length: 200 }, (_, seed) => {
         const scenario = SCENARIOS[0]!;
@@ -101,7 +102,7 @@ describe('a run', () => {
 });
 
 describe('shared-value', () => {
-  it('is one run, whatever is claimed of it', () => {
+  it('produces the same run regardless of its claims', () => {
     const scenario = SCENARIOS.find(({ lesson }) => lesson.id === 'store/shared-value')!;
     for (let seed = 1; seed <= 50; seed++) {
       const mine = run(scenario, specOf(scenario, 'mine', seed));
@@ -112,7 +113,7 @@ describe('shared-value', () => {
 });
 
 describe('overriding one draw', () => {
-  it.each(EVEN)('moves that delivery, and nothing before it: $lesson.id', (tested) => {
+  it.each(EVEN)('moves that delivery and nothing before it: $lesson.id', (tested) => {
     fc.assert(
       fc.property(specs(tested), fc.nat(), ({ scenario, spec: drawn }, choice) => {
         const spec = { ...drawn, interventions: [] };
@@ -138,7 +139,7 @@ describe('overriding one draw', () => {
   });
 });
 
-/** The longest that a message may be on its way, on this link. */
+/** Returns the maximum latency of a link. */
 function slowest(scenario: Scenario, spec: RunSpec, link: Required<Between>): number {
   const { network } = builtOf(scenario, spec);
   const rule = network.rules.find((one) => one.type === 'latency' && concerns(one, link));
@@ -149,7 +150,7 @@ describe('dropping one message', () => {
   it.each([...HEEDLESS, ...STEADY])('changes only its future cone: $lesson.id', (tested) => {
     fc.assert(
       fc.property(specs(tested), fc.nat(), ({ scenario, spec: drawn }, choice) => {
-        // A second copy would be underway on the connection that the drop breaks, and be lost too.
+        // A duplicate would be in flight on the connection that the drop breaks, and be lost too.
         const single = drawn.interventions.filter((one) => one.do !== 'duplicate');
         const spec = { ...drawn, interventions: single };
         const before = traceOf(scenario, spec);
@@ -173,7 +174,7 @@ describe('dropping one message', () => {
   });
 });
 
-describe('adding a message of a new type that nobody answers', () => {
+describe('adding a message of a new type that gets no reply', () => {
   it.each(SPEAKING)('changes no other delivery: $lesson.id', (tested) => {
     fc.assert(
       fc.property(specs(tested), ({ scenario, spec }) => {
@@ -188,15 +189,15 @@ describe('adding a message of a new type that nobody answers', () => {
   });
 });
 
-describe('keyed luck', () => {
-  it('leaves more deliveries alone than one stream would', () => {
+describe('the keyed RNG', () => {
+  it('leaves more deliveries unchanged than a single stream does', () => {
     const shares = {
       'an added message': [addedShare(keyedLuck), addedShare(oneStream)],
       'a dropped message': [droppedShare(keyedLuck), droppedShare(oneStream)],
     };
     for (const [change, [keyed, stream]] of Object.entries(shares)) {
       process.stdout.write(
-        `Deliveries unchanged by ${change}: keyed ${keyed} %, stream ${stream} %\n`,
+        `Deliveries unchanged by ${change}: keyed ${keyed}%, stream ${stream}%\n`,
       );
       expect(keyed).toBeGreaterThan(stream! + 20);
     }
@@ -224,7 +225,7 @@ function specs(scenario: Scenario) {
   return spec.map((one) => ({ scenario, spec: one }));
 }
 
-/** Something that a viewer may do to one of the messages that the scenario has. */
+/** Generates a user's edit to one of the scenario's messages. */
 function hands(scenario: Scenario): fc.Arbitrary<Intervention> {
   return fc
     .record({
@@ -243,7 +244,7 @@ function hands(scenario: Scenario): fc.Arbitrary<Intervention> {
 
 type Sent = Readonly<Record<'from' | 'to' | 'type', string>>;
 
-/** Who sends what to whom in the run that a visitor meets first. */
+/** Returns the sender, receiver and type of each message in the default run. */
 function messagesOf(scenario: Scenario): readonly Sent[] {
   const known = sentIn.get(scenario);
   if (known) return known;
@@ -272,7 +273,7 @@ function eventsOf(trace: Trace): TraceEvent[] {
   return Array.from({ length: trace.length }, (_, index) => trace.event(index));
 }
 
-/** Of messages: what the threads of a node hand each other takes no time, and is never lost. */
+/** Returns network deliveries. Messages between threads of a node are instant and never lost. */
 function deliveriesOf(trace: Trace): TraceEvent[] {
   return eventsOf(trace).filter(({ kind, peer, node }) => kind === 'deliver' && peer !== node);
 }
@@ -285,27 +286,27 @@ function drop({ peer, node, type, n, copy }: TraceEvent): Intervention {
   return { do: 'drop', from: peer, to: node, type, n, copy };
 }
 
-/** Everything of an event but its number, and its cause by what it is. */
+/** Serializes an event and its cause without their indices. */
 function wordsOf(trace: Trace, event: TraceEvent): string {
   const { index: _index, cause, ...words } = event;
   const { index: _other, cause: _its, ...why } = cause < 0 ? event : trace.event(cause);
   return JSON.stringify([words, why]);
 }
 
-/** The second run's events that the first has not. */
+/** Returns the events of the second run that are not in the first. */
 function newsOf(before: Trace, after: Trace): TraceEvent[] {
   const known = new Set(eventsOf(before).map((event) => wordsOf(before, event)));
-  // To lose one message of a connection is to break it, and both its ends are told.
+  // Dropping a message breaks its connection, and both ends are notified.
   const isLink = ({ kind }: TraceEvent) => kind === 'linkDown' || kind === 'linkUp';
   return eventsOf(after).filter((event) => !known.has(wordsOf(after, event)) && !isLink(event));
 }
 
-/** The first thing that the receiver does otherwise: it waits in vain, say, and asks again. */
+/** Finds the receiver's first new event, such as a timeout that leads to a retry. */
 function turnOf(news: readonly TraceEvent[], { node }: TraceEvent): TraceEvent | undefined {
   return news.find((event) => event.node === node && !isInTransit(event.kind));
 }
 
-/** Whether an event of the first run comes after a node heard of that, in the second. */
+/** Tests whether an event of the first run follows the receiver's divergence in the second. */
 function reachedByTurn(before: Trace, after: Trace, delivery: TraceEvent) {
   const turn = turnOf(newsOf(before, after), delivery);
   const reach = turn ? lightCone(after, turn.index).future : [];
@@ -316,8 +317,8 @@ function reachedByTurn(before: Trace, after: Trace, delivery: TraceEvent) {
 }
 
 /**
- * Events of the second run only that the change cannot have reached: neither behind the cone's
- * frontier in the first run, nor in what follows on the receiver's lane in the second.
+ * Returns new events of the second run that the drop cannot have caused. They are neither past the
+ * cone's frontier in the first run, nor in the future of the receiver's divergence in the second.
  */
 function newcomers(before: Trace, after: Trace, cone: LightCone, delivery: TraceEvent): string[] {
   const news = newsOf(before, after);
@@ -331,7 +332,7 @@ function newcomers(before: Trace, after: Trace, cone: LightCone, delivery: Trace
     return frontier < before.length && at >= before.at(frontier);
   };
   const mayBeNew = (event: TraceEvent) => isAfterFrontier(event) || isReached(event);
-  // What befalls a message underway is told on the receiver's lane, and is new with its sending.
+  // An event of a message in flight is on the receiver's lane, and is new if the send is new.
   const isSentNew = ({ kind, cause }: TraceEvent) =>
     isInTransit(kind) && mayBeNew(after.event(cause));
   return news
@@ -339,7 +340,7 @@ function newcomers(before: Trace, after: Trace, cone: LightCone, delivery: Trace
     .map((event) => wordsOf(after, event));
 }
 
-// Gossip: a message that means nothing to anybody.
+// Gossip: messages that every node ignores.
 
 function datagrams(built: Built): Built {
   const network: Network = { ...built.network, links: 'unordered' };
@@ -376,7 +377,7 @@ function gossiping(node: NodeSpec, nodes: readonly NodeSpec[]): NodeSpec {
   return defineNode(node.name, node.group, [...node.parts, part]);
 }
 
-/** "7204 A>server put 0": every delivery of a run of at most 300 ms. */
+/** Returns every delivery in the first 300 ms of a run. */
 function deliveriesUnder(
   built: Built,
   choices: Choices,
@@ -404,7 +405,7 @@ function lineOf({ at, peer, node, type, n }: TraceEvent): string {
   return `${at} ${peer}>${node} ${type} ${n}`;
 }
 
-/** In percent, over 50 seeds: deliveries of the plain run that are in the chatty one, unchanged. */
+/** Returns the percentage of deliveries that added gossip leaves unchanged, over 50 seeds. */
 function addedShare(luck: (seed: number) => Choices): number {
   return unchangedShare((built, seed) => ({
     before: deliveriesUnder(built, luck(seed)),
@@ -412,7 +413,7 @@ function addedShare(luck: (seed: number) => Choices): number {
   }));
 }
 
-/** The same, when one delivery is dropped; itself left out. */
+/** Returns the percentage of other deliveries that one drop leaves unchanged, over 50 seeds. */
 function droppedShare(luck: (seed: number) => Choices): number {
   return unchangedShare((built, seed) => {
     const before = deliveriesUnder(built, luck(seed));
@@ -440,7 +441,7 @@ function unchangedShare(twice: (built: Built, seed: number) => Twice): number {
   return Math.round((100 * same) / all);
 }
 
-/** What most simulators do: the next caller gets the next number. */
+/** A single random stream, as in most simulators: each caller gets the next number. */
 function oneStream(seed: number): Choices {
   const luck = keyedLuck(seed);
   let drawn = 0;

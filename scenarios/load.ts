@@ -1,13 +1,13 @@
 /**
- * Loads scenarios when one of them is wanted, family by family. Only this file and that of the
- * challenges await something: what runs is loaded before a run begins, never in one.
+ * Lazy loading of scenarios, one family at a time. Only this file and the challenge loader are
+ * asynchronous. All code is loaded before a run starts, never during it.
  */
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import { LOADERS } from './loaders.ts';
 
 /**
- * The scenarios that this one is to be looked for among: its family's. Where that has not got it
- * they are all that can be loaded, so that the sentence that refuses it can say which there are.
+ * Loads the family that contains a scenario. If the id is unknown, loads every family that can be
+ * loaded, so that the error message can suggest names.
  */
 export async function scenariosAround(id: string): Promise<readonly Scenario[]> {
   const family = id.slice(0, Math.max(0, id.indexOf('/')));
@@ -23,7 +23,7 @@ async function allThatLoad(): Promise<readonly Scenario[]> {
   );
 }
 
-/** In the catalogue's order. */
+/** Loads every scenario, in catalogue order. */
 export async function everyScenario(): Promise<readonly Scenario[]> {
   const families = await Promise.all(Object.values(LOADERS).map((load) => load()));
   return families.flatMap(({ SCENARIOS }) => SCENARIOS);

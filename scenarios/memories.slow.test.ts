@@ -1,4 +1,4 @@
-/** What claims remember, held against their monitors: on seeds, under faults, in random orders. */
+/** Claim memories, compared with the claims' monitors over seeds, faults and random orders. */
 import { describe, expect, it } from 'vitest';
 import { pickWith, type Pick } from '../scripts/soak/pick.ts';
 import { randomFaults } from '../scripts/soak/random-faults.ts';
@@ -18,19 +18,19 @@ import { MemoryTrial } from '../sim-core/testing/memory-laws.ts';
 import type { TraceEvent } from '../sim-core/trace/event.ts';
 import { SCENARIOS } from './all.ts';
 
-/** Of each kind, for each variant. */
+/** Runs of each kind per variant. */
 const RUNS = 1;
 
-/** Seeds among which the first that violates a claim is looked for. */
+/** Maximum number of seeds to try for a run that violates a claim. */
 const MOST_SEEDS = 400;
 
-/** A random order ends after so many steps. */
+/** Maximum length of a random order. */
 const MOST_STEPS = 200;
 
-/** With all events as a memory states are a tree: of that, so many are gone on from. */
+/** Maximum number of states to expand. With all events as the memory, the states form a tree. */
 const MOST_STATES = 100;
 
-it('every claim of every variant says what it remembers, or that it needs time', () => {
+it('every claim declares its memory or that it depends on time', () => {
   const silent = SCENARIOS.flatMap((scenario) => {
     const claims = scenario.lesson.variants.flatMap(({ id }) => [
       ...builtOf(scenario, { variant: id, parameters: {} }).claims,
@@ -47,7 +47,7 @@ function isSilent({ memory, monitor }: Claim): boolean {
 }
 
 describe.each(SCENARIOS)('the memories of $lesson.id', (scenario) => {
-  it.each(scenario.lesson.variants)('judge runs as their claims do: $id', (variant) => {
+  it.each(scenario.lesson.variants)('give the same verdicts as their claims: $id', (variant) => {
     const spec = specOf(scenario, variant);
     const pick = pickWith(1, `${spec.scenario} ${spec.variant}`);
     const court = new Court(builtOf(scenario, spec));
@@ -79,7 +79,7 @@ describe.each(SEARCHED)('a search of $lesson.id', (scenario) => {
     const config = scenario.smallest?.(id);
     return config ? [{ id, config }] : [];
   });
-  it.each(configs)('finds with what is kept what it finds with all events: $id', ({ config }) => {
+  it.each(configs)('finds the same with the memory as with all events: $id', ({ config }) => {
     for (const claim of config.claims) {
       if (typeof claim.memory !== 'object') continue;
       const byEvents = searchStates({ ...config, claims: [keepingNothing(claim, claim.memory)] });
@@ -91,7 +91,7 @@ describe.each(SEARCHED)('a search of $lesson.id', (scenario) => {
   });
 });
 
-/** Its memory is the list of the events that it looks at. */
+/** Returns the claim with its memory replaced by the list of events that it observes. */
 function keepingNothing(claim: Claim, memory: Memory): Claim {
   const monitor = (): Monitor => {
     const own = memory.monitor?.() ?? claim.monitor();
@@ -100,7 +100,7 @@ function keepingNothing(claim: Claim, memory: Memory): Claim {
   return { ...claim, memory: { ...memory, monitor } };
 }
 
-/** The steps of the shortest run that violates its one claim; null if none within so many does. */
+/** Returns the length of the minimal counterexample, or null if there is none within `depth`. */
 function shortestIn({ findings: [found] }: SearchReport, depth: number): number | null {
   return found?.outcome === 'violated' && found.steps.length <= depth ? found.steps.length : null;
 }
@@ -109,14 +109,14 @@ function specOf({ lesson }: Scenario, { id }: Variant): RunSpec {
   return { scenario: lesson.id, variant: id, parameters: {}, seed: 1, interventions: [] };
 }
 
-/** With random faults, unless two of them get in each other's way. */
+/** Adds random faults to a spec, unless they conflict. */
 function struck(scenario: Scenario, spec: RunSpec, pick: Pick): RunSpec {
   const heard = hear(scenario, spec);
   const odd = { ...spec, interventions: heard ? randomFaults(heard, pick) : [] };
   return prepareRun([scenario], odd).ok ? odd : spec;
 }
 
-/** The claims of one configuration that have a memory. */
+/** Compares memory and monitor for each claim of a cluster that has a memory. */
 class Court {
   private readonly trials = new Map<string, MemoryTrial>();
 
@@ -144,7 +144,7 @@ class Court {
     return verdicts.some(({ claim, outcome }) => outcome === 'violated' && claims.includes(claim));
   }
 
-  /** Those that one run in fifty is to violate, and none has yet. */
+  /** Returns the claims that should be violated in at least 1 run in 50, but have not been yet. */
   spared({ expect }: Variant): string[] {
     return [...this.trials].flatMap(([claim, { outcomes }]) => {
       const stated = expect[claim] ?? { is: 'holds' };

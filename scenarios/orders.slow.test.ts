@@ -24,7 +24,7 @@ it.each(VARIANTS)('%s, %s', (_, variant, scenario) => {
   const config = scenario.smallest(variant);
   const paths = countPaths(config);
   if (paths.runs > MAX_ORDERS) {
-    // Too many to run. Enumeration must at least not come to an early end.
+    // There are too many to run, so check only that enumeration does not end early.
     expect(countOrders(config, 500)).toBeNull();
     return;
   }

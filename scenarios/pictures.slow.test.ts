@@ -1,4 +1,4 @@
-/** What lessons say of their pictures is in their runs. */
+/** Diagram hints. The messages and values that a lesson highlights must occur in its runs. */
 import { describe, expect, it } from 'vitest';
 import { run } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
@@ -10,12 +10,12 @@ const told = SCENARIOS.filter(({ lesson }) => lesson.picture);
 describe.each(told)('$lesson.id', (scenario) => {
   const { messages = [], holds = [] } = scenario.lesson.picture ?? {};
 
-  it('has the messages that matter, and what is written along its lanes', () => {
+  it('has the highlighted messages and the values shown on its lanes', () => {
     const [first = '', ...others] = scenario.lesson.variants.map(({ id }) => id);
     const own = traceOf(scenario, first);
     const isTold = messages.every((type) => own.types.includes(type));
     const isHeld = holds.every((held) => heldIn(own, held).length > 0);
-    // Few lessons are about what only another variant has.
+    // A few lessons highlight something that occurs only in another variant.
     const more = isTold && isHeld ? [] : others.map((variant) => traceOf(scenario, variant));
     const traces = [own, ...more];
     const types = traces.flatMap((data) => data.types);
@@ -23,7 +23,7 @@ describe.each(told)('$lesson.id', (scenario) => {
     for (const held of holds) {
       const texts = traces.flatMap((data) => heldIn(data, held)).map(({ text }) => text);
       expect(texts.length, held.path.join('.')).toBeGreaterThan(0);
-      // It has to fit beside the others on a lane.
+      // The text must fit beside the others on a lane.
       for (const text of texts) expect(text.length, text).toBeLessThanOrEqual(28);
     }
   });

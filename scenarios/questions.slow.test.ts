@@ -1,4 +1,4 @@
-/** What lessons ask: exactly one choice is right in every run, and the run itself says which. */
+/** Lesson questions. In every run exactly one choice is correct, and the run determines which. */
 import { describe, expect, it } from 'vitest';
 import { questionOf, seedPlayer } from '../sim-core/explore/often.ts';
 import { askedSpec, poseQuestion, type PosedQuestion } from '../sim-core/run/question.ts';
@@ -7,22 +7,22 @@ import { SCENARIOS } from './all.ts';
 import { FAMILIES } from './families.ts';
 
 const SEEDS = 200;
-/** So many of the runs have the moment at which they stop, of a hundred. */
+/** Minimum percentage of runs that reach the event at which the question is asked. */
 const MOST_RUNS = 80;
-/** Where luck decides, no choice is right more often than this. */
+/** If the answer depends on the seed, no choice may be correct more often than this. */
 const TOO_EASY = 0.85;
-/** A race that is seldom lost. With fewer of the runs that go well, too few would be left. */
+/** Higher limits for rare races. Making them more frequent would leave too few usable runs. */
 const RARELY_LOST: Readonly<Record<string, number>> = { 'ring/job-under-lock': 0.86 };
 
-/** In letters: a question is read from the back row, a choice and its reason at a glance. */
+/** Maximum lengths in characters, so that the text can be read from the back of a classroom. */
 const LONGEST = { text: 190, choice: 70, because: 70, happened: 90, label: 48 } as const;
 
 describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   const { question, lesson } = scenario;
   const posed = questionOf(scenario, firstRun(scenario))!;
 
-  it('asks before it shows', () => {
-    expect(posed, 'the first run has the moment that is asked about').not.toBeNull();
+  it('asks its question before the answer is visible', () => {
+    expect(posed, 'the default run reaches the question').not.toBeNull();
     const { text, choices, stop, answer } = posed;
     expect(text).toMatch(/\?$/);
     expect(choices.length).toBeGreaterThan(1);
@@ -35,7 +35,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     expect(said.join(' ')).not.toMatch(/undefined|null|NaN|\[object/);
   });
 
-  it('says it in few words', () => {
+  it('keeps its texts short', () => {
     const { choices, answer } = posed;
     expect(posed.text.length).toBeLessThanOrEqual(LONGEST.text);
     expect(answer.happened.length).toBeLessThanOrEqual(LONGEST.happened);
@@ -46,11 +46,11 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     }
   });
 
-  it('has one right choice in every run, not seen before, and not the same in all', () => {
+  it('has one correct choice per run, which is hidden and varies by seed', () => {
     const found = askedIn(scenario, SEEDS);
     expect(found.length).toBeGreaterThanOrEqual((SEEDS * MOST_RUNS) / 100);
     expect(found.filter((run) => run.isGivenAway).map(({ seed }) => seed)).toEqual([]);
-    // Where every run ends in the same way, the question is about a rule: no hundred runs are made.
+    // If all runs end alike, the question is about a rule and no outcome rate is shown.
     if (!posed.often) return;
     const times = posed.choices.map((_, choice) => {
       return found.filter(({ right }) => right === choice).length / found.length;
@@ -62,7 +62,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     expect(counted).toBeLessThan(0.98);
   });
 
-  it('asks of variants that it has, the first among them', () => {
+  it('asks about existing variants, including the first', () => {
     const known = lesson.variants.map(({ id }) => id);
     const asked = question?.variants ?? known;
     expect(known).toEqual(expect.arrayContaining([...asked]));
@@ -74,7 +74,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     }
   });
 
-  it('ends otherwise after the change that it names', () => {
+  it('has a different answer after its suggested edit', () => {
     const change = question?.next?.change;
     if (!change) return;
     const spec = firstRun(scenario);
@@ -84,7 +84,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   });
 });
 
-it.each(FAMILIES)('$title asks a question of its own in each lesson', ({ id }) => {
+it.each(FAMILIES)('$title asks a different question in each lesson', ({ id }) => {
   const asked = SCENARIOS.filter(({ lesson }) => lesson.id.startsWith(`${id}/`)).map(
     (scenario) => questionOf(scenario, firstRun(scenario))?.text ?? scenario.lesson.id,
   );
@@ -103,7 +103,7 @@ interface Outcome {
   readonly isGivenAway: boolean;
 }
 
-/** How the first variant's runs end, of those that are asked about. */
+/** Returns the outcomes of the first variant's runs that reach the question. */
 function askedIn(scenario: Scenario, seeds: number): readonly Outcome[] {
   const { question } = scenario;
   const play = seedPlayer(scenario, firstRun(scenario));
@@ -114,7 +114,7 @@ function askedIn(scenario: Scenario, seeds: number): readonly Outcome[] {
   });
 }
 
-/** Whether the answer, or what decides it, is on the screen when the question is asked. */
+/** True if the answer, or the event that decides it, is visible when the question is asked. */
 function isGivenAway({ stop, answer }: PosedQuestion): boolean {
   return Math.min(answer.shows, answer.decides ?? stop) < stop;
 }

@@ -1,4 +1,4 @@
-/** Every variant of every lesson over many seeds: its stated rates, measures and fingerprints. */
+/** Seed tests. Checks the stated rates, measures and fingerprints of every variant. */
 import { describe, expect, it } from 'vitest';
 import { computeFingerprints, readFingerprints } from '../scripts/engines/golden.ts';
 import { conflictOf } from '../sim-core/checkers/claim.ts';
@@ -27,13 +27,13 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     expect(computeFingerprints(scenario)).toEqual(new Map(stored));
   });
 
-  it.each(scenario.lesson.variants)('keeps its promises over many seeds: $id', ({ id }) => {
+  it.each(scenario.lesson.variants)('meets its expectations over many seeds: $id', ({ id }) => {
     const rows = checkRows(scenario.lesson, id, tallyOf(id));
     expect(rows.length).toBeGreaterThan(2);
     expect(rows.filter(({ ok }) => !ok)).toEqual([]);
   });
 
-  it('measures what it says, and compares its variants by it', () => {
+  it('takes its declared measures and compares its variants by them', () => {
     const { measures = [], pairs = [], variants } = scenario.lesson;
     const taken = variants.map(({ id }) => Object.keys(tallyOf(id).measured));
     expect(taken).toEqual(variants.map(() => measures.map(({ name }) => name)));
@@ -42,7 +42,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     expect(rows.filter(({ ok }) => !ok)).toEqual([]);
   });
 
-  it('shows its race with the seed that a visitor meets first', () => {
+  it('shows its race with the default seed', () => {
     const [first] = scenario.lesson.variants;
     const spec = {
       scenario: scenario.lesson.id,

@@ -1,4 +1,4 @@
-/** The failing run of each lesson, shrunk: through its link, a true failure of the same kind. */
+/** Shrinking of each lesson's failing run. The result's link must violate the same claim. */
 import { describe, expect, it } from 'vitest';
 import { shortening, type ShortestOptions } from '../sim-core/explore/shortest.ts';
 import { shrink, type Shrunk } from '../sim-core/explore/shrink.ts';
@@ -28,7 +28,7 @@ function shrunkOf(
   return shrunk.value;
 }
 
-/** As a visitor gets it. */
+/** Replays a spec from its link, as a user would. */
 function throughItsLink(scenario: Scenario, spec: RunSpec) {
   const link = parseLink(writeLink({ spec, view: {} }));
   const prepared = link.ok ? prepareRun([scenario], link.value.spec) : link;
@@ -42,7 +42,7 @@ function outcomeOf({ verdicts }: ReturnType<typeof run>, claim: string) {
 
 describe('the shrunk run of a lesson', () => {
   it.each(SCENARIOS.map((one) => [one.lesson.id, one] as const))(
-    'is violated through its link, however it goes on: %s',
+    'violates the claim from its link, also when continued: %s',
     (_, scenario) => {
       const long = firstFailing(scenario);
       expect(long).not.toBeNull();
@@ -67,23 +67,23 @@ describe('shrinking', () => {
     ['raft/forgotten-vote', 'two-leaders-in-a-term', 8],
     ['store/split-ring', 'one-successful-put-per-alias', 12],
     ['raft/duplicate-command', 'applied-twice', 11],
-  ] as const)('ends at the shortest run that is known: %s', (id, claim, length) => {
+  ] as const)('reaches the known minimal counterexample: %s', (id, claim, length) => {
     expect(shrunkOf(failing(id), { claim, seeds: 10 }).steps).toHaveLength(length);
   });
 
-  it('tells of the steps in the words of the family, and where they come from', () => {
+  it('describes steps in the family’s terms and maps them to the original', () => {
     const [scenario, long] = failing('raft/forgotten-vote');
     const { spec, keptEvents, steps } = shrunkOf([scenario, long], { seeds: 1 });
     const told = stepsTold(toldTrace(scenario, throughItsLink(scenario, spec)));
     const text = told.map(({ sentence }) => sentence).join('\n');
     expect(text).toMatch(/(S\d) votes for S\d\n\1 crashes\n\1 restarts\n(?:.*\n)?\1 votes for S\d/);
-    expect(text).toMatch(/gets the vote of S\d: it leads in term \d$/);
+    expect(text).toMatch(/receives S\d’s vote: it becomes leader in term \d$/);
     expect(steps.filter((step) => 'at' in step || 'fate' in step)).toEqual([]);
     const found = stepsIn(toldTrace(scenario, throughItsLink(scenario, long)));
     expect(found.filter(({ event }) => keptEvents.includes(event))).toHaveLength(steps.length);
   });
 
-  it('leaves out a hand and a swarm that have nothing to do with it', () => {
+  it('removes irrelevant edits and swarm faults', () => {
     const interventions: RunSpec['interventions'] = [
       { do: 'fault', at: 1, fault: crash('server') },
       { do: 'fault', at: 2, fault: restart('server') },
@@ -93,11 +93,11 @@ describe('shrinking', () => {
     expect(steps.map((step) => Object.keys(step))).toEqual(Array(8).fill(['take']));
   });
 
-  it('does not take a call that is merely open for one that waits for ever', () => {
+  it('does not mistake a pending call for one that waits forever', () => {
     const [scenario, long] = failing('rpc/blocked-forever');
     const { spec, claim, limit, steps } = shrunkOf([scenario, long], { seeds: 2 });
     expect(claim).toBe('waits-for-ever');
-    expect(limit).toContain('about how the run ends');
+    expect(limit).toContain('depends on how the run ends');
     expect(throughItsLink(scenario, spec).ended).toBe('quiet');
     const asked = steps.findIndex((step) => 'fault' in step || 'fate' in step);
     expect(asked).toBeGreaterThan(0);
@@ -105,7 +105,7 @@ describe('shrinking', () => {
     expect(outcomeOf(stopped, claim)).not.toBe('violated');
   });
 
-  it('leaves out faults where a claim is about the end, but not what mends them', () => {
+  it('removes faults for an end-of-run claim, but keeps their recovery', () => {
     const [scenario, calm] = failing('store/put-versus-update');
     const lost = { do: 'drop', from: 'server', to: 'A', type: 'reply', n: 0, copy: 0 } as const;
     const stands = (type: 'pause' | 'resume', at: number) =>
@@ -117,15 +117,15 @@ describe('shrinking', () => {
     expect(steps.filter((step) => 'fate' in step)).toHaveLength(1);
   });
 
-  it('does not make a client give up by keeping its requests back', () => {
+  it('does not make a client give up by delaying its requests', () => {
     const [scenario, long] = failing('rpc/retry-storm');
     const { spec, limit } = shrunkOf([scenario, long], { claim: 'client-gives-up', seeds: 1 });
-    expect(limit).toContain('about time');
+    expect(limit).toContain('depends on elapsed time');
     const taken = throughItsLink(scenario, spec).followed?.taken ?? [];
     expect(new Set(taken.map((one) => one?.late))).toEqual(new Set([0]));
   });
 
-  it('keeps to steps that the mended variants bear', () => {
+  it('keeps only steps that the fixed variants pass', () => {
     const [scenario, long] = failing('store/replica-read');
     const { spec, claim } = shrunkOf([scenario, long], {});
     const mended = scenario.lesson.variants.filter((one) => one.expect[claim]?.is === 'holds');
@@ -146,19 +146,23 @@ describe('the search for a shorter run', () => {
     return begun.value.report();
   }
 
-  it('says that there is none, and within which budgets', () => {
+  it('reports that none exists, and within which budgets', () => {
     const found = shortestOf(failing('store/put-versus-update'), { seeds: 1 });
     expect(found).toMatchObject({ stage: 'done', isProven: true, search: { depth: 7 } });
-    expect(found.shorter).toMatch(/^No shorter run exists within these budgets: no crash, no loss/);
+    expect(found.shorter).toMatch(
+      /^No shorter run exists within these budgets: no crash, no message loss/,
+    );
   });
 
-  it('says how far it came where it is given up', () => {
+  it('reports the depth reached when it gives up', () => {
     const found = shortestOf(failing('raft/forgotten-vote'), { seeds: 1, states: 100 });
     expect(found).toMatchObject({ isProven: false, isGivenUp: true });
-    expect(found.shorter).toMatch(/^There may be a shorter run\. .* None has \d steps or fewer/);
+    expect(found.shorter).toMatch(
+      /^There may be a shorter run\. .* No counterexample has \d steps or fewer/,
+    );
   });
 
-  it('gives the shorter one that it finds', () => {
+  it('returns the shorter run that it finds', () => {
     const [scenario, long] = failing('rpc/executed-twice');
     const shrunk = shrunkOf([scenario, long], { seeds: 1 });
     const found = shortestOf([scenario, long], { seeds: 1 });

@@ -1,4 +1,4 @@
-/** The search through states, held against real runs of every lesson. */
+/** Model checking, compared with real runs of every lesson. */
 import { describe, expect, it } from 'vitest';
 import { coverageOf } from '../sim-core/explore/states/coverage.ts';
 import { searchAll } from '../sim-core/explore/states/search.ts';
@@ -9,10 +9,10 @@ import { SCENARIOS } from './all.ts';
 
 const scenario = (id: string) => SCENARIOS.find(({ lesson }) => lesson.id === id)!;
 
-describe('paths through states are as many as orders, and as many of them are violated', () => {
+describe('state paths and interleavings agree in number and in violations', () => {
   it.each([
-    ['a crash of the server', { crashes: 1, mortal: ['server'] }],
-    ['a loss, which breaks its connection', { losses: 1 }],
+    ['a server crash', { crashes: 1, mortal: ['server'] }],
+    ['a lost message, which breaks its connection', { losses: 1 }],
   ])('with %s', (_, budgets) => {
     const whole = scenario('store/put-versus-update').smallest!('both-update')!;
     const config = { ...whole, nodes: whole.nodes.filter(({ name }) => name !== 'B'), budgets };
@@ -21,7 +21,7 @@ describe('paths through states are as many as orders, and as many of them are vi
     expect(countOrders(config, 3000)).toEqual(paths);
   });
 
-  it('924 orders of two clients are 94 states', () => {
+  it('924 interleavings of two clients reach 94 states', () => {
     const config = scenario('store/put-versus-update').smallest!('both-update')!;
     expect(countPaths(config).runs).toBe(924);
     const coverage = coverageOf(scenario('store/put-versus-update'), {
@@ -32,7 +32,7 @@ describe('paths through states are as many as orders, and as many of them are vi
   });
 });
 
-describe('what a search finds of a smallest configuration', () => {
+describe('the counterexamples of a minimal model', () => {
   const all = SCENARIOS.flatMap((one) =>
     one.lesson.variants.flatMap(({ id }) => (one.smallest?.(id) ? [[one.lesson.id, id, one]] : [])),
   );
@@ -44,8 +44,8 @@ describe('what a search finds of a smallest configuration', () => {
     const report = searchAll(config, { ...options, symmetry: true });
     for (const { claim, steps } of report.findings.filter((found) => found.steps)) {
       const plain = { scenario: id, variant, parameters: {}, seed: 1, interventions: [] };
-      // Each shortest path, followed by the real kernel and with time, ends in violated; so it
-      // does loosely, as a test that was kept follows it.
+      // Each minimal counterexample must violate its claim on the real kernel with time. It must
+      // also do so with fuzzy step matching, which saved tests use.
       for (const isLoose of [false, true]) {
         const spec = stepsRun(plain, steps, { smallest: true });
         const { verdicts, notApplied } = run(one, spec, { isLoose });
@@ -55,12 +55,12 @@ describe('what a search finds of a smallest configuration', () => {
         });
       }
     }
-    // Symmetry changes no answer.
+    // Symmetry reduction changes no result.
     if (report.isSymmetric) expect(lengths(searchAll(config, options))).toEqual(lengths(report));
   });
 });
 
-describe('a walk through states, with faults, ends where a real run along it does', () => {
+describe('a random walk with faults ends in the same state as a real run', () => {
   it.each(SCENARIOS)('$lesson.id', (one) => {
     const built = builtOf(one, { variant: one.lesson.variants[0]!.id, parameters: {} });
     const config = { ...built, endless: [], budgets: { crashes: 2, losses: 1, duplicates: 1 } };

@@ -1,13 +1,13 @@
 /**
- * The standard stepper does what XState does: over random steps of the charts of scenarios,
- * state values, contexts and effects are equal. `npm run soak` goes a hundred times as far.
+ * Differential test of the standard stepper against XState. State values, contexts and effects must
+ * be equal over random steps of each state machine. `npm run soak` takes 100 times as many.
  */
 import { describe, expect, it } from 'vitest';
 import { learnedCharts } from '../sim-core/testing/learned.ts';
 import { walk } from '../sim-core/testing/walk.ts';
 import { SCENARIOS } from './all.ts';
 
-/** Of each chart. Lessons of one family have most of theirs in common. */
+/** Steps per state machine. The lessons of a family share most of their state machines. */
 const STEPS = 1000;
 const SEEDS = [1, 2, 3];
 
@@ -18,7 +18,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   );
 
   it.each(learnedCharts(scenario, specs))('$name', ({ walkers }) => {
-    // Together the variants go as far as one chart should.
+    // The steps are divided among the variants.
     const steps = Math.ceil(STEPS / walkers.length);
     for (const walker of walkers) {
       const { changes, parting } = walk(walker, steps, 2012);

@@ -1,4 +1,4 @@
-/** Sentences that are told only where they are true, in runs that once told them wrongly. */
+/** Regression tests for story sentences that were once shown in runs where they were false. */
 import { describe, expect, it } from 'vitest';
 import type { Intervention } from '../sim-core/kernel/interventions.ts';
 import { ms } from '../sim-core/base/time.ts';
@@ -9,7 +9,7 @@ import { SCENARIOS } from './all.ts';
 
 type Change = Partial<Pick<RunSpec, 'parameters' | 'interventions'>>;
 
-/** What the story of a run says, in the order in which it happens. */
+/** Returns the story of a run, in event order. */
 function storyOf(id: string, variant: string, seed: number, change: Change = {}): string {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id)!;
   const { story } = scenario.lesson.variants.find((one) => one.id === variant)!;
@@ -31,14 +31,26 @@ function crashOf(node: string, at: number): Change {
 describe('a story says', () => {
   it.each([
     ['store/one-copy', 'two-copies', 6, {}, 'there are two copies again'],
-    ['store/put-as-lock', 'expiry-and-remove-if', 39, {}, 'A is dead, and B gets the lock'],
-    ['store/put-as-lock', 'expiry-and-remove-if', 39, {}, 'does B learn that it had lost the'],
-    ['store/last-seat', 'look-think-update', 2, {}, 'B books as well'],
-    ['store/last-seat', 'put-answer-lost', 2, {}, 'A has booked the seat, and the answer'],
-    ['store/aba', 'value-only', 6, {}, 'found a *sedan*'],
-    ['kvs/stale-follower', 'plain-get', 1, { parameters: { far: 200 } }, 'still reads *old*'],
-    ['kvs/replacement-updates', 'appended', 1, { parameters: { think: 0 } }, 'It is back'],
-    ['raft/leader-in-the-minority', 'keeps-on', 1, { parameters: { wall: 100 } }, 'ok after all'],
+    ['store/put-as-lock', 'expiry-and-remove-if', 39, {}, 'A has crashed, and B gets the lock'],
+    ['store/put-as-lock', 'expiry-and-remove-if', 39, {}, 'B learns that it lost the lock'],
+    ['store/last-seat', 'look-think-update', 2, {}, 'B also books'],
+    ['store/last-seat', 'put-answer-lost', 2, {}, 'A has booked the seat, but the reply'],
+    ['store/aba', 'value-only', 6, {}, 'A reads *sedan*, which is not'],
+    ['kvs/stale-follower', 'plain-get', 1, { parameters: { far: 200 } }, 'still gets *old*'],
+    [
+      'kvs/replacement-updates',
+      'appended',
+      1,
+      { parameters: { think: 0 } },
+      'The scheduler restarts',
+    ],
+    [
+      'raft/leader-in-the-minority',
+      'keeps-on',
+      1,
+      { parameters: { wall: 100 } },
+      'an ack after all',
+    ],
   ])('%s, %s, seed %i, %o: %s', (id, variant, seed, change: Change, words) => {
     expect(storyOf(id, variant, seed, change)).toContain(words);
   });
@@ -47,8 +59,8 @@ describe('a story says', () => {
 describe('a story does not say', () => {
   it.each([
     ['store/one-copy', 'two-copies', 1, {}, 'there are two copies again'],
-    ['store/aba', 'value-only', 6, {}, 'A has looked at a *roadster*'],
-    ['raft/replication', 'after-one', 3, crashOf('A', 330), 'The leader dies'],
+    ['store/aba', 'value-only', 6, {}, 'A reads *roadster* and starts'],
+    ['raft/replication', 'after-one', 3, crashOf('A', 330), 'The leader crashes'],
     ['raft/leader-in-the-minority', 'keeps-on', 1, crashOf('A', 420), 'S1 appends'],
     ['raft/leader-in-the-minority', 'keeps-on', 26, { parameters: { wall: 250 } }, 'they elect'],
   ])('%s, %s, seed %i, %o: %s', (id, variant, seed, change: Change, words) => {

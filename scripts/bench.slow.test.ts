@@ -1,4 +1,4 @@
-/** The bench rejects bad arguments before it measures anything. */
+/** The benchmark rejects bad arguments before it measures anything. */
 import { expect, test } from 'vitest';
 import { runCommand, tool } from './command.ts';
 

@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- [section]... [--json]` measures this machine and prints each figure as it
- * arrives. With `--json` those lines go to stderr, and stdout gets one object with all figures.
+ * Benchmark. `npm run bench -- [section]... [--json]` prints each figure as it is measured. With
+ * `--json` those lines go to stderr, and stdout gets one object with all figures.
  */
 import { readArguments } from '../cli/arguments.ts';
 import { rounded } from './bench/figure.ts';

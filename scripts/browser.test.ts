@@ -1,12 +1,12 @@
-/** Finding a browser, on machines that we do not have. */
+/** Browser discovery on fake machines. */
 import { describe, expect, it } from 'vitest';
 import { findBrowser, systemPlaces, type Machine } from './browser.ts';
 import type { ToolCommand } from './command.ts';
 
 const OWN = '/cache/ms-playwright/chromium/chrome';
 
-describe('a browser is found', () => {
-  it("Playwright's own, before the system's", async () => {
+describe('finding a browser', () => {
+  it("prefers Playwright's own to the system's", async () => {
     const machine = machineWith([OWN, '/usr/bin/chromium']);
     expect(await findBrowser(machine)).toEqual({
       path: OWN,
@@ -15,26 +15,26 @@ describe('a browser is found', () => {
     expect(machine.asked).toEqual([`${OWN} --version`]);
   });
 
-  it("the system's, wherever the path has it", async () => {
+  it("finds the system's anywhere on the PATH", async () => {
     const { path, sentence } = await findBrowser(machineWith(['/opt/bin/chromium']));
     expect(path).toBe('/opt/bin/chromium');
     expect(sentence).toBe("Browser tests use the system's Chromium 149 at /opt/bin/chromium.");
   });
 
-  it('the one without windows, if there is a choice', async () => {
+  it('prefers the headless shell', async () => {
     const shell = '/opt/bin/chromium-headless-shell';
     expect((await findBrowser(machineWith(['/usr/bin/chromium', shell]))).path).toBe(shell);
   });
 
-  it('not one that cannot say its version', async () => {
+  it('skips a browser that cannot report its version', async () => {
     const machine = machineWith(['/usr/bin/chromium', '/opt/bin/chromium-browser']);
     machine.broken.add('/usr/bin/chromium');
     expect((await findBrowser(machine)).path).toBe('/opt/bin/chromium-browser');
   });
 });
 
-describe('a browser is installed', () => {
-  it('by Playwright, with its libraries if we may', async () => {
+describe('installing a browser', () => {
+  it('uses Playwright, with system libraries when running as root', async () => {
     const machine = machineWith([]);
     machine.onRun = (said) => {
       if (said.includes('install --with-deps chromium')) machine.put(OWN);
@@ -44,7 +44,7 @@ describe('a browser is installed', () => {
   });
 
   it.each(['chromium-headless-shell', 'chromium'])(
-    'by apt, if Playwright cannot, and apt has %s',
+    'falls back to apt if it has %s',
     async (name) => {
       const machine = machineWith([]);
       const install = `apt-get install --yes --no-install-recommends ${name}`;
@@ -56,7 +56,7 @@ describe('a browser is installed', () => {
     },
   );
 
-  it('never by apt for a user who may not', async () => {
+  it('never uses apt without root', async () => {
     const machine = machineWith([], { isRoot: false });
     const { path, sentence } = await findBrowser(machine);
     expect(path).toBeNull();
@@ -65,20 +65,20 @@ describe('a browser is installed', () => {
   });
 });
 
-describe('the usual places', () => {
-  it('on a Mac are applications', () => {
+describe('the standard paths', () => {
+  it('are application folders on macOS', () => {
     const places = systemPlaces({ platform: 'darwin', env: { HOME: '/me' } });
     expect(places[0]).toBe('/Applications/Google Chrome.app/Contents/MacOS/Google Chrome');
     expect(places).toContain('/Applications/Chromium.app/Contents/MacOS/Chromium');
   });
 
-  it('on Windows are program folders', () => {
+  it('are program folders on Windows', () => {
     const places = systemPlaces({ platform: 'win32', env: { PROGRAMFILES: 'C:\\Program Files' } });
     expect(places[0]).toBe('C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe');
   });
 });
 
-/** A Linux machine with these files, on which every file is a browser that works. */
+/** Creates a fake Linux machine on which each of these files is a working browser. */
 function machineWith(files: readonly string[], { isRoot = true } = {}): FakeMachine {
   const present = new Set(files);
   const broken = new Set<string>();
@@ -107,6 +107,6 @@ interface FakeMachine extends Machine {
   readonly asked: string[];
   readonly broken: Set<string>;
   put(path: string): void;
-  /** What happens to the machine when it is asked to run something. */
+  /** Simulates the side effects of a command. */
   onRun(said: string): void;
 }

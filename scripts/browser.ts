@@ -1,6 +1,6 @@
 /**
- * Finds a browser for the tests: Playwright's own, else the system's Chrome or Chromium, else one
- * that Playwright or apt installs. What it did is one sentence.
+ * Browser discovery for tests. Tries Playwright's own browser, then the system's Chrome or
+ * Chromium, then installs one with Playwright or apt. The result includes a one-line report.
  */
 import { chromium } from '@playwright/test';
 import { existsSync } from 'node:fs';
@@ -8,23 +8,23 @@ import { delimiter, join } from 'node:path';
 import { runCommand, tool, type CommandResult, type ToolCommand } from './command.ts';
 
 export interface Browser {
-  /** Null if there is none. */
+  /** Path of the executable, or null if no browser was found. */
   readonly path: string | null;
   readonly sentence: string;
 }
 
-/** What the search asks of the machine; a test answers for it. */
+/** Access to the host machine. Tests substitute a fake. */
 export interface Machine {
   readonly platform: NodeJS.Platform;
   readonly isRoot: boolean;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Where Playwright would have put its own. */
+  /** Path at which Playwright installs its own browser. */
   readonly own: string;
   exists(path: string): boolean;
   run(command: ToolCommand): Promise<Pick<CommandResult, 'code' | 'output'>>;
 }
 
-/** Nothing of its own on the network, and the same pixels everywhere, with a window or without. */
+/** Flags that disable background networking and make rendering identical, headless or not. */
 export const BROWSER_ARGS = [
   '--disable-background-networking',
   '--disable-component-update',
@@ -33,7 +33,7 @@ export const BROWSER_ARGS = [
   '--no-first-run',
   '--force-color-profile=srgb',
   '--font-render-hinting=slight',
-  ...(isRoot() ? ['--no-sandbox'] : []), // Chromium refuses to sandbox the superuser's processes.
+  ...(isRoot() ? ['--no-sandbox'] : []), // Chromium cannot use its sandbox when it runs as root.
 ];
 
 export async function findBrowser(machine: Machine = thisMachine()): Promise<Browser> {
@@ -49,7 +49,7 @@ export async function findBrowser(machine: Machine = thisMachine()): Promise<Bro
   );
 }
 
-/** Where Chrome and Chromium usually live, the likelier first. */
+/** Returns the standard paths of Chrome and Chromium, most likely first. */
 export function systemPlaces({ platform, env }: Pick<Machine, 'platform' | 'env'>): string[] {
   switch (platform) {
     case 'darwin':
@@ -69,7 +69,7 @@ export function systemPlaces({ platform, env }: Pick<Machine, 'platform' | 'env'
   }
 }
 
-/** The one without windows first: same engine, and the browser tests take it a third less time. */
+/** The headless shell comes first. It has the same engine, and runs the tests a third faster. */
 const ON_PATH = [
   'chromium-headless-shell',
   'google-chrome',
@@ -78,7 +78,7 @@ const ON_PATH = [
   'chromium-browser',
 ];
 
-/** Debian has both, some of its descendants only the second. */
+/** Debian has both packages. Some derived distributions have only the second. */
 const PACKAGES = ['chromium-headless-shell', 'chromium'];
 
 async function ownBrowser(machine: Machine, whose: string): Promise<Browser | null> {
@@ -114,9 +114,9 @@ async function installedByApt(machine: Machine): Promise<Browser | null> {
   return null;
 }
 
-/** A browser counts if it can say its version: some systems put a mere signpost in its place. */
+/** Accepts a browser only if it reports its version, because some systems install only a stub. */
 async function usable(machine: Machine, path: string, whose: string): Promise<Browser | null> {
-  // On Windows, asking would open a window.
+  // On Windows, `--version` would open a window.
   if (machine.platform === 'win32') return { path, sentence: sentenceOf(whose, 'browser', path) };
   const { code, output } = await machine.run({
     program: path,

@@ -1,4 +1,4 @@
-/** Every way in which a build can go stale, and the changes that leave it fresh. */
+/** Build stamps: the changes that make a build stale, and those that leave it fresh. */
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';

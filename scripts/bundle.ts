@@ -1,7 +1,6 @@
 /**
- * One of our programmes as one script: the same bytes for every engine, with the code as it is
- * published and not as a runner of TypeScript makes it. Each module's path is in a comment before
- * it (`// sim-core/base/luck.ts`).
+ * Bundles a program into one script, so that every engine gets the same bytes. The code is compiled
+ * as for publishing, not by a TypeScript runner. A comment with its path precedes each module.
  */
 import { join } from 'node:path';
 import { build } from 'vite';
@@ -23,8 +22,8 @@ export async function bundle(entry: string, format: 'iife' | 'es'): Promise<stri
     },
   });
   const [first] = [built].flat();
-  if (!first || !('output' in first)) throw new Error(`The build of ${entry} gave nothing.`);
+  if (!first || !('output' in first)) throw new Error(`The build of ${entry} produced no output.`);
   const [script, ...more] = first.output;
-  if (more.length > 0) throw new Error(`${entry} should be one script.`);
+  if (more.length > 0) throw new Error(`The build of ${entry} produced more than one script.`);
   return script.code;
 }

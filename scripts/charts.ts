@@ -1,10 +1,10 @@
 /**
- * Prints where the lessons' charts can be seen at work, as JSON: runs, and in each the events at
- * which a part took an input. The browser tests click on them.
+ * State machine steps for the browser tests to click on. Prints JSON: a list of runs, each with the
+ * events at which a part handled an input.
  *
- *     charts.ts        every lesson's first variant, with each chart that no earlier lesson has
- *                      (if there is none, with the first chart that takes an input)
- *     charts.ts all    every chart of every variant
+ *     (no argument)    each lesson's first variant, with the state machines that no earlier lesson
+ *                      has (if there are none, with the first that handles an input)
+ *     all              every state machine of every variant
  */
 import { chartsOf } from '../sim-core/run/charts.ts';
 import { builtOf, runBuilt } from '../sim-core/run/run.ts';
@@ -35,7 +35,7 @@ const runs = SCENARIOS.flatMap((scenario) =>
 );
 process.stdout.write(JSON.stringify(runs));
 
-/** The first step of each chart that has not been seen yet, or else the run's first step. */
+/** Finds the first step of each state machine not yet seen, or else the run's first step. */
 function stepsOf(scenario: Scenario, variant: string): ChartsSeen {
   const { id, seed } = scenario.lesson;
   const spec: RunSpec = { scenario: id, variant, parameters: {}, seed, interventions: [] };
@@ -62,7 +62,7 @@ function stepsOf(scenario: Scenario, variant: string): ChartsSeen {
   return { scenario: id, variant, seed, steps };
 }
 
-/** The inspector shows a node after it handled its input: a part that closed by then has no tab. */
+/** Omits steps of parts that close at the same time, because the inspector has no tab for them. */
 function stepsOfOpenParts(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const closings = events.filter(({ kind }) => kind === 'close');
   const closed = new Set(closings.map(({ node, peerPart, at }) => `${node}/${peerPart}@${at}`));

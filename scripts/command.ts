@@ -1,4 +1,4 @@
-/** Runs a command to its end: its output, its exit code and its duration. */
+/** Child processes. Runs a command and returns its output, exit code and duration. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -8,16 +8,16 @@ import { fileURLToPath } from 'node:url';
 export interface ToolCommand {
   readonly program: string;
   readonly args: readonly string[];
-  /** Beside those of this process. */
+  /** Environment variables to add to those of this process. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Left out: the command may take as long as it needs. */
+  /** Time limit. There is none by default. */
   readonly limitSeconds?: number;
-  /** Left out: the root of this repository. */
+  /** Working directory. Defaults to the repository root. */
   readonly cwd?: string;
 }
 
 export interface CommandResult {
-  /** 0 is well. Null if it could not start or was ended from outside. */
+  /** Exit code, or null if the command could not start or was killed. */
   readonly code: number | null;
   readonly output: string;
   readonly seconds: number;
@@ -34,7 +34,7 @@ export async function runCommand(command: ToolCommand): Promise<CommandResult> {
   const child = spawn(command.program, command.args, {
     cwd: command.cwd ?? ROOT,
     env: { ...process.env, ...command.env },
-    // In a group of its own, so that what it started ends with it.
+    // Use a new process group, so that the command's children are killed with it.
     detached: process.platform !== 'win32',
     stdio: ['ignore', 'pipe', 'pipe'],
   });
@@ -48,12 +48,14 @@ export async function runCommand(command: ToolCommand): Promise<CommandResult> {
   });
   watch.stop();
   if (watch.interrupted()) process.exit(130);
-  if (watch.late()) pieces.push(`\nEnded: it took longer than ${limitSeconds} seconds.\n`);
+  if (watch.late()) pieces.push(`\nKilled after the time limit of ${limitSeconds} seconds.\n`);
   const seconds = (performance.now() - started) / 1000;
   return { code, output: pieces.join(''), seconds, late: watch.late() };
 }
 
-/** A tool from `node_modules`, started by this same Node: no shell, no search path. */
+/**
+ * Builds the command for a tool in `node_modules`. It runs on this Node, without a shell or PATH.
+ */
 export function tool(name: string, ...args: readonly string[]): ToolCommand {
   const home = TOOL_PACKAGES[name] ?? name;
   const manifest = join(ROOT, 'node_modules', home, 'package.json');
@@ -65,13 +67,13 @@ export function tool(name: string, ...args: readonly string[]): ToolCommand {
 
 type Bins = Readonly<Record<string, string>>;
 
-/** Where the command has another name than its package. */
+/** Packages whose name differs from their command's. */
 const TOOL_PACKAGES: Readonly<Record<string, string>> = {
   tsc: 'typescript',
   playwright: '@playwright/test',
 };
 
-/** Ends a command that takes too long, and all that it started when the terminal says stop. */
+/** Kills the command and its children on timeout, SIGINT or SIGTERM. */
 function watchOver(child: ChildProcess, limitSeconds: number | undefined) {
   let late = false;
   let interrupted = false;
@@ -100,7 +102,7 @@ async function endOf(child: ChildProcess): Promise<number | null> {
   return status;
 }
 
-/** Asked first, so that a test runner can end the servers it started; then made to. */
+/** Sends SIGINT first, so that a test runner can stop its servers, and SIGKILL later. */
 function endGroup(child: ChildProcess): void {
   signalGroup(child, 'SIGINT');
   setTimeout(() => signalGroup(child, 'SIGKILL'), PATIENCE_SECONDS * 1000).unref();
@@ -111,6 +113,6 @@ function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
   try {
     process.kill(process.platform === 'win32' ? pid : -pid, signal);
   } catch {
-    // It has just ended by itself.
+    // The process has already exited.
   }
 }

@@ -1,10 +1,10 @@
 /**
- * `npm run test:engines`: every variant over 20 seeds, in every JavaScript engine there is on this
- * machine, and against the fingerprints that the repository promises. Exits 1 on any difference,
- * and if there was no browser to compare Node with.
+ * Cross-engine determinism test. Runs every variant over 20 seeds in each JavaScript engine on this
+ * machine, and compares the results with each other and with the stored fingerprints. Exits with 1
+ * on any difference, or if there is no browser to compare Node with.
  *
  *     npm run test:engines                       compares
- *     npm run test:engines -- raft store         these families alone
+ *     npm run test:engines -- raft store         compares only these families
  *     npm run test:engines -- raft --update      writes their fingerprints.txt, if all agree
  */
 import { SCENARIOS } from '../scenarios/all.ts';
@@ -29,14 +29,14 @@ import { writeFiles } from './update/files.ts';
 
 const families = process.argv.slice(2).filter((word) => word !== '--update');
 const unknown = families.filter((family) => !SCENARIOS.some(isOf(family)));
-if (unknown.length > 0) throw new Error(`There is no family ${unknown.join(', ')}.`);
+if (unknown.length > 0) throw new Error(`Unknown family: ${unknown.join(', ')}.`);
 const scenarios = SCENARIOS.filter((scenario) => {
   return families.length === 0 || families.some((family) => isOf(family)(scenario));
 });
 
 const WAYS: readonly EngineLauncher[] = [node, systemChromium, firefox, webkit];
 
-/** Told in full: one mistake moves many runs. */
+/** Maximum number of divergences to print, because one bug changes many runs. */
 const MOST_PARTINGS = 5;
 
 const bundle = await bundleProgramme();
@@ -48,7 +48,7 @@ try {
   for (const engine of engines) await engine.close();
 }
 
-/** Says of every engine whether it is there, and which. */
+/** Opens an engine, and prints its version or why it is unavailable. */
 async function open(way: EngineLauncher): Promise<void> {
   try {
     const opened = await way.open();
@@ -56,15 +56,15 @@ async function open(way: EngineLauncher): Promise<void> {
     engines.push(await loadEngine(way.name, opened.evaluator, bundle));
     say(`${way.name.padEnd(9)} ${opened.evaluator.version.padEnd(14)} ${opened.where}`);
   } catch (error) {
-    say(`${way.name.padEnd(9)} is here and could not be used: ${String(error)}`);
+    say(`${way.name.padEnd(9)} is installed but failed to start: ${String(error)}`);
   }
 }
 
-/** Whether all is as it should be. */
+/** Returns true if all engines agree with each other and with the stored fingerprints. */
 async function compareEngines(): Promise<boolean> {
   const [first, ...others] = engines;
   if (!first || others.length === 0) {
-    say('There is nothing to compare: it takes Node and at least one browser.');
+    say('Nothing to compare. This test needs Node and at least one browser.');
     return false;
   }
   const prints = new Map<string, string>();
@@ -87,7 +87,7 @@ async function compareEngines(): Promise<boolean> {
   if (partings.length > MOST_PARTINGS) say(`And ${partings.length - MOST_PARTINGS} more.`);
   if (partings.length > 0) return false;
   const names = engines.map(({ name }) => name).join(', ');
-  say(`${prints.size * SEEDS} runs are the same, to the last bit, in ${names}.`);
+  say(`${prints.size * SEEDS} runs are bit-identical in ${names}.`);
   return compareWithStored(prints);
 }
 
@@ -104,11 +104,11 @@ function compareWithStored(prints: FingerprintTable): boolean {
     return true;
   }
   if (changes.length === 0) {
-    say(`They are those that the repository promises.`);
+    say('They match the stored fingerprints.');
     return true;
   }
   say(
-    `They are not those that the repository promises. Links that were shared say so, too.`,
+    'They do not match the stored fingerprints. Shared links will report a mismatch too.',
     ...changes,
     'If that is intended, run: npm run update -- <lesson>',
   );

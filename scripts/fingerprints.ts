@@ -1,9 +1,9 @@
 /**
- * Prints runs and their fingerprints, as JSON. The browser tests make the same runs in the page and
- * compare.
+ * Fingerprints for the browser tests, which repeat the same runs in the page and compare. Prints
+ * the specs and their fingerprints as JSON.
  *
  *     fingerprints.ts 5    every variant, over five seeds
- *     fingerprints.ts      random specs, as visitors could make them
+ *     fingerprints.ts      random specs that a user could create
  */
 import { run } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';

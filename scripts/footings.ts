@@ -1,7 +1,7 @@
 /**
- * `npm run footings`: model checks every lesson, compares the results with the stored ones, and
- * prints how each safety claim was checked. `-- raft` or `-- raft/jobs` selects lessons, and
- * `--update` stores the results. Exits with 1 on a difference.
+ * Coverage report (`npm run coverage`). Model checks every lesson, compares the results with the
+ * stored ones, and prints how each safety claim was checked. `-- raft` or `-- raft/jobs` selects
+ * lessons, and `--update` stores the results. Exits with 1 on a difference.
  */
 import { SCENARIOS } from '../scenarios/all.ts';
 import { CATALOGUE } from '../scenarios/catalogue.ts';

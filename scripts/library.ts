@@ -1,6 +1,6 @@
 /**
- * How the library and the command are built: `lib/`, in plain JavaScript, with their types. They
- * are bundled because a run takes half as long again if it is loaded from four hundred files.
+ * Build configuration for the library and the CLI: plain JavaScript and type declarations in
+ * `lib/`. They are bundled because a run takes 50% longer when it is loaded from 400 files.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { defineConfig, transformWithOxc, type Plugin } from 'vite';
 import { ROOT } from './command.ts';
 import { importsOf } from './tidy/imports.ts';
 
-/** What may be imported by others, by the name of its file. */
+/** Public entry points, by output file name. */
 const DOORS = { index: 'package/index.ts', playwright: 'package/playwright/fixture.ts' };
 
 export default defineConfig({
@@ -16,20 +16,21 @@ export default defineConfig({
   publicDir: false,
   plugins: [types()],
   build: {
-    // For Node: what is installed beside it is imported, not taken in.
+    // Build for Node, so that dependencies are imported instead of bundled.
     ssr: true,
     outDir: 'lib',
     minify: false,
     target: 'es2023',
     rolldownOptions: {
       input: { ...DOORS, command: 'cli/main.ts', 'check-worker': 'cli/check-worker.ts' },
-      // Rules are named by their functions. All files are side by side: some look for others.
+      // Keep function names, which name the rules. Keep all files in one folder, because some
+      // locate others by path.
       output: { keepNames: true, entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
     },
   },
 });
 
-/** The types of the doors, and of what these speak of: each source's own, and no more of them. */
+/** Emits declarations for the entry points and for the files that their types refer to. */
 function types(): Plugin {
   return {
     name: 'lightcone:types',

@@ -1,6 +1,7 @@
 /**
- * Makes mistakes in a copy of the engine, one at a time, and checks that a test notices each. It is
- * in neither test tier: every mistake takes a few seconds. Exits 1 if one survived.
+ * Mutation testing. Plants bugs in a copy of the sources, one at a time, and checks that a test
+ * catches each. It is in neither test tier, because each mutant takes a few seconds. Exits with 1
+ * if a mutant survives.
  *
  *     npm run mutants              all of them
  *     npm run mutants -- put       those with one of these words in their names

@@ -1,4 +1,4 @@
-/** The versions of Node that package.json allows are those that all its packages run on. */
+/** Every dependency must support all Node versions that package.json allows. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -15,20 +15,20 @@ type Version = readonly [major: number, minor: number];
 const own = manifestIn('.');
 const packages = Object.keys({ ...own.dependencies, ...own.devDependencies });
 
-/** Every minor version from 18.0 to 30.29: more than there are. */
+/** Every minor version from 18.0 to 30.29, including some that do not exist. */
 const versions = Array.from({ length: 13 * 30 }, (_, n): Version => [
   18 + Math.floor(n / 30),
   n % 30,
 ]);
 const allowed = versions.filter((version) => runsOn(own, version));
 
-test('a range is read as npm reads it', () => {
+test('version ranges are parsed as npm parses them', () => {
   const told = (node: string) =>
     versions.filter((version) => runsOn({ engines: { node } }, version)).map(String);
   expect(told('^20.28 || >=30.28.0')).toEqual(['20,28', '20,29', '30,28', '30,29']);
 });
 
-test.each(packages)('%s runs on them', (name) => {
+test.each(packages)('%s supports all allowed versions', (name) => {
   const manifest = manifestIn(join('node_modules', name));
   expect(allowed.filter((version) => !runsOn(manifest, version)).map(String)).toEqual([]);
 });
@@ -37,12 +37,12 @@ function manifestIn(folder: string): Manifest {
   return JSON.parse(readFileSync(join(ROOT, folder, 'package.json'), 'utf8')) as Manifest;
 }
 
-/** Of the ranges that npm knows, those that packages use for Node: `^20.19.0 || >=22.12`. */
+/** Understands only the range syntax that packages use for Node: `^20.19.0 || >=22.12`. */
 function runsOn({ engines }: Manifest, [major, minor]: Version): boolean {
   return (engines?.node ?? '>=0').split('||').some((range) => {
     const [, sign, least = '', since = '0'] =
       /^\s*(\^|>=)\s*(\d+)(?:\.(\d+))?[\d.]*\s*$/.exec(range) ?? [];
-    if (sign === undefined) throw new Error(`This test does not know the range ${range}.`);
+    if (sign === undefined) throw new Error(`This test cannot parse the range ${range}.`);
     const isLater = major > Number(least) && sign === '>=';
     return isLater || (major === Number(least) && minor >= Number(since));
   });

@@ -1,6 +1,6 @@
 /**
- * `npm run picture`: takes README's pictures of the lab, the card that a shared link shows, and the
- * icons anew, from the page as it is now. Look at them before you commit them.
+ * Screenshots (`npm run screenshots`). Regenerates the images in the docs, the social card and the
+ * icons from the current page. Review them before you commit.
  */
 import { chromium, type Browser } from '@playwright/test';
 import { readFileSync } from 'node:fs';
@@ -11,17 +11,18 @@ import { ROOT } from './command.ts';
 
 const LESSON = '#/store/put-versus-update?variant=both-update';
 
-/** A's update is doubled, and the copy kept back by 10 ms: the link that README gives. */
-const LATE_COPY = readFileSync(join(ROOT, 'README.md'), 'utf8').match(/&(x=2\.[\w-]+)/)?.[1] ?? '';
+/** The edits of the link in docs/lessons.md: duplicate A's update, and delay the copy by 10 ms. */
+const LATE_COPY =
+  readFileSync(join(ROOT, 'docs/lessons.md'), 'utf8').match(/&(x=2\.[\w-]+)/)?.[1] ?? '';
 
 const PICTURES: Readonly<Record<string, string>> = {
-  /** The moment at which A reads what it did not write, with all that could have caused it. */
+  /** The event at which A reads a value that it did not write, with its past light cone. */
   'docs/lab.png': `${LESSON}&seed=19&at=68&selected=68&cone`,
-  /** How far an order gets, and the call that cannot come next. */
+  /** The longest linearizable prefix, and the call that cannot follow it. */
   'docs/verdict.png': `${LESSON}&seed=2&at=78&claim=store-is-linearizable&${LATE_COPY}`,
 };
 
-/** Pixels across, and how much of that the drawing takes: a mask may cut a fifth off each side. */
+/** Icon width in pixels, and the fraction that the drawing fills. A mask may crop 20% per side. */
 const ICONS: Readonly<Record<string, readonly [across: number, share: number]>> = {
   'public/apple-touch-icon.png': [180, 0.72],
   'public/icon-192.png': [192, 0.84],
@@ -29,17 +30,17 @@ const ICONS: Readonly<Record<string, readonly [across: number, share: number]>> 
   'public/icon-maskable-512.png': [512, 0.56],
 };
 
-/** The gallery's opening, a quarter larger than on a screen: it is mostly seen as a thumbnail. */
+/** The top of the gallery, enlarged by 25% because it is mostly seen as a thumbnail. */
 const CARD = { width: 960, height: 504, scale: 1.25 } as const;
 
-/** A card cannot be pushed: what can be is left out, and the rest stands in the middle. */
+/** The card is a static image, so hide the buttons and centre the rest. */
 const CARD_STYLE = `
   header button, main > :not(:first-child) { display: none !important; }
   main { display: grid; align-content: center; min-height: 400px; padding-block: 0 !important; }
 `;
 
 const { path, sentence } = await findBrowser();
-process.stdout.write(`${sentence.replace('Browser tests use', 'The picture is taken by')}\n`);
+process.stdout.write(`${sentence.replace('Browser tests use', 'Screenshots use')}\n`);
 if (path === null) process.exitCode = 1;
 else await take(path);
 

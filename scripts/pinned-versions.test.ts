@@ -27,7 +27,7 @@ test('the lock file has the version of the package', () => {
   expect([lock.version, lock.packages['']?.version]).toEqual([manifest.version, manifest.version]);
 });
 
-test('the instructions name the packed file of this version', () => {
+test('the install guide names the tarball of this version', () => {
   const text = readFileSync(join(ROOT, 'docs/install.md'), 'utf8');
   const names = new Set(text.match(/lightcone-[\d.]+tgz/g));
   expect([...names]).toEqual([`lightcone-${manifest.version}.tgz`]);

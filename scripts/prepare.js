@@ -1,7 +1,7 @@
 /**
- * Builds the page (`dist`) and the library with the command (`lib`), each only if it is stale. npm
- * runs this when it installs the repository or packs it, and `npm start` does. In plain JavaScript,
- * so that it can say so where nothing is installed that could build.
+ * Builds the page (`dist`) and the library with the CLI (`lib`), each only if it is stale. npm runs
+ * this on install and pack, and so does `npm start`. It is plain JavaScript so that it can report
+ * missing build tools.
  */
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
@@ -13,7 +13,7 @@ const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const stale = [PAGE, LIBRARY].filter((build) => !isFresh(ROOT, build));
 if (stale.length > 0) {
   try {
-    // What a shell or a test runner is set to is not for a page that is to be used.
+    // Always build for production, whatever the shell or a test runner has set.
     process.env['NODE_ENV'] = 'production';
     const vite = await import('vite');
     process.stdout.write('Building Lightcone …\n');
@@ -36,7 +36,7 @@ if (stale.length > 0) {
 
 /**
  * Reports the module graph and the imports of the config file, so that a stamp also covers files
- * outside the build's source folders. The lock files stand for installed packages.
+ * outside the build's source folders. The lock files cover installed packages.
  *
  * @param {(path: string) => void} addInput
  * @returns {import('vite').Plugin}
@@ -62,6 +62,6 @@ function reportInputs(addInput) {
 function whyNot(error) {
   const isMissing = /** @type {NodeJS.ErrnoException} */ (error).code === 'ERR_MODULE_NOT_FOUND';
   return isMissing
-    ? 'Its build tools are missing: “npm ci” without --omit=dev installs them.'
+    ? 'Its build tools are missing. Run “npm ci” without --omit=dev to install them.'
     : String(error);
 }

@@ -1,4 +1,6 @@
-/** The real build script and launcher, in a miniature checkout whose command says how it runs. */
+/**
+ * Tests the real build script and launcher in a tiny checkout whose CLI prints where it runs from.
+ */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,6 +1,6 @@
 /**
- * `npm run questions -- store/counter`: what a lesson asks and answers in its first run, and how
- * often each choice is right over 200 seeds of each variant.
+ * Question report. `npm run questions -- store/counter` prints a lesson's question and answer for
+ * its default run, and how often each choice is correct over 200 seeds of each variant.
  */
 import { LOADERS } from '../scenarios/loaders.ts';
 import { outcomesOf, questionOf } from '../sim-core/explore/often.ts';
@@ -38,9 +38,9 @@ function tell(scenario: Scenario): readonly string[] {
     const none = found.filter(({ right }) => right === null).length;
     return [
       '',
-      `${lesson.id}, ${variant}, seed ${lesson.seed}${place === 0 ? ': what a visitor meets' : ''}`,
+      `${lesson.id}, ${variant}, seed ${lesson.seed}${place === 0 ? ' (the default run)' : ''}`,
       ...(posed ? [posed.text, ...(shares ?? []), answerWords(posed.answer)] : ['  no question']),
-      ...(none > 0 ? [`    ${percent(none)} of the runs have no such moment`] : []),
+      ...(none > 0 ? [`    ${percent(none)} of the runs do not reach the question`] : []),
     ];
   });
 }
@@ -52,5 +52,5 @@ function answerWords(answer: NonNullable<ReturnType<typeof questionOf>>['answer'
 }
 
 function percent(times: number): string {
-  return `${String((100 * times) / SEEDS).padStart(5)} %`;
+  return `${String((100 * times) / SEEDS).padStart(5)}%`;
 }

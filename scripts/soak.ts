@@ -1,23 +1,20 @@
 /**
- * `npm run soak`: random runs without end. Every run is held to its variant's promises, written as
- * a link, read back and made again; and every chart is walked through at random by the standard
- * stepper and by XState itself. Exits 1 on the first thing that is wrong, with what makes it again.
+ * Soak test (`npm run soak`). Each random run is checked against its variant's expectations,
+ * written as a link, parsed and replayed. Each state machine also takes a random walk in both the
+ * standard stepper and XState. Exits with 1 on the first failure, and prints how to reproduce it.
  *
  *     npm run soak -- --minutes 5 --seed 7     the same runs in the same order every time
- *     npm run soak -- --each 10000             first so many seeds of every variant, and all orders
- *                                              of its smallest configuration, to check what a
- *                                              lesson says *never* happens
+ *     npm run soak -- --each 10000             first checks each variant's claims on 10,000 seeds
+ *                                              and on all interleavings of its minimal model
+ *     npm run soak -- --faults 10000 raft      only 10,000 runs with random faults per variant
+ *                                              whose claims must hold under all faults;
+ *                                              `raft/parts` is Raft with any mix of its features
+ *     npm run soak -- --runs 100000            a fixed count: the same result on any machine
+ *     npm run soak -- --only walks,runs        only these `STAGES`, also with a fixed count
+ *     npm run soak -- --shard 3/8 --out 3.json one shard of a fixed count, for `lightcone merge`
  *
- *     npm run soak -- --struck 10000 raft      nothing but so many runs with random faults, of each
- *                                              variant that promises something whatever happens;
- *                                              `raft/parts` is Raft with any of its switches
- *
- *     npm run soak -- --runs 100000            counted, not timed: the same answer on any machine
- *     npm run soak -- --only walks,runs        of `STAGES`, these alone; it is counted too
- *     npm run soak -- --shard 3/8 --out 3.json a share of a counted soak, for `lightcone merge`
- *
- * It begins in a browser, where every chart of every variant is looked at. Then it counts the
- * states of every model of which a count is published.
+ * The soak first draws every state machine of every variant in a browser. It then counts the states
+ * of every model that has a published state count.
  */
 import { spawnSync } from 'node:child_process';
 import { answer, refusal, type Answer } from '../cli/answer.ts';
@@ -48,7 +45,7 @@ async function answerTo(args: readonly string[]): Promise<Answer> {
       ? stages.promisesHold(lessons, struck, seed)
       : asked.stages.map((name) => stageNamed(name, asked));
   if (all.length > 0) return counted(all, asked);
-  return answer('No variant of these lessons promises anything whatever happens.', 1);
+  return answer('No variant of these lessons has a claim that must hold under all faults.', 1);
 }
 
 function stageNamed(name: StageName, { seed, each, runs }: Asked): Stage {
@@ -73,14 +70,14 @@ async function counted(all: readonly Stage[], { seed, sharding, isJson }: Asked)
   return shardAnswer(sharding, { command: 'soak', asked: plan, found });
 }
 
-/** Says of each stage that it was well as soon as it is over. The answer is what was wrong. */
+/** Prints each stage's result as soon as it passes. Returns the first failure, if any. */
 async function aloud(all: readonly Stage[]): Promise<Answer> {
   const onStage = (stage: Stage, counts: Counts) => say(stageWords(stage, counts));
   const { wrong } = await workThrough(all, ONE_MACHINE, { ...progress(), onStage });
   return wrong === null ? answer('') : answer(wrong.text, 1);
 }
 
-/** On standard error: it is no part of the answer. */
+/** Prints progress on stderr, because it is not part of the result. */
 function progress(): Watcher {
   let spoke = performance.now();
   return {
@@ -101,13 +98,15 @@ async function timed(asked: Asked, minutes: number): Promise<Answer> {
   return walksAndRuns(asked.seed, minutes);
 }
 
-/** The terminal's own `check` has all cores, and prints its table. */
+/** Runs `lightcone check`, which uses all cores and prints its own table. */
 function checked(seeds: number): Answer {
   const args = ['--import', 'tsx', 'cli/main.ts', 'check', '--seeds', String(seeds)];
   return answer('', spawnSync(process.execPath, args, { stdio: 'inherit' }).status === 0 ? 0 : 1);
 }
 
-/** By turns, until the time is up and every chart has gone far enough. */
+/**
+ * Alternates walks and runs until the time is up and every state machine has taken enough steps.
+ */
 function walksAndRuns(seed: number, minutes: number): Answer {
   const started = performance.now();
   const secondsSo = () => (performance.now() - started) / 1000;
@@ -118,10 +117,12 @@ function walksAndRuns(seed: number, minutes: number): Answer {
   if ('wrong' in first) return answer(first.wrong, 1);
   let { counts } = first;
   const walks = startWalks(heard, seed);
-  say(`seed ${seed}, ${minutes} min, ${SCENARIOS.length} scenarios, ${walks.charts} charts`);
+  say(
+    `seed ${seed}, ${minutes} min, ${SCENARIOS.length} scenarios, ${walks.charts} state machines`,
+  );
   const soFar = () =>
-    `${counts['runs']} runs, ${counts['events']} events; ` +
-    `${walks.charts} charts, ${walks.least()} steps or more each`;
+    `${counts['runs']} runs, ${counts['events']} events; ${walks.charts} machines, ` +
+    `${walks.least()}+ steps each`;
   for (let round = 0, spoke = 0; ; round++) {
     const isLate = secondsSo() >= 60 * minutes;
     if (isLate && walks.least() >= LEAST_STEPS) break;
@@ -135,7 +136,7 @@ function walksAndRuns(seed: number, minutes: number): Answer {
     say(`${Math.round(spoke).toString().padStart(5)} s  ${soFar()}`);
   }
   const seconds = Math.round(secondsSo());
-  return answer(`All is well after ${seconds} s: ${soFar()}, ${walks.steps()} in all.`);
+  return answer(`Passed after ${seconds} s: ${soFar()}, ${walks.steps()} in total.`);
 }
 
 function say(line: string): void {

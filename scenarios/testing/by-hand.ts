@@ -1,7 +1,7 @@
 /**
- * Holds the claims of a family to runs that were changed by hand: messages lost, answers lost for a
- * while, nodes killed and restarted. No claim may break, or count as tested, because of something
- * that did not happen.
+ * Tests a family's claims on edited runs: messages are dropped, replies are lost for a period, and
+ * nodes crash and restart. No claim may be violated, or count as exercised, by something that did
+ * not happen.
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../sim-core/base/names.ts';
@@ -13,22 +13,22 @@ import { run } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import type { Fault, Intervention, MessageName, RunSpec } from '../../sim-core/run/spec.ts';
 
-/** So many messages of each variant are lost, each in a run of its own. */
+/** Number of messages to drop per variant, one in each run. */
 const MESSAGES = 6;
 
-/** What claims cite that are there to notice a run in which nothing happened: these break then. */
-const NOTHING_HAPPENED = 'so that no claim holds because nothing happened';
+/** The `source` of claims that detect a run in which nothing happened. Edits may violate these. */
+const NOTHING_HAPPENED = 'guards against the other claims holding vacuously';
 
 /**
- * @param mayBreak claims that hold in every run of a lesson, and can be broken by hand; with what
- * then really happened
+ * @param mayBreak claims that hold in every unedited run but that an edit can violate, each with
+ * the reason
  */
 export function holdByHand(
   scenarios: readonly Scenario[],
   mayBreak: Readonly<Record<string, string>>,
 ): void {
-  describe.each(scenarios)('$lesson.id, changed by hand', (scenario) => {
-    it.each(scenario.lesson.variants)('is judged by what happened: $id', (variant) => {
+  describe.each(scenarios)('$lesson.id, with edits', (scenario) => {
+    it.each(scenario.lesson.variants)('has only justified violations: $id', (variant) => {
       const { lesson } = scenario;
       const spec = specOf(scenario, variant.id);
       for (const { name, interventions } of changesOf(scenario, spec)) {
@@ -46,7 +46,7 @@ export function holdByHand(
       }
     });
 
-    it('says that it judged nothing where all are dead from the start', () => {
+    it('exercises no safety claim if all nodes crash at the start', () => {
       for (const { id } of scenario.lesson.variants) {
         const spec = specOf(scenario, id);
         const { nodes } = heardIn(scenario, spec);
@@ -62,7 +62,7 @@ export function holdByHand(
   });
 }
 
-/** What never happens, or always holds, breaks by something that did happen. */
+/** True if a safety claim has no premise or no witness, both of which a violation needs. */
 function isUnfounded({ kind, premises, witness }: Verdict): boolean {
   return kind !== 'eventually' && (premises === 0 || witness.length === 0);
 }
@@ -74,7 +74,7 @@ function specOf({ lesson }: Scenario, variant: string): RunSpec {
 
 interface Heard {
   readonly nodes: readonly NodeId[];
-  /** Nodes that call others, and hear whether it was done. */
+  /** Nodes that invoke operations on other nodes. */
   readonly clients: readonly NodeId[];
   readonly messages: readonly MessageName[];
   readonly ends: number;
@@ -114,7 +114,7 @@ interface Change {
 
 function changesOf(scenario: Scenario, spec: RunSpec): readonly Change[] {
   const { nodes, clients, messages, ends } = heardIn(scenario, spec);
-  // The second of each type on each link: what it belongs to has begun, and may be left half done.
+  // Drop the second message of each type on each link, so that work may be left half done.
   const isToLose = ({ from, to, n, copy }: MessageName) => {
     return n === 1 && copy === 0 && (clients.includes(from) || clients.includes(to));
   };
@@ -124,7 +124,7 @@ function changesOf(scenario: Scenario, spec: RunSpec): readonly Change[] {
     ...messages.filter(isToLose).slice(0, MESSAGES).map(lost),
     ...clients.map((to): Change => {
       const silence: Intervention = { do: 'loseReplies', from: 0, until: later, to };
-      return { name: `no answer to ${to}`, interventions: [silence] };
+      return { name: `no reply to ${to}`, interventions: [silence] };
     }),
     ...[...clients, ...(server ? [server] : [])].map((node): Change => {
       const down = [fault(soon, crash(node)), fault(soon + ms(30), restart(node))];

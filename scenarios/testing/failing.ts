@@ -1,11 +1,11 @@
-/** A run of a lesson in which something goes wrong. */
+/** Search for a lesson's failing run. */
 import { runner } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 
 const SEEDS = Array.from({ length: 60 }, (_, place) => place + 1);
 
-/** Of the first variant that has one: with the lesson's seed, or the first that does. */
+/** Returns a failing run of the first variant that has one. Tries the lesson's seed first. */
 export function firstFailing(scenario: Scenario): RunSpec | null {
   const { id, seed: own, variants } = scenario.lesson;
   for (const { id: variant, expect } of variants) {

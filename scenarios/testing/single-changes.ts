@@ -1,6 +1,6 @@
 /**
- * Every single change that a hand can make to a run with some tools: each message, each timer while
- * it runs, and each node just after each of its events.
+ * Enumeration of every single edit that a tool can make to a run: to each message, to each timer
+ * while it is pending, and to each node just after each of its events.
  */
 import { ms, type Micros } from '../../sim-core/base/time.ts';
 import { run } from '../../sim-core/run/run.ts';
@@ -8,13 +8,13 @@ import type { Scenario } from '../../sim-core/run/scenario.ts';
 import type { Intervention, MessageName, RunSpec, TimerName } from '../../sim-core/run/spec.ts';
 import type { ToolId } from '../../sim-core/teaching/challenge.ts';
 
-/** One deed: all that it takes. */
+/** The interventions that make up one player action. */
 export type Change = readonly Intervention[];
 
-/** For how long a node is away, where its player says so. */
+/** Pause durations that a player can choose. */
 const WHILES = [50, 200, 600].map(ms);
 
-/** In steps of 10 ms, as the page has them. */
+/** Delays in steps of 10 ms, as on the page. */
 const DELAYS = Array.from({ length: 10 }, (_, step) => ms(10 * (step + 1)));
 
 export function singleChanges(scenario: Scenario, spec: RunSpec, tool: ToolId): readonly Change[] {
@@ -51,11 +51,11 @@ function away(node: string, at: Micros, by: Micros, [begin, end]: Ends): Change 
 
 interface Heard {
   readonly messages: MessageName[];
-  /** Timers at each millisecond while they run. */
+  /** Each timer at every millisecond while it is pending. */
   readonly running: { readonly timer: TimerName; readonly at: Micros }[];
-  /** Timers of two nodes that run at one time. */
+  /** Pairs of timers on different nodes that are pending at the same time. */
   readonly pairs: (readonly [TimerName, TimerName])[];
-  /** Just after each event of a node. */
+  /** The times just after each event of each node. */
   readonly moments: { readonly node: string; readonly at: Micros }[];
 }
 
@@ -68,12 +68,12 @@ function hear(scenario: Scenario, spec: RunSpec): Heard {
     if (!timer) return;
     for (let at = since + ms(1); at < until; at += ms(1)) heard.running.push({ timer, at });
   };
-  const struck = new Set<string>();
+  const visited = new Set<string>();
   const { ends } = run(scenario, spec, {
     recorder: {
       event({ kind, at, node, part, peer, peerPart: key, type, n, copy }) {
-        if (node !== '' && !struck.has(`${at} ${node}`)) heard.moments.push({ node, at: at + 1 });
-        struck.add(`${at} ${node}`);
+        if (node !== '' && !visited.has(`${at} ${node}`)) heard.moments.push({ node, at: at + 1 });
+        visited.add(`${at} ${node}`);
         if (kind === 'send') heard.messages.push({ from: node, to: peer, type, n, copy });
         if (!kind.startsWith('timer')) return;
         const slot = [node, part, type, key].join();

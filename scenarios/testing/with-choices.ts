@@ -1,4 +1,4 @@
-/** For tests: the counter with a choice among its parameters, and a table of what comes of it. */
+/** Test fixture: the counter lesson with a choice parameter and an outcome table. */
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import { scenario as counter } from '../store/counter/scenario.ts';
 

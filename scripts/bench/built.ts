@@ -1,6 +1,6 @@
 /**
- * The page as it is published: how much a visit loads, and how soon a link is a picture; as it is,
- * and with a hundred lessons more.
+ * Page load benchmark: download size, and time from opening a link to the first diagram. It
+ * measures the production build as it is, and with 100 more lessons.
  */
 import type { Browser, BrowserContext } from '@playwright/test';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { weightsOf } from './weights.ts';
 const LINK = '#/store/put-versus-update?seed=1';
 const VISITS = 7;
 
-/** A page without anything: what the browser itself takes. */
+/** An empty page, which measures the browser's own overhead. */
 const EMPTY = 'empty.html';
 
 export async function* benchBuilt(browser: Browser): AsyncIterable<Figures> {
@@ -41,7 +41,7 @@ async function benchPage(browser: Browser, root: string, name: string): Promise<
   }
 }
 
-/** In a process of its own: a server in this one has made it a place for development. */
+/** Builds in a child process, because a dev server has put this process in development mode. */
 async function buildInto(outDir: string, cwd: string): Promise<void> {
   const args = ['build', '--outDir', outDir, '--emptyOutDir', '--manifest', '--logLevel', 'error'];
   const env = { NODE_ENV: 'production' };
@@ -50,7 +50,7 @@ async function buildInto(outDir: string, cwd: string): Promise<void> {
   writeFileSync(join(outDir, EMPTY), '<!doctype html><title>Empty</title><body data-idle></body>');
 }
 
-/** With a warm cache, as for somebody who has been here before. */
+/** Measures with a warm cache, as for a returning user. */
 async function linkToPicture(browser: Browser, outDir: string): Promise<Figures> {
   const server = await preview({
     root: ROOT,
@@ -81,7 +81,7 @@ async function linkToPicture(browser: Browser, outDir: string): Promise<Figures>
 }
 
 interface Visit {
-  /** When the diagram was drawn, and when nothing moved any more, in milliseconds. */
+  /** Milliseconds until the diagram was drawn, and until the page was idle. */
   readonly picture: number;
   readonly rest: number;
 }
@@ -102,8 +102,8 @@ async function visited(context: BrowserContext, address: string): Promise<Visit>
 }
 
 /**
- * In the page: marks the frame after the diagram has its canvas. No function in it has a name: tsx
- * would keep it with a helper that the page has not got.
+ * Runs in the page and marks the first frame after the diagram has its canvas. It contains no named
+ * functions, because tsx would wrap them in a helper that the page lacks.
  */
 function noteFirstPicture(): void {
   new MutationObserver((_, watch) => {

@@ -1,6 +1,7 @@
 /**
- * The CPU time of the slowest first grading of a challenge. A solution is the worst case: it is
- * tried on every seed and in every order. A challenge that is played by hand costs one run.
+ * Grading benchmark: CPU time of the slowest first grading of a challenge. A solution is the worst
+ * case, because it is tried on every seed and in every order. A manually played challenge costs one
+ * run.
  */
 import { everyChallenge } from '../../scenarios/challenges/load.ts';
 import { gradeAttempt } from '../../sim-core/teaching/grade.ts';
@@ -36,7 +37,7 @@ const seconds = (await everyChallenge()).map((challenge) => {
   const elapsed = cpuStopwatch();
   const graded = gradeAttempt([challenge], { challenge: id, ...attempt });
   if (!graded.ok || (play.by !== 'hand' && !graded.value.solved)) {
-    throw new Error(`The bench needs a solution of ${id}.`);
+    throw new Error(`The benchmark needs a solution for ${id}.`);
   }
   return elapsed();
 });

@@ -1,7 +1,7 @@
 /**
- * How long a history takes to judge: clients by operations, of one register. Values come again and
- * again and it is unknown when an operation took effect, so that the search itself has to find an
- * order, unless a name says otherwise.
+ * Linearizability benchmark on single-register histories, named `<operations>x<clients>`. Unless
+ * the name says otherwise, values repeat and linearization points are unknown, so the checker has
+ * to search for an order.
  */
 import type { HistoryOperation } from '../../sim-core/checkers/history.ts';
 import {
@@ -14,7 +14,7 @@ import { crowd, misread, withoutPoints } from './crowd.ts';
 import { median, printFigures } from './figure.ts';
 
 const ROUNDS = 15;
-/** Of rounds that warm up: the compiler is through by then. */
+/** Total warm-up time, enough for the JIT compiler to finish. */
 const WARM_MILLISECONDS = 600;
 const REGISTER = anyModel(register);
 
@@ -22,7 +22,7 @@ const thousand = withoutPoints(crowd({ operations: 1000, clients: 10 }));
 const tenThousand = crowd({ operations: 10_000, clients: 5 });
 const unique = withoutPoints(crowd({ operations: 1000, clients: 10, values: 'unique' }));
 const crashed = withoutPoints(crowd({ operations: 1000, clients: 10, crashes: 10 }));
-// Twenty in flight, most of the time, and near the end a read of what was there at first.
+// About 20 concurrent operations, and a read of the initial value near the end.
 const dense = misread(withoutPoints(crowd({ operations: 1000, clients: 20 })), 950, null);
 
 measure('1000x10', 'linearizable', thousand);
@@ -33,7 +33,7 @@ measure('10000x5.witness', 'linearizable', tenThousand);
 measure('1000x10.crashed', 'linearizable', crashed);
 measure('1000x20.budget', 'unknown', dense);
 
-/** The median of some rounds, after some that warm up. A wrong answer has no speed. */
+/** Prints the median time after warm-up. Throws if the checker's result is wrong. */
 function measure(
   name: string,
   expected: Linearizability['answer'],

@@ -1,6 +1,6 @@
 /**
- * The page as it will be with many more lessons: the sources beside a family of generated copies.
- * What a visit costs must not grow with them.
+ * A copy of the sources with an extra family of generated lessons. The cost of loading the page
+ * must not grow with the number of lessons.
  */
 import { cpSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -20,7 +20,7 @@ const NEEDED = [
 ];
 const SETTINGS = ['package.json', 'tsconfig.json', 'tsconfig.base.json', '.oxfmtrc.json'];
 
-/** @returns a folder that `vite build` builds; it is the caller's to remove */
+/** @returns a folder that `vite build` can build. The caller must remove it. */
 export async function withCopies(): Promise<string> {
   const root = mkdtempSync(join(tmpdir(), 'lightcone-copies-'));
   for (const name of [...NEEDED, ...SETTINGS]) {
@@ -38,7 +38,7 @@ export async function withCopies(): Promise<string> {
   return root;
 }
 
-const FAMILY = `/** Lessons again, under other names: to see what many of them cost. */
+const FAMILY = `/** Copies of lessons under other names, to measure the cost of many lessons. */
 import type { Family } from '../../sim-core/run/family.ts';
 import { FAMILY as kvs } from '../kvs/family.ts';
 import { FAMILY as raft } from '../raft/family.ts';
@@ -57,7 +57,7 @@ export const FAMILY: Family = {
 };
 `;
 
-const SCENARIOS = `/** Nobody runs them here. */
+const SCENARIOS = `/** The copies are never run. */
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 
 export const SCENARIOS: readonly Scenario[] = [];

@@ -1,6 +1,6 @@
 /**
- * Histories of a crowd: clients that read and write one register at moments that a seed decides. At
- * every moment an operation begins, takes effect or ends.
+ * Random register histories. Clients read and write one register at seeded random times. At each
+ * time step one operation is invoked, takes effect or completes.
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import { keyedLuck } from '../../sim-core/base/luck.ts';
@@ -9,15 +9,15 @@ import type { HistoryOperation } from '../../sim-core/checkers/history.ts';
 export interface Crowd {
   readonly operations: number;
   readonly clients: number;
-  /** How often a value is written: once, or one of five again and again. */
+  /** `unique` writes each value once. `few` repeats five values. */
   readonly values?: 'unique' | 'few';
-  /** So many writes, the first ones, have an unknown outcome. */
+  /** Number of initial writes whose outcome is unknown. */
   readonly crashes?: number;
 }
 
 const VALUES = 5;
 
-/** What really happened: there is an order, and every operation knows its point in it. */
+/** Generates a linearizable history in which every operation has its linearization point. */
 export function crowd({ operations, clients, values, crashes = 0 }: Crowd): HistoryOperation[] {
   const all = Array.from({ length: clients }, (_, number) => clientNamed(`C${number}`));
   const history: HistoryOperation[] = [];
@@ -43,12 +43,12 @@ export function crowd({ operations, clients, values, crashes = 0 }: Crowd): Hist
   return history;
 }
 
-/** As a history from elsewhere: without the moments at which operations took effect. */
+/** Removes the linearization points, as in an imported history. */
 export function withoutPoints(history: readonly HistoryOperation[]): HistoryOperation[] {
   return history.map((operation) => ({ ...operation, point: -1 }));
 }
 
-/** The first read from this place on has another answer. */
+/** Changes the result of the first read at or after an index. */
 export function misread(
   history: readonly HistoryOperation[],
   from: number,
@@ -89,7 +89,7 @@ function begin(client: Client, moment: number, values: Crowd['values']): History
   return client.doing;
 }
 
-/** After an unknown outcome the client goes on as a new process. */
+/** After an unknown outcome, the client continues as a new process. */
 function end(client: Client, operation: HistoryOperation, moment: number | null): void {
   client.doing = null;
   if (moment === null) client.process++;

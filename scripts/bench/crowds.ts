@@ -1,11 +1,13 @@
 /**
- * How fast the kernel is where there are many nodes: a worker pool with 100 clients over ZeroMQ's
- * sockets, a ring of 50 members with 10 000 jobs that is resized, FlowKit with 50 clients and 200
- * queries, and a master that gathers the answers of 200 workers in each of 100 rounds; beside them,
- * in turns, Raft, at rest and with as many clients as the pool.
+ * Kernel benchmark with many nodes. The workloads are:
+ * - a ZeroMQ worker pool with 100 clients
+ * - a ring of 50 members with 10,000 jobs, which is resized
+ * - FlowKit with 50 clients and 200 queries
+ * - a master that gathers replies from 200 workers in each of 100 rounds
+ * - as baselines, Raft when idle and with as many clients as the pool
  *
- * An event is one of the run, as its trace would have it: between two messages a program calls its
- * socket and is called back, and that is what these runs are made of.
+ * Every trace event counts here, because these runs consist mostly of socket calls and callbacks
+ * between messages.
  */
 import { keyedLuck } from '../../sim-core/base/luck.ts';
 import type { Range } from '../../sim-core/base/integers.ts';
@@ -64,7 +66,7 @@ export function crowdFigures(): Figures {
 
 function runners() {
   return {
-    // Heartbeats, and a command a second: most events change nothing.
+    // Heartbeats and one command per second. Most events change nothing.
     raft: runner(raft(1, { low: seconds(1), high: seconds(1) }), 60),
     busyRaft: runner(raft(CLIENTS, PACE), 1),
     pool: runner(pool(), 4),
@@ -74,7 +76,7 @@ function runners() {
   } satisfies Readonly<Record<string, SeedRunner>>;
 }
 
-/** @param simulated after so many seconds of its own time a run is over */
+/** @param simulated the length of a run in simulated seconds */
 function runner(nodes: readonly NodeSpec[], simulated: number): SeedRunner {
   const stepper = standardStepper();
   const bounds = { ...BOUNDS, bytes: Number.MAX_SAFE_INTEGER };
@@ -97,10 +99,10 @@ function named(letter: string, count: number): readonly string[] {
 }
 
 const CLIENTS = 100;
-/** Between two requests of a client. */
+/** A client's think time between requests. */
 const PACE: Range = { low: ms(1), high: ms(20) };
 
-/** Ten workers, and clients that ask one thing after the other. */
+/** Ten workers, and clients that send one request at a time. */
 function pool(): readonly NodeSpec[] {
   const work = { takes: [{ low: ms(5), high: ms(15) }] };
   return [
@@ -112,7 +114,7 @@ function pool(): readonly NodeSpec[] {
   ];
 }
 
-/** Member i is at hour 12 i of 601, job j at 5 j; the last member comes when half is done. */
+/** Member i is at position 12i of 601 and job j at 5j. The last member joins halfway through. */
 function members(): readonly NodeSpec[] {
   const names = named('M', 50);
   const places = Object.fromEntries(names.map((name, n) => [name, 12 * (n + 1)]));
@@ -127,7 +129,7 @@ function members(): readonly NodeSpec[] {
   });
 }
 
-/** Five threads. Each client stores four queries and waits for each; most need two earlier ones. */
+/** Five threads. Each client stores four queries and waits for each. Most need two earlier ones. */
 function flowKit(): readonly NodeSpec[] {
   const takes = { low: ms(50), high: ms(500) };
   const named = (n: number): string => `Q${n}`;
@@ -153,7 +155,7 @@ function flowKit(): readonly NodeSpec[] {
   ];
 }
 
-/** A round is over when all 200 workers have answered. */
+/** A round ends when all 200 workers have replied. */
 function gathering(rounds: number): readonly NodeSpec[] {
   const workers = named('worker_', 200);
   const round = (number: number) => {

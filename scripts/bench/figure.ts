@@ -1,9 +1,9 @@
-/** Figures of a bench: by name, the number, and the unit in which it is read. */
+/** Benchmark figures: numbers by name. The name includes the unit. */
 import { writeSync } from 'node:fs';
 
 export type Figures = Readonly<Record<string, number>>;
 
-/** The value that a share of all values does not exceed. */
+/** Returns the value that the given fraction of all values does not exceed. */
 export function percentile(values: readonly number[], share: number): number {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? Number.NaN;
@@ -13,12 +13,12 @@ export function median(values: readonly number[]): number {
   return percentile(values, 0.5);
 }
 
-/** Three digits that say something; the rest is noise. */
+/** Rounds to three significant digits. The rest is noise. */
 export function rounded(value: number): number {
   return Number(value.toPrecision(3));
 }
 
-/** Sends figures from a programme to `runProgramme`, as one line of JSON. */
+/** Sends figures from a benchmark program to `runProgram`, as one line of JSON. */
 export function printFigures(figures: Figures): void {
   writeSync(1, `${JSON.stringify(figures)}\n`);
 }

@@ -1,4 +1,4 @@
-/** The kernel's speed and memory use. */
+/** Kernel benchmark: speed and memory use. */
 import { crowdFigures } from './crowds.ts';
 import { printFigures } from './figure.ts';
 import { raftMemoryFigures } from './raft-memory.ts';

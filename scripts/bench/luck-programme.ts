@@ -1,6 +1,7 @@
 /**
- * The pairs of a run of about 300 events, from a cold start; and ten thousand seeds of the slowest
- * lesson on two threads, each of which is this programme again.
+ * Race detection and seed sweep benchmark. It swaps the racing pairs of a run of about 300 events
+ * from a cold start. It then times 10,000 seeds of the slowest lesson on two threads, each of which
+ * runs this file.
  */
 import { once } from 'node:events';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
@@ -13,9 +14,9 @@ import { prepareRun, type Prepared } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';
 import { cpuStopwatch, printFigures, type Figures } from './figure.ts';
 
-/** Of the lessons' runs of 250 to 350 events, the one whose pairs take longest. */
+/** The slowest race detection among the lessons' runs of 250 to 350 events. */
 const RACED = { scenario: 'ring/resize', variant: 'as-written' };
-/** Its runs have some 11 000 events; half of all variants have fewer than 350. */
+/** Its runs have about 11,000 events. Half of all variants have fewer than 350. */
 const SLOWEST = { scenario: 'ring/jobs', variant: 'on-raft' };
 /** Seeds per thread. The warm-up counts once, and the sample is scaled to the remaining seeds. */
 const SEEDS = { all: 5000, warmUp: 100, sample: 400 };

@@ -1,7 +1,7 @@
 /**
- * Runs in the browser: the diagram as the page has it, over a made-up run of any size, turned and
- * dragged like a visitor's wheel would, and beside it a bare canvas. They take turns on one page,
- * so that whatever else the machine does affects them alike.
+ * Browser side of the diagram benchmark. It pans and zooms the real diagram over a synthetic run of
+ * any size, and draws a bare canvas as a baseline. The two alternate on one page, so that
+ * background load affects them equally.
  */
 import { putOff } from './put-off.ts';
 import { onEveryFrame } from '../../app/page/frames.ts';
@@ -14,7 +14,7 @@ import { spansOf } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 
 export interface FrameTimes {
-  /** Milliseconds of our work, frame by frame: input, layout, paint, and what was put off. */
+  /** Milliseconds of work per frame: input, layout, paint and deferred tasks. */
   readonly work: readonly number[];
   /** Milliseconds from one frame to the next. */
   readonly intervals: readonly number[];
@@ -27,17 +27,17 @@ export interface Turns {
 
 declare global {
   var bench: {
-    /** Milliseconds from a trace that has arrived to its picture, several times. */
+    /** Samples the milliseconds from receiving a trace to drawing its diagram. */
     onScreen(events: number): Promise<readonly number[]>;
-    /** Pans and zooms over runs of these sizes, and between them a bare canvas. */
+    /** Pans and zooms over runs of these sizes, alternating with a bare canvas. */
     turns(sizes: readonly number[]): Promise<Turns>;
   };
 }
 
-/** Each takes so many frames before it is the next one's turn. */
+/** Frames per turn. */
 const FRAMES = 70;
 const ROUNDS = 3;
-/** Of each turn these are not counted: another picture has just come. */
+/** Frames to ignore at the start of each turn, while the new diagram settles. */
 const SETTLING = 8;
 const ARRIVALS = 3;
 
@@ -57,7 +57,7 @@ function opened(data: TraceData): MountedRun {
 
 function box(): Element {
   const found = document.querySelector('#timeline');
-  if (!found) throw new Error('The bench page has a box for the diagram.');
+  if (!found) throw new Error('The benchmark page has no container for the diagram.');
   return found;
 }
 
@@ -96,17 +96,14 @@ async function turns(sizes: readonly number[]): Promise<Turns> {
   return { timelines, bare };
 }
 
-/** Lanes that the bare canvas has, as our runs have. */
+/** Lanes on the bare canvas, as many as in the synthetic runs. */
 const LANES = 8;
 
-/**
- * What any canvas costs on this machine: five thousand lines from lane to lane, worked out
- * beforehand.
- */
+/** Baseline cost of a canvas on this machine: 5,000 precomputed lines between lanes. */
 function drawLines(): (frame: number) => void {
   const canvas = document.querySelector<HTMLCanvasElement>('body > canvas');
   const brush = canvas?.getContext('2d');
-  if (!canvas || !brush) throw new Error('The bench page has a canvas.');
+  if (!canvas || !brush) throw new Error('The benchmark page has no canvas.');
   const [width, height] = [1000, 600];
   if (canvas.width !== width) [canvas.width, canvas.height] = [width, height];
   const gap = height / LANES;
@@ -129,8 +126,8 @@ class Times implements FrameTimes {
   readonly intervals: number[] = [];
 
   /**
-   * One turn. Work is what the one frame loop of the page does in a frame, from end to end, and
-   * what is made up for before the next one.
+   * Measures one turn. Work is the whole of the page's frame loop, plus the deferred tasks that run
+   * before the next frame.
    */
   take(edit: (frame: number) => void): Promise<void> {
     return new Promise((resolve) => {
@@ -155,7 +152,7 @@ class Times implements FrameTimes {
   }
 }
 
-/** A task of its own: the drawings of the frame come before it, and so does its layout. */
+/** Runs `act` after the current frame's layout and drawing. */
 function afterThisFrame(act: () => void): void {
   void Promise.resolve().then(act);
 }

@@ -1,11 +1,10 @@
 /**
- * What the page puts off until a frame is over. React does so in tasks of its own, which come by
- * messages; here they are timed, for they are work as much as what is done within the frame. To be
- * imported before React.
+ * Timing of deferred work. React defers work until after a frame by posting messages to a
+ * `MessageChannel`. Those tasks count as work, so this module times them. Import it before React.
  */
 let spent = 0;
 
-/** Milliseconds of such tasks since this was last asked. */
+/** Returns the milliseconds spent in deferred tasks since the last call. */
 export function putOff(): number {
   const before = spent;
   spent = 0;

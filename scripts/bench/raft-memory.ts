@@ -1,6 +1,6 @@
 /**
- * How much the heap grows while five Raft servers take ten commands and reads a second, with
- * snapshots and without. Nothing is recorded or judged: a trace and a claim remember the run.
+ * Heap growth of five Raft servers under ten commands and reads per second, with and without
+ * snapshots. Traces and claims are off, because they would retain the run.
  */
 import { getHeapSpaceStatistics } from 'node:v8';
 import { keyedLuck } from '../../sim-core/base/luck.ts';
@@ -17,7 +17,7 @@ import {
 } from '../../sim-core/protocols/raft/index.ts';
 import type { Figures } from './figure.ts';
 
-/** In simulated seconds: the heap is weighed at both. */
+/** The simulated seconds at which the heap is measured. */
 const [FROM, UNTIL] = [1200, 3000];
 
 /** Needs `--expose-gc`. */
@@ -54,13 +54,13 @@ function growthWith(compaction: Pick<RaftOptions, 'snapshotAfter'>): number {
   return (after - before) / (UNTIL - FROM);
 }
 
-/** In bytes, without compiled code: that goes on growing for a while, whatever runs. */
+/** Returns the heap size in bytes without compiled code, which grows for a while in any program. */
 function dataOnHeap(): number {
   const spaces = getHeapSpaceStatistics().filter(({ space_name }) => !space_name.includes('code'));
   return spaces.reduce((sum, { space_used_size }) => sum + space_used_size, 0);
 }
 
-/** With the parts that keep something for each round and each client: leases, and sessions. */
+/** Enables leases and sessions, which keep state per round and per client. */
 function nodesWith(compaction: Pick<RaftOptions, 'snapshotAfter'>) {
   const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
   const options: RaftOptions = {

@@ -20,10 +20,10 @@ import { reducerStepper } from './raft-reducer.ts';
 
 const bare = { appendsNoOp: false, sessions: false, persistsVotes: false };
 
-describe('the reducer does what the chart does, step by step,', () => {
+describe('the reducer matches the state machine at every step', () => {
   it.each<[string, Partial<RaftOptions>]>([
-    ['after Figure 2', {}],
-    ['with a leader that listens for its quorum', { stepsDownWithoutQuorum: true }],
+    ['as in Figure 2', {}],
+    ['with CheckQuorum', { stepsDownWithoutQuorum: true }],
     ['without no-op, sessions or saved votes', bare],
   ])('%s', (_, options) => {
     const servers = ['S1', 'S2', 'S3'];
@@ -42,7 +42,7 @@ describe('the reducer does what the chart does, step by step,', () => {
   });
 });
 
-it('a run with the reducer has the fingerprint of the run with the chart', () => {
+it('the reducer and the state machine give the same fingerprint', () => {
   for (let seed = 1; seed <= 20; seed++) {
     const [charts, reduced] = [standardStepper(), reducerStepper(options)].map((stepper) => {
       const fingerprint = recordFingerprint();
@@ -68,7 +68,7 @@ const options: RaftOptions = {
   machine: counter(),
 };
 
-/** Losses, doubles, a crash, a wall: whatever makes a server do something else. */
+/** Loss, duplication, a crash and a partition, to exercise the servers' other paths. */
 const stormy: Omit<WorldSpec, 'choices' | 'stepper' | 'recorder'> = {
   nodes: [
     ...servers.map((name) => raftServer(name, options)),
@@ -99,7 +99,7 @@ const stormy: Omit<WorldSpec, 'choices' | 'stepper' | 'recorder'> = {
   ends: ms(4000),
 };
 
-/** The same stepper; what each step leaves and asks is written down. */
+/** Wraps a stepper and logs the state and effects of each step. */
 function noting(stepper: Stepper, lines: string[]): Stepper {
   const note = (stepped: ReturnType<Stepper['step']>) => {
     const effects = stepped.effects.map(({ type, ...rest }) => [

@@ -1,7 +1,7 @@
 /**
- * The Raft server once more, as the plain function that one would write by hand: the same rules,
- * the same effects in the same order, no chart. The bench runs it on the same kernel, to tell how
- * far charts are from what is possible. A run with it has the same fingerprint.
+ * Raft server as a hand-written reducer, with the same rules and the same effects in the same
+ * order. The benchmark runs it on the same kernel to measure the overhead of state machines. Its
+ * runs have the same fingerprints.
  */
 import type { Effect } from '../../sim-core/kernel/effects.ts';
 import type { Fact } from '../../sim-core/kernel/facts.ts';
@@ -30,7 +30,7 @@ import { initialServer } from '../../sim-core/protocols/raft/server.machine.ts';
 import type { Server } from '../../sim-core/protocols/raft/server.ts';
 import type { Settings } from '../../sim-core/protocols/raft/settings.ts';
 
-/** Steps Raft servers by hand, with these options, and every other chart as a chart. */
+/** Steps Raft servers with the reducer, and all other state machines with the standard stepper. */
 export function reducerStepper(options: RaftOptions): Stepper {
   const settings = settingsOf(options);
   const charts = standardStepper();
@@ -48,7 +48,7 @@ function isRaft({ id }: Parameters<Stepper['start']>[0]): boolean {
 
 type Role = 'follower' | 'candidate' | 'leader';
 
-/** What the kernel reads of a chart's state, and nothing else of one. */
+/** The subset of an XState snapshot that the kernel reads. */
 class State {
   readonly value: Role;
   readonly context: Server;
@@ -68,7 +68,7 @@ class State {
   }
 }
 
-/** A step while it is made. */
+/** A step in progress. */
 interface Making {
   readonly settings: Settings;
   readonly effects: Effect[];
@@ -93,7 +93,7 @@ function step(settings: Settings, before: ChartState, input: Input): Stepped {
   return { state: after, effects: making.effects };
 }
 
-/** The bench's kernel is given a state that only looks like one. */
+/** Casts a state to the snapshot type that the kernel expects. */
 function asChart(made: State): ChartState {
   return made as unknown as ChartState;
 }
@@ -288,7 +288,7 @@ function send({ effects, server }: Making): void {
   effects.push({ type: 'send', params: replication.appendEntries(server) });
 }
 
-// What a chart's words do.
+// Equivalents of the state machine's actions.
 
 function change(making: Making, fields: Partial<Server>): void {
   making.server = { ...making.server, ...fields };

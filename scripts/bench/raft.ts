@@ -1,8 +1,8 @@
 /**
- * How fast the kernel is on a long run: five Raft servers, heartbeats every 50 ms, elections after
- * 150 to 300 ms, 2 % of all messages lost, one command a simulated second. An event is an agenda
- * entry that happened. Beside the charts runs the same protocol as a plain reducer: what is between
- * the two is what the charts cost.
+ * Kernel benchmark on a long run: five Raft servers, heartbeats every 50 ms, election timeouts of
+ * 150 to 300 ms, 2% message loss, and one command per simulated second. An event is an executed
+ * entry of the event queue. The same protocol also runs as a plain reducer, and the difference is
+ * the overhead of state machines.
  */
 import { ratio } from '../../sim-core/base/integers.ts';
 import { keyedLuck } from '../../sim-core/base/luck.ts';
@@ -74,7 +74,7 @@ export function raftFigures(): Figures {
   };
 }
 
-/** Each run is of so many simulated seconds. */
+/** Each run lasts `simulated` seconds. */
 function ways(simulated: number) {
   return {
     standard: unwatched(standardStepper(), simulated),
@@ -115,7 +115,9 @@ function lanes() {
   return nodes.map(nodeInfo);
 }
 
-/** A trace of a million rows: how large it is, and how long one waits for a moment of it. */
+/**
+ * Measures the size of a trace of a million rows, and the time to look up the state at an event.
+ */
 export function traceFigures(): Figures {
   const recorder = recordTrace(lanes());
   const how = { seed: 1, stepper: standardStepper(), simulated: 3600, events: ROWS };

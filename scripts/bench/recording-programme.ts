@@ -1,4 +1,4 @@
-/** The cost of reading a recording, and of judging histories, of about the maximum size. */
+/** Benchmark of reading a recording, and of checking histories, of about the maximum size. */
 import { JUDGE_LARGE } from '../../sim-core/testing/large-histories.ts';
 import { largeRecording, opened } from '../../sim-core/testing/recording-file.ts';
 import { cpuStopwatch, printFigures } from './figure.ts';

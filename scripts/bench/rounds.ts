@@ -1,13 +1,15 @@
-/** Speeds, measured in turns: a busy moment of the machine slows all of them alike. */
+/**
+ * Interleaved speed measurement. Runners alternate, so that background load affects all equally.
+ */
 import { median } from './figure.ts';
 
-/** Runs a seed; gives the number of agenda entries that happened. */
+/** Runs a seed and returns the number of event queue entries executed. */
 export type SeedRunner = (seed: number) => number;
 
 const ROUNDS = 5;
 const ROUND_MILLISECONDS = 400;
 
-/** Agenda entries a second, by name of the runner: the median of some rounds. */
+/** Returns each runner's median events per second over several rounds. */
 export function inTurn<Name extends string>(
   ways: Readonly<Record<Name, SeedRunner>>,
   rounds = ROUNDS,

@@ -1,6 +1,6 @@
 /**
- * Runs `<name>-programme.ts` in a process of its own, bundled as the published code is, and yields
- * its figures as it prints them with `printFigures`.
+ * Runs `<name>-program.ts` in a child process, bundled like the published code, and yields the
+ * figures that it prints with `printFigures`.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -14,8 +14,8 @@ import type { Figures } from './figure.ts';
 export async function* runProgramme(name: string): AsyncIterable<Figures> {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-bench-'));
   try {
-    const script = join(folder, 'programme.mjs');
-    writeFileSync(script, await bundle(`scripts/bench/${name}-programme.ts`, 'es'));
+    const script = join(folder, 'program.mjs');
+    writeFileSync(script, await bundle(`scripts/bench/${name}-program.ts`, 'es'));
     const child = spawn(process.execPath, ['--expose-gc', script], {
       env: { ...process.env, NODE_ENV: 'production' },
       stdio: ['ignore', 'pipe', 'inherit'],

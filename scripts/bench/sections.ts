@@ -1,4 +1,4 @@
-/** The sections of the bench. Each takes one to three minutes on two idle cores. */
+/** Benchmark sections. Each takes one to three minutes on two idle cores. */
 import { chromium } from '@playwright/test';
 import { BROWSER_ARGS, findBrowser } from '../browser.ts';
 import { benchBuilt } from './built.ts';
@@ -21,7 +21,7 @@ export const SECTIONS: Readonly<Record<string, () => AsyncIterable<Figures>>> = 
   async *explore() {
     yield* runProgramme('states');
     yield* runProgramme('shrink');
-    yield* runProgramme('luck');
+    yield* runProgramme('seeds');
   },
   async *page() {
     yield* runProgramme('layout');
@@ -31,8 +31,8 @@ export const SECTIONS: Readonly<Record<string, () => AsyncIterable<Figures>>> = 
 
 async function* benchInBrowser(): AsyncIterable<Figures> {
   const { path, sentence } = await findBrowser();
-  // Beside the numbers, never among them.
-  process.stderr.write(`${sentence.replace('Browser tests', 'Measurements in a browser')}\n`);
+  // Use stderr, so that stdout has only figures.
+  process.stderr.write(`${sentence.replace('Browser tests', 'Browser benchmarks')}\n`);
   if (path === null) {
     process.exitCode = 1;
     return;

@@ -1,6 +1,6 @@
 /**
- * Shrinks the failing run of every lesson, as the page does. Two threads share the lessons; the
- * second is this programme again. The first lesson meets a compiler that has seen nothing yet.
+ * Shrinking benchmark. It shrinks the failing run of every lesson, as the page does. Two threads
+ * share the lessons, and both run this file. The first lesson runs with a cold JIT compiler.
  */
 import { once } from 'node:events';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
@@ -15,7 +15,7 @@ interface Timing {
   readonly steps: number;
 }
 
-/** The longest run, the one that is hardest to find again, and the one whose nodes cost most. */
+/** The longest run, the hardest to reproduce, and the one with the most expensive nodes. */
 const SLOWEST = ['raft/figure-8', 'raft/partial-partition', 'store/ring-lookup'];
 
 if (isMainThread) {

@@ -1,6 +1,6 @@
 /**
- * How fast the search goes through states, on one thread. Each search is timed from building its
- * charts to its report, and remembers nothing of the one before. A wrong answer has no speed.
+ * Model checking benchmark, on one thread. Each search is timed from building its state machines to
+ * its report, and shares nothing with the previous one. A wrong result throws.
  */
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { MODELS } from '../../scenarios/models/all.ts';
@@ -14,7 +14,7 @@ import { cpuStopwatch, median, printFigures, type Figures } from './figure.ts';
 
 const ROUNDS = 7;
 
-/** Within so long the shortest failing run is to be there. */
+/** Time limit for finding a minimal counterexample. */
 const PATIENCE_SECONDS = 2;
 
 printFigures(allStates('election', election, 3));
@@ -23,7 +23,7 @@ printFigures(allStates('paxos2x3', paxos, 3));
 for (const model of MODELS) printFigures(Object.fromEntries(shortestRuns(model)));
 printFigures(lessonsRaces());
 
-/** `firstSeconds`: before the compiler has seen this model; else the median of some rounds. */
+/** `firstSeconds` is measured with a cold JIT compiler. The other times are medians. */
 function allStates(name: string, model: Model, size: number): Figures {
   let states = 0;
   const round = () => {
@@ -53,9 +53,8 @@ function shortestRuns(model: Model): (readonly [name: string, seconds: number])[
 }
 
 /**
- * Every claim that a lesson expects to be violated, where a smallest configuration has it: how many
- * runs are found in time, how many searches are not over by then, how many end without one, and
- * the slowest that found one.
+ * Searches for every violation that a lesson expects in its minimal model. Reports how many
+ * searches find one in time, time out, or end without one, and the slowest successful search.
  */
 function lessonsRaces(): Figures {
   const races = SCENARIOS.flatMap(racesIn);

@@ -1,6 +1,6 @@
 /**
- * How fast the kernel is on tiny runs: `store/put-versus-update` over seed after seed, the cost of
- * starting a world included. An event is an agenda entry that happened.
+ * Kernel benchmark on tiny runs: `store/put-versus-update` over many seeds, including start-up
+ * cost. An event is an executed entry of the event queue.
  */
 import { keyedLuck } from '../../sim-core/base/luck.ts';
 import { referenceStepper, standardStepper, type Stepper } from '../../sim-core/kernel/stepper.ts';
@@ -38,7 +38,7 @@ function unwatched(stepper: Stepper): SeedRunner {
     runWorld({ ...fixed, choices: keyedLuck(seed), stepper, recorder: null }).happened;
 }
 
-/** As the page runs it: with its trace, its fingerprint and its claims. */
+/** Runs as the page does, with a trace, a fingerprint and claims. */
 function recorded(seed: number): number {
   return run(putVersusUpdate, { ...SPEC, seed }, { record: true }).happened;
 }

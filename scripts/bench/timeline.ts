@@ -1,6 +1,6 @@
 /**
- * How long a frame of the timeline takes, and how soon a trace is a picture, in a headless browser
- * on a page of our own, built as the page is that we publish.
+ * Diagram benchmark: frame times, and the time from a trace to its diagram. It runs in a headless
+ * browser, on a test page that is built like the production page.
  */
 import type { Browser, Page } from '@playwright/test';
 import { mkdtempSync, rmSync } from 'node:fs';

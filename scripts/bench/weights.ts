@@ -1,4 +1,4 @@
-/** What a visit loads of a built page, by its manifest. Kilobytes are thousands of bytes, gzip. */
+/** Download sizes of a built page, from its manifest. A kilobyte is 1,000 gzipped bytes. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';

@@ -1,6 +1,6 @@
 /**
- * Where time goes: the share of each folder of the engine, of XState and of collecting garbage in
- * what some work costs. Sampled by V8 while the work is done again and again.
+ * CPU profile: the fraction of time spent in each engine folder, in XState and in garbage
+ * collection. V8 samples the stack while the work is repeated.
  */
 import { readFileSync } from 'node:fs';
 import { Session, type Profiler, type Runtime } from 'node:inspector';
@@ -19,7 +19,7 @@ export function whereTimeGoes(name: string, work: () => void): Figures {
   let profile: Profiler.Profile | null = null;
   session.post('Profiler.stop', (_error, result) => void (profile = result.profile));
   session.disconnect();
-  if (profile === null) throw new Error('The profiler of Node answers at once.');
+  if (profile === null) throw new Error("Node's profiler did not respond synchronously.");
   return sharesOf(profile, name);
 }
 
@@ -42,7 +42,7 @@ function folderOf(frame: Runtime.CallFrame, folderAt: (line: number) => string):
   return frame.url === '' ? 'other' : folderAt(frame.lineNumber);
 }
 
-/** The bundle says before each module's lines where they came from. */
+/** Maps bundle lines to folders, using the path comment that precedes each module. */
 function foldersByLine(): (line: number) => string {
   const folders: string[] = [];
   let folder = 'other';

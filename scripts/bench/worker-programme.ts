@@ -1,6 +1,6 @@
 /**
- * What `benchWorker` runs in a worker, of a browser or of Node: all states of Raft's election of
- * three, searched in pieces as the page has it done, once for each message.
+ * Worker script of `benchWorker`, for a browser or Node. For each message it model checks a
+ * three-server Raft election, in chunks as the page does.
  */
 import { inPieces, STATES_AT_ONCE } from '../../app/worker/pieces.ts';
 import { BYTES_IN_A_TAB } from '../../app/worker/search-messages.ts';
@@ -13,7 +13,7 @@ interface Port {
   addEventListener(type: 'message', listener: () => void): void;
 }
 
-/** Posts reports, and in the end a number: the distinct states of a second. */
+/** Posts the reports, and then the number of distinct states per second. */
 export function serve(port: Port): void {
   port.addEventListener('message', () => {
     port.postMessage(electionSpeed((report) => port.postMessage(report)));
@@ -21,8 +21,8 @@ export function serve(port: Port): void {
 }
 
 /**
- * Distinct states a second, from building the charts to the last report.
- * @param tell is given the report of each piece
+ * Returns distinct states per second, from building the state machines to the last report.
+ * @param tell receives the report of each chunk
  */
 function electionSpeed(tell: (report: SearchReport) => void): number {
   const began = performance.now();
@@ -30,6 +30,6 @@ function electionSpeed(tell: (report: SearchReport) => void): number {
   const search = searchStates(config, { mostBytes: BYTES_IN_A_TAB });
   for (const _ of inPieces(() => search.advance(STATES_AT_ONCE))) tell(search.report());
   const { reach, states } = search.report();
-  if (reach !== 'all') throw new Error('The search should come to its end.');
+  if (reach !== 'all') throw new Error('The search did not finish.');
   return (1000 * states) / (performance.now() - began);
 }

@@ -1,6 +1,6 @@
 /**
- * How fast a search is in a browser's worker, beside Node. Both run the same script and take turns,
- * so that whatever else the machine does affects them alike.
+ * Model checking speed in a browser worker, compared with Node. Both run the same script and
+ * alternate, so that background load affects them equally.
  */
 import type { Browser } from '@playwright/test';
 import { Worker as Thread } from 'node:worker_threads';
@@ -9,7 +9,7 @@ import { median, type Figures } from './figure.ts';
 
 const ROUNDS = 5;
 
-/** `first`: in a worker that has just begun, as every search of the page is. */
+/** `first` is the first search in a new worker, which is how the page runs every search. */
 export async function benchWorker(browser: Browser): Promise<Figures> {
   const script = await bundle('scripts/bench/worker-programme.ts', 'iife');
   const page = await browser.newPage();
@@ -33,7 +33,7 @@ export async function benchWorker(browser: Browser): Promise<Figures> {
   return Object.fromEntries(figures);
 }
 
-/** Distinct states a second, of two searches in one worker. */
+/** Distinct states per second of two consecutive searches in one worker. */
 type Speeds = readonly number[];
 
 async function inNode(script: string): Promise<Speeds> {
@@ -49,7 +49,7 @@ async function inNode(script: string): Promise<Speeds> {
   return speeds;
 }
 
-/** In the page. No function in it has a name: tsx would keep it with a helper that is not there. */
+/** Runs in the page. It has no named functions, because tsx would wrap them in a missing helper. */
 async function inPage(script: string): Promise<Speeds> {
   const worker = new Worker(URL.createObjectURL(new Blob([script, '\nbundle.serve(self);'])));
   const speeds: number[] = [];

@@ -1,4 +1,4 @@
-/** Two engines of which one is wrong: the run is named, and the event. */
+/** Engine comparison reports the run and the event at which two engines diverge. */
 import { expect, it } from 'vitest';
 import { run } from '../../sim-core/run/run.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
@@ -11,7 +11,7 @@ import { catalogueRuns } from './specs.ts';
 const scenario = SCENARIOS[0]!;
 const specs = catalogueRuns([scenario])[0]!.specs.slice(0, 3);
 
-/** @param lie what it makes of every event */
+/** @param lie alters each event */
 function engine(name: string, lie: (event: TraceEvent) => TraceEvent): Engine {
   return {
     name,
@@ -48,15 +48,15 @@ it('names the first event that differs', async () => {
     event.index === first.index ? { ...event, at: (event.at + 1) as TraceEvent['at'] } : event,
   );
   const sentence = await partingOf(specs[0]!, honest, late);
-  expect(sentence).toContain(' is another run in Other than in Node. In Node, at ');
+  expect(sentence).toContain(' runs differently in Other than in Node. In Node, at ');
   expect(sentence).toContain(`${first.node} sends ${first.type} 1 to ${first.peer}`);
 });
 
-it('says so if only the draws differ', async () => {
+it('reports a difference in the random draws alone', async () => {
   const sentence = await partingOf(
     specs[0]!,
     honest,
     engine('Other', (event) => event),
   );
-  expect(sentence).toContain('The events are the same: the draws differ.');
+  expect(sentence).toContain('The events are the same, but the random draws differ.');
 });

@@ -1,4 +1,4 @@
-/** Runs of one spec in two engines: where they differ, and in which event first. */
+/** Comparison of runs between two engines. */
 import {
   differenceSentence,
   firstDifference,
@@ -10,7 +10,7 @@ import { writeLink } from '../../sim-core/run/link.ts';
 import type { Engine } from './engine.ts';
 import type { Fingerprinted } from './specs.ts';
 
-/** The specs whose runs differ. Both lists answer the same specs, in the same order. */
+/** Returns the specs whose runs differ. Both lists must have the same specs in the same order. */
 export function differing(
   one: readonly Fingerprinted[],
   other: readonly Fingerprinted[],
@@ -23,18 +23,18 @@ export function differing(
     .map(({ spec }) => spec);
 }
 
-/** Makes the run again in both, and says where they part. */
+/** Repeats the run in both engines and describes the first event that differs. */
 export async function partingOf(spec: RunSpec, one: Engine, other: Engine): Promise<string> {
   const [here, there] = [await one.events(spec), await other.events(spec)];
   const difference = firstDifference(compared(here), compared(there));
   const link = writeLink({ spec, view: {} });
   const what = difference
     ? differenceSentence(difference, [one.name, other.name])
-    : 'The events are the same: the draws differ.';
-  return `${link} is another run in ${other.name} than in ${one.name}. ${what}`;
+    : 'The events are the same, but the random draws differ.';
+  return `${link} runs differently in ${other.name} than in ${one.name}. ${what}`;
 }
 
-/** A list of events in place of a trace; it has kept no hashes to bisect. */
+/** Wraps a list of events as a comparable run. It has no hashes to bisect. */
 function compared(events: readonly TraceEvent[]): ComparableRun {
   const event = (index: number): TraceEvent => {
     const found = events[index];

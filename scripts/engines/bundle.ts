@@ -1,4 +1,4 @@
-/** The programme as one script, built once and given to every engine: the same bytes to all. */
+/** The test program as one script. It is built once, so that every engine gets the same bytes. */
 import { bundle } from '../bundle.ts';
 
 export function bundleProgramme(): Promise<string> {

@@ -1,32 +1,32 @@
-/** A JavaScript engine that can be asked something, whatever the way that leads into it. */
+/** Common interface to JavaScript engines, independent of how each is driven. */
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Programme } from './programme.ts';
 import type { Fingerprinted } from './specs.ts';
 
-/** An open browser, or Node: it evaluates. */
+/** A running browser or Node context that evaluates expressions. */
 export interface Evaluator {
   readonly version: string;
-  /** The value of an expression that gives a text. Nothing stays but what it puts on the global. */
+  /** Evaluates an expression that yields a string. Only globals persist between calls. */
   evaluate(expression: string): Promise<string>;
   close(): Promise<void>;
 }
 
-/** A way into an engine, before it is tried. */
+/** Starts one kind of engine. */
 export interface EngineLauncher {
   /** "Firefox" */
   readonly name: string;
-  /** Null if there is no such engine on this machine. Throws if there is one and it fails. */
+  /** Returns null if the engine is not installed. Throws if it is installed but fails to start. */
   open(): Promise<OpenedEngine | null>;
 }
 
 export interface OpenedEngine {
   readonly evaluator: Evaluator;
-  /** Where it was found: a path, or whose build it is. */
+  /** The engine's path, or a description of its build. */
   readonly where: string;
 }
 
-/** An engine with the programme in it. */
+/** An engine with the test program loaded. */
 export interface Engine {
   readonly name: string;
   readonly version: string;
@@ -35,17 +35,17 @@ export interface Engine {
   close(): Promise<void>;
 }
 
-/** @param bundle the programme's script */
+/** @param bundle the test program's script */
 export async function loadEngine(
   name: string,
   evaluator: Evaluator,
   bundle: string,
 ): Promise<Engine> {
-  // A function around it, so that every way in takes it as an expression.
+  // Wrap the script in a function, because every driver expects an expression.
   await evaluator.evaluate(`((function () {\n${bundle}\n})(), 'loaded')`);
   const ask = async (method: keyof Programme, argument: unknown): Promise<unknown> => {
     const text = JSON.stringify(JSON.stringify(argument));
-    return JSON.parse(await evaluator.evaluate(`programme.${method}(${text})`));
+    return JSON.parse(await evaluator.evaluate(`program.${method}(${text})`));
   };
   return {
     name,

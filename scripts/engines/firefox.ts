@@ -1,6 +1,6 @@
 /**
- * Firefox: Playwright's own build, else the system's. Playwright cannot drive a Firefox that it has
- * not patched; WebDriver BiDi, which Firefox speaks of itself, can.
+ * Firefox launcher. Uses Playwright's build, or else the system's. Playwright can drive only its
+ * own patched build, so the system's is driven through Firefox's native WebDriver BiDi.
  */
 import { join } from 'node:path';
 import puppeteer from 'puppeteer-core';
@@ -8,7 +8,7 @@ import type { EngineLauncher, OpenedEngine } from './engine.ts';
 import { firstThere, onPath } from './places.ts';
 import { ownFirefox } from './playwright.ts';
 
-/** One answer may take so long: a variant's runs with everything recorded. */
+/** Timeout for one call, which may record all runs of a variant. */
 const PATIENCE_MILLISECONDS = 600_000;
 
 export const firefox: EngineLauncher = {

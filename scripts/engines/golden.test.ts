@@ -20,12 +20,12 @@ it.each([1, 2, SEEDS])('notices a change in seed %i', (seed) => {
   const [before, after] = [rows, changed].map((one) => new Map([['a/b c', printHashes(one)]]));
   expect(describeChanges(before, before)).toEqual([]);
   expect(describeChanges(before, after)).toEqual([
-    expect.stringContaining('a/b c has other fingerprints'),
+    expect.stringContaining('a/b c has different fingerprints'),
   ]);
 });
 
 it('names a variant that was added or removed', () => {
   const [[name], ...others] = stored;
-  expect(describeChanges(stored, new Map(others))).toEqual([`${name} is gone.`]);
+  expect(describeChanges(stored, new Map(others))).toEqual([`${name} was removed.`]);
   expect(describeChanges(new Map(others), stored)).toEqual([`${name} is new.`]);
 });

@@ -66,13 +66,13 @@ export function printFingerprints(table: FingerprintTable): GeneratedFiles {
   );
 }
 
-/** One sentence for each variant that differs. */
+/** Returns one sentence for each variant that differs. */
 export function describeChanges(before: FingerprintTable, after: FingerprintTable): string[] {
   return [...new Set([...before.keys(), ...after.keys()])].flatMap((name) => {
     if (!before.has(name)) return [`${name} is new.`];
-    if (!after.has(name)) return [`${name} is gone.`];
+    if (!after.has(name)) return [`${name} was removed.`];
     if (before.get(name) === after.get(name)) return [];
-    return [`${name} has other fingerprints: its shared links now replay a different run.`];
+    return [`${name} has different fingerprints: its shared links now replay a different run.`];
   });
 }
 

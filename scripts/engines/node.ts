@@ -1,6 +1,6 @@
 /**
- * Node, in a context with nothing in it but the language: that the programme runs there shows that
- * the engine needs no world around it.
+ * Node launcher. It uses an empty VM context with only the language's built-ins, which shows that
+ * the simulator needs no host APIs.
  */
 import { createContext, runInContext } from 'node:vm';
 import type { EngineLauncher } from './engine.ts';
@@ -14,6 +14,6 @@ export const node: EngineLauncher = {
       evaluate: async (expression: string) => String(runInContext(expression, context)),
       close: async () => {},
     };
-    return { evaluator, where: `this one, V8 ${process.versions.v8}` };
+    return { evaluator, where: `this process, V8 ${process.versions.v8}` };
   },
 };

@@ -1,8 +1,8 @@
-/** Where programs are on this machine. */
+/** Lookup of executables on this machine. */
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-/** The first of these that is there, wherever the search path leads; null if none is. */
+/** Returns the path of the first of these programs that is on the PATH, or null. */
 export function onPath(...names: readonly string[]): string | null {
   const folders = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
   return firstThere(names.flatMap((name) => folders.map((folder) => join(folder, name))));

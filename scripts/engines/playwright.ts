@@ -1,4 +1,4 @@
-/** Engines that Playwright drives: Chromium, and its own builds of the other two. */
+/** Engines that Playwright drives: Chromium, and its own builds of Firefox and WebKit. */
 import { chromium, firefox, webkit, type BrowserType } from '@playwright/test';
 import { existsSync } from 'node:fs';
 import { BROWSER_ARGS, findBrowser } from '../browser.ts';
@@ -12,12 +12,12 @@ export const systemChromium: EngineLauncher = {
   },
 };
 
-/** Playwright's own Firefox; null if it was never installed. */
+/** Opens Playwright's Firefox. Returns null if it is not installed. */
 export function ownFirefox(): Promise<OpenedEngine | null> {
   return own(firefox);
 }
 
-/** Playwright's own WebKit; null if it was never installed. */
+/** Opens Playwright's WebKit. Returns null if it is not installed. */
 export function ownWebKit(): Promise<OpenedEngine | null> {
   return own(webkit);
 }

@@ -1,4 +1,4 @@
-/** Programs that run beside us while an engine is asked, and end with it. */
+/** Helper processes that run while an engine is open. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
@@ -10,7 +10,7 @@ export interface Screen {
   readonly display: string;
 }
 
-/** A screen in memory, with a number that no other has: the server chooses and tells it. */
+/** Starts a virtual X display. The server picks an unused display number and reports it. */
 export async function openScreen(xvfb: string): Promise<Screen> {
   const args = ['-displayfd', '3', '-screen', '0', '800x600x24', '-nolisten', 'tcp'];
   const child = spawn(xvfb, args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
@@ -18,7 +18,7 @@ export async function openScreen(xvfb: string): Promise<Screen> {
   return { process: child, display: `:${number}` };
 }
 
-/** A server that takes its port as an argument, on a port that was free a moment ago. */
+/** Starts a server that takes its port as an argument, on a port that was just free. */
 export async function startOnPort(
   program: string,
   args: (port: string) => readonly string[],
@@ -44,7 +44,7 @@ async function firstLine(child: ChildProcess, pipe: Readable): Promise<string> {
   const ended = once(child, 'exit').then(() => null);
   const said = once(pipe.setEncoding('utf8'), 'data').then(([text]) => String(text).trim());
   const line = await Promise.race([said, ended]);
-  if (line === null || line === '') throw new Error(`${child.spawnfile} ended at once.`);
+  if (line === null || line === '') throw new Error(`${child.spawnfile} exited immediately.`);
   return line;
 }
 

@@ -1,6 +1,6 @@
 /**
- * What every engine is given to run: all scenarios, as one script without imports. It says what it
- * has to say as JSON, which every way into a browser can carry.
+ * Test program that every engine runs: all scenarios, as one script without imports. Arguments and
+ * results are JSON strings, which every browser driver supports.
  */
 import { assert } from '../../sim-core/base/assert.ts';
 import { run } from '../../sim-core/run/run.ts';
@@ -30,7 +30,7 @@ const programme: Programme = {
   },
 };
 
-Object.assign(globalThis, { programme });
+Object.assign(globalThis, { program: programme });
 
 function fingerprinted(spec: RunSpec): Fingerprinted {
   const { fingerprint, events } = run(scenarioOf(spec), spec);

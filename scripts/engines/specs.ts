@@ -1,17 +1,17 @@
-/** The runs that every engine must agree on: the catalogue's variants, each over a few seeds. */
+/** The runs that all engines must agree on: every variant, over a few seeds. */
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 
 export const SEEDS = 20;
 
-/** One variant's runs: the seeds 1 to `SEEDS`, all else as usual. */
+/** One variant's runs: seeds 1 to `SEEDS`, with default parameters. */
 export interface VariantRuns {
   readonly scenario: string;
   readonly variant: string;
   readonly specs: readonly RunSpec[];
 }
 
-/** What a run came to; the spec that made it stands beside it. */
+/** A run's spec, fingerprint and event count. */
 export interface Fingerprinted {
   readonly spec: RunSpec;
   readonly fingerprint: string;

@@ -1,11 +1,11 @@
-/** As much of WebDriver (W3C, "WebDriver", 2018) as it takes to evaluate an expression. */
+/** Minimal WebDriver client (W3C, "WebDriver", 2018) that can evaluate an expression. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Evaluator } from './engine.ts';
 
 const PATIENCE_MILLISECONDS = 600_000;
 const START_MILLISECONDS = 20_000;
 
-/** @param address of a driver that is starting or has started */
+/** @param address the URL of a driver that is starting or has started */
 export async function openSession(address: string): Promise<Evaluator> {
   await untilReady(address);
   const timeouts = { script: PATIENCE_MILLISECONDS };

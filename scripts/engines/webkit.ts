@@ -1,6 +1,6 @@
 /**
- * WebKit: Playwright's own build, else WebKitGTK's small browser, driven by its own driver. That
- * one has no headless mode, so it is given a virtual screen.
+ * WebKit launcher. Uses Playwright's build, or else WebKitGTK's MiniBrowser through its WebDriver.
+ * MiniBrowser has no headless mode, so it gets a virtual display.
  */
 import type { ChildProcess } from 'node:child_process';
 import type { EngineLauncher, OpenedEngine } from './engine.ts';
@@ -40,7 +40,7 @@ async function systemWebKit(): Promise<OpenedEngine | null> {
   }
 }
 
-/** WebKit cannot sandbox the superuser's processes, and does not start instead. */
+/** Disables the sandbox for root, because WebKit cannot sandbox root and would not start. */
 function withoutSandbox(): Readonly<Record<string, string>> {
   const isRoot = process.getuid?.() === 0;
   return isRoot ? { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: '1' } : {};

@@ -1,6 +1,6 @@
 /**
- * Every mark of the diagram on a canvas of its own, as the product lays it out and paints it: for
- * the picture tests, and to look at while changing one. `?dark` shows the dark theme.
+ * Gallery of diagram marks, each on its own canvas, with the real layout and painting code. Use it
+ * for screenshot tests and while changing a mark. `?dark` selects the dark theme.
  */
 import { paint } from '../../app/timeline/paint.ts';
 import { palette } from '../../app/canvas/palette.ts';

@@ -1,11 +1,11 @@
-/** A copy of the engine in which mistakes can be made, one at a time, and undone. */
+/** A temporary copy of the sources, in which mutants are applied and undone one at a time. */
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { runCommand, tool } from '../command.ts';
 import type { Edit, Mutant } from './list.ts';
 
-/** What the tests need of the repository. */
+/** The files that the tests need. */
 const COPIED = [
   'sim-core',
   'scenarios',
@@ -19,8 +19,8 @@ const COPIED = [
 
 export interface MutantCopy {
   /**
-   * The first test that notices, or null. Throws if the mistake cannot be made any more, or if the
-   * tests fail without it.
+   * Returns the first test that catches the mutant, or null. Throws if the mutant no longer
+   * applies, or if the tests fail without it.
    */
   caught(mutant: Mutant): Promise<string | null>;
   remove(): void;
@@ -30,14 +30,14 @@ export function copyForMutants(): MutantCopy {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-mutants-'));
   for (const path of COPIED) cpSync(path, join(folder, path), { recursive: true });
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
-  /** Test files that were seen to pass as they are. */
+  /** Test files that are known to pass without a mutant. */
   const passing = new Set<string>();
   return {
     async caught(mutant) {
       const untried = mutant.tests.filter((test) => !passing.has(test));
       if (untried.length > 0) {
         const failed = await firstToFail(folder, untried);
-        if (failed !== null) throw new Error(`fails without any mistake: ${failed}`);
+        if (failed !== null) throw new Error(`fails without a mutant: ${failed}`);
         for (const test of untried) passing.add(test);
       }
       const undo = applyEdits(folder, mutant.edits);

@@ -1,11 +1,11 @@
-/** A mistake can only be planted where its line still stands. */
+/** Every mutant must still apply to the current sources. */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { readMutants } from './list.ts';
 
 const MUTANTS = readMutants();
 
-it('each mutant finds the line that it changes, and only one', () => {
+it('each mutant matches its file exactly once', () => {
   const lost = MUTANTS.flatMap(({ name, edits }) =>
     edits
       .filter(({ file, find }) => readFileSync(file, 'utf8').split(find).length !== 2)

@@ -1,4 +1,4 @@
-/** What was typed after `npm run soak --`, or a sentence about it. */
+/** Command-line options of `npm run soak`. */
 import { asNumber, readArguments, type Arguments } from '../../cli/arguments.ts';
 import { SHARD_OPTIONS, shardingOf, type Sharding } from '../../cli/shard-file.ts';
 import { HIGHEST_SEED } from '../../sim-core/base/luck.ts';
@@ -11,16 +11,16 @@ const STAGES = ['charts', 'states', 'seeds', 'orders', 'walks', 'runs'] as const
 export type StageName = (typeof STAGES)[number];
 
 export interface Asked {
-  /** Null: it is counted, in runs. */
+  /** Duration, or null if the soak has a fixed number of runs. */
   readonly minutes: number | null;
   readonly runs: number;
   readonly seed: number;
-  /** Seeds of every variant that are tried first. */
+  /** Number of seeds to check first for each variant. */
   readonly each: number;
   readonly stages: readonly StageName[];
-  /** Runs with faults of every variant that promises something whatever happens. */
+  /** Number of runs with random faults for each variant whose claims must hold under all faults. */
   readonly struck: number;
-  /** Of these lessons. */
+  /** The lessons that `--faults` applies to. */
   readonly lessons: readonly Scenario[];
   readonly sharding: Sharding | null;
   readonly isJson: boolean;
@@ -29,23 +29,26 @@ export interface Asked {
 const USUAL_MINUTES = 5;
 const USUAL_RUNS = 10_000;
 const MOST_MINUTES = 100_000;
-const MOST = { runs: 100_000_000, seed: HIGHEST_SEED, each: 1_000_000, struck: 1_000_000 };
+const MOST = { runs: 100_000_000, seed: HIGHEST_SEED, each: 1_000_000, faults: 1_000_000 };
 
-/** @param now gives the seed where none is named, unless other machines need the same */
+/** @param now the default seed, unless the run count is fixed and the seed must be reproducible */
 export function readAsked(
   args: readonly string[],
   scenarios: readonly Scenario[],
   now: number,
 ): Result<Asked> {
   const options = ['minutes', 'only', ...Object.keys(MOST), ...SHARD_OPTIONS];
-  const read = readArguments(args, { switches: ['json'], values: options });
+  // `--struck` is the deprecated name of `--faults`.
+  const current = args.map((arg) => arg.replace(/^--struck(?==|$)/, '--faults'));
+  const read = readArguments(current, { switches: ['json'], values: options });
   if (!read.ok) return read;
   const { names, values, switches } = read.value;
   const trouble = troubleWith(read.value);
   if (trouble !== null) return wrong(trouble);
   const number = (option: string, usual: number) => Number(values.get(option) ?? usual);
-  const [struck, each] = [number('struck', 0), number('each', 0)];
-  if (names.length > 0 && struck === 0) return wrong('Only --struck takes names of lessons.');
+  const [struck, each] = [number('faults', 0), number('each', 0)];
+  if (names.length > 0 && struck === 0)
+    return wrong('Lesson names can be used only with --faults.');
   const named = namedLessons(
     names,
     scenarios.map(({ lesson }) => lesson),
@@ -69,7 +72,7 @@ export function readAsked(
   });
 }
 
-/** The first option that only a counted soak takes. */
+/** Returns the first option that requires a fixed number of runs. */
 function countingIn({ values, switches }: Arguments): string | undefined {
   return ['shard', 'runs', 'only', 'json'].find((one) => values.has(one) || switches.has(one));
 }
@@ -82,16 +85,16 @@ function troubleWith(typed: Arguments): string | null {
       return `--${option} should be a whole number from 0 to ${most}.`;
     }
   }
-  if (values.has('struck') && (values.has('only') || values.has('runs'))) {
-    return '--struck makes its own runs and nothing else: it takes neither --only nor --runs.';
+  if (values.has('faults') && (values.has('only') || values.has('runs'))) {
+    return '--faults cannot be combined with --only or --runs.';
   }
   if (!values.has('minutes')) return null;
   const minutes = Number(values.get('minutes'));
   if (!(minutes > 0 && minutes <= MOST_MINUTES)) return '--minutes should be a number above 0.';
   const counting = countingIn(typed);
   if (counting === undefined) return null;
-  const why = 'No two machines come equally far in a minute';
-  return `${why}: with --${counting} the soak is counted, in --runs and not in --minutes.`;
+  const why = 'Machines differ in speed';
+  return `${why}, so --${counting} needs a fixed count. Use --runs instead of --minutes.`;
 }
 
 function stagesOf(only: string | undefined, each: number): Result<readonly StageName[]> {
@@ -101,7 +104,9 @@ function stagesOf(only: string | undefined, each: number): Result<readonly Stage
   const typed = new Set(only.split(','));
   const stages = STAGES.filter((name) => typed.has(name));
   if (stages.length < typed.size) {
-    return wrong(`--only takes some of ${allOf(STAGES)}, with commas between them.`);
+    return wrong(`--only takes a comma-separated list of stages. The stages are ${allOf(STAGES)}.`);
   }
-  return typed.has('seeds') && each === 0 ? wrong('How many seeds? Say --each 200.') : ok(stages);
+  return typed.has('seeds') && each === 0
+    ? wrong('The seeds stage needs a seed count, such as --each 200.')
+    : ok(stages);
 }

@@ -1,6 +1,6 @@
 /**
- * A soak that is counted in tasks, not in minutes: what it finds depends on its seed alone, so it
- * can be shared out among machines. `cli/soak-answer.ts` puts together what they found.
+ * Soak with a fixed number of tasks. Its result depends only on the seed, so it can be sharded
+ * across machines. `cli/soak-answer.ts` merges the shards' results.
  */
 import { isOwn, type Shard } from '../../cli/shard-file.ts';
 import { addCounts, type Counts, type PlannedStage, type Progress } from '../../cli/soak-answer.ts';
@@ -9,16 +9,16 @@ export interface Stage extends PlannedStage {
   readonly tasks: readonly Task[];
 }
 
-/** It needs no other task, and comes to the same on every machine. */
+/** A unit of work that is independent of other tasks and has the same result on every machine. */
 export type Task = () => Done | Promise<Done>;
 
-/** `wrong`: what makes it again, and what is wrong with it. */
+/** On failure, `wrong` says what failed and how to reproduce it. */
 export type Done = { readonly counts: Counts } | { readonly wrong: string };
 
 export interface Watcher {
-  /** Before each task: its place among those of its stage, from 0. */
+  /** Called before each task, with its index in the stage. */
   onTask(stage: Stage, place: number): void;
-  /** After a stage in which all was well. */
+  /** Called after a stage has passed. */
   onStage(stage: Stage, counts: Counts): void;
 }
 
@@ -26,7 +26,7 @@ export function planned({ name, size, sentence }: Stage): PlannedStage {
   return { name, size, sentence };
 }
 
-/** Does a shard's tasks in their order, until one is wrong. */
+/** Runs a shard's tasks in order until one fails. */
 export async function workThrough(
   stages: readonly Stage[],
   shard: Shard,
@@ -56,11 +56,11 @@ export function wrongWords(what: string, how: object): string {
   return `${what}\n${JSON.stringify(how, null, 2)}`;
 }
 
-/** What throws is a finding: it would on any machine, and again at every attempt. */
+/** Treats an exception as a failure, because it would recur on every machine and attempt. */
 async function attempted(task: Task, name: string): Promise<Done> {
   try {
     return await task();
   } catch (error) {
-    return { wrong: wrongWords(name, [`It threw: ${String(error)}`]) };
+    return { wrong: wrongWords(name, [`Uncaught error: ${String(error)}`]) };
   }
 }

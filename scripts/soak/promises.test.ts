@@ -1,4 +1,4 @@
-/** What a random run is held to, and what not. */
+/** Guarantees that apply to a random run. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
@@ -20,7 +20,7 @@ const FIVE = [
 const holds = Object.fromEntries([...FIVE, 'served'].map((claim) => [claim, { is: 'holds' }]));
 const lesson = { variants: [{ id: 'usual', expect: holds }] } as unknown as Lesson;
 
-/** The broken promises of a run in which no claim holds. */
+/** Returns the broken guarantees of a run that violates every claim. */
 function broken(interventions: readonly Intervention[], script: readonly ScriptedFault[] = []) {
   const spec = { scenario: 'a', variant: 'usual', parameters: {}, seed: 1, interventions };
   const verdicts = Object.keys(holds).map((claim) => ({ claim, outcome: 'violated' }) as Verdict);
@@ -29,12 +29,12 @@ function broken(interventions: readonly Intervention[], script: readonly Scripte
 
 const struck = (fault: Parameters<typeof at>[1]): Intervention => ({ do: 'fault', at: 5, fault });
 
-describe('a run with faults by hand', () => {
-  it('is held to what Raft promises whatever happens', () => {
+describe('a run with injected faults', () => {
+  it('must satisfy Raft’s safety properties', () => {
     expect(broken([struck(crash('S1')), struck(restart('S1'))])).toEqual(FIVE);
   });
 
-  it('is held to nothing once a server has come back with an empty disk', () => {
+  it('has no guarantees after a server restarts with an empty disk', () => {
     expect(broken([struck(crash('S1')), struck(restart('S1', 'empty'))])).toEqual([]);
     const answer = when({ kind: 'crash' }, restart('$node', 'empty'));
     expect(broken([{ do: 'when', ...answer }])).toEqual([]);
@@ -42,11 +42,11 @@ describe('a run with faults by hand', () => {
   });
 });
 
-it('a variant that empties a disk itself is held to all that it says', () => {
+it('a variant that empties a disk itself must meet all its expectations', () => {
   expect(broken([], [at(ms(3), restart('S1', 'empty'))])).toEqual([...FIVE, 'served']);
 });
 
-it('a variant that breaks one of the five promises the others, unless they rest on it', () => {
+it('a variant that violates one property guarantees the independent ones', () => {
   const breaksOne = { ...holds, 'leader-completeness': { is: 'sometimes' } };
   const promised = (id, variant) =>
     promisedWhateverHappens({ id }, { id: variant, expect: breaksOne });
@@ -54,7 +54,7 @@ it('a variant that breaks one of the five promises the others, unless they rest 
   expect(promised('raft/membership', 'as-published')).toEqual([FIVE[1], FIVE[4]]);
 });
 
-it('random faults restart some nodes with an empty disk, and most with what it has', () => {
+it('random faults restart a minority of nodes with an empty disk', () => {
   const heard = { nodes: ['A', 'B'], messages: [], timers: [], parts: [], ends: ms(9) };
   const faults = Array.from({ length: 200 }, (_, n) => randomFaults(heard, pickWith(n, 'disks')));
   const restarts = faults.flat().filter((one) => 'fault' in one && one.fault.type === 'restart');

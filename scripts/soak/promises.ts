@@ -1,15 +1,15 @@
-/** Claims that must hold in a run, whatever happened in it. */
+/** Guarantees: the claims that must hold in a random run. */
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import type { ScriptedFault } from '../../sim-core/kernel/script.ts';
 import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
 import type { Intervention, RunSpec } from '../../sim-core/run/spec.ts';
 
 /**
- * Claims that no fault may break, because their source says so of every network and every crash:
- * Raft's five (Ongaro and Ousterhout, Figure 3; "never returning an incorrect result under all
- * non-Byzantine conditions", section 2). A variant that expects them to hold promises them under
- * all that `randomSpec` can think of, but for a restart with an empty disk: a server's term, vote
- * and log are on stable storage (Figure 2), and one that lost them may vote twice in a term.
+ * Claims that must hold under any network fault or crash: Raft's five safety properties (Ongaro and
+ * Ousterhout, Figure 3; "never returning an incorrect result under all non-Byzantine conditions",
+ * section 2). A variant that expects them to hold guarantees them under every fault that
+ * `randomSpec` generates, except a restart with an empty disk. A server's term, vote and log are on
+ * stable storage (Figure 2), and a server that loses them may vote twice in a term.
  */
 const WHATEVER_HAPPENS: readonly string[] = [
   'election-safety',
@@ -20,7 +20,7 @@ const WHATEVER_HAPPENS: readonly string[] = [
   'raft-is-linearizable',
 ];
 
-/** A variant's claims that no fault may break. */
+/** Returns the claims of a variant that must hold under all faults. */
 export function promisedWhateverHappens({ id }: Lesson, variant: Variant): readonly string[] {
   const notPromised = NOT_PROMISED[`${id} ${variant.id}`] ?? [];
   return WHATEVER_HAPPENS.filter((claim) => {
@@ -28,13 +28,13 @@ export function promisedWhateverHappens({ id }: Lesson, variant: Variant): reado
   });
 }
 
-/** Where a committed change of members can be lost, two servers can lead in one term. */
+/** Exceptions. If a committed membership change can be lost, one term can have two leaders. */
 const NOT_PROMISED: Readonly<Record<string, readonly string[]>> = {
   'raft/membership as-published': ['election-safety', 'log-matching'],
 };
 
 /**
- * Those of the run's verdicts that break a promise of its variant.
+ * Returns the verdicts that violate a guarantee of the run's variant.
  * @param script the variant's own faults
  */
 export function brokenPromises(
@@ -53,9 +53,8 @@ export function brokenPromises(
 }
 
 /**
- * Whether all expectations count for this run. What a lesson says of a claim it says of its own
- * faults and usual parameters: with a further reply lost, or more servers dead, a client may well
- * wait for ever, and that breaks no promise.
+ * True if all of the variant's expectations apply. They assume the lesson's own faults and default
+ * parameters. With more lost replies or crashed servers, a client may legitimately wait forever.
  */
 function isUsual({ interventions, parameters }: RunSpec): boolean {
   return interventions.length === 0 && Object.keys(parameters).length === 0;

@@ -6,8 +6,8 @@ import { randomSpec } from './random-spec.ts';
 
 const RUNS = 40;
 
-describe('Raft with any of its parts', () => {
-  it(`keeps what it promises in ${RUNS} random runs, whatever happens in them`, () => {
+describe('Raft with any combination of features', () => {
+  it(`keeps its guarantees in ${RUNS} random runs with faults`, () => {
     const wrong = Array.from({ length: RUNS }, (_, n) => {
       const spec = randomSpec(RAFT_PARTS, pickWith(n, 'parts'));
       return trySpec([RAFT_PARTS], RAFT_PARTS, spec).wrong;
@@ -15,7 +15,7 @@ describe('Raft with any of its parts', () => {
     expect(wrong.flat()).toEqual([]);
   });
 
-  it('is a claim about reads that a leader without a majority can break', () => {
+  it('checks linearizability for quorum reads but not for lease reads', () => {
     const { build } = RAFT_PARTS;
     const { claims } = build('any', { reads: 1 });
     expect(claims.map(({ name }) => name)).toContain('raft-is-linearizable');

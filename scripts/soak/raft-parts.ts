@@ -1,6 +1,6 @@
 /**
- * Raft with all that can be switched on in it, in any combination: a scenario that only the soak
- * has. Its parameters are the switches, so luck draws a combination as it draws any parameter.
+ * Raft with any combination of its optional features, a scenario for the soak only. Each feature is
+ * a parameter, so a random spec picks a random combination.
  */
 import { ms } from '../../sim-core/base/time.ts';
 import { aboutHistory } from '../../sim-core/checkers/about-history.ts';
@@ -15,11 +15,11 @@ import { optionsOf, SWITCHES } from '../../sim-core/protocols/raft/testing/switc
 import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
 import type { Built, Parameters, Scenario } from '../../sim-core/run/scenario.ts';
 
-/** Of reads that ask a majority: no clock is wrong enough to break it. */
+/** Linearizability of quorum reads, which holds under any clock error. */
 const READS_ARE_CURRENT: ClaimWords = {
   name: 'raft-is-linearizable',
   kind: 'always',
-  sentence: 'Reads and writes fit one order, in which each is between its call and its answer.',
+  sentence: 'Reads and writes fit one order, in which each is between its call and its response.',
   source: 'Ongaro, Consensus: Bridging Theory and Practice, section 6.4',
 };
 
@@ -31,9 +31,9 @@ const expect: Variant['expect'] = Object.fromEntries(
 
 const lesson: Lesson = {
   id: 'raft/parts',
-  title: 'Raft with any of its parts',
+  title: 'Raft with any combination of features',
   theme: 'consensus',
-  question: 'Do its parts get on with each other?',
+  question: 'Do the features work together?',
   source: { document: 'Ongaro, Consensus: Bridging Theory and Practice (2014)', where: '' },
   text: [],
   advice: '',
@@ -97,7 +97,7 @@ function build(_variant: string, parameters: Parameters): Built {
 
 const MODEL = anyModel(registerModel);
 
-/** What operators ask for is no part of the register's history. */
+/** Operator commands are not part of the register's history. */
 const IS_CURRENT = aboutHistory(READS_ARE_CURRENT, (operations) =>
   judgeHistory(
     MODEL,
@@ -119,7 +119,7 @@ const TRANSFERS = [
   { op: 'TransferLeadership', target: 'S4' },
 ];
 
-/** A lease rests on clocks, and without sessions a command may be carried out twice. */
+/** Leases depend on clocks, and without sessions a command may be executed twice. */
 function isExact({ reads, sessions = true }: ReturnType<typeof optionsOf>): boolean {
   return reads !== 'lease' && sessions;
 }

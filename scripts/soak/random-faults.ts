@@ -1,7 +1,7 @@
 /**
- * Random faults, as a viewer could put them into a run: by the clock, in answer to what happens, at
- * the boundary of an effect, in swarms; and interventions on its messages and timers. What they
- * name is taken from the run as it is without them, so that most of them find something.
+ * Random faults and edits that a user could add to a run: timed faults, event-triggered faults,
+ * crashes between effects, swarms, and edits to messages and timers. Targets come from the unedited
+ * run, so that most of them apply.
  */
 import { ratio } from '../../sim-core/base/integers.ts';
 import type { NodeId } from '../../sim-core/base/names.ts';
@@ -18,22 +18,19 @@ import type {
 } from '../../sim-core/run/spec.ts';
 import type { Pick } from './pick.ts';
 
-/** What there is to be named in a run. */
+/** The possible targets in a run. */
 export interface RunContents {
   readonly nodes: readonly NodeId[];
   readonly messages: readonly MessageName[];
   readonly timers: readonly TimerName[];
-  /** `node` and `part` of all that stepped. */
+  /** Every part that took a step. */
   readonly parts: readonly { readonly node: NodeId; readonly part: string }[];
   readonly ends: Micros;
 }
 
 type Maker = (heard: RunContents, pick: Pick) => readonly Intervention[];
 
-/**
- * A few faults and interventions. Each node is struck by one sequence only: two would get in their
- * way.
- */
+/** Generates a few faults and edits. Each generator is used at most once, to avoid conflicts. */
 export function randomFaults(heard: RunContents, pick: Pick): Intervention[] {
   const count = 1 + pick.below(MOST);
   const kinds = Array.from({ length: count }, () => pick(MAKERS));
@@ -100,7 +97,7 @@ function swarm({ ends }: RunContents, pick: Pick): Intervention[] {
 function downtime({ nodes, ends }: RunContents, pick: Pick): Intervention[] {
   const node = pick(nodes);
   const unsynced = pick(['lost', 'torn'] as const);
-  // Seldom: a run with an empty disk is held to less (`promises.ts`).
+  // Empty disks are rare, because they void the guarantees (`promises.ts`).
   const disk = pick.below(4) === 0 ? ({ disk: 'empty' } as const) : {};
   return fromTo(ends, pick, { type: 'crash', node, unsynced }, { type: 'restart', node, ...disk });
 }
@@ -171,7 +168,7 @@ function weather({ ends }: RunContents, pick: Pick): Intervention[] {
 
 const WHEN_FULL = ['drop newest', 'drop oldest', 'block sender'] as const;
 
-/** The node that does this dies each time it does, and is restarted. */
+/** Crashes a node on a certain kind of event, and restarts it. */
 function nemesis({ messages, nodes }: RunContents, pick: Pick): Intervention[] {
   const type = messages.length === 0 ? 'nothing' : pick(messages).type;
   const kind = pick(['deliver', 'send', 'persist'] as const);

@@ -1,4 +1,4 @@
-/** One random run, held to all that a run is held to. */
+/** Checks of one random run: its guarantees, and its replay from a link. */
 import { canonical, type Loose } from '../../sim-core/base/json.ts';
 import { LONGEST_LINK, parseLink, writeLink } from '../../sim-core/run/link.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
@@ -9,14 +9,14 @@ import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import { brokenPromises } from './promises.ts';
 
 export interface RandomRun {
-  /** That makes it again. */
+  /** The link that reproduces the run. */
   readonly link: string;
   readonly events: number;
-  /** What is wrong, as sentences; none is well. */
+  /** Failure messages. Empty if the run passed. */
   readonly wrong: readonly string[];
 }
 
-/** Makes the run, reads its link back, makes it again from there, and asks what was promised. */
+/** Runs a spec, replays it from its link, and checks its guarantees. */
 export function trySpec(
   scenarios: readonly Scenario[],
   scenario: Scenario,
@@ -28,37 +28,39 @@ export function trySpec(
     const first = runBuilt(built, spec);
     const link = linkOf(first);
     const promises = brokenPromises(scenario.lesson, spec, built.script, first.verdicts);
-    const broken = promises.map(({ claim, sentence }) => `It promised ${claim}: ${sentence}`);
+    const broken = promises.map(
+      ({ claim, sentence }) => `Guarantee ${claim} was violated: ${sentence}`,
+    );
     return {
       link,
       events: first.events,
       wrong: [...differencesOf(first, link, scenarios), ...broken],
     };
   } catch (error) {
-    return { link: bare, events: 0, wrong: [`It threw: ${String(error)}`] };
+    return { link: bare, events: 0, wrong: [`Uncaught error: ${String(error)}`] };
   }
 }
 
-/** Recorded the second time: that makes no difference either. */
+/** Replays the run from its link with recording on, which must not change the result. */
 function differencesOf(
   first: RunResult,
   link: string,
   scenarios: readonly Scenario[],
 ): readonly string[] {
-  if (link.length > LONGEST_LINK) return []; // Its page says that it cannot be shared.
+  if (link.length > LONGEST_LINK) return []; // The page reports that such a run cannot be shared.
   const parsed = parseLink(link);
-  if (!parsed.ok) return [`Its link is refused: ${parsed.error}`];
+  if (!parsed.ok) return [`The link was rejected: ${parsed.error}`];
   const prepared = prepareRun(scenarios, parsed.value.spec);
-  if (!prepared.ok) return [`Its link is refused: ${prepared.error}`];
+  if (!prepared.ok) return [`The link was rejected: ${prepared.error}`];
   const { built, spec } = prepared.value;
-  if (textOf(spec) !== textOf(first.spec)) return ['Its link gives another spec.'];
+  if (textOf(spec) !== textOf(first.spec)) return ['The link parses to a different spec.'];
   const second = runBuilt(built, spec, { record: true });
   const wrong: string[] = [];
   if (second.fingerprint !== first.fingerprint) {
-    wrong.push(`Replayed, it is another run: ${second.fingerprint} for ${first.fingerprint}.`);
+    wrong.push(`The replay has fingerprint ${second.fingerprint} instead of ${first.fingerprint}.`);
   }
   if (textOf(second.verdicts) !== textOf(first.verdicts))
-    wrong.push('Replayed, it is judged otherwise.');
+    wrong.push('The replay has different verdicts.');
   return wrong;
 }
 

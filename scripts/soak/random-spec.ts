@@ -1,6 +1,6 @@
 /**
- * A random spec: any variant, changed parameters, an odd seed, and a few faults and interventions
- * from `random-faults.ts`.
+ * Random specs: any variant, parameters and seed, with a few faults and edits from
+ * `random-faults.ts`.
  */
 import type { Recorder } from '../../sim-core/kernel/recorder.ts';
 import type { Lesson } from '../../sim-core/run/lesson.ts';
@@ -11,15 +11,15 @@ import type { RunSpec } from '../../sim-core/run/spec.ts';
 import type { Pick } from './pick.ts';
 import { randomFaults, type RunContents } from './random-faults.ts';
 
-/** Every other spec is left as it is: its variant's claims are then held to what they promise. */
+/** Half of the specs get no extra faults, so that the variant's own expectations can apply. */
 export function randomSpec(scenario: Scenario, pick: Pick): RunSpec {
   const spec = calmSpec(scenario.lesson, pick);
   return pick([true, false]) ? spec : struck(scenario, spec, pick);
 }
 
-/** One with no faults but the lesson's own. */
+/** Generates a spec with only the lesson's own faults. */
 export function calmSpec(lesson: Lesson, pick: Pick): RunSpec {
-  // Texts stay as they are: what is random means nothing to a lesson.
+  // Text parameters keep their defaults, because random text is meaningless to a lesson.
   const numbers = lesson.parameters.filter((one) => one.unit !== 'text');
   const turned = numbers.map(({ name, least, most, usual }): [string, number] => [
     name,
@@ -29,14 +29,14 @@ export function calmSpec(lesson: Lesson, pick: Pick): RunSpec {
   return {
     scenario: lesson.id,
     variant: pick(lesson.variants).id,
-    // As a link says it: what is as usual is left out.
+    // Omit default values, as a link does.
     parameters: Object.fromEntries(turned.filter(([name, value]) => usual.get(name) !== value)),
     seed: pick.below(2 ** 32),
     interventions: [],
   };
 }
 
-/** The spec with faults, unless two of them get in each other's way: then as it is. */
+/** Adds random faults to a spec, unless they conflict. */
 function struck(scenario: Scenario, spec: RunSpec, pick: Pick): RunSpec {
   const heard = hear(scenario, spec);
   if (heard === null) return spec;
@@ -44,7 +44,9 @@ function struck(scenario: Scenario, spec: RunSpec, pick: Pick): RunSpec {
   return prepareRun([scenario], odd).ok ? odd : spec;
 }
 
-/** What there is in a run. One that throws has nothing: it is tried as it is, and told. */
+/**
+ * Lists the fault targets in a run. Returns null if the run throws, which the soak reports later.
+ */
 export function hear(scenario: Scenario, spec: RunSpec): RunContents | null {
   const nodes = new Set<string>();
   const parts = new Map<string, RunContents['parts'][number]>();

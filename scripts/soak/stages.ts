@@ -1,4 +1,4 @@
-/** What the soak does, stage by stage, each cut into tasks. */
+/** Soak stages, each divided into tasks. */
 import { spawnSync } from 'node:child_process';
 import { SCENARIOS as LESSONS } from '../../scenarios/all.ts';
 import { MODELS } from '../../scenarios/models/all.ts';
@@ -19,18 +19,20 @@ import { randomSpec } from './random-spec.ts';
 import { promising, strike } from './struck.ts';
 import { specsToHear, startWalks, type Walks } from './walks.ts';
 
-/** Beside the lessons, Raft with any combination of its parts. */
+/** All lessons, and Raft with any combination of features. */
 export const SCENARIOS = [...LESSONS, RAFT_PARTS];
 
-/** Every chart goes at least so far, however long that takes. */
+/** Minimum number of steps per state machine, however long they take. */
 export const LEAST_STEPS = 100_000;
 
-/** Of so many runs one is of a combination. */
+/** One run in this many uses a combination of Raft features. */
 const COMBINED = 10;
 const RUNS_A_ROUND = 50;
 const MOST_ORDERS = 20_000;
 
-/** The browser tests draw the charts of first variants; this draws those of all variants. */
+/**
+ * Draws the state machines of all variants. The browser tests draw only those of first variants.
+ */
 export function chartsAreDrawn(): Stage {
   const look = async (): Promise<Done> => {
     const { path, sentence } = await findBrowser();
@@ -39,24 +41,28 @@ export function chartsAreDrawn(): Stage {
     const env = { ...process.env, LIGHTCONE_BROWSER: path, LIGHTCONE_CHARTS: 'all' };
     const sweep = 'e2e/every-chart.slow.test.ts';
     const { program, args } = tool('playwright', 'test', sweep, '--timeout=0');
-    // What it says has times in it, so it is no part of the answer.
+    // Playwright's output contains timings, so it is not part of the result.
     const { status } = spawnSync(program, args, { cwd: ROOT, env, stdio: ['ignore', 2, 2] });
-    return status === 0 ? { counts: {} } : { wrong: `${sweep} fails.` };
+    return status === 0 ? { counts: {} } : { wrong: `${sweep} failed.` };
   };
-  return stageOf('charts', 'Every chart of every variant is drawn.', [look]);
+  return stageOf('charts', 'Every state machine of every variant was drawn.', [look]);
 }
 
-/** `npm test` has the small ones. */
+/** Checks the published state counts. `npm test` checks only the small ones. */
 export function countsAreMet(): Stage {
   const tasks = MODELS.flatMap(countsOf).map((count) => (): Done => {
     const wrong = differencesIn(count);
     if (wrong.length > 0) return { wrong: wrongWords(count.name, wrong) };
     return { counts: { counts: 1, states: count.states } };
   });
-  return stageOf('states', 'All {counts} published counts are met, with {states} states.', tasks);
+  return stageOf(
+    'states',
+    'All {counts} published state counts match, with {states} states in total.',
+    tasks,
+  );
 }
 
-/** What `lightcone check` does, lesson by lesson. */
+/** Runs the equivalent of `lightcone check`, one lesson per task. */
 export function expectationsHold(seeds: number): Stage {
   const check = (scenario: Scenario) => (): Done => {
     const { lesson } = scenario;
@@ -70,11 +76,11 @@ export function expectationsHold(seeds: number): Stage {
     const sentences = unmet.map((row) => `${row.variant}, ${row.claim}: ${row.sentence}`);
     return { wrong: wrongWords(`lightcone check ${lesson.id} --seeds ${seeds}`, sentences) };
   };
-  const sentence = `None of {expectations} expectations fails with the seeds 1 to ${seeds}.`;
+  const sentence = `All {expectations} expectations are met with seeds 1 to ${seeds}.`;
   return { ...stageOf('seeds', sentence, LESSONS.map(check)), size: seeds };
 }
 
-/** And over all orders of their smallest configurations, where they have one. */
+/** Checks the expectations over all interleavings of each minimal model that has few enough. */
 export function ordersHold(): Stage {
   const tasks = LESSONS.flatMap((scenario) => {
     const { lesson } = scenario;
@@ -86,7 +92,8 @@ export function ordersHold(): Stage {
       return { counts: { orders: tried.orders } };
     });
   });
-  const sentence = 'All {orders} orders of the smallest configurations are as the lessons say.';
+  const sentence =
+    'All {orders} interleavings of the minimal models meet the lessons’ expectations.';
   return stageOf('orders', sentence, tasks);
 }
 
@@ -102,21 +109,21 @@ export function steppersAgree(seed: number): Stage {
     }
     return { counts: { charts: walks.charts, steps: walks.steps() } };
   };
-  const sentence = 'The steppers agree in {steps} steps of {charts} charts.';
+  const sentence = 'The steppers agree on {steps} steps of {charts} state machines.';
   return stageOf('walks', sentence, SCENARIOS.map(walk));
 }
 
-/** The next stretch. Null is well. */
+/** Walks the next batch of steps. Returns a failure message, or null. */
 export function walkOn(walks: Walks): string | null {
   const parted = walks.next();
-  return parted && wrongWords(`${parted.chart}: the steppers part.`, parted.parting);
+  return parted && wrongWords(`${parted.chart}: the steppers diverge.`, parted.parting);
 }
 
 export function randomRunsHold(seed: number, runs: number): Stage {
   const tasks = Array.from({ length: Math.ceil(runs / RUNS_A_ROUND) }, (_, round) => {
     return () => randomRound(seed, round, Math.min(RUNS_A_ROUND, runs - round * RUNS_A_ROUND));
   });
-  const sentence = 'All is well in {runs} random runs, with {events} events.';
+  const sentence = 'No failures in {runs} random runs, with {events} events.';
   return { ...stageOf('runs', sentence, tasks), size: runs };
 }
 
@@ -140,7 +147,7 @@ export function tryAll(runs: readonly (readonly [Scenario, RunSpec])[]): Done {
   return { counts: { runs: runs.length, events } };
 }
 
-/** A stage for each variant that promises something whatever happens. */
+/** Creates one stage for each variant with claims that must hold under all faults. */
 export function promisesHold(lessons: readonly Scenario[], count: number, seed: number): Stage[] {
   return lessons.flatMap((scenario) =>
     promising(scenario).map((variant) => {
@@ -150,8 +157,8 @@ export function promisesHold(lessons: readonly Scenario[], count: number, seed: 
         return { wrong: wrongWords(writeLink({ spec: broken.spec, view: {} }), broken.verdicts) };
       };
       const name = `${scenario.lesson.id}, ${variant.id}`;
-      const runs = `${count} runs with faults, of which {tested} tested every promise`;
-      return { ...stageOf(name, `${name}: all is well in ${runs}.`, [task]), size: count };
+      const runs = `${count} runs with faults, of which {tested} exercised every guarantee`;
+      return { ...stageOf(name, `${name}: no failures in ${runs}.`, [task]), size: count };
     }),
   );
 }

@@ -1,6 +1,6 @@
 /**
- * Random runs with random faults of one variant, for what lessons promise whatever
- * happens. A variant that promises nothing of the kind has none, nor has one that empties a disk.
+ * Runs with random faults, which check one variant's guarantees. Variants that have no guarantees,
+ * or that empty a disk, are skipped.
  */
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import { standardStepper } from '../../sim-core/kernel/stepper.ts';
@@ -18,9 +18,9 @@ export interface Struck {
   readonly scenario: string;
   readonly variant: string;
   readonly runs: number;
-  /** Those in which each promise had something to be judged by. */
+  /** Number of runs that exercised every guarantee. */
   readonly tested: number;
-  /** The first run that broke one. */
+  /** The first run that violated a guarantee. */
   readonly broken: { readonly spec: RunSpec; readonly verdicts: readonly Verdict[] } | null;
 }
 
@@ -55,10 +55,10 @@ export function strike(scenario: Scenario, variant: Variant, { count, seed }: Lu
   }
 }
 
-/** So many runs have the same parameters: to build their charts takes as long as to make a few. */
+/** Runs per set of parameters. Building the state machines costs as much as a few runs. */
 const BATCH = 25;
 
-/** Each with a seed and faults of its own. Throws if the run without faults does. */
+/** Yields runs with their own seeds and faults. Throws if the run without faults throws. */
 function* batch(scenario: Scenario, calm: RunSpec, pick: Pick): Generator<RunResult> {
   const built = builtOf(scenario, calm);
   const how = { stepper: standardStepper(), isAnonymous: true };

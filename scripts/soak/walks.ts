@@ -1,4 +1,4 @@
-/** Random walks of every chart of every scenario, a stretch at a time. */
+/** Random walks of every state machine of every scenario, in batches of steps. */
 import { assert } from '../../sim-core/base/assert.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
@@ -8,23 +8,25 @@ import { pickWith } from './pick.ts';
 import { randomSpec } from './random-spec.ts';
 
 export interface Walks {
-  /** How many charts there are. */
+  /** Number of state machines. */
   readonly charts: number;
-  /** Steps so far of the chart that has gone the least. */
+  /** Returns the lowest step count of any state machine. */
   least(): number;
-  /** All steps so far. */
+  /** Returns the total step count. */
   steps(): number;
-  /** The next stretch, of the chart that has gone the least. Null is well. */
+  /**
+   * Advances the state machine with the fewest steps by one batch. Returns a divergence, or null.
+   */
   next(): { readonly chart: string; readonly parting: Parting } | null;
 }
 
-/** At once: the slow stepper's answers are remembered within a stretch. */
+/** Steps per batch. The reference stepper's results are memoized within a batch. */
 const STRETCH = 10_000;
 
-/** From how many random runs of each scenario its charts' inputs are learned. */
+/** Number of random runs per scenario from which the state machines' inputs are learned. */
 const RUNS_HEARD = 60;
 
-/** Each variant as it is, and then at random. */
+/** Returns each variant's default spec, followed by random specs. */
 export function specsToHear(scenario: Scenario, seed: number): RunSpec[] {
   const { id, variants } = scenario.lesson;
   const plain = variants.map(({ id: variant }) => {
@@ -36,7 +38,7 @@ export function specsToHear(scenario: Scenario, seed: number): RunSpec[] {
   return [...plain, ...odd];
 }
 
-/** @param heard the runs of each scenario from which its charts' inputs are learned */
+/** @param heard the runs of each scenario from which its machines' inputs are learned */
 export function startWalks(heard: ReadonlyMap<Scenario, readonly RunSpec[]>, seed: number): Walks {
   const charts = [...heard]
     .flatMap(([scenario, specs]) => learnedCharts(scenario, specs))
@@ -49,7 +51,7 @@ export function startWalks(heard: ReadonlyMap<Scenario, readonly RunSpec[]>, see
     next() {
       const chart = behind();
       const walker = chart.walkers[chart.turn++ % chart.walkers.length];
-      assert(walker !== undefined, 'a chart is in a variant');
+      assert(walker !== undefined, 'a state machine belongs to a variant');
       const { parting } = walk(walker, STRETCH, seed + chart.steps);
       chart.steps += STRETCH;
       return parting && { chart: walker.name, parting };

@@ -1,4 +1,4 @@
-/** A chart that asks for luck or for the time is caught by name; the code that runs it is not. */
+/** The guard catches state machines that read a clock or random numbers, and no other code. */
 import { describe, expect, it } from 'vitest';
 import { chartOf, update, when } from '../../sim-core/kernel/chart.ts';
 import { defineNode, definePart } from '../../sim-core/kernel/part.ts';
@@ -17,7 +17,7 @@ const lies: readonly (readonly [string, () => unknown])[] = [
 
 const chart = chartOf<{ readonly told: boolean }, { readonly type: 'go' }>()('moment');
 
-/** A node whose rule asks: on its way in, in an update, in a guard. */
+/** Creates a node that calls `source` in an entry action, an update or a guard. */
 function gullible(ask: () => unknown, where: 'entry' | 'update' | 'guard') {
   const told = update(() => ({ told: ask() !== null }));
   const machine = chart.createMachine({
@@ -43,18 +43,18 @@ function gullible(ask: () => unknown, where: 'entry' | 'update' | 'guard') {
 
 describe.each(lies)('a rule that calls %s is caught', (name, ask) => {
   it.each(['entry', 'update', 'guard'] as const)('in its %s', (where) => {
-    const caught = `${name} was asked while a chart was stepped.`;
+    const caught = `${name} was called during a state machine step.`;
     const nodes = gullible(ask, where);
     expect(() => watch({ nodes, stepper: standardStepper() })).toThrow(caught);
     expect(() => watch({ nodes, stepper: referenceStepper() })).toThrow(caught);
   });
 
-  it('and code outside charts has it as it is', () => {
+  it('and code outside state machines is unaffected', () => {
     expect(() => ask()).not.toThrow();
   });
 });
 
-it('a date that is said is the same every time, in a chart as elsewhere', () => {
+it('a date with explicit arguments is allowed everywhere', () => {
   const { outcome } = watch({ nodes: gullible(() => new Date(0).getTime(), 'update') });
   expect(outcome.ended).toBe('quiet');
   expect(new Date(0)).toBeInstanceOf(Date);

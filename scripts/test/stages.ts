@@ -28,7 +28,7 @@ export interface Outcome {
   readonly tally: TestCounts;
   /** Shown in full if something failed. */
   readonly output: string;
-  /** Shown in any case. */
+  /** Always shown. */
   readonly sentence?: string;
 }
 
@@ -87,7 +87,7 @@ async function runVitest(projects: string): Promise<Outcome> {
   });
 }
 
-/** What tests measured is worth a line even when all is well: they print it as `what: numbers`. */
+/** Extracts measurements, which are shown even on success. Tests print them as `Label: numbers`. */
 function measuredIn(output: string): string {
   const frame = /^\s*(?:RUN|Test Files|Tests|Start at|Duration|JSON report)\b/;
   const said = output.split('\n').filter((line) => line.trim() !== '' && !frame.test(line));
@@ -107,7 +107,7 @@ async function runBrowserTests(...filters: readonly string[]): Promise<Outcome> 
   });
 }
 
-/** Runners mix their reports with what the tests print; a file of its own stays readable. */
+/** Provides a temporary report file, because on stdout a report is mixed with test output. */
 async function withReportFile<T>(task: (file: string) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-test-'));
   try {

@@ -1,4 +1,4 @@
-/** What runners report, counted: above all when they fail without saying which test did. */
+/** Counting of test reports, especially when a runner fails without naming a test. */
 import { describe, expect, it } from 'vitest';
 import { add, inWords, NONE, tallyOfCheck, tallyOfPlaywright, tallyOfVitest } from './tally.ts';
 
@@ -11,7 +11,7 @@ describe('a check', () => {
     expect(inWords(tallyOfCheck(badly))).toBe('0 passed, 1 failed');
   });
 
-  it('that was ended has failed', () => {
+  it('fails if it was killed', () => {
     expect(tallyOfCheck({ code: null }).failed).toBe(1);
   });
 });
@@ -32,7 +32,7 @@ describe("Vitest's report", () => {
     expect(inWords(tallyOfVitest(badly, text))).toBe('7 passed, 2 failed');
   });
 
-  it('says what was skipped', () => {
+  it('counts skipped tests', () => {
     const text = report({ numPassedTests: 7, numPendingTests: 1, numTodoTests: 1 });
     expect(inWords(tallyOfVitest(well, text))).toBe('7 passed, 0 failed, 2 skipped');
   });
@@ -59,26 +59,26 @@ describe("Playwright's report", () => {
   });
 });
 
-describe('a runner that dies', () => {
+describe('a runner that crashes', () => {
   it.each([
     ['without a report', null],
-    ['in the middle of it', '{"stats": {'],
-  ])('%s has failed once', (_, text) => {
+    ['in the middle of its report', '{"stats": {'],
+  ])('%s counts as one failure', (_, text) => {
     expect(inWords(tallyOfVitest(badly, text))).toBe('0 passed, 1 failed');
     expect(inWords(tallyOfPlaywright(badly, text))).toBe('0 passed, 1 failed');
   });
 
-  it('even if it claims to be well', () => {
+  it('fails even with exit code 0', () => {
     expect(tallyOfVitest(well, null).failed).toBe(1);
   });
 
-  it('after a report in which nothing failed', () => {
+  it('fails even if its report has no failures', () => {
     const text = JSON.stringify({ stats: { expected: 9, unexpected: 0, flaky: 0, skipped: 0 } });
     expect(inWords(tallyOfPlaywright(badly, text))).toBe('9 passed, 1 failed');
   });
 });
 
-it('adds up', () => {
+it('counts add up', () => {
   const some = { passed: 1, failed: 2, skipped: 3 };
   expect(add(add(NONE, some), some)).toEqual({ passed: 2, failed: 4, skipped: 6 });
 });

@@ -1,4 +1,4 @@
-/** What a test runner reported, as three numbers. */
+/** Counts of passed, failed and skipped tests, parsed from test runner reports. */
 import type { CommandResult } from '../command.ts';
 
 export interface TestCounts {
@@ -19,18 +19,18 @@ export function add(a: TestCounts, b: TestCounts): TestCounts {
   };
 }
 
-/** `12 passed, 1 failed`, and what was skipped only if something was. */
+/** Formats counts as `12 passed, 1 failed`. Skipped tests are mentioned only if there are any. */
 export function inWords({ passed, failed, skipped }: TestCounts): string {
   const words = `${passed} passed, ${failed} failed`;
   return skipped === 0 ? words : `${words}, ${skipped} skipped`;
 }
 
-/** A command that is one check by itself. */
+/** Counts a command as a single check. */
 export function tallyOfCheck({ code }: Pick<CommandResult, 'code'>): TestCounts {
   return code === 0 ? ONE_PASSED : ONE_FAILED;
 }
 
-/** Vitest's report: one entry per file, and in it one per test. */
+/** Parses Vitest's report, which has one entry per file, each with one entry per test. */
 export function tallyOfVitest(
   ended: Pick<CommandResult, 'code'>,
   report: string | null,
@@ -39,13 +39,13 @@ export function tallyOfVitest(
   if (!parsed) return ONE_FAILED;
   return honest(ended, {
     passed: parsed.numPassedTests,
-    // A file that does not even load has no tests in it, and has failed all the same.
+    // A file that fails to load has no tests, but counts as a failure.
     failed: parsed.numFailedTests + parsed.testResults.filter(brokeBeforeItsTests).length,
     skipped: parsed.numPendingTests + parsed.numTodoTests,
   });
 }
 
-/** Playwright's report. No test is tried twice, so a flaky one cannot hide. */
+/** Parses Playwright's report. Retries are off, so a flaky test cannot hide. */
 export function tallyOfPlaywright(
   ended: Pick<CommandResult, 'code'>,
   report: string | null,
@@ -82,7 +82,9 @@ function brokeBeforeItsTests({ status, assertionResults }: VitestFile): boolean 
   return status === 'failed' && assertionResults.every((test) => test.status !== 'failed');
 }
 
-/** A runner that says no and names no failed test (it was ended, it ran nothing) has failed. */
+/**
+ * Counts one failure if the runner failed without naming a test (it was killed, or ran nothing).
+ */
 function honest({ code }: Pick<CommandResult, 'code'>, tally: TestCounts): TestCounts {
   return code !== 0 && tally.failed === 0 ? { ...tally, failed: 1 } : tally;
 }
@@ -92,6 +94,6 @@ function parse<Report>(report: string | null): Report | null {
   try {
     return JSON.parse(report) as Report;
   } catch {
-    return null; // It was ended while it wrote.
+    return null; // The runner was killed while writing its report.
   }
 }

@@ -1,12 +1,12 @@
 /**
- * Which folders may import which. An arrow that is not here does not exist; adding one is a design
- * decision. Types count. Within its own row a file may import what it likes.
+ * Import table: which folders may import which. Any import that is not listed is forbidden, and
+ * adding one is a design decision. Type imports count. Files of the same row may import each other.
  */
 import type { Finding } from './finding.ts';
 import { isSource, isTest } from './finding.ts';
 import { importsOf, type Import } from './imports.ts';
 
-/** What the page may know of the engine: times and names, the words of runs, traces, verdicts. */
+/** The engine folders that the page may import: base types, runs, traces, verdicts and teaching. */
 const ENGINE = [
   'sim-core/base',
   'sim-core/run',
@@ -15,18 +15,18 @@ const ENGINE = [
   'sim-core/teaching',
 ];
 
-/** How any page is made: nothing of it is about runs. */
+/** Generic page infrastructure, unrelated to runs. */
 const GROUND = ['app/page', 'app/style', 'app/failures', 'react', 'zustand'];
 
-/** A run as data: what there is to look at, and how it is said. */
+/** A run's data and its wording. */
 const RUN = ['app/words', 'app/axis', 'app/survey', 'app/run'];
 
-/** What stands beside the diagram, and tells something of the run that is open. */
+/** Imports allowed for a panel, which shows information about the open run beside the diagram. */
 const PANEL = [...ENGINE, ...GROUND, ...RUN, 'app/controls', 'app/session', 'radix-ui'];
 
 /**
- * A row's name is the longest prefix of a path. An entry is a row, a file or a package; one that
- * ends in `/*` is every row below it.
+ * A file belongs to the row that is the longest prefix of its path. An entry is a row, a file or a
+ * package. An entry that ends in `/*` matches every row below it.
  */
 export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   'sim-core/base': ['jsonc-parser'],
@@ -83,29 +83,29 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'sim-core/teaching',
   ],
 
-  // The page, from its ground up. Nothing below `session` knows that somebody looks at a run.
+  // The page, lowest layer first. Layers below `session` do not know which run is open.
 
-  // React's elements; every text among others has an element of its own.
+  // JSX runtime. It wraps each text node that has siblings in its own element.
   'app/jsx': ['react'],
-  // The window: the one animation-frame loop, what is fetched later, sizes, focus, keys, storage.
+  // Browser services: the animation frame loop, lazy loading, sizes, focus, keys and storage.
   'app/page': ['react', 'zustand'],
-  // Colours and what buttons look like.
+  // Colours and button styles.
   'app/style': [],
-  // What fails stays in its section.
+  // Error boundaries, which confine a failure to its section.
   'app/failures': ['app/page', 'app/style', 'react', 'react-error-boundary', 'zustand'],
-  // Windows, menus, folds, icons, the theme: nothing about runs.
+  // Generic controls: dialogs, menus, collapsible sections, icons and the theme.
   'app/controls': [...GROUND, 'sim-core/base', 'radix-ui'],
-  // Tables with keys, selection and copying, for thousands of rows.
+  // Tables with keyboard navigation, selection and copying, for thousands of rows.
   'app/controls/grid': [...GROUND, 'sim-core/base', 'app/controls'],
-  // Off the page: makes runs, judges them, tells of charts; `messages.ts` is what both sides say.
+  // The worker, which executes and checks runs and describes state machines. See `messages.ts`.
   'app/worker': ['sim-core/*', 'scenarios'],
-  // Events, messages, claims and verdicts in words.
+  // Wording of events, messages, claims and verdicts.
   'app/words': ENGINE,
-  // Time to x and back: axes, quiet stretches, the window on them, steps along them.
+  // Mapping between time and x: axes, idle intervals, the visible window and stepping.
   'app/axis': ['sim-core/trace', 'app/page', 'd3-array', 'd3-scale'],
-  // What is read out of a trace once: stretches, states, requests, what an event belongs to.
+  // Trace index, computed once: intervals, states, requests and the owner of each event.
   'app/survey': [...ENGINE, 'app/page', 'app/words', 'app/axis'],
-  // A run as the page holds it, and how two runs compare.
+  // The page's representation of a run, and comparison of two runs.
   'app/run': [
     ...ENGINE,
     'sim-core/exchange',
@@ -114,11 +114,11 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'app/axis',
     'app/worker/messages.ts',
   ],
-  // Drawing by rules: brush, palette, geometry, room for words, layers.
+  // Canvas drawing: brush, palette, geometry, label placement and layers.
   'app/canvas': [...GROUND, 'sim-core/base', 'app/words'],
-  // Where lanes and times are on the diagram, and what a mark is given to lay itself out.
+  // Plot area: positions of lanes and times, and the input to each mark's layout.
   'app/timeline/sheet': [...ENGINE, ...RUN, 'app/page', 'app/canvas'],
-  // The marks, a file each: what it is, where, how it is painted, its entry in the legend.
+  // Marks, one per file, each with its layout, painting and legend entry.
   'app/timeline/marks': [
     ...ENGINE,
     ...RUN,
@@ -139,7 +139,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'd3-selection',
     'd3-zoom',
   ],
-  // The open run: worker, address, undo, what it is compared with, where the viewer is.
+  // The open run: worker, URL, undo, the compared run and the user's view.
   'app/session': [
     ...ENGINE,
     ...RUN,
@@ -151,29 +151,29 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'sim-core/exchange',
     'sim-core/explore',
   ],
-  // What can be done to a run at a place: data, as interventions.
+  // The edits available at a position in a run, as interventions.
   'app/editing/offers': [...ENGINE, ...RUN, 'app/session', 'app/timeline'],
-  // Tools, menus, the list of changes, the run as it was before.
+  // Editing tools, menus, the list of edits and the previous run.
   'app/editing': [...PANEL, 'app/timeline', 'app/timeline/sheet', 'app/editing/offers'],
   // The diagram of the open run.
   'app/picture': [...PANEL, 'app/timeline', 'app/editing', 'app/editing/offers'],
-  // How the run ended, in a few words.
+  // Verdict summary.
   'app/panels/verdicts': PANEL,
-  // What is said above the run, and aloud.
+  // Notices above the run, and screen reader announcements.
   'app/panels/notices': [...PANEL, 'app/editing'],
   // The lesson, and its story in this run.
   'app/panels/story': [...PANEL, 'app/panels/verdicts', 'app/worker/messages.ts'],
-  // One event: its message, its chart, its rule, its causes.
+  // Event inspector: message, state machine, rule and causes.
   'app/panels/inspector': [...PANEL, 'app/panels/verdicts', 'app/editing', 'elkjs'],
-  // What a run keeps at one moment.
+  // Stored data at the playhead.
   'app/panels/stores': [...PANEL, 'sim-core/conditions'],
-  // Who waits for whom at one moment.
+  // Wait-for graph at the playhead.
   'app/panels/waits': PANEL,
-  // The nodes and their links at one moment, and replicated logs.
+  // Nodes and links at the playhead, and replicated logs.
   'app/panels/topology': [...PANEL, 'app/canvas', 'app/timeline', 'app/editing'],
-  // Who counts in which majority at one moment.
+  // Quorum membership at the playhead.
   'app/panels/majorities': [...PANEL, 'app/canvas', 'app/panels/topology'],
-  // Events, states, operations, verdicts; what is looked for in them.
+  // Searchable tables of events, states, operations and verdicts.
   'app/panels/tables': [
     ...PANEL,
     'app/controls/grid',
@@ -183,7 +183,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'app/panels/verdicts',
     'app/panels/waits',
   ],
-  // Two runs on one axis, and where they part.
+  // Two runs on one axis, and where they diverge.
   'app/compare': [
     ...PANEL,
     'app/timeline/sheet',
@@ -191,7 +191,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'app/picture',
     'app/panels/verdicts',
   ],
-  // Links, files, pictures, frames.
+  // Sharing as links, files, images and embedded frames.
   'app/share': [
     ...PANEL,
     'app/canvas',
@@ -200,7 +200,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'app/timeline/sheet',
     'app/timeline/marks',
   ],
-  // All lessons.
+  // The gallery of lessons.
   'app/gallery': [
     ...PANEL,
     'app/timeline',
@@ -208,7 +208,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'app/share',
     'scenarios/cards.ts',
   ],
-  // A lesson's question, its answer, and how often it ends so.
+  // A lesson's question, its answer and the outcome rate.
   'app/ask': [
     ...PANEL,
     'app/panels/notices',
@@ -220,7 +220,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'd3-scale',
     'sim-core/explore',
   ],
-  // Courses, packs, what students hand in.
+  // Courses, packs and student submissions.
   'app/teach': [
     'scenarios/courses/all.ts',
     ...PANEL,
@@ -231,7 +231,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'scenarios/cards.ts',
     'scenarios/challenges/all.ts',
   ],
-  // What can be brought about, mended, put in order or predicted, and what came of it.
+  // Challenges (cause, fix, order or predict) and their results.
   'app/challenges': [
     ...PANEL,
     'app/panels/notices',
@@ -243,7 +243,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'scenarios/challenges/all.ts',
     'app/teach',
   ],
-  // What else could have become of a run: its shortest form, other orders, other luck, all states.
+  // Exploration: minimal counterexamples, races, other seeds and model checking.
   'app/explore': [
     ...PANEL,
     'app/canvas',
@@ -260,7 +260,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'd3-array',
     'd3-scale',
   ],
-  // Keys, the list of commands, which panels are open.
+  // Keyboard shortcuts, the command palette and panel visibility.
   'app/lab/keys': [
     ...PANEL,
     'app/timeline',
@@ -271,7 +271,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   ],
   // Variant, seed and parameters.
   'app/lab/header': [...PANEL, 'app/panels/verdicts', 'app/share', 'app/lab/keys'],
-  // All of it around the picture.
+  // The lab, which arranges everything around the diagram.
   'app/lab': [
     ...PANEL,
     'app/timeline',
@@ -285,7 +285,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'app/ask',
     'app/challenges',
   ],
-  // `window.lightcone`, and what `<body>` says.
+  // `window.lightcone` and the data attributes of `<body>`.
   'app/automation': [
     ...ENGINE,
     ...GROUND,
@@ -294,7 +294,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'app/session',
     'scenarios/cards.ts',
   ],
-  // Where the page begins.
+  // The page's entry point.
   app: [
     ...GROUND,
     'app/session',
@@ -316,7 +316,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   ],
 
   cli: ['sim-core/*', 'scenarios', 'node:', 'package.json', 'csv-parse', 'entities'],
-  // What others may import. It runs in Node and in a browser.
+  // The public API, which runs in Node and in browsers.
   package: ['sim-core/*', 'scenarios'],
   'package/playwright': ['cli/page-server.ts', '@playwright/test'],
   e2e: ['node:', '@playwright/test', '@axe-core/playwright'],
@@ -348,7 +348,7 @@ export function arrows(path: string, source: string): readonly Finding[] {
   if (!isSource(path) || isTest(path) || !path.includes('/')) return [];
   const row = rowOf(path);
   if (row === null)
-    return [{ path, line: 0, sentence: 'it is in a folder without a row of arrows' }];
+    return [{ path, line: 0, sentence: 'its folder has no row in the import table' }];
   return importsOf(path, source)
     .filter((each) => !mayImport(path, row, each))
     .map((each) => ({ path, line: each.line, sentence: sentenceOf(row, each) }));
@@ -359,7 +359,7 @@ function rowOf(path: string): string | null {
   return rows.toSorted((a, b) => b.length - a.length)[0] ?? null;
 }
 
-/** Of the page each folder has a row, so that a new one is a decision; `app` is what starts it. */
+/** Each folder of `app` needs its own row. The row `app` covers only the files directly in it. */
 function isUnder(path: string, row: string): boolean {
   return row === 'app' ? /^app\/[^/]+$/.test(path) : path.startsWith(`${row}/`);
 }
@@ -375,7 +375,7 @@ function mayImport(path: string, row: string, each: Import): boolean {
   return allowed.some((entry) => entry.endsWith('/*') && target.startsWith(entry.slice(0, -1)));
 }
 
-/** A protocol sees of another one only its door. */
+/** A protocol may import only the entry point of another protocol. */
 function sameProtocolOrDoor(path: string, target: string): boolean {
   const protocol = /^sim-core\/protocols\/[^/]+\//;
   const own = protocol.exec(path)?.[0];
@@ -384,5 +384,5 @@ function sameProtocolOrDoor(path: string, target: string): boolean {
 }
 
 function sentenceOf(row: string, { specifier, typesOnly }: Import): string {
-  return `no arrow from ${row} to ${specifier}${typesOnly ? ' (types count)' : ''}`;
+  return `${row} may not import ${specifier}${typesOnly ? ' (type imports count)' : ''}`;
 }

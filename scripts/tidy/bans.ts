@@ -1,6 +1,6 @@
 /**
- * What may not be written, and why. Each ban carries an example that it must catch, and the tests
- * check that it does. What oxlint can ban is in `.oxlintrc.json` instead.
+ * Banned patterns and the reason for each. Every ban has an example, and the tests check that it is
+ * caught. Bans that oxlint can express are in `.oxlintrc.json` instead.
  */
 import { extractCode, isInComment, lineAt } from './code.ts';
 import type { Finding } from './finding.ts';
@@ -9,10 +9,10 @@ import { isSource, isTest } from './finding.ts';
 export interface Ban {
   readonly sentence: string;
   readonly pattern: RegExp;
-  /** Where in a file it looks. Words of other files than sources are all comment. */
+  /** The part of a file to search. A file that is not source code counts as one comment. */
   readonly looksAt: 'code' | 'comments' | 'everything';
   readonly holdsFor: (path: string) => boolean;
-  /** A file it holds for, and a text it must catch. */
+  /** A path that the ban applies to, and a text that it must catch. */
   readonly example: readonly [path: string, source: string];
 }
 
@@ -34,7 +34,7 @@ function isInScope({ looksAt }: Ban, path: string, source: string, index: number
   return looksAt === 'code' && extractCode(path, source)[index] !== ' ';
 }
 
-/** Where scenarios and challenges are loaded. */
+/** The loaders of scenarios and challenges. */
 const LOADS = /^scenarios\/(?:challenges\/)?load\.ts$/;
 
 const inEngine = (path: string) =>
@@ -44,12 +44,12 @@ const onPage = (path: string) =>
   isSource(path) && !isTest(path) && /^(?:sim-core|scenarios|app)\//.test(path);
 const anywhere = (path: string) => path !== 'package-lock.json';
 
-/** Written in two halves, so that this file does not break its own bans. */
+/** Joins two halves of a string, so that this file does not violate its own bans. */
 const halves = (first: string, second: string) => first + second;
 
 export const BANS: readonly Ban[] = [
   {
-    sentence: 'the engines of browsers differ in its last bits; multiply',
+    sentence: 'its last bits differ between JavaScript engines; use multiplication',
     pattern: /\*\*/g,
     looksAt: 'code',
     holdsFor: inEngine,
@@ -63,43 +63,43 @@ export const BANS: readonly Ban[] = [
     example: ['sim-core/base/a.ts', 'const maths = Math;'],
   },
   {
-    sentence: 'it depends on the locale of the machine; compare code units',
+    sentence: 'the result depends on the machine’s locale; compare code units',
     pattern: /\blocaleCompare\b|\btoLocale\w*/g,
     looksAt: 'code',
     holdsFor: inEngine,
     example: ['scenarios/a.ts', 'names.sort((a, b) => a.localeCompare(b));'],
   },
   {
-    sentence: 'nothing is awaited; the agenda alone says what comes next',
+    sentence: 'the engine is synchronous; only the event queue decides what runs next',
     pattern: /\basync\b|\bawait\b|\bPromise\b|\bset(?:Interval|Immediate)\b|\bqueueMicrotask\b/g,
     looksAt: 'code',
-    // Charts are loaded before a run, and there only.
+    // Only the loaders are asynchronous, and they finish before a run starts.
     holdsFor: (path) => inEngine(path) && !LOADS.test(path),
     example: ['sim-core/kernel/a.ts', 'export async function run() {}'],
   },
   {
-    sentence: 'the engine has no world around it',
+    sentence: 'the engine does no I/O and uses no host APIs',
     pattern: /\bdeclare (?!.*unique symbol)|\bstructuredClone\b|\bprocess\.(?!\w+\s*=)|\bfetch\(/g,
     looksAt: 'code',
     holdsFor: inEngine,
     example: ['sim-core/kernel/a.ts', 'const copy = structuredClone(state);'],
   },
   {
-    sentence: 'charts are pure: the one actor, never started, is in kernel/stepper.ts',
+    sentence: 'state machines are pure; only kernel/stepper.ts creates an actor',
     pattern: /\bcreateActor\b/g,
     looksAt: 'code',
     holdsFor: (path) => inEngine(path) && path !== 'sim-core/kernel/stepper.ts',
     example: ['sim-core/protocols/a/a.ts', 'const actor = createActor(machine);'],
   },
   {
-    sentence: 'charts are pure: no actor is started',
+    sentence: 'state machines are pure; do not start an actor',
     pattern: /\.start\(\)/g,
     looksAt: 'code',
     holdsFor: inEngine,
     example: ['sim-core/kernel/stepper.ts', 'createActor(machine).start();'],
   },
   {
-    sentence: 'charts are pure: nothing is invoked or spawned',
+    sentence: 'state machines are pure; do not invoke or spawn actors',
     pattern:
       /\binvoke:\s*\[?\{\s*src\b|\bspawnChild\b|\bspawn\(|\bfrom(?:Promise|Callback|Observable)\b/g,
     looksAt: 'code',
@@ -107,56 +107,56 @@ export const BANS: readonly Ban[] = [
     example: ['sim-core/protocols/a/a.machine.ts', 'const calling = { invoke: { src: ask } };'],
   },
   {
-    sentence: 'lint is not silenced',
+    sentence: 'do not disable lint rules',
     pattern: /\b(?:ox|es)lint-(?:disable|enable)/g,
     looksAt: 'comments',
     holdsFor: isSource,
     example: ['cli/a.ts', halves('// oxlint-dis', 'able')],
   },
   {
-    sentence: 'finish it, or write an issue',
+    sentence: 'finish the work, or file an issue',
     pattern: /\b(?:TO[D]O|FIX[M]E|XX[X]|HA[C]K)\b/g,
     looksAt: 'comments',
     holdsFor: anywhere,
     example: ['README.md', halves('TO', 'DO: explain')],
   },
   {
-    sentence: 'nothing is printed and gone on from; parse, or assert',
+    sentence: 'never log an error and continue; return a Result, or assert',
     pattern: /\bconsole\b/g,
     looksAt: 'code',
     holdsFor: onPage,
     example: ['app/a.ts', "console.log('here');"],
   },
   {
-    sentence: 'every test runs, or it is not there',
+    sentence: 'every test must run; fix it or delete it',
     pattern: /\b(?:test|it|describe)(?:\.\w+)*\.(?:only|skip|skipIf|runIf|todo|fixme|fails)\b/g,
     looksAt: 'code',
     holdsFor: inTests,
     example: ['e2e/a.test.ts', halves('test.sk', "ip('later', () => {});")],
   },
   {
-    sentence: 'no test sleeps; wait for what is to be seen, or for data-idle',
+    sentence: 'tests must not sleep; wait for a visible result or for data-idle',
     pattern: /\bwaitForTimeout\b|\bsetTimeout\b/g,
     looksAt: 'code',
     holdsFor: inTests,
     example: ['e2e/a.test.ts', 'await page.waitForTimeout(100);'],
   },
   {
-    sentence: 'a quiet network is a sleep; wait for data-idle',
+    sentence: 'waiting for an idle network is a sleep; wait for data-idle',
     pattern: /\bnetworkidle\b/g,
     looksAt: 'everything',
     holdsFor: inTests,
     example: ['e2e/a.test.ts', "await page.waitForLoadState('networkidle');"],
   },
   {
-    sentence: 'a place on one machine',
+    sentence: 'this path is specific to one machine',
     pattern: /(?<![\w.])\/(?:home|Users|root|work)\/[\w.-]+/g,
     looksAt: 'everything',
     holdsFor: anywhere,
     example: ['README.md', halves('see /ho', 'me/someone/notes')],
   },
   {
-    sentence: 'the lock file names no registry; npm asks the one it is set to',
+    sentence: 'the lock file must not name a registry; npm uses the configured one',
     pattern: /"resolved": "https?:/g,
     looksAt: 'everything',
     holdsFor: (path) => path === 'package-lock.json',

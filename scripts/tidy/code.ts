@@ -1,6 +1,6 @@
 /**
- * Source analysis with Oxc, the parser that Vite exports. It tells code from comments and strings,
- * so that a rule which looks for `async` in code ignores a comment that mentions it.
+ * Source analysis with Oxc, the parser that Vite exports. It separates code from comments and
+ * strings, so that a rule which looks for `async` in code ignores a comment that mentions it.
  *
  * Loading a syntax tree costs more than parsing does, so most rules use only the comments and the
  * module record, which the parser reports separately.
@@ -38,7 +38,7 @@ export function isInComment(path: string, source: string, index: number): boolea
   return parseFile(path, source).comments.some(({ start, end }) => start <= index && index < end);
 }
 
-/** The source with spaces in place of its comments, strings and patterns. Offsets do not move. */
+/** Replaces comments, strings and regular expressions with spaces. Offsets are preserved. */
 export function extractCode(path: string, source: string): string {
   const parsed = parseFile(path, source);
   if (parsed.code !== undefined) return parsed.code;

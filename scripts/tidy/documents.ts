@@ -1,9 +1,9 @@
-/** Documents stay right: the files that they name exist, and so do the commands. */
+/** Documentation check: the files and npm scripts that a document names must exist. */
 import { lineAt } from './code.ts';
 import type { Finding } from './finding.ts';
 import type { File } from './repository.ts';
 
-/** Only whole documents of the root: what lies deeper is a test's own text. */
+/** Checks only the documents in the repository root. */
 export function documents(files: readonly File[]): readonly Finding[] {
   const paths = new Set(files.map(({ path }) => path));
   const manifest = files.find(({ path }) => path === 'package.json')?.source ?? '{}';
@@ -21,11 +21,11 @@ export function documents(files: readonly File[]): readonly Finding[] {
     .flatMap((file) => searches.flatMap((search) => missing(file, search)));
 }
 
-/** `sim-core/kernel/step.ts`, in backquotes; `my-` and `<…>` stand for something else. */
+/** A path in backticks, such as `sim-core/kernel/step.ts`. `my-` and `<…>` are placeholders. */
 const NAMED_FILE = /`((?:[\w.-]+\/)+[\w.-]+\.(?:tsx?|css|json|md|html))`/g;
 const COMMAND = /\bnpm (?:run (?:-s )?)(\w+)/g;
 
-/** From the root, or from within a folder that the text is about. */
+/** True if the path exists, relative to the root or to any folder. */
 function isThere(name: string, paths: ReadonlySet<string>): boolean {
   if (paths.has(name) || /(?:^|\/)my-/.test(name)) return true;
   return [...paths].some((path) => path.endsWith(`/${name}`));

@@ -1,12 +1,12 @@
-/** What a rule of the house says about a file. */
+/** Findings of the tidy rules. */
 export interface Finding {
   readonly path: string;
-  /** From 1; 0 if it is about the file as a whole. */
+  /** Line number from 1, or 0 if the finding is about the whole file. */
   readonly line: number;
   readonly sentence: string;
 }
 
-/** A rule: pure, so that a test can feed it an example. Paths are relative, with `/`. */
+/** A rule is a pure function, so a test can pass it an example. Paths are relative and use `/`. */
 export type TidyRule = (path: string, source: string) => readonly Finding[];
 
 export function inWords({ path, line, sentence }: Finding): string {
@@ -17,7 +17,7 @@ export function isSource(path: string): boolean {
   return /\.tsx?$/.test(path);
 }
 
-/** Tests, and what only tests use, may look at anything. */
+/** True for tests and test helpers, which may import anything. */
 export function isTest(path: string): boolean {
   return /\.test\.tsx?$/.test(path) || path.split('/').includes('testing');
 }

@@ -1,6 +1,6 @@
 /**
- * Folders of the page are layers: imports between them go one way, and what is in one can be seen
- * at once. Types count.
+ * Folder rules for the page. Folders are layers, so imports between them go in one direction,
+ * including type imports. Each folder is small enough to scan at a glance.
  */
 import type { Finding } from './finding.ts';
 import { isSource, isTest } from './finding.ts';
@@ -9,7 +9,7 @@ import type { File } from './repository.ts';
 
 const MOST_FILES = 40;
 
-/** Tests count, and what they compare with does not. */
+/** Finds folders with too many files. Tests count, but test data does not. */
 export function crowded(files: readonly File[]): readonly Finding[] {
   const inside = new Map<string, number>();
   for (const { path } of files.filter(isOfPage)) {
@@ -18,11 +18,11 @@ export function crowded(files: readonly File[]): readonly Finding[] {
   return [...inside]
     .filter(([, count]) => count > MOST_FILES)
     .map(([path, count]) => {
-      return { path, line: 0, sentence: `${count} files; ${MOST_FILES} can be seen at once` };
+      return { path, line: 0, sentence: `${count} files; the limit is ${MOST_FILES}` };
     });
 }
 
-/** Folders that import each other, directly or by way of others: each circle once. */
+/** Finds import cycles between folders, direct or indirect. Reports each cycle once. */
 export function circles(files: readonly File[]): readonly Finding[] {
   const sources = files.filter((file) => isOfPage(file) && isSource(file.path));
   const arrows = new Map<string, Set<string>>();
@@ -37,11 +37,13 @@ export function circles(files: readonly File[]): readonly Finding[] {
     const circle = wayBack(folder, arrows);
     if (circle === null || circle.some((one) => told.has(one))) return [];
     for (const one of circle) told.add(one);
-    return [{ path: folder, line: 0, sentence: `a circle: ${[...circle, folder].join(' -> ')}` }];
+    return [
+      { path: folder, line: 0, sentence: `import cycle: ${[...circle, folder].join(' -> ')}` },
+    ];
   });
 }
 
-/** The shortest way from a folder back to it, itself first; null where there is none. */
+/** Returns the shortest cycle that starts at a folder, or null if there is none. */
 function wayBack(folder: string, arrows: ReadonlyMap<string, ReadonlySet<string>>) {
   const ways: (readonly string[])[] = [[folder]];
   const seen = new Set<string>();
@@ -56,13 +58,13 @@ function wayBack(folder: string, arrows: ReadonlyMap<string, ReadonlySet<string>
   return null;
 }
 
-/** The rows of arrows stand from the ground up: none may import a row that comes after it. */
+/** The import table lists the lowest layer first, so no row may import a later row. */
 export function upward(arrows: Readonly<Record<string, readonly string[]>>): readonly Finding[] {
   const rows = Object.keys(arrows).filter((row) => row.startsWith('app'));
   return rows.flatMap((row, place) =>
     (arrows[row] ?? [])
       .filter((entry) => rows.indexOf(entry) >= place)
-      .map((entry) => ({ path: row, line: 0, sentence: `${entry} stands above it` })),
+      .map((entry) => ({ path: row, line: 0, sentence: `${entry} is in a higher layer` })),
   );
 }
 

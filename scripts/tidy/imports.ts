@@ -3,12 +3,12 @@ import { posix } from 'node:path';
 import { lineAt, parseFile, visit } from './code.ts';
 
 export interface Import {
-  /** As it is written: `../base/time.ts`, `react`. */
+  /** The specifier as written: `../base/time.ts`, `react`. */
   readonly specifier: string;
-  /** The file it means, from the root; the package's name for a package. */
+  /** The imported file relative to the root, or the package name. */
   readonly target: string;
   readonly isPackage: boolean;
-  /** Nothing is left of it in the running program. */
+  /** True if the import is erased at compile time. */
   readonly typesOnly: boolean;
   readonly line: number;
 }

@@ -1,13 +1,11 @@
-/**
- * Lint is seen to catch what it bans, with our sentence; the compiler, what sim-core cannot name.
- */
+/** Checks that lint reports each ban with our message, and that sim-core cannot use host APIs. */
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ROOT, runCommand, tool } from '../command.ts';
 
-/** A repository of mistakes, under our configuration. */
+/** A temporary repository of violations, with our lint configuration. */
 let broken = '';
 
 beforeAll(() => {
@@ -22,20 +20,28 @@ describe('lint', () => {
   const MISTAKES: readonly (readonly [path: string, source: string, said: string])[] = [
     ['sim-core/a.ts', 'export const a = Date.now();', 'Virtual time only'],
     ['sim-core/b.ts', 'export const a = performance.now();', 'Virtual time only'],
-    ['sim-core/c.ts', 'setTimeout(() => {});', 'Nothing is awaited'],
-    ['sim-core/d.ts', 'export const a = new WeakRef({});', 'When memory is collected'],
-    ['sim-core/e.ts', 'new FinalizationRegistry(() => {});', 'When memory is collected'],
+    ['sim-core/c.ts', 'setTimeout(() => {});', 'The engine is synchronous'],
+    [
+      'sim-core/d.ts',
+      'export const a = new WeakRef({});',
+      'Garbage collection is nondeterministic',
+    ],
+    [
+      'sim-core/e.ts',
+      'new FinalizationRegistry(() => {});',
+      'Garbage collection is nondeterministic',
+    ],
     ['sim-core/f.ts', 'export const a = new Intl.Collator();', 'No locale'],
     ['scenarios/g.ts', 'export const a = Math.random();', 'Only exact functions'],
     ['sim-core/l.ts', 'export const a = Math.log(2);', 'Only exact functions'],
     ['sim-core/m.ts', 'export const { pow } = Math;', 'Only exact functions'],
-    ['sim-core/n.ts', 'export const a = globalThis.a;', 'No back door'],
-    ['sim-core/o.ts', 'export const a = crypto.randomUUID();', 'Seeded luck only'],
+    ['sim-core/n.ts', 'export const a = globalThis.a;', 'The engine uses no host APIs'],
+    ['sim-core/o.ts', 'export const a = crypto.randomUUID();', 'Seeded randomness only'],
     ['scenarios/load.ts', 'export const a = Date.now();', 'Virtual time only'],
-    ['scenarios/h.ts', "export { a } from '../app/a.ts';", 'The engine knows no page'],
-    ['sim-core/i.ts', "import 'react';", 'The engine knows no page'],
-    ['sim-core/j.ts', "import 'zustand';", 'The engine knows no page'],
-    ['sim-core/k.ts', "import 'd3-array';", 'The engine knows no page'],
+    ['scenarios/h.ts', "export { a } from '../app/a.ts';", 'The engine must not import the page'],
+    ['sim-core/i.ts', "import 'react';", 'The engine must not import the page'],
+    ['sim-core/j.ts', "import 'zustand';", 'The engine must not import the page'],
+    ['sim-core/k.ts', "import 'd3-array';", 'The engine must not import the page'],
     ['app/a.ts', 'export const a = (b: any) => b;', 'no-explicit-any'],
     ['app/b.ts', '// @ts-ignore\nexport const a = 1;', 'ban-ts-comment'],
     ['app/l.ts', '// @ts-nocheck\nexport const a = 1;', 'ban-ts-comment'],
@@ -90,7 +96,7 @@ describe('the compiler', () => {
     ['process.argv;', 'TS2591'],
   ] as const;
 
-  it.each(['sim-core', 'scenarios'])('knows no world around %s', async (folder) => {
+  it.each(['sim-core', 'scenarios'])('rejects host APIs in %s', async (folder) => {
     const project = join(broken, `leak-${folder}`);
     mkdirSync(project);
     const lines = UNKNOWN.map(([line]) => line);

@@ -1,4 +1,4 @@
-/** What a file may be called, and that it begins by saying what it is. */
+/** Rules for file names and file headers. */
 import type { Finding } from './finding.ts';
 import { isSource, isTest } from './finding.ts';
 
@@ -7,17 +7,18 @@ export function names(path: string, source: string): readonly Finding[] {
   const found = (sentence: string): Finding => ({ path, line: 0, sentence });
   const name = path.split('/').at(-1) ?? '';
   const findings: Finding[] = [];
-  if (DRAWER.test(name)) findings.push(found('a drawer, not an idea: name it for what it holds'));
+  if (DRAWER.test(name))
+    findings.push(found('generic file name: name the file after its contents'));
   if (/^index\.tsx?$/.test(name) && !DOOR.test(path)) {
-    findings.push(found('no barrel files: import from where it is'));
+    findings.push(found('no barrel files: import from the defining module'));
   }
   if (!isTest(path) && !/^\s*\/[*/]/.test(source)) {
-    findings.push(found('its first line does not say what it is'));
+    findings.push(found('the file does not start with a header comment'));
   }
   return findings;
 }
 
 const DRAWER = /^(?:utils?|helpers?|types|common|misc|shared)\.tsx?$/;
 
-/** The only doors: of a protocol, of the engine, and of the package. */
+/** The only allowed index files: the entry points of a protocol, the engine and the package. */
 const DOOR = /^(?:sim-core\/(?:protocols\/[^/]+\/)?|package\/)index\.ts$/;

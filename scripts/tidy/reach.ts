@@ -1,23 +1,23 @@
 /**
- * What a file brings along when it loads: its imports, theirs, and so on, types left out. The page
- * never loads a chart: that is work for the worker, and weight the first picture need not bear.
+ * Check of the page's transitive imports, ignoring types. The page must not load state machines,
+ * because only the worker runs them and they would delay the first diagram.
  */
 import type { Finding } from './finding.ts';
 import { isSource, isTest } from './finding.ts';
 import { importsOf } from './imports.ts';
 import type { File } from './repository.ts';
 
-/** How the page first loads. */
+/** The page's entry point. */
 export const PAGE = 'app/main.tsx';
 
-/** Of a protocol the page may load the words of its claims and measures, and nothing that runs. */
+/** Modules that the page must not load. It may load only a protocol's claim and measure wording. */
 const HEAVY = [
   /^xstate$/,
   /^sim-core\/protocols\/(?!\w+\/(?:claims\/)?(?:[\w-]+-)?(?:claim|measure)-words\.ts$)/,
   /^scenarios\/all\.ts$/,
 ];
 
-/** One finding per heavy thing, with the way that leads to it. */
+/** Returns one finding per forbidden module, with the import chain that leads to it. */
 export function reach(files: readonly File[], entry: string = PAGE): readonly Finding[] {
   const sources = new Map(files.map(({ path, source }) => [path, source]));
   const cameFrom = new Map<string, string | null>([[entry, null]]);

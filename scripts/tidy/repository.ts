@@ -1,10 +1,10 @@
-/** The files of this repository: all that is neither installed nor made by a command. */
+/** The repository's text files, excluding installed packages and build output. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '../command.ts';
 
 export interface File {
-  /** From the root, with `/`. */
+  /** Path relative to the root, with `/`. */
   readonly path: string;
   readonly source: string;
 }

@@ -1,6 +1,6 @@
 /**
- * A family's `claims.txt`: how the page words each claim when it holds and when it is violated. An
- * author reads here whether a new claim comes out as English.
+ * A family's `claims.txt`: the page's wording of each claim when it holds and when it is violated.
+ * Authors use it to check that a new claim reads well.
  */
 import { verdictWords } from '../../app/words/claim-words.ts';
 import type { Family } from '../../sim-core/run/family.ts';
@@ -17,9 +17,10 @@ export function printClaimWording({ lessons, guide }: Family): string {
         claim,
         kind,
         outcome,
-        sentence: '(its own sentence)',
+        sentence: '(the verdict’s sentence)',
         premises: 1,
         happened: guide.happened?.[claim],
+        didNotHappen: guide.didNotHappen?.[claim],
         words: guide.claims?.[claim],
       }),
     );

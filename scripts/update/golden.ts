@@ -11,7 +11,9 @@ import { assert } from '../../sim-core/base/assert.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { printEvent } from '../../sim-core/trace/transcript.ts';
 
-/** An event's line is cut here: a payload or a state change can have thousands of characters. */
+/**
+ * Event lines are truncated, because a payload or a state change can have thousands of characters.
+ */
 const MAX_EVENT_LENGTH = 120;
 
 export function goldenPath({ lesson }: Scenario): string {
