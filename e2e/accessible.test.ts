@@ -1,35 +1,35 @@
-/** axe finds nothing, wherever a visitor can be, in both themes, wide and narrow. */
+/** Accessibility. axe reports no violations on any route, in either theme, wide or narrow. */
 import { expect, type Page } from '@playwright/test';
 import { findingsOf } from './axe.ts';
 import { atRest, open, test } from './visitor.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 
-/** A's update is carried out a second time, after B's: no order of the calls explains that. */
+/** A's update is executed a second time, after B's, so the history is not linearizable. */
 const LATE_COPY =
   '#/store/put-versus-update?variant=both-update&seed=2' +
   '&x=2.i45WSiktyMlMTixJVdJRcgTi4tSistQiIKO0IAUsaqBjEKsDVJeak1iJW42hjqEBEMTGAgA';
 
-/** Where a visitor can be, by link. */
+/** Routes to check. */
 const PLACES: Readonly<Record<string, string>> = {
   'the gallery': '',
   'the lab': LAB,
   'a selected event with its cone': `${LAB}&selected=68&cone&claim=silent-conflict`,
-  'an order of the calls that holds': `${LAB}&claim=store-is-linearizable`,
-  'an order of the calls that cannot go on': `${LATE_COPY}&claim=store-is-linearizable`,
+  'a linearizable history': `${LAB}&claim=store-is-linearizable`,
+  'a non-linearizable history': `${LATE_COPY}&claim=store-is-linearizable`,
   'the table of events': `${LAB}&tab=events`,
   'the table of states': `${LAB}&tab=state`,
   'the table of operations': `${LAB}&tab=operations`,
   'the table of verdicts': `${LAB}&tab=verdicts`,
   'the topology': `${LAB}&show=topology`,
-  'two runs beside each other': `${LAB}&with-variant=both-put`,
-  'a long run, seen where its story is': '#/raft/forgotten-vote',
-  'a wrong link': '#/store/nothing',
-  'a run in a frame': `${LAB}&embed`,
-  'a wrong link in a frame': '#/store/nothing?embed',
+  'a comparison': `${LAB}&with-variant=both-put`,
+  'a long run, zoomed to its story': '#/raft/forgotten-vote',
+  'an invalid link': '#/store/nothing',
+  'an embedded run': `${LAB}&embed`,
+  'an invalid embedded link': '#/store/nothing?embed',
 };
 
-/** What runs keep: open on a phone as well, because the link says so. */
+/** State panels. These links open the panel even on a phone. */
 const STORES = [
   '#/store/migration-hole?tab=store',
   '#/kvs/watch-chaining?tab=store',
@@ -40,16 +40,19 @@ const STORES = [
   '#/locks/lock-order?tab=waits',
 ];
 
-/** What opens over the lab. */
+/** Dialogs that open over the lab. */
 const OVERLAYS = ['Share', 'Help', 'Parameters', 'Compare'];
 
-/** Colours do not depend on the width, nor sizes on the theme: two of the four see it all. */
+/**
+ * Two of the four combinations are enough, because colours do not depend on the width and sizes do
+ * not depend on the theme.
+ */
 const SIGHTS = [
   { colorScheme: 'light', viewport: { width: 1440, height: 900 }, hasTouch: false },
   { colorScheme: 'dark', viewport: { width: 390, height: 844 }, hasTouch: true },
 ] as const;
 
-test('axe finds nothing in the lab, dark and wide', { tag: '@smoke' }, async ({ page }) => {
+test('the lab passes axe, dark and wide', { tag: '@smoke' }, async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await open(page, LAB);
   await expectNoFindings(page);
@@ -60,7 +63,7 @@ for (const sight of SIGHTS) {
   test.describe(`${sight.colorScheme}, ${width} pixels wide`, () => {
     test.use(sight);
 
-    test('axe finds nothing in any place, and nothing is cut off', async ({ page }) => {
+    test('every route passes axe and fits the window', async ({ page }) => {
       await open(page);
       for (const [name, hash] of Object.entries(PLACES)) {
         await test.step(name, async () => {
@@ -74,14 +77,14 @@ for (const sight of SIGHTS) {
       }
     });
 
-    test('axe finds nothing in what runs keep', async ({ page }) => {
+    test('the state panels pass axe', async ({ page }) => {
       for (const hash of STORES) {
         await open(page, hash);
         await expectNoFindings(page, 'footer');
       }
     });
 
-    test('axe finds nothing in what opens over the lab', async ({ page }) => {
+    test('the lab’s dialogs pass axe', async ({ page }) => {
       await open(page, LAB);
       const folded = width < 1080 ? ['Story', 'Inspector', 'View', 'Tools'] : ['Lanes'];
       for (const name of [...OVERLAYS, ...folded]) {

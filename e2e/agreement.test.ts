@@ -1,4 +1,4 @@
-/** One engine, two homes: what Node computes and what this browser computes are the same. */
+/** Cross-platform determinism. The engine computes the same results in Node and in the browser. */
 import { expect, type Page } from '@playwright/test';
 import { catalogueOf, checkInPage, openLink, runInPage, stateOf } from './automation.ts';
 import { runCli, runScript } from './node.ts';
@@ -10,11 +10,11 @@ interface Fingerprinted {
   readonly events: number;
 }
 
-/** Per variant. `npm run test:engines` compares more seeds, in more browsers. */
+/** Seeds per variant. `npm run test:engines` compares more seeds, in more browsers. */
 const SEEDS = 2;
 
 // The unit tests compare Node's fingerprints with the committed ones.
-test('the same fingerprints, for every variant', async ({ page }) => {
+test('fingerprints match Node’s for every variant', async ({ page }) => {
   const there = await runScript<Fingerprinted[]>('scripts/fingerprints.ts', String(SEEDS));
   await open(page);
   const variants = (await catalogueOf(page)).flatMap(({ variants: all }) => all);
@@ -22,7 +22,7 @@ test('the same fingerprints, for every variant', async ({ page }) => {
   await expectTheSame(page, there);
 });
 
-test('the same fingerprints, for 50 odd specs', async ({ page }) => {
+test('fingerprints match Node’s for 50 unusual specs', async ({ page }) => {
   const there = await runScript<Fingerprinted[]>('scripts/fingerprints.ts');
   expect(there).toHaveLength(50);
   await open(page);
@@ -35,7 +35,7 @@ async function expectTheSame(page: Page, there: readonly Fingerprinted[]): Promi
   expect(here).toEqual(there.map(({ fingerprint, events }) => ({ fingerprint, events })));
 }
 
-test('the same verdicts, for every lesson', async ({ page }) => {
+test('verdicts match Node’s for every lesson', async ({ page }) => {
   await open(page);
   const ids = (await catalogueOf(page)).map(({ id }) => id);
   expect(new Set(ids.map((id) => id.split('/')[0])).size).toBeGreaterThan(6);
@@ -45,14 +45,14 @@ test('the same verdicts, for every lesson', async ({ page }) => {
   expect(here).toEqual(there);
 });
 
-test('a terminal replays what the page shows', { tag: '@smoke' }, async ({ page }) => {
+test('the CLI replays a link from the page', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/counter?seed=12');
   const { link } = await stateOf(page);
   const there = await runCli<{ fingerprint: string }>('replay', link);
   expect(there.fingerprint).toBe(await fingerprintOf(page));
 });
 
-test('a page opens what a terminal made', async ({ page }) => {
+test('the page opens a link from the CLI', async ({ page }) => {
   const args = ['run', 'store/counter', '--seed', '3'];
   const there = await runCli<{ link: string; fingerprint: string }>(...args);
   await open(page);

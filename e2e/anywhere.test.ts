@@ -1,4 +1,4 @@
-/** The page works wherever it is put: under any path of any host, and from `npm start`. */
+/** Hosting. The page works under any path of any host, and from `npm start`. */
 import { expect, test as plain } from '@playwright/test';
 import { spawn } from 'node:child_process';
 import { createServer, type Server } from 'node:http';
@@ -14,7 +14,7 @@ import { fingerprintOf, test } from './visitor.ts';
 
 const RACE = '#/store/put-versus-update?seed=1';
 
-test('the build works under a path', { tag: '@smoke' }, async ({ page }) => {
+test('the build works under a subpath', { tag: '@smoke' }, async ({ page }) => {
   const server = await serve('dist', '/courses/2026/lightcone/');
   try {
     const { port } = server.address() as AddressInfo;
@@ -27,7 +27,7 @@ test('the build works under a path', { tag: '@smoke' }, async ({ page }) => {
   }
 });
 
-plain('opened from a disk, it says what to do', async ({ page }) => {
+plain('a page opened from disk explains what to do', async ({ page }) => {
   await page.goto(pathToFileURL('dist/index.html').href);
   await expect(page.getByRole('heading', { name: 'Lightcone has not started' })).toBeVisible();
   await expect(page.getByRole('listitem').first()).toContainText(/from a disk\?.* npm start/s);
@@ -44,15 +44,16 @@ interface WebManifest {
   readonly start_url: string;
 }
 
-/** What a browser knows an app by: an `id` is relative to the host, and not to the manifest. */
+/**
+ * Returns the id by which a browser identifies an installed app. An `id` is relative to the host,
+ * not to the manifest.
+ */
 function appIn({ id, start_url }: WebManifest, folder: string): string {
   const start = new URL(start_url, folder);
   return id === undefined ? start.href : new URL(id, start.origin).href;
 }
 
-test('npm start builds the page and serves it, at the next port if one is taken', async ({
-  page,
-}) => {
+test('npm start builds and serves the page, on the next port if one is taken', async ({ page }) => {
   const folder = await copyOfSources();
   const taken = createServer().listen(0, 'localhost');
   await once(taken, 'listening');
@@ -62,10 +63,10 @@ test('npm start builds the page and serves it, at the next port if one is taken'
     expect(Number(new URL(server.address).port)).toBeGreaterThan(port);
     await page.goto(server.address);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(/What do you want/);
-    // The page that visitors get has a handful of files; the one that is worked on has hundreds.
+    // The production build has a handful of files, whereas the dev server serves hundreds.
     const files = await page.evaluate(() => performance.getEntriesByType('resource').length);
     expect(files).toBeLessThan(50);
-    // What is still being fetched needs no answer.
+    // Leave the page, so that pending requests do not fail when the server stops.
     await page.goto('about:blank');
   } finally {
     const said = await server.interrupt();
@@ -75,19 +76,22 @@ test('npm start builds the page and serves it, at the next port if one is taken'
   }
 });
 
-test('npm run dev serves what is being worked on', async ({ page }) => {
+test('npm run dev serves the sources', async ({ page }) => {
   const server = await started('.', 'run', 'dev');
   try {
     await page.goto(server.address);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(/What do you want/);
-    // A page that is being worked on looks for its server when that is gone.
+    // Leave the page, which would otherwise try to reconnect to the stopped dev server.
     await page.goto('about:blank');
   } finally {
     await server.interrupt();
   }
 });
 
-/** The other tests are served what is built here: a build of its own needs a folder of its own. */
+/**
+ * Copies the sources to a temporary folder, so that a new build does not overwrite the one that the
+ * other tests use.
+ */
 async function copyOfSources(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'lightcone-start-'));
   const folders = ['app', 'cli', 'package', 'public', 'scenarios', 'scripts', 'sim-core'];
@@ -101,9 +105,9 @@ async function copyOfSources(): Promise<string> {
 }
 
 interface Started {
-  /** The first that it printed. */
+  /** The first URL that the server printed. */
   readonly address: string;
-  /** As Ctrl-C does; it has ended then, and this is all that it said. */
+  /** Sends SIGINT as Ctrl-C does, waits for the exit, and returns all output. */
   interrupt(): Promise<string>;
 }
 
@@ -136,7 +140,7 @@ async function started(cwd: string, ...args: readonly string[]): Promise<Started
   };
 }
 
-/** A plain file server, as a static host is: it knows nothing of the app. */
+/** Starts a plain file server. Like a static host, it knows nothing about the app. */
 async function serve(folder: string, base: string): Promise<Server> {
   const server = createServer((request, response) => {
     const path = new URL(request.url ?? '/', 'http://host').pathname;

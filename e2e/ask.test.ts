@@ -1,12 +1,12 @@
 /**
- * A lesson asks before it shows: from the question to a hundred runs, in every lesson; and nothing
- * on the page gives the answer away before it is asked for.
+ * Lesson questions. Every lesson goes from its question to a sample of 100 runs, and nothing on the
+ * page reveals the answer early.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { catalogueOf, openLink } from './automation.ts';
 import { atRest, open, test, verdict } from './visitor.ts';
 
-test('every lesson asks, is answered, and counts a hundred runs', async ({ page }) => {
+test('every lesson asks a question, takes an answer, and samples 100 runs', async ({ page }) => {
   test.slow();
   await open(page);
   const lessons = (await catalogueOf(page)).map(({ id }) => id);
@@ -28,7 +28,7 @@ test('every lesson asks, is answered, and counts a hundred runs', async ({ page 
   expect(families(counted)).toEqual(families(lessons));
 });
 
-test('a lesson asks, then counts runs that open in a tab', { tag: '@smoke' }, async ({ page }) => {
+test('a lesson asks, then samples runs that open in tabs', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/counter');
   await answerQuestion(page, 'store/counter');
   const runs = await countHundredRuns(page);
@@ -37,7 +37,7 @@ test('a lesson asks, then counts runs that open in a tab', { tag: '@smoke' }, as
   await expect(verdict(await opened, /^Verdict/)).toBeVisible();
 });
 
-test('a choice is made by its number, and Page Down gives nothing away', async ({ page }) => {
+test('a number key picks a choice, and Page Down does not reveal the answer', async ({ page }) => {
   await open(page, '#/store/put-versus-update');
   await page.keyboard.press('2');
   await expect(page.getByRole('radio', { name: 'sedan' })).toBeChecked();
@@ -47,7 +47,7 @@ test('a choice is made by its number, and Page Down gives nothing away', async (
   await expect(page.getByRole('region', { name: 'What happened' })).toContainText('You said this.');
 });
 
-test('“Show me” shows this lesson and the next ones at once', async ({ page }) => {
+test('“Show me” skips the question in this lesson and in later ones', async ({ page }) => {
   await open(page, '#/store/put-versus-update');
   await page.getByRole('button', { name: 'Show me', exact: true }).click();
   await expect(verdict(page, 'silent')).toBeVisible();
@@ -57,7 +57,7 @@ test('“Show me” shows this lesson and the next ones at once', async ({ page 
   await expect(page.getByRole('group', { name: 'How sure are you?' })).toBeVisible();
 });
 
-test('a question survives a reload, and a link that says more shows it all', async ({ page }) => {
+test('a question survives a reload, and a link to a specific run skips it', async ({ page }) => {
   await open(page, '#/store/put-versus-update');
   expect(page.url()).toMatch(/#\/store\/put-versus-update\?ask$/);
   await page.reload();
@@ -67,7 +67,7 @@ test('a question survives a reload, and a link that says more shows it all', asy
   await expect(page.getByRole('complementary', { name: 'Story' })).toContainText('A reads sedan');
 });
 
-test('a presented lesson asks the room, then steps on', { tag: '@smoke' }, async ({ page }) => {
+test('a presented lesson asks, then steps through', { tag: '@smoke' }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, '#/store/put-versus-update');
   await page.getByRole('button', { name: 'Present' }).click();
@@ -97,7 +97,7 @@ async function answerQuestion(page: Page, lesson: string): Promise<void> {
   await atRest(page);
   const told = page.getByRole('region', { name: 'What happened' });
   await expect(told).toContainText(/You said this|This happened/);
-  // The choices were there to be chosen from.
+  // Omit the choices, which were visible all along.
   const answer = (await told.locator('h2, p').allInnerTexts()).filter(
     (words) => !/You said|This happened/.test(words),
   );
@@ -117,7 +117,7 @@ async function countHundredRuns(page: Page): Promise<Locator> {
   return runs;
 }
 
-/** In pixels of the screen: those that can be seen. */
+/** Returns the smallest font size of any visible text, in screen pixels. */
 function smallestLetters(page: Page): Promise<number> {
   return page.evaluate(() => {
     const sizes = [...document.querySelectorAll('body *')].flatMap((element) => {
@@ -133,7 +133,7 @@ function smallestLetters(page: Page): Promise<number> {
   });
 }
 
-/** What can be read, heard or found in the page: its text, its tree, its title, its address. */
+/** Returns the page's text, accessibility tree, HTML, title and URL. */
 async function allThatIsSaid(page: Page): Promise<string> {
   const body = page.locator('body');
   const hidden = await body.evaluate((element) => element.outerHTML);
@@ -141,7 +141,7 @@ async function allThatIsSaid(page: Page): Promise<string> {
   return [await body.innerText(), tree, hidden, await page.title(), page.url()].join('\n');
 }
 
-/** What the run's claims came to, as a script is told it. */
+/** Returns the run's verdict texts, as the automation API reports them. */
 function verdictsOf(page: Page, scenario: string): Promise<readonly string[]> {
   return page.evaluate(async (id) => {
     const { lightcone } = window as unknown as {

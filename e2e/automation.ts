@@ -1,4 +1,4 @@
-/** The page's documented surface for scripts, `window.lightcone`, as far as these tests use it. */
+/** Wrappers for the parts of the automation API, `window.lightcone`, that these tests use. */
 import type { Page } from '@playwright/test';
 
 export interface Made {
@@ -22,7 +22,9 @@ export interface Entry {
   readonly variants: readonly { readonly id: string }[];
 }
 
-/** Tests see the page from outside: this is its promised interface, not the app's own type. */
+/**
+ * The documented interface. Tests see the page from outside, so they do not use the app's own type.
+ */
 interface Automated {
   readonly lightcone: {
     catalogue(): readonly Entry[];
@@ -45,7 +47,7 @@ export function openLink(page: Page, link: string): Promise<void> {
   return page.evaluate((to) => (window as unknown as Automated).lightcone.open(to), link);
 }
 
-/** Runs made in the page without being shown, one after the other. */
+/** Executes runs in the page, one after another, without showing them. */
 export function runInPage(page: Page, specs: readonly object[]): Promise<readonly Made[]> {
   return page.evaluate(async (asked) => {
     const { lightcone } = window as unknown as Automated;

@@ -1,11 +1,8 @@
-/**
- * A visitor who solves a lesson's challenge is told so, and why: in the story, and with the
- * verdict.
- */
+/** Lesson challenges. The story and the verdict both report that a challenge is solved, and why. */
 import { expect } from '@playwright/test';
 import { atRest, open, test, verdict } from './visitor.ts';
 
-test('an edit solves a challenge, and undo unsolves it', { tag: '@smoke' }, async ({ page }) => {
+test('an edit solves a challenge, and undo reverts that', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-put&seed=1&tab=events');
   const story = page.getByRole('complementary', { name: 'Story' });
   await expect(story).not.toContainText('Solved');
@@ -26,7 +23,7 @@ test('an edit solves a challenge, and undo unsolves it', { tag: '@smoke' }, asyn
   await expect(story).not.toContainText('Solved');
 });
 
-test('a challenge that is solved by turning a parameter says so', async ({ page }) => {
+test('a challenge solved by changing a parameter is reported as solved', async ({ page }) => {
   await open(page, '#/store/two-entries?variant=once-told-so&seed=1&rounds=3');
   const story = page.getByRole('complementary', { name: 'Story' });
   for (let seeds = 0; seeds < 30 && !(await story.textContent())?.includes('Solved'); seeds++) {

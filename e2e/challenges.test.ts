@@ -1,8 +1,11 @@
-/** A challenge of each kind: tried badly, helped by a hint, solved, and remembered. */
+/**
+ * The challenges page. Covers each kind of challenge, failed attempts, hints, solutions and stored
+ * points.
+ */
 import { expect } from '@playwright/test';
 import { atRest, open, test } from './visitor.ts';
 
-test('a run is broken by one change, and the change is graded at once', async ({ page }) => {
+test('one edit breaks a run, and the edit is graded immediately', async ({ page }) => {
   await open(page, '#/challenges?play=make/lost-booking');
   await page.getByRole('link', { name: 'Open the run' }).click();
   const strip = page.getByRole('region', { name: 'Challenge: The lost booking' });
@@ -26,7 +29,7 @@ test('a run is broken by one change, and the change is graded at once', async ({
   await expect(card).toContainText('Solved: 5 points');
 });
 
-test('steps are laid in order, and a wrong order is shown by a run', async ({ page }) => {
+test('steps can be put in order, and a run shows why an order is wrong', async ({ page }) => {
   await open(page, '#/challenges?play=order/where-the-lock-goes');
   const steps = page.getByRole('region', { name: 'Steps to choose from' });
   const lay = (name: RegExp) => steps.getByRole('button', { name }).click();
@@ -44,7 +47,7 @@ test('steps are laid in order, and a wrong order is shown by a run', async ({ pa
   await expect(outcome).toContainText('Solved: 6 points.');
 });
 
-test('a rule is mended, and a prediction counts once', { tag: '@smoke' }, async ({ page }) => {
+test('a rule is fixed, and a prediction counts once', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/challenges?play=repair/refused-and-now');
   await page.getByRole('radio').last().check();
   await page.getByRole('button', { name: 'Run it' }).click();

@@ -1,4 +1,7 @@
-/** Two runs, one above the other: where they part, and the ways from one to the other. */
+/**
+ * Comparing two runs, one above the other. Covers finding where they diverge and switching between
+ * them.
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { stateOf } from './automation.ts';
 import { findingsOf } from './axe.ts';
@@ -7,14 +10,14 @@ import { atRest, currentRow, fingerprintOf, open, test } from './visitor.ts';
 const PUT = '#/store/put-versus-update?variant=both-put&seed=7';
 const PAIR = `${PUT}&with-variant=compare-and-swap`;
 
-test('a visitor compares two variants, and finds where they part', async ({ page }) => {
+test('a user compares two variants and finds where they diverge', async ({ page }) => {
   await open(page, PUT);
   await compareWith(page, 'compare-and-swap');
   await expect(half(page, 'Above').getByRole('heading', { name: 'both put' })).toBeVisible();
   await expect(half(page, 'Below').getByRole('img', { name: /^Space-time/ })).toBeVisible();
   await expect(found(page)).toContainText(/\d+ events only above, \d+ only below/);
   await expect(found(page)).toContainText('Above: 16.803 ms, B calls put');
-  // Two pictures have the room of the tables, until one is opened.
+  // The two diagrams take the space of the tables until a table is opened.
   await expect(page.getByRole('grid', { name: 'Events' })).toBeHidden();
   await page.getByRole('tab', { name: 'Events' }).click();
   await page.getByRole('button', { name: 'First difference' }).click();
@@ -32,7 +35,7 @@ test('a visitor compares two variants, and finds where they part', async ({ page
   expect((await stateOf(page)).link).not.toContain('with-');
 });
 
-test('Back leaves a comparison for the run, and not for the page before', async ({ page }) => {
+test('Back returns from a comparison to the run, not to the previous page', async ({ page }) => {
   await open(page, PUT);
   await compareWith(page, 'compare-and-swap');
   await page.goBack();
@@ -43,7 +46,7 @@ test('Back leaves a comparison for the run, and not for the page before', async 
   await expect(half(page, 'Above')).toBeVisible();
 });
 
-test('a link to two runs gives both back as they were looked at', async ({ page }) => {
+test('a link to a comparison restores the view of both runs', async ({ page }) => {
   await open(page, PAIR);
   await half(page, 'Below').getByRole('button', { name: 'Inspect' }).click();
   await page.getByRole('switch', { name: 'Scroll apart' }).check();
@@ -67,7 +70,7 @@ test('a link to two runs gives both back as they were looked at', async ({ page 
   await expect(half(page, 'Above').getByRole('button', { pressed: true })).toBeVisible();
 });
 
-test('a run is compared with itself without what was done to it', async ({ page }) => {
+test('a run can be compared with itself without an edit', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-update&seed=7&selected=15&at=15');
   await page.keyboard.press('Delete');
   await atRest(page);
@@ -75,28 +78,32 @@ test('a run is compared with itself without what was done to it', async ({ page 
   await expect(half(page, 'Above')).toContainText('1 change');
   await expect(found(page)).toContainText(/Above: .*server lost update/);
   await expect(found(page)).toContainText('server received update');
-  // Undone, the two are one run.
+  // After the undo, the two runs are identical.
   await page.keyboard.press('Control+z');
   await expect(found(page)).toContainText('The two runs are the same, event by event.');
   await expect(page.getByRole('button', { name: 'First difference' })).toBeHidden();
 });
 
-test('a pasted link is compared, or refused with a reason', { tag: '@smoke' }, async ({ page }) => {
-  await open(page, PUT);
-  await page.getByRole('button', { name: 'Compare', exact: true }).click();
-  const field = page.getByRole('textbox', { name: 'Link of the other run' });
-  await field.fill('#/store/counter');
-  await field.press('Enter');
-  await expect(page.getByRole('alert')).toContainText('Only runs of one scenario are compared');
-  await field.fill('https://example.org/#/store/put-versus-update?variant=both-put&seed=3');
-  await field.press('Enter');
-  await expect(half(page, 'Below')).toContainText('seed 3');
-});
+test(
+  'a pasted link is compared, or rejected with a reason',
+  { tag: '@smoke' },
+  async ({ page }) => {
+    await open(page, PUT);
+    await page.getByRole('button', { name: 'Compare', exact: true }).click();
+    const field = page.getByRole('textbox', { name: 'Link of the other run' });
+    await field.fill('#/store/counter');
+    await field.press('Enter');
+    await expect(page.getByRole('alert')).toContainText('Only runs of one scenario are compared');
+    await field.fill('https://example.org/#/store/put-versus-update?variant=both-put&seed=3');
+    await field.press('Enter');
+    await expect(half(page, 'Below')).toContainText('seed 3');
+  },
+);
 
 test.describe('by touch', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('two runs are compared on a phone, and played in step', async ({ page }) => {
+  test('two runs are compared on a phone, and play in sync', async ({ page }) => {
     await open(page, `${PAIR}&time=0`);
     for (const place of ['Above', 'Below'] as const) {
       const box = await half(page, place).boundingBox();
@@ -107,15 +114,15 @@ test.describe('by touch', () => {
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('4');
     await page.getByRole('button', { name: 'Play', exact: true }).tap();
     await expect(page.getByRole('button', { name: 'Play again' })).toBeVisible();
-    // Until both are over: the lower one takes longer.
+    // Playback continues until both runs end. The lower run takes longer.
     expect((await stateOf(page)).at).toBeGreaterThan(73_000);
   });
 });
 
-test.describe('in the dark', () => {
+test.describe('in the dark theme', () => {
   test.use({ colorScheme: 'dark' });
 
-  test('axe finds nothing in two runs, nor in their verdicts', async ({ page }) => {
+  test('a comparison and its verdicts pass axe', async ({ page }) => {
     await open(page, PAIR);
     await page.getByRole('button', { name: /^Verdicts:/ }).click();
     await expect(page.getByRole('dialog')).toBeVisible();
@@ -124,7 +131,7 @@ test.describe('in the dark', () => {
   });
 });
 
-test('another page shows both runs in a frame', async ({ page }) => {
+test('an embedded comparison shows both runs', async ({ page }) => {
   await open(page, `${PAIR}&embed`);
   for (const place of ['Above', 'Below'] as const) {
     await expect(half(page, place).getByRole('img', { name: /^Space-time/ })).toBeVisible();

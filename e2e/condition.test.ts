@@ -1,12 +1,15 @@
-/** A register table counts messages and not who sent them, until a visitor types who has to. */
+/**
+ * Register table conditions. The table counts messages regardless of sender, until the user types a
+ * condition that names the senders.
+ */
 import { expect, type Page } from '@playwright/test';
 import { atRest, fingerprintOf, inspector, open, test, verdict } from './visitor.ts';
 
-/** Its first batch has three updates, all from the fast worker. */
+/** The first batch of this run has three updates, all from the fast worker. */
 const UNEVEN = '#/proxy/fast-worker?seed=3';
 const EACH = 'worker_1:update:1 AND worker_2:update:1 AND worker_3:update:1';
 
-test('a visitor types a condition with which no worker is counted twice', async ({ page }) => {
+test('a user types a condition that counts no worker twice', async ({ page }) => {
   await open(page, UNEVEN);
   await expect(table(page).getByRole('heading', { level: 2 })).toHaveText(
     'Three updates, all from worker_1',
@@ -40,14 +43,14 @@ test('a visitor types a condition with which no worker is counted twice', async 
   expect(page.url()).not.toContain('condition=');
 });
 
-test('a message in the table leads to where it arrived', { tag: '@smoke' }, async ({ page }) => {
+test('a message in the table links to its delivery', { tag: '@smoke' }, async ({ page }) => {
   await open(page, UNEVEN);
   await table(page).getByRole('button', { name: 'worker_2', exact: true }).press('Enter');
   await expect(inspector(page)).toContainText('master received update');
   await expect(table(page).getByRole('group', { name: '*:update:3' })).toContainText('2 of 3');
 });
 
-/** At each of the messages that make the handler fire. */
+/** Checks the batch at each message that fires the handler. */
 async function expectEvenBatches(page: Page): Promise<void> {
   for (const message of [5, 7, 9]) {
     await answer(page)

@@ -1,11 +1,13 @@
-/** What is chosen can be read under the pointer too, in both themes: measured, not seen by eye. */
+/** Measured contrast of selected controls under the pointer, in both themes. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { openLink } from './automation.ts';
 import { atRest, open, test } from './visitor.ts';
 
 const LAB = '#/store/put-versus-update?variant=both-update&seed=1';
 
-/** Pages on which all kinds of chosen things are found, and what has to be pushed before. */
+/**
+ * Routes that together show every kind of selected control, each with the buttons to click first.
+ */
 const PLACES: Readonly<Record<string, readonly [hash: string, ...push: readonly string[]]>> = {
   'the gallery': ['#/?theme=waiting'],
   'a run and its events': [`${LAB}&at=20&tab=events`, 'Drop a message'],
@@ -14,7 +16,7 @@ const PLACES: Readonly<Record<string, readonly [hash: string, ...push: readonly 
   'the topology': [`${LAB}&at=20&show=topology`],
   'two runs': [`${LAB}&with-variant=both-put&at=20`],
   'ranks of a KVS': ['#/kvs/watch-chaining?at=60&selected=60'],
-  'the ways to share': [LAB, 'Share'],
+  'the share dialog': [LAB, 'Share'],
 };
 
 const CHOSEN = [
@@ -30,7 +32,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`the ${colorScheme} theme`, () => {
     test.use({ colorScheme });
 
-    test('keeps what is chosen readable under the pointer', async ({ page }) => {
+    test('keeps selected controls readable on hover', async ({ page }) => {
       await open(page);
       for (const [name, [hash, ...push]] of Object.entries(PLACES)) {
         await test.step(name, async () => {
@@ -53,15 +55,18 @@ async function expectReadable(page: Page): Promise<void> {
     const before = await one.evaluate(groundOf);
     await one.hover({ force: true });
     const under = await one.evaluate(groundOf);
-    // Where it has a ground of its own, that is how it looks chosen.
-    if (before !== NO_GROUND) expect.soft(under, 'it still looks chosen').toBe(before);
+    // A control's own background is what marks it as selected.
+    if (before !== NO_GROUND) expect.soft(under, 'the control still looks selected').toBe(before);
     for (const { what, ratio, kind } of await one.evaluate(contrastsIn)) {
       expect.soft(ratio, what).toBeGreaterThanOrEqual(LEAST[kind]);
     }
   }
 }
 
-/** One of each look: what differs only in its words is measured once. */
+/**
+ * Returns one visible selected control per style. Controls that differ only in their text are
+ * measured once.
+ */
 async function visible(page: Page): Promise<readonly Locator[]> {
   const looks = new Set<string>();
   const found: Locator[] = [];
@@ -92,7 +97,9 @@ interface Contrast {
   readonly kind: 'text' | 'sign';
 }
 
-/** In the page: of each text and sign in an element, against all that is painted behind it. */
+/**
+ * Runs in the page. Measures each text and icon in an element against everything painted behind it.
+ */
 function contrastsIn(element: Element): Contrast[] {
   const brush = document.createElement('canvas').getContext('2d', { willReadFrequently: true })!;
   const parts = [element, ...element.querySelectorAll('*')].filter((part) => {
@@ -116,7 +123,7 @@ function contrastsIn(element: Element): Contrast[] {
     return { what, ratio, kind: isSign ? 'sign' : 'text' };
   });
 
-  /** Of colours painted one over the other. */
+  /** Returns the luminance of colours painted over one another. */
   function luminance(colours: readonly string[]): number {
     for (const colour of colours) {
       brush.fillStyle = colour;

@@ -1,10 +1,10 @@
-/** A run embedded in another page: what docs/embedding.md promises of its size and behaviour. */
+/** Embedded runs. Checks the size and behaviour that docs/embedding.md promises. */
 import { expect, test as anyTest, type FrameLocator, type Page } from '@playwright/test';
 import { pauseClock, test } from './visitor.ts';
 
 const RUN = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-conflict&embed';
 
-test('it fills its frame at every size, and drops what there is no room for', async ({ page }) => {
+test('an embed fills its frame at every size, and hides what does not fit', async ({ page }) => {
   await embed(page, RUN);
   for (const [width, height] of SIZES) {
     await page.locator('iframe').evaluate(
@@ -36,7 +36,7 @@ const SIZES = [
   [1200, 700],
 ] as const;
 
-test('it keeps the theme that its embedder chose', { tag: '@smoke' }, async ({ page }) => {
+test('an embed keeps the theme set by its host page', { tag: '@smoke' }, async ({ page }) => {
   await embed(page, `${RUN}&theme=dark`);
   const frame = await framed(page);
   await expect(frame.locator('html[data-theme=dark]')).toBeAttached();
@@ -47,8 +47,8 @@ test('it keeps the theme that its embedder chose', { tag: '@smoke' }, async ({ p
 for (const sandbox of [null, 'allow-scripts allow-same-origin']) {
   const where = sandbox === null ? 'without a sandbox' : `in a sandbox (${sandbox})`;
 
-  // The browser itself complains of what a sandbox forbids.
-  anyTest(`it leads its page nowhere and tells it nothing, ${where}`, async ({ page, context }) => {
+  // The browser logs errors for whatever a sandbox forbids, so console errors are not checked.
+  anyTest(`an embed never navigates or messages its host, ${where}`, async ({ page, context }) => {
     await embed(page, RUN, sandbox);
     const frame = await framed(page);
     const before = page.url();
@@ -75,7 +75,7 @@ for (const sandbox of [null, 'allow-scripts allow-same-origin']) {
   });
 }
 
-/** What a hostile link may have behind the `#`. */
+/** URL fragments of hostile links. */
 const HOSTILE = [
   '#javascript:alert(1)',
   '#/javascript:alert(1)?embed',
@@ -85,7 +85,7 @@ const HOSTILE = [
   '#/store/counter?embed&find=%3Cscript%3Ealert(1)%3C/script%3E',
 ];
 
-test('the wheel over it scrolls the page around it, and zooms with Ctrl', async ({ page }) => {
+test('the wheel scrolls the host page, and zooms the diagram with Ctrl', async ({ page }) => {
   await page.clock.install();
   await embed(page, RUN);
   const frame = await framed(page);
@@ -109,7 +109,7 @@ test('the wheel over it scrolls the page around it, and zooms with Ctrl', async 
   await expect.poll(() => hashOf(frame)).toMatch(/&from=\d+&until=\d+/);
 });
 
-anyTest('a sandbox that is too strict is told what it lacks', async ({ page }) => {
+anyTest('a sandbox that is too strict shows the missing flag', async ({ page }) => {
   await embed(page, RUN, 'allow-scripts');
   await expect(page.frameLocator('iframe').locator('body')).toContainText('allow-same-origin');
 });
@@ -128,7 +128,7 @@ anyTest('a file can be saved in the tab that a sandboxed frame opens', async ({ 
   expect((await saved).suggestedFilename()).toMatch(/\.json$/);
 });
 
-test('Tab goes through it and on', async ({ page }) => {
+test('Tab moves through an embed and out of it', async ({ page }) => {
   await embed(page, RUN);
   await framed(page);
   await page.getByRole('button', { name: 'Before' }).focus();
@@ -140,7 +140,7 @@ test('Tab goes through it and on', async ({ page }) => {
   await expect(after).toBeFocused();
 });
 
-/** Another site's page, with the run in a frame between two buttons. */
+/** Opens a host page that has the run in an iframe between two buttons. */
 async function embed(page: Page, hash: string, sandbox: string | null = null): Promise<void> {
   const html = `<!doctype html><title>A course</title>
     <button>Before</button>
@@ -163,7 +163,7 @@ async function framed(page: Page): Promise<FrameLocator> {
   return frame;
 }
 
-/** How far its content goes beyond it, across and down. */
+/** Returns the horizontal and vertical overflow of the frame's content. */
 function overflowOf(frame: FrameLocator): Promise<readonly [number, number]> {
   return frame.locator('html').evaluate(({ scrollWidth, scrollHeight }) => {
     return [scrollWidth - innerWidth, scrollHeight - innerHeight] as const;

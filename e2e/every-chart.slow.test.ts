@@ -1,7 +1,7 @@
 /**
- * Opens the inspector on real events of every lesson, and then goes to the end of the run. Each
- * distinct chart of the lessons' first variants is drawn. With `LIGHTCONE_CHARTS=all`, which the
- * soak sets, every chart of every variant is drawn.
+ * Inspector sweep. Opens the inspector on real events of every lesson, and then goes to the end of
+ * the run. Each distinct statechart of the lessons' first variants is drawn. With
+ * `LIGHTCONE_CHARTS=all`, which the soak test sets, every statechart of every variant is drawn.
  */
 import { expect, type Page } from '@playwright/test';
 import { catalogueOf, openLink, stateOf } from './automation.ts';
@@ -23,7 +23,7 @@ interface StepSeen {
 
 const args = process.env['LIGHTCONE_CHARTS'] === 'all' ? ['all'] : [];
 
-test('every lesson shows its inspector and charts, and goes to its end', async ({ page }) => {
+test('every lesson shows its inspector and statecharts, and goes to its end', async ({ page }) => {
   test.slow();
   const runs = await runScript<ChartsSeen[]>('scripts/charts.ts', ...args);
   await open(page);
@@ -34,7 +34,7 @@ test('every lesson shows its inspector and charts, and goes to its end', async (
 
 async function lookThrough(page: Page, run: ChartsSeen): Promise<void> {
   const { scenario, variant, seed, steps } = run;
-  // As the page writes it: it would wait to write it anew.
+  // Use the canonical form of the link. Otherwise the page would wait to rewrite it.
   const lesson = `#/${scenario}?variant=${variant}&seed=${seed}`;
   expect(steps, lesson).not.toEqual([]);
   for (const { event, node, part } of steps) {
@@ -53,7 +53,7 @@ async function lookThrough(page: Page, run: ChartsSeen): Promise<void> {
   await expectWhole(page, `${lesson}, at its end`);
 }
 
-/** A section that fails says so as an alert; a page that is gone has no diagram. */
+/** A failed section shows an alert, and a crashed page has no diagram. */
 async function expectWhole(page: Page, where: string): Promise<void> {
   await atRest(page);
   expect(await page.getByRole('alert').allInnerTexts(), where).toEqual([]);

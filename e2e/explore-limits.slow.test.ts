@@ -1,4 +1,6 @@
-/** Explore, where a search does not come to its end: Stop, memory, seeds. And its ways on. */
+/**
+ * Explore searches that do not finish (Stop, the memory limit, sampling), and links out of Explore.
+ */
 import { expect, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findingsOf } from './axe.ts';
@@ -6,7 +8,7 @@ import { atRest, test, verdict } from './visitor.ts';
 
 const FAILS = 'store/put-versus-update?variant=both-update&seed=1';
 
-test('a search that is stopped, or has no more memory, does not say never', async ({ page }) => {
+test('a search that is stopped or runs out of memory does not say “never”', async ({ page }) => {
   await explore(page, 'raft/forgotten-vote?variant=on-the-disk&seed=1');
   const all = section(page, 'All states');
   await all.getByRole('spinbutton', { name: 'Other time-outs' }).fill('');
@@ -36,7 +38,7 @@ test('a search that is stopped, or has no more memory, does not say never', asyn
   await expect(caveat).toBeVisible();
 });
 
-test('no answer is given for another claim, or left under other budgets', async ({ page }) => {
+test('a result is not shown for another claim, or kept when budgets change', async ({ page }) => {
   await explore(page, 'raft/leader-in-the-minority?claim=committed-while-walled-off');
   const all = section(page, 'All states');
   await all.getByRole('button', { name: 'Try all states' }).click();
@@ -47,7 +49,7 @@ test('no answer is given for another claim, or left under other budgets', async 
   await expect(all.getByRole('heading', { level: 3 })).toHaveCount(0);
 });
 
-test('a violation among states comes with its shortest run, which opens', async ({ page }) => {
+test('a model-checked violation has a minimal counterexample that opens', async ({ page }) => {
   await explore(page, FAILS);
   const all = section(page, 'All states');
   await all.getByRole('button', { name: 'Try all states' }).click();
@@ -59,7 +61,7 @@ test('a violation among states comes with its shortest run, which opens', async 
   await expect(verdict(page, 'It happened')).toBeVisible();
 });
 
-test('the shortest run is proven, and can be kept as a test', async ({ page }) => {
+test('a counterexample is proven minimal, and can be saved as a test', async ({ page }) => {
   await explore(page, FAILS);
   const shortest = section(page, 'The shortest run');
   await expect(shortest.getByText(/No shorter run exists within/)).toBeVisible();
@@ -72,7 +74,7 @@ test('the shortest run is proven, and can be kept as a test', async ({ page }) =
   expect(await readFile(await (await saved).path(), 'utf8')).toBe(text);
 });
 
-test('a run that does not fail leads to one that does', async ({ page }) => {
+test('a passing run links to a failing one', async ({ page }) => {
   await explore(page, 'raft/forgotten-vote?variant=on-the-disk&seed=1');
   const shortest = section(page, 'The shortest run');
   await expect(shortest.getByText(/^Seed \d+ of “the vote in memory” does/)).toBeVisible();
@@ -80,7 +82,9 @@ test('a run that does not fail leads to one that does', async ({ page }) => {
   await expect(shortest.getByRole('heading')).toHaveText(/Eight\ssteps are enough/);
 });
 
-test('what seeds have seen is a curve, a table and a share of all states', async ({ page }) => {
+test('coverage is shown as a curve, a table and a fraction of the state space', async ({
+  page,
+}) => {
   await explore(page, FAILS);
   const coverage = section(page, 'Coverage');
   await coverage.evaluate(stopAfterThousandRuns);
@@ -104,7 +108,10 @@ test('leaving the page ends a search', async ({ page }) => {
   await expect.poll(() => page.workers().length).toBeLessThanOrEqual(1);
 });
 
-/** Runs in the page: a fast machine could finish all runs before a click from the test arrives. */
+/**
+ * Runs in the page, because a fast machine could finish all runs before a click from the test
+ * arrives.
+ */
 function stopAfterThousandRuns(coverage: Element): void {
   new MutationObserver(() => {
     if (!/^1\s000$/.test(coverage.querySelector('tbody th')?.textContent ?? '')) return;
@@ -113,7 +120,7 @@ function stopAfterThousandRuns(coverage: Element): void {
   }).observe(coverage, { childList: true, characterData: true, subtree: true });
 }
 
-/** Without waiting for rest: ten thousand seeds are being run meanwhile. */
+/** Does not wait for the page to be idle, because 10,000 seeds run in the background. */
 async function explore(page: Page, link: string): Promise<void> {
   await page.goto(`./#/explore/${link}`);
   await expect(section(page, 'All states').getByRole('group')).toBeVisible();

@@ -1,11 +1,11 @@
-/** Explore: from a long run that fails to its few steps, and on to all states of the fix. */
+/** Explore. Shrinks a long failing run to a few steps, and then model-checks the fix. */
 import { expect, type Page } from '@playwright/test';
 import { runCli } from './node.ts';
 import { atRest, open, test, verdict } from './visitor.ts';
 
 const LESSON = 'proxy/fast-worker';
 
-test('a failing run is shrunk, and its fix is searched', { tag: '@smoke' }, async ({ page }) => {
+test('a failing run is shrunk, and its fix model-checked', { tag: '@smoke' }, async ({ page }) => {
   const there = runCli<{ readonly states: number }>('explore', LESSON, '--variant', 'senders');
   await open(page, `#/${LESSON}?seed=3`);
   await page.getByRole('button', { name: 'Show me the shortest' }).first().click();
@@ -36,7 +36,7 @@ test('a failing run is shrunk, and its fix is searched', { tag: '@smoke' }, asyn
   await atRest(page);
   await expect(verdict(page, 'The handler was called before all had answered')).toBeVisible();
   await expect(page.getByRole('heading', { name: 'What shows it' })).toBeVisible();
-  // The work has ended with its page: no worker is left but the lab’s.
+  // Leaving Explore ends its workers. Only the lab's worker remains.
   await expect.poll(() => page.workers().length).toBeLessThanOrEqual(1);
 });
 
@@ -61,7 +61,7 @@ test('a vacuous claim is not green, and an observation is not red', async ({ pag
   await expect(all.getByRole('heading', { name: 'Not exercised', exact: true })).toBeVisible();
 });
 
-test('the lab says what the never of a fix stands on', async ({ page }) => {
+test('the lab shows how the safety claims of a fix were checked', async ({ page }) => {
   await open(page, `#/${LESSON}?variant=senders&seed=3`);
   const never = page.getByText(/^never, in all \d+ states$/).first();
   await expect(page.getByText('(on record)').first()).toBeVisible();

@@ -1,11 +1,11 @@
-/** Explore: what one message changes, the chance along a run, and its outcome over seeds. */
+/** Explore. Covers reordered messages, the probability along a run, and outcomes over seeds. */
 import { expect, type Page } from '@playwright/test';
 import { findingsOf } from './axe.ts';
 import { atRest, open, test, verdict } from './visitor.ts';
 
 const RUN = 'store/put-versus-update?variant=both-update&seed=1';
 
-test('a race that decides the verdict opens as two runs', async ({ page }) => {
+test('a race that decides the verdict opens as a comparison', async ({ page }) => {
   await open(page, '#/store/aba?seed=3');
   await page.getByRole('button', { name: 'Explore', exact: true }).click();
   await expect(page).toHaveURL(/#\/explore\/store\/aba\?.*seed=3/);
@@ -22,7 +22,7 @@ test('a race that decides the verdict opens as two runs', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Verdicts: 1 differs' })).toBeVisible();
 });
 
-test('the chance is told, and each of ten thousand dots is a run to open', async ({ page }) => {
+test('the probability is shown, and each of 10,000 dots opens a run', async ({ page }) => {
   await page.goto(`./#/explore/${RUN}`);
   const orders = section(page, 'Other orders');
   await expect(
@@ -47,7 +47,7 @@ test('the chance is told, and each of ten thousand dots is a run to open', async
   await expect(seeds.getByRole('heading')).toHaveText(title);
 });
 
-test('nothing leads to Explore before a lesson’s question is answered', async ({ page }) => {
+test('nothing links to Explore until the lesson’s question is answered', async ({ page }) => {
   await open(page, '#/store/aba');
   await expect(page.getByRole('button', { name: /^(Explore|Show me the shortest)$/ })).toHaveCount(
     0,

@@ -1,6 +1,6 @@
 /**
- * One failure never takes the page: a part that fails or does not arrive says so where it would be,
- * and what other people's scripts do in this window is not ours to tell.
+ * Failure isolation. A component that throws or fails to load shows an error in its place, and the
+ * rest of the page keeps working. Errors from other scripts in the window are not reported.
  */
 import { expect, type Page, type Route } from '@playwright/test';
 import { stateOf } from './automation.ts';
@@ -8,7 +8,7 @@ import { atRest, inspector, open, pauseClock, test } from './visitor.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 
-test('a failing panel spares the run', { tag: '@smoke' }, async ({ page, complaints }) => {
+test('a failing panel keeps the run', { tag: '@smoke' }, async ({ page, browserErrors }) => {
   await page.route(/Topology-.*\.js$/, (route) =>
     answer(route, 'export default function Topology() { throw new Error("no such node"); }'),
   );
@@ -21,12 +21,12 @@ test('a failing panel spares the run', { tag: '@smoke' }, async ({ page, complai
   await page.getByRole('radio', { name: 'Timeline' }).click();
   await expect(diagram(page)).toBeVisible();
   await expect(alert).toHaveCount(0);
-  forgive(complaints);
+  forgive(browserErrors);
 });
 
-test('a chart whose layout does not arrive leaves everything else', async ({
+test('the page keeps working if the statechart layout fails to load', async ({
   page,
-  complaints,
+  browserErrors,
 }) => {
   await page.route(/elk-worker.*\.js$/, (route) => route.abort());
   await open(page, `${LAB}&selected=20&at=20`);
@@ -35,10 +35,13 @@ test('a chart whose layout does not arrive leaves everything else', async ({
   await page.unroute(/elk-worker.*\.js$/);
   await inspector(page).getByRole('button', { name: 'Load the page again' }).click();
   await expect(inspector(page).getByRole('img', { name: /^Chart of/ })).toBeVisible();
-  forgive(complaints);
+  forgive(browserErrors);
 });
 
-test('a lost menu, list or comparison takes nothing with it', async ({ page, complaints }) => {
+test('a menu, list or comparison that fails to load breaks nothing else', async ({
+  page,
+  browserErrors,
+}) => {
   const lost = /(?:LaneMenu|LanesList|HandMenu|Compare)-.*\.js$/;
   await page.route(lost, (route) => route.abort());
   const ways: readonly (() => Promise<void>)[] = [
@@ -55,25 +58,22 @@ test('a lost menu, list or comparison takes nothing with it', async ({ page, com
     await expect(diagram(page)).toBeVisible();
     await expect(page.getByRole('button', { name: 'Compare', exact: true })).toBeInViewport();
   }
-  forgive(complaints);
+  forgive(browserErrors);
 });
 
-test('without the part that makes runs, a link says what is missing', async ({
-  page,
-  complaints,
-}) => {
+test('a link shows an error if the worker fails to load', async ({ page, browserErrors }) => {
   await page.route(/worker-.*\.js$/, (route) => route.abort());
   await page.goto(`./${LAB}`);
   await expect(page.getByRole('alert')).toContainText('A part of Lightcone did not arrive');
   await page.unroute(/worker-.*\.js$/);
   await page.getByRole('button', { name: 'Try this link again' }).click();
   await expect(diagram(page)).toBeVisible();
-  forgive(complaints);
+  forgive(browserErrors);
 });
 
-test('what our own listeners throw is said above the run; what others throw is not', async ({
+test('uncaught errors are shown if they come from the app, and ignored otherwise', async ({
   page,
-  complaints,
+  browserErrors,
 }) => {
   await open(page, LAB);
   await page.evaluate(() => {
@@ -96,10 +96,10 @@ test('what our own listeners throw is said above the run; what others throw is n
   await expect(diagram(page)).toBeVisible();
   await page.getByRole('alert').getByRole('button', { name: 'Dismiss' }).click();
   await expect(page.getByRole('alert')).toHaveCount(0);
-  forgive(complaints);
+  forgive(browserErrors);
 });
 
-test('a press without a pointer is a press, as extensions make them', async ({ page }) => {
+test('synthetic clicks from extensions cause no errors', async ({ page }) => {
   await open(page, `${LAB}&selected=20&at=20`);
   const pressed = [
     inspector(page).getByRole('group', { name: 'Move and zoom the chart' }),
@@ -129,10 +129,10 @@ function pressWithoutPointer(element: ReturnType<Page['locator']>): Promise<void
 }
 
 test.describe('with the style sheet of an extension', () => {
-  // An extension's sheet is not held to the page's policy.
+  // The page's security policy does not apply to an extension's style sheet.
   test.use({ bypassCSP: true });
 
-  test('a picture can be shared', async ({ page }) => {
+  test('the diagram can be exported', async ({ page }) => {
     await page.route('http://elsewhere.test/extension.css', (route) =>
       route.fulfill({ contentType: 'text/css', body: 'body { letter-spacing: 0 }' }),
     );
@@ -146,7 +146,7 @@ test.describe('with the style sheet of an extension', () => {
   });
 });
 
-test('a canvas that the browser has emptied is drawn again', async ({ page }) => {
+test('a canvas is redrawn after the browser clears it', async ({ page }) => {
   await open(page, LAB);
   const canvas = diagram(page).locator('canvas').nth(1);
   const drawn = () => canvas.evaluate((element: HTMLCanvasElement) => element.toDataURL());
@@ -159,11 +159,11 @@ test('a canvas that the browser has emptied is drawn again', async ({ page }) =>
 
 for (const [browser, refusal] of [
   ['Safari, which throws', { after: 100, throws: true }],
-  // Its limit is 200, and would only take longer.
-  ['Chromium, which says nothing', { after: 100, throws: false }],
+  // Chromium's real limit is 200, which would only make the test slower.
+  ['Chromium, which fails silently', { after: 100, throws: false }],
 ] as const) {
-  test(`a held key ends at the right address in ${browser}`, async ({ page }) => {
-    // By the page's own clock, so that the key is as quick on a slow machine.
+  test(`holding a key ends at the right URL in ${browser}`, async ({ page }) => {
+    // Use a fake clock, so that the key repeats at the same rate on a slow machine.
     await page.clock.install({ time: 0 });
     await page.addInitScript(limitHistory, refusal);
     await open(page, '#/kvs/watch-chaining?at=0&all');
@@ -181,10 +181,10 @@ for (const [browser, refusal] of [
   });
 }
 
-/** Between two steps of a held key, in milliseconds. */
+/** Key repeat interval, in milliseconds. */
 const REPEAT = 33;
 
-test('an address that a browser refuses is written when it allows it again', async ({ page }) => {
+test('a URL update that the browser rejects is retried', async ({ page }) => {
   await open(page, `${LAB}&at=3`);
   await page.evaluate(() => {
     const replace = history.replaceState.bind(history);
@@ -199,7 +199,7 @@ test('an address that a browser refuses is written when it allows it again', asy
   expect(page.url()).toBe((await stateOf(page)).link);
 });
 
-/** What browsers do to a page that writes its address too often within ten seconds. */
+/** Imitates the browsers' limit on history updates within ten seconds. */
 function limitHistory({ after, throws }: { readonly after: number; readonly throws: boolean }) {
   let written: number[] = [];
   for (const name of ['pushState', 'replaceState'] as const) {
@@ -224,7 +224,7 @@ function diagram(page: Page) {
   return page.getByRole('img', { name: /^Space-time/ });
 }
 
-/** The browser complains of a part that failed, and rightly. */
-function forgive(complaints: readonly string[]): void {
-  (complaints as string[]).length = 0;
+/** Clears the errors that the browser is expected to log for a failed component. */
+function forgive(browserErrors: readonly string[]): void {
+  (browserErrors as string[]).length = 0;
 }

@@ -1,4 +1,7 @@
-/** Faults in a link: seen on the lanes, said in words, taken back, and refused where impossible. */
+/**
+ * Faults in a link. They are drawn on the lanes, described in text, removable, and rejected if
+ * impossible.
+ */
 import { deflateRawSync } from 'node:zlib';
 import { expect } from '@playwright/test';
 import { fingerprintOf, inspector, open, test } from './visitor.ts';
@@ -26,7 +29,7 @@ test('a crash and a restart are shown, and one is removed', { tag: '@smoke' }, a
   expect(await fingerprintOf(page)).not.toBe(before);
 });
 
-test('a fault of the network is selected without dimming all there is', async ({ page }) => {
+test('selecting a network fault does not dim the whole diagram', async ({ page }) => {
   const clog = { do: 'fault', at: 5000, fault: { type: 'clog', to: 'server' } };
   await open(page, linkWith(clog));
   await page.getByRole('combobox', { name: 'Search events' }).fill('messages to server');
@@ -34,7 +37,7 @@ test('a fault of the network is selected without dimming all there is', async ({
   await expect(page.getByRole('list', { name: 'Legend' })).not.toContainText('could have caused');
 });
 
-test('faults that cannot be are refused with the reason', async ({ page }) => {
+test('impossible faults are rejected with a reason', async ({ page }) => {
   await open(page, linkWith(RESTART));
   await expect(page.getByRole('alert')).toContainText(
     'server cannot restart at 60 ms: it has not crashed.',

@@ -1,4 +1,4 @@
-/** `lightcone/playwright`, as docs/api.md documents it. */
+/** The `lightcone/playwright` fixture, as documented in docs/api.md. */
 import { readFileSync } from 'node:fs';
 import { expect, test, type LessonFixtures } from '../package/playwright/fixture.ts';
 
@@ -13,7 +13,7 @@ test('the documented test works without a server', { tag: '@smoke' }, async ({ o
   );
 });
 
-test('each lesson that it opens is at rest, at its end', async ({ openLesson }) => {
+test('openLesson leaves each lesson idle, at its end', async ({ openLesson }) => {
   const fingerprints: (string | null)[] = [];
   for (const link of ['store/counter?seed=7', '#/store/counter?seed=8', 'store/counter?seed=7']) {
     const page = await openLesson(link);

@@ -1,6 +1,6 @@
 /**
- * Where the system gives the colours (Windows: contrast themes), all grounds are alike. What is
- * chosen, and how far a run has gone, is still to be seen.
+ * Forced colours (contrast themes on Windows), which make all backgrounds the same. Selected
+ * controls and playback progress must stay visible.
  */
 import { expect, type Locator } from '@playwright/test';
 import { open, test } from './visitor.ts';
@@ -11,7 +11,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`in a ${colorScheme} contrast theme`, () => {
     test.use({ colorScheme, contextOptions: { forcedColors: 'active', reducedMotion: 'reduce' } });
 
-    test('what is chosen looks other than what is not', async ({ page }) => {
+    test('selected controls look different from unselected ones', async ({ page }) => {
       await open(page, LAB);
       const radio = (name: string) => page.getByRole('radio', { name, exact: true });
       await expectApart(radio('both update'), radio('both put'));
@@ -27,7 +27,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await expectApart(radio('Waiting'), radio('Conflicts'));
     });
 
-    test('the slider and the play button are drawn, and so is the focus', async ({ page }) => {
+    test('the slider, the play button and the focus ring are visible', async ({ page }) => {
       await open(page, LAB);
       const slider = page.getByRole('slider', { name: 'Time' });
       const bar = page.getByRole('group', { name: 'Playback' });

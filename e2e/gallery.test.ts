@@ -1,9 +1,9 @@
-/** The gallery is searched as people search, and is found again as it was left. */
+/** Gallery search and filters, and their persistence in the URL. */
 import { expect, type Page } from '@playwright/test';
 import { atRest, open, test } from './visitor.ts';
 
-test('a search for what a card does not say shows the claim that says it', async ({ page }) => {
-  // Of a lesson that was not played yet it would tell how it ends.
+test('a search that matches a claim but not the card shows that claim', async ({ page }) => {
+  // Play the lesson first. Claims of unplayed lessons are hidden, because they reveal the ending.
   await open(page, '#/raft/election');
   await page.getByRole('button', { name: 'Show me', exact: true }).click();
   await open(page);
@@ -18,7 +18,7 @@ test('a search for what a card does not say shows the claim that says it', async
   await expect(cards(page).nth(30)).toBeAttached();
 });
 
-test('a search in vain offers words that find something', { tag: '@smoke' }, async ({ page }) => {
+test('a search without results suggests other words', { tag: '@smoke' }, async ({ page }) => {
   await open(page);
   await search(page).fill('linearisablity');
   await page.getByRole('button', { name: 'linearisability' }).click();
@@ -26,7 +26,7 @@ test('a search in vain offers words that find something', { tag: '@smoke' }, asy
   await expect(cards(page).first()).toBeVisible();
 });
 
-test('theme and search are there after reload, and after Back', async ({ page }) => {
+test('the theme and search survive a reload and Back', async ({ page }) => {
   await open(page);
   const before = await page.evaluate(() => history.length);
   await page.getByRole('radio', { name: 'Consensus' }).click();
@@ -41,9 +41,7 @@ test('theme and search are there after reload, and after Back', async ({ page })
   await expectLock(page);
 });
 
-test('a visitor who goes on before the address is written finds the search again too', async ({
-  page,
-}) => {
+test('the search is kept if the user leaves before the URL is updated', async ({ page }) => {
   await open(page, '#/?theme=consensus');
   await search(page).fill('lock');
   await expect(cards(page)).toHaveCount(1);
@@ -53,14 +51,14 @@ test('a visitor who goes on before the address is written finds the search again
   await expectLock(page);
 });
 
-test('a theme that there is not is a sentence, and all lessons are there', async ({ page }) => {
+test('an unknown theme shows a notice and all lessons', async ({ page }) => {
   await open(page, '#/?theme=nix');
   await expect(page.getByRole('status').filter({ hasText: 'no theme “nix”' })).toBeVisible();
   await expect(page.getByRole('radio', { name: 'All themes' })).toBeChecked();
   await expect(page.getByRole('link', { name: 'A counter' })).toBeVisible();
 });
 
-test('at rest, the cards in view have their pictures', async ({ page }) => {
+test('the visible cards have their thumbnails once the page is idle', async ({ page }) => {
   await page.goto('./');
   await page.waitForSelector('body[data-idle]');
   expect(await page.locator('li canvas').count()).toBeGreaterThan(5);

@@ -1,4 +1,7 @@
-/** Doing things to a run: tools by mouse, by touch and by keyboard, and the future as it was. */
+/**
+ * Editing a run. Covers the tools by mouse, touch and keyboard, and the overlay of the previous
+ * run.
+ */
 import { expect, type CDPSession, type Locator, type Page } from '@playwright/test';
 import { findingsOf } from './axe.ts';
 import {
@@ -14,9 +17,7 @@ import {
 const RACE = '#/store/put-versus-update?seed=1&tab=events';
 const RAFT = '#/raft/election?seed=3';
 
-test('by mouse: a process crashes where one points, a wall rises, and both are undone', async ({
-  page,
-}) => {
+test('by mouse: crash a node, partition the network, and undo both', async ({ page }) => {
   await open(page, RACE);
   const first = await fingerprintOf(page);
   await tool(page, 'Crash a node').click();
@@ -53,7 +54,7 @@ test('by mouse: a process crashes where one points, a wall rises, and both are u
 
   await page.keyboard.press('h');
   await expect(before(page)).toBeHidden();
-  // After an undo the visitor is back where they were, with nothing behind it.
+  // Undo restores the earlier run, without a previous-run overlay.
   await done(page).getByRole('button', { name: 'Undo' }).click();
   await expect(done(page)).not.toContainText('A wall between A and server, B at 5 ms');
   await expect(before(page)).toBeHidden();
@@ -122,10 +123,10 @@ test('a tool previews its edit, and works in a table', { tag: '@smoke' }, async 
   ]);
 });
 
-test('what is done to the network of a run that is over is done to all of it', async ({ page }) => {
+test('a network change made at the end of a run applies to the whole run', async ({ page }) => {
   await open(page, RACE);
   await page.getByRole('group', { name: 'Tools' }).getByRole('button', { name: 'More' }).click();
-  // At rest is what shows all that was asked for.
+  // Once the page is idle, the menu must already be open.
   await atRest(page);
   expect(await page.getByRole('menu').count()).toBe(1);
   await page
@@ -135,7 +136,7 @@ test('what is done to the network of a run that is over is done to all of it', a
   await expect(before(page)).toContainText(/^\d+ events .* from before/);
 });
 
-test('by touch, on a phone: a tool in the hand, and a long touch', async ({ browser }) => {
+test('by touch on a phone: use a tool, and long-press for a menu', async ({ browser }) => {
   const context = await browser.newContext({
     hasTouch: true,
     isMobile: true,
@@ -143,7 +144,7 @@ test('by touch, on a phone: a tool in the hand, and a long touch', async ({ brow
     reducedMotion: 'reduce',
     colorScheme: 'dark',
   });
-  const complaints = listenForComplaints(context);
+  const browserErrors = listenForComplaints(context);
   const page = await context.newPage();
   await open(page, RACE);
   const first = await fingerprintOf(page);
@@ -163,10 +164,10 @@ test('by touch, on a phone: a tool in the hand, and a long touch', async ({ brow
   await expect(menu).toBeHidden();
   await expect(said(page)).toContainText(/^B is paused at/);
   await context.close();
-  expect(complaints).toEqual([]);
+  expect(browserErrors).toEqual([]);
 });
 
-test('an intent: two timers are made to collide, and the list says where', async ({ page }) => {
+test('an intent makes two timers collide, and is listed as an edit', async ({ page }) => {
   await open(page, RAFT);
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowRight');
@@ -208,12 +209,12 @@ interface Spot {
   readonly y: number;
 }
 
-/** On a lane: its name stands beside it. @param share of the picture's width */
+/** Returns a point on a node's lane, at a fraction of the diagram's width. */
 async function spotOf(page: Page, node: string, share: number): Promise<Spot> {
   const names = page.getByRole('list', { name: 'Nodes' });
   const name = await names.getByText(node, { exact: true }).first().boundingBox();
   const box = await picture(page).boundingBox();
-  if (!name || !box) throw new Error(`${node} is nowhere.`);
+  if (!name || !box) throw new Error(`${node} has no lane.`);
   return { x: box.width * share, y: name.y + name.height / 2 - box.y };
 }
 
@@ -227,7 +228,7 @@ async function onPage(page: Page, { x, y }: Spot): Promise<Spot> {
   return { x: x + (box?.x ?? 0), y: y + (box?.y ?? 0) };
 }
 
-/** A finger is put down on one spot, and stays there. */
+/** Starts a touch and holds it. */
 async function putDown(finger: CDPSession, { x, y }: Spot): Promise<void> {
   await finger.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
 }
@@ -236,7 +237,7 @@ async function lift(finger: CDPSession): Promise<void> {
   await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
 }
 
-test('what is said of a changed run leaves Share beside the title', async ({ page }) => {
+test('Share stays beside the title when the header shows an edit count', async ({ page }) => {
   await open(page, '#/raft/figure-8?show');
   await page.keyboard.press('x');
   await expect(page.getByText('1 change by you')).toBeVisible();

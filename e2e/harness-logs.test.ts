@@ -1,4 +1,4 @@
-/** Logs as test harnesses write them open on the page. */
+/** Importing logs in the formats that test harnesses write. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './visitor.ts';
 
@@ -20,7 +20,7 @@ test('JSON Lines with nanoseconds and pod names are drawn', { tag: '@smoke' }, a
   await expect(rows.last()).toContainText('default/etcd-0');
 });
 
-test('a truncated log is named as such, whatever its extension', async ({ page }) => {
+test('a truncated log is reported as truncated, whatever its extension', async ({ page }) => {
   await openLog(page, 'cluster.log', LOG.slice(0, -5));
   await expect(page.getByText('Line 2 is incomplete')).toBeVisible();
 });

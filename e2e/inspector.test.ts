@@ -1,12 +1,15 @@
-/** A visitor looks into an event: chart, what ran, its source, what changed, the message, why. */
+/**
+ * The inspector. Covers the statechart, executed rules and their source, state changes, messages
+ * and causes.
+ */
 import { expect, type Page } from '@playwright/test';
 import { findingsOf } from './axe.ts';
 import { atRest, inspector, open, test } from './visitor.ts';
 
-/** A sends its update, and waits. */
+/** A sends its update and waits. */
 const SENT = '#/store/put-versus-update?variant=both-update&seed=1&selected=36';
 
-test('a visitor follows a message through the charts of both ends', async ({ page }) => {
+test('a user follows a message through the statecharts of both ends', async ({ page }) => {
   await open(page, SENT);
   await expect(chart(page, 'A’s store: in waiting')).toBeVisible();
   await expect(ran(page)).toContainText('took invoke in idle → waiting');
@@ -24,7 +27,7 @@ test('a visitor follows a message through the charts of both ends', async ({ pag
   await expect(ran(page)).toContainText('took reply in waiting → idle since isAwaited');
 });
 
-test('it shows the rule that ran, and the changed state', { tag: '@smoke' }, async ({ page }) => {
+test('the executed rule and the changed state are shown', { tag: '@smoke' }, async ({ page }) => {
   await open(page, SENT);
   await ran(page).getByRole('button', { name: 'begin(operation)' }).click();
   const source = page.getByRole('figure', { name: 'Source of operation' });
@@ -44,14 +47,14 @@ test('it shows the rule that ran, and the changed state', { tag: '@smoke' }, asy
   await expect(tree.getByRole('treeitem').last()).toBeFocused();
 });
 
-test('the start of a node counts as a cause where it is named as one', async ({ page }) => {
+test('a node’s start is counted as a cause if it is listed as one', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-update&seed=19&selected=10');
   const why = inspector(page).getByRole('region', { name: 'Why?' });
   await expect(why).toContainText('A starts');
   await expect(why).toContainText('1 event could have caused it');
 });
 
-test('a visitor asks why, step by step, goes back, and folds the answer away', async ({ page }) => {
+test('a user follows causes step by step, goes back, and collapses them', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-update&seed=1&selected=68');
   const why = inspector(page).getByRole('region', { name: 'Why?' });
   for (let step = 0; step < 3; step++)
@@ -67,7 +70,7 @@ test('a visitor asks why, step by step, goes back, and folds the answer away', a
   await expectNoFindings(page);
 });
 
-test('every field of a long message is in sight, and its entries are said in words', async ({
+test('every field of a long message is visible, with log entries described in words', async ({
   page,
 }) => {
   await open(page, '#/raft/replication?variant=after-one&seed=7&selected=340');
@@ -80,7 +83,7 @@ test('every field of a long message is in sight, and its entries are said in wor
   }
 });
 
-test('a large chart is read in a window of its own, moved and zoomed by keys', async ({ page }) => {
+test('a large statechart opens in a dialog, and keys pan and zoom it', async ({ page }) => {
   await open(page, '#/raft/election?seed=1&selected=60');
   await page.getByRole('button', { name: 'Enlarge' }).click();
   const dialog = page.getByRole('dialog', { name: 'The chart of raft' });
@@ -96,10 +99,10 @@ test('a large chart is read in a window of its own, moved and zoomed by keys', a
   await expect(dialog).toBeHidden();
 });
 
-test.describe('by touch, on a phone, in the dark', () => {
+test.describe('by touch, on a phone, in the dark theme', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' });
 
-  test('everything is in a sheet, and nothing is cut off', async ({ page }) => {
+  test('the inspector opens in a dialog, and nothing is cut off', async ({ page }) => {
     await open(page, SENT);
     await page.getByRole('button', { name: 'Inspector' }).tap();
     const sheet = page.getByRole('dialog', { name: 'Inspector' });

@@ -1,8 +1,8 @@
-/** The whole visit without a pointer. */
+/** Keyboard-only use of the whole app. */
 import { expect, type Page } from '@playwright/test';
 import { atRest, currentRow, fingerprintOf, inspector, open, test, verdict } from './visitor.ts';
 
-test('by keyboard alone: find a race, look into it, change it, share it', async ({ page }) => {
+test('by keyboard alone: find a race, inspect it, change it, share it', async ({ page }) => {
   await open(page);
   await page.keyboard.press('/');
   await page.keyboard.type('put versus');
@@ -72,7 +72,7 @@ test('by keyboard alone: drop a message', { tag: '@smoke' }, async ({ page }) =>
   expect(await fingerprintOf(page)).not.toBe(before);
 });
 
-test('by keyboard alone: walk the table of events', async ({ page }) => {
+test('by keyboard alone: navigate the table of events', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1&tab=events');
   const grid = page.getByRole('grid', { name: 'Events' });
   await grid.focus();
@@ -84,9 +84,7 @@ test('by keyboard alone: walk the table of events', async ({ page }) => {
   await expect(currentRow(page)).toHaveAttribute('aria-rowindex', '4');
 });
 
-test('a visitor who chose a table goes on stepping by key, and sees it follow', async ({
-  page,
-}) => {
+test('keys keep stepping after a table is chosen, and the table follows', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1');
   await page.getByRole('tab', { name: 'State' }).click();
   const states = page.getByRole('treegrid', { name: 'States at the playhead' });
@@ -100,7 +98,7 @@ test('a visitor who chose a table goes on stepping by key, and sees it follow', 
   await expect(page.getByRole('tab', { name: 'Operations' })).toBeFocused();
 });
 
-test('a key pressed three times counts three times, however long a run takes', async ({ page }) => {
+test('three key presses count three times, however long a run takes', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1');
   await page.evaluate(() => {
     for (let presses = 0; presses < 3; presses++) {
@@ -111,7 +109,7 @@ test('a key pressed three times counts three times, however long a run takes', a
   await expect(page.getByRole('textbox', { name: 'seed' })).toHaveValue('4');
 });
 
-test('keys work on a Russian keyboard, and with the AltGr of a German one', async ({ page }) => {
+test('shortcuts work on a Russian keyboard, and with AltGr on a German one', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1&tab=events');
   await send(page, { key: 'м', code: 'KeyV' });
   await expect(page.getByRole('radio', { name: 'A put, B update' })).toBeChecked();
@@ -132,7 +130,7 @@ test('by keyboard alone: fit the selection, then the whole run', async ({ page }
   expect(page.url()).not.toMatch(/&from=/);
 });
 
-test('keys say what they do, and do nothing in a text field', async ({ page }) => {
+test('shortcuts are listed in the help, and do nothing in a text field', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1&tab=events');
   const before = await fingerprintOf(page);
   await press(page, '?');
@@ -152,7 +150,7 @@ interface Sent {
   readonly altKey?: boolean;
 }
 
-/** A press of a key that the keyboard of these tests does not have. */
+/** Dispatches a key that Playwright's keyboard layout does not have. */
 async function send(page: Page, sent: Sent): Promise<void> {
   await page.evaluate((init) => {
     document.body.dispatchEvent(new KeyboardEvent('keydown', { ...init, bubbles: true }));
@@ -165,7 +163,7 @@ async function press(page: Page, key: string): Promise<void> {
   await atRest(page);
 }
 
-/** As a visitor does: Tab, and Tab again, until it is there. */
+/** Presses Tab until the named element has the focus. */
 async function tabTo(page: Page, name: string): Promise<void> {
   for (let presses = 0; presses < 60; presses++) {
     await page.keyboard.press('Tab');
@@ -173,7 +171,7 @@ async function tabTo(page: Page, name: string): Promise<void> {
     const words = `${await focused.getAttribute('aria-label')}|${await focused.textContent()}`;
     if (words.split('|').includes(name)) return;
   }
-  throw new Error(`Tab never comes to ${name}.`);
+  throw new Error(`Tab never reaches ${name}.`);
 }
 
 function help(page: Page) {

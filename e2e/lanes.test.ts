@@ -1,12 +1,10 @@
-/** A visitor arranges the lanes of a picture, and lets a run go along another axis. */
+/** Arranging the diagram's lanes, and switching its axis. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { atRest, open, test } from './visitor.ts';
 
 const RACE = '#/raft/replication?seed=1';
 
-test('a visitor hides, folds and pins lanes at their heads, by mouse and by key', async ({
-  page,
-}) => {
+test('lane headers hide, collapse and pin lanes, by mouse and by keyboard', async ({ page }) => {
   await open(page, RACE);
   await expect(heads(page)).toHaveText(['A', 'S1', 'S2', 'S3', 'S4', 'S5']);
   await head(page, 'S2').click();
@@ -30,14 +28,14 @@ test('a visitor hides, folds and pins lanes at their heads, by mouse and by key'
   await expect(heads(page)).toHaveCount(6);
 });
 
-test('a visitor drags a lane to another place', { tag: '@smoke' }, async ({ page }) => {
+test('a user drags a lane to another position', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
   await drag(page, head(page, 'S4'), head(page, 'S1'));
   await expect(heads(page)).toHaveText(['A', 'S4', 'S1', 'S2', 'S3', 'S5']);
   await expect(page.getByRole('menu')).toHaveCount(0);
 });
 
-test('a visitor finds every lane in a list, and goes back to how it was', async ({ page }) => {
+test('the lane list shows every lane, and resets the arrangement', async ({ page }) => {
   await open(page, `${RACE}&lanes=0-1h-2h-3-4-5`);
   await expect(heads(page)).toHaveText(['A', 'S3', 'S4', 'S5']);
   await page.getByRole('button', { name: 'Lanes', exact: true }).click();
@@ -55,7 +53,7 @@ test('a visitor finds every lane in a list, and goes back to how it was', async 
   await expect(page).not.toHaveURL(/lanes=/);
 });
 
-test('a visitor lets the run go along each axis, and steps and zooms there', async ({ page }) => {
+test('stepping and zooming work on every axis', async ({ page }) => {
   await open(page, RACE);
   for (const axis of ['Order', 'Warped', 'Time']) {
     await page.getByRole('radio', { name: axis, exact: true }).click();
@@ -81,7 +79,7 @@ function head(page: Page, name: string): Locator {
 
 async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
   const [start, end] = [await from.boundingBox(), await to.boundingBox()];
-  if (!start || !end) throw new Error('Both lanes are in sight.');
+  if (!start || !end) throw new Error('Both lanes must be visible.');
   await page.mouse.move(start.x + 20, start.y + 12);
   await page.mouse.down();
   await page.mouse.move(start.x + 20, end.y + 30, { steps: 4 });

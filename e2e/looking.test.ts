@@ -1,4 +1,4 @@
-/** A visitor looks around in the picture: by wheel and drag, with two fingers, by its minimap. */
+/** Panning and zooming the diagram by wheel, drag, touch and minimap. */
 import { expect, type CDPSession, type Locator, type Page } from '@playwright/test';
 import { stateOf } from './automation.ts';
 import { atRest, open, pauseClock, test } from './visitor.ts';
@@ -26,14 +26,14 @@ test('by mouse: zoom, drag, use the minimap, and fit', { tag: '@smoke' }, async 
   expect(dragged.from).toBeGreaterThan(near.from);
   expect(lengthOf(dragged) / lengthOf(near)).toBeCloseTo(1, 1);
 
-  // The minimap is the picture's last line.
+  // The minimap is the bottom row of the diagram.
   await page.mouse.click(x + width * 0.1, y + height - 16);
   expect((await stretchOf(page)).until).toBeLessThan(dragged.until);
   await page.getByRole('button', { name: 'Fit the whole run' }).click();
   expect(await stretchOf(page)).toEqual({ from: NaN, until: NaN });
 });
 
-test('the legend leads to another mark of a kind, and says what is left out', async ({ page }) => {
+test('the legend jumps to the next mark of a kind, and reports hidden marks', async ({ page }) => {
   await open(page, RACE);
   await expect(page.getByText(/messages with nothing new are not drawn: zoom in/)).toBeVisible();
   const lost = page.getByRole('button', { name: 'lost: show me another' });
@@ -46,7 +46,7 @@ test('the legend leads to another mark of a kind, and says what is left out', as
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('partition');
 });
 
-test('by a pinch as Safari sends it from a trackpad', async ({ page }) => {
+test('Safari’s trackpad pinch events zoom the diagram', async ({ page }) => {
   await open(page, RACE);
   const before = await stretchOf(page);
   const isLeftToPage = await picture(page).evaluate((element) => {
@@ -61,12 +61,12 @@ test('by a pinch as Safari sends it from a trackpad', async ({ page }) => {
   expect(lengthOf(await stretchOf(page)) / lengthOf(before)).toBeCloseTo(0.5, 1);
 });
 
-test.describe('on a phone, in the dark', () => {
+test.describe('on a phone, in the dark theme', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' });
-  // The clock is paused during a gesture: a finger that rests too long opens a menu.
+  // The clock is paused during a gesture, because a long press opens a menu.
   test.beforeEach(({ page }) => page.clock.install());
 
-  test('by two fingers: zooms, and goes back with a tap', async ({ page, context }) => {
+  test('two fingers zoom, and a tap fits the run again', async ({ page, context }) => {
     await open(page, RACE);
     const before = await stretchOf(page);
     const { x, y, width, height } = await boxOf(picture(page));
@@ -79,7 +79,7 @@ test.describe('on a phone, in the dark', () => {
     expect(await stretchOf(page)).toEqual({ from: NaN, until: NaN });
   });
 
-  test('by one finger: aside along the run, up to the lanes below', async ({ page, context }) => {
+  test('one finger pans along the run and scrolls the lanes', async ({ page, context }) => {
     await page.setViewportSize({ width: 390, height: 420 });
     await open(page, RACE.replace('from=0', 'from=1000000'));
     const before = await stretchOf(page);
@@ -111,11 +111,14 @@ function picture(page: Page): Locator {
 
 async function boxOf(element: Locator) {
   const box = await element.boundingBox();
-  if (!box) throw new Error('The picture is in sight.');
+  if (!box) throw new Error('The diagram must be visible.');
   return box;
 }
 
-/** In microseconds, as the link says; not numbers for the whole run. */
+/**
+ * Reads the visible interval from the link, in microseconds. Both ends are NaN if the whole run is
+ * shown.
+ */
 async function stretchOf(page: Page): Promise<Stretch> {
   await atRest(page);
   const { link } = await stateOf(page);
@@ -129,7 +132,7 @@ function lengthOf({ from, until }: Stretch): number {
   return until - from;
 }
 
-/** Two fingers to the left and right of a point, ever farther apart. */
+/** Moves two fingers apart horizontally around a point. */
 async function spread(
   hand: CDPSession,
   { x, y }: { readonly x: number; readonly y: number },

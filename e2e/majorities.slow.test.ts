@@ -1,10 +1,8 @@
-/** Two servers are removed at once: who is a majority then? */
+/** The majorities panel, in a run that removes two servers at once. */
 import { expect } from '@playwright/test';
 import { atRest, open, test, verdict } from './visitor.ts';
 
-test('a speaker steps through the story, and the class sees the two majorities', async ({
-  page,
-}) => {
+test('stepping through the presented story shows the two majorities', async ({ page }) => {
   await open(page, '#/raft/membership?show&present&time=0');
   const title = page.getByRole('region', { name: 'Majorities' }).getByRole('heading');
   for (let step = 0; step < 9; step++) {

@@ -1,7 +1,7 @@
 /**
- * How each mark of the diagram looks: one small drawing per mark, in both themes, as it is laid out
- * and painted in the product, with the fonts that are shipped. `--update-snapshots` takes them
- * anew; look at what has changed before you keep it.
+ * Snapshot tests of the diagram's marks. Each mark is drawn in both themes, with the product's
+ * layout, painter and fonts. `--update-snapshots` retakes the snapshots. Review the changes before
+ * you keep them.
  */
 import { expect } from '@playwright/test';
 import { fileURLToPath } from 'node:url';
@@ -9,8 +9,8 @@ import { createServer, type ViteDevServer } from 'vite';
 import { test } from './visitor.ts';
 
 /**
- * Another machine's Chromium may shade the edges of letters and lines a little otherwise. The least
- * mark there is, a crash's tick in the minimap, covers more than these pixels.
+ * Chromium may anti-alias text and lines slightly differently on another machine. The smallest
+ * mark, a crash's tick in the minimap, covers more pixels than this.
  */
 const TOLERANCE = { threshold: 0.2, maxDiffPixels: 18 } as const;
 
@@ -28,7 +28,7 @@ test.beforeAll(async () => {
 
 test.afterAll(() => server.close());
 
-test('every mark looks as it did, in both themes', async ({ page }) => {
+test('every mark matches its snapshot, in both themes', async ({ page }) => {
   for (const theme of ['light', 'dark']) {
     await page.goto(new URL(`scripts/marks/page.html?${theme}`, addressOf(server)).href);
     await expect(page.locator('body[data-drawn]')).toBeAttached();

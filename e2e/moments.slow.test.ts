@@ -1,4 +1,7 @@
-/** A link shows the moment that it names, however it came and wherever it is opened. */
+/**
+ * Links to a moment in a run. The page shows that moment however the link was sent and wherever it
+ * is opened.
+ */
 import { expect, type Page } from '@playwright/test';
 import { stateOf } from './automation.ts';
 import { atRest, open, pauseClock, test, verdict } from './visitor.ts';
@@ -8,10 +11,10 @@ const LONG = '#/raft/forgotten-vote?seed=1';
 const MANY_STEPS = '#/raft/figure-8?variant=counts-old-terms';
 
 for (const reducedMotion of ['reduce', 'no-preference'] as const) {
-  test.describe(reducedMotion === 'reduce' ? 'without motion' : 'where motion is welcome', () => {
+  test.describe(reducedMotion === 'reduce' ? 'with reduced motion' : 'with motion', () => {
     test.use({ contextOptions: { reducedMotion } });
 
-    test('a link to an event or to a verdict shows when it happened', async ({ page }) => {
+    test('a link to an event or a verdict shows when it happened', async ({ page }) => {
       await open(page, `${RACE}&selected=45`);
       expect(await stateOf(page)).toMatchObject({ event: 45, selected: 45, playing: false });
       await open(page, `${RACE}&claim=silent-conflict`);
@@ -22,7 +25,7 @@ for (const reducedMotion of ['reduce', 'no-preference'] as const) {
   });
 }
 
-test('a link as a mail program made it shows the same', async ({ page }) => {
+test('a link mangled by a mail program shows the same moment', async ({ page }) => {
   const link = `${RACE}&at=45`;
   for (const mailed of [
     `#${encodeURIComponent(link.slice(1))}`,
@@ -37,17 +40,19 @@ test('a link as a mail program made it shows the same', async ({ page }) => {
   }
 });
 
-test('a reload shows the same stretch, with the playhead or without', async ({ page }) => {
+test('a reload keeps the visible interval, even if the playhead is outside it', async ({
+  page,
+}) => {
   await open(page, `${RACE}&time=10500&from=30000&until=50000`);
   await page.reload();
   await atRest(page);
   expect(windowIn((await stateOf(page)).link)).toEqual({ from: 30_000, until: 50_000 });
 });
 
-test.describe('on a low screen', () => {
+test.describe('on a short screen', () => {
   test.use({ viewport: { width: 1280, height: 720 } });
 
-  test('the story is at the step of the moment, and goes along', async ({ page }) => {
+  test('the story scrolls to the current step and follows the playhead', async ({ page }) => {
     await open(page, MANY_STEPS);
     const steps = story(page).getByRole('list').first().getByRole('button');
     await expect(story(page).getByRole('heading', { level: 2 })).toBeInViewport();
@@ -62,7 +67,7 @@ test.describe('on a low screen', () => {
     await expect(current(page)).toBeInViewport({ ratio: 1 });
   });
 
-  test('a visitor who reads on in the story is left there', async ({ page }) => {
+  test('the story stays put if the user has scrolled it', async ({ page }) => {
     await open(page, `${MANY_STEPS}&at=0`);
     const turn = story(page).getByRole('heading', { name: 'Your turn' });
     await turn.scrollIntoViewIfNeeded();
@@ -72,10 +77,10 @@ test.describe('on a low screen', () => {
   });
 });
 
-test.describe('opened behind another tab, where no frame is drawn', () => {
+test.describe('in a background tab, which gets no animation frames', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('a run begins when it is looked at', async ({ page }) => {
+  test('playback starts when the tab becomes visible', async ({ page }) => {
     await page.clock.install({ time: 0 });
     await page.goto('./');
     await pauseClock(page);
@@ -89,7 +94,7 @@ test.describe('opened behind another tab, where no frame is drawn', () => {
     expect(at).toBeLessThan(2_000);
   });
 
-  test('a link to a moment shows it', async ({ page }) => {
+  test('a link to a moment shows that moment', async ({ page }) => {
     await page.clock.install({ time: 0 });
     await page.goto('./');
     await pauseClock(page);
@@ -110,7 +115,7 @@ test('the view follows the playhead when the slider moves', async ({ page }) => 
   expect(windowIn(link).until).toBeGreaterThanOrEqual(at);
 });
 
-test('to play puts away what was drawn for a verdict, and the event', async ({ page }) => {
+test('playing clears the verdict’s witness and the selection', async ({ page }) => {
   await page.clock.install();
   await open(page, RACE);
   await verdict(page, 'silent conflict').click();
@@ -122,10 +127,10 @@ test('to play puts away what was drawn for a verdict, and the event', async ({ p
 });
 
 for (const reducedMotion of ['reduce', 'no-preference'] as const) {
-  test.describe(`the variant beside it, motion: ${reducedMotion}`, () => {
+  test.describe(`opening a related variant, motion: ${reducedMotion}`, () => {
     test.use({ contextOptions: { reducedMotion }, viewport: { width: 1280, height: 560 } });
 
-    test('begins at the start of its story and of its time', async ({ page }) => {
+    test('starts at the beginning of its story and of its run', async ({ page }) => {
       await page.clock.install();
       await open(page, `${RACE}&speed=0.25&at=68&claim=silent-conflict`);
       await pauseClock(page);

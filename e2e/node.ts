@@ -1,4 +1,4 @@
-/** The same engine on the far side, in Node: what the page shows is compared with its answers. */
+/** Runs the engine in Node, so that tests can compare its results with the page's. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 

@@ -1,4 +1,6 @@
-/** A lesson's table: how often, for each choice and each variant, and a run behind each number. */
+/**
+ * A lesson's outcome table. It shows a rate for each choice and variant, and each rate opens a run.
+ */
 import { expect } from '@playwright/test';
 import { atRest, open, test } from './visitor.ts';
 
@@ -19,7 +21,7 @@ test('the table fills on request, and opens runs', { tag: '@smoke' }, async ({ p
   const ended = story.getByRole('list', { name: 'How it ended' });
   await expect(ended).toContainText(told.split(', in so many')[0] ?? '');
 
-  // The same choice is made in a list, and the table follows.
+  // The table follows when the same choice is made in the parameters.
   await page.getByRole('button', { name: 'Parameters' }).click();
   const choices = page.getByRole('dialog', { name: 'Parameters' }).getByRole('combobox');
   await choices.selectOption({ index: 0 });
@@ -29,7 +31,7 @@ test('the table fills on request, and opens runs', { tag: '@smoke' }, async ({ p
   await expect(story.locator('tbody').first().locator('[aria-current="true"]')).toHaveCount(1);
 });
 
-test('a lesson that still asks shows no table', async ({ page }) => {
+test('the table is hidden until the question is answered', async ({ page }) => {
   await open(page, `#/${LESSON}`);
   await expect(page.getByRole('button', { name: 'Show me', exact: true })).toBeVisible();
   await expect(page.getByRole('button', { name: /^Run all/ })).toHaveCount(0);

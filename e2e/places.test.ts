@@ -1,4 +1,7 @@
-/** The rooms of the lab: panels that fold and stretch, and what is said where nothing can be. */
+/**
+ * Layout of the lab. Covers collapsing and resizing panels, small screens, and empty and error
+ * states.
+ */
 import { expect, test as plain, type Page } from '@playwright/test';
 import { stateOf } from './automation.ts';
 import { atRest, inspector, open, test, verdict } from './visitor.ts';
@@ -6,7 +9,7 @@ import { atRest, inspector, open, test, verdict } from './visitor.ts';
 const LAB = '#/store/put-versus-update?seed=1';
 const LONG = '#/raft/forgotten-vote?seed=1';
 
-test('panels fold and stretch, by key and by hand, and are as they were left', async ({ page }) => {
+test('panels collapse and resize by key and mouse, and keep their layout', async ({ page }) => {
   await open(page, LAB);
   const edge = page.getByRole('separator', { name: 'Width of the inspector' });
   const before = await widthOf(page);
@@ -38,7 +41,7 @@ test('panels fold and stretch, by key and by hand, and are as they were left', a
   await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
 });
 
-test('a long run opens where its story is, and one key shows all of it', async ({ page }) => {
+test('a long run opens zoomed to its story, and one key shows all of it', async ({ page }) => {
   await open(page, LONG);
   await expect(verdict(page, /Two servers led in one term/)).toBeVisible();
   expect(await stateOf(page)).toMatchObject({ playing: false });
@@ -47,7 +50,7 @@ test('a long run opens where its story is, and one key shows all of it', async (
   expect((await stateOf(page)).link).not.toContain('&from=');
 });
 
-test('no width of the window cuts off what can be pushed', async ({ page }) => {
+test('no control is cut off at any window width', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1');
   for (const width of [320, 390, 600, 760, 900, 1080, 1100, 1280, 1366, 1440, 1920]) {
     await page.setViewportSize({ width, height: 800 });
@@ -56,7 +59,7 @@ test('no width of the window cuts off what can be pushed', async ({ page }) => {
   }
 });
 
-/** Looked at in one go: a bar that has room again is laid out anew. */
+/** Measures all controls in one call, because a toolbar is laid out again when it gains room. */
 function cutOff(page: Page): Promise<(string | null)[]> {
   return page.evaluate(() => {
     const things = document.querySelectorAll(
@@ -70,7 +73,7 @@ function cutOff(page: Page): Promise<(string | null)[]> {
   });
 }
 
-test('in a low window, a button or a key opens the tables', { tag: '@smoke' }, async ({ page }) => {
+test('in a short window, a button or a key opens tables', { tag: '@smoke' }, async ({ page }) => {
   await page.setViewportSize({ width: 960, height: 520 });
   await open(page, LAB);
   await expect(entries(page)).toBeHidden();
@@ -87,7 +90,7 @@ test('in a low window, a button or a key opens the tables', { tag: '@smoke' }, a
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('another variant and another seed are where the thumb left them', async ({ page }) => {
+  test('controls stay in place when the variant or seed changes', async ({ page }) => {
     await open(page, LAB);
     const renew = page.getByRole('button', { name: 'New seed' });
     const place = await renew.boundingBox();
@@ -109,7 +112,7 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('region', { name: 'Topology' })).toBeVisible();
   });
 
-  test('the picture has most of the screen, and the rest is a tap away', async ({ page }) => {
+  test('the diagram fills most of the screen, and the rest is a tap away', async ({ page }) => {
     await open(page, LAB);
     const picture = page.getByRole('img', { name: /^Space-time/ });
     expect((await picture.boundingBox())?.height).toBeGreaterThan(844 * 0.5);
@@ -131,7 +134,7 @@ test.describe('on a phone', () => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('no field is so small that Safari would magnify the page', async ({ page }) => {
+  test('no field is so small that Safari would zoom the page', async ({ page }) => {
     await open(page);
     const sizes = await sizesOfFields(page);
     await open(page, `${LAB}&tab=events`);
@@ -143,14 +146,14 @@ test.describe('on a phone', () => {
   });
 });
 
-/** Of their letters, in pixels. */
+/** Returns the font sizes of the form fields, in pixels. */
 function sizesOfFields(page: Page): Promise<number[]> {
   return page
     .locator('input:not([type=checkbox], [type=file]), select, textarea')
     .evaluateAll((fields) => fields.map((field) => parseFloat(getComputedStyle(field).fontSize)));
 }
 
-test('a search that finds nothing says so, and leads back', async ({ page }) => {
+test('a search without results says so, and offers to show all lessons', async ({ page }) => {
   await open(page);
   await page.getByRole('searchbox', { name: 'Search scenarios' }).fill('no such word');
   await expect(page.getByText('No scenario matches “no such word”.')).toBeVisible();
@@ -158,7 +161,7 @@ test('a search that finds nothing says so, and leads back', async ({ page }) => 
   await expect(page.getByRole('link', { name: 'A counter' })).toBeVisible();
 });
 
-test('without a canvas the lab says so, and its tables still tell all', async ({ page }) => {
+test('without a canvas, the lab shows a notice and the tables still work', async ({ page }) => {
   await page.addInitScript(() => {
     HTMLCanvasElement.prototype.getContext = () => null;
   });
@@ -169,7 +172,7 @@ test('without a canvas the lab says so, and its tables still tell all', async ({
   await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
 });
 
-test('a worker that dies is our mistake, and said as one', async ({ page, complaints }) => {
+test('a worker crash is reported as a bug in Lightcone', async ({ page, browserErrors }) => {
   await page.route(/worker-.*\.js$/, (route) =>
     route.fulfill({ contentType: 'text/javascript', body: 'throw new Error("no memory left");' }),
   );
@@ -177,14 +180,14 @@ test('a worker that dies is our mistake, and said as one', async ({ page, compla
   await expect(page.getByRole('alert')).toContainText('Something in Lightcone is broken');
   await expect(page.getByRole('alert')).toContainText('no memory left');
   await expect(page.getByRole('link', { name: 'See all scenarios' })).toBeVisible();
-  // The browser complains of it too, rightly: of the first worker, and of a second try.
-  expect(complaints.length).toBeLessThanOrEqual(2);
-  (complaints as string[]).length = 0;
+  // The browser also logs the error, once for the first worker and once for the retry.
+  expect(browserErrors.length).toBeLessThanOrEqual(2);
+  (browserErrors as string[]).length = 0;
 });
 
-test('a part that does not arrive is said as that, and the link is kept', async ({
+test('a component that fails to load is reported, and the link is kept', async ({
   page,
-  complaints,
+  browserErrors,
 }) => {
   await open(page, LAB);
   await page.route(/Topology-.*\.js$/, (route) => route.abort());
@@ -193,11 +196,11 @@ test('a part that does not arrive is said as that, and the link is kept', async 
   await page.unroute(/Topology-.*\.js$/);
   await page.getByRole('button', { name: 'Load the page again' }).click();
   await expect(page.getByRole('region', { name: 'Topology' })).toBeVisible();
-  // The browser complains of it too, rightly.
-  (complaints as string[]).length = 0;
+  // The browser is expected to log the error too.
+  (browserErrors as string[]).length = 0;
 });
 
-// What the page asked for in vain is no complaint of a page that cannot run.
+// Uses the plain fixture, because failed requests are expected when scripts cannot run.
 plain.describe('without JavaScript', () => {
   plain.use({ javaScriptEnabled: false });
 
@@ -208,7 +211,7 @@ plain.describe('without JavaScript', () => {
   });
 });
 
-/** The table that is open at first. */
+/** The table that is open by default. */
 function entries(page: Page) {
   return page.getByRole('table', { name: 'Entries of the store' });
 }

@@ -1,12 +1,12 @@
-/** Races that the page is known for, from seeing one to sharing it. */
+/** Well-known races, from viewing one to sharing it. */
 import { expect, type Page } from '@playwright/test';
 import { atRest, fingerprintOf, inspector, open, shareLink, test, verdict } from './visitor.ts';
 
 interface Race {
   readonly lesson: string;
-  /** How the first variant ends, as the header says it. */
+  /** The header's verdict for the first variant. */
   readonly struck: RegExp;
-  /** The variant in which it cannot. */
+  /** The variant in which the race cannot occur. */
   readonly cure: string;
   readonly spared: RegExp;
 }
@@ -33,7 +33,7 @@ const RACES: readonly Race[] = [
 ];
 
 for (const { lesson, struck, cure, spared } of RACES) {
-  test(`a visitor sees the race of ${lesson}, asks why, sees it gone, and shares both`, async ({
+  test(`a user inspects the race in ${lesson}, fixes it, and shares both runs`, async ({
     page,
     context,
   }) => {
@@ -65,7 +65,7 @@ async function shared(page: Page) {
   return { fingerprint, link: await shareLink(page) };
 }
 
-/** Side by side, or in a list where there are too many for that. */
+/** Variants are radio buttons, or a select if there are too many. */
 async function choose(page: Page, variant: string): Promise<void> {
   const all = page.getByRole('banner').getByLabel('Variant');
   const list = await all.evaluate((element) => element instanceof HTMLSelectElement);

@@ -7,7 +7,7 @@ import { atRest, fingerprintOf, open, test } from './visitor.ts';
 
 const lessons = readFileSync('docs/lessons.md', 'utf8');
 
-test('the three lines of a test pass in an ordinary project', async ({ browser, baseURL }) => {
+test('the three-line test passes in an ordinary project', async ({ browser, baseURL }) => {
   const [example = ''] = blocksOf('ts', readFileSync('docs/api.md', 'utf8'));
   expect(example.split('\n')).toHaveLength(3);
   const page = await browser.newPage({ baseURL: baseURL ?? '', reducedMotion: 'reduce' });
@@ -38,7 +38,7 @@ test('the links in docs/lessons.md open as described', async ({ page }) => {
   expect(new URL(page.url()).hash).toContain('at=40');
 });
 
-test('what is copied for a terminal makes the same run there', async ({ page }) => {
+test('the copied terminal command reproduces the run', async ({ page }) => {
   await open(
     page,
     '#/store/put-versus-update?variant=both-update&seed=2&find=node%3DA%20%24%28B%29',

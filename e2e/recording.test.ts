@@ -1,4 +1,4 @@
-/** A recording from elsewhere: what looks at a run works, and what needs its recipe is absent. */
+/** Imported recordings. Viewing works, and features that need a run spec are absent. */
 import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { test } from './visitor.ts';
@@ -11,9 +11,7 @@ test.beforeEach(async ({ page }) => {
   await expect(page.getByRole('img', { name: /^Space-time diagram/ })).toBeVisible();
 });
 
-test('it opens in the lab: its events are found, asked why, and told in tables', async ({
-  page,
-}) => {
+test('a recording opens in the lab, with search, causes and tables', async ({ page }) => {
   const { title } = JSON.parse(readFileSync(FILE, 'utf8')) as { title: string };
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
   await page.getByRole('tab', { name: 'Events' }).click();
@@ -28,7 +26,7 @@ test('it opens in the lab: its events are found, asked why, and told in tables',
   }
 });
 
-test('what would make it again is absent, by button, menu and key', async ({ page }) => {
+test('buttons, menus and keys that would rerun a recording are absent', async ({ page }) => {
   for (const name of ['New seed', 'Compare', 'Tools', 'Story']) {
     await expect(page.getByRole('button', { name })).toHaveCount(0);
   }
@@ -42,7 +40,7 @@ test('what would make it again is absent, by button, menu and key', async ({ pag
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
-test('it is saved as a file, and opens again unchanged', { tag: '@smoke' }, async ({ page }) => {
+test('a recording is saved, and opens again unchanged', { tag: '@smoke' }, async ({ page }) => {
   await page.getByRole('button', { name: 'Share' }).click();
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save the recording' }).click();

@@ -1,4 +1,6 @@
-/** Links and run files of an earlier release open, and the page says what was corrected. */
+/**
+ * Links and run files from an earlier release. They open, and the page reports what was corrected.
+ */
 import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { atRest, fingerprintOf, open, shareLink, test } from './visitor.ts';
@@ -34,7 +36,7 @@ test('a course’s corrected run is explained after the answer, which counts', a
   const step = { lesson: 'raft/figure-8', seed: 181, fingerprint: 'b4d90289c18a4a5d', engine: 2 };
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openCourse(page, { steps: [step] });
-  // The lesson's default seed is another run than the step's.
+  // The lesson's default seed gives a different run from the course step's.
   await open(page, '#/raft/figure-8');
   await expect(page.getByText('an answer here does not count')).toBeVisible();
   await page.getByRole('link', { name: 'Open the course’s run' }).click();
@@ -87,7 +89,7 @@ test('a link opens without the edits that no longer apply', async ({ page }) => 
   }
 });
 
-test('a run file opens with numbers as text, and names what it ignores', async ({ page }) => {
+test('a run file with numbers as text opens, and ignored fields are reported', async ({ page }) => {
   const spec = { scenario: 'store/counter', seed: '7', parameters: { think: '80' } };
   const file = { format: 'lightcone-run', version: '1', spec, view: null, note: 'Monday' };
   await open(page);

@@ -1,4 +1,4 @@
-/** The page uses the browser storage and opens the files that an earlier release wrote. */
+/** Compatibility with the browser storage and the files that an earlier release wrote. */
 import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { fingerprintOf, open, test, verdict } from './visitor.ts';

@@ -1,14 +1,14 @@
-/** The ring's own question: what happens when a member dies while the ring is resized? */
+/** The ring family's main case, in which a member crashes while the ring is resized. */
 import { expect, type Page } from '@playwright/test';
 import { atRest, fingerprintOf, open, shareLink, test, verdict } from './visitor.ts';
 
-test('a visitor kills a member in phase 1, and does the same to a repaired ring', async ({
+test('a user crashes a member in phase 1, in the original ring and in the fixed one', async ({
   page,
 }) => {
   await open(page, '#/ring/resize?variant=as-written&seed=5&at=40');
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
 
-  // The operator does not wait for as long as in this run.
+  // Start the resize earlier than the operator does in this run.
   await command(page, 'Master resize fire now');
   await expect(done(page).getByRole('listitem')).toHaveText([/^Master’s resize fires at \d+/]);
   await command(page, 'crash A');
@@ -33,7 +33,8 @@ test('a visitor kills a member in phase 1, and does the same to a repaired ring'
 
 async function command(page: Page, words: string): Promise<void> {
   await page.keyboard.press('Control+k');
-  // At once, as one types: what comes before the list is there is not lost, and no command itself.
+  // Type without waiting. Keys pressed before the palette opens must not be lost or act as
+  // shortcuts.
   await page.keyboard.type(words);
   const search = page.getByRole('dialog', { name: 'Commands' }).getByRole('combobox');
   await expect(search).toHaveValue(words);

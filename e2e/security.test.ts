@@ -1,4 +1,7 @@
-/** Nothing from elsewhere, no code but ours, and whatever comes from outside is text. */
+/**
+ * Security. The page loads nothing from other origins, runs only its own code, and treats all
+ * outside input as text.
+ */
 import { expect, test as plain, type Page } from '@playwright/test';
 import { readdirSync, readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
@@ -6,7 +9,7 @@ import { atRest, open, test } from './visitor.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 
-/** Where a visitor can be, by link. */
+/** Routes to check. */
 const PLACES: readonly string[] = [
   '',
   `${LAB}&selected=68&cone&claim=silent-conflict`,
@@ -25,9 +28,7 @@ const POLICY =
   "default-src 'self'; script-src 'self'; style-src 'self'; frame-src 'self'; " +
   "object-src 'none'; base-uri 'none'; form-action 'none'";
 
-test('no place breaks the policy, and none has a style or a script in the page', async ({
-  page,
-}) => {
+test('no route violates the policy or has an inline style or script', async ({ page }) => {
   await listenForViolations(page);
   await open(page);
   for (const place of PLACES) {
@@ -81,14 +82,16 @@ test('nothing in the build evaluates text', () => {
   );
 });
 
-/** Markup, turns of direction, right to left, signs of many parts, and no place to break a line. */
+/**
+ * Markup, bidi controls, right-to-left text, multi-code-point emoji, and a long unbreakable word.
+ */
 const HOSTILE =
   '<img src=x onerror="document.body.dataset.hostile=1"><b data-hostile>' +
   '\u202Egnp.exe\u202C \u2066left\u2069 שלום مرحبا 👩🏽‍💻🇺🇳' +
   'x'.repeat(300);
 
-test('what a link brings is text', async ({ page }) => {
-  // As long as a name may be, and from all of the above.
+test('input from a link is treated as text', async ({ page }) => {
+  // A name of the maximum length, with the same kinds of content.
   const name = `<b data-hostile>\u202Egnp\u202C שלום 👩🏽‍💻${'x'.repeat(64)}`.slice(0, 64);
   const links = [
     `#/${encodeURIComponent(HOSTILE)}`,
@@ -108,7 +111,7 @@ test('what a link brings is text', async ({ page }) => {
   }
 });
 
-test('what a visitor types is text', async ({ page }) => {
+test('typed input is treated as text', async ({ page }) => {
   await open(page);
   await page.getByRole('searchbox', { name: 'Search scenarios' }).fill(HOSTILE);
   await expect(page.getByText(/^No scenario matches/)).toBeVisible();
@@ -120,7 +123,7 @@ test('what a visitor types is text', async ({ page }) => {
   await expectHarmless(page);
 });
 
-test('what a file brings is text', async ({ page }) => {
+test('input from a file is treated as text', async ({ page }) => {
   await open(page);
   const run = { format: 'lightcone-run', version: 1, spec: { scenario: 'store/counter', seed: 1 } };
   for (const file of [
@@ -140,10 +143,10 @@ test('what a file brings is text', async ({ page }) => {
   }
 });
 
-test('what a scenario calls its nodes and stores in them is text', async ({ page }) => {
-  // No link can name a node: so the scenario itself is another one, in every script of the page.
+test('a scenario’s node names and stored values are treated as text', async ({ page }) => {
+  // A link cannot rename a node, so the scenario is patched in every script of the page.
   const value = HOSTILE.replaceAll(/[\u202a-\u202e\u2066-\u2069]/g, '');
-  // A name with an angle bracket is refused before a run begins.
+  // A name with an angle bracket is rejected before the run starts.
   const node = value.replaceAll(/[<>]/g, '&');
   await page.route(/assets\/.*\.js$/, async (route) => {
     const answer = await route.fetch();
@@ -163,7 +166,7 @@ test('what a scenario calls its nodes and stores in them is text', async ({ page
   await expectHarmless(page);
 });
 
-/** To another place without loading the page anew. */
+/** Changes the route without reloading the page. */
 async function follow(page: Page, hash: string): Promise<void> {
   await page.evaluate((to) => void (location.hash = to), hash);
   await atRest(page);
@@ -172,7 +175,7 @@ async function follow(page: Page, hash: string): Promise<void> {
 async function expectHarmless(page: Page): Promise<void> {
   await atRest(page);
   await expect(page.locator('[data-hostile], img')).toHaveCount(0);
-  // What turns the direction of a line is made visible, and does not turn it.
+  // Bidi control characters are made visible and do not change the text direction.
   await expect(page.getByText(/[\u202a-\u202e\u2066-\u2069]/)).toHaveCount(0);
   for (const width of [390, 1440]) {
     await page.setViewportSize({ width, height: 844 });
@@ -202,7 +205,7 @@ async function listenForViolations(page: Page): Promise<void> {
 }
 
 function violationsIn(page: Page): Promise<readonly string[]> {
-  return page.evaluate(() => (window as Watched).violations ?? ['nobody listened']);
+  return page.evaluate(() => (window as Watched).violations ?? ['no listener was installed']);
 }
 
 function scripts(): readonly (readonly [file: string, text: string])[] {
@@ -210,7 +213,7 @@ function scripts(): readonly (readonly [file: string, text: string])[] {
   return files.map((file) => [file, readFileSync(`dist/assets/${file}`, 'utf8')]);
 }
 
-/** Interventions as a link carries them: a list of lists, deflated. */
+/** Encodes interventions as a link does, as a deflated list of lists. */
 function packed(rows: readonly unknown[]): string {
   return `1.${deflateRawSync(JSON.stringify(rows)).toString('base64url')}`;
 }

@@ -1,4 +1,4 @@
-/** What a visitor takes along: a picture, a frame for a page, a file, and the way back from it. */
+/** Sharing a run as an image, an embed or a file, and opening that file again. */
 import { expect, type Download, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findingsOf } from './axe.ts';
@@ -6,7 +6,7 @@ import { atRest, fingerprintOf, open, test } from './visitor.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-conflict';
 
-test('a visitor takes a picture along, as SVG and as PNG', { tag: '@smoke' }, async ({ page }) => {
+test('a user exports the diagram as SVG and as PNG', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
   const dialog = await share(page, 'Picture');
   await expect(dialog.getByRole('img', { name: /^Picture of Put versus update/ })).toBeVisible();
@@ -23,12 +23,12 @@ test('a visitor takes a picture along, as SVG and as PNG', { tag: '@smoke' }, as
   await dialog.getByRole('radiogroup', { name: 'PNG size' }).getByText('3×').click();
   const png = await contentOf(page, 'Download PNG');
   expect(png.bytes.subarray(1, 4).toString()).toBe('PNG');
-  // The width stands in the bytes from 16 on.
+  // A PNG stores its width at byte offset 16.
   expect(png.bytes.readUInt32BE(16)).toBe(3 * 1280);
   await expect(dialog.getByText('Downloaded the PNG.')).toBeVisible();
 });
 
-test('a picture in the other theme has none of the colours of this one', async ({ page }) => {
+test('an image in the other theme uses none of this theme’s colours', async ({ page }) => {
   await open(page, '#/raft/election?seed=3');
   const dialog = await share(page, 'Picture');
   const light = await contentOf(page, 'Download SVG');
@@ -39,7 +39,7 @@ test('a picture in the other theme has none of the colours of this one', async (
   expect(dark.text.match(/#[0-9a-f]{6}/g)?.filter((colour) => colours.has(colour))).toEqual([]);
 });
 
-test('a visitor makes a frame for a page, and sees it before', async ({ page }) => {
+test('a user configures an embed and previews it', async ({ page }) => {
   await open(page, RACE);
   const dialog = await share(page, 'Embed');
   const snippet = dialog.getByRole('textbox', { name: 'Embed' });
@@ -52,9 +52,7 @@ test('a visitor makes a frame for a page, and sees it before', async ({ page }) 
   await expect(frame.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 });
 
-test('of a comparison both runs are taken along: in a picture, and in a frame', async ({
-  page,
-}) => {
+test('the image and the embed of a comparison include both runs', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-put&seed=7&with-variant=both-update');
   const dialog = await share(page, 'Picture');
   await expect(
@@ -70,9 +68,7 @@ test('of a comparison both runs are taken along: in a picture, and in a frame', 
   await expect(below).toBeInViewport({ ratio: 0.95 });
 });
 
-test('a run that was saved as a file is opened again, by button and by dropping', async ({
-  page,
-}) => {
+test('a saved run file opens again, by button and by drag and drop', async ({ page }) => {
   await open(page, `${RACE}&at=30`);
   const made = await fingerprintOf(page);
   await share(page, 'File');
@@ -94,9 +90,7 @@ test('a run that was saved as a file is opened again, by button and by dropping'
   await atRest(page);
 });
 
-test('a file is opened as other programs save it, and a link as a chat writes it', async ({
-  page,
-}) => {
+test('UTF-16 files and percent-encoded links open', async ({ page }) => {
   const run = { format: 'lightcone-run', version: 1, spec: { scenario: 'store/counter', seed: 3 } };
   await open(page, '#/');
   const wide = Buffer.from(`\ufeff${JSON.stringify(run)}`, 'utf16le');
@@ -112,7 +106,7 @@ test('a file is opened as other programs save it, and a link as a chat writes it
   await expect(seed).toHaveValue('4');
 });
 
-test('axe finds nothing in any of the ways to share, nor in the search', async ({ page }) => {
+test('the share tabs and the event search pass axe', async ({ page }) => {
   await open(page, RACE);
   const dialog = await share(page, 'Picture');
   for (const way of ['Picture', 'File']) {
@@ -146,7 +140,7 @@ async function contentOf(page: Page, button: string) {
   return { name: download.suggestedFilename(), bytes, text: bytes.toString() };
 }
 
-/** The outermost element, as a browser reads it; `parsererror` if it cannot. */
+/** Returns the name of the root element as the browser parses it, or `parsererror`. */
 function rootOf(page: Page, text: string): Promise<string> {
   return page.evaluate((svg) => {
     const { documentElement } = new DOMParser().parseFromString(svg, 'image/svg+xml');

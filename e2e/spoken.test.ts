@@ -1,10 +1,13 @@
-/** A run without a picture: every step is said, and says what the table of events says. */
+/**
+ * Screen reader announcements. Every step is announced with the same text as in the table of
+ * events.
+ */
 import { expect, type Page } from '@playwright/test';
 import { atRest, currentRow, open, test } from './visitor.ts';
 
 const LESSON = '#/store/counter?seed=2&tab=events';
 
-test('a visitor who steps through a lesson hears every event, as the table has it', async ({
+test('stepping through a lesson announces every event as the table describes it', async ({
   page,
 }) => {
   await open(page, LESSON);
@@ -21,7 +24,7 @@ test('a visitor who steps through a lesson hears every event, as the table has i
     spoken.add(number);
   }
   const grid = page.getByRole('grid', { name: 'Events' });
-  // The first row of a grid names its columns.
+  // The first row of a grid is its header.
   expect(spoken.size).toBe(Number(await grid.getAttribute('aria-rowcount')) - 1);
 });
 

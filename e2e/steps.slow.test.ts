@@ -1,16 +1,16 @@
-/** A link that goes by steps, in the lab. */
+/** Links that contain an explicit list of steps, opened in the lab. */
 import { expect } from '@playwright/test';
 import { findingsOf } from './axe.ts';
 import { atRest, fingerprintOf, open, test } from './visitor.ts';
 
-/** What `lightcone shrink "#/raft/forgotten-vote"` once gave. */
+/** An earlier output of `lightcone shrink "#/raft/forgotten-vote"`. */
 const STEPS =
   '2.jc47DsIwDAbgqyCzVupry1BxhhaxoA5R64qKkITEGaIqnJ0A5TFQwZTY_iz_-wl6BQwsobaQzC-Lbe' +
   'JHjIOmSA0fKEWBHY1KbscTKkebVQYheavyL1VUTc5qPDu0tFOE6-zyAAN3goBNIFV_l3nMQl7f_p3h9h' +
   'BLJ62XHfaxJZQlCL8WTbzCzQxfQZciPEFeNeUnqFEL_00VC6oN7RU';
 const ORDINARY = '#/raft/forgotten-vote?variant=in-memory&seed=6';
 
-test('its steps are its story, and they can be removed', async ({ page }) => {
+test('the story lists the link’s steps, and they can be removed', async ({ page }) => {
   await open(page, ORDINARY);
   const ordinary = await fingerprintOf(page);
   await expect(page.getByRole('group', { name: 'Tools' })).toBeVisible();

@@ -1,4 +1,7 @@
-/** Nobody's work is lost: with several tabs, with full or blocked storage, or in a new browser. */
+/**
+ * Browser storage. No work is lost with several tabs, with full or blocked storage, or in a new
+ * browser.
+ */
 import { expect, type BrowserContext, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findingsOf } from './axe.ts';
@@ -185,7 +188,7 @@ test('a second answer to a lesson does not replace the first', async ({ context 
   expect(JSON.parse(stored['lightcone.answers'] ?? '')).toMatchObject({ answers: [{ choice: 0 }] });
 });
 
-test('a course’s question counts the first choice, which arrow keys do not make', async ({
+test('a course’s question counts the first choice, and arrow keys do not choose', async ({
   page,
 }) => {
   await open(page, '#/teach');

@@ -1,15 +1,15 @@
-/** What a run keeps, beside the timeline: it follows the playhead, and leads back to the events. */
+/** State panels beside the timeline. They follow the playhead and link back to the events. */
 import { expect, type Page } from '@playwright/test';
 import { atRest, inspector, open, test } from './visitor.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
-/** The server is down when C asks. */
+/** The server is down when C sends its request. */
 const LATE = '#/rpc/blocked-forever?variant=no-time-out&seed=11&at=36';
-/** A never heard of the new list, and goes on by the old one. */
+/** A never received the new list, and keeps using the old one. */
 const RING = '#/ring/resize?variant=first-only-lossy&seed=2';
 const CHAINED = '#/kvs/watch-chaining?variant=chained';
 
-test('an entry shows its writer, and leads to that moment', { tag: '@smoke' }, async ({ page }) => {
+test('an entry shows its writer and links to the write', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
   await expect(page.getByRole('tab', { name: 'Store' })).toHaveAttribute('aria-selected', 'true');
   await expect(car(page)).toContainText('roadster');
@@ -21,7 +21,7 @@ test('an entry shows its writer, and leads to that moment', { tag: '@smoke' }, a
   await expect(page.getByText('There is no entry yet.')).toBeVisible();
 });
 
-test('by keyboard alone, and a link remembers another table', async ({ page }) => {
+test('the store panel works by keyboard, and the link stores the open table', async ({ page }) => {
   await open(page, RACE);
   await page.getByRole('button', { name: 'version 2 roadster by A' }).focus();
   await page.keyboard.press('Enter');
@@ -36,9 +36,7 @@ test('by keyboard alone, and a link remembers another table', async ({ page }) =
   await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
 });
 
-test('a visitor sees what a watcher was told, and what a rank that is behind has', async ({
-  page,
-}) => {
+test('a user sees a watcher’s notifications and a lagging rank’s tree', async ({ page }) => {
   await open(page, CHAINED);
   const watcher = page.getByRole('table', { name: 'What watchers were told' }).getByRole('row');
   await expect(watcher.filter({ hasText: 'lwj.next-id' })).toContainText('told');
@@ -54,9 +52,7 @@ test('a visitor sees what a watcher was told, and what a rank that is behind has
   await expect(tree.getByRole('row', { name: /next-id/ })).toContainText('6');
 });
 
-test('a visitor sees what waits between sockets, and goes to where it began to', async ({
-  page,
-}) => {
+test('a user sees queued messages and jumps to where one was queued', async ({ page }) => {
   await open(page, LATE);
   const sockets = page.getByRole('region', { name: 'Sockets' });
   await expect(sockets.getByRole('heading')).toHaveText('C’s request waits for S, which is down');
@@ -67,9 +63,7 @@ test('a visitor sees what waits between sockets, and goes to where it began to',
   await expect(sockets.getByRole('button', { name: 'S/rep: REP, ready' })).toBeVisible();
 });
 
-test('a visitor sees two lists at work, and goes to where a job was run twice', async ({
-  page,
-}) => {
+test('a user sees two lists in use and jumps to a job that ran twice', async ({ page }) => {
   await open(page, RING);
   const ring = page.getByRole('region', { name: 'Ring' });
   await expect(ring.getByRole('heading')).toHaveText(/^Two lists are at work/);

@@ -1,4 +1,4 @@
-/** The tables: a visitor searches, picks rows, copies them, opens what is cut off. */
+/** The tables. Covers searching, selecting and copying rows, and expanding truncated text. */
 import { expect, type Page } from '@playwright/test';
 import { atRest, currentRow, open, test } from './visitor.ts';
 
@@ -8,7 +8,7 @@ const EVENTS = `${RACE}&tab=events`;
 test.describe('with a clipboard', () => {
   test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-  test('a visitor asks for events by field, and takes some along', async ({ page }) => {
+  test('a user filters events by field and copies some rows', async ({ page }) => {
     await open(page, EVENTS);
     const field = page.getByRole('combobox', { name: 'Search events' });
     await field.fill('node=server kind=');
@@ -57,7 +57,7 @@ test.describe('with a clipboard', () => {
     expect(rows.map((row) => row.split('\t')[1])).toEqual(["'=1+1", '"""open"', '-5']);
   });
 
-  test('by keyboard alone: complete, pick, copy, walk cells', async ({ page }) => {
+  test('by keyboard alone: complete, select, copy, move between cells', async ({ page }) => {
     await open(page, EVENTS);
     await page.keyboard.press('/');
     await page.keyboard.type('ki');
@@ -89,7 +89,7 @@ test.describe('with a clipboard', () => {
   });
 });
 
-test('a visitor searches by the light cone of what is selected', async ({ page }) => {
+test('a user searches by the light cone of the selected event', async ({ page }) => {
   await open(page, EVENTS);
   const field = page.getByRole('combobox', { name: 'Search events' });
   await field.fill('concurrent');
@@ -128,7 +128,7 @@ test('the tables show node states, and sort calls by time', { tag: '@smoke' }, a
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('by touch: a sentence that is cut off opens, whole', async ({ page }) => {
+  test('tapping a truncated row shows its full text', async ({ page }) => {
     await open(page, `${RACE}&find=reply`);
     const row = events(page)
       .getByRole('row', { name: /server sent reply/ })
@@ -143,7 +143,7 @@ test.describe('on a phone', () => {
   });
 
   for (const tab of ['state', 'operations', 'verdicts']) {
-    test(`what a row says stays within it: ${tab}`, async ({ page }) => {
+    test(`cell text stays within its row: ${tab}`, async ({ page }) => {
       await open(page, `#/raft/figure-8?tab=${tab}`);
       const beyond = await page
         .locator('[role=row][aria-selected] > [role=gridcell]')

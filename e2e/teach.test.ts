@@ -1,4 +1,4 @@
-/** A course from both sides: a teacher makes one, a student opens it, answers, and hands in. */
+/** Courses. A teacher creates one, and a student opens it, answers it and submits the answers. */
 import { expect, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findingsOf } from './axe.ts';
@@ -18,7 +18,7 @@ test('a course leads from lesson to lesson', { tag: '@smoke' }, async ({ page })
   expect(page.url()).toContain('#/store/client-order');
 });
 
-test('a teacher makes a course, and a student answers it and hands in', async ({ page }) => {
+test('a teacher creates a course, and a student answers and submits it', async ({ page }) => {
   await open(page, '#/teach?make');
   await page.getByLabel('Title').fill('Databases <b>2027</b>');
   await page.getByRole('combobox', { name: 'Lesson' }).selectOption({ label: 'A counter' });
@@ -51,7 +51,7 @@ test('a teacher makes a course, and a student answers it and hands in', async ({
   await expect(page.getByText('1 of 2 answered')).toBeVisible();
 });
 
-test('a challenge that a student has solved is handed in and graded', async ({ page }) => {
+test('a solved challenge is submitted and graded', async ({ page }) => {
   await open(page, '#/challenges?play=predict/one-more-server');
   for (const no of await page.getByRole('radio', { name: /^No/ }).all()) await no.check();
   await page.getByRole('button', { name: 'See what happens' }).click();
@@ -63,7 +63,7 @@ test('a challenge that a student has solved is handed in and graded', async ({ p
   expect(graded.students).toMatchObject([{ marks: ['right'] }]);
 });
 
-test('a lesson in a course keeps to itself what its teacher hides', async ({ page }) => {
+test('a lesson in a course omits what the teacher has hidden', async ({ page }) => {
   const run = '#/store/put-versus-update?variant=both-update&seed=19';
   await open(page, run);
   const story = page.getByRole('complementary', { name: 'Story' });
@@ -86,7 +86,7 @@ test('a lesson in a course keeps to itself what its teacher hides', async ({ pag
   await expect(story.getByRole('heading', { name: 'Your turn' })).toBeVisible();
 });
 
-test('steps are put in order by mouse and by keyboard, and each change is undone', async ({
+test('steps can be reordered by mouse and by keyboard, and changes can be undone', async ({
   page,
 }) => {
   await open(page, '#/teach?make');
@@ -110,12 +110,12 @@ test('steps are put in order by mouse and by keyboard, and each change is undone
   await expect(rows).toHaveText(['A counter', 'The last seat', 'A mailbox']);
 });
 
-test('a pack comes from the page’s own host, and a broken one changes nothing', async ({
+test('a pack loads from the page’s own host, and an invalid one changes nothing', async ({
   page,
 }) => {
   const pack = { format: 'lightcone-pack', version: 1, id: 'mine', title: 'Mine', steps: [] };
   await page.route('**/courses/mine.json', (route) => route.fulfill({ json: pack }));
-  // With the end of the sentence that the link stood in.
+  // The link includes the full stop of the sentence that it was copied from.
   await open(page, '#/teach?pack=courses/mine.json.');
   await expect(page.getByRole('heading', { name: 'Mine' })).toBeVisible();
   expect(page.url()).toMatch(/#\/teach\?course=mine$/);
@@ -126,7 +126,7 @@ test('a pack comes from the page’s own host, and a broken one changes nothing'
   await expect(page.getByRole('alert').first()).toContainText('made by a newer Lightcone');
 });
 
-test('axe finds nothing in courses, in one of them, and where one is made', async ({ page }) => {
+test('the course list, a course and the course maker pass axe', async ({ page }) => {
   for (const place of ['#/teach', '#/teach?course=ninety-minutes', '#/teach?make']) {
     await open(page, place);
     if (place.endsWith('make')) {

@@ -1,4 +1,4 @@
-/** The topology and the log table: by pointer, by touch and by keyboard. */
+/** The topology view and the log table, by pointer, touch and keyboard. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { stateOf } from './automation.ts';
 import { findingsOf } from './axe.ts';
@@ -7,7 +7,9 @@ import { atRest, inspector, open, test } from './visitor.ts';
 /** The leader has just sent the client's second write to the others. */
 const LOGS = '#/raft/replication?variant=after-one&seed=7&show=topology&at=340';
 
-test('steps show a message move, and the logs change; a reload keeps it', async ({ page }) => {
+test('stepping moves a message and updates the logs, and a reload keeps the view', async ({
+  page,
+}) => {
   await open(page, LOGS);
   const table = page.getByRole('table', { name: 'Logs of the servers' });
   await expect(table.getByRole('cell', { name: /write 1 ?, committed/ })).toHaveCount(5);
@@ -23,18 +25,16 @@ test('steps show a message move, and the logs change; a reload keeps it', async 
   await expectNoFindings(page);
 });
 
-test.describe('in the dark', () => {
+test.describe('in the dark theme', () => {
   test.use({ colorScheme: 'dark' });
 
-  test('axe finds nothing in a ring and its logs', async ({ page }) => {
+  test('a ring layout and its logs pass axe', async ({ page }) => {
     await open(page, LOGS);
     await expectNoFindings(page);
   });
 });
 
-test('a node and a message can be looked at, and a node moved, with the mouse', async ({
-  page,
-}) => {
+test('the mouse selects nodes and messages, and drags nodes', async ({ page }) => {
   await open(page, LOGS);
   const server = node(page, 'S2');
   const before = await placeOf(server);
@@ -53,7 +53,7 @@ test('a node and a message can be looked at, and a node moved, with the mouse', 
   await expect(page.getByRole('button', { name: 'Put back' })).toBeHidden();
 });
 
-test('all of it works by keyboard', async ({ page }) => {
+test('the topology works by keyboard', async ({ page }) => {
   await open(page, LOGS);
   const server = node(page, 'S1');
   const { x, y } = await placeOf(server);
@@ -81,7 +81,7 @@ test('all of it works by keyboard', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('a tap looks, a long touch offers what can be done', async ({ page }) => {
+  test('a tap selects, and a long press opens the menu', async ({ page }) => {
     await open(page, LOGS);
     await node(page, 'S3').tap();
     await expect(node(page, 'S3')).toHaveAttribute('aria-pressed', 'true');
@@ -94,7 +94,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('what two clients do to one server stands in columns', { tag: '@smoke' }, async ({ page }) => {
+test('two clients and a server are laid out in columns', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=7&show=topology&at=30');
   await expect(page.getByRole('radio', { name: 'Columns' })).toBeChecked();
   await expect(page.getByRole('table', { name: 'Logs of the servers' })).toBeHidden();
@@ -118,7 +118,7 @@ function message(page: Page): Locator {
   return page.getByRole('list', { name: 'Underway' }).getByRole('button');
 }
 
-/** How much of the first column in sight is under the names, in pixels. */
+/** Returns how many pixels of the first visible column are hidden behind the row headers. */
 async function hiddenOfFirst(table: Locator): Promise<number> {
   return table.evaluate((element) => {
     const [names, ...heads] = [...element.querySelectorAll('thead th')];
@@ -129,10 +129,10 @@ async function hiddenOfFirst(table: Locator): Promise<number> {
   });
 }
 
-/** Its middle, to the pixel. */
+/** Returns the element's centre, rounded to whole pixels. */
 async function placeOf(thing: Locator): Promise<{ readonly x: number; readonly y: number }> {
   const box = await thing.boundingBox();
-  if (!box) throw new Error('it is not on the page');
+  if (!box) throw new Error('the element is not on the page');
   return { x: Math.round(box.x + box.width / 2), y: Math.round(box.y + box.height / 2) };
 }
 
@@ -144,7 +144,7 @@ async function stepUntil(page: Page, isThere: () => Promise<boolean>): Promise<v
   expect(await isThere()).toBe(true);
 }
 
-/** A finger that stays longer than a tap; Playwright has only taps. */
+/** Sends a long press through CDP, because Playwright has only taps. */
 async function touchLong(page: Page, thing: Locator): Promise<void> {
   const { x, y } = await placeOf(thing);
   const session = await page.context().newCDPSession(page);

@@ -1,14 +1,14 @@
 /**
- * A page in translation. A browser's translator puts elements of its own where texts were, and does
- * so again whenever a text changes. Whatever a visitor does then, the page says what it would say
- * without one.
+ * Browser translation. A translator replaces text nodes with its own elements, and does so again
+ * whenever a text changes. After any user action, the page must show the same text as it does
+ * without a translator.
  */
 import { expect, type Page } from '@playwright/test';
 import { atRest, open, test, verdict } from './visitor.ts';
 
 const LAB = '#/store/put-versus-update?variant=both-update&seed=19';
 
-test('a translated lab says what an untranslated one says', async ({ page, context }) => {
+test('a translated lab shows the same text as an untranslated one', async ({ page, context }) => {
   const plain = await context.newPage();
   await page.addInitScript(translate);
   await open(page, LAB);
@@ -27,32 +27,32 @@ test('a translated lab says what an untranslated one says', async ({ page, conte
   }
 });
 
-/** What changes texts, takes them away and puts others between them. */
+/** Actions that change, remove and insert text. */
 const ACTS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'stepping back': (page) => page.keyboard.press('ArrowLeft'),
-  'stepping on': (page) => page.keyboard.press('ArrowLeft'),
+  'stepping back again': (page) => page.keyboard.press('ArrowLeft'),
   'the next verdict': (page) => page.keyboard.press('.'),
   'no selection': (page) => page.keyboard.press('Escape'),
   'another variant': (page) => page.keyboard.press('v'),
   'another seed': (page) => page.keyboard.press('r'),
-  'the verdict of that': (page) => verdict(page, /^Verdict/).click(),
+  'the new verdict': (page) => verdict(page, /^Verdict/).click(),
   'the states': (page) => page.getByRole('tab', { name: 'State' }).click(),
   'the start': (page) => page.keyboard.press('Home'),
   'the topology': (page) => page.getByRole('radio', { name: 'Topology' }).click(),
-  'some steps in it': async (page) => {
+  'some steps in the topology': async (page) => {
     for (let step = 0; step < 5; step++) await page.keyboard.press('ArrowRight');
   },
   'a crash': (page) => page.keyboard.press('x'),
-  'its undoing': (page) => page.keyboard.press('Control+z'),
+  'undoing the crash': (page) => page.keyboard.press('Control+z'),
   'a comparison': (page) => page.evaluate(() => void (location.hash += '&with-variant=both-put')),
 };
 
-/** All that is on the page, without what only the translator sees. */
+/** Returns the page's visible text, without the translator's markup. */
 function wordsOf(page: Page): Promise<string> {
   return page.locator('body').innerText();
 }
 
-/** What Chrome's does to the page, into the same language. */
+/** Imitates Chrome's translator, translating into the same language. */
 function translate(): void {
   const into = (text: ChildNode): void => {
     const parent = text.parentNode;

@@ -1,6 +1,6 @@
 /**
- * A verdict one can argue with: the order of the calls as a path through their bars, what cannot
- * come next in red, and the same argument in words.
+ * Linearizability witnesses. The order of the calls is drawn as a path through their bars, and the
+ * call that cannot come next is red. The same argument is given in text.
  */
 import { deflateRawSync } from 'node:zlib';
 import { expect, type Page } from '@playwright/test';
@@ -8,7 +8,10 @@ import { stateOf } from './automation.ts';
 import { runCli } from './node.ts';
 import { atRest, inspector, open, test } from './visitor.ts';
 
-/** A's update is carried out twice, the second time after B's: then B reads what it replaced. */
+/**
+ * A's update is executed twice, the second time after B's. B then reads the value that it had
+ * replaced.
+ */
 const LATE_COPY = [
   { do: 'duplicate', from: 'A', to: 'server', type: 'update', n: 0, copy: 0 },
   { do: 'delay', by: 10_000, from: 'A', to: 'server', type: 'update', n: 0, copy: 1 },
@@ -25,7 +28,7 @@ const STEPS = [
   "B's get of roadster cannot come next: car holds sedan",
 ];
 
-test('the key to the next verdict leads to the argument', async ({ page }) => {
+test('the next-verdict key shows the witness', async ({ page }) => {
   await open(page, VIOLATED);
   await press(page, '.');
   await expect(orderOf(page)).toBeHidden();
@@ -37,9 +40,7 @@ test('the key to the next verdict leads to the argument', async ({ page }) => {
   await expect(legend(page, 'cannot come next')).toBeHidden();
 });
 
-test('a request that was carried out twice is one thread, before it is asked for', async ({
-  page,
-}) => {
+test('a request executed twice is drawn as one thread before it is selected', async ({ page }) => {
   await open(page, VIOLATED);
   await legend(page, 'one request').click();
   await expect(inspector(page)).toContainText(
@@ -47,7 +48,7 @@ test('a request that was carried out twice is one thread, before it is asked for
   );
 });
 
-test('each step of the order leads to its call, by keyboard too', async ({ page }) => {
+test('each step of the order links to its call, also by keyboard', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}`);
   const second = orderOf(page).getByRole('button', { name: SECOND });
   await second.focus();
@@ -57,14 +58,14 @@ test('each step of the order leads to its call, by keyboard too', async ({ page 
   await expect(legend(page, 'cannot come next')).toBeVisible();
 });
 
-test('the red ✕ is on the picture, and gone with the verdict', async ({ page }) => {
+test('the red ✕ is drawn only while its verdict is selected', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}`);
   const reds = await redsOf(page);
   await open(page, `${VIOLATED}&claim=both-clients-read-back`);
   expect(reds - (await redsOf(page))).toBeGreaterThan(100);
 });
 
-test('the table says what a terminal says', async ({ page }) => {
+test('the table of verdicts matches the CLI', async ({ page }) => {
   await open(page, `${VIOLATED}&tab=verdicts`);
   const { link } = await stateOf(page);
   const there = await runCli<{ readonly verdicts: readonly Judged[] }>('replay', link);
@@ -85,7 +86,7 @@ test('a claim that holds shows a valid order of the calls', { tag: '@smoke' }, a
   await expect(legend(page, 'cannot come next')).toBeHidden();
 });
 
-test('a visitor makes the store wrong by hand', async ({ page }) => {
+test('a user’s edits break linearizability', async ({ page }) => {
   await open(page, `${RUN}&tab=events`);
   await page.getByRole('combobox', { name: 'Search events' }).fill('A sent update');
   await page.getByRole('row', { name: /A sent update/ }).click();
@@ -100,7 +101,7 @@ test('a visitor makes the store wrong by hand', async ({ page }) => {
   await expect(orderOf(page).getByRole('listitem')).toHaveText(STEPS);
 });
 
-test('a verdict stays open while the run changes under it', async ({ page }) => {
+test('a verdict stays open while the run changes', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}`);
   const judged = inspector(page).getByRole('region', { name: 'Verdict' });
   const said = page.getByRole('status').filter({ hasText: 'The store is not linearizable' });
@@ -117,7 +118,7 @@ test('a verdict stays open while the run changes under it', async ({ page }) => 
   await expect(page).toHaveURL(new RegExp(`variant=a-put-b-update.*claim=${CLAIM}`));
 });
 
-test('the story tells what a hand broke, and does not contradict it', async ({ page }) => {
+test('the story reports the claims that an edit violated', async ({ page }) => {
   await open(page, VIOLATED);
   const story = page.getByRole('complementary', { name: 'Story' });
   const ended = story.getByRole('list', { name: 'How it ended' });
@@ -133,7 +134,7 @@ test('the story tells what a hand broke, and does not contradict it', async ({ p
   await expect(story).not.toContainText(broke);
 });
 
-test('a verdict that no event shows leaves none selected', async ({ page }) => {
+test('a verdict without a witness event clears the selected event', async ({ page }) => {
   await open(page, `${RUN}&selected=45&tab=verdicts`);
   await expect(inspector(page)).toContainText('Selected event');
   await page.getByRole('row', { name: /kept each call is carried out exactly once/ }).click();
@@ -143,14 +144,14 @@ test('a verdict that no event shows leaves none selected', async ({ page }) => {
   await expect(inspector(page).getByRole('region', { name: 'Verdict' })).toBeHidden();
 });
 
-test('an embedded run says what became of the claim that its link asks for', async ({ page }) => {
+test('an embedded run shows the verdict of the claim in its link', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}&embed`);
   const title = page.getByRole('heading', { level: 1 });
   await expect(title).toContainText('The store is not linearizable');
   await expect(title).toContainText('B got roadster after its own update of sedan');
 });
 
-test('on a phone the sentence of a verdict stands under its claim', async ({ page }) => {
+test('on a phone, a verdict’s text is below its claim', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, `${VIOLATED}&tab=verdicts`);
   const row = page.getByRole('row', { name: /store is linearizable/ });
@@ -181,7 +182,7 @@ async function press(page: Page, key: string): Promise<void> {
   await atRest(page);
 }
 
-/** Pixels of the diagram in the colour of what is wrong. */
+/** Counts the diagram's pixels that have the error colour. */
 function redsOf(page: Page): Promise<number> {
   return page.evaluate(() => {
     const layers = [...document.querySelectorAll<HTMLCanvasElement>('[role="img"] canvas')];

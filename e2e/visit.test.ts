@@ -1,4 +1,4 @@
-/** A visitor meets a race, looks into it, changes it, and shares it. */
+/** The main workflow. A user finds a race, inspects it, changes it and shares it. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { catalogueOf, openLink, stateOf } from './automation.ts';
 import {
@@ -16,7 +16,7 @@ import {
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&tab=events';
 
-test('a visitor goes from the gallery to a race', { tag: '@smoke' }, async ({ page }) => {
+test('a user goes from the gallery to a race', { tag: '@smoke' }, async ({ page }) => {
   await open(page);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(
     'What do you want to understand?',
@@ -32,7 +32,7 @@ test('a visitor goes from the gallery to a race', { tag: '@smoke' }, async ({ pa
   await expect(page.getByRole('listitem').filter({ hasText: 'went wrong' })).toBeVisible();
 });
 
-test('a visitor searches the gallery', async ({ page }) => {
+test('a user searches the gallery', async ({ page }) => {
   await open(page);
   await page.getByRole('searchbox', { name: 'Search scenarios' }).fill('store/counter');
   await expect(page.getByRole('status').filter({ hasText: '1 scenario' })).toBeAttached();
@@ -40,7 +40,7 @@ test('a visitor searches the gallery', async ({ page }) => {
   await expect(page.getByRole('link', { name: 'Put versus update' })).toBeHidden();
 });
 
-test('a visitor steps through a run, and scrubs back', async ({ page }) => {
+test('a user steps through a run, and scrubs back', async ({ page }) => {
   await open(page, RACE);
   await page.getByRole('button', { name: 'To start' }).click();
   const first = await currentRow(page).textContent();
@@ -58,7 +58,7 @@ test('a visitor steps through a run, and scrubs back', async ({ page }) => {
   expect(Number(await slider.getAttribute('aria-valuenow'))).toBeLessThan(before - 20_000);
 });
 
-test('a visitor plays a run to its end', async ({ page }) => {
+test('a user plays a run to its end', async ({ page }) => {
   await page.clock.install();
   await open(page, RACE);
   await pauseClock(page);
@@ -71,10 +71,10 @@ test('a visitor plays a run to its end', async ({ page }) => {
   await atRest(page);
 });
 
-test.describe('where motion is welcome', () => {
+test.describe('with motion', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('a first visit sees something move, and can stop it', async ({ page }) => {
+  test('a run plays on the first visit, and can be paused', async ({ page }) => {
     await page.clock.install();
     await pauseClock(page);
     await page.goto('./#/store/put-versus-update?variant=both-update&seed=1');
@@ -86,7 +86,7 @@ test.describe('where motion is welcome', () => {
   });
 });
 
-test('a visitor follows a verdict to its evidence, and asks why', async ({ page }) => {
+test('a user follows a verdict to its witness and its causes', async ({ page }) => {
   await open(page, RACE);
   await verdict(page, 'silent conflict').click();
   await expect(
@@ -105,7 +105,7 @@ test('a visitor follows a verdict to its evidence, and asks why', async ({ page 
   await expect(currentRow(page)).toContainText('server sent reply (content roadster) to B');
 });
 
-test('a visitor selects an event in the table, and sees its light cone', async ({ page }) => {
+test('a user selects an event in the table, and sees its light cone', async ({ page }) => {
   await open(page, RACE);
   await page.getByRole('combobox', { name: 'Search events' }).fill('A sent update');
   const row = page
@@ -120,7 +120,7 @@ test('a visitor selects an event in the table, and sees its light cone', async (
   expect(coned.equals(plain)).toBe(false);
 });
 
-test('a visitor switches the variant under the same luck, and goes back', async ({ page }) => {
+test('a user switches the variant with the same seed, and goes back', async ({ page }) => {
   await open(page, RACE);
   const before = await fingerprintOf(page);
   await page.getByRole('radio', { name: 'both put' }).click();
@@ -132,7 +132,7 @@ test('a visitor switches the variant under the same luck, and goes back', async 
   expect(await fingerprintOf(page)).toBe(before);
 });
 
-test('a visitor tries another seed', async ({ page }) => {
+test('a user tries another seed', async ({ page }) => {
   await open(page, RACE);
   const before = await fingerprintOf(page);
   await page.getByRole('button', { name: 'New seed' }).click();
@@ -143,7 +143,7 @@ test('a visitor tries another seed', async ({ page }) => {
   expect(await fingerprintOf(page)).toBe(before);
 });
 
-test('a visitor breaks a connection at a message, and takes it back', async ({ page }) => {
+test('a user resets a connection at a message, and undoes it', async ({ page }) => {
   await open(page, `${RACE}&selected=45`);
   const before = await fingerprintOf(page);
   await page.getByRole('combobox', { name: 'Search events' }).fill('A sent update');
@@ -157,7 +157,7 @@ test('a visitor breaks a connection at a message, and takes it back', async ({ p
   expect(await fingerprintOf(page)).toBe(before);
 });
 
-test('another visitor opens a shared link and sees the same view', async ({ page, browser }) => {
+test('another user opens a shared link and sees the same view', async ({ page, browser }) => {
   await open(page, RACE);
   await page.getByRole('radio', { name: 'A put, B update' }).click();
   await atRest(page);
@@ -178,7 +178,7 @@ test('another visitor opens a shared link and sees the same view', async ({ page
   const link = await shareLink(page);
 
   const context = await browser.newContext();
-  const complaints = listenForComplaints(context);
+  const browserErrors = listenForComplaints(context);
   const other = await context.newPage();
   await other.goto(link);
   expect(await fingerprintOf(other)).toBe(await fingerprintOf(page));
@@ -190,16 +190,16 @@ test('another visitor opens a shared link and sees the same view', async ({ page
   await expect(
     inspector(other).getByRole('checkbox', { name: 'Show the light cone' }),
   ).not.toBeChecked();
-  // Dragging leaves a window between two microseconds; a link carries whole ones, for its maker
-  // too.
+  // Dragging leaves the window at fractions of a microsecond, but a link stores whole microseconds.
+  // Reload, so that both pages use the link's values.
   await page.reload();
   const [here, there] = [await pictureOf(page), await pictureOf(other)];
   expect(there.equals(here), 'the diagrams are the same, pixel by pixel').toBe(true);
-  expect(complaints).toEqual([]);
+  expect(browserErrors).toEqual([]);
   await context.close();
 });
 
-test('a link says so when the run is no longer the one its maker saw', async ({ page }) => {
+test('a link reports that its run has changed since it was shared', async ({ page }) => {
   await open(page, RACE);
   const { hash } = new URL(await shareLink(page));
   await open(page, hash.replace(/fp=[0-9a-f]{16}/, 'fp=0123456789abcdef'));
@@ -209,7 +209,7 @@ test('a link says so when the run is no longer the one its maker saw', async ({ 
   await expect(page.getByRole('alert')).toContainText('the engine has changed since');
 });
 
-test('a run in a frame is the picture, the transport and a way out', async ({ page }) => {
+test('an embedded run has the diagram, playback controls and a link out', async ({ page }) => {
   await open(page, `${RACE}&embed`);
   await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
   await expect(page.getByRole('group', { name: 'Playback' })).toBeVisible();
@@ -219,7 +219,7 @@ test('a run in a frame is the picture, the transport and a way out', async ({ pa
   await expect(out).not.toHaveAttribute('href', /embed/);
 });
 
-test('the way out of a frame leads to the moment in which it is taken, by key too', async ({
+test('the link out of an embed points to the current moment, also by keyboard', async ({
   page,
 }) => {
   await page.clock.install();
@@ -233,7 +233,7 @@ test('the way out of a frame leads to the moment in which it is taken, by key to
   await expect(out).not.toHaveAttribute('href', begun ?? '');
 });
 
-test('a frame keeps being one when its state is asked for and opened again', async ({ page }) => {
+test('an embed stays embedded when its state is read and opened again', async ({ page }) => {
   await open(page, `${RACE}&embed`);
   const { link } = await stateOf(page);
   expect(link).toMatch(/&embed(&|$)/);
@@ -251,7 +251,7 @@ test('a script can open the link that is already open', { tag: '@smoke' }, async
   expect(await stateOf(page)).toMatchObject({ place: 'lab', link, fingerprint });
 });
 
-test('a script hears of the promised part of the lessons, and of no more', async ({ page }) => {
+test('the catalogue has exactly the documented fields', async ({ page }) => {
   await open(page);
   const [first] = await catalogueOf(page);
   expect(Object.keys(first ?? {})).toEqual([
@@ -266,7 +266,7 @@ test('a script hears of the promised part of the lessons, and of no more', async
   ]);
 });
 
-test('a run that plays stops when the visitor goes to the gallery', async ({ page }) => {
+test('playback stops when the user goes to the gallery', async ({ page }) => {
   await open(page, RACE);
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '0.25×' });
   await page.getByRole('button', { name: 'Play again' }).click();
@@ -295,7 +295,6 @@ async function dragLeft(page: Page, handle: Locator, by: number): Promise<void> 
   await atRest(page);
 }
 
-/** The pixels of the diagram. */
 async function pictureOf(page: Page): Promise<Buffer> {
   await atRest(page);
   return page.getByRole('img', { name: /^Space-time/ }).screenshot();

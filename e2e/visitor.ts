@@ -1,17 +1,17 @@
 /**
- * What every visitor of these tests does: open an address, wait until nothing moves, and complain
- * of whatever the browser complained of. Roles and names find things; `data-idle` is the only
- * signal.
+ * Shared fixture and helpers. They open a URL, wait until the page is idle, and fail the test on
+ * any browser error. Elements are found by role and name, and `data-idle` is the only signal to
+ * wait for.
  */
 import { expect, test as base, type BrowserContext, type Page } from '@playwright/test';
 
-/** A test that fails if a page logged an error, threw one, or broke its own security policy. */
-export const test = base.extend<{ complaints: readonly string[] }>({
-  complaints: [
+/** A test that fails if a page logged an error, threw one, or violated its security policy. */
+export const test = base.extend<{ browserErrors: readonly string[] }>({
+  browserErrors: [
     async ({ context }, use) => {
-      const complaints = listenForComplaints(context);
-      await use(complaints);
-      expect(complaints).toEqual([]);
+      const browserErrors = listenForComplaints(context);
+      await use(browserErrors);
+      expect(browserErrors).toEqual([]);
       for (const page of context.pages()) expect(await looseTexts(page)).toEqual([]);
     },
     { auto: true },
@@ -19,8 +19,9 @@ export const test = base.extend<{ complaints: readonly string[] }>({
 });
 
 /**
- * Texts that stand among others without an element of their own: those that React holds by itself.
- * A translator would replace them under React. See `app/jsx/jsx-runtime.ts`.
+ * Returns the text nodes that React manages directly because they have siblings and no element of
+ * their own. A browser's translator would replace them and break React. See
+ * `app/jsx/jsx-runtime.ts`.
  */
 function looseTexts(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
@@ -34,43 +35,45 @@ function looseTexts(page: Page): Promise<readonly string[]> {
   });
 }
 
-/** For a context that a test opens itself. */
+/**
+ * Collects errors, warnings and failed requests. Call it for a context that a test opens itself.
+ */
 export function listenForComplaints(context: BrowserContext): readonly string[] {
-  const complaints: string[] = [];
+  const browserErrors: string[] = [];
   context.on('console', (message) => {
-    if (['error', 'warning'].includes(message.type())) complaints.push(message.text());
+    if (['error', 'warning'].includes(message.type())) browserErrors.push(message.text());
   });
-  context.on('weberror', (error) => complaints.push(String(error.error())));
+  context.on('weberror', (error) => browserErrors.push(String(error.error())));
   context.on('requestfailed', (request) => {
-    // A visitor who goes on to another address does not wait for the icon of this one.
+    // Navigating away aborts pending requests, such as the one for the icon.
     if (request.failure()?.errorText === 'net::ERR_ABORTED') return;
-    complaints.push(`no answer: ${request.url()}`);
+    browserErrors.push(`request failed: ${request.url()}`);
   });
-  return complaints;
+  return browserErrors;
 }
 
-/** Opens an address below the root of the site: `#/store/counter?seed=7`. */
+/** Opens a route such as `#/store/counter?seed=7`, relative to the site root. */
 export async function open(page: Page, hash = ''): Promise<void> {
   await page.goto(`./${hash}`);
   await atRest(page);
 }
 
-/** Nothing is being computed, loaded or moved. */
+/** Waits until nothing is computing, loading or animating. */
 export async function atRest(page: Page): Promise<void> {
   await expect(page.locator('body[data-idle]')).toBeAttached();
 }
 
 /**
- * Stops the page's timers and animation frames, so that nothing passes while a slow machine gets to
+ * Stops the page's timers and animation frames, so that no time passes while a slow machine gets to
  * the next step. Call `page.clock.install()` before the page loads.
  */
 export async function pauseClock(page: Page): Promise<void> {
-  // The clock runs on until the call arrives, and it refuses a time that has passed by then.
+  // The clock keeps running until the call arrives, and it rejects a time that has passed by then.
   const anHourLater = await page.evaluate(() => Date.now() + 3_600_000);
   await page.clock.pauseAt(anHourLater);
 }
 
-/** Of the run on the screen. */
+/** Returns the fingerprint of the displayed run. */
 export async function fingerprintOf(page: Page): Promise<string> {
   await atRest(page);
   const body = page.locator('body');
@@ -78,7 +81,7 @@ export async function fingerprintOf(page: Page): Promise<string> {
   return (await body.getAttribute('data-fingerprint')) ?? '';
 }
 
-/** The row that the table of events points to, as a screen reader says it. */
+/** The selected row of the table of events. */
 export function currentRow(page: Page) {
   return page.getByRole('grid', { name: 'Events' }).getByRole('row', { selected: true });
 }
@@ -92,7 +95,7 @@ export function inspector(page: Page) {
   return page.getByRole('complementary', { name: 'Inspector' });
 }
 
-/** A link to what is on the screen, out of the share dialog. */
+/** Returns the link to the current view from the share dialog. */
 export async function shareLink(page: Page): Promise<string> {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Share this run' });

@@ -1,11 +1,11 @@
-/** Who waits for whom: a stuck pool, a lock whose holder does not know it is over, two that ask. */
+/** The wait-for graph. Covers a deadlocked pool, an expired lease and two blocking sends. */
 import { expect, type Page } from '@playwright/test';
 import { atRest, open, test, verdict } from './visitor.ts';
 
 const POOL = '#/queries/pool-deadlock?variant=any-order&seed=1&tab=waits&at=0';
 const LEASE = '#/locks/lease?variant=lease&seed=2&tab=events';
 
-test('a visitor watches a pool get stuck, adds a thread, and puts dependencies first', async ({
+test('a user sees a pool deadlock, adds a thread, and runs dependencies first', async ({
   page,
 }) => {
   await open(page, POOL);
@@ -41,7 +41,7 @@ test('a visitor watches a pool get stuck, adds a thread, and puts dependencies f
   await expect(finding(page)).toHaveText('None of them waits');
 });
 
-test('a holder that stood still writes over a newer value, and a number stops it', async ({
+test('a paused holder overwrites a newer value, and a fencing token prevents it', async ({
   page,
 }) => {
   await open(page, LEASE);

@@ -1,11 +1,11 @@
-/** What the first picture has to wait for is small, and no chart is in it. */
+/** Bundle size. The scripts needed for the first render are small and contain no state machines. */
 import { expect, test } from '@playwright/test';
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 
-/** Kilobytes of a thousand bytes, gzip. */
+/** In kB (1,000 bytes), gzipped. */
 const MOST = 250;
-/** The cards grow with the lessons, and nothing else does. */
+/** The cards have their own limit, because only they grow with the number of lessons. */
 const MOST_OF_CARDS = 60;
 
 for (const place of ['gallery', 'lab']) {
@@ -29,7 +29,7 @@ test('a worker that shows one family loads none of the others', () => {
   expect(worker).not.toMatch(/import\s*["'`{][^;]*scenarios-/);
 });
 
-test('the page does not bring XState along: charts run in the worker', () => {
+test('XState is bundled only with the worker, which runs the state machines', () => {
   for (const script of scriptsOf('lab')) expect(read(script)).not.toContain('xstate.');
   expect(read(assets().find((file) => file.includes('/worker-')) ?? '')).toContain('xstate.');
 });
@@ -42,7 +42,9 @@ interface Chunk {
   readonly assets?: readonly string[];
 }
 
-/** The files of the first script, of the page, of a place in it, and all that those import. */
+/**
+ * Returns the files of the entry script, the page and the route, with everything that they import.
+ */
 function scriptsOf(place: string): string[] {
   const chunks = manifest();
   const isFirst = ({ isEntry, name = '' }: Chunk) => isEntry || ['page', place].includes(name);

@@ -122,7 +122,7 @@ export const FAMILY: Family = {
       'acknowledged-put-overwritten': 'No acknowledged put was overwritten',
     },
     terms: {
-      alias: 'wrpme’s term for the key of an entry.',
+      alias: 'The key of an entry, in wrpme’s terms.',
     },
   },
 };

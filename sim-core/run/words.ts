@@ -59,7 +59,10 @@ export function describeIntervention(one: Intervention, words?: PlainWords): str
     case 'hurry':
       return `${describeTimer(one, words)} fires at ${timeWords(one.at)}`;
     case 'collide':
-      return `${one.timers.map((timer) => describeTimer(timer, words)).join(' and ')} fire at the same time`;
+      return (
+        `${one.timers.map((timer) => describeTimer(timer, words)).join(' and ')} fire at the ` +
+        'same time'
+      );
     case 'swarm':
       return swarmWords(one);
     case 'steps':

@@ -18,7 +18,7 @@ export interface Guide {
   readonly unfolds?: readonly string[];
   /**
    * Description of a violation, by claim name. Either a sentence without a full stop (`The seat was
-   * booked twice`), or a phrase that can follow "It happened:" (`a deadlock`).
+   * booked twice`), or a phrase that can follow "Observed:" (`a deadlock`).
    */
   readonly happened?: Names;
   /**

@@ -26,7 +26,7 @@ import { asksOnce, IN_A_ROW, smallCluster } from '../small-cluster.ts';
 
 const MISTAKES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'own-clocks': { mistake: 'expires sessions by its own clock' },
-  'a-new-session': { mistake: 'makes sessions anew' },
+  'a-new-session': { mistake: 'recreates expired sessions' },
   'by-the-log': {},
 };
 

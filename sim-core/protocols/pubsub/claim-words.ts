@@ -6,7 +6,7 @@ import type { ClaimWords } from '../../checkers/claim.ts';
 
 const GUIDE = 'ZeroMQ guide, chapter 2';
 
-const SOMETHING_HAPPENS = 'ensures that the other claims do not hold vacuously';
+const SOMETHING_HAPPENS = 'guards against the other claims holding vacuously';
 
 export const FIRST_MESSAGES_MISSED: ClaimWords = {
   name: 'first-messages-missed',

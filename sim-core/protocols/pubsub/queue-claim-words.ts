@@ -31,7 +31,7 @@ export const ALL_IS_PUBLISHED: ClaimWords = {
   name: 'all-is-published',
   kind: 'eventually',
   sentence: 'P publishes all its messages.',
-  source: 'ensures that the other claims do not hold vacuously',
+  source: 'guards against the other claims holding vacuously',
 };
 
 export const PUBLISHING_TOOK: MeasureWords = {

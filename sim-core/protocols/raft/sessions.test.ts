@@ -82,7 +82,7 @@ describe('a command', () => {
 
   it('is executed again by servers that treat its client as new', () => {
     const log = [...BOTH, '10 A adds 1', '511 B adds 1', '520 A adds 1'];
-    expect(carriedOut(log, { mistake: 'makes sessions anew' })).toBe('3 OK');
+    expect(carriedOut(log, { mistake: 'recreates expired sessions' })).toBe('3 OK');
   });
 });
 

@@ -49,7 +49,7 @@ export function knownOf(sessions: Sessions, command: Command, rules: SessionRule
 /** A command may start its own session if sessions never expire. */
 function mayBegin({ timeout, mistake }: SessionRules): boolean {
   const isCareless =
-    mistake === 'makes sessions anew' || mistake === 'expires sessions by its own clock';
+    mistake === 'recreates expired sessions' || mistake === 'expires sessions by its own clock';
   return timeout === null || isCareless;
 }
 

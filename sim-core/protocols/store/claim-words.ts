@@ -70,7 +70,7 @@ export const BOTH_READ_BACK: ClaimWords = {
   name: 'both-clients-read-back',
   kind: 'eventually',
   sentence: 'Every client reads the entry after its write gets a reply.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };
 
 export const UPDATE_LOST: ClaimWords = {
@@ -100,7 +100,7 @@ export const EVERYBODY_COUNTS: ClaimWords = {
   name: 'everybody-counts',
   kind: 'eventually',
   sentence: 'Every client’s increment is acknowledged.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };
 
 export const CAS_LOOP_ENDS: ClaimWords = {

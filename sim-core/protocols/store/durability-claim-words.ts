@@ -21,5 +21,5 @@ export const ANSWERED_IN_THE_END: ClaimWords = {
   name: 'answered-in-the-end',
   kind: 'eventually',
   sentence: 'Every client later reads its entry and gets a reply.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };

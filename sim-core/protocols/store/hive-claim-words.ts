@@ -60,7 +60,7 @@ export const A_PUT_SUCCEEDS: ClaimWords = {
   name: 'a-put-succeeds',
   kind: 'eventually',
   sentence: 'Some client’s put succeeds.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };
 
 export const HALF_DONE: ClaimWords = {
@@ -89,5 +89,5 @@ export const EVERYONE_IS_ANSWERED: ClaimWords = {
   name: 'everyone-is-answered',
   kind: 'eventually',
   sentence: 'Every call of every client gets a reply, either ok or an error.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };

@@ -13,5 +13,5 @@ export const EVERY_LETTER_IS_POSTED: ClaimWords = {
   name: 'every-letter-is-posted',
   kind: 'eventually',
   sentence: 'Every sender gets confirmation that its letter is in the mailbox.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };

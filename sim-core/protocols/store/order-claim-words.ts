@@ -23,7 +23,7 @@ export const EVERYBODY_LOOKS: ClaimWords = {
   name: 'everybody-looks',
   kind: 'eventually',
   sentence: 'Every client has all its writes acknowledged and then reads the entry.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };
 
 /** Time from the first write to the last reply. */

@@ -24,7 +24,7 @@ export const READER_GETS_A_PAIR: ClaimWords = {
   name: 'reader-gets-a-pair',
   kind: 'eventually',
   sentence: 'Every reader eventually accepts a pair, whether or not it matches.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };
 
 export const READINGS: MeasureWords = {

@@ -35,5 +35,5 @@ export const EVERYBODY_HEARS: ClaimWords = {
   name: 'everybody-is-answered',
   kind: 'eventually',
   sentence: 'Every client eventually gets a reply, even if it has to retry.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };

@@ -37,5 +37,5 @@ export const STREAM_ENDS: ClaimWords = {
   name: 'stream-ends',
   kind: 'eventually',
   sentence: 'Every stream reaches its end, or its client gets an error.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };

@@ -19,7 +19,7 @@ export function fooled(): Claim {
 }
 
 export function bookedTwice(): Claim {
-  return mutualExclusion(BOOKED_TWICE);
+  return mutualExclusion(BOOKED_TWICE, 'The seat was booked');
 }
 
 export function refusedByOwnBooking(): Claim {

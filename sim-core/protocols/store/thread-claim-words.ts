@@ -15,5 +15,5 @@ export const EVERY_THREAD_ADDS_ONE: ClaimWords = {
   name: 'every-thread-adds-one',
   kind: 'eventually',
   sentence: 'Every thread of every process has an increment acknowledged.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };

@@ -83,7 +83,7 @@ export const ELECTIONS_ARE_HELD: ClaimWords = {
   name: 'elections-are-held',
   kind: 'eventually',
   sentence: 'Servers start elections.',
-  source: 'ensures that the other claims do not hold vacuously',
+  source: 'guards against the other claims holding vacuously',
 };
 
 export const TWO_LEADERS_IN_A_TERM: ClaimWords = {
@@ -99,7 +99,7 @@ export const A_COMMAND_COMMITS: ClaimWords = {
   name: 'a-command-commits',
   kind: 'eventually',
   sentence: 'A client’s command is committed and applied.',
-  source: 'ensures that the other claims do not hold vacuously',
+  source: 'guards against the other claims holding vacuously',
 };
 
 export const COMMITTED_ENTRY_OVERWRITTEN: ClaimWords = {
