@@ -27,7 +27,7 @@ export interface Asked {
   readonly variant: string | null;
   readonly title: string;
   /** Finds a student's answer to this question. */
-  readonly answerIn: (answers: readonly GivenAnswer[]) => GivenAnswer | null;
+  readonly findAnswer: (answers: readonly GivenAnswer[]) => GivenAnswer | null;
 }
 
 export interface Student {
@@ -149,7 +149,7 @@ function askedIn(pack: Pack, students: readonly Student[], catalogue: Catalogue)
     const asked = askedBy(pack, step, catalogue);
     return asked ? [{ asked, part }] : [];
   });
-  const isAnswered = (asked: Asked) => students.some(({ answers }) => asked.answerIn(answers));
+  const isAnswered = (asked: Asked) => students.some(({ answers }) => asked.findAnswer(answers));
   const begun = new Set(all.filter(({ asked }) => isAnswered(asked)).map((one) => one.part));
   return all.filter((one) => begun.has(one.part)).map(({ asked }) => asked);
 }
@@ -169,7 +169,7 @@ function askedBy(pack: Pack, step: Step, { lessons, challenges }: Catalogue): As
     id: lesson.id,
     variant: step.variant ?? null,
     title: `${lesson.title}${luck}`,
-    answerIn: (answers) => answerToStep(step, pack.steps, lesson, answers),
+    findAnswer: (answers) => answerToStep(step, pack.steps, lesson, answers),
   };
 }
 
@@ -178,8 +178,9 @@ function isAbout(step: Step, { id }: Lesson): boolean {
 }
 
 function askedOnce(id: string, title: string): Asked {
-  const answerIn: Asked['answerIn'] = (answers) => answers.find((one) => idOf(one) === id) ?? null;
-  return { id, variant: null, title, answerIn };
+  const answerIn: Asked['findAnswer'] = (answers) =>
+    answers.find((one) => idOf(one) === id) ?? null;
+  return { id, variant: null, title, findAnswer: answerIn };
 }
 
 function answeredBy(
@@ -196,7 +197,7 @@ function answeredBy(
       id,
       variant,
       title: titles.get(id) ?? id,
-      answerIn: (answers) => answers.findLast((one) => toWhat(one) === what) ?? null,
+      findAnswer: (answers) => answers.findLast((one) => toWhat(one) === what) ?? null,
     });
   }
   const order = lessons.flatMap(({ id, variants }) => variants.map((one) => `${id} ${one.id}`));
@@ -218,7 +219,7 @@ export async function gradeStudent(
 ): Promise<GradedStudent> {
   const marks: (Marked | null)[] = [];
   for (const one of asked) {
-    const answer = one.answerIn(student.answers);
+    const answer = one.findAnswer(student.answers);
     const marked = answer ? await mark(answer) : null;
     if (marked?.ok === false) complain(`${one.id} cannot be marked: ${marked.error}`);
     marks.push(marked?.ok === false ? NOT_MARKED : (marked?.value ?? null));
@@ -239,7 +240,7 @@ export function commonest(
       if (!one || marked?.mark !== 'wrong') continue;
       const key = `${place} ${marked.key}`;
       const before = found.get(key) ?? { asked: one, marked, students: 0, sure: 0 };
-      const answer = one.answerIn(answers);
+      const answer = one.findAnswer(answers);
       const isSure = answer !== null && 'sure' in answer && answer.sure === 'sure';
       const sure = before.sure + Number(isSure);
       found.set(key, { ...before, students: before.students + 1, sure });

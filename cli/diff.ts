@@ -41,7 +41,7 @@ interface Followed {
   readonly result: RunResult;
   readonly trace: Trace;
   /** Warnings that the run no longer matches the link. */
-  readonly complaints: readonly string[];
+  readonly warnings: readonly string[];
 }
 
 function follow(text: string, scenarios: readonly Scenario[]): Result<Followed> {
@@ -62,7 +62,7 @@ function follow(text: string, scenarios: readonly Scenario[]): Result<Followed> 
     ...(correction ? [correction.sentence] : []),
     ...complaintsOf(result),
   ];
-  return ok({ result, trace: openTrace(result.trace), complaints });
+  return ok({ result, trace: openTrace(result.trace), warnings: complaints });
 }
 
 /** Runs with the same events but different fingerprints drew different random numbers. */
@@ -78,8 +78,8 @@ function compare(first: Followed, second: Followed, asJson: boolean): Answer {
   return {
     out: asJson ? json({ same, sentence, ...sidesOf(first, second, difference) }) : sentence,
     errors: [
-      ...first.complaints.map((complaint) => `In the first link: ${complaint}`),
-      ...second.complaints.map((complaint) => `In the second link: ${complaint}`),
+      ...first.warnings.map((complaint) => `In the first link: ${complaint}`),
+      ...second.warnings.map((complaint) => `In the second link: ${complaint}`),
     ],
     exit: same ? 0 : 1,
   };

@@ -55,10 +55,15 @@ describe.each(SCENARIOS)('the memories of $lesson.id', (scenario) => {
       court.try({ ...spec, seed });
       court.try(struck(scenario, { ...spec, seed }, pick));
     }
-    for (let seed = RUNS + 1; seed <= MOST_SEEDS && court.spared(variant).length > 0; seed++) {
-      if (court.violates({ ...spec, seed }, court.spared(variant))) court.try({ ...spec, seed });
+    for (
+      let seed = RUNS + 1;
+      seed <= MOST_SEEDS && court.listUnviolated(variant).length > 0;
+      seed++
+    ) {
+      if (court.violates({ ...spec, seed }, court.listUnviolated(variant)))
+        court.try({ ...spec, seed });
     }
-    expect(court.spared(variant)).toEqual([]);
+    expect(court.listUnviolated(variant)).toEqual([]);
 
     const smallest = scenario.smallest?.(variant.id);
     if (!smallest) return;
@@ -133,7 +138,7 @@ class Court {
     const unjudged = { ...this.built, claims: [] };
     const result = runBuilt(unjudged, spec, { ...options, recorder, isAnonymous: true });
     const problems = [...this.trials].flatMap(([claim, trial]) => {
-      const problem = trial.problemIn(events, boundOf(result) !== null);
+      const problem = trial.findProblem(events, boundOf(result) !== null);
       return problem === null ? [] : [`${claim}: ${problem}`];
     });
     expect(problems, JSON.stringify(spec)).toEqual([]);
@@ -145,7 +150,7 @@ class Court {
   }
 
   /** Returns the claims that should be violated in at least 1 run in 50, but have not been yet. */
-  spared({ expect }: Variant): string[] {
+  listUnviolated({ expect }: Variant): string[] {
     return [...this.trials].flatMap(([claim, { outcomes }]) => {
       const stated = expect[claim] ?? { is: 'holds' };
       const isOften = stated.is === 'sometimes' && 50 * stated.share.num >= stated.share.of;

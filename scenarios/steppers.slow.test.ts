@@ -21,8 +21,8 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     // The steps are divided among the variants.
     const steps = Math.ceil(STEPS / walkers.length);
     for (const walker of walkers) {
-      const { changes, parting } = walk(walker, steps, 2012);
-      expect(parting).toBeNull();
+      const { changes, divergence } = walk(walker, steps, 2012);
+      expect(divergence).toBeNull();
       expect(changes).toBeGreaterThan(steps / 50);
     }
   });

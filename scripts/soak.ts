@@ -39,10 +39,10 @@ async function answerTo(args: readonly string[]): Promise<Answer> {
   if (!read.ok) return refusal(read.error);
   const asked = read.value;
   if (asked.minutes !== null) return timed(asked, asked.minutes);
-  const { lessons, struck, seed } = asked;
+  const { lessons, faultRuns, seed } = asked;
   const all =
-    struck > 0
-      ? stages.promisesHold(lessons, struck, seed)
+    faultRuns > 0
+      ? stages.promisesHold(lessons, faultRuns, seed)
       : asked.stages.map((name) => stageNamed(name, asked));
   if (all.length > 0) return counted(all, asked);
   return answer('No variant of these lessons has a claim that must hold under all faults.', 1);
@@ -118,10 +118,10 @@ function walksAndRuns(seed: number, minutes: number): Answer {
   let { counts } = first;
   const walks = startWalks(heard, seed);
   say(
-    `seed ${seed}, ${minutes} min, ${SCENARIOS.length} scenarios, ${walks.charts} state machines`,
+    `seed ${seed}, ${minutes} min, ${SCENARIOS.length} scenarios, ${walks.machines} state machines`,
   );
   const soFar = () =>
-    `${counts['runs']} runs, ${counts['events']} events; ${walks.charts} machines, ` +
+    `${counts['runs']} runs, ${counts['events']} events; ${walks.machines} machines, ` +
     `${walks.least()}+ steps each`;
   for (let round = 0, spoke = 0; ; round++) {
     const isLate = secondsSo() >= 60 * minutes;

@@ -62,8 +62,8 @@ export function Asked({ run, asking, way, transport }: AskedProps) {
           <Onwards
             asking={asking}
             way={way}
-            isOften={often !== null}
-            onOften={(guess) => setOften({ guess })}
+            isRateShown={often !== null}
+            onShowRate={(guess) => setOften({ guess })}
           />
         )}
       </footer>

@@ -17,7 +17,7 @@ export interface DotsProps extends DotPicture {
 }
 
 export function Dots(props: DotsProps) {
-  const { dots, radius, ticks, zero, ground, width, height, often, spec, own } = props;
+  const { dots, radius, ticks, zero, baseline, width, height, often, spec, own } = props;
   const [here, setHere] = useState(0);
   const picture = useRef<SVGSVGElement>(null);
   const walk = (event: KeyboardEvent): void => {
@@ -36,10 +36,10 @@ export function Dots(props: DotsProps) {
       aria-label={`${dots.length} runs, each a link`}
       onKeyDown={walk}
     >
-      {ticks.length > 0 && <path className={styles['axis']} d={`M0 ${ground}H${width}`} />}
-      {zero !== null && <path className={styles['zero']} d={`M${zero} 0V${ground + 6}`} />}
+      {ticks.length > 0 && <path className={styles['axis']} d={`M0 ${baseline}H${width}`} />}
+      {zero !== null && <path className={styles['zero']} d={`M${zero} 0V${baseline + 6}`} />}
       {ticks.map(({ x, text }) => (
-        <text key={text} x={x} y={ground + 18} textAnchor="middle">
+        <text key={text} x={x} y={baseline + 18} textAnchor="middle">
           {text}
         </text>
       ))}

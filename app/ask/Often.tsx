@@ -41,7 +41,7 @@ export function Often({ asking, guess, onClose }: OftenProps) {
           often={often}
           guess={guess}
           wanted={wanted}
-          isUsual={isSame(parameters, whole.spec.parameters)}
+          isOwnRun={isSame(parameters, whole.spec.parameters)}
         />
       ) : (
         <Over
@@ -57,9 +57,9 @@ export function Often({ asking, guess, onClose }: OftenProps) {
       <Turns
         lesson={whole.lesson}
         parameters={parameters}
-        onTurn={setParameters}
-        over={over}
-        onOver={setOver}
+        onChange={setParameters}
+        swept={over}
+        onSweep={setOver}
       />
       <p className={styles['ways']}>
         {over === null && (
@@ -85,12 +85,12 @@ interface HundredProps {
   readonly guess: number | null;
   readonly wanted: Parameters<typeof useOutcomes>[0];
   /** True if the parameters match the user's own run, which is then one of the dots. */
-  readonly isUsual: boolean;
+  readonly isOwnRun: boolean;
 }
 
-function Hundred({ asking, often, guess: made, wanted, isUsual }: HundredProps) {
+function Hundred({ asking, often, guess: made, wanted, isOwnRun }: HundredProps) {
   // The guess applies only to the parameters of the user's own run.
-  const guess = isUsual ? made : null;
+  const guess = isOwnRun ? made : null;
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const outcomes = useOutcomes(wanted);
@@ -137,7 +137,7 @@ function Hundred({ asking, often, guess: made, wanted, isUsual }: HundredProps) 
             {...size}
             often={often}
             spec={wanted[0]?.spec ?? asking.whole.spec}
-            own={isUsual}
+            own={isOwnRun}
           />
         )}
       </div>

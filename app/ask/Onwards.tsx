@@ -12,19 +12,19 @@ import { stepOf } from '../session/next-lesson.ts';
 
 export interface OnwardsProps extends Pick<AskedProps, 'asking' | 'way'> {
   /** True while the outcome rate is on screen. */
-  readonly isOften: boolean;
+  readonly isRateShown: boolean;
   /** @param guess out of 100 runs, or null if the audience guesses aloud */
-  readonly onOften: (guess: number | null) => void;
+  readonly onShowRate: (guess: number | null) => void;
 }
 
-export function Onwards({ asking, way, isOften, onOften }: OnwardsProps) {
+export function Onwards({ asking, way, isRateShown, onShowRate }: OnwardsProps) {
   const { often } = asking.question;
-  const asks = often !== null && !isOften;
-  if (way === 'large') return <Spoken asking={asking} asks={asks} onOften={onOften} />;
+  const asks = often !== null && !isRateShown;
+  if (way === 'large') return <Spoken asking={asking} offersRate={asks} onShowRate={onShowRate} />;
   return (
     <div className={styles['onwards']}>
       {asks ? (
-        <Guess ask={often.ask} lesson={asking.whole.lesson.id} onOften={onOften} />
+        <Guess ask={often.ask} lesson={asking.whole.lesson.id} onShowRate={onShowRate} />
       ) : (
         <YourTurn asking={asking} />
       )}
@@ -33,12 +33,16 @@ export function Onwards({ asking, way, isOften, onOften }: OnwardsProps) {
 }
 
 /** Controls for a presenter, who takes guesses aloud. */
-function Spoken({ asking, asks, onOften }: Omit<OnwardsProps, 'way' | 'isOften'> & Asks) {
+function Spoken({
+  asking,
+  offersRate,
+  onShowRate,
+}: Omit<OnwardsProps, 'way' | 'isRateShown'> & Asks) {
   const { next } = stepOf(asking.whole.lesson.id);
   return (
     <div className={styles['turns']}>
-      {asks && (
-        <button type="button" className={controls['primary']} onClick={() => onOften(null)}>
+      {offersRate && (
+        <button type="button" className={controls['primary']} onClick={() => onShowRate(null)}>
           How often? Run 100
         </button>
       )}
@@ -57,16 +61,16 @@ function Spoken({ asking, asks, onOften }: Omit<OnwardsProps, 'way' | 'isOften'>
 
 interface Asks {
   /** True if the outcome rate has not been shown yet. */
-  readonly asks: boolean;
+  readonly offersRate: boolean;
 }
 
 interface GuessProps {
   readonly ask: string;
   readonly lesson: string;
-  readonly onOften: (guess: number) => void;
+  readonly onShowRate: (guess: number) => void;
 }
 
-function Guess({ ask, lesson, onOften }: GuessProps) {
+function Guess({ ask, lesson, onShowRate }: GuessProps) {
   const id = useId();
   const { next } = stepOf(lesson);
   const [guess, setGuess] = useState(50);
@@ -76,7 +80,7 @@ function Guess({ ask, lesson, onOften }: GuessProps) {
       onSubmit={(event) => {
         event.preventDefault();
         guessOften(guess);
-        onOften(guess);
+        onShowRate(guess);
       }}
     >
       <label htmlFor={id}>

@@ -7,18 +7,18 @@ import styles from './often.module.css';
 export interface TurnsProps {
   readonly lesson: Lesson;
   readonly parameters: Settings;
-  readonly onTurn: (parameters: Settings) => void;
+  readonly onChange: (parameters: Settings) => void;
   /** The parameter that the rate is plotted against, or null. */
-  readonly over: NumberParameter | null;
-  readonly onOver: (parameter: NumberParameter | null) => void;
+  readonly swept: NumberParameter | null;
+  readonly onSweep: (parameter: NumberParameter | null) => void;
 }
 
-export function Turns({ lesson, parameters, onTurn, over, onOver }: TurnsProps) {
+export function Turns({ lesson, parameters, onChange, swept, onSweep }: TurnsProps) {
   const numbers = lesson.parameters.filter(isNumber);
   if (numbers.length === 0) return null;
   const turn = ({ name, usual }: NumberParameter, value: number): void => {
     const { [name]: _, ...others } = parameters;
-    onTurn(value === usual ? others : { ...others, [name]: value });
+    onChange(value === usual ? others : { ...others, [name]: value });
   };
   return (
     <div className={styles['turns']}>
@@ -29,16 +29,16 @@ export function Turns({ lesson, parameters, onTurn, over, onOver }: TurnsProps) 
             key={parameter.name}
             parameter={parameter}
             value={Number(parameters[parameter.name] ?? parameter.usual)}
-            onTurn={(value) => turn(parameter, value)}
+            onChange={(value) => turn(parameter, value)}
           />
         );
       })}
       <label>
         <span>Plot against</span>
         <select
-          value={over?.name ?? ''}
+          value={swept?.name ?? ''}
           onChange={({ target }) => {
-            onOver(numbers.find(({ name }) => name === target.value) ?? null);
+            onSweep(numbers.find(({ name }) => name === target.value) ?? null);
           }}
         >
           <option value="">none</option>
@@ -60,14 +60,14 @@ function isNumber(parameter: Lesson['parameters'][number]): parameter is NumberP
 interface TurnProps {
   readonly parameter: NumberParameter;
   readonly value: number;
-  readonly onTurn: (value: number) => void;
+  readonly onChange: (value: number) => void;
 }
 
-function Choice({ parameter: { title, least, choices = [] }, value, onTurn }: TurnProps) {
+function Choice({ parameter: { title, least, choices = [] }, value, onChange }: TurnProps) {
   return (
     <label>
       <span>{title}</span>
-      <select value={value} onChange={({ target }) => onTurn(Number(target.value))}>
+      <select value={value} onChange={({ target }) => onChange(Number(target.value))}>
         {choices.map((choice, place) => (
           <option key={choice} value={least + place}>
             {choice}
@@ -79,13 +79,13 @@ function Choice({ parameter: { title, least, choices = [] }, value, onTurn }: Tu
 }
 
 /** Slider that reruns the seeds on release, not while it is dragged. */
-function Turn({ parameter, value, onTurn }: TurnProps) {
+function Turn({ parameter, value, onChange }: TurnProps) {
   const { title, least, most } = parameter;
   const [turned, setTurned] = useState({ from: value, to: value });
   // The value was changed from outside.
   if (turned.from !== value) setTurned({ from: value, to: value });
   const letGo = (): void => {
-    if (turned.to !== value) onTurn(turned.to);
+    if (turned.to !== value) onChange(turned.to);
   };
   return (
     <label>

@@ -12,14 +12,14 @@ function runsWith(measures) {
 
 describe('the layout of 100 runs', () => {
   const measures = Array.from({ length: 100 }, (_, place) => (place - 30) * 700 + 1);
-  const { dots, zero, radius, ground } = layOutDots(runsWith(measures), often, room);
+  const { dots, zero, radius, baseline } = layOutDots(runsWith(measures), often, room);
 
   it('gives each run a dot inside the plot, without overlap', () => {
     expect(dots).toHaveLength(100);
     for (const { x, y } of dots) {
       expect(x).toBeGreaterThanOrEqual(0);
       expect(x).toBeLessThanOrEqual(room.width);
-      expect(y).toBeLessThan(ground);
+      expect(y).toBeLessThan(baseline);
       expect(y).toBeGreaterThanOrEqual(0);
     }
     for (const [place, dot] of dots.entries()) {

@@ -27,7 +27,7 @@ export interface DotPicture {
   /** Position of 0, or null unless there are runs on both sides of it. */
   readonly zero: number | null;
   /** Position of the baseline. */
-  readonly ground: number;
+  readonly baseline: number;
 }
 
 export interface Room {
@@ -70,7 +70,7 @@ function inRows(runs: readonly Run[], { width, height }: Room): DotPicture {
     x: ((place % across) + 0.5) * size,
     y: (Math.floor(place / across) + 0.5) * size,
   }));
-  return { dots, radius, ticks: [], zero: null, ground: height };
+  return { dots, radius, ticks: [], zero: null, baseline: height };
 }
 
 /** Gives each count its own cell, with as many dots per row as fit. */
@@ -94,7 +94,7 @@ function inCells(runs: readonly Run[], { width, height }: Room): DotPicture {
     }));
   });
   const figures = values.map((value, place) => ({ x: (place + 0.5) * cell, text: String(value) }));
-  return { dots, radius, ticks: figures, zero: null, ground };
+  return { dots, radius, ticks: figures, zero: null, baseline: ground };
 }
 
 /** Stacks dots along an axis. Runs without a measure get a separate column on the left. */
@@ -142,7 +142,7 @@ function alongAxis(runs: readonly Run[], unit: string, { width, height }: Room):
     const x = value === 0 && zero !== null ? zero : xOf(scale(value));
     return { x, text: figure(value, unit) };
   });
-  return { dots, radius, ticks: figures, zero, ground };
+  return { dots, radius, ticks: figures, zero, baseline: ground };
 }
 
 /** Returns the largest radius at which the dots fit. */

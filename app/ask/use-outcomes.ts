@@ -31,7 +31,7 @@ export function useOutcomes(wanted: readonly SeedsWanted[]): Outcomes {
       found: (place, { outcomes }) => {
         setState((before) => ({ ...before, found: withMore(before.found, place, outcomes) }));
       },
-      over: (trouble) => setState((before) => ({ ...before, isRunning: false, trouble })),
+      onDone: (trouble) => setState((before) => ({ ...before, isRunning: false, trouble })),
     });
     crew.current = begun;
     return begun.stop;

@@ -19,13 +19,13 @@ export interface Pace {
   /** Idle periods that are drawn shortened, in time order. */
   readonly breaks: readonly Break[];
   /** Smallest span that a view can show, in axis units. */
-  readonly shortest: number;
-  shown(at: number): number;
+  readonly minSpan: number;
+  toAxis(at: number): number;
   at(shown: number): number;
   /** Returns an event's axis position. Simultaneous events may have distinct positions. */
-  place(event: number): number;
+  position(event: number): number;
   /** Returns the index of the first event at or after this axis position. */
-  first(shown: number): number;
+  firstEvent(shown: number): number;
 }
 
 export interface Break {

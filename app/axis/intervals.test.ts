@@ -24,7 +24,9 @@ it('returns the longest intervals up to the limit, and none that is too short', 
     fc.property(stretches, fc.nat(200), fc.nat(8), (all, least, most) => {
       const lengthOf = (member: number): number =>
         (all[member]?.[1] ?? 0) - (all[member]?.[0] ?? 0);
-      const found = prepared(all).longest({ from: 0, until: 2000, least }, most).map(lengthOf);
+      const found = prepared(all)
+        .longest({ from: 0, until: 2000, minLength: least }, most)
+        .map(lengthOf);
       const byLength = all.map((_, member) => lengthOf(member)).sort((a, b) => b - a);
       const long = byLength.filter((length) => length >= least);
       const enough = all.length <= most ? long : long.slice(0, most);

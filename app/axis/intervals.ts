@@ -26,7 +26,7 @@ interface Window {
   readonly from: number;
   readonly until: number;
   /** Shorter intervals are omitted. */
-  readonly least?: number;
+  readonly minLength?: number;
 }
 
 interface Class {
@@ -84,16 +84,16 @@ export function subsetOf(
 const RARE = 12;
 
 /** Looks up all intervals that overlap the window. Used when there are few. */
-function allOf({ starts, ends, classes }: Kept, { from, until, least = 0 }: Window): number[] {
+function allOf({ starts, ends, classes }: Kept, { from, until, minLength = 0 }: Window): number[] {
   const found: number[] = [];
   for (const { length, starts: own, members } of classes) {
-    if (length < least) continue;
+    if (length < minLength) continue;
     for (let i = before(own, from - length); i < own.length; i++) {
       const start = own[i] ?? 0;
       if (start > until) break;
       const member = members[i] ?? 0;
       const end = ends[member] ?? 0;
-      if (end >= from && end - (starts[member] ?? 0) >= least) found.push(member);
+      if (end >= from && end - (starts[member] ?? 0) >= minLength) found.push(member);
     }
   }
   return found;
@@ -101,11 +101,11 @@ function allOf({ starts, ends, classes }: Kept, { from, until, least = 0 }: Wind
 
 /** Scans from longest to shortest. This ends early when many intervals overlap the window. */
 function firstOf({ starts, ends }: Kept, order: Uint32Array, window: Window, most: number) {
-  const { from, until, least = 0 } = window;
+  const { from, until, minLength = 0 } = window;
   const found: number[] = [];
   for (const member of order) {
     const [start = 0, end = 0] = [starts[member], ends[member]];
-    if (found.length >= most || end - start < least) break;
+    if (found.length >= most || end - start < minLength) break;
     if (start <= until && end >= from) found.push(member);
   }
   return found;

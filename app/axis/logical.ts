@@ -21,11 +21,11 @@ export function logicalPace({ data, length, ends }: TimedRun): Pace {
     axis: 'logical',
     ends,
     breaks: [],
-    shortest: SHORTEST,
-    shown: (at) => along(x, y, at),
+    minSpan: SHORTEST,
+    toAxis: (at) => along(x, y, at),
     at: (shown) => along(y, x, shown),
-    place: (event) => places[event] ?? along(x, y, ends),
-    first: (shown) => before(places, shown),
+    position: (event) => places[event] ?? along(x, y, ends),
+    firstEvent: (shown) => before(places, shown),
   };
 }
 

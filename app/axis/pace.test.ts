@@ -10,7 +10,7 @@ it('has no breaks when events occur throughout', () => {
 it('shortens an idle period that would dwarf everything else', () => {
   const pace = paceOf(at(0, 5, 9, 20, 60_020, 60_024, 60_031));
   expect(pace.breaks).toEqual([{ from: 20_000, until: 60_020_000 }]);
-  expect(pace.shown(pace.ends)).toBeLessThan(40_000);
+  expect(pace.toAxis(pace.ends)).toBeLessThan(40_000);
 });
 
 it('shortens several long idle periods', () => {
@@ -30,16 +30,16 @@ it('is monotonic and invertible', () => {
   ]);
   fc.assert(
     fc.property(fc.integer({ min: -9000, max: 1_009_000 }), fc.nat(1000), (moment, by) => {
-      expect(pace.at(pace.shown(moment))).toBeCloseTo(moment, 3);
-      expect(pace.shown(moment + by + 1)).toBeGreaterThan(pace.shown(moment));
+      expect(pace.at(pace.toAxis(moment))).toBeCloseTo(moment, 3);
+      expect(pace.toAxis(moment + by + 1)).toBeGreaterThan(pace.toAxis(moment));
     }),
   );
 });
 
 it('stays linear before a run that starts with an idle period', () => {
   const pace = paceWith(60_100, [{ from: 0, until: 60_000 }]);
-  expect(pace.shown(-100)).toBeCloseTo(-100);
-  expect(pace.shown(60_100) - pace.shown(60_000)).toBeCloseTo(100);
+  expect(pace.toAxis(-100)).toBeCloseTo(-100);
+  expect(pace.toAxis(60_100) - pace.toAxis(60_000)).toBeCloseTo(100);
 });
 
 it('finds the first event at a position, to the microsecond', () => {
@@ -48,14 +48,14 @@ it('finds the first event at a position, to the microsecond', () => {
     fc.property(times, (some) => {
       const sorted = Uint32Array.from(some).sort();
       const pace = paceWith(1_000_000, [{ from: 100_003, until: 400_001 }], sorted);
-      sorted.forEach((_, event) => expect(pace.first(pace.place(event))).toBe(event));
+      sorted.forEach((_, event) => expect(pace.firstEvent(pace.position(event))).toBe(event));
     }),
   );
 });
 
 it('is the identity when there are no breaks', () => {
   const pace = paceWith(500, []);
-  for (const moment of [-10, 0, 250, 500, 510]) expect(pace.shown(moment)).toBe(moment);
+  for (const moment of [-10, 0, 250, 500, 510]) expect(pace.toAxis(moment)).toBe(moment);
 });
 
 function at(...times: readonly number[]) {

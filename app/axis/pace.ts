@@ -45,9 +45,9 @@ const PACES: Readonly<Record<Axis, (trace: TimedRun) => Pace>> = {
 
 function physicalPace({ data, length, ends }: TimedRun): Pace {
   const times = data.at.subarray(0, length);
-  const { quiet, least } = quietStretches(times, ends);
-  const shortest = Math.max(SHORTEST, LEAST_APART * least);
-  return { ...paceWith(ends, quiet, times), shortest };
+  const { quiet, minGap } = quietStretches(times, ends);
+  const shortest = Math.max(SHORTEST, LEAST_APART * minGap);
+  return { ...paceWith(ends, quiet, times), minSpan: shortest };
 }
 
 /**
@@ -65,11 +65,11 @@ export function paceWith(
     axis: 'physical',
     ends,
     breaks,
-    shortest: SHORTEST,
-    shown: scale,
+    minSpan: SHORTEST,
+    toAxis: scale,
     at: scale.invert,
-    place: (event) => scale(times[event] ?? ends),
-    first: (length) => byPlace.left(times, length),
+    position: (event) => scale(times[event] ?? ends),
+    firstEvent: (length) => byPlace.left(times, length),
   };
 }
 

@@ -14,12 +14,12 @@ export interface Quiet {
   /** Idle periods in time order. */
   readonly quiet: readonly Break[];
   /** Smallest gap between consecutive events. */
-  readonly least: number;
+  readonly minGap: number;
 }
 
 /** @param times event times, in order */
 export function quietStretches(times: Uint32Array, ends: number): Quiet {
-  const { longest, count, least } = gapsIn(times, ends);
+  const { longest, count, minGap } = gapsIn(times, ends);
   let quiet = 0;
   let busy = times.at(-1) ?? 0;
   for (let taken = 0; taken < MOST && taken < count / 3; taken++) {
@@ -30,17 +30,17 @@ export function quietStretches(times: Uint32Array, ends: number): Quiet {
     const next = longest[taken + 1];
     const apart = !next || lengthOf(gap) > 4 * lengthOf(next);
     if (apart && quiet > OUTWEIGHS * busy) {
-      return { least, quiet: longest.slice(0, taken + 1).sort((a, b) => a.from - b.from) };
+      return { minGap, quiet: longest.slice(0, taken + 1).sort((a, b) => a.from - b.from) };
     }
   }
-  return { least, quiet: [] };
+  return { minGap, quiet: [] };
 }
 
 interface Gaps {
   /** The longest gaps, longest first and then earliest first. Holds only as many as can matter. */
   readonly longest: readonly Break[];
   readonly count: number;
-  readonly least: number;
+  readonly minGap: number;
 }
 
 /** Collects the non-zero gaps between consecutive events. */
@@ -58,7 +58,7 @@ function gapsIn(times: Uint32Array, ends: number): Gaps {
     if (!last || length > lengthOf(last)) insert(longest, { from, until });
     from = until;
   }
-  return { longest, count, least };
+  return { longest, count, minGap: least };
 }
 
 function insert(longest: Break[], gap: Break): void {

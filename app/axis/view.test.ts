@@ -26,7 +26,7 @@ it('zooms out to the whole run and no farther', () => {
 it('zooms in until the nearest events are well apart, and no farther', () => {
   const length = ({ from, until }: { from: number; until: number }) => until - from;
   expect(length(zoom(fit(RUN), 500, 1e-9, RUN))).toBeCloseTo(50);
-  expect(length(zoom(fit(RUN), 500, 1e-9, { ...RUN, shortest: 900 }))).toBeCloseTo(900);
+  expect(length(zoom(fit(RUN), 500, 1e-9, { ...RUN, minSpan: 900 }))).toBeCloseTo(900);
 });
 
 it('pans by a fraction of the view and stops at the ends of the run', () => {

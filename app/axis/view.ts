@@ -29,10 +29,10 @@ export function wholeScale(pace: Pace, left: number, right: number): ScaleLinear
 /** Returns a view of these times with a margin, or of the whole run if there are none. */
 export function fitTo(times: readonly number[], pace: Pace): TimeView {
   if (times.length === 0) return fit(pace);
-  const from = pace.shown(Math.min(...times));
-  const until = pace.shown(Math.max(...times));
+  const from = pace.toAxis(Math.min(...times));
+  const until = pace.toAxis(Math.max(...times));
   const least = (until - from) * 0.25;
-  const air = Math.max(least, pace.shown(pace.ends) * MARGIN);
+  const air = Math.max(least, pace.toAxis(pace.ends) * MARGIN);
   // Limit the left margin, because nothing happens before the run starts.
   const before = Math.min(air, from + least);
   return inTime(within({ from: from - before, until: until + air }, pace), pace);
@@ -43,8 +43,8 @@ export function zoom(view: TimeView, about: number, factor: number, pace: Pace):
   const { from, until } = shown(view, pace);
   const whole = wholeOf(pace);
   const longest = whole.until - whole.from;
-  const by = Math.max(pace.shortest, Math.min(longest, (until - from) * factor)) / (until - from);
-  const still = pace.shown(about);
+  const by = Math.max(pace.minSpan, Math.min(longest, (until - from) * factor)) / (until - from);
+  const still = pace.toAxis(about);
   const zoomed = { from: still + (from - still) * by, until: still + (until - still) * by };
   return inTime(within(zoomed, pace), pace);
 }
@@ -60,7 +60,7 @@ export function pan(view: TimeView, share: number, pace: Pace): TimeView {
 export function reveal(view: TimeView, at: number, pace: Pace): TimeView {
   const { from, until } = shown(view, pace);
   const length = until - from;
-  const place = (pace.shown(at) - from) / length;
+  const place = (pace.toAxis(at) - from) / length;
   if (place < 0.08) return pan(view, place - 0.08, pace);
   return place > 0.92 ? pan(view, place - 0.92, pace) : view;
 }
@@ -90,7 +90,7 @@ interface Shown {
 }
 
 function shown({ from, until }: TimeView, pace: Pace): Shown {
-  return { from: pace.shown(from), until: pace.shown(until) };
+  return { from: pace.toAxis(from), until: pace.toAxis(until) };
 }
 
 function inTime({ from, until }: Shown, pace: Pace): TimeView {
@@ -98,13 +98,13 @@ function inTime({ from, until }: Shown, pace: Pace): TimeView {
 }
 
 function wholeOf(pace: Pace): Shown {
-  const length = Math.max(pace.shown(pace.ends), pace.shortest);
+  const length = Math.max(pace.toAxis(pace.ends), pace.minSpan);
   return { from: -length * MARGIN, until: length * (1 + MARGIN) };
 }
 
 function within({ from, until }: Shown, pace: Pace): Shown {
   const whole = wholeOf(pace);
-  const length = Math.min(Math.max(until - from, pace.shortest), whole.until - whole.from);
+  const length = Math.min(Math.max(until - from, pace.minSpan), whole.until - whole.from);
   const start = Math.max(whole.from, Math.min(from, whole.until - length));
   return { from: start, until: start + length };
 }

@@ -22,11 +22,11 @@ export function warpedPace({ data, length, ends }: TimedRun): Pace {
     axis: 'warped',
     ends,
     breaks: [],
-    shortest: SHORTEST,
-    shown,
+    minSpan: SHORTEST,
+    toAxis: shown,
     at,
-    place: (event) => shown(times[event] ?? ends),
-    first: (length) => before(times, at(length)),
+    position: (event) => shown(times[event] ?? ends),
+    firstEvent: (length) => before(times, at(length)),
   };
 }
 

@@ -22,9 +22,9 @@ export interface OutcomeProps {
 }
 
 export function Outcome({ card, grading }: OutcomeProps) {
-  const { grade, trouble, isRunning, isFirst } = grading;
+  const { grade, error, isRunning, isFirst } = grading;
   if (isRunning) return <p role="status">Running …</p>;
-  if (trouble !== null) return <p role="alert">{trouble}</p>;
+  if (error !== null) return <p role="alert">{error}</p>;
   if (!grade) return null;
   return (
     <section aria-label="What came of it" className={styles['outcome']}>

@@ -42,15 +42,15 @@ interface WayProps {
 
 function Way({ card, grading }: WayProps) {
   const { id, play } = card;
-  const { tryIt } = grading;
+  const { submit } = grading;
   if (play.by === 'hand') return <ByHand id={id} play={play} />;
   if (play.by === 'tiles') {
-    return <Tiles play={play} onTry={(tiles) => tryIt({ challenge: id, tiles })} />;
+    return <Tiles play={play} onTry={(tiles) => submit({ challenge: id, tiles })} />;
   }
   if (play.by === 'switches') {
-    return <Switches play={play} onTry={(switches) => tryIt({ challenge: id, switches })} />;
+    return <Switches play={play} onTry={(switches) => submit({ challenge: id, switches })} />;
   }
-  return <Guesses play={play} onTry={(guesses) => tryIt({ challenge: id, guesses })} />;
+  return <Guesses play={play} onTry={(guesses) => submit({ challenge: id, guesses })} />;
 }
 
 interface ByHandProps {

@@ -32,7 +32,7 @@ function StripOf({ run, card }: StripOfProps) {
   const grading = useGrade(card);
   const link = writeLink({ spec: run.spec, view: {} });
   const isChanged = run.spec.interventions.length > 0;
-  useTry(isChanged ? link : null, card, grading.tryIt);
+  useTry(isChanged ? link : null, card, grading.submit);
   const { play } = card;
   return (
     <section className={styles['strip']} aria-label={`Challenge: ${card.title}`}>
@@ -66,7 +66,7 @@ function StripOf({ run, card }: StripOfProps) {
 function useTry(
   link: string | null,
   { id }: ChallengeCard,
-  tryIt: ReturnType<typeof useGrade>['tryIt'],
+  tryIt: ReturnType<typeof useGrade>['submit'],
 ): void {
   const attempt = useEffectEvent((tried: string) => tryIt({ challenge: id, link: tried }));
   useEffect(() => {

@@ -11,20 +11,20 @@ export interface Grading {
   /** Null before the first attempt and while an attempt is running. */
   readonly grade: Grade | null;
   /** Error message if the attempt cannot be graded. */
-  readonly trouble: string | null;
+  readonly error: string | null;
   readonly isRunning: boolean;
   /** False for a repeated prediction. Only the first counts, because it reveals the outcome. */
   readonly isFirst: boolean;
-  readonly tryIt: (attempt: Attempt) => void;
+  readonly submit: (attempt: Attempt) => void;
   readonly showHint: () => void;
   /** Discards the last grade because the answer has changed. */
   readonly clear: () => void;
 }
 
-const NOTHING = { grade: null, trouble: null, isRunning: false } as const;
+const NOTHING = { grade: null, error: null, isRunning: false } as const;
 
 export function useGrade({ id }: Pick<ChallengeCard, 'id'>): Grading {
-  const [state, setState] = useState<Pick<Grading, 'grade' | 'trouble' | 'isRunning'>>(NOTHING);
+  const [state, setState] = useState<Pick<Grading, 'grade' | 'error' | 'isRunning'>>(NOTHING);
   const [hints, setHints] = useState(() => answerTo(notebook.getState(), id)?.hints ?? 0);
   const [isFirst, setIsFirst] = useState(true);
   const asked = useRef<PendingAnswer<Grade>>(null);
@@ -40,12 +40,12 @@ export function useGrade({ id }: Pick<ChallengeCard, 'id'>): Grading {
     setState({ ...NOTHING, isRunning: true });
     question.answer
       .then((answer) => {
-        if (!answer.ok) return setState({ ...NOTHING, trouble: answer.error });
+        if (!answer.ok) return setState({ ...NOTHING, error: answer.error });
         setState({ ...NOTHING, grade: answer.value });
         const { solved, points } = answer.value;
         setIsFirst(noteAttempt(solved ? { ...given, points } : given));
       })
       .catch(failToRun);
   };
-  return { ...state, isFirst, tryIt, showHint: () => setHints(hints + 1), clear };
+  return { ...state, isFirst, submit: tryIt, showHint: () => setHints(hints + 1), clear };
 }

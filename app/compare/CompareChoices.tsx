@@ -19,7 +19,7 @@ export interface CompareChoicesProps {
 }
 
 export function CompareChoices({ run, onChosen }: CompareChoicesProps) {
-  const compares = useStore(current, ({ beside }) => beside !== null);
+  const compares = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   const all = useRef<HTMLDivElement>(null);
   // The menu opens before this component loads, so it had nothing to focus.
   useEffect(() => all.current?.querySelector<HTMLElement>('button, input')?.focus(), []);

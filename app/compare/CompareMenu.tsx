@@ -13,7 +13,7 @@ const Choices = fetched(async () => (await import('./CompareChoices.tsx')).Compa
 
 export function CompareMenu({ run }: { readonly run: OpenRun }) {
   const [open, setOpen] = useState(false);
-  const compares = useStore(current, ({ beside }) => beside !== null);
+  const compares = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   return (
     <Popover.Root open={open} onOpenChange={setOpen}>
       <Popover.Trigger className={controls['button'] ?? ''} data-on={compares || undefined}>

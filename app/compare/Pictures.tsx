@@ -12,7 +12,7 @@ import type { OpenRun } from '../run/open-run.ts';
 const Compare = lazy(load(() => import('./Compare.tsx')));
 
 export function Pictures({ run }: { readonly run: OpenRun }) {
-  const compares = useStore(current, ({ beside }) => beside !== null);
+  const compares = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   if (!compares) return <Picture run={run} />;
   return (
     <Passing instead={<Picture run={run} />} onFail={stopComparing}>

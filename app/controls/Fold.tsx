@@ -13,14 +13,14 @@ export interface FoldProps {
   /** An identifier shown after the title, in code font. */
   readonly of?: string;
   /** True if the section is open until the user toggles it. */
-  readonly usually: boolean;
+  readonly defaultOpen: boolean;
   /** A section that failed is rendered again when this value changes. */
   readonly about?: unknown;
   readonly children: ReactNode;
 }
 
-export function Fold({ name, title, landmark, of = '', usually, about, children }: FoldProps) {
-  const open = useStore(folds, (state) => state[name] ?? usually);
+export function Fold({ name, title, landmark, of = '', defaultOpen, about, children }: FoldProps) {
+  const open = useStore(folds, (state) => state[name] ?? defaultOpen);
   const id = useId();
   return (
     <section aria-label={landmark ?? `${title} ${of}`.trim()} className={styles['fold']}>

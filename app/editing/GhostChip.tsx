@@ -8,7 +8,7 @@ import styles from './chip.module.css';
 import controls from '../style/controls.module.css';
 
 export function GhostChip({ run }: { readonly run: OpenRun }) {
-  const left = useStore(current, (state) => state.ghost);
+  const left = useStore(current, (state) => state.previousRun);
   const all = useStore(player, (state) => state.all);
   if (!left) return null;
   return (

@@ -46,7 +46,7 @@ export default function HandMenu({ menu: { run, target, at } }: HandMenuProps) {
           onContextMenu={(event) => event.preventDefault()}
           onCloseAutoFocus={(event) => event.preventDefault()}
         >
-          <Offers first={first} others={others} keyed={isInspected(run, target)} />
+          <Offers first={first} others={others} showKeys={isInspected(run, target)} />
         </DropdownMenu.Content>
       </DropdownMenu.Portal>
     </DropdownMenu.Root>
@@ -56,29 +56,29 @@ export default function HandMenu({ menu: { run, target, at } }: HandMenuProps) {
 interface OffersProps {
   readonly first: Offer | null;
   readonly others: readonly Offer[];
-  readonly keyed: boolean;
+  readonly showKeys: boolean;
 }
 
 /** Submenus open beside the menu. On a phone they replace it. */
-function Offers({ first, others, keyed }: OffersProps) {
+function Offers({ first, others, showKeys }: OffersProps) {
   const phone = useMedia(PHONE);
   const [opened, open] = useState<Offer | null>(null);
   const filled = others.filter(({ sections }) => sections.some((edits) => edits.length > 0));
   if (opened) {
     return (
       <>
-        <Turn name="Back" onTurn={() => open(null)} />
+        <Turn name="Back" onNavigate={() => open(null)} />
         <Sections offer={opened} titled />
       </>
     );
   }
   return (
     <>
-      {first && <Sections offer={first} titled keyed={keyed} />}
+      {first && <Sections offer={first} titled showKeys={showKeys} />}
       {first && filled.length > 0 && <DropdownMenu.Separator className={styles['line'] ?? ''} />}
       {filled.map((offer) =>
         phone ? (
-          <Turn key={offer.name} name={offer.name} onTurn={() => open(offer)} on />
+          <Turn key={offer.name} name={offer.name} onNavigate={() => open(offer)} on />
         ) : (
           <More key={offer.name} offer={offer} />
         ),
@@ -89,19 +89,19 @@ function Offers({ first, others, keyed }: OffersProps) {
 
 interface TurnProps {
   readonly name: string;
-  readonly onTurn: () => void;
+  readonly onNavigate: () => void;
   /** True if the item opens a submenu, false if it goes back. */
   readonly on?: boolean;
 }
 
 /** Menu item that replaces the menu's content without closing it. */
-function Turn({ name, onTurn, on }: TurnProps) {
+function Turn({ name, onNavigate, on }: TurnProps) {
   return (
     <DropdownMenu.Item
       className={styles['item'] ?? ''}
       onSelect={(event) => {
         event.preventDefault();
-        onTurn();
+        onNavigate();
       }}
     >
       {name} <span aria-hidden="true">{on ? '›' : '‹'}</span>
@@ -128,10 +128,10 @@ interface SectionsProps {
   readonly offer: Offer;
   readonly titled?: boolean;
   /** True if the keyboard shortcuts act on this target and should be shown. */
-  readonly keyed?: boolean;
+  readonly showKeys?: boolean;
 }
 
-function Sections({ offer: { name, sections }, titled, keyed }: SectionsProps) {
+function Sections({ offer: { name, sections }, titled, showKeys }: SectionsProps) {
   const filled = sections.filter((edits) => edits.length > 0);
   return (
     <>
@@ -140,7 +140,11 @@ function Sections({ offer: { name, sections }, titled, keyed }: SectionsProps) {
         <DropdownMenu.Group key={edits[0]?.title}>
           {place > 0 && <DropdownMenu.Separator className={styles['line'] ?? ''} />}
           {edits.map((edit) => (
-            <Item key={`${edit.id} ${edit.title}`} edit={edit} shown={keyed ? keyOf(edit) : null} />
+            <Item
+              key={`${edit.id} ${edit.title}`}
+              edit={edit}
+              shortcut={showKeys ? keyOf(edit) : null}
+            />
           ))}
         </DropdownMenu.Group>
       ))}
@@ -151,10 +155,10 @@ function Sections({ offer: { name, sections }, titled, keyed }: SectionsProps) {
 interface ItemProps {
   readonly edit: Edit;
   /** Keyboard shortcut to show. */
-  readonly shown: string | null;
+  readonly shortcut: string | null;
 }
 
-function Item({ edit, shown }: ItemProps) {
+function Item({ edit, shortcut }: ItemProps) {
   return (
     <DropdownMenu.Item
       className={styles['item'] ?? ''}
@@ -162,7 +166,7 @@ function Item({ edit, shown }: ItemProps) {
       onSelect={() => doEdit(edit)}
     >
       {edit.short}
-      {shown && <kbd>{shown}</kbd>}
+      {shortcut && <kbd>{shortcut}</kbd>}
     </DropdownMenu.Item>
   );
 }

@@ -28,17 +28,17 @@ export function Interventions({ run }: { readonly run: OpenRun }) {
           <Done
             key={`${place} ${interventionWords(one, run.links)}`}
             run={run}
-            one={one}
-            place={place}
+            intervention={one}
+            index={place}
           />
         ))}
       </ol>
       {interventions.length === 0 && <p className={styles['fine']}>None left.</p>}
       <div className={styles['hand']}>
-        <Turn name="Undo" keys="Ctrl Z" can={before.length > 0} turn={undo} />
-        <Turn name="Redo" keys="Ctrl Shift Z" can={after.length > 0} turn={redoLast} />
+        <Turn name="Undo" keys="Ctrl Z" isEnabled={before.length > 0} action={undo} />
+        <Turn name="Redo" keys="Ctrl Shift Z" isEnabled={after.length > 0} action={redoLast} />
         {interventions.length > 1 && (
-          <Turn name="Remove all" can turn={() => intervene(() => [])} />
+          <Turn name="Remove all" isEnabled action={() => intervene(() => [])} />
         )}
       </div>
     </section>
@@ -48,18 +48,18 @@ export function Interventions({ run }: { readonly run: OpenRun }) {
 interface TurnProps {
   readonly name: string;
   readonly keys?: string;
-  readonly can: boolean;
-  readonly turn: () => Promise<void>;
+  readonly isEnabled: boolean;
+  readonly action: () => Promise<void>;
 }
 
-function Turn({ name, keys, can, turn }: TurnProps) {
+function Turn({ name, keys, isEnabled, action }: TurnProps) {
   return (
     <button
       type="button"
       className={controls['button']}
       title={keys && `${name} (${keys})`}
-      disabled={!can}
-      onClick={() => void turn()}
+      disabled={!isEnabled}
+      onClick={() => void action()}
     >
       {name}
     </button>
@@ -68,17 +68,17 @@ function Turn({ name, keys, can, turn }: TurnProps) {
 
 interface DoneProps {
   readonly run: OpenRun;
-  readonly one: Intervention;
-  readonly place: number;
+  readonly intervention: Intervention;
+  readonly index: number;
 }
 
-function Done({ run, one, place }: DoneProps) {
+function Done({ run, intervention, index }: DoneProps) {
   const [changing, change] = useState(false);
-  const words = interventionWords(one, run.links, run.trace.data.guide?.words);
-  const numbers = numbersIn(one);
+  const words = interventionWords(intervention, run.links, run.trace.data.guide?.words);
+  const numbers = numbersIn(intervention);
   return (
     <li>
-      <Words run={run} one={one} words={words} />
+      <Words run={run} intervention={intervention} words={words} />
       {numbers.length > 0 ? (
         <button
           type="button"
@@ -96,25 +96,25 @@ function Done({ run, one, place }: DoneProps) {
         type="button"
         className={styles['small']}
         aria-label={`Remove: ${words}`}
-        onClick={() => void intervene((before) => withoutIntervention(before, one))}
+        onClick={() => void intervene((before) => withoutIntervention(before, intervention))}
       >
         <CloseIcon />
       </button>
-      {changing && <Numbers numbers={numbers} place={place} />}
+      {changing && <Numbers numbers={numbers} index={index} />}
     </li>
   );
 }
 
 interface WordsProps {
   readonly run: OpenRun;
-  readonly one: Intervention;
+  readonly intervention: Intervention;
   readonly words: string;
 }
 
 /** Links to the event where the intervention took effect, or notes that it matched nothing. */
-function Words({ run: { trace, notApplied }, one, words }: WordsProps) {
-  const event = actedAt(trace, one);
-  if (notApplied.includes(notAppliedWords(one))) {
+function Words({ run: { trace, notApplied }, intervention, words }: WordsProps) {
+  const event = actedAt(trace, intervention);
+  if (notApplied.includes(notAppliedWords(intervention))) {
     return (
       <span className={`${styles['words']} ${styles['vain']}`}>
         <Said text={words} /> <em>(matched nothing)</em>

@@ -8,14 +8,14 @@ import controls from '../style/controls.module.css';
 export interface NumbersProps {
   readonly numbers: readonly NumberIn[];
   /** Index of the intervention in the list. */
-  readonly place: number;
+  readonly index: number;
 }
 
-export function Numbers({ numbers, place }: NumbersProps) {
+export function Numbers({ numbers, index }: NumbersProps) {
   return (
     <div className={styles['numbers']}>
       {numbers.map((number) => (
-        <Field key={`${number.name} ${number.value}`} number={number} place={place} />
+        <Field key={`${number.name} ${number.value}`} number={number} index={index} />
       ))}
     </div>
   );
@@ -23,10 +23,10 @@ export function Numbers({ numbers, place }: NumbersProps) {
 
 interface FieldProps {
   readonly number: NumberIn;
-  readonly place: number;
+  readonly index: number;
 }
 
-function Field({ number, place }: FieldProps) {
+function Field({ number, index }: FieldProps) {
   const { name, unit } = number;
   const [typed, type] = useState(shownNumber(number));
   const value = parseNumber(number, typed);
@@ -34,7 +34,7 @@ function Field({ number, place }: FieldProps) {
     event.preventDefault();
     if (value === null || value === number.value) return;
     const changed = number.with(value);
-    void intervene((before) => before.map((one, at) => (at === place ? changed : one)));
+    void intervene((before) => before.map((one, at) => (at === index ? changed : one)));
   };
   return (
     <form onSubmit={submit}>

@@ -21,7 +21,7 @@ export interface Before {
  * @param run null to disable the overlay
  */
 export function useBefore(run: OpenRun | null): Before | null {
-  const left = useStore(current, (state) => state.ghost);
+  const left = useStore(current, (state) => state.previousRun);
   const before = left && run && beforeOf(left, run);
   return before?.comparison.first ? before : null;
 }

@@ -13,8 +13,8 @@ import type { EditTarget } from './offers/place.ts';
 import { toolEdit, toolOf } from './tools.ts';
 import type { ClientPoint } from '../timeline/props.ts';
 
-export function doEdit({ make }: Edit): void {
-  void intervene((before) => make.reduce(withIntervention, before));
+export function doEdit({ interventions }: Edit): void {
+  void intervene((before) => interventions.reduce(withIntervention, before));
 }
 
 /** Applies the selected tool to the target. Without a tool, opens the edit menu. */

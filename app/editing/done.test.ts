@@ -31,13 +31,13 @@ describe('an edit announcement', () => {
 });
 
 describe('effect lookup', () => {
-  const event = run.spans.journeys[0]!.sent;
+  const event = run.spans.messages[0]!.sent;
   const edits = editsOf([
     ...offersAt(run, { on: 'event', event }),
     ...offersAt(run, { on: 'lane', lane: 0, at: 20_000 }),
   ]);
   // One edit of each kind. An intent that only changes an order has no event.
-  const kinds = new Map(edits.map(({ id, make }) => [id, make]));
+  const kinds = new Map(edits.map(({ id, interventions }) => [id, interventions]));
   it.each([...kinds].filter(([id]) => !['collide', 'loseReplies'].includes(id)))(
     'finds an event for %s',
     (_id, make) => {
@@ -51,7 +51,7 @@ describe('effect lookup', () => {
 
 describe('numeric fields', () => {
   const withNumbers = editsOf(offersAt(run, { on: 'lane', lane: 0, at: 20_000 }))
-    .flatMap(({ make }) => make)
+    .flatMap(({ interventions }) => interventions)
     .flatMap(numbersIn);
 
   it('parse back to the value that they show', () => {

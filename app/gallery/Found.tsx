@@ -25,13 +25,13 @@ export function useFinding(wanted: Wanted): Finding | null {
   }, [isWanted, searching, words]);
   if (!isWanted || !searching) return null;
   const found = searching.search(CARDS, wanted);
-  return { found, tries: found.length === 0 ? searching.suggest(CARDS, wanted) : [] };
+  return { found, suggestions: found.length === 0 ? searching.suggest(CARDS, wanted) : [] };
 }
 
 export interface Finding {
   readonly found: ReturnType<Searching['search']>;
   /** Suggested queries that have results. */
-  readonly tries: readonly string[];
+  readonly suggestions: readonly string[];
 }
 
 export interface FoundProps {
@@ -39,8 +39,8 @@ export interface FoundProps {
   readonly finding: Finding;
 }
 
-export function Found({ wanted, finding: { found, tries } }: FoundProps) {
-  if (found.length === 0) return <Nothing wanted={wanted} tries={tries} />;
+export function Found({ wanted, finding: { found, suggestions } }: FoundProps) {
+  if (found.length === 0) return <Nothing wanted={wanted} suggestions={suggestions} />;
   return (
     <section aria-label="Found" className={styles['shelf']}>
       <ul className={styles['cards']}>
@@ -54,10 +54,10 @@ export function Found({ wanted, finding: { found, tries } }: FoundProps) {
 
 interface NothingProps {
   readonly wanted: Wanted;
-  readonly tries: readonly string[];
+  readonly suggestions: readonly string[];
 }
 
-function Nothing({ wanted: { words, theme }, tries }: NothingProps) {
+function Nothing({ wanted: { words, theme }, suggestions }: NothingProps) {
   return (
     <div className={styles['nothing']}>
       <p>
@@ -65,7 +65,7 @@ function Nothing({ wanted: { words, theme }, tries }: NothingProps) {
       </p>
       <p className={styles['tries']}>
         Try{' '}
-        {tries.map((one) => (
+        {suggestions.map((one) => (
           <button
             key={one}
             type="button"

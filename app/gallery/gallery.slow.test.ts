@@ -90,7 +90,7 @@ it('suggests queries that have results when nothing matches', () => {
   for (const one of [...tries('no such word'), ...tries('')]) expect(idsFor(one)).not.toEqual([]);
 });
 
-it.each(SYNONYMS.flatMap(({ said }) => said))(
+it.each(SYNONYMS.flatMap(({ phrases }) => phrases))(
   'has a lesson that matches the synonym “%s”',
   (said) => {
     expect(idsFor(said)).not.toEqual([]);

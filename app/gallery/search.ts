@@ -17,7 +17,7 @@ export function search(lessons: readonly LessonCard[], wanted: Wanted): readonly
   return lessons
     .filter(({ theme }) => wanted.theme === null || theme === wanted.theme)
     .map((lesson) => ({ lesson, hits: terms.map((term) => bestHit(saidOf(lesson), term)) }))
-    .filter(({ hits }) => hits.every(({ worth }) => worth > 0))
+    .filter(({ hits }) => hits.every(({ weight }) => weight > 0))
     .toSorted((a, b) => sum(b.hits) - sum(a.hits))
     .map(({ lesson, hits }) => ({ lesson, claim: hits.find(({ claim }) => claim)?.claim ?? null }));
 }
@@ -33,7 +33,7 @@ export function suggest(lessons: readonly LessonCard[], { words }: Wanted): read
   return [...new Set([...found, ...TRY])].slice(0, TRY.length);
 }
 
-const KNOWN = SYNONYMS.flatMap(({ typed, said }) => [...typed, ...said]);
+const KNOWN = SYNONYMS.flatMap(({ typed, phrases }) => [...typed, ...phrases]);
 
 /** A search term followed by its synonyms, closest first. */
 type Term = readonly string[];
@@ -50,7 +50,9 @@ function termsOf(words: string): readonly Term[] {
   const terms: Term[] = [];
   for (let place = 0; place < typed.length;) {
     const rest = typed.slice(place);
-    const known = SYNONYMS.flatMap((one) => one.typed.map((words) => ({ words, said: one.said })));
+    const known = SYNONYMS.flatMap((one) =>
+      one.typed.map((words) => ({ words, said: one.phrases })),
+    );
     const begun = known.map((one) => ({ ...one, length: lengthIn(rest, one.words.split(' ')) }));
     const longest = Math.max(1, ...begun.map(({ length }) => length));
     const said = begun.flatMap((one) => (one.length === longest ? one.said : []));
@@ -94,7 +96,7 @@ function plain(text: string): string {
 /** A searchable text of a lesson, with the weight of a match in it. */
 interface Said {
   readonly text: string;
-  readonly worth: number;
+  readonly weight: number;
   readonly claim?: LessonCard['claims'][number];
 }
 
@@ -104,44 +106,44 @@ function saidOf(lesson: LessonCard): readonly Said[] {
     variants.some(({ expect }) => by.includes(expect[claim]?.is ?? ''));
   const isRace = claims.some(({ name }) => isAtStake(name, ['sometimes']));
   return [
-    { text: title, worth: 10 },
-    ...alsoCalled.map((text) => ({ text, worth: 8 })),
-    { text: question, worth: 7 },
-    { text: id, worth: 6 },
-    ...variants.map((variant) => ({ text: `${variant.title}, ${variant.ends}`, worth: 5 })),
+    { text: title, weight: 10 },
+    ...alsoCalled.map((text) => ({ text, weight: 8 })),
+    { text: question, weight: 7 },
+    { text: id, weight: 6 },
+    ...variants.map((variant) => ({ text: `${variant.title}, ${variant.ends}`, weight: 5 })),
     ...claims.flatMap((claim) => {
       const worth = isAtStake(claim.name, ['sometimes', 'breaks']) ? 6 : 2;
       return [
-        { text: claim.name, worth, claim },
-        { text: claim.sentence, worth: worth / 2, claim },
+        { text: claim.name, weight: worth, claim },
+        { text: claim.sentence, weight: worth / 2, claim },
       ];
     }),
-    { text: isRace ? RACE : '', worth: 3 },
-    { text: themeTitle(theme), worth: 3 },
-    { text: source.document, worth: 1 },
+    { text: isRace ? RACE : '', weight: 3 },
+    { text: themeTitle(theme), weight: 3 },
+    { text: source.document, weight: 1 },
   ].map((said) => ({ ...said, text: ` ${plain(said.text)}` }));
 }
 
 interface Hit {
-  readonly worth: number;
+  readonly weight: number;
   readonly claim?: LessonCard['claims'][number];
 }
 
 function bestHit(said: readonly Said[], term: Term): Hit {
-  let best: Hit = { worth: 0 };
+  let best: Hit = { weight: 0 };
   for (const [place, words] of term.entries()) {
     // The typed term scores higher than its synonyms.
     const share = 1 - place / 20;
     for (const one of said) {
       // An exact match scores higher: "lease" ranks above "lease read".
       const whole = one.text === ` ${words}` ? 1 : 0;
-      const worth = (one.worth + whole) * share;
-      if (worth > best.worth && one.text.includes(` ${words}`)) best = { ...one, worth };
+      const worth = (one.weight + whole) * share;
+      if (worth > best.weight && one.text.includes(` ${words}`)) best = { ...one, weight: worth };
     }
   }
   return best;
 }
 
 function sum(hits: readonly Hit[]): number {
-  return hits.reduce((total, { worth }) => total + worth, 0);
+  return hits.reduce((total, { weight }) => total + weight, 0);
 }

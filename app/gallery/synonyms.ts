@@ -5,103 +5,103 @@
 export interface Synonym {
   readonly typed: readonly string[];
   /** Phrases from titles, claims, variants or ids. One match is enough. */
-  readonly said: readonly string[];
+  readonly phrases: readonly string[];
 }
 
 export const SYNONYMS: readonly Synonym[] = [
   {
     typed: ['linearizability', 'linearisability', 'linearisable', 'strong consistency'],
-    said: ['linearizable'],
+    phrases: ['linearizable'],
   },
   {
     typed: ['lost update', 'lost write', 'last write wins', 'overwritten', 'write skew'],
-    said: ['update lost', 'lost silently', 'undoes another', 'letter lost', 'silent conflict'],
+    phrases: ['update lost', 'lost silently', 'undoes another', 'letter lost', 'silent conflict'],
   },
   {
     typed: ['double spend', 'double booking', 'overbooking', 'oversold'],
-    said: ['booked twice', 'served twice', 'applied twice'],
+    phrases: ['booked twice', 'served twice', 'applied twice'],
   },
   {
     typed: ['stale read', 'stale data', 'outdated', 'eventual consistency', 'staleness'],
-    said: ['replica from before', 'older than acknowledged', 'old price', 'older after newer'],
+    phrases: ['replica from before', 'older than acknowledged', 'old price', 'older after newer'],
   },
   {
     typed: ['lease', 'ttl', 'expiration', 'expiry', 'fencing token'],
-    said: ['it expires', 'lock never free'],
+    phrases: ['it expires', 'lock never free'],
   },
   {
     typed: ['mutual exclusion', 'mutex', 'critical section', 'distributed lock', 'semaphore'],
-    said: ['two holders', 'as a lock', 'who holds the lock'],
+    phrases: ['two holders', 'as a lock', 'who holds the lock'],
   },
   {
     typed: ['at least once', 'at most once', 'idempotent', 'idempotence', 'idempotency', 'retry'],
-    said: ['no reply', 'applied twice', 'put again', 'retries', 'served twice'],
+    phrases: ['no reply', 'applied twice', 'put again', 'retries', 'served twice'],
   },
   {
     typed: ['deduplication', 'duplicate', 'duplicated message', 'exactly once'],
-    said: ['exactly once', 'applied twice', 'served twice'],
+    phrases: ['exactly once', 'applied twice', 'served twice'],
   },
   {
     typed: ['timeout', 'packet loss', 'lost message', 'message loss', 'dropped message'],
-    said: ['no reply', 'reply is lost', 'lost setroot'],
+    phrases: ['no reply', 'reply is lost', 'lost setroot'],
   },
   {
     typed: ['watch', 'subscribe', 'subscription', 'pub sub', 'publish subscribe', 'observer'],
-    said: ['watch', 'notification'],
+    phrases: ['watch', 'notification'],
   },
   {
     typed: ['broadcast', 'multicast', 'gossip'],
-    said: ['notifying every rank', 'notify and persist'],
+    phrases: ['notifying every rank', 'notify and persist'],
   },
-  { typed: ['quorum', 'majority'], said: ['majority', 'how many replicas'] },
+  { typed: ['quorum', 'majority'], phrases: ['majority', 'how many replicas'] },
   {
     typed: ['replication', 'replicas', 'redundancy', 'replicated log', 'state machine replication'],
-    said: ['how many replicas', 'copies', 'replica', 'figure 8'],
+    phrases: ['how many replicas', 'copies', 'replica', 'figure 8'],
   },
   {
     typed: ['failover', 'fail over', 'node failure', 'crash', 'high availability'],
-    said: ['crashes', 'a broker crashes', 'copies', 'power fails'],
+    phrases: ['crashes', 'a broker crashes', 'copies', 'power fails'],
   },
   {
     typed: ['partition', 'network partition', 'split brain', 'netsplit', 'cap theorem'],
-    said: ['a partitioned ring', 'partition', 'in the minority', 'two leaders'],
+    phrases: ['a partitioned ring', 'partition', 'in the minority', 'two leaders'],
   },
-  { typed: ['leader election', 'raft election'], said: ['an election', 'forgotten vote'] },
-  { typed: ['paxos', 'agreement', 'total order'], said: ['consensus'] },
+  { typed: ['leader election', 'raft election'], phrases: ['an election', 'forgotten vote'] },
+  { typed: ['paxos', 'agreement', 'total order'], phrases: ['consensus'] },
   {
     typed: ['cas', 'optimistic locking', 'optimistic concurrency', 'lock free', 'etag'],
-    said: ['compare and swap', 'get then swap'],
+    phrases: ['compare and swap', 'get then swap'],
   },
   {
     typed: ['transaction', 'atomicity', 'torn read', 'snapshot', 'isolation', 'dirty read'],
-    said: ['torn pair', 'half done', 'stale pair', 'all or none'],
+    phrases: ['torn pair', 'half done', 'stale pair', 'all or none'],
   },
   {
     typed: ['livelock', 'circular wait', 'starvation', 'hang', 'hangs', 'stuck'],
-    said: ['deadlock', 'never a leader', 'forever'],
+    phrases: ['deadlock', 'never a leader', 'forever'],
   },
   {
     typed: ['head of line blocking', 'event loop', 'latency', 'slow consumer'],
-    said: ['slow handler', 'blocked reactor'],
+    phrases: ['slow handler', 'blocked reactor'],
   },
   {
     typed: ['durability', 'fsync', 'write ahead log', 'wal', 'power failure', 'crash recovery'],
-    said: ['power fails', 'in memory', 'from disk'],
+    phrases: ['power fails', 'in memory', 'from disk'],
   },
   {
     typed: ['ordering', 'out of order', 'reordering', 'fifo', 'causality', 'happens before'],
-    said: ['overtaken', 'overtakes', 'reordered replies', 'older after newer'],
+    phrases: ['overtaken', 'overtakes', 'reordered replies', 'older after newer'],
   },
   {
     typed: ['consistent hashing', 'dht', 'chord', 'sharding', 'rebalancing', 'data migration'],
-    said: ['right node', 'while data moves', 'two rings'],
+    phrases: ['right node', 'while data moves', 'two rings'],
   },
   {
     typed: ['cache invalidation', 'cache coherence', 'caching'],
-    said: ['cache', 'caches'],
+    phrases: ['cache', 'caches'],
   },
-  { typed: ['polling', 'time of check', 'toctou'], said: ['poll', 'last seat', 'old price'] },
-  { typed: ['etcd', 'zookeeper', 'consul'], said: ['watch chaining', 'as a lock'] },
+  { typed: ['polling', 'time of check', 'toctou'], phrases: ['poll', 'last seat', 'old price'] },
+  { typed: ['etcd', 'zookeeper', 'consul'], phrases: ['watch chaining', 'as a lock'] },
 ];
 
 /** Search terms for every lesson whose outcome depends on the seed. */

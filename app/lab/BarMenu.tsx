@@ -10,20 +10,25 @@ import controls from '../style/controls.module.css';
 export interface BarMenuProps {
   readonly name: string;
   /** Highlights the button when a setting inside differs from its default. */
-  readonly lit?: boolean;
+  readonly highlighted?: boolean;
   /** Closes the menu after a choice. */
-  readonly brief?: boolean;
+  readonly closesOnChoice?: boolean;
   readonly children: ReactNode;
 }
 
-export function BarMenu({ name, lit = false, brief = false, children }: BarMenuProps) {
+export function BarMenu({
+  name,
+  highlighted = false,
+  closesOnChoice = false,
+  children,
+}: BarMenuProps) {
   const [open, setOpen] = useState(false);
   const closeAtChoice = ({ target }: MouseEvent): void => {
-    if (brief && target instanceof Element && target.closest('button')) setOpen(false);
+    if (closesOnChoice && target instanceof Element && target.closest('button')) setOpen(false);
   };
   return (
     <Popover.Root open={open} onOpenChange={setOpen}>
-      <Popover.Trigger className={controls['button'] ?? ''} data-on={lit || undefined}>
+      <Popover.Trigger className={controls['button'] ?? ''} data-on={highlighted || undefined}>
         {name}
       </Popover.Trigger>
       <Popup className={styles['menu']} aria-label={name} align="start" onClick={closeAtChoice}>

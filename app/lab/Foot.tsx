@@ -30,7 +30,7 @@ export function Foot({ run }: { readonly run: OpenRecording }) {
   // A link that names a table opens the panel.
   const named = useStore(player, ({ tab, find }) => tab !== START.tab || find !== START.find);
   // A comparison needs the space for its two diagrams.
-  const compares = useStore(current, ({ beside }) => beside !== null);
+  const compares = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   // Graphical tabs need more height: a ring, a wait-for graph or a state machine.
   const tall = useStore(player, (state) => {
     const tab = tabOf(state, run.trace);

@@ -160,8 +160,8 @@ function Shown({ run }: { readonly run: OpenRecording }) {
 
 /** Progress bar that appears when a run takes longer than a moment. */
 function Busy() {
-  const pending = useStore(current, ({ pending: wish, beside, against }) => {
-    return wish !== null || (beside !== null && against === null);
+  const pending = useStore(current, ({ pending: wish, comparedSpec, against }) => {
+    return wish !== null || (comparedSpec !== null && against === null);
   });
   if (!pending) return <div className={styles['idle']} />;
   return <div role="progressbar" aria-label="Running" className={styles['busy']} />;

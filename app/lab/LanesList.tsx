@@ -62,9 +62,9 @@ interface EditProps {
   readonly pressed: Readonly<Record<keyof typeof TOGGLES, boolean>>;
 }
 
-function Edit({ edit: { id, words, next }, trace, name, pressed }: EditProps) {
+function Edit({ edit: { id, label, next }, trace, name, pressed }: EditProps) {
   const moves = id === 'up' || id === 'down';
-  const said = moves ? words : TOGGLES[id];
+  const said = moves ? label : TOGGLES[id];
   return (
     <button
       type="button"

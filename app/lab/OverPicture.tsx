@@ -22,7 +22,7 @@ export interface OverPictureProps {
 
 export function OverPicture({ run, children }: OverPictureProps) {
   const drawn = useStore(player, ({ show }) => show === 'timeline');
-  const alone = useStore(current, ({ beside }) => beside === null);
+  const alone = useStore(current, ({ comparedSpec }) => comparedSpec === null);
   return (
     <div className={styles['over']}>
       <div className={styles['chips']}>

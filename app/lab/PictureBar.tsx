@@ -56,13 +56,13 @@ export function PictureBar({ run, start, end }: PictureBarProps) {
         {width >= ROOM.axis && drawn && (
           <>
             <Along />
-            <BarMenu name="Lanes" lit={arranged}>
+            <BarMenu name="Lanes" highlighted={arranged}>
               {lanes}
             </BarMenu>
           </>
         )}
         {width < ROOM.axis && (drawn || width < ROOM.show) && (
-          <BarMenu name="View" lit={arranged}>
+          <BarMenu name="View" highlighted={arranged}>
             {width < ROOM.show && <Show />}
             {drawn && <Along />}
             {drawn && lanes}
@@ -70,7 +70,7 @@ export function PictureBar({ run, start, end }: PictureBarProps) {
         )}
         {edited && width >= ROOM.tools && <HandBar run={edited} />}
         {edited && width < ROOM.tools && (
-          <BarMenu name="Tools" lit={held} brief>
+          <BarMenu name="Tools" highlighted={held} closesOnChoice>
             <HandBar run={edited} named />
           </BarMenu>
         )}

@@ -25,7 +25,7 @@ export function Scrubber({ run }: { readonly run: OpenRecording }) {
   const pace = paceOf(span, axis);
   const share = useMemo(() => shareOf(trace, pace), [trace, pace]);
   const at = useStore(player, (state) => Math.round(state.at));
-  const ends = Math.max(Math.round(pace.shown(span.ends)), 1);
+  const ends = Math.max(Math.round(pace.toAxis(span.ends)), 1);
   return (
     <div className={styles['scrubber']}>
       <Slider.Root
@@ -33,7 +33,7 @@ export function Scrubber({ run }: { readonly run: OpenRecording }) {
         min={0}
         max={ends}
         step={Math.max(1, Math.floor(ends / 1000))}
-        value={[Math.round(pace.shown(at))]}
+        value={[Math.round(pace.toAxis(at))]}
         onPointerDown={passOverMadeUp}
         onKeyDown={stepInstead}
         onValueChange={([value]) => player.setState(seek(pace.at(value ?? 0), span))}
@@ -89,9 +89,9 @@ interface FaultsProps {
 
 /** Marks faults under the track: partitions and clogs as intervals, crashes as crosses. */
 function Faults({ run: { spans }, share }: FaultsProps) {
-  const walls = spans.walls.map(({ raised, fell }) => ({ from: raised, until: fell }));
-  const clogs = spans.stretches.filter(({ kind }) => kind === 'clogged');
-  const crashes = spans.stretches.filter(({ kind }) => kind === 'down');
+  const walls = spans.partitions.map(({ started, healed }) => ({ from: started, until: healed }));
+  const clogs = spans.intervals.filter(({ kind }) => kind === 'clogged');
+  const crashes = spans.intervals.filter(({ kind }) => kind === 'down');
   return (
     <span className={styles['faults']} aria-hidden="true">
       {[...walls, ...clogs].slice(0, MOST_MARKS).map(({ from, until }, place) => {
@@ -116,8 +116,8 @@ interface Share {
 }
 
 function shareOf(trace: Trace, pace: Pace): Share {
-  const ends = Math.max(pace.shown(pace.ends), 1);
-  return { of: (event) => pace.shown(trace.at(event)) / ends };
+  const ends = Math.max(pace.toAxis(pace.ends), 1);
+  return { of: (event) => pace.toAxis(trace.at(event)) / ends };
 }
 
 /** The thumb's centre stays inside the track. */

@@ -28,7 +28,7 @@ const STRIDE = 64;
 
 export function Splitter({ panel, label, box, size }: SplitterProps) {
   const { axis, by } = GROWS[panel];
-  const { least, most } = LIMITS[panel];
+  const { min, max } = LIMITS[panel];
   const across = axis === 'x';
   const now = Math.round((across ? size?.width : size?.height) ?? 0);
   // Reads the live size, because input events can arrive faster than renders.
@@ -50,8 +50,8 @@ export function Splitter({ panel, label, box, size }: SplitterProps) {
       data-panel={panel}
       aria-label={label}
       aria-orientation={across ? 'vertical' : 'horizontal'}
-      aria-valuemin={Math.min(least, now)}
-      aria-valuemax={Math.max(most, now)}
+      aria-valuemin={Math.min(min, now)}
+      aria-valuemax={Math.max(max, now)}
       aria-valuenow={now}
       title="Drag to resize, double-click to reset"
       onPointerDown={(event) => takeHold(event, axis)}
@@ -72,14 +72,14 @@ function takeHold(event: PointerEvent<HTMLElement>, axis: 'x' | 'y'): void {
 
 function pushBy(event: KeyboardEvent, panel: PanelName, size: number): void {
   const { axis, by } = GROWS[panel];
-  const { least, most } = LIMITS[panel];
+  const { min, max } = LIMITS[panel];
   const step = by * (event.shiftKey ? STRIDE : STEP);
   const [less, more] = axis === 'x' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
   if (event.key === 'Enter') openPanel(panel, false);
-  else if (event.key === 'Home') resize(panel, least);
-  else if (event.key === 'End') resize(panel, most);
-  else if (event.key === less) resize(panel, Math.max(least, size - step));
-  else if (event.key === more) resize(panel, Math.max(least, size + step));
+  else if (event.key === 'Home') resize(panel, min);
+  else if (event.key === 'End') resize(panel, max);
+  else if (event.key === less) resize(panel, Math.max(min, size - step));
+  else if (event.key === more) resize(panel, Math.max(min, size + step));
   else return;
   event.preventDefault();
 }

@@ -73,10 +73,10 @@ export function stretchAsked({ question, whole }: Asking, axis: Axis): TimeView 
   const pace = paceOf(trace, axis);
   const { stop, answer } = question;
   const first = stop <= EVENTS_BEFORE ? 0 : stop - EVENTS_BEFORE;
-  const from = pace.shown(first === 0 ? 0 : trace.at(first));
-  const now = pace.shown(trace.at(stop));
-  const past = Math.max(now - from, pace.shortest);
-  const ahead = pace.shown(trace.at(answer.shows)) - now;
+  const from = pace.toAxis(first === 0 ? 0 : trace.at(first));
+  const now = pace.toAxis(trace.at(stop));
+  const past = Math.max(now - from, pace.minSpan);
+  const ahead = pace.toAxis(trace.at(answer.shows)) - now;
   const until = now + Math.max(ROOM.least * past, Math.min(ahead * 1.15, ROOM.most * past));
   return fitTo([pace.at(from), pace.at(until)], pace);
 }

@@ -18,7 +18,7 @@ export function storyStretch({ beats, trace }: Told, axis: Axis): TimeView | nul
   const [first, last] = [Math.min(...times), Math.max(...times)];
   if (times.length < 2 || trace.length <= FEW) return null;
   const pace = paceOf(trace, axis);
-  const share = (pace.shown(last) - pace.shown(first)) / Math.max(pace.shown(trace.ends), 1);
+  const share = (pace.toAxis(last) - pace.toAxis(first)) / Math.max(pace.toAxis(trace.ends), 1);
   return share < ENOUGH ? fitTo(times, pace) : null;
 }
 

@@ -20,7 +20,7 @@ let heard = '';
 let due: Due | null = null;
 
 interface Due {
-  readonly how: How;
+  readonly mode: How;
   readonly refused: boolean;
   readonly timer: ReturnType<typeof setTimeout>;
 }
@@ -38,7 +38,7 @@ export function startAddress(): void {
   current.subscribe(soon);
   // Starting or stopping a comparison adds a history entry.
   current.subscribe((now, before) => {
-    if ((now.beside === null) !== (before.beside === null)) write('push');
+    if ((now.comparedSpec === null) !== (before.comparedSpec === null)) write('push');
   });
   player.subscribe(soon);
   presenting.subscribe(soon);
@@ -63,7 +63,7 @@ function nothing(): void {
 }
 
 function write(how: How): void {
-  const meant = due?.how === 'push' ? 'push' : how;
+  const meant = due?.mode === 'push' ? 'push' : how;
   clearTimeout(due?.timer);
   due = null;
   const hash = hashNow();
@@ -72,7 +72,7 @@ function write(how: How): void {
   heard = location.hash;
   if (outcome === 'written') return;
   const refused = outcome === 'refused';
-  due = { how: meant, refused, timer: setTimeout(soon, refused ? REFUSED : APART) };
+  due = { mode: meant, refused, timer: setTimeout(soon, refused ? REFUSED : APART) };
 }
 
 /**

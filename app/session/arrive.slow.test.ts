@@ -79,7 +79,7 @@ it('keeps the time across seeds, and stays at the end', () => {
 });
 
 it('keeps the playhead when a message is dropped', () => {
-  const { sent, until } = spans.journeys[1]!;
+  const { sent, until } = spans.messages[1]!;
   const dropped = sampleRun({ interventions: [dropAt(trace, until)] });
   const before = { ...START, at: trace.at(until), stepped: until, selected: until };
   const arrived = arriveAfterIntervention(dropped, before, run);
@@ -92,7 +92,7 @@ it('keeps the playhead when a message is dropped', () => {
 it('keeps a verdict open across runs with its claim, but not its selection', () => {
   const claim = 'silent-conflict';
   const { witness } = run.verdicts.find((verdict) => verdict.claim === claim)!;
-  const { sent } = spans.journeys[0]!;
+  const { sent } = spans.messages[0]!;
   const delayed = sampleRun({ interventions: [dropAt(trace, sent)] });
   const before = { ...START, claim, order: 1, tab: 'verdicts', selected: witness.at(-1)! } as const;
   const open = { claim, order: 0, tab: 'verdicts', selected: null };

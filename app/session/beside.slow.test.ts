@@ -32,8 +32,8 @@ const run = sampleRun({ variant: 'both-put' });
 beforeEach(() => {
   questions.length = 0;
   player.setState(START);
-  const still = { pending: null, problem: null, history: NO_HISTORY, ghost: null };
-  current.setState({ run, place: 'lab', against: null, beside: null, ...still });
+  const still = { pending: null, problem: null, history: NO_HISTORY, previousRun: null };
+  current.setState({ run, place: 'lab', against: null, comparedSpec: null, ...still });
 });
 
 it('requests the compared run with the shared fields, and adds it to the link', async () => {
@@ -71,7 +71,7 @@ it('shows an error and keeps the active run if the compared run is invalid', asy
   const done = compareWith({ variant: 'nonsense' });
   questions[0]!.settle(wrong('There is no such variant.'));
   await done;
-  expect(current.getState()).toMatchObject({ run, against: null, beside: null });
+  expect(current.getState()).toMatchObject({ run, against: null, comparedSpec: null });
   expect(current.getState().problem?.sentence).toBe('There is no such variant.');
 });
 
@@ -94,7 +94,7 @@ it('requests nothing when there is no comparison', async () => {
 });
 
 it('swaps the runs when the user switches to the compared variant', async () => {
-  current.setState({ beside: { variant: 'both-update' } });
+  current.setState({ comparedSpec: { variant: 'both-update' } });
   void vary(() => ({ variant: 'both-update' }));
   questions[0]!.settle(ok(shownSample(questions[0]!.spec)));
   await vi.waitFor(() => expect(questions).toHaveLength(2), { timeout: 600_000 });

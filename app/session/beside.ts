@@ -41,13 +41,13 @@ export function besideNext(spec: RunSpec, beside: Beside, left: RunSpec): Beside
 export async function compareWith(beside: Beside): Promise<void> {
   // The light cone is off by default, because a comparison highlights differences.
   player.setState({ ...ALONE, cone: false, show: 'timeline' });
-  current.setState({ beside });
+  current.setState({ comparedSpec: beside });
   await bringOther();
 }
 
 export function stopComparing(): void {
   player.setState({ ...ALONE, cone: START.cone });
-  current.setState({ beside: null });
+  current.setState({ comparedSpec: null });
   void bringOther();
 }
 
@@ -55,10 +55,10 @@ export function stopComparing(): void {
 export async function bringOther(): Promise<void> {
   asked?.stop();
   asked = null;
-  const { run, beside, against } = current.getState();
+  const { run, comparedSpec, against } = current.getState();
   if (against) current.setState({ against: null });
-  if (!run || !beside || !hasRecipe(run)) return;
-  const question = askRun(specBeside(run.spec, beside));
+  if (!run || !comparedSpec || !hasRecipe(run)) return;
+  const question = askRun(specBeside(run.spec, comparedSpec));
   asked = question;
   try {
     const answer = await question.answer;
@@ -66,7 +66,11 @@ export async function bringOther(): Promise<void> {
     const skipped = answer.ok ? answer.value.skipped : [];
     current.setState(addNotices(skipped?.map((notice) => `In the compared run: ${notice}`)));
     if (answer.ok) current.setState({ against: openRun(asInCourse(answer.value)) });
-    else current.setState({ ...meetProblem({ sentence: answer.error, ways: [] })(), beside: null });
+    else
+      current.setState({
+        ...meetProblem({ sentence: answer.error, links: [] })(),
+        comparedSpec: null,
+      });
   } catch (error) {
     failToRun(error);
   }
@@ -84,9 +88,9 @@ export function turnToOther(selected: number | null): void {
   current.setState({
     run: against,
     against: run,
-    beside: besideOf(against.spec, run.spec),
+    comparedSpec: besideOf(against.spec, run.spec),
     history: histories.get(against) ?? NO_HISTORY,
-    ghost: null,
+    previousRun: null,
     before: null,
     replay: null,
   });

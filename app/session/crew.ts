@@ -33,7 +33,7 @@ export interface CrewTold<Asked extends Kind> {
   /** @param place index of the spec in the request */
   found(place: number, answer: Extract<Tell, { tell: Asked }>): void;
   /** Called at the end, with null on success or with an error message. */
-  over(trouble: string | null): void;
+  onDone(trouble: string | null): void;
 }
 
 const HAND = 10;
@@ -67,7 +67,7 @@ export function runSeeds<Asked extends Kind>(
   };
   const end = (trouble: string | null): void => {
     stop();
-    told.over(trouble);
+    told.onDone(trouble);
   };
   const isAnswer = (tell: Tell): tell is Extract<Tell, { tell: Asked }> => tell.tell === ask;
   for (const worker of workers) {

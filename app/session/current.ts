@@ -14,7 +14,7 @@ import type { AskedPage, PageName } from './page-names.ts';
 /** An error that prevents showing what was requested, with links to go on from. */
 export interface PageProblem {
   readonly sentence: string;
-  readonly ways: readonly ExitLink[];
+  readonly links: readonly ExitLink[];
 }
 
 interface ExitLink {
@@ -59,7 +59,7 @@ export interface Current {
   readonly notices: readonly string[];
   readonly history: EditHistory;
   /** The run before the user's last edit. It is drawn behind the current run until dismissed. */
-  readonly ghost: OpenRun | null;
+  readonly previousRun: OpenRun | null;
   /**
    * The run that the user's last edit was applied to. Null if this run did not come from an edit.
    */
@@ -67,7 +67,7 @@ export interface Current {
   /** The compared run. Null when not comparing, and while the run is being computed. */
   readonly against: OpenRun | null;
   /** The fields in which the compared run differs from this one. Null when not comparing. */
-  readonly beside: Beside | null;
+  readonly comparedSpec: Beside | null;
   /** True in an embed, which shows only the timeline, playback controls and a link. */
   readonly embed: boolean;
   /** State of the lesson's question, before or just after the answer. Null if none is shown. */
@@ -86,10 +86,10 @@ export const current = createStore<Current>(() => ({
   outdated: null,
   notices: [],
   history: NO_HISTORY,
-  ghost: null,
+  previousRun: null,
   before: null,
   against: null,
-  beside: null,
+  comparedSpec: null,
   embed: false,
   asking: null,
   challenge: null,
@@ -127,7 +127,7 @@ export function dismissProblem(): Partial<Current> {
 }
 
 export function dismissGhost(): Partial<Current> {
-  return { ghost: null };
+  return { previousRun: null };
 }
 
 export function addNotices(added: readonly string[] = []) {

@@ -116,11 +116,11 @@ export function addressOf(hash: string): string {
 
 /** Returns the compared run and the comparison's view state. */
 function againstOf({ apart, viewThere, under }: Player): Pick<LinkView, 'against'> {
-  const { beside } = current.getState();
-  if (!beside) return {};
+  const { comparedSpec } = current.getState();
+  if (!comparedSpec) return {};
   return {
     against: {
-      ...beside,
+      ...comparedSpec,
       ...(apart ? { apart } : {}),
       ...(apart && viewThere ? wholeMicros(viewThere) : {}),
       ...(under ? { under } : {}),

@@ -79,7 +79,7 @@ function toEdge(pick: (shown: readonly number[]) => number | undefined): void {
 export function followMessage(by: Direction): void {
   withRun(({ trace, spans }) => {
     const from = inspectedEvent(player.getState(), trace);
-    const other = alongMessage(trace, spans.journeys, from, by);
+    const other = alongMessage(trace, spans.messages, from, by);
     if (other !== null) player.setState(goTo(other, trace));
   });
 }
@@ -129,7 +129,7 @@ export function fitSelection(): void {
       player.setState(lookAt(null));
       return;
     }
-    const ends = ([-1, 1] as const).map((by) => alongMessage(trace, spans.journeys, selected, by));
+    const ends = ([-1, 1] as const).map((by) => alongMessage(trace, spans.messages, selected, by));
     const times = [selected, ...ends].filter((event) => event !== null).map((it) => trace.at(it));
     player.setState(lookAt(fitTo(times, paceOf(trace, axis))));
   });

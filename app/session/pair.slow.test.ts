@@ -24,7 +24,7 @@ const SWAP = sampleRun({ variant: 'compare-and-swap' });
 
 afterEach(() => {
   player.setState(START);
-  current.setState({ run: null, against: null, beside: null });
+  current.setState({ run: null, against: null, comparedSpec: null });
 });
 
 describe('the differences between two runs', () => {
@@ -75,7 +75,7 @@ describe('swapping the active run', () => {
     turnToOther(null);
     expect(current.getState().run).toBe(SWAP);
     expect(now()).toMatchObject({ upper: PUT, lower: SWAP, looked: 'lower' });
-    expect(current.getState().beside).toEqual({ variant: 'both-put' });
+    expect(current.getState().comparedSpec).toEqual({ variant: 'both-put' });
     turnToOther(null);
     expect(now()).toMatchObject({ upper: PUT, lower: SWAP, looked: 'upper' });
   });
@@ -161,7 +161,7 @@ function pair(): RunPair {
 function show(): void {
   player.setState(START);
   const beside = besideOf(PUT.spec, SWAP.spec);
-  current.setState({ place: 'lab', run: PUT, against: SWAP, beside });
+  current.setState({ place: 'lab', run: PUT, against: SWAP, comparedSpec: beside });
 }
 
 /** The pair that is on the screen. */

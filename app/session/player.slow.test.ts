@@ -110,10 +110,10 @@ it('can step within one lane', () => {
 });
 
 it('follows a message to its delivery and back', () => {
-  const { sent, until } = spans.journeys[0]!;
-  expect(alongMessage(trace, spans.journeys, sent, 1)).toBe(until);
-  expect(alongMessage(trace, spans.journeys, until, -1)).toBe(sent);
-  expect(alongMessage(trace, spans.journeys, sent, -1)).toBeNull();
+  const { sent, until } = spans.messages[0]!;
+  expect(alongMessage(trace, spans.messages, sent, 1)).toBe(until);
+  expect(alongMessage(trace, spans.messages, until, -1)).toBe(sent);
+  expect(alongMessage(trace, spans.messages, sent, -1)).toBeNull();
 });
 
 function after(state: Player, ...changes: readonly PlayerChange[]): Player {

@@ -205,10 +205,12 @@ export function advance(millis: number, trace: TimedRun): PlayerChange {
   return (state) => {
     const { at: before, speed, view, pauseAt } = state;
     const pace = paceOf(trace, state.axis);
-    const length = view ? pace.shown(view.until) - pace.shown(view.from) : pace.shown(trace.ends);
+    const length = view
+      ? pace.toAxis(view.until) - pace.toAxis(view.from)
+      : pace.toAxis(trace.ends);
     const by = (millis * speed * length) / SCREENFUL;
     const end = pauseAt ?? trace.ends;
-    const at = Math.min(pace.at(pace.shown(before) + by), end);
+    const at = Math.min(pace.at(pace.toAxis(before) + by), end);
     return { at, stepped: null, playing: at < end, view: seen(state, at, trace) };
   };
 }

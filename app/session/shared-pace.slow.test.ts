@@ -18,8 +18,8 @@ describe.each(AXES)('the %s axis of two runs', (axis) => {
       fc.property(pairs, (pair) => {
         const [above, below] = PLACES.map((place) => sharedPace(pair, place, axis));
         const times = [...mergedOf(pair).data.at];
-        const along = times.map((at) => above!.shown(at));
-        expect(times.map((at) => below!.shown(at))).toEqual(along);
+        const along = times.map((at) => above!.toAxis(at));
+        expect(times.map((at) => below!.toAxis(at))).toEqual(along);
         expect(along).toEqual([...along].sort((a, b) => a - b));
         expect(above!.ends).toBe(Math.max(pair.upper.trace.ends, pair.lower.trace.ends));
       }),
@@ -51,7 +51,7 @@ describe.each(AXES)('the %s axis of two runs', (axis) => {
           const pace = sharedPace(pair, place, axis);
           const along = placesOn(pair, place, axis);
           const at = along[choice % along.length]!;
-          expect(pace.first(at)).toBe(along.findIndex((one) => one >= at));
+          expect(pace.firstEvent(at)).toBe(along.findIndex((one) => one >= at));
         }
       }),
       few,
@@ -87,5 +87,5 @@ const pairs: fc.Arbitrary<RunPair> = fc
 function placesOn(pair: RunPair, place: HalfName, axis: Axis): readonly number[] {
   const pace = sharedPace(pair, place, axis);
   const { trace }: OpenRun = pair[place];
-  return Array.from({ length: trace.length }, (_, event) => pace.place(event));
+  return Array.from({ length: trace.length }, (_, event) => pace.position(event));
 }

@@ -30,8 +30,8 @@ export function sharedPace(pair: Omit<RunPair, 'looked'>, place: HalfName, axis:
   const whole = paceOf(merged, axis);
   return {
     ...whole,
-    place: (event) => whole.place(numbers[event] ?? merged.length),
-    first: (shown) => before(numbers, whole.first(shown)),
+    position: (event) => whole.position(numbers[event] ?? merged.length),
+    firstEvent: (shown) => before(numbers, whole.firstEvent(shown)),
   };
 }
 

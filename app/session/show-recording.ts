@@ -24,10 +24,10 @@ export async function showRecording(file: File): Promise<Result<null>> {
       pending: null,
       problem: null,
       replay: null,
-      ghost: null,
+      previousRun: null,
       before: null,
       against: null,
-      beside: null,
+      comparedSpec: null,
       embed: false,
     });
   } catch (error) {

@@ -54,8 +54,8 @@ function playTo({ trace }: OpenRecording, event: number): (state: Player) => Par
     const open = { selected: null, causes: [], claim: null, order: 0, view } as const;
     if (still || until <= state.at) return { ...open, at: until, stepped: event, playing: false };
     const [from, to] = view ? [view.from, view.until] : [0, trace.ends];
-    const screen = pace.shown(to) - pace.shown(from);
-    const least = pace.at(pace.shown(until) - (screen * LONGEST * state.speed) / SCREENFUL);
+    const screen = pace.toAxis(to) - pace.toAxis(from);
+    const least = pace.at(pace.toAxis(until) - (screen * LONGEST * state.speed) / SCREENFUL);
     const at = Math.max(state.at, Math.floor(least));
     return { ...open, at, stepped: null, playing: true, pauseAt: until };
   };

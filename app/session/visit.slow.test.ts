@@ -32,8 +32,8 @@ vi.mock('./client.ts', () => ({
 }));
 
 const run = sampleRun({ seed: HIGHEST_SEED });
-const drop = dropAt(run.trace, run.spans.journeys[0]!.sent);
-const other = dropAt(run.trace, run.spans.journeys[1]!.sent);
+const drop = dropAt(run.trace, run.spans.messages[0]!.sent);
+const other = dropAt(run.trace, run.spans.messages[1]!.sent);
 
 beforeEach(() => {
   questions.length = 0;
@@ -92,25 +92,25 @@ it('keeps the previous run after an edit, until another run is requested', async
   };
   void intervene((before) => withIntervention(before, drop));
   await arrive(questions[0]!, shownOf([drop]));
-  expect(current.getState().ghost).toBe(run);
+  expect(current.getState().previousRun).toBe(run);
   const { before, run: now } = current.getState();
   expect(doneSentence(before!, now as OpenRun)).toMatch(/^Reset the connection at .*\. /);
   // An undo returns to the original run, which has no overlay.
   void undo();
   await arrive(questions[1]!, shownOf([]));
-  expect(current.getState().ghost).toBeNull();
+  expect(current.getState().previousRun).toBeNull();
   void redoLast();
   await arrive(questions[2]!, shownOf([drop]));
-  expect(current.getState().ghost).not.toBeNull();
+  expect(current.getState().previousRun).not.toBeNull();
   // Undoing a replaced edit leaves the list the same length.
   void intervene(() => [other]);
   await arrive(questions[3]!, shownOf([other]));
   void undo();
   await arrive(questions[4]!, shownOf([drop]));
-  expect(current.getState().ghost).toBeNull();
+  expect(current.getState().previousRun).toBeNull();
   void vary(({ seed }) => ({ seed }));
   await arrive(questions.at(-1)!, shownOf([]));
-  expect(current.getState()).toMatchObject({ ghost: null, before: null });
+  expect(current.getState()).toMatchObject({ previousRun: null, before: null });
 });
 
 it('cancels a seed search when another run is requested or the lab is left', async () => {

@@ -162,8 +162,8 @@ export async function vary(
   const spec = { ...wish.spec, ...change(wish.spec) };
   await request({ spec, history }, (shown) => {
     const run = openRun(shown);
-    current.setState(({ beside }) => ({
-      beside: beside && besideNext(run.spec, beside, left.spec),
+    current.setState(({ comparedSpec }) => ({
+      comparedSpec: comparedSpec && besideNext(run.spec, comparedSpec, left.spec),
     }));
     const place = current.getState().place === 'explore' ? 'explore' : 'lab';
     settle(run, arrive(run, player.getState(), left), place);
@@ -261,7 +261,7 @@ async function redo(
   await request({ spec: { ...wish.spec, interventions }, history }, (shown) => {
     const run = openRun(shown);
     settle(run, arriveAfterIntervention(run, player.getState(), left));
-    current.setState({ history, ghost: isBack ? null : left, before: left });
+    current.setState({ history, previousRun: isBack ? null : left, before: left });
     moved();
   });
 }
@@ -318,7 +318,7 @@ function settleLink(shown: ShownRun, link: Link, place: RunPlace): void {
     : arriveByLink(whole, link.view, wantsNoMotion() || place === 'explore');
   const run = asked?.run ?? whole;
   const replay = compareReplay(link, run.fingerprint);
-  current.setState({ beside: link.view.against ? otherIn(link.view.against) : null });
+  current.setState({ comparedSpec: link.view.against ? otherIn(link.view.against) : null });
   settle(run, arrived, place);
   current.setState({
     replay: replay.same === null ? null : replay,
@@ -342,7 +342,7 @@ function settle(run: OpenRun, arrived: Player, place: RunPlace = 'lab'): void {
     problem: null,
     replay: null,
     notices: noticesOf(run),
-    ghost: null,
+    previousRun: null,
     before: null,
     asking: null,
   });
@@ -371,9 +371,9 @@ function noticesOf({ lesson, verdicts, notApplied }: OpenRun): readonly string[]
 function problemOf(sentence: string, hash: string): PageProblem {
   const lesson = nearestLesson(hash);
   const gallery = { title: 'See all lessons', href: '#/' };
-  if (!lesson) return { sentence, ways: [gallery] };
+  if (!lesson) return { sentence, links: [gallery] };
   const nearby = { title: `Open “${lesson.title}”`, href: `#/${lesson.id}` };
-  return { sentence, ways: [nearby, gallery] };
+  return { sentence, links: [nearby, gallery] };
 }
 
 /** Returns the lesson whose id is closest to an invalid URL. */

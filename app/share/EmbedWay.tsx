@@ -34,7 +34,7 @@ export function EmbedWay({ run }: { readonly run: OpenRun }) {
   const [size, setSize] = useState<Size>('medium');
   const [theme, setTheme] = useState<keyof typeof THEME_WORDS>('auto');
   const [start, setStart] = useState<keyof typeof START_WORDS>('here');
-  const paired = useStore(current, ({ beside }) => beside !== null);
+  const paired = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   // A filling frame is previewed at medium size. A question needs the height of two diagrams.
   const isHigh = paired || start === 'asking';
   const measures = measuresOf(SIZES[size === 'fill' ? 'medium' : size], isHigh);

@@ -25,21 +25,21 @@ interface LookProps {
 
 interface Way {
   readonly title: string;
-  readonly way: ReactNode;
+  readonly content: ReactNode;
 }
 
 /** An imported recording has no link or embed, because only its file can restore it. */
 function waysOf(run: OpenRecording): readonly Way[] {
   const looks = [
-    { title: 'Image', way: <PictureWay run={run} /> },
-    { title: 'Transcript', way: <TranscriptWay run={run} /> },
+    { title: 'Image', content: <PictureWay run={run} /> },
+    { title: 'Transcript', content: <TranscriptWay run={run} /> },
   ];
-  if (!hasRecipe(run)) return [{ title: 'File', way: <RecordingFile run={run} /> }, ...looks];
+  if (!hasRecipe(run)) return [{ title: 'File', content: <RecordingFile run={run} /> }, ...looks];
   return [
-    { title: 'Link', way: <LinkWay run={run} /> },
-    { title: 'Embed', way: <EmbedWay run={run} /> },
+    { title: 'Link', content: <LinkWay run={run} /> },
+    { title: 'Embed', content: <EmbedWay run={run} /> },
     ...looks,
-    { title: 'File', way: <FileWay run={run} /> },
+    { title: 'File', content: <FileWay run={run} /> },
   ];
 }
 
@@ -54,9 +54,9 @@ export default function Ways({ run }: LookProps) {
           </Tabs.Trigger>
         ))}
       </Tabs.List>
-      {ways.map(({ title, way }) => (
+      {ways.map(({ title, content }) => (
         <Tabs.Content key={title} value={title} className={styles['way'] ?? ''} tabIndex={-1}>
-          {way}
+          {content}
         </Tabs.Content>
       ))}
     </Tabs.Root>

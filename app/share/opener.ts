@@ -16,7 +16,7 @@ export async function openWhatItIs(given: File): Promise<void> {
   const opened = await (await openerOf(file))(file);
   if (opened.ok) return;
   const gallery = { title: 'See all lessons', href: '#/' };
-  current.setState(meetProblem({ sentence: opened.error, ways: [gallery] }));
+  current.setState(meetProblem({ sentence: opened.error, links: [gallery] }));
 }
 
 /** Converts UTF-16, which some programs write, to the UTF-8 that the parsers expect. */

@@ -60,7 +60,7 @@ export function pictureOf(
   const legend = choice.legend ? placeLegend(legendOf(scene), WIDTH - 2 * EDGE) : [];
   const head = choice.title ? HEAD : 0;
   const foot = legend.length > 0 ? legendHeight(legend) + EDGE : 0;
-  const { height } = scene.sheet;
+  const { height } = scene.plot;
   const whole = { left: 0, right: WIDTH, top: 0, bottom: head + height + foot };
   return {
     width: WIDTH,
@@ -105,7 +105,7 @@ function gutterFor({ trace: { nodes } }: OpenRecording): number {
 }
 
 function paintNames(brush: Brush, scene: Scene, { ink }: Palette): void {
-  const room = Math.floor((scene.sheet.plot.left - 22) / NAME);
+  const room = Math.floor((scene.plot.area.left - 22) / NAME);
   for (const { name, y } of scene.lanes) {
     const shown = name.length <= room ? name : `${name.slice(0, Math.max(1, room - 1))}…`;
     writeAt(brush, { x: EDGE, y, text: shown, font: NAME_FONT }, ink);

@@ -6,7 +6,7 @@ import type { LegendItem } from '../timeline/legend.ts';
 import { toneColor, type Palette } from '../canvas/palette.ts';
 import { widthOf } from '../canvas/room.ts';
 
-type Item = Pick<LegendItem, 'kind' | 'words' | 'tone'>;
+type Item = Pick<LegendItem, 'kind' | 'label' | 'tone'>;
 
 export interface PlacedItem extends Item {
   readonly x: number;
@@ -20,7 +20,7 @@ const LINE = 20;
 export function placeLegend(items: readonly Item[], width: number): readonly PlacedItem[] {
   let [x, y] = [0, 0];
   return items.map((item) => {
-    const needed = SWATCH.width + 6 + widthOf(item.words, 'words') + 18;
+    const needed = SWATCH.width + 6 + widthOf(item.label, 'words') + 18;
     if (x > 0 && x + needed > width) [x, y] = [0, y + LINE];
     const placed = { ...item, x, y };
     x += needed;
@@ -35,7 +35,7 @@ export function legendHeight(placed: readonly PlacedItem[]): number {
 
 /** Paints relative to the brush's origin. */
 export function paintLegend(brush: Brush, placed: readonly PlacedItem[], palette: Palette): void {
-  for (const { x, y, kind, words, tone } of placed) {
+  for (const { x, y, kind, label: words, tone } of placed) {
     brush.save();
     brush.translate(x, y);
     const color = tone ? toneColor(tone, palette) : palette[COLORS[kind] ?? 'ink'];

@@ -13,16 +13,16 @@ export interface Attempts {
   /** Lane of the requester, or else of the first event. */
   readonly lane: number;
   /** Number of sends. 0 if a server started the work by itself. */
-  readonly asked: number;
+  readonly sent: number;
   /** Number of network duplicates of the request. */
-  readonly doubled: number;
+  readonly duplicated: number;
   /** Number of executions, or null if the servers do not report them. */
   readonly executed: number | null;
   /** Number of servers that executed the request. Each replica executes a committed request. */
   readonly servers: number;
   readonly recalled: number;
   /** Number of replies that arrived. */
-  readonly answered: number;
+  readonly replies: number;
 }
 
 /** @param events all events of one request, in order. Returns null if none of them is a send. */
@@ -45,33 +45,33 @@ export function attemptsIn(trace: Trace, events: readonly number[]): Attempts | 
   return {
     request,
     lane,
-    doubled: events.filter((event) => {
+    duplicated: events.filter((event) => {
       return trace.kind(event) === 'duplicate' && trace.peerLane(event) === lane;
     }).length,
-    asked: own.filter((event) => trace.kind(event) === 'send').length,
+    sent: own.filter((event) => trace.kind(event) === 'send').length,
     executed: isTold ? [...done.values()].reduce((sum, one) => sum + one, 0) : null,
     servers: done.size,
     recalled: told.filter(({ kind }) => kind === 'recalled').length,
-    answered: own.filter((event) => trace.kind(event) === 'deliver').length,
+    replies: own.filter((event) => trace.kind(event) === 'deliver').length,
   };
 }
 
 /** Returns the short form: "sent 3×, executed 2×, replied 1×". */
-export function attemptsInShort({ asked, executed, answered }: Attempts): string {
+export function attemptsInShort({ sent, executed, replies }: Attempts): string {
   const done = executed === null ? [] : [`executed ${executed}×`];
-  if (asked === 0) return done.join();
-  return [`sent ${asked}×`, ...done, `replied ${answered}×`].join(', ');
+  if (sent === 0) return done.join();
+  return [`sent ${sent}×`, ...done, `replied ${replies}×`].join(', ');
 }
 
 /** "C#1: sent 3 times, executed twice, replied to once" */
 export function attemptWords(attempts: Attempts): string {
-  const { request, asked, doubled, recalled, answered } = attempts;
+  const { request, sent, duplicated, recalled, replies } = attempts;
   const said = [
-    asked === 0 ? '' : timesWords('sent', asked),
-    doubled === 0 ? '' : `duplicated ${times(doubled)} in flight`,
+    sent === 0 ? '' : timesWords('sent', sent),
+    duplicated === 0 ? '' : `duplicated ${times(duplicated)} in flight`,
     doneWords(attempts),
     recalled === 0 ? '' : `served from cache ${times(recalled)}`,
-    asked === 0 ? '' : timesWords('replied to', answered),
+    sent === 0 ? '' : timesWords('replied to', replies),
   ];
   return `${request}: ${said.filter((words) => words !== '').join(', ')}`;
 }

@@ -9,12 +9,12 @@ const survey = surveyOf(trace, spans);
 describe('background traffic', () => {
   it('is every message of a type that the lesson does not list', () => {
     const background = backgroundOf(survey, { messages: ['AppendEntries'] });
-    const types = spans.journeys.flatMap(({ sent }, journey) =>
-      background?.journeys[journey] === 1 ? trace.type(sent) : [],
+    const types = spans.messages.flatMap(({ sent }, journey) =>
+      background?.messages[journey] === 1 ? trace.type(sent) : [],
     );
     expect(new Set(types)).toContain('AppendEntriesReply');
     expect(types).not.toContain('AppendEntries');
-    expect(types.length).toBeLessThan(spans.journeys.length);
+    expect(types.length).toBeLessThan(spans.messages.length);
   });
 
   it('is absent if the lesson lists no types, or none that the run has', () => {
@@ -25,11 +25,11 @@ describe('background traffic', () => {
 
   it('keeps the listed messages that are not idle', () => {
     const background = backgroundOf(survey, { messages: ['AppendEntries'] });
-    const told = background?.telling.longest({ from: 0, until: trace.ends }, 10_000) ?? [];
+    const told = background?.significant.longest({ from: 0, until: trace.ends }, 10_000) ?? [];
     expect(told.length).toBeGreaterThan(0);
     for (const journey of told) {
-      expect(trace.type(spans.journeys[journey]!.sent)).toBe('AppendEntries');
-      expect(survey.idle.journeys[journey]).toBe(0);
+      expect(trace.type(spans.messages[journey]!.sent)).toBe('AppendEntries');
+      expect(survey.idle.messages[journey]).toBe(0);
     }
   });
 });

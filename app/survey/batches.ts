@@ -58,7 +58,7 @@ const arrivals = new WeakMap<Spans, ReadonlyMap<string, readonly number[]>>();
 function arrivalsOf({ trace, spans }: Told): ReadonlyMap<string, readonly number[]> {
   return once(arrivals, spans, () => {
     const found = new Map<string, number[]>();
-    for (const { until, fate } of spans.journeys) {
+    for (const { until, fate } of spans.messages) {
       if (fate !== 'delivered') continue;
       const id = fieldsOf(fieldsOf(trace.event(until).data)['body'] ?? null)['message_id'];
       if (typeof id !== 'string') continue;

@@ -11,8 +11,8 @@ import type { Survey } from './survey.ts';
 import { waitsOf, type Wait } from './waits.ts';
 
 export interface Doings {
-  readonly works: readonly Work[];
-  readonly workIntervals: Intervals;
+  readonly busy: readonly Work[];
+  readonly busyIntervals: Intervals;
   readonly blocks: readonly Block[];
   readonly blockIntervals: Intervals;
   readonly waits: readonly Wait[];
@@ -47,7 +47,7 @@ export function doingsOf(survey: Survey): Doings {
 }
 
 function doingsIn({ trace, spans }: Survey): Doings {
-  const of = (kind: Stretch['kind']) => spans.stretches.filter((one) => one.kind === kind);
+  const of = (kind: Stretch['kind']) => spans.intervals.filter((one) => one.kind === kind);
   const works = of('busy').map((one) => ({ ...timesOf(trace, one), type: trace.type(one.from) }));
   const names = trace.data.guide?.words?.states ?? {};
   const blocks = of('blocked').map((one) => {
@@ -57,10 +57,10 @@ function doingsIn({ trace, spans }: Survey): Doings {
   });
   const waits = waitsOf(trace, spans);
   return {
-    works,
+    busy: works,
     blocks,
     waits,
-    workIntervals: over(works),
+    busyIntervals: over(works),
     blockIntervals: over(blocks),
     waitIntervals: over(waits),
   };

@@ -67,7 +67,7 @@ function shownFor(trace: Trace, step: number): number {
   return event < 0 ? step : event;
 }
 
-function found({ trace, stays: doing }: Survey, holds: readonly HeldValue[]): Held {
+function found({ trace, states: doing }: Survey, holds: readonly HeldValue[]): Held {
   const changes = holds.flatMap((place, order) => changesOf(trace.data, place, order));
   const stays = trace.nodes.flatMap((node, lane): Stretch[] => {
     const own = changes.filter((change) => change.lane === lane);
@@ -84,8 +84,8 @@ function found({ trace, stays: doing }: Survey, holds: readonly HeldValue[]): He
   }
   const termed = new Set(doing.filter(({ term }) => term !== null).map(({ lane }) => lane));
   const end = (event: number): number => (event < 0 ? trace.ends : trace.at(event));
-  const timed = stays.map(({ left, ...stay }): HeldStay => {
-    const [from, until] = [trace.at(stay.step), end(left)];
+  const timed = stays.map(({ endStep, ...stay }): HeldStay => {
+    const [from, until] = [trace.at(stay.step), end(endStep)];
     return {
       ...stay,
       from,
@@ -129,7 +129,7 @@ function changesOf(data: Survey['trace']['data'], place: HeldValue, order: numbe
 
 interface Stretch extends Pick<HeldStay, 'lane' | 'strand' | 'step' | 'text' | 'brief'> {
   /** The step that replaced the value, or -1. */
-  readonly left: number;
+  readonly endStep: number;
 }
 
 /** Combines the values of one lane, and starts a new interval whenever one of them changes. */
@@ -151,7 +151,7 @@ function stretchesOf(changes: readonly Change[]): Stretch[] {
     // With several values, the short form keeps the name to tell them apart.
     const changed = said.find((one) => one.step === step)?.text ?? '';
     const brief = said.length === 1 ? (said[0]?.value ?? '') : changed;
-    stretches.push({ lane, strand: null, step, left, text, brief });
+    stretches.push({ lane, strand: null, step, endStep: left, text, brief });
   });
   return stretches;
 }

@@ -40,7 +40,7 @@ it('does not mark a repeated message as idle if it changes state', () => {
     ['S1', 'S2'],
     states.flatMap((state, n) => beat(10 * n, 3 * n, state)),
   );
-  expect([...idleIn(trace, spansOf(trace)).journeys]).toEqual([0, 1, 0, 1]);
+  expect([...idleIn(trace, spansOf(trace)).messages]).toEqual([0, 1, 0, 1]);
 });
 
 it("marks the guide's transport messages as idle, but never a request", () => {
@@ -55,8 +55,8 @@ it("marks the guide's transport messages as idle, but never a request", () => {
 
 function typesIn(trace: Trace) {
   const spans = spansOf(trace);
-  const { journeys } = idleIn(trace, spans);
+  const { messages } = idleIn(trace, spans);
   const types = (wanted: number): string[] =>
-    spans.journeys.filter((_one, i) => journeys[i] === wanted).map(({ sent }) => trace.type(sent));
+    spans.messages.filter((_one, i) => messages[i] === wanted).map(({ sent }) => trace.type(sent));
   return { idle: types(1), telling: types(0) };
 }

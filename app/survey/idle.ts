@@ -17,7 +17,7 @@ export interface Idle {
   /** For each event, 1 if it is a send, a delivery or a timer that had no effect. */
   readonly events: Uint8Array;
   /** For each message span, 1 if it had no effect. */
-  readonly journeys: Uint8Array;
+  readonly messages: Uint8Array;
 }
 
 /** Event kinds that are significant even if no state changes. */
@@ -38,14 +38,14 @@ const TRAVELS = flagsOf('send', 'deliver', 'lose', 'duplicate', 'delay', 'timerF
 const TAKES = flagsOf('step', 'take');
 const FIRED = EVENT_KINDS.indexOf('timerFired');
 
-export function idleIn(trace: Trace, { journeys }: Spans): Idle {
+export function idleIn(trace: Trace, { messages }: Spans): Idle {
   const { length } = trace;
   const { kind, cause, states } = trace.data;
-  const repeats = repeatsOf(trace, journeys);
+  const repeats = repeatsOf(trace, messages);
   const matters = new Uint8Array(length);
   const taken = new Uint8Array(length);
   for (const step of states.step) matters[step] = 1;
-  journeys.forEach(({ sent }, number) => {
+  messages.forEach(({ sent }, number) => {
     if (repeats[number] === 0) matters[sent] = 1;
   });
   // Iterates backwards, so that an event's effects are classified before the event.
@@ -60,19 +60,19 @@ export function idleIn(trace: Trace, { journeys }: Spans): Idle {
     return what === FIRED && taken[event] === 1 && matters[event] === 0 ? 1 : 0;
   });
   const idle = repeats.map((_again, number) => {
-    const { sent = 0, until = -1, fate = 'lost' } = journeys[number] ?? {};
+    const { sent = 0, until = -1, fate = 'lost' } = messages[number] ?? {};
     if (matters[sent] === 1 || (fate === 'delivered' && taken[until] === 0)) return 0;
     events[sent] = 1;
     if (fate === 'delivered') events[until] = 1;
     return 1;
   });
   const isTransport = transportIn(trace);
-  const polls = pollsIn(trace, journeys, trace.data.guide?.polls ?? []);
+  const polls = pollsIn(trace, messages, trace.data.guide?.polls ?? []);
   for (const event of polls.events) events[event] = 1;
   for (const journey of polls.journeys) idle[journey] = 1;
   return {
     events: events.map((one, event) => one | isTransport(event)),
-    journeys: idle.map((one, number) => one | isTransport(journeys[number]?.sent ?? 0)),
+    messages: idle.map((one, number) => one | isTransport(messages[number]?.sent ?? 0)),
   };
 }
 

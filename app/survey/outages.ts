@@ -30,16 +30,16 @@ export interface FaultSpan {
 /** Overlapping faults get separate rows. The last row takes any overflow. */
 const MOST_ROWS = 3;
 
-export function outagesOf(trace: Trace, { stretches }: Spans): Outage[] {
-  return stretches.flatMap(({ kind, lane, from, until }) => {
+export function outagesOf(trace: Trace, { intervals }: Spans): Outage[] {
+  return intervals.flatMap(({ kind, lane, from, until }) => {
     if (kind !== 'down' && kind !== 'paused') return [];
     return [{ kind, lane, from: trace.at(from), until: endOf(trace, until) }];
   });
 }
 
-export function faultSpansOf(trace: Trace, { stretches }: Spans): FaultSpan[] {
+export function faultSpansOf(trace: Trace, { intervals }: Spans): FaultSpan[] {
   const spans = [
-    ...stretches.flatMap((one) => (one.kind === 'clogged' ? [clogOf(trace, one)] : [])),
+    ...intervals.flatMap((one) => (one.kind === 'clogged' ? [clogOf(trace, one)] : [])),
     ...lastingOf(trace),
   ];
   spans.sort((a, b) => a.event - b.event);

@@ -8,8 +8,8 @@ const TIMERS = ['poll', 'poll2'];
 it('marks a poll as idle until its reply changes', () => {
   const run = sampleRun({ scenario: 'queries/lock-too-late', variant: 'queued', seed: 2 });
   const { trace, spans } = run;
-  const { journeys } = pollsIn(trace, spans.journeys, TIMERS);
-  const answers = spans.journeys.flatMap(({ sent }, place) => {
+  const { journeys } = pollsIn(trace, spans.messages, TIMERS);
+  const answers = spans.messages.flatMap(({ sent }, place) => {
     const { node, data } = trace.event(sent);
     const { value } = data as { readonly value?: unknown };
     if (node !== 'Redis' || typeof value !== 'string') return [];
@@ -22,5 +22,5 @@ it('marks a poll as idle until its reply changes', () => {
 
 it('finds nothing if the guide lists no polling timers', () => {
   const { trace, spans } = sampleRun({ scenario: 'queries/pool-deadlock', variant: 'any-order' });
-  expect(pollsIn(trace, spans.journeys, []).journeys.size).toBe(0);
+  expect(pollsIn(trace, spans.messages, []).journeys.size).toBe(0);
 });

@@ -19,7 +19,7 @@ interface Question {
   readonly journey: number;
   /** The timer event that caused the request, or -1 if the program sent it by itself. */
   readonly timer: number;
-  readonly says: string;
+  readonly key: string;
 }
 
 /** @param timers names of the polling timers, from the trace's guide */
@@ -39,11 +39,11 @@ export function pollsIn(
     const question = asked.get(request);
     if (!question) {
       const says = `${node} ${peer} ${text}`;
-      asked.set(request, { journey, timer: timerBefore(trace, sent, timers), says });
+      asked.set(request, { journey, timer: timerBefore(trace, sent, timers), key: says });
       return;
     }
-    const isOld = answers.get(question.says) === text;
-    answers.set(question.says, text);
+    const isOld = answers.get(question.key) === text;
+    answers.set(question.key, text);
     if (!isOld || question.timer < 0) return;
     events.add(question.timer);
     for (const one of [question.journey, journey]) {

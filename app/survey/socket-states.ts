@@ -8,7 +8,7 @@ import { socketsOf, type Socket } from './sockets.ts';
 /** The steps that changed a lane's sockets, and the label after each step. */
 interface Course {
   readonly steps: number[];
-  readonly words: string[];
+  readonly labels: string[];
 }
 
 const known = new WeakMap<Trace, readonly Course[]>();
@@ -16,21 +16,21 @@ const known = new WeakMap<Trace, readonly Course[]>();
 /** @param until the last event to include. The label is '' if the lane has no socket then. */
 export function socketWords(trace: Trace, lane: number, until: number): string {
   const course = once(known, trace, () => coursesOf(trace))[lane];
-  return course?.words[countUpTo(course.steps, until) - 1] ?? '';
+  return course?.labels[countUpTo(course.steps, until) - 1] ?? '';
 }
 
 function coursesOf(trace: Trace): readonly Course[] {
   const sockets = new Map(socketsOf(trace).map((one) => [`${one.lane} ${one.part}`, one]));
   if (sockets.size === 0) return [];
   const states = trace.nodes.map(() => new Map<Socket, string>());
-  const courses = trace.nodes.map((): Course => ({ steps: [], words: [] }));
+  const courses = trace.nodes.map((): Course => ({ steps: [], labels: [] }));
   for (const { step, lane, part, value } of chartChanges(trace.data)) {
     const socket = sockets.get(`${lane} ${part}`);
     const now = states[lane];
     if (!socket || !now) continue;
     now.set(socket, typeof value === 'string' ? value : '');
     courses[lane]?.steps.push(step);
-    courses[lane]?.words.push(wordsOf(now));
+    courses[lane]?.labels.push(wordsOf(now));
   }
   return courses;
 }

@@ -23,22 +23,22 @@ export interface Survey {
   /** Ordered by lane, then by strand. */
   readonly tracks: readonly Track[];
   /** For each location in the trace, the index of its track, or -1 for the network. */
-  readonly trackOf: Int16Array;
-  readonly journeys: Intervals;
+  readonly trackByPlace: Int16Array;
+  readonly messages: Intervals;
   /** The message spans that are not idle. */
-  readonly telling: Intervals;
+  readonly significant: Intervals;
   readonly idle: Idle;
   /** For each message span, 1 if it is a reply. */
   readonly replies: Uint8Array;
   /** For each event, the index of the message span that it starts or ends, or -1. */
-  readonly journeyOf: Int32Array;
+  readonly spanByEvent: Int32Array;
   /** For each message span, 1 if it is between servers in a run that also has clients. */
   readonly quiet: Uint8Array;
   readonly operations: Intervals;
   /** For each operation, the row of its bar above the lane. */
   readonly rows: Uint8Array;
-  readonly stays: readonly Stay[];
-  readonly stayIntervals: Intervals;
+  readonly states: readonly Stay[];
+  readonly stateIntervals: Intervals;
   /** Intervals in which processes were down or paused. */
   readonly outages: readonly Outage[];
   /** Network-wide faults. */
@@ -73,7 +73,7 @@ export function surveyOf(trace: Trace, spans: Spans): Survey {
 
 /** Returns the span of the message or copy that an event sent, delayed, lost or delivered. */
 export function journeyAt(trace: Trace, spans: Spans, event: number): Journey | null {
-  return spans.journeys[surveyOf(trace, spans).journeyOf[event] ?? -1] ?? null;
+  return spans.messages[surveyOf(trace, spans).spanByEvent[event] ?? -1] ?? null;
 }
 
 function surveyed(trace: Trace, spans: Spans): Survey {
@@ -82,7 +82,7 @@ function surveyed(trace: Trace, spans: Spans): Survey {
   const end = (event: number): number => (event < 0 ? trace.ends : trace.at(event));
   const found = tracksOf(trace);
   const journeys = over(
-    spans.journeys,
+    spans.messages,
     ({ sent }) => trace.at(sent),
     ({ until }) => end(until),
   );
@@ -91,21 +91,21 @@ function surveyed(trace: Trace, spans: Spans): Survey {
     trace,
     spans,
     tracks: withBars(trace, found, spans.operations, rows),
-    trackOf: found.trackOf,
-    journeys,
+    trackByPlace: found.trackByPlace,
+    messages: journeys,
     idle,
-    telling: subsetOf(journeys, (number) => idle.journeys[number] === 0),
+    significant: subsetOf(journeys, (number) => idle.messages[number] === 0),
     replies: repliesOf(trace, spans),
     quiet: quietOf(trace, spans),
-    journeyOf: journeyOf(trace, spans),
+    spanByEvent: journeyOf(trace, spans),
     operations: over(
       spans.operations,
       ({ begun }) => trace.at(begun),
       ({ ended }) => end(ended),
     ),
     rows,
-    stays,
-    stayIntervals: over(
+    states: stays,
+    stateIntervals: over(
       stays,
       ({ from }) => from,
       ({ until }) => until,
@@ -123,7 +123,7 @@ function over<T>(
   return intervalsOf(Float64Array.from(things, from), Float64Array.from(things, until));
 }
 
-type Tracks = Pick<Survey, 'tracks' | 'trackOf'>;
+type Tracks = Pick<Survey, 'tracks' | 'trackByPlace'>;
 
 function tracksOf({ nodes, data, length }: Trace): Tracks {
   const strands = nodes.flatMap((node, lane) => {
@@ -143,7 +143,7 @@ function tracksOf({ nodes, data, length }: Trace): Tracks {
   const tracks = strands.map((one, track) => {
     return { ...one, events: marked[track] ?? new Uint32Array(), bars: 0 };
   });
-  return { tracks, trackOf };
+  return { tracks, trackByPlace: trackOf };
 }
 
 /** Returns each track's marked events. Counts them first, so that no array has to grow. */
@@ -174,13 +174,13 @@ function markedIn(
 
 function withBars(
   { data }: Trace,
-  { tracks, trackOf }: Tracks,
+  { tracks, trackByPlace }: Tracks,
   operations: readonly Operation[],
   rows: Uint8Array,
 ): Track[] {
   const bars = new Uint8Array(tracks.length);
   operations.forEach(({ begun }, number) => {
-    const track = trackOf[data.place[begun] ?? 0] ?? -1;
+    const track = trackByPlace[data.place[begun] ?? 0] ?? -1;
     if (track >= 0) bars[track] = Math.max(bars[track] ?? 0, (rows[number] ?? 0) + 1);
   });
   return tracks.map((track, number) => ({ ...track, bars: bars[number] ?? 0 }));
@@ -203,9 +203,9 @@ function rowsOf(operations: readonly Operation[]): Uint8Array {
 }
 
 /** The send of a duplicated message maps to the original and not to a copy. */
-function journeyOf(trace: Trace, { journeys }: Spans): Int32Array {
+function journeyOf(trace: Trace, { messages }: Spans): Int32Array {
   const found = new Int32Array(trace.length).fill(-1);
-  journeys.forEach(({ from, until, delays }, number) => {
+  messages.forEach(({ from, until, delays }, number) => {
     found[from] = number;
     if (until >= 0) found[until] = number;
     for (const event of delays) found[event] = number;
@@ -214,22 +214,22 @@ function journeyOf(trace: Trace, { journeys }: Spans): Int32Array {
 }
 
 /** Flags messages within one group of nodes, if the run has more than one group. */
-function quietOf({ nodes, lane, peerLane }: Trace, { journeys }: Spans): Uint8Array {
+function quietOf({ nodes, lane, peerLane }: Trace, { messages }: Spans): Uint8Array {
   const groups = nodes.map(({ group }) => group);
   const some = new Set(groups).size > 1;
   const quiet = ({ sent }: Journey): boolean => groups[lane(sent)] === groups[peerLane(sent)];
-  return byJourney(journeys, (journey) => some && quiet(journey));
+  return byJourney(messages, (journey) => some && quiet(journey));
 }
 
 /** Matches message types that are named as replies. */
 const REPLY = /(?:^r|R)eply$/;
 
 /** The first sender of a request id is the requester. A message back with that id is a reply. */
-function repliesOf(trace: Trace, { journeys }: Spans): Uint8Array {
+function repliesOf(trace: Trace, { messages }: Spans): Uint8Array {
   const { types, type } = trace.data;
   const named = types.map((name) => REPLY.test(name));
   const askers = new Map<number, number>();
-  return byJourney(journeys, ({ sent }) => {
+  return byJourney(messages, ({ sent }) => {
     if (named[type[sent] ?? 0]) return true;
     const request = trace.requestNumber(sent);
     if (request === 0) return false;

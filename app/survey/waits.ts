@@ -25,7 +25,7 @@ export interface Wait {
   readonly slot: number;
 }
 
-export function waitsOf(trace: Trace, { stretches }: Spans): Wait[] {
+export function waitsOf(trace: Trace, { intervals }: Spans): Wait[] {
   const inboxes = new Inboxes(trace);
   const waits: Wait[] = [];
   const over = (wait: Waiting, until: number): void => {
@@ -42,7 +42,7 @@ export function waitsOf(trace: Trace, { stretches }: Spans): Wait[] {
     }
   }
   // If an unblocked thread never takes a message, it was for an instance that no longer exists.
-  const held = stretches.filter(({ kind, until }) => until < 0 && HOLDS.has(kind));
+  const held = intervals.filter(({ kind, until }) => until < 0 && HOLDS.has(kind));
   for (const lane of new Set(held.map((stretch) => stretch.lane))) {
     for (const wait of inboxes.empty(lane)) over(wait, trace.ends);
   }

@@ -18,7 +18,7 @@ import styles from './teach.module.css';
 export function Answers({ packed }: { readonly packed: string }) {
   const read = useMemo(() => readAnswersInLink(packed), [packed]);
   const [isRestored, setIsRestored] = useState(false);
-  if (!read.ok) return <Courses trouble={read.error} />;
+  if (!read.ok) return <Courses error={read.error} />;
   const { name, answers } = read.value.handed;
   return (
     <>

@@ -141,7 +141,7 @@ function StepOf({ pack, step, isNext, isNamed, isDone }: StepProps) {
         {way && (
           <h3>
             {way.href === null ? way.title : <a href={way.href}>{way.title}</a>}
-            {way.instead !== '' && <small>{way.instead}</small>}
+            {way.note !== '' && <small>{way.note}</small>}
           </h3>
         )}
         {'question' in step && <OwnQuestion pack={pack} question={step} />}

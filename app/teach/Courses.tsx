@@ -14,14 +14,14 @@ import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
 export interface CoursesProps {
-  readonly trouble: string | null;
+  readonly error: string | null;
 }
 
-export function Courses({ trouble }: CoursesProps) {
+export function Courses({ error }: CoursesProps) {
   const { opened } = useStore(packs);
   return (
     <>
-      {trouble !== null && <Trouble sentence={trouble} />}
+      {error !== null && <Trouble sentence={error} />}
       <PacksNotice />
       <MissingCourse />
       <h1>Courses</h1>

@@ -71,7 +71,7 @@ export function Maker() {
       {draft.rows.length === 0 && (
         <p className={styles['soft']}>None yet. Add the first one below.</p>
       )}
-      <Rows rows={draft.rows} say={say} />
+      <Rows rows={draft.rows} announce={say} />
       <AddStep />
       <HandOut draft={draft} />
     </>

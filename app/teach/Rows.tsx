@@ -11,7 +11,7 @@ import styles from './teach.module.css';
 export interface RowsProps {
   readonly rows: readonly Row[];
   /** Announces a message to screen readers. */
-  say(sentence: string): void;
+  announce(sentence: string): void;
 }
 
 type By = 'up' | 'down';
@@ -22,7 +22,7 @@ interface Drag {
   readonly over: number;
 }
 
-export function Rows({ rows, say }: RowsProps) {
+export function Rows({ rows, announce }: RowsProps) {
   const list = useRef<HTMLOListElement>(null);
   const [drag, setDrag] = useState<Drag | null>(null);
   const held = useRef<readonly [key: number, by: By] | null>(null);
@@ -36,7 +36,7 @@ export function Rows({ rows, say }: RowsProps) {
     if (to < 0 || to >= rows.length) return;
     held.current = [key, by];
     change((draft) => moved(draft, key, to));
-    say(`${titleOf(step)} is now step ${to + 1} of ${rows.length}.`);
+    announce(`${titleOf(step)} is now step ${to + 1} of ${rows.length}.`);
   };
   const drop = () => {
     const row = rows.find(({ key }) => key === drag?.key);

@@ -55,9 +55,7 @@ function Asked({ query }: TeachProps) {
   if (pack) return <CourseView key={pack.id} pack={pack} step={Number(fields.get('step')) - 1} />;
   return (
     <Courses
-      trouble={
-        id === null ? null : 'That course is not on this device. Open its file or link again.'
-      }
+      error={id === null ? null : 'That course is not on this device. Open its file or link again.'}
     />
   );
 }
@@ -80,11 +78,7 @@ function Opening({ query }: TeachProps) {
       isWanted = false;
     };
   }, [query]);
-  return trouble === null ? (
-    <p role="status">Opening the course …</p>
-  ) : (
-    <Courses trouble={trouble} />
-  );
+  return trouble === null ? <p role="status">Opening the course …</p> : <Courses error={trouble} />;
 }
 
 async function packIn(query: string): Promise<Result<ReadPack>> {

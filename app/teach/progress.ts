@@ -17,7 +17,7 @@ export interface Way {
   /** Null if this version of Lightcone does not have the target. */
   readonly href: string | null;
   /** Short note to show if there is no link. */
-  readonly instead: string;
+  readonly note: string;
   /** The lesson's question. */
   readonly question: string;
 }
@@ -27,18 +27,18 @@ export function wayOf(step: Step): Way | null {
     const card = CHALLENGES.find(({ id }) => id === step.challenge);
     const plain = { title: card?.title ?? step.challenge, question: '' };
     return card
-      ? { ...plain, href: linkOfChallenge(step), instead: '' }
-      : { ...plain, href: null, instead: 'not in this version of Lightcone' };
+      ? { ...plain, href: linkOfChallenge(step), note: '' }
+      : { ...plain, href: null, note: 'not in this version of Lightcone' };
   }
   if (!('lesson' in step)) return null;
   const card = CARDS.find(({ id }) => id === step.lesson);
   if (card) {
-    return { title: card.title, href: linkOfStep(step), instead: '', question: card.question };
+    return { title: card.title, href: linkOfStep(step), note: '', question: card.question };
   }
   return {
     title: step.lesson,
     href: null,
-    instead: 'not in this version of Lightcone',
+    note: 'not in this version of Lightcone',
     question: '',
   };
 }

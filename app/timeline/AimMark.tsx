@@ -15,7 +15,7 @@ export interface AimMarkProps {
 export function AimMark({ scene, pointer, aim, playhead }: AimMarkProps) {
   const target = pointer && targetAt(scene, pointer, aim, playhead);
   if (!pointer || !target) return null;
-  const { width, height } = scene.sheet;
+  const { width, height } = scene.plot;
   return (
     <svg className={styles['aim']} width={width} height={height} aria-hidden="true">
       {target.on === 'event' ? (
@@ -41,11 +41,11 @@ interface StretchProps {
 
 /** Highlights a lane, or the gap between two lanes, from the target time onwards. */
 function Stretch({ scene, target }: StretchProps) {
-  const { sheet } = scene;
-  const { plot } = sheet;
+  const { plot } = scene;
+  const { area } = plot;
   const rows = lanesFromTop(scene);
   const yOf = (lane: number) => rows.find((row) => row.lane === lane)?.y ?? 0;
-  const left = Math.max(plot.left, Math.min(plot.right, sheet.x(target.at)));
+  const left = Math.max(area.left, Math.min(area.right, plot.x(target.at)));
   const [top, bottom] =
     target.on === 'lane'
       ? [yOf(target.lane) - 9, yOf(target.lane) + 9]
@@ -56,7 +56,7 @@ function Stretch({ scene, target }: StretchProps) {
         className={styles['stretch']}
         x={left}
         y={top}
-        width={plot.right - left}
+        width={area.right - left}
         height={Math.max(2, bottom - top)}
       />
       <line className={styles['moment']} x1={left} x2={left} y1={top - 4} y2={bottom + 4} />

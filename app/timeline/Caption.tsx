@@ -11,13 +11,13 @@ import styles from './timeline.module.css';
 export interface CaptionProps {
   readonly trace: Trace;
   /** The height of the whole figure, in CSS pixels. */
-  readonly room: number;
+  readonly figureHeight: number;
   readonly children: ReactNode;
 }
 
-export function Caption({ trace, room, children }: CaptionProps) {
+export function Caption({ trace, figureHeight, children }: CaptionProps) {
   const words = useRef<HTMLDivElement>(null);
-  const minHeight = useMostHeight(words, trace, room);
+  const minHeight = useMostHeight(words, trace, figureHeight);
   return (
     <figcaption style={{ minHeight }}>
       <div ref={words} className={styles.caption}>

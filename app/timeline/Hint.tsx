@@ -24,7 +24,7 @@ export function Hint(props: HintProps) {
   const { scene, pointer } = props;
   const words = pointer && wordsAt(props, pointer);
   if (!pointer || !words) return null;
-  const { width, height } = scene.sheet;
+  const { width, height } = scene.plot;
   const across =
     pointer.x + WIDEST > width ? { right: width - pointer.x + 12 } : { left: pointer.x + 14 };
   const down =

@@ -32,7 +32,7 @@ const TWO_LINES = 34;
 export function LaneHeads(props: LaneHeadsProps) {
   const { scene, trace, playhead, stepped, arrangement, onArrange } = props;
   const until = stepped ?? trace.lastBefore(playhead);
-  const { plot, half, rows } = scene.sheet;
+  const { area, half, rows } = scene.plot;
   const isTight = rows.some(({ y }, row) => y - (rows[row - 1]?.y ?? -Infinity) < TWO_LINES);
   const drag = useLaneDrag(rows, arrangement, onArrange);
   const list = useFocusKept();
@@ -40,7 +40,7 @@ export function LaneHeads(props: LaneHeadsProps) {
     <ol
       ref={list}
       className={styles['heads']}
-      style={{ width: plot.left - half }}
+      style={{ width: area.left - half }}
       aria-label="Nodes"
     >
       {rows.map((row) => (

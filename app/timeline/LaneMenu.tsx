@@ -37,14 +37,14 @@ export default function LaneMenu({ lane, trace, arrangement, onArrange, onClose 
           {about && (
             <DropdownMenu.Label className={styles['told'] ?? ''}>{about}</DropdownMenu.Label>
           )}
-          {laneEdits(arrangement, lane, trace).map(({ id, words, next }) => (
+          {laneEdits(arrangement, lane, trace).map(({ id, label, next }) => (
             <DropdownMenu.Item
               key={id}
               className={styles['item'] ?? ''}
               disabled={next === null}
               onSelect={() => next && onArrange(next)}
             >
-              {words}
+              {label}
             </DropdownMenu.Item>
           ))}
         </DropdownMenu.Content>

@@ -7,21 +7,21 @@ import styles from './timeline.module.css';
 export interface LegendProps {
   readonly items: readonly LegendItem[];
   /** Called to go to the next mark of this kind. */
-  readonly onAnother: (item: LegendItem) => void;
+  readonly onNext: (item: LegendItem) => void;
 }
 
-export function Legend({ items, onAnother }: LegendProps) {
+export function Legend({ items, onNext }: LegendProps) {
   return (
     <ul className={styles.legend} aria-label="Legend">
       {items.map((item) => (
         <li key={item.kind}>
-          {item.eventsIn ? (
+          {item.findEvents ? (
             <button
               type="button"
               className={styles.another}
-              aria-label={`${item.words}: go to next`}
+              aria-label={`${item.label}: go to next`}
               title="Go to next"
-              onClick={() => onAnother(item)}
+              onClick={() => onNext(item)}
             >
               <Entry {...item} />
             </button>
@@ -35,7 +35,7 @@ export function Legend({ items, onAnother }: LegendProps) {
 }
 
 /** A swatch and its label. */
-export function Entry({ swatch, words, tone }: LegendItem) {
+export function Entry({ swatch, label, tone }: LegendItem) {
   return (
     <>
       <svg className={styles.swatch} data-tone={tone} viewBox="0 0 26 14" aria-hidden>
@@ -43,7 +43,7 @@ export function Entry({ swatch, words, tone }: LegendItem) {
           <path key={one.path} d={one.path} style={styleOf(one)} />
         ))}
       </svg>
-      {words}
+      {label}
     </>
   );
 }

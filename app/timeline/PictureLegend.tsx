@@ -10,9 +10,9 @@ import type { TimelineProps } from './props.ts';
 /** Legend item for the playhead, which is painted over the scene and omitted from shared images. */
 const NOW: LegendItem = {
   kind: 'now',
-  words: 'now',
+  label: 'now',
   swatch: [{ path: 'M13 0v14', width: 1, dash: '2 3' }],
-  isIn: () => true,
+  isPresent: () => true,
   tone: null,
 };
 
@@ -24,5 +24,5 @@ export function PictureLegend(props: TimelineProps & { readonly scene: Scene }) 
     const event = anotherOf(surveyOf(trace, spans), shown, item);
     if (event !== null) onSelect(event);
   };
-  return <Legend items={items} onAnother={goOn} />;
+  return <Legend items={items} onNext={goOn} />;
 }

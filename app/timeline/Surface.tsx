@@ -75,7 +75,7 @@ export function Surface(props: SurfaceProps) {
     hover: setPointer,
     pass: () => setPassed((before) => (before === 'not yet' ? 'now' : before)),
   });
-  const { width, height } = scene.sheet;
+  const { width, height } = scene.plot;
   const hit = pointer && hitAt(scene, pointer);
   return (
     <div
@@ -88,7 +88,7 @@ export function Surface(props: SurfaceProps) {
       aria-label={title}
       tabIndex={0}
     >
-      {scene.minimap && <Ground ground={scene.minimap.ground} colors={colors} />}
+      {scene.minimap && <Ground ground={scene.minimap.background} colors={colors} />}
       <Layer width={width} height={height} draw={drawScene} />
       {!props.isInset && <Layer width={width} height={height} draw={drawPlayhead} />}
       {props.aim && <AimMark scene={scene} pointer={pointer} playhead={playhead} aim={props.aim} />}
@@ -123,7 +123,7 @@ function useGestures(
   told: Told,
 ): void {
   const { scene } = props;
-  const { pace } = scene.sheet;
+  const { pace } = scene.plot;
   const gestures = useRef<Gestures | null>(null);
   const look = useEffectEvent((view: TimeView) => {
     props.onView(isWhole(view, pace) ? null : view);

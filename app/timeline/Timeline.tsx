@@ -43,7 +43,7 @@ export function Timeline(props: TimelineProps) {
   const minHeight = leastHeight(survey, arrangement);
   return (
     <figure ref={figure} className={styles.timeline}>
-      {scene && props.above?.(scene.sheet)}
+      {scene && props.above?.(scene.plot)}
       <div className={styles.scroller} onScroll={(event) => setScrolled(topOf(event))}>
         <div ref={sheet} className={styles.sheet} style={{ minHeight }}>
           {scene && <Surface {...props} scene={scene} title={titleOf(trace)} />}
@@ -51,17 +51,17 @@ export function Timeline(props: TimelineProps) {
           {scene && logs > 0 && (
             <Passing>
               <Suspense fallback={null}>
-                <LaneLogs {...props} rows={scene.sheet.rows} width={logs} />
+                <LaneLogs {...props} rows={scene.plot.rows} width={logs} />
               </Suspense>
             </Passing>
           )}
           {scene && props.view && <FitButton onFit={() => props.onView(null)} />}
         </div>
       </div>
-      <Caption trace={trace} room={room}>
-        {scene && scene.sheet.hidden.length > 0 && (
+      <Caption trace={trace} figureHeight={room}>
+        {scene && scene.plot.hidden.length > 0 && (
           <HiddenNote
-            count={scene.sheet.hidden.length}
+            count={scene.plot.hidden.length}
             onShow={() => props.onArrange(allShown(arrangement))}
           />
         )}

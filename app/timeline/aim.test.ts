@@ -15,7 +15,7 @@ const [top, next] = lanesFromTop(scene);
 const NOW = 4321;
 
 it('targets a lane when near it, and the gap when between two lanes', () => {
-  const x = (scene.sheet.plot.left + scene.sheet.plot.right) / 2;
+  const x = (scene.plot.area.left + scene.plot.area.right) / 2;
   expect(targetAt(scene, { x, y: top!.y - 10 }, 'lane', NOW)).toMatchObject({ lane: top!.lane });
   const middle = (top!.y + next!.y) / 2;
   expect(targetAt(scene, { x, y: middle }, 'gap', NOW)).toMatchObject({
@@ -24,10 +24,10 @@ it('targets a lane when near it, and the gap when between two lanes', () => {
 });
 
 it('targets the first gap above all lanes, and the last gap below them', () => {
-  const x = scene.sheet.plot.right - 1;
+  const x = scene.plot.area.right - 1;
   const lanes = lanesFromTop(scene).map(({ lane }) => lane);
   const above = targetAt(scene, { x, y: 0 }, 'gap', NOW);
-  const below = targetAt(scene, { x, y: scene.sheet.plot.bottom }, 'gap', NOW);
+  const below = targetAt(scene, { x, y: scene.plot.area.bottom }, 'gap', NOW);
   expect(above).toMatchObject({ lanes: lanes.slice(0, 2) });
   expect(below).toMatchObject({ lanes: lanes.slice(-2) });
 });
@@ -39,10 +39,10 @@ it('uses the exact time of an event when pointing at its dot', () => {
 });
 
 it('rounds the time to pixel precision', () => {
-  const x = scene.sheet.plot.left + 123;
+  const x = scene.plot.area.left + 123;
   const target = targetAt(scene, { x, y: (top!.y + next!.y) / 2 }, 'gap', NOW);
   const at = target?.on === 'gap' ? target.at : NaN;
-  expect(Math.abs(scene.sheet.x(at) - x)).toBeLessThan(1.5);
+  expect(Math.abs(scene.plot.x(at) - x)).toBeLessThan(1.5);
   expect(String(at)).toMatch(/^\d{1,3}0+$/);
 });
 
@@ -63,7 +63,7 @@ it('finds a nearby message but not a distant one', () => {
 it('prefers an event to its lane when no tool is selected', () => {
   const dot = scene.dots[0]!;
   expect(targetAt(scene, dot, 'any', NOW)).toEqual({ on: 'event', event: dot.events[0] });
-  const axis = { x: 500, y: scene.sheet.plot.bottom + 40 };
+  const axis = { x: 500, y: scene.plot.area.bottom + 40 };
   expect(targetAt(scene, axis, 'any', NOW)).toBeNull();
 });
 

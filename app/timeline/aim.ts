@@ -85,16 +85,16 @@ function endOf({ sent, until, copy }: ArrowMark): number {
 }
 
 /** Returns an event's exact time if the pointer is on its dot. */
-function dotTime({ dots, sheet }: Scene, point: Point): number | null {
+function dotTime({ dots, plot }: Scene, point: Point): number | null {
   const dot = dots.find((one) => distance(one, point) < DOT_REACH);
-  return dot ? Math.round(sheet.at(dot.x)) : null;
+  return dot ? Math.round(plot.at(dot.x)) : null;
 }
 
 /** Returns the time at the pointer, rounded to pixel precision so that it reads well in lists. */
-function timeAt({ sheet, ends }: Scene, { x }: Point, now: number): number {
-  if (x < sheet.plot.left - 4) return Math.floor(now);
-  const step = roundStep(sheet.pixel);
-  return Math.max(0, Math.min(Math.round(sheet.at(x) / step) * step, ends));
+function timeAt({ plot, ends }: Scene, { x }: Point, now: number): number {
+  if (x < plot.area.left - 4) return Math.floor(now);
+  const step = roundStep(plot.pixel);
+  return Math.max(0, Math.min(Math.round(plot.at(x) / step) * step, ends));
 }
 
 /** Rounds up to 1, 2, 5, 10, 20 and so on. */

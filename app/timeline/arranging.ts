@@ -6,7 +6,7 @@ import { strandsOf } from '../survey/strands.ts';
 /** An action in the lane menu. */
 export interface LaneEdit {
   readonly id: 'fold' | 'unfold' | 'pin' | 'up' | 'down' | 'hide';
-  readonly words: string;
+  readonly label: string;
   /** The resulting arrangement, or null if the action is unavailable. */
   readonly next: Arrangement | null;
 }
@@ -18,16 +18,16 @@ export function laneEdits(arrangement: Arrangement, lane: number, trace: Trace):
   const shown = arrangement.lanes.filter(({ hidden }) => !hidden).length;
   const apart = is.unfolded && !is.folded ? 'Show as one lane' : 'Split into parts';
   return [
-    { id: 'fold', words: is.folded ? 'Expand' : 'Collapse', next: flip('folded') },
+    { id: 'fold', label: is.folded ? 'Expand' : 'Collapse', next: flip('folded') },
     ...(strands.length > 0
-      ? [{ id: 'unfold', words: apart, next: is.folded ? null : flip('unfolded') } as const]
+      ? [{ id: 'unfold', label: apart, next: is.folded ? null : flip('unfolded') } as const]
       : []),
-    { id: 'pin', words: is.pinned ? 'Unpin' : 'Pin to the top', next: flip('pinned') },
-    { id: 'up', words: 'Move up', next: moved(arrangement, lane, -1) },
-    { id: 'down', words: 'Move down', next: moved(arrangement, lane, 1) },
+    { id: 'pin', label: is.pinned ? 'Unpin' : 'Pin to the top', next: flip('pinned') },
+    { id: 'up', label: 'Move up', next: moved(arrangement, lane, -1) },
+    { id: 'down', label: 'Move down', next: moved(arrangement, lane, 1) },
     {
       id: 'hide',
-      words: is.hidden ? 'Show' : 'Hide',
+      label: is.hidden ? 'Show' : 'Hide',
       next: hideable(is, shown) ? flip('hidden') : null,
     },
   ];

@@ -31,8 +31,8 @@ it('keeps the margin before the run small when the axis changes', () => {
   const view = fitTo([0, trace.ends / 3], paceOf(trace));
   expect(view.from).toBeLessThan(0);
   for (const axis of AXES) {
-    const { x, plot } = sheetOf(LONG, { ...sheetFor(LONG, axis), view });
-    expect(x(0) - plot.left).toBeLessThan((plot.right - plot.left) / 10);
+    const { x, area } = sheetOf(LONG, { ...sheetFor(LONG, axis), view });
+    expect(x(0) - area.left).toBeLessThan((area.right - area.left) / 10);
   }
 });
 
@@ -59,7 +59,7 @@ it('puts a stepped playhead at its event', () => {
   const scene = layOut(survey, sheetFor(survey, 'logical'));
   const place = (stepped: number): number => playheadOn(scene, 20_000, stepped)!.x;
   expect([1, 2, 3].map(place)).toEqual(
-    [1, 2, 3].map((one) => Math.floor(scene.sheet.xOf(one)) + 0.5),
+    [1, 2, 3].map((one) => Math.floor(scene.plot.xOf(one)) + 0.5),
   );
 });
 
@@ -83,10 +83,10 @@ it('is monotonic and invertible on every axis', () => {
       const { x, at: back, xOf } = sheetOf(survey, sheetFor(survey, along));
       expect(x(at + by + 1)).toBeGreaterThan(x(at));
       expect(back(x(at))).toBeCloseTo(at, 2);
-      expect(pace.at(pace.shown(at))).toBeCloseTo(at, 3);
+      expect(pace.at(pace.toAxis(at))).toBeCloseTo(at, 3);
       expect(xOf(event + 1)).toBeGreaterThanOrEqual(xOf(event));
       expect(x(survey.trace.at(event))).toBeGreaterThanOrEqual(xOf(event) - 1e-6);
-      expect(pace.first(pace.place(event))).toBeLessThanOrEqual(event);
+      expect(pace.firstEvent(pace.position(event))).toBeLessThanOrEqual(event);
     }),
     { numRuns: 150 },
   );
@@ -96,12 +96,12 @@ it('extends the axis evenly when a run continues after its last event', () => {
   const { data } = times(0, 10, 20);
   const survey = surveyed(openTrace({ ...data, ends: 90_000 as Instant }));
   for (const axis of AXES) {
-    const { x, plot } = sheetOf(survey, sheetFor(survey, axis));
+    const { x, area } = sheetOf(survey, sheetFor(survey, axis));
     const places = [0, 10, 20, 55, 90].map((ms) => x(ms * 1000));
     expect(places).toEqual(places.toSorted((a, b) => a - b));
-    const early = (places[2]! - plot.left) / (plot.right - plot.left);
+    const early = (places[2]! - area.left) / (area.right - area.left);
     expect(early).toBeGreaterThan(axis === 'physical' ? 0.2 : 0.4);
-    expect(places[4]).toBeGreaterThan(plot.right - 30);
+    expect(places[4]).toBeGreaterThan(area.right - 30);
   }
 });
 
@@ -124,7 +124,7 @@ it('limits the number of arrows, dots and bars at any zoom and pan', () => {
         expect(arrows.length).toBeLessThanOrEqual(600);
         expect(dots.length).toBeLessThanOrEqual(2500);
         expect(bars.length).toBeLessThanOrEqual(400);
-        if (arrows.length < survey.journeys.count(view.from, view.until))
+        if (arrows.length < survey.messages.count(view.from, view.until))
           expect(leftOut).not.toBe('');
       },
     ),

@@ -40,16 +40,16 @@ interface Press {
   readonly on: Hit['on'];
   readonly start: Point;
   /** The gesture that the press has become. */
-  way: 'click' | 'drag' | 'pinch' | 'scroll' | 'menu';
+  gesture: 'click' | 'drag' | 'pinch' | 'scroll' | 'menu';
 }
 
 export class Gestures {
   private readonly zoom = zoom<HTMLElement, unknown>();
   private readonly surface: Selection<HTMLElement, unknown, null, undefined>;
   private press: Press | null = null;
-  private resting: ReturnType<typeof setTimeout> | undefined;
+  private longPressTimer: ReturnType<typeof setTimeout> | undefined;
   /** The last transform on which D3 and the scene agreed. */
-  private known = zoomIdentity;
+  private lastTransform = zoomIdentity;
 
   /** @param framed true if embedded, so that a wheel without Ctrl scrolls the host page */
   constructor(
@@ -68,7 +68,7 @@ export class Gestures {
       .filter((event: MouseEvent | TouchEvent) => this.isForD3(event))
       .wheelDelta(nearerBy)
       .clickDistance(STILL)
-      .on('zoom', ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => this.zoomed(transform));
+      .on('zoom', ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => this.onZoom(transform));
     this.surface.call(this.zoom);
     this.show(scene);
   }
@@ -83,13 +83,13 @@ export class Gestures {
    */
   show(scene: Scene): void {
     this.scene = scene;
-    const { pace, plot, view } = scene.sheet;
-    const { left, right } = plot;
+    const { pace, area, view } = scene.plot;
+    const { left, right } = area;
     const whole = wholeScale(pace, left, right);
-    const [start, end] = [whole(pace.shown(view.from)), whole(pace.shown(view.until))];
+    const [start, end] = [whole(pace.toAxis(view.from)), whole(pace.toAxis(view.until))];
     const length = whole.invert(right) - whole.invert(left);
     const scale = (right - left) / (end - start);
-    this.known = zoomIdentity.translate(left, 0).scale(scale).translate(-start, 0);
+    this.lastTransform = zoomIdentity.translate(left, 0).scale(scale).translate(-start, 0);
     const plane: [[number, number], [number, number]] = [
       [left, 0],
       [right, 0],
@@ -97,25 +97,25 @@ export class Gestures {
     this.zoom
       .extent(plane)
       .translateExtent(plane)
-      .scaleExtent([1, length / pace.shortest])
-      .transform(this.surface, this.known);
+      .scaleExtent([1, length / pace.minSpan])
+      .transform(this.surface, this.lastTransform);
   }
 
   /** Ignores transforms that came from the scene, and jitter during a click. */
-  private zoomed(transform: ZoomTransform): void {
-    const { known } = this;
-    if (transform.k === known.k && transform.x === known.x) return;
-    if (this.press?.way === 'click') return this.zoom.transform(this.surface, known);
-    const { pace, plot } = this.scene.sheet;
-    const whole = wholeScale(pace, plot.left, plot.right);
+  private onZoom(transform: ZoomTransform): void {
+    const { lastTransform } = this;
+    if (transform.k === lastTransform.k && transform.x === lastTransform.x) return;
+    if (this.press?.gesture === 'click') return this.zoom.transform(this.surface, lastTransform);
+    const { pace, area } = this.scene.plot;
+    const whole = wholeScale(pace, area.left, area.right);
     const [from = 0, until = 0] = transform.rescaleX(whole).domain();
-    this.known = transform;
+    this.lastTransform = transform;
     this.hand.look({ from: pace.at(from), until: pace.at(until) });
   }
 
   private isForD3(event: MouseEvent | WheelEvent | TouchEvent): boolean {
     if ('deltaY' in event) return !isSideways(event) && !this.isForPage(event);
-    const way = this.press?.way;
+    const way = this.press?.gesture;
     // D3 turns two taps into a double click, and the browser already does that.
     if ('touches' in event) return event.type === 'touchstart' && way !== 'drag';
     if (event.type === 'mousedown') return way === 'click' && event.view !== null;
@@ -128,17 +128,17 @@ export class Gestures {
       .on('pointerdown.hand', (event) => this.down(event))
       .on('pointermove.hand', (event) => this.move(event))
       .on('pointerup.hand', (event) => this.up(event))
-      .on('pointercancel.hand', () => this.lose())
+      .on('pointercancel.hand', () => this.yieldToScroll())
       .on('pointerleave.hand', () => this.hand.hover(null))
       .on('touchmove.hand', (event) => {
         // Otherwise D3 would block page scrolling, and would drag while a menu is open.
-        const way = this.press?.way ?? 'drag';
+        const way = this.press?.gesture ?? 'drag';
         if (way !== 'drag' && way !== 'pinch') event.stopImmediatePropagation();
       })
       .on('touchend.hand', (event) => {
         // Prevent the click that would follow and take the focus from the menu.
-        if (this.press?.way === 'menu') event.preventDefault();
-        this.forget();
+        if (this.press?.gesture === 'menu') event.preventDefault();
+        this.resetPress();
       })
       .on('contextmenu.hand', (event) => {
         event.preventDefault();
@@ -151,13 +151,13 @@ export class Gestures {
         // At a zoom limit, D3 would let the page scroll.
         event.preventDefault();
         const pixels = (event.deltaX || event.deltaY) * unitOf(event);
-        if (isSideways(event)) this.zoom.translateBy(surface, -pixels / this.known.k, 0);
+        if (isSideways(event)) this.zoom.translateBy(surface, -pixels / this.lastTransform.k, 0);
       });
     let scale = 1;
     surface
       .on('gesturestart.hand', (event) => {
         event.preventDefault();
-        scale = this.known.k;
+        scale = this.lastTransform.k;
       })
       .on('gesturechange.hand', (event) => {
         event.preventDefault();
@@ -167,7 +167,7 @@ export class Gestures {
   }
 
   private down(event: PointerEvent): void {
-    this.forget();
+    this.resetPress();
     if (event.button !== 0) return;
     const start = pointOf(event);
     const { on } = hitAt(this.scene, start);
@@ -175,50 +175,51 @@ export class Gestures {
     const isPinch = isTouch && !event.isPrimary;
     const isLed = on === 'axis' || on === 'minimap';
     const way = isPinch ? 'pinch' : isLed ? 'drag' : 'click';
-    this.press = { on, start, way };
+    this.press = { on, start, gesture: way };
     holdPointer(event.currentTarget as Element, event.pointerId);
     this.hand.hover(null);
-    if (isTouch && way === 'click') this.resting = setTimeout(() => this.rest(start), LONG_TOUCH);
-    this.lead(this.press, start);
+    if (isTouch && way === 'click')
+      this.longPressTimer = setTimeout(() => this.onLongPress(start), LONG_TOUCH);
+    this.scrub(this.press, start);
   }
 
   private move(event: PointerEvent): void {
     const point = pointOf(event);
     const { press } = this;
     if (event.buttons === 0) return this.hand.hover(point);
-    if (press) this.lead(press, point);
-    if (press?.way !== 'click' || distance(press.start, point) <= STILL) return;
-    clearTimeout(this.resting);
+    if (press) this.scrub(press, point);
+    if (press?.gesture !== 'click' || distance(press.start, point) <= STILL) return;
+    clearTimeout(this.longPressTimer);
     const isUpright = Math.abs(point.y - press.start.y) > Math.abs(point.x - press.start.x);
-    press.way = event.pointerType === 'touch' && isUpright ? 'scroll' : 'drag';
+    press.gesture = event.pointerType === 'touch' && isUpright ? 'scroll' : 'drag';
   }
 
   private up(event: PointerEvent): void {
-    const way = this.press?.way;
+    const way = this.press?.gesture;
     if (way === 'menu') return;
-    this.forget();
+    this.resetPress();
     if (way === 'click') this.hand.tap(pointOf(event));
   }
 
-  private lead({ on, way }: Press, { x }: Point): void {
-    if (way !== 'drag') return;
-    if (on === 'axis') this.hand.seek(this.scene.sheet.at(x));
+  private scrub({ on, gesture }: Press, { x }: Point): void {
+    if (gesture !== 'drag') return;
+    if (on === 'axis') this.hand.seek(this.scene.plot.at(x));
     if (on === 'minimap') this.zoom.translateTo(this.surface, x, 0);
   }
 
   /** Called when the browser takes over the finger to scroll the page. */
-  private lose(): void {
-    clearTimeout(this.resting);
-    if (this.press && this.press.way !== 'menu') this.press.way = 'scroll';
+  private yieldToScroll(): void {
+    clearTimeout(this.longPressTimer);
+    if (this.press && this.press.gesture !== 'menu') this.press.gesture = 'scroll';
   }
 
-  private forget(): void {
-    clearTimeout(this.resting);
+  private resetPress(): void {
+    clearTimeout(this.longPressTimer);
     this.press = null;
   }
 
-  private rest(point: Point): void {
-    if (this.press) this.press.way = 'menu';
+  private onLongPress(point: Point): void {
+    if (this.press) this.press.gesture = 'menu';
     this.ask(point);
   }
 

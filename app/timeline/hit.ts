@@ -33,14 +33,14 @@ const POINTED_AT: ReadonlySet<EventAt> = new Set([
 const REACH = 9;
 
 export function hitAt(scene: Scene, point: Point, selection: number | null = null): Hit {
-  const { minimap, sheet } = scene;
+  const { minimap, plot } = scene;
   const verdict = MARKS.verdicts.markAt(scene, point);
   if (verdict) return { on: 'verdict', claim: verdict.claim, sentence: verdict.sentence };
   const race = MARKS.races.raceAt(scene, point);
   if (race) return { on: 'race', race };
-  if (minimap && point.y >= minimap.ground.top - 3) return { on: 'minimap' };
-  if (sheet.axis !== null && point.y > sheet.plot.bottom + 4) return { on: 'axis' };
-  if (point.x < sheet.plot.left - REACH) return { on: 'sheet' };
+  if (minimap && point.y >= minimap.background.top - 3) return { on: 'minimap' };
+  if (plot.axis !== null && point.y > plot.area.bottom + 4) return { on: 'axis' };
+  if (point.x < plot.area.left - REACH) return { on: 'sheet' };
   for (const eventAt of POINTED_AT) {
     const event = eventAt(scene, point, selection);
     if (event !== null) return { on: 'event', event };

@@ -29,7 +29,7 @@ it('lays out calls, a reply, a duplicate, a partition loss and an unknown outcom
 it('leaves a gap in a crashed node’s lane and labels network faults', async () => {
   const drawn = scene(surveyed(troubles()));
   await expect(sketch(drawn)).toMatchFileSnapshot('testdata/troubles.txt');
-  expect(legendOf(drawn).map(({ words }) => words)).toEqual([
+  expect(legendOf(drawn).map(({ label }) => label)).toEqual([
     'message',
     'lost',
     'partition',
@@ -70,7 +70,7 @@ it('dims messages that the lesson does not name, unless they are a witness', () 
   const picture = { messages: ['put', 'get'] };
   const replies = (witness: readonly number[]) => {
     const { arrows } = layOut(survey, sheetFor(survey), { ...NOTHING_SHOWN, picture, witness });
-    const asides = arrows.filter(({ aside }) => aside);
+    const asides = arrows.filter(({ isBackground }) => isBackground);
     return asides.map(({ sent, label }) => [survey.trace.type(sent), label]);
   };
   expect(replies([])).toEqual([['reply', null]]);
@@ -184,10 +184,10 @@ it('draws one named verdict mark per tone and position, within the axis', () => 
   ] as ToldVerdict[];
   const shown = { ...NOTHING_SHOWN, verdicts };
   for (const width of [1140, 390]) {
-    const { verdicts: marks, sheet } = layOut(survey, { ...sheetFor(survey), width }, shown);
+    const { verdicts: marks, plot } = layOut(survey, { ...sheetFor(survey), width }, shown);
     const names = marks.map(({ label }) => label?.text);
     expect(names).toEqual(['third law', 'first law · second law']);
-    for (const { x } of marks) expect(x).toBeLessThanOrEqual(sheet.plot.right - 7);
+    for (const { x } of marks) expect(x).toBeLessThanOrEqual(plot.area.right - 7);
   }
 });
 
@@ -220,12 +220,12 @@ it('places no verdict label over another verdict’s mark', () => {
 it('shows all lanes and the axis, but no minimap, in a short plot', () => {
   const survey = surveyed(calls());
   const height = leastHeight(survey);
-  const { sheet, minimap, ticks } = layOut(survey, { ...sheetFor(survey), height });
+  const { plot, minimap, ticks } = layOut(survey, { ...sheetFor(survey), height });
   expect(minimap).toBeNull();
   expect(ticks.length).toBeGreaterThan(2);
-  expect((sheet.axis ?? 0) + 20).toBeLessThan(height);
-  const [first, second] = sheet.rows;
-  expect(second!.y - first!.y).toBeGreaterThan(2 * sheet.half);
+  expect((plot.axis ?? 0) + 20).toBeLessThan(height);
+  const [first, second] = plot.rows;
+  expect(second!.y - first!.y).toBeGreaterThan(2 * plot.half);
 });
 
 it('ends a message lost to a partition on the sender’s side of it', () => {
@@ -250,8 +250,8 @@ it('ends a lost message at the partition that was active at the time', () => {
       { ms: 50, kind: 'note', data: 'the end' },
     ],
   );
-  const { arrows, sheet } = scene(surveyed(trace));
-  const [, , third, fourth] = sheet.rows;
+  const { arrows, plot } = scene(surveyed(trace));
+  const [, , third, fourth] = plot.rows;
   const end = arrows[0]?.points.at(-1)?.y;
   expect(end).toBeGreaterThan(third!.y);
   expect(end).toBeLessThan(fourth!.y);
@@ -309,13 +309,13 @@ it('draws density profiles for too many events, and reports what it omitted', ()
 
 it('still draws the selected message when most messages are omitted', () => {
   const survey = surveyOf(...synthetic(20_000));
-  const shortest = survey.spans.journeys.findIndex(({ sent, until }) => {
+  const shortest = survey.spans.messages.findIndex(({ sent, until }) => {
     return until >= 0 && survey.trace.at(until) - survey.trace.at(sent) < 1100;
   });
-  const event = survey.spans.journeys[shortest]?.sent ?? -1;
+  const event = survey.spans.messages[shortest]?.sent ?? -1;
   const shown = { ...NOTHING_SHOWN, selection: event };
   const { arrows, dots, rings } = layOut(survey, sheetFor(survey), shown);
-  expect(arrows.map(({ journey }) => journey)).toContain(shortest);
+  expect(arrows.map(({ message }) => message)).toContain(shortest);
   expect(dots.map(({ events }) => events)).toEqual([[event]]);
   expect(rings).toHaveLength(1);
 });
@@ -330,7 +330,7 @@ it('keeps every stroke near the plot at any zoom', () => {
 });
 
 it('lists exactly the visible marks in the legend', () => {
-  expect(legendOf(scene()).map(({ words }) => words)).toEqual([
+  expect(legendOf(scene()).map(({ label }) => label)).toEqual([
     'message',
     'reply',
     'lost',
@@ -351,7 +351,7 @@ it('does work proportional to the visible events, not to the length of the run',
     let reads = 0;
     const counted = (target) => new Proxy(target, { get: (_, key) => (reads++, target[key]) });
     const [trace, spans] = synthetic(events);
-    const lists = { journeys: counted(spans.journeys), operations: counted(spans.operations) };
+    const lists = { journeys: counted(spans.messages), operations: counted(spans.operations) };
     const survey = surveyOf(counted(trace), { ...spans, ...lists });
     // The first layout fills the run's caches.
     scene(survey, { from: 200_000, until: 260_000 });

@@ -17,5 +17,5 @@ export function layOut(survey: Survey, options: SheetOptions, shown: Shown = NOT
   // The cast is safe because the keys come from MARKS.
   const laidOut = Object.fromEntries(marks) as LaidOut;
   const { ends } = survey.trace;
-  return { ...laidOut, sheet, ends, leftOut: drawing.leftOut.sentence() };
+  return { ...laidOut, plot: sheet, ends, leftOut: drawing.omissions.sentence() };
 }

@@ -15,10 +15,10 @@ it('has one entry and a fixture for each kind of mark', () => {
 
 it('finds an event for every clickable legend entry', () => {
   for (const fixture of FIXTURES) {
-    for (const { kind, eventsIn } of legendOf(sceneOf(fixture))) {
+    for (const { kind, findEvents } of legendOf(sceneOf(fixture))) {
       const found = next(fixture, kind, fixture.shown?.selection ?? null);
       const said = `${fixture.name}: ${kind}`;
-      if (eventsIn) expect([said, typeof found]).toEqual([said, 'number']);
+      if (findEvents) expect([said, typeof found]).toEqual([said, 'number']);
       else expect([said, found]).toEqual([said, null]);
     }
   }

@@ -79,9 +79,9 @@ function placeOf({ kind }: LegendEntry<Scene>): number {
 }
 
 export function legendOf(scene: Scene): readonly LegendItem[] {
-  return ENTRIES.filter(({ isIn }) => isIn(scene)).map((entry) => {
-    const words = entry.wordsIn?.(scene) ?? entry.words;
-    return { ...entry, words, tone: entry.toneIn?.(scene) ?? null };
+  return ENTRIES.filter(({ isPresent }) => isPresent(scene)).map((entry) => {
+    const words = entry.getLabel?.(scene) ?? entry.label;
+    return { ...entry, label: words, tone: entry.getTone?.(scene) ?? null };
   });
 }
 
@@ -92,12 +92,12 @@ export function legendOf(scene: Scene): readonly LegendItem[] {
 export function anotherOf(
   survey: Survey,
   shown: Shown,
-  { eventsIn }: Pick<LegendItem, 'eventsIn'>,
+  { findEvents }: Pick<LegendItem, 'findEvents'>,
 ): number | null {
   const from = shown.selection ?? -1;
   let first: number | null = null;
   let next: number | null = null;
-  for (const event of eventsIn?.(survey, shown) ?? []) {
+  for (const event of findEvents?.(survey, shown) ?? []) {
     if (event < 0) continue;
     if (first === null || event < first) first = event;
     if (event > from && (next === null || event < next)) next = event;

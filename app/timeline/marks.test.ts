@@ -16,7 +16,7 @@ it.each(FIXTURES.map((one) => [one.name, one] as const))('%s', async (name, fixt
   const { brush, lines } = writingBrush(new Map());
   paint(brush, scene, colorNames());
   expect(brush.globalAlpha).toBe(1);
-  const legend = legendOf(scene).map(({ words }) => words);
+  const legend = legendOf(scene).map(({ label }) => label);
   const text = [`legend ${legend.join(', ')}`, sketch(scene), '----', ...lines];
   await expect(`${text.join('\n')}\n`).toMatchFileSnapshot(`testdata/marks/${name}.txt`);
 });

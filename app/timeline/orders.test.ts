@@ -27,7 +27,7 @@ it('draws the longest valid order and the step that cannot come next', async () 
   const survey = history(['A', 'B', 'C'], SMALL);
   const scene = draw(survey, orderOf(survey, [0, 1, 2], 3));
   await expect(sketch(scene)).toMatchFileSnapshot('testdata/order-stuck.txt');
-  expect(legendOf(scene).map(({ words }) => words)).toEqual([
+  expect(legendOf(scene).map(({ label }) => label)).toEqual([
     'call order',
     'cannot come next',
     'call succeeded',
@@ -47,7 +47,7 @@ it('draws a call that took effect after its timeout beside its bar', async () =>
   );
   const scene = draw(survey, orderOf(survey, [1, 3, 0, 2, 4]));
   await expect(sketch(scene)).toMatchFileSnapshot('testdata/order-late.txt');
-  expect(legendOf(scene).map(({ words }) => words)).not.toContain('cannot come next');
+  expect(legendOf(scene).map(({ label }) => label)).not.toContain('cannot come next');
 });
 
 it('routes between one client’s calls along its lane, above or below it', () => {
@@ -60,8 +60,8 @@ it('routes between one client’s calls along its lane, above or below it', () =
       ['B', 'read 1', 80, 90],
     ],
   );
-  const { sheet, bars, order } = draw(survey, orderOf(survey, [0, 1, 2, 3]));
-  const [above = 0, under = 0] = sheet.rows.map(({ y }) => y);
+  const { plot, bars, order } = draw(survey, orderOf(survey, [0, 1, 2, 3]));
+  const [above = 0, under = 0] = plot.rows.map(({ y }) => y);
   const between = (from: number, to: number) => {
     const aisles = order!.path.slice(4 * from + 1, 4 * to - 1).map(({ y }) => y);
     expect(aisles).toHaveLength(2);
@@ -93,8 +93,8 @@ it('puts a point where the store executed the call, if that is known', () => {
       const point = points[i];
       return point === undefined ? step : { ...step, point };
     });
-    const { sheet, order } = draw(survey, { steps: placed, stuck: null });
-    return { at: (ms: number) => sheet.x(1000 * ms), xs: order!.steps.map(({ x }) => x) };
+    const { plot, order } = draw(survey, { steps: placed, stuck: null });
+    return { at: (ms: number) => plot.x(1000 * ms), xs: order!.steps.map(({ x }) => x) };
   };
   const store = known([1, begunByC, endedByB]);
   expect(store.xs).toEqual([store.at(30), store.at(52), store.at(75)]);
@@ -124,7 +124,7 @@ it('outlines the visible part of the bar that cannot come next', () => {
   const { bars, order } = draw(survey, shown);
   expect(order?.stuck).toMatchObject({ left: bars[3]!.left, right: bars[3]!.right });
   const near = draw(survey, shown, { from: 94_000, until: 96_000 });
-  const { left, right } = near.sheet.plot;
+  const { left, right } = near.plot.area;
   expect(near.order?.stuck?.left).toBeGreaterThanOrEqual(left - 10);
   expect(near.order?.stuck?.right).toBeLessThanOrEqual(right + 10);
 });
@@ -163,8 +163,8 @@ it('draws only the visible steps, and continues past the edges', () => {
   expect(steps.map(({ number }) => number)).toEqual([
     1001, 1002, 1003, 1004, 1005, 1006, 1007, 1008, 1009, 1010, 1011, 1012,
   ]);
-  expect(path[0]!.x).toBeLessThan(scene.sheet.plot.left);
-  expect(path.at(-1)!.x).toBeGreaterThan(scene.sheet.plot.right);
+  expect(path[0]!.x).toBeLessThan(scene.plot.area.left);
+  expect(path.at(-1)!.x).toBeGreaterThan(scene.plot.area.right);
   for (const { x } of path) expect(Math.abs(x - 600)).toBeLessThan(1000);
   const whole = draw(survey, shown);
   expect(orderMarkOf(whole).steps).toHaveLength(400);

@@ -56,7 +56,7 @@ it('restores the opacity after painting', () => {
 
 it('veils the future and shows in-flight messages', () => {
   const mark = playheadOn(scene(), 15_000);
-  expect(mark?.travellers).toHaveLength(2);
+  expect(mark?.inFlight).toHaveLength(2);
   expect(mark?.veil?.left).toBeCloseTo(mark?.x ?? 0, 0);
   const { brush, lines } = writingBrush(new Map());
   paintPlayhead(brush, mark, colorNames());
@@ -90,17 +90,17 @@ it('leaves gaps in the playhead for verdict names and a stuck call’s reason', 
   const stuck = { begun: get ?? -1, words: "A's get", because: 'car holds roadster' };
   const argued = scene({ ...NOTHING_SHOWN, order: { steps, stuck } });
   const { y = 0 } = argued.order?.stuck?.label ?? {};
-  const [over, under, ...more] = playheadOn(argued, 52_000)?.pieces ?? [];
+  const [over, under, ...more] = playheadOn(argued, 52_000)?.segments ?? [];
   expect(more).toEqual([]);
   expect(over?.bottom).toBeLessThan(y - 5);
   expect(under?.top).toBeGreaterThan(y + 5);
-  expect(playheadOn(argued, 5000)?.pieces).toHaveLength(1);
+  expect(playheadOn(argued, 5000)?.segments).toHaveLength(1);
   const told = { outcome: 'violated', tone: 'violated', sentence: '', premises: 1 } as const;
   const verdicts = [{ ...told, claim: 'first-law', kind: 'always', witness: [9] } as const];
   const named = scene({ ...NOTHING_SHOWN, verdicts });
   const { x = 0 } = named.verdicts[0]?.label ?? {};
-  const at = [...Array(60).keys()].map((ms) => 1000 * ms).find((it) => named.sheet.x(it) > x);
-  const [line] = playheadOn(named, at ?? 0)?.pieces ?? [];
+  const at = [...Array(60).keys()].map((ms) => 1000 * ms).find((it) => named.plot.x(it) > x);
+  const [line] = playheadOn(named, at ?? 0)?.segments ?? [];
   expect(line?.bottom).toBeLessThan(named.verdicts[0]?.y ?? 0);
 });
 

@@ -61,16 +61,16 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
 ];
 
 export function paint(brush: Brush, scene: Scene, palette: Palette): void {
-  if (scene.minimap) paintGround(brush, scene.minimap.ground, palette);
+  if (scene.minimap) paintGround(brush, scene.minimap.background, palette);
   paintMoving(brush, scene, palette);
 }
 
 /** Paints everything except the minimap's background, which is on a canvas below. */
 export function paintMoving(brush: Brush, scene: Scene, palette: Palette): void {
-  const { plot, height } = scene.sheet;
+  const { area, height } = scene.plot;
   brush.save();
   brush.beginPath();
-  brush.rect(plot.left - 1, 0, plot.right - plot.left + 2, height);
+  brush.rect(area.left - 1, 0, area.right - area.left + 2, height);
   brush.clip();
   for (const paintLayer of LAYERS) paintLayer(brush, scene, palette);
   brush.restore();

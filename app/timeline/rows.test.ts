@@ -22,8 +22,8 @@ it('hides, pins, folds, unfolds and reorders lanes', async () => {
 });
 
 it('fades a message to a hidden lane, and omits one between two hidden lanes', () => {
-  const { arrows, sheet } = layOut(survey, arranged('0-1h-2h-3-4'));
-  expect(sheet.hidden).toEqual([1, 2]);
+  const { arrows, plot } = layOut(survey, arranged('0-1h-2h-3-4'));
+  expect(plot.hidden).toEqual([1, 2]);
   const [asked, answered] = arrows.filter(({ fades }) => fades !== null);
   expect(asked).toMatchObject({ fades: 'to', end: 'underway', label: null });
   expect(answered).toMatchObject({ fades: 'from', end: 'head', label: null });
@@ -61,11 +61,11 @@ it('keeps rows ordered, separate and inside the plot for any arrangement', () =>
     fc.property(text, fc.nat(500), (written, more) => {
       const { arrangement } = arranged(written);
       const height = leastHeight(survey, arrangement) + more;
-      const { rows, plot } = sheetOf(survey, { ...SHEET, height, arrangement });
+      const { rows, area } = sheetOf(survey, { ...SHEET, height, arrangement });
       rows.forEach(({ y, half, pinned }, i) => {
         const above = rows[i - 1];
-        expect(y - half).toBeGreaterThanOrEqual(plot.top);
-        expect(y + half).toBeLessThanOrEqual(plot.bottom);
+        expect(y - half).toBeGreaterThanOrEqual(area.top);
+        expect(y + half).toBeLessThanOrEqual(area.bottom);
         if (above) expect(y - half).toBeGreaterThan(above.y + above.half);
         if (pinned) expect(above?.pinned ?? true).toBe(true);
       });

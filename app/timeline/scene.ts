@@ -77,7 +77,7 @@ export const MARKS = {
 };
 
 export interface Scene extends LaidOut {
-  readonly sheet: Sheet;
+  readonly plot: Sheet;
   /** End time of the run, in microseconds. */
   readonly ends: number;
   /** A note about marks in view that are not drawn, or '' if there are none. */

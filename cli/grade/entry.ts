@@ -31,7 +31,7 @@ export function readCells(
   const isPasted = (cell: string) => /^\s*\{/.test(cell) && detectFormat(cell) !== null;
   const pasted = cells.filter(isPasted).map(readAnswers);
   const links = findLinksInCell(cells.filter((cell) => !isPasted(cell)).join(separator));
-  const relevant = links.filter(({ isHandIn }) => isHandIn || pasted.length === 0);
+  const relevant = links.filter(({ isSubmission }) => isSubmission || pasted.length === 0);
   // An unreadable link is reported even if another cell has a submission.
   const unreadable = cells.flatMap((cell, index) => {
     if (isPasted(cell) || hasHandInLink(cell)) return [];

@@ -11,7 +11,7 @@ export interface FoundLink {
   readonly first: number;
   readonly last: number;
   /** False for any other URL. `read` is then an error that quotes it. */
-  readonly isHandIn: boolean;
+  readonly isSubmission: boolean;
   /** The packed answers of a submission, or else the URL. */
   readonly text: string;
   readonly read: HandIn;
@@ -23,7 +23,7 @@ export function findLinks(lines: readonly string[]): readonly FoundLink[] {
   const spans = findHandIns(text);
   const lineAt = countLines(text);
   const handIns = spans.map(({ start, end, packed, read }) => {
-    return { first: lineAt(start), last: lineAt(end), isHandIn: true, text: packed, read };
+    return { first: lineAt(start), last: lineAt(end), isSubmission: true, text: packed, read };
   });
   const taken = new Set(handIns.flatMap(({ first, last }) => [first, last]));
   const others = [...text.matchAll(ADDRESS)].flatMap(({ 0: address, index }) => {
@@ -33,7 +33,7 @@ export function findLinks(lines: readonly string[]): readonly FoundLink[] {
     if (next && isWrappedAddress(address, text.slice(index + address.length, next.start)))
       return [];
     taken.add(line);
-    return [{ first: line, last: line, isHandIn: false, text: address, read: reject(address) }];
+    return [{ first: line, last: line, isSubmission: false, text: address, read: reject(address) }];
   });
   const all = [...withoutRepeats(handIns), ...withoutRepeats(others)];
   return all.toSorted((a, b) => a.first - b.first);
@@ -43,7 +43,7 @@ export function findLinks(lines: readonly string[]): readonly FoundLink[] {
 export function findLinksInCell(text: string): readonly FoundLink[] {
   const links = findLinks(text.split('\n'));
   const relevant = links.filter(
-    (link) => link.isHandIn || isOtherPage(link.text) || isOpaque(link.text),
+    (link) => link.isSubmission || isOtherPage(link.text) || isOpaque(link.text),
   );
   if (relevant.length === 0) return links.slice(0, 1);
   return withoutRepeats(relevant.map((link) => ({ ...link, first: 0 })));

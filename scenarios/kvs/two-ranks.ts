@@ -23,7 +23,7 @@ import { treeOf } from './instance.ts';
 export interface TwoRanks {
   readonly says: Saying;
   /** Maximum extra latency from rank 0 to rank 2. It is drawn once and applies to every message. */
-  readonly far: number;
+  readonly maxLag: number;
   /** Maximum latency of A's notification to B, which bypasses Flux. */
   readonly word: number;
   /** True if A reads its own write after notifying B. */
@@ -54,7 +54,7 @@ export function twoRanks(setting: TwoRanks): Omit<Built, 'claims'> {
   };
 }
 
-function farTree({ far, word }: TwoRanks): Network {
+function farTree({ maxLag, word }: TwoRanks): Network {
   const { links, rules } = treeOf(['A', 'B']);
   const told: Rule = {
     type: 'latency',
@@ -64,7 +64,7 @@ function farTree({ far, word }: TwoRanks): Network {
   };
   const offset: Rule = {
     type: 'offset',
-    range: { low: 0, high: ms(far) },
+    range: { low: 0, high: ms(maxLag) },
     from: 'rank0',
     to: 'rank2',
   };

@@ -22,7 +22,7 @@ export interface Little
   /** Maximum number of election timeouts for each server. */
   readonly stands: { readonly [server: NodeId]: number };
   /** Claims that this model does not check. */
-  readonly but?: readonly string[];
+  readonly skipClaims?: readonly string[];
 }
 
 /**
@@ -31,7 +31,7 @@ export interface Little
  */
 export function smallCluster({ nodes, claims }: Built, little: Little): Smallest {
   const { servers = nodes.filter(({ group }) => group === 'servers'), clients = [] } = little;
-  const { stands, endless = [], alike = [], script = [], but = [] } = little;
+  const { stands, endless = [], alike = [], script = [], skipClaims = [] } = little;
   const { crashes = 0, mortal = null } = little;
   const elections = Object.entries(stands).map(
     ([server, most]) => [`${server}/raft/electionTimeout`, most] as const,
@@ -42,7 +42,7 @@ export function smallCluster({ nodes, claims }: Built, little: Little): Smallest
     nodes: [...clients, ...servers],
     network: datagrams(),
     script,
-    claims: neversOf(claims, ...but),
+    claims: neversOf(claims, ...skipClaims),
     onlyStates: true,
     budgets: { timeouts, crashes, mortal },
     endless,

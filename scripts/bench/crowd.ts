@@ -26,18 +26,18 @@ export function crowd({ operations, clients, values, crashes = 0 }: Crowd): Hist
   for (let moment = 0; all.length > 0; moment++) {
     const place = draw('client', moment, all.length);
     const client = all[place]!;
-    const { doing } = client;
-    if (doing === null) {
+    const { pending } = client;
+    if (pending === null) {
       if (history.length === operations) all.splice(place, 1);
       else history.push(begin(client, moment, values));
-    } else if (doing.point < 0) {
-      doing.point = moment;
-      if (doing.name === 'write') held = doing.args['value'] ?? null;
-      else doing.value = held;
+    } else if (pending.point < 0) {
+      pending.point = moment;
+      if (pending.name === 'write') held = pending.args['value'] ?? null;
+      else pending.value = held;
     } else {
-      const isLost = doing.name === 'write' && crashed < crashes;
+      const isLost = pending.name === 'write' && crashed < crashes;
       if (isLost) crashed++;
-      end(client, doing, isLost ? null : moment);
+      end(client, pending, isLost ? null : moment);
     }
   }
   return history;
@@ -62,17 +62,17 @@ export function misread(
 interface Client {
   readonly name: string;
   process: number;
-  doing: HistoryOperation | null;
+  pending: HistoryOperation | null;
 }
 
 function clientNamed(name: string): Client {
-  return { name, process: 0, doing: null };
+  return { name, process: 0, pending: null };
 }
 
 function begin(client: Client, moment: number, values: Crowd['values']): HistoryOperation {
   const isWrite = draw('kind', moment, 2) === 0;
   const value = values === 'unique' ? moment : draw('value', moment, VALUES);
-  client.doing = {
+  client.pending = {
     node: client.name,
     process: client.process,
     name: isWrite ? 'write' : 'read',
@@ -86,12 +86,12 @@ function begin(client: Client, moment: number, values: Crowd['values']): History
     error: '',
     point: -1,
   };
-  return client.doing;
+  return client.pending;
 }
 
 /** After an unknown outcome, the client continues as a new process. */
 function end(client: Client, operation: HistoryOperation, moment: number | null): void {
-  client.doing = null;
+  client.pending = null;
   if (moment === null) client.process++;
   else Object.assign(operation, { ended: moment, outcome: 'ok' });
 }

@@ -255,7 +255,7 @@ function takeReply(making: Making, answer: Delivered<AppendEntriesReply>): void 
 function takeRequest(making: Making, request: Delivered<ClientRequest>): void {
   const { server, settings, effects } = making;
   if (making.role !== 'leader') return reply(making, replication.notLeader(server));
-  if (settings.applying.recalls(server, request)) {
+  if (settings.applying.hasCachedReply(server, request)) {
     state(making, [recalling(server, request)]);
     return reply(making, remembered(server, request));
   }

@@ -19,7 +19,7 @@ export interface Asked {
   readonly each: number;
   readonly stages: readonly StageName[];
   /** Number of runs with random faults for each variant whose claims must hold under all faults. */
-  readonly struck: number;
+  readonly faultRuns: number;
   /** The lessons that `--faults` applies to. */
   readonly lessons: readonly Scenario[];
   readonly sharding: Sharding | null;
@@ -64,7 +64,7 @@ export function readAsked(
     runs: number('runs', USUAL_RUNS),
     seed: number('seed', isCounted ? 1 : now % (HIGHEST_SEED + 1)),
     each,
-    struck,
+    faultRuns: struck,
     stages: stages.value,
     sharding: sharding.value,
     lessons: scenarios.filter(({ lesson }) => named.value.includes(lesson)),

@@ -40,8 +40,8 @@ const lesson: Lesson = {
   challenge: '',
   goal: null,
   seed: 1,
-  parameters: SWITCHES.map(({ name, ways }) => {
-    return { name, title: name, unit: 'times', least: 0, most: ways.length - 1, usual: 0 };
+  parameters: SWITCHES.map(({ name, values }) => {
+    return { name, title: name, unit: 'times', least: 0, most: values.length - 1, usual: 0 };
   }),
   claims: [READS_ARE_CURRENT, ...SAFETY],
   variants: [{ id: 'any', title: 'any', ends: '', expect, story: [] }],

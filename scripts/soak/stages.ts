@@ -107,7 +107,7 @@ export function steppersAgree(seed: number): Stage {
       const wrong = walkOn(walks);
       if (wrong !== null) return { wrong };
     }
-    return { counts: { charts: walks.charts, steps: walks.steps() } };
+    return { counts: { charts: walks.machines, steps: walks.steps() } };
   };
   const sentence = 'The steppers agree on {steps} steps of {charts} state machines.';
   return stageOf('walks', sentence, SCENARIOS.map(walk));
@@ -116,7 +116,7 @@ export function steppersAgree(seed: number): Stage {
 /** Walks the next batch of steps. Returns a failure message, or null. */
 export function walkOn(walks: Walks): string | null {
   const parted = walks.next();
-  return parted && wrongWords(`${parted.chart}: the steppers diverge.`, parted.parting);
+  return parted && wrongWords(`${parted.machine}: the steppers diverge.`, parted.parting);
 }
 
 export function randomRunsHold(seed: number, runs: number): Stage {

@@ -9,7 +9,7 @@ import { randomSpec } from './random-spec.ts';
 
 export interface Walks {
   /** Number of state machines. */
-  readonly charts: number;
+  readonly machines: number;
   /** Returns the lowest step count of any state machine. */
   least(): number;
   /** Returns the total step count. */
@@ -17,7 +17,7 @@ export interface Walks {
   /**
    * Advances the state machine with the fewest steps by one batch. Returns a divergence, or null.
    */
-  next(): { readonly chart: string; readonly parting: Parting } | null;
+  next(): { readonly machine: string; readonly parting: Parting } | null;
 }
 
 /** Steps per batch. The reference stepper's results are memoized within a batch. */
@@ -45,16 +45,16 @@ export function startWalks(heard: ReadonlyMap<Scenario, readonly RunSpec[]>, see
     .map((chart) => ({ ...chart, steps: 0, turn: 0 }));
   const behind = () => charts.reduce((least, one) => (one.steps < least.steps ? one : least));
   return {
-    charts: charts.length,
+    machines: charts.length,
     least: () => behind().steps,
     steps: () => charts.reduce((sum, { steps }) => sum + steps, 0),
     next() {
       const chart = behind();
       const walker = chart.walkers[chart.turn++ % chart.walkers.length];
       assert(walker !== undefined, 'a state machine belongs to a variant');
-      const { parting } = walk(walker, STRETCH, seed + chart.steps);
+      const { divergence } = walk(walker, STRETCH, seed + chart.steps);
       chart.steps += STRETCH;
-      return parting && { chart: walker.name, parting };
+      return divergence && { machine: walker.name, parting: divergence };
     },
   };
 }

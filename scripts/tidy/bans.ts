@@ -10,14 +10,14 @@ export interface Ban {
   readonly sentence: string;
   readonly pattern: RegExp;
   /** The part of a file to search. A file that is not source code counts as one comment. */
-  readonly looksAt: 'code' | 'comments' | 'everything';
-  readonly holdsFor: (path: string) => boolean;
+  readonly scope: 'code' | 'comments' | 'everything';
+  readonly appliesTo: (path: string) => boolean;
   /** A path that the ban applies to, and a text that it must catch. */
   readonly example: readonly [path: string, source: string];
 }
 
 export function bans(path: string, source: string): readonly Finding[] {
-  return BANS.filter((ban) => ban.holdsFor(path)).flatMap((ban) =>
+  return BANS.filter((ban) => ban.appliesTo(path)).flatMap((ban) =>
     [...source.matchAll(ban.pattern)]
       .filter(({ index }) => isInScope(ban, path, source, index))
       .map((match) => ({
@@ -28,10 +28,10 @@ export function bans(path: string, source: string): readonly Finding[] {
   );
 }
 
-function isInScope({ looksAt }: Ban, path: string, source: string, index: number): boolean {
-  if (looksAt === 'everything') return true;
-  if (!isSource(path) || isInComment(path, source, index)) return looksAt === 'comments';
-  return looksAt === 'code' && extractCode(path, source)[index] !== ' ';
+function isInScope({ scope }: Ban, path: string, source: string, index: number): boolean {
+  if (scope === 'everything') return true;
+  if (!isSource(path) || isInComment(path, source, index)) return scope === 'comments';
+  return scope === 'code' && extractCode(path, source)[index] !== ' ';
 }
 
 /** The loaders of scenarios and challenges. */
@@ -51,115 +51,115 @@ export const BANS: readonly Ban[] = [
   {
     sentence: 'its last bits differ between JavaScript engines; use multiplication',
     pattern: /\*\*/g,
-    looksAt: 'code',
-    holdsFor: inEngine,
+    scope: 'code',
+    appliesTo: inEngine,
     example: ['sim-core/base/a.ts', 'const a = 2 ** b;'],
   },
   {
     sentence: 'lint cannot check an alias of Math; call its functions by name',
     pattern: /\bMath\b(?!\.)/g,
-    looksAt: 'code',
-    holdsFor: inEngine,
+    scope: 'code',
+    appliesTo: inEngine,
     example: ['sim-core/base/a.ts', 'const maths = Math;'],
   },
   {
     sentence: 'the result depends on the machine’s locale; compare code units',
     pattern: /\blocaleCompare\b|\btoLocale\w*/g,
-    looksAt: 'code',
-    holdsFor: inEngine,
+    scope: 'code',
+    appliesTo: inEngine,
     example: ['scenarios/a.ts', 'names.sort((a, b) => a.localeCompare(b));'],
   },
   {
     sentence: 'the engine is synchronous; only the event queue decides what runs next',
     pattern: /\basync\b|\bawait\b|\bPromise\b|\bset(?:Interval|Immediate)\b|\bqueueMicrotask\b/g,
-    looksAt: 'code',
+    scope: 'code',
     // Only the loaders are asynchronous, and they finish before a run starts.
-    holdsFor: (path) => inEngine(path) && !LOADS.test(path),
+    appliesTo: (path) => inEngine(path) && !LOADS.test(path),
     example: ['sim-core/kernel/a.ts', 'export async function run() {}'],
   },
   {
     sentence: 'the engine does no I/O and uses no host APIs',
     pattern: /\bdeclare (?!.*unique symbol)|\bstructuredClone\b|\bprocess\.(?!\w+\s*=)|\bfetch\(/g,
-    looksAt: 'code',
-    holdsFor: inEngine,
+    scope: 'code',
+    appliesTo: inEngine,
     example: ['sim-core/kernel/a.ts', 'const copy = structuredClone(state);'],
   },
   {
     sentence: 'state machines are pure; only kernel/stepper.ts creates an actor',
     pattern: /\bcreateActor\b/g,
-    looksAt: 'code',
-    holdsFor: (path) => inEngine(path) && path !== 'sim-core/kernel/stepper.ts',
+    scope: 'code',
+    appliesTo: (path) => inEngine(path) && path !== 'sim-core/kernel/stepper.ts',
     example: ['sim-core/protocols/a/a.ts', 'const actor = createActor(machine);'],
   },
   {
     sentence: 'state machines are pure; do not start an actor',
     pattern: /\.start\(\)/g,
-    looksAt: 'code',
-    holdsFor: inEngine,
+    scope: 'code',
+    appliesTo: inEngine,
     example: ['sim-core/kernel/stepper.ts', 'createActor(machine).start();'],
   },
   {
     sentence: 'state machines are pure; do not invoke or spawn actors',
     pattern:
       /\binvoke:\s*\[?\{\s*src\b|\bspawnChild\b|\bspawn\(|\bfrom(?:Promise|Callback|Observable)\b/g,
-    looksAt: 'code',
-    holdsFor: inEngine,
+    scope: 'code',
+    appliesTo: inEngine,
     example: ['sim-core/protocols/a/a.machine.ts', 'const calling = { invoke: { src: ask } };'],
   },
   {
     sentence: 'do not disable lint rules',
     pattern: /\b(?:ox|es)lint-(?:disable|enable)/g,
-    looksAt: 'comments',
-    holdsFor: isSource,
+    scope: 'comments',
+    appliesTo: isSource,
     example: ['cli/a.ts', halves('// oxlint-dis', 'able')],
   },
   {
     sentence: 'finish the work, or file an issue',
     pattern: /\b(?:TO[D]O|FIX[M]E|XX[X]|HA[C]K)\b/g,
-    looksAt: 'comments',
-    holdsFor: anywhere,
+    scope: 'comments',
+    appliesTo: anywhere,
     example: ['README.md', halves('TO', 'DO: explain')],
   },
   {
     sentence: 'never log an error and continue; return a Result, or assert',
     pattern: /\bconsole\b/g,
-    looksAt: 'code',
-    holdsFor: onPage,
+    scope: 'code',
+    appliesTo: onPage,
     example: ['app/a.ts', "console.log('here');"],
   },
   {
     sentence: 'every test must run; fix it or delete it',
     pattern: /\b(?:test|it|describe)(?:\.\w+)*\.(?:only|skip|skipIf|runIf|todo|fixme|fails)\b/g,
-    looksAt: 'code',
-    holdsFor: inTests,
+    scope: 'code',
+    appliesTo: inTests,
     example: ['e2e/a.test.ts', halves('test.sk', "ip('later', () => {});")],
   },
   {
     sentence: 'tests must not sleep; wait for a visible result or for data-idle',
     pattern: /\bwaitForTimeout\b|\bsetTimeout\b/g,
-    looksAt: 'code',
-    holdsFor: inTests,
+    scope: 'code',
+    appliesTo: inTests,
     example: ['e2e/a.test.ts', 'await page.waitForTimeout(100);'],
   },
   {
     sentence: 'waiting for an idle network is a sleep; wait for data-idle',
     pattern: /\bnetworkidle\b/g,
-    looksAt: 'everything',
-    holdsFor: inTests,
+    scope: 'everything',
+    appliesTo: inTests,
     example: ['e2e/a.test.ts', "await page.waitForLoadState('networkidle');"],
   },
   {
     sentence: 'this path is specific to one machine',
     pattern: /(?<![\w.])\/(?:home|Users|root|work)\/[\w.-]+/g,
-    looksAt: 'everything',
-    holdsFor: anywhere,
+    scope: 'everything',
+    appliesTo: anywhere,
     example: ['README.md', halves('see /ho', 'me/someone/notes')],
   },
   {
     sentence: 'the lock file must not name a registry; npm uses the configured one',
     pattern: /"resolved": "https?:/g,
-    looksAt: 'everything',
-    holdsFor: (path) => path === 'package-lock.json',
+    scope: 'everything',
+    appliesTo: (path) => path === 'package-lock.json',
     example: ['package-lock.json', '"resolved": "https://registry.example/a.tgz"'],
   },
 ];

@@ -127,7 +127,7 @@ class Visitor implements JSONVisitor {
   readonly onObjectProperty = (name: string, ...place: Place): void => {
     this.comma = null;
     const names = this.open.at(-1);
-    if (names?.has(name)) this.refuse(`duplicate field ${quoted(name)}`, place);
+    if (names?.has(name)) this.reject(`duplicate field ${quoted(name)}`, place);
     names?.add(name);
     const { length: depth } = this.open;
     if (depth === 1) this.field = name;
@@ -143,12 +143,12 @@ class Visitor implements JSONVisitor {
     if (this.isReadAsText(value, written)) {
       this.edits.push({ offset, length, content: `"${written}"` });
     } else if (!isKept(value, written)) {
-      this.refuse(`${quoted(written)} is too large for a number: put it in quotes`, place);
+      this.reject(`${quoted(written)} is too large for a number: put it in quotes`, place);
     }
   };
 
   readonly onError = (code: number, ...place: Place): void => {
-    if (this.isCommaTooMany(place)) return;
+    if (this.skipExtraComma(place)) return;
     const [offset] = place;
     const name = printParseErrorCode(code);
     if (name === 'EndOfFileExpected') {
@@ -162,7 +162,7 @@ class Visitor implements JSONVisitor {
       }
       if (this.isTruncated(place)) throw new Refusal(describeTruncation(this.lines.at(-1) ?? 1));
     }
-    this.refuse(PROBLEMS[name] ?? this.strangerAt(place), place);
+    this.reject(PROBLEMS[name] ?? this.describeToken(place), place);
   };
 
   private isReadAsText(value: number, written: string): boolean {
@@ -180,7 +180,7 @@ class Visitor implements JSONVisitor {
   }
 
   /** Removes a repeated comma that cannot indicate a missing primitive. True if it did. */
-  private isCommaTooMany([offset]: Place): boolean {
+  private skipExtraComma([offset]: Place): boolean {
     const isBetween = this.isAfterGroup || this.open.at(-1) instanceof Set;
     if (this.text[offset] !== ',' || this.comma === null || !isBetween) return false;
     // Inside an object, the parser reports the same comma twice.
@@ -190,7 +190,7 @@ class Visitor implements JSONVisitor {
   }
 
   /** Describes a token that is not JSON, typically syntax from another language. */
-  private strangerAt([offset]: Place): string {
+  private describeToken([offset]: Place): string {
     const [word = ''] = /^(?:[\w-]+|[^])/.exec(this.text.slice(offset, offset + 40)) ?? [];
     const instead = Object.hasOwn(INSTEAD, word) ? INSTEAD[word] : undefined;
     return instead ?? (/^\w/.test(word) ? `${quoted(word)} should be in double quotes` : NO_JSON);
@@ -199,7 +199,7 @@ class Visitor implements JSONVisitor {
   private enter(names: Set<string> | null, place: Place): void {
     this.begin(place);
     if (this.open.length === DEEPEST) {
-      this.refuse(`lists and objects can be nested at most ${DEEPEST} deep`, place);
+      this.reject(`lists and objects can be nested at most ${DEEPEST} deep`, place);
     }
     if (this.open.length === 0) this.isObjectRoot = names !== null;
     this.open.push(names);
@@ -228,7 +228,7 @@ class Visitor implements JSONVisitor {
     return this.isSequence ? line : line + 1;
   }
 
-  private refuse(what: string, [offset, , line, column]: Place): never {
+  private reject(what: string, [offset, , line, column]: Place): never {
     const end = offset < this.text.length ? '' : ', but the input ends here';
     throw new Refusal(`Line ${this.lineNumber(line)}, column ${column + 1}: ${what}${end}.`);
   }

@@ -21,7 +21,7 @@ export function aboutHistory(
       const history = gatherHistory();
       return {
         see: (event) => void history.see(event),
-        kept: () => history.keptWhole(among),
+        kept: () => history.fullState(among),
         verdict: () => judge(history.operations),
       };
     },

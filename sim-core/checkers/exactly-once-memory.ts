@@ -16,14 +16,14 @@ import { stated } from './stated.ts';
 export interface Forbidden {
   readonly twice?: 'in one server’s life' | 'anywhere';
   readonly lost?: true;
-  readonly answeredUnexecuted?: true;
+  readonly earlyReply?: true;
 }
 
 export function requestsMemory(forbidden: Forbidden): Memory {
-  const { lost, answeredUnexecuted } = forbidden;
+  const { lost, earlyReply } = forbidden;
   const messages = ['begin', 'end', 'send', 'duplicate', 'deliver', 'lose', 'recalled'] as const;
   return {
-    looksAt: ['executed', 'crash', ...(lost || answeredUnexecuted ? messages : [])],
+    looksAt: ['executed', 'crash', ...(lost || earlyReply ? messages : [])],
     monitor: () => new RequestsById(forbidden),
   };
 }
@@ -34,7 +34,7 @@ type Asked = {
   /** The client's last call: its node and number while it is open, otherwise how it ended. */
   call: readonly [NodeId, number] | 'unknown' | 'answered' | null;
   /** True once a reply has reached the client. The next field counts request messages in flight. */
-  isAnswered: boolean;
+  hasReply: boolean;
   underway: number;
 };
 
@@ -88,7 +88,7 @@ class RequestsById implements Monitor {
 
   private finish(request: string): void {
     this.asked.delete(request);
-    if (this.forbidden.lost || this.forbidden.answeredUnexecuted) this.done.add(request);
+    if (this.forbidden.lost || this.forbidden.earlyReply) this.done.add(request);
   }
 
   /** Message events other than `send` are recorded on the receiver's lane. */
@@ -96,12 +96,12 @@ class RequestsById implements Monitor {
     const [from, to] = kind === 'send' || kind === 'begin' ? [node, peer] : [peer, node];
     const setsOut = kind === 'send' || kind === 'duplicate';
     if (!this.asked.has(request) && (setsOut || kind === 'begin')) {
-      this.asked.set(request, { client: from, call: null, isAnswered: false, underway: 0 });
+      this.asked.set(request, { client: from, call: null, hasReply: false, underway: 0 });
     }
     const asked = this.asked.get(request);
     if (!asked) return;
     if (kind === 'begin') asked.call = [node, n];
-    else if (from !== asked.client && to === asked.client) asked.isAnswered ||= kind === 'deliver';
+    else if (from !== asked.client && to === asked.client) asked.hasReply ||= kind === 'deliver';
     else asked.underway = Math.max(0, asked.underway + (setsOut ? 1 : -1));
   }
 
@@ -110,12 +110,12 @@ class RequestsById implements Monitor {
     for (const asked of this.asked.values()) {
       if (!Array.isArray(asked.call) || asked.call[0] !== node || asked.call[1] !== n) continue;
       asked.call = why === 'info' ? 'unknown' : 'answered';
-      const isTold = why === 'ok' || (why === 'fail' && asked.isAnswered);
-      if (isTold && this.forbidden.answeredUnexecuted) this.isBroken = true;
+      const isTold = why === 'ok' || (why === 'fail' && asked.hasReply);
+      if (isTold && this.forbidden.earlyReply) this.isBroken = true;
     }
   }
 }
 
-function isMissing({ call, isAnswered }: Asked): boolean {
-  return call === null ? !isAnswered : call !== 'answered';
+function isMissing({ call, hasReply }: Asked): boolean {
+  return call === null ? !hasReply : call !== 'answered';
 }

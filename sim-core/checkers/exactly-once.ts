@@ -26,7 +26,7 @@ import { inOrder } from './stated.ts';
 export type Where = 'in one server’s life' | 'anywhere';
 
 export function executedAtMostOnce(words: ClaimWords, where: Where): Claim {
-  return claimOn(words, { twice: where }, { seen: twice(where), fine: eachOnce(where) });
+  return claimOn(words, { twice: where }, { seen: twice(where), onSuccess: eachOnce(where) });
 }
 
 /** A rejection also counts as a reply, so a server must have attempted the request. */
@@ -34,8 +34,8 @@ export function noneAnsweredUnexecuted(words: ClaimWords): Claim {
   const fine = 'replied to before it was executed';
   return claimOn(
     words,
-    { answeredUnexecuted: true },
-    { seen: unexecuted, fine: (requests) => askedWords(requests, fine) },
+    { earlyReply: true },
+    { seen: unexecuted, onSuccess: (requests) => askedWords(requests, fine) },
   );
 }
 
@@ -43,11 +43,11 @@ export function exactlyOnce(words: ClaimWords, where: Where): Claim {
   const isTwice = twice(where);
   return claimOn(
     words,
-    { twice: where, lost: true, answeredUnexecuted: true },
+    { twice: where, lost: true, earlyReply: true },
     {
       seen: (record, event) => isTwice(record, event) ?? unexecuted(record, event),
-      over: lost,
-      fine: (requests) =>
+      atEnd: lost,
+      onSuccess: (requests) =>
         askedWords(requests, 'executed twice, lost, or replied to before it was executed'),
     },
   );
@@ -58,12 +58,16 @@ export function exactlyOnce(words: ClaimWords, where: Where): Claim {
  */
 interface Rules {
   readonly seen?: (record: RequestRecord, event: TraceEvent) => Judgement | null;
-  readonly over?: (requests: Requests, run: RunEnd) => Judgement | null;
+  readonly atEnd?: (requests: Requests, run: RunEnd) => Judgement | null;
   /** The verdict if nothing is wrong. Its premise count is also used for a violation. */
-  readonly fine: (requests: Requests) => Judgement;
+  readonly onSuccess: (requests: Requests) => Judgement;
 }
 
-function claimOn(words: ClaimWords, forbidden: Forbidden, { seen, over, fine }: Rules): Claim {
+function claimOn(
+  words: ClaimWords,
+  forbidden: Forbidden,
+  { seen, atEnd, onSuccess }: Rules,
+): Claim {
   return {
     ...words,
     memory: requestsMemory(forbidden),
@@ -76,8 +80,8 @@ function claimOn(words: ClaimWords, forbidden: Forbidden, { seen, over, fine }: 
           if (record && seen) broken ??= seen(record, event);
         },
         verdict(run) {
-          const otherwise = fine(requests);
-          const found = broken ?? over?.(requests, run) ?? null;
+          const otherwise = onSuccess(requests);
+          const found = broken ?? atEnd?.(requests, run) ?? null;
           return found ? { ...found, premises: otherwise.premises } : otherwise;
         },
       };
@@ -102,7 +106,7 @@ function twice(where: Where) {
       (one) => one !== last && (where === 'anywhere' || isSame(one, last)),
     );
     if (!first) return null;
-    const sent = last.because && last.because.event > first.event ? [last.because.event] : [];
+    const sent = last.trigger && last.trigger.event > first.event ? [last.trigger.event] : [];
     const sentence = `${twiceWords(first, last, request)}${retryWords(first, last)}.`;
     return violated(sentence, [first.event, ...sent, index]);
   };
@@ -118,7 +122,7 @@ function twiceWords(first: Execution, last: Execution, request: string): string 
 }
 
 /** The sender makes a retry, whereas the network makes a duplicate. */
-function retryWords({ because: first }: Execution, { because: last }: Execution): string {
+function retryWords({ trigger: first }: Execution, { trigger: last }: Execution): string {
   if (last === null || last === first) return '';
   const isCopy = last.event !== last.sent || first?.sent === last.sent;
   return isCopy
@@ -143,7 +147,9 @@ function unexecuted(record: RequestRecord, { kind, index }: TraceEvent): Judgeme
   const { operation, executed, recalled, copies, request } = record;
   if (kind !== 'end' || operation?.ended !== index) return null;
   if (executed.length + recalled.length > 0) return null;
-  const answers = copies.filter(({ way, fate }) => way === 'back' && fate === 'delivered');
+  const answers = copies.filter(
+    ({ direction, fate }) => direction === 'back' && fate === 'delivered',
+  );
   if (operation.outcome === 'fail' && answers.length === 0) return null;
   const told = `${record.client} got ${operation.outcome === 'ok' ? 'an ack' : 'a rejection'}`;
   const sentence = `${told} for ${request}, which had not been executed.`;
@@ -168,11 +174,11 @@ function lost(requests: Requests, { cut }: RunEnd): Judgement | null {
 function isMissing({ asked, operation, executed, recalled, copies }: RequestRecord): boolean {
   if (asked < 0 || executed.length + recalled.length > 0) return false;
   if (operation) return operation.outcome === 'info';
-  return !copies.some(({ way, fate }) => way === 'back' && fate === 'delivered');
+  return !copies.some(({ direction, fate }) => direction === 'back' && fate === 'delivered');
 }
 
 function onItsWay({ copies }: RequestRecord): boolean {
-  return copies.some(({ way, fate }) => way !== 'back' && fate === 'underway');
+  return copies.some(({ direction, fate }) => direction !== 'back' && fate === 'underway');
 }
 
 interface Why {
@@ -181,7 +187,7 @@ interface Why {
 }
 
 function whyLost({ copies }: RequestRecord, lastCrash: Requests['lastCrash']): Why {
-  const asking = copies.filter(({ way }) => way !== 'back');
+  const asking = copies.filter(({ direction }) => direction !== 'back');
   const last = asking.toSorted((a, b) => a.decided - b.decided).at(-1);
   if (!last) return { words: 'it was never sent', witness: [] };
   const underway = asking.find(({ fate }) => fate === 'underway');

@@ -35,7 +35,7 @@ export interface History {
    * Returns all operations by node. Each lists the operations that ended before it began, and its
    * position in its own node's execution order. Execution order across nodes is omitted.
    */
-  keptWhole(among?: Compared): Json;
+  fullState(among?: Compared): Json;
 }
 
 /** The operations that each operation is compared with. */
@@ -49,7 +49,7 @@ export function gatherHistory(): History {
     operations,
     kept: () =>
       asData(byKey(open, ({ name, key, args, request }) => ({ name, key, args, request }))),
-    keptWhole: (among = 'all') =>
+    fullState: (among = 'all') =>
       asData([byKey(open, (one) => placeOf(one, operations)), byNode(operations, among)]),
     see(event) {
       if (event.kind === 'fact') {

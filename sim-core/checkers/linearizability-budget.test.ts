@@ -22,10 +22,10 @@ describe('the step budget', () => {
     if (gaveUp.answer !== 'unknown') return;
     const [longest] = gaveUp.longest;
     const placed = longest?.order.length;
-    expect(gaveUp.tried).toMatchObject({ operations: 27, placed, open: 13 });
+    expect(gaveUp.stats).toMatchObject({ operations: 27, placed, open: 13 });
     // The search checks the budget only between steps, so it can overshoot.
-    expect(gaveUp.tried.steps).toBeGreaterThanOrEqual(500);
-    expect(gaveUp.tried.steps).toBeLessThan(1000);
+    expect(gaveUp.stats.steps).toBeGreaterThanOrEqual(500);
+    expect(gaveUp.stats.steps).toBeLessThan(1000);
     expect(longest?.order.length).toBeGreaterThan(0);
   });
 
@@ -65,7 +65,7 @@ describe('the step budget', () => {
     const initial = { x: '0', y: '0' };
     const found = checkLinearizability(model, history, { budget: 2000, initial });
     expect(found).toMatchObject({ answer: 'unknown', key: 'x' });
-    if (found.answer === 'unknown') expect(found.tried.steps).toBeLessThan(1500);
+    if (found.answer === 'unknown') expect(found.stats.steps).toBeLessThan(1500);
   });
 
   it('leaves enough for the other keys when one key is hard', () => {

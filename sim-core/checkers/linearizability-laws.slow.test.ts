@@ -33,9 +33,9 @@ describe.each(models)('agrees with brute force on small histories of a %s', (_, 
     ['three keys', { ...SMALL, keys: 3, clients: 2, operations: three }, 60],
     ['unique values', { ...SMALL, values: 'unique' }, 100],
     ['unique values and no losses', { ...SMALL, values: 'unique', losses: 0 }, 50],
-    ['correct execution points', { ...SMALL, lies: 30, points: 'right' }, 40],
+    ['correct execution points', { ...SMALL, wrongResults: 30, points: 'right' }, 40],
     ['unique values and correct points', { ...SMALL, values: 'unique', points: 'right' }, 30],
-    ['wrong execution points', { ...SMALL, lies: 30, points: 'wrong' }, 40],
+    ['wrong execution points', { ...SMALL, wrongResults: 30, points: 'wrong' }, 40],
     ['unique values and wrong points', { ...SMALL, values: 'unique', points: 'wrong' }, 30],
   ] as const)('with %s', (_name, style, numRuns) => {
     let violated = 0;
@@ -111,13 +111,13 @@ describe.each(models.filter(([, { plain }]) => plain))('a %s', (_, model) => {
     const { plain: _quick, ...searched } = model;
     const operations = { least: 8, most: 25 };
     // Few wrong results, or every history would be invalid. Half the keys are registers or queues.
-    const style = { ...SMALL, operations, lies: 4, losses: 6, values: 'unique' } as const;
+    const style = { ...SMALL, operations, wrongResults: 4, losses: 6, values: 'unique' } as const;
     const ways = new Set<string>();
     const property = fc.property(anyHistory(plainly(model), style), ({ history, initial }) => {
       const quick = checkLinearizability(model, history, { initial });
       const slow = checkLinearizability(searched, history, { initial });
       expect(quick.answer).toBe(slow.answer);
-      ways.add(quick.answer === 'linearizable' ? (quick.keys[0]?.way ?? '') : quick.answer);
+      ways.add(quick.answer === 'linearizable' ? (quick.keys[0]?.method ?? '') : quick.answer);
       if (quick.answer !== 'linearizable') return;
       const objects = { model, initial };
       for (const { key, order } of quick.keys) {

@@ -10,7 +10,7 @@ import { tellingOperations } from './search/problem.ts';
 
 const models = MODELS.map((model) => [model.name, model] as const);
 
-const CROWDED: HistoryStyle = { ...SMALL, clients: 5, losses: 15, lies: 25 };
+const CROWDED: HistoryStyle = { ...SMALL, clients: 5, losses: 15, wrongResults: 25 };
 
 /** Number of histories per style. */
 const RUNS = Number(process.env['LIGHTCONE_OBJECTS'] ?? 120);
@@ -33,7 +33,7 @@ describe.each(models)('a %s checked without the first search', (_, model) => {
         isPart: false,
         initial: begins,
       });
-      const first = judge.atFirst(0, 0);
+      const first = judge.firstPass(0, 0);
       const judged = first.answer === 'unknown' ? judge.again(Infinity) : first;
       expect(judged.answer).toBe(
         isLinearizable(objects, history) ? 'linearizable' : 'not linearizable',

@@ -51,66 +51,73 @@ const MOST_HALVED = 3000;
 export class ObjectJudge {
   /** Search steps used so far. */
   steps = 0;
-  private readonly own: HistoryOperation[] | null;
+  private readonly storeOrder: HistoryOperation[] | null;
 
   constructor(private readonly object: ObjectHistory) {
-    this.own = storesOrder(object.operations);
+    this.storeOrder = storesOrder(object.operations);
   }
 
   /**
    * @param share the budget for replaying the store's execution order
    * @param budget the budget for the search, in steps
    */
-  atFirst(share: number, budget: number): Judged {
+  firstPass(share: number, budget: number): Judged {
     const { model, key, operations, initial } = this.object;
-    if (this.own && explains(model, { initial, budget: share }, this.own)) {
-      return { answer: 'linearizable', key, order: this.own, way: OWN };
+    if (this.storeOrder && explains(model, { initial, budget: share }, this.storeOrder)) {
+      return { answer: 'linearizable', key, order: this.storeOrder, method: OWN };
     }
     const register = plainCalls(model, operations, ['write', 'read']);
     const quick = quickly(this.object, register);
     if (quick?.order) {
-      return { answer: 'linearizable', key, order: quick.order, way: 'unique values' };
+      return { answer: 'linearizable', key, order: quick.order, method: 'unique values' };
     }
     const searched = { model, operations, initial, ...(register ? { kinds: register.kinds } : {}) };
     const problem = problemOf(searched, chainsInTime(operations));
     const found = this.search(problem, quick ? Math.min(budget, TO_SHOW) : budget);
-    if (found.answer === 'yes') return this.explained(found);
+    if (found.answer === 'yes') return this.accept(found);
     if (found.answer === 'gave up') {
       // More steps can help even if this search ran out of memory, because lookahead needs less.
-      return quick ? this.clashed(quick.clash) : this.givenUp({ ...found, isFull: false });
+      return quick ? this.refute(quick.clash) : this.giveUp({ ...found, isFull: false });
     }
     const { due, longest } = this.stuck(found);
     // For a partition, describe only the part of the state that concerns the due operation.
     const about = this.object.isPart ? due : null;
     const states = found.states.map((state) => model.words(problem.states.of(state), about));
     const all = [...new Set(states)];
-    return { answer: 'not linearizable', key, culprit: due, longest, states: all, against: null };
+    return {
+      answer: 'not linearizable',
+      key,
+      culprit: due,
+      longest,
+      states: all,
+      conflictsWith: null,
+    };
   }
 
   /** Searches again from the start, with lookahead. */
   again(budget: number): Judged {
     const { operations } = this.object;
-    const bad = this.badPart(budget);
+    const bad = this.findBadPartition(budget);
     if (bad) return bad;
     const found = this.search(this.ahead(operations), budget);
-    if (found.answer === 'yes') return this.explained(found);
-    if (found.answer === 'gave up') return this.givenUp(found);
-    return this.clashed({ culprit: this.stuck(found).due, against: null });
+    if (found.answer === 'yes') return this.accept(found);
+    if (found.answer === 'gave up') return this.giveUp(found);
+    return this.refute({ culprit: this.stuck(found).due, against: null });
   }
 
   /**
    * For an object with whole-object reads, finds a partition that is not linearizable by itself.
    */
-  private badPart(budget: number): Judged | null {
+  private findBadPartition(budget: number): Judged | null {
     const { model, operations } = this.object;
     for (const part of glimpsesOf(model, operations)) {
       const judge = new ObjectJudge({ ...this.object, operations: part, isPart: true });
-      const judged = judge.atFirst(budget, Math.min(budget, TO_SHOW));
+      const judged = judge.firstPass(budget, Math.min(budget, TO_SHOW));
       this.steps += judge.steps;
       if (judged.answer !== 'not linearizable') continue;
-      const [culprit = judged.culprit] = this.asTheyWere([judged.culprit]);
+      const [culprit = judged.culprit] = this.restoreOriginals([judged.culprit]);
       const longest = judged.longest.map(({ order, state }) => {
-        return { order: this.asTheyWere(order), state };
+        return { order: this.restoreOriginals(order), state };
       });
       return { ...judged, culprit, longest };
     }
@@ -118,7 +125,7 @@ export class ObjectJudge {
   }
 
   /** Maps modified copies of operations back to the originals in the history. */
-  private asTheyWere(changed: readonly HistoryOperation[]): HistoryOperation[] {
+  private restoreOriginals(changed: readonly HistoryOperation[]): HistoryOperation[] {
     const byBeginning = new Map(this.object.operations.map((one) => [one.begun, one]));
     return changed.map((one) => byBeginning.get(one.begun) ?? one);
   }
@@ -134,28 +141,35 @@ export class ObjectJudge {
     return found;
   }
 
-  private explained({ order }: SearchResult): Judged {
+  private accept({ order }: SearchResult): Judged {
     const { key, operations } = this.object;
-    return { answer: 'linearizable', key, order: placed(operations, order), way: 'search' };
+    return { answer: 'linearizable', key, order: placed(operations, order), method: 'search' };
   }
 
   /** Builds the refutation for a known conflict, with a partial order if one is found quickly. */
-  private clashed(clash: Clash): Judged {
+  private refute(clash: Clash): Judged {
     const { key, operations } = this.object;
-    const culprit = this.firstBad() ?? clash.culprit;
+    const culprit = this.findCulprit() ?? clash.culprit;
     const against = culprit === clash.culprit ? clash.against : null;
     const before = untilEndOf(culprit, operations).filter((one) => one.begun !== culprit.begun);
     const found = search(this.ahead(before), TO_SHOW);
-    const order = this.asTheyWere(placed(before, found.order));
+    const order = this.restoreOriginals(placed(before, found.order));
     const longest = found.answer === 'yes' ? [this.partial(order, culprit)] : [];
-    return { answer: 'not linearizable', key, culprit, against, longest, states: [] };
+    return {
+      answer: 'not linearizable',
+      key,
+      culprit,
+      conflictsWith: against,
+      longest,
+      states: [],
+    };
   }
 
   /**
    * Bisects a non-linearizable history to find the first operation whose return makes it so.
    * Returns null if that takes too long.
    */
-  private firstBad(): HistoryOperation | null {
+  private findCulprit(): HistoryOperation | null {
     const { operations } = this.object;
     if (operations.length > MOST_HALVED) return null;
     const ended = operations.filter((one) => one.ended !== Infinity);
@@ -191,18 +205,18 @@ export class ObjectJudge {
     return { order, state: model.words(state, isPart ? due : null) };
   }
 
-  private givenUp(found: SearchResult): Judged {
+  private giveUp(found: SearchResult): Judged {
     const { key, operations } = this.object;
     const { due, longest } = this.stuck(found);
-    const tried: GivenUp['tried'] = {
+    const tried: GivenUp['stats'] = {
       steps: this.steps,
       operations: operations.length,
       placed: longest[0]?.order.length ?? 0,
       open: chainsInTime(operations).first.length,
-      own: this.own !== null,
+      triedStoreOrder: this.storeOrder !== null,
       isFull: found.isFull,
     };
-    return { answer: 'unknown', key, due, longest, tried };
+    return { answer: 'unknown', key, due, longest, stats: tried };
   }
 }
 

@@ -15,14 +15,14 @@ export function* glimpsesOf(
   model: AnyModel,
   operations: readonly HistoryOperation[],
 ): Generator<readonly HistoryOperation[]> {
-  if (!model.glimpse) return;
+  if (!model.project) return;
   const parts = groupsBy(operations, (operation) => model.part?.(operation) ?? null);
   if (!parts.has(null) || parts.size * operations.length > MOST_GLIMPSES) return;
   for (const [part, [about]] of parts) {
     if (part === null || !about) continue;
     yield operations.flatMap((one) => {
       const own = model.part?.(one) ?? null;
-      if (own === null) return [{ ...one, ...model.glimpse?.(one, about) }];
+      if (own === null) return [{ ...one, ...model.project?.(one, about) }];
       return own === part ? [one] : [];
     });
   }

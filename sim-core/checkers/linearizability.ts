@@ -34,7 +34,7 @@ export type Linearizability =
 export interface KeyOrder {
   readonly key: string;
   readonly order: readonly HistoryOperation[];
-  readonly way: Method;
+  readonly method: Method;
 }
 
 /** The method that found the order. */
@@ -52,7 +52,7 @@ export interface Refutation {
    * The one operation that conflicts with the culprit, if only a search-free method decided. Those
    * methods and the lookahead search give at most one partial order and no states.
    */
-  readonly against: HistoryOperation | null;
+  readonly conflictsWith: HistoryOperation | null;
 }
 
 export interface PartialOrder {
@@ -65,7 +65,7 @@ export interface GivenUp {
   readonly key: string;
   /** The operation that must come next in the orders that got furthest. */
   readonly due: HistoryOperation;
-  readonly tried: {
+  readonly stats: {
     /** May exceed the budget by the cost of one search node. */
     readonly steps: number;
     /** Number of operations on the key, in the longest order, and open at once. */
@@ -73,7 +73,7 @@ export interface GivenUp {
     readonly placed: number;
     readonly open: number;
     /** True if the store's execution order was tried first. */
-    readonly own: boolean;
+    readonly triedStoreOrder: boolean;
     /** True if the search ran out of memory, in which case more steps would not help. */
     readonly isFull: boolean;
   };
@@ -94,7 +94,7 @@ export interface LinearizabilityOptions {
 interface KeyJudge {
   readonly key: string;
   readonly parts: readonly ObjectJudge[];
-  readonly judged: Judged[];
+  readonly results: Judged[];
 }
 
 /** The first pass gets 1/20 of an object's budget, up to a fixed maximum. */
@@ -115,20 +115,20 @@ export function checkLinearizability(
       const judges = parts.map((part) => {
         return new ObjectJudge({ model, key, operations: part, isPart, initial });
       });
-      return { key, parts: judges, judged: [] };
+      return { key, parts: judges, results: [] };
     },
   );
   const budget = options.budget ?? USUAL_BUDGET;
   const share = Math.floor(budget / Math.max(1, partsIn(keys)));
   const look = Math.min(LONGEST_LOOK, Math.floor(share / FIRST_LOOK));
-  for (const { key, parts, judged } of keys) {
-    for (const part of parts) judged.push(part.atFirst(share, look));
-    const whole = judgementOfParts(key, judged);
+  for (const { key, parts, results } of keys) {
+    for (const part of parts) results.push(part.firstPass(share, look));
+    const whole = judgementOfParts(key, results);
     if (whole.answer === 'not linearizable') return whole;
   }
   const refuted = inRounds(keys, budget);
   if (refuted) return refuted;
-  const wholes = keys.map(({ key, judged }) => judgementOfParts(key, judged));
+  const wholes = keys.map(({ key, results }) => judgementOfParts(key, results));
   const unknown = wholes.find(({ answer }) => answer === 'unknown');
   if (unknown?.answer === 'unknown') return unknown;
   const orders = wholes.flatMap((whole) => (whole.answer === 'linearizable' ? [whole] : []));
@@ -141,15 +141,15 @@ function inRounds(keys: readonly KeyJudge[], budget: number): Linearizability | 
     return keys.reduce((sum, { parts }) => parts.reduce((all, { steps }) => all + steps, sum), 0);
   };
   for (let last = 0; ;) {
-    const count = keys.reduce((sum, { judged }) => sum + judged.filter(isOpen).length, 0);
+    const count = keys.reduce((sum, { results }) => sum + results.filter(isOpen).length, 0);
     const share = Math.floor((budget - spent()) / Math.max(1, count));
     if (count === 0 || share < 1 || share < 2 * last) return null;
     last = share;
-    for (const { key, parts, judged } of keys) {
+    for (const { key, parts, results } of keys) {
       parts.forEach((part, place) => {
-        if (judged[place] && isOpen(judged[place])) judged[place] = part.again(share);
+        if (results[place] && isOpen(results[place])) results[place] = part.again(share);
       });
-      const whole = judgementOfParts(key, judged);
+      const whole = judgementOfParts(key, results);
       if (whole.answer === 'not linearizable') return whole;
     }
   }
@@ -157,7 +157,7 @@ function inRounds(keys: readonly KeyJudge[], budget: number): Linearizability | 
 
 /** True if more steps may decide the result. */
 function isOpen(judged: Judged): boolean {
-  return judged.answer === 'unknown' && !judged.tried.isFull;
+  return judged.answer === 'unknown' && !judged.stats.isFull;
 }
 
 function partsIn(keys: readonly KeyJudge[]): number {
@@ -172,10 +172,10 @@ function judgementOfParts(key: string, parts: readonly Judged[]): Judged {
   const [first] = bad.sort((a, b) => a.culprit.ended - b.culprit.ended);
   const unknown = parts.find(({ answer }) => answer === 'unknown');
   const orders = parts.flatMap((one) => (one.answer === 'linearizable' ? [one.order] : []));
-  const way = parts.every((one) => one.answer === 'linearizable' && one.way === OWN)
+  const way = parts.every((one) => one.answer === 'linearizable' && one.method === OWN)
     ? OWN
     : 'search';
-  return first ?? unknown ?? { answer: 'linearizable', key, order: merged(orders), way };
+  return first ?? unknown ?? { answer: 'linearizable', key, order: merged(orders), method: way };
 }
 
 /** Returns the state of an object before its first operation. */

@@ -29,7 +29,7 @@ describe.each(MODELS)('the online monitor for a $name', (model) => {
       const { outcome } = recall(claim, memory, events, false);
       const { answer } = checkLinearizability(model, history, { initial });
       expect(outcome).toBe(answer === 'linearizable' ? 'holds' : 'violated');
-      expect(new MemoryTrial(claim, memory).problemIn(events, false)).toBeNull();
+      expect(new MemoryTrial(claim, memory).findProblem(events, false)).toBeNull();
       outcomes.add(outcome);
     });
     fc.assert(property, { numRuns: 200 });

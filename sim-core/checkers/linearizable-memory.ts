@@ -88,7 +88,7 @@ class Places {
 
   begin(id: string, { name, args }: HistoryOperation): void {
     this.open.set(id, { name, args, outcome: 'info', value: null, error: '' });
-    this.goOnFrom(this.places);
+    this.expand(this.places);
   }
 
   end(id: string, call: HistoryOperation): void {
@@ -103,7 +103,7 @@ class Places {
       if (isUnknown) return [{ ...place, met: others, spent: [...place.spent, id] }];
       return isTelling && this.model.apply(met, call) ? [{ ...place, met: others }] : [];
     });
-    this.goOnFrom(left);
+    this.expand(left);
   }
 
   kept(): Json {
@@ -116,7 +116,7 @@ class Places {
   }
 
   /** Expands the configurations. One that differs only by having spent more calls is redundant. */
-  private goOnFrom(first: readonly Place[]): void {
+  private expand(first: readonly Place[]): void {
     const found = new Map<string, readonly Place[]>();
     const queue = [...first];
     for (const place of queue) {

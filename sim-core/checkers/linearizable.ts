@@ -94,7 +94,7 @@ function judgementOf({ model, found, initial, operations }: Judged): HistoryJudg
 function explained(model: AnyModel, keys: readonly KeyOrder[], initial: InitialOf): Judgement {
   const all = keys.flatMap(({ order }) => order);
   const witness = witnessOf(all.length <= MOST_LIT ? all : all.slice(-1));
-  const orders = keys.map(({ order, way }) => ({ order, stuck: null, isOwn: way === OWN }));
+  const orders = keys.map(({ order, method }) => ({ order, stuck: null, isOwn: method === OWN }));
   const key = keys.length === 1 ? (keys[0]?.key ?? '') : '';
   const drawn = all.length === 0 ? [] : orders;
   return {
@@ -125,8 +125,8 @@ function refuted(
   initial: InitialOf,
   history: readonly HistoryOperation[],
 ): Judgement {
-  const { culprit, key, longest, against } = refutation;
-  const blamed = against ?? blamedFor({ model, culprit, history, initial: initial(key) });
+  const { culprit, key, longest, conflictsWith } = refutation;
+  const blamed = conflictsWith ?? blamedFor({ model, culprit, history, initial: initial(key) });
   const around = (longest[0]?.order ?? []).filter(({ ended }) => ended > culprit.begun);
   const witness = witnessOf([...(blamed ? [blamed] : []), ...around.slice(-MOST_LIT), culprit]);
   return {
@@ -184,15 +184,15 @@ function helpWords(model: AnyModel, key: string, isFull: boolean): string {
 
 function undecided(
   model: AnyModel,
-  { key, due, longest, tried }: GivenUp,
+  { key, due, longest, stats }: GivenUp,
   initial: InitialOf,
 ): HistoryJudgement {
-  const { steps, operations, placed, open, own, isFull } = tried;
+  const { steps, operations, placed, open, triedStoreOrder, isFull } = stats;
   const calls = `the ${grouped(operations)} calls${key === '' ? '' : ` on ${key}`}`;
   const far = `ordered ${grouped(placed)} of them, with up to ${open} open at once`;
   const sentence = [
     `The checker could not decide whether ${calls} are linearizable.`,
-    ...(own ? ['The store’s own execution order is not valid.'] : []),
+    ...(triedStoreOrder ? ['The store’s own execution order is not valid.'] : []),
     `${grouped(steps)} search steps ${far}.`,
     helpWords(model, key, isFull),
   ].join(' ');

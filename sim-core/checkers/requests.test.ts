@@ -16,7 +16,7 @@ describe('the request ledger', () => {
       sends('S1', 'A', 'A#1'),
     ]);
     expect(record?.client).toBe('A');
-    expect(record?.copies.map(({ way }) => way)).toEqual(['out', 'on', 'back']);
+    expect(record?.copies.map(({ direction }) => direction)).toEqual(['out', 'on', 'back']);
     expect(record?.copies.map(({ fate }) => fate)).toEqual(['delivered', 'underway', 'underway']);
   });
 
@@ -40,7 +40,7 @@ describe('the request ledger', () => {
 
   it('does not attribute an execution to a message for another request', () => {
     const [, other] = ledger([sends('A', 'S', 'A#1'), delivers(0, 'S'), executes('S', 'B#1', 1)]);
-    expect(other?.executed).toMatchObject([{ node: 'S', because: null }]);
+    expect(other?.executed).toMatchObject([{ node: 'S', trigger: null }]);
   });
 
   it('agrees with the event counts of random gossip runs', () => {
@@ -56,8 +56,10 @@ describe('the request ledger', () => {
           expect(copies.filter(({ fate }) => fate === 'delivered').length).toBe(of('deliver'));
           expect(copies.filter(({ fate }) => fate === 'lost').length).toBe(of('lose'));
           // A talker executes a request every time that it is delivered.
-          const came = copies.filter(({ way, fate }) => way === 'out' && fate === 'delivered');
-          expect(executed.map(({ because }) => because)).toEqual(
+          const came = copies.filter(
+            ({ direction, fate }) => direction === 'out' && fate === 'delivered',
+          );
+          expect(executed.map(({ trigger }) => trigger)).toEqual(
             came.toSorted((a, b) => a.decided - b.decided),
           );
           expect(operation?.node).toBe(client);

@@ -41,7 +41,7 @@ export interface RequestCopy {
   readonly from: NodeId;
   readonly to: NodeId;
   /** From the client (`out`), to the client (`back`), or between other nodes (`on`). */
-  readonly way: 'out' | 'back' | 'on';
+  readonly direction: 'out' | 'back' | 'on';
   fate: 'underway' | 'delivered' | 'lost';
   /** The event and time of the delivery or loss, and the reason for a loss. */
   decided: number;
@@ -55,7 +55,7 @@ export interface Execution {
   readonly life: number;
   readonly event: number;
   /** The message that triggered the execution, if the chain of causes leads to one. */
-  readonly because: RequestCopy | null;
+  readonly trigger: RequestCopy | null;
 }
 
 interface Crash {
@@ -72,7 +72,7 @@ export class Requests {
   /** The copies of each message, by send event and copy number. */
   private readonly copies = new Map<number, Map<number, RequestCopy>>();
   /** For each event, the message whose delivery led to it within the node. */
-  private readonly because = new Map<number, RequestCopy>();
+  private readonly trigger = new Map<number, RequestCopy>();
 
   /** Records the event. Returns the request that it executes, recalls or completes, if any. */
   see(event: TraceEvent): RequestRecord | null {
@@ -85,7 +85,7 @@ export class Requests {
         return ended === null ? null : (this.records.get(ended.request) ?? null);
       case 'send':
       case 'duplicate':
-        this.setOut(event);
+        this.addCopy(event);
         return null;
       case 'deliver':
       case 'lose':
@@ -95,7 +95,7 @@ export class Requests {
         this.crash(event);
         return null;
       case 'fact':
-        return this.carryOut(event);
+        return this.addExecution(event);
     }
     this.follow(event);
     return null;
@@ -128,7 +128,7 @@ export class Requests {
   }
 
   /** A duplicate is recorded on the receiver's lane, with the original send as its cause. */
-  private setOut(event: TraceEvent): void {
+  private addCopy(event: TraceEvent): void {
     const { kind, request, index, cause, copy, at } = event;
     if (request === '') return;
     const isSent = kind === 'send';
@@ -138,7 +138,7 @@ export class Requests {
     const way = from === record.client ? 'out' : to === record.client ? 'back' : 'on';
     const sent = isSent ? index : cause;
     const undecided = { fate: 'underway', decided: index, at, why: '' } as const;
-    const made: RequestCopy = { event: index, sent, from, to, way, ...undecided };
+    const made: RequestCopy = { event: index, sent, from, to, direction: way, ...undecided };
     record.copies.push(made);
     const copies = this.copies.get(sent) ?? new Map<number, RequestCopy>();
     this.copies.set(sent, copies.set(copy, made));
@@ -149,37 +149,37 @@ export class Requests {
     if (!decided) return;
     Object.assign(decided, { decided: index, at, why });
     decided.fate = kind === 'deliver' ? 'delivered' : 'lost';
-    if (kind === 'deliver') this.because.set(index, decided);
+    if (kind === 'deliver') this.trigger.set(index, decided);
   }
 
   /** Follows a message within a node, as it is taken, processed and passed to another part. */
   private follow({ kind, cause, index }: TraceEvent): void {
-    const because = FOLLOWS.has(kind) ? this.because.get(cause) : undefined;
-    if (because) this.because.set(index, because);
+    const because = FOLLOWS.has(kind) ? this.trigger.get(cause) : undefined;
+    if (because) this.trigger.set(index, because);
   }
 
   private crash({ node, index, at }: TraceEvent): void {
-    this.crashes.set(node, { event: index, at, lives: this.livesOf(node) + 1 });
+    this.crashes.set(node, { event: index, at, lives: this.countCrashes(node) + 1 });
   }
 
-  private livesOf(node: NodeId): number {
+  private countCrashes(node: NodeId): number {
     return this.crashes.get(node)?.lives ?? 0;
   }
 
   /** A step that handles one request may report a fact about a different request. */
-  private carryOut(event: TraceEvent): RequestRecord | null {
+  private addExecution(event: TraceEvent): RequestRecord | null {
     const executed = stated(event, 'executed');
     const done = executed ?? stated(event, 'recalled');
     if (done === null) return null;
     const record = this.record(done.request);
     const { node, index, cause } = event;
-    const because = this.because.get(cause) ?? null;
+    const because = this.trigger.get(cause) ?? null;
     const isAboutIt = because !== null && record.copies.includes(because);
     (executed ? record.executed : record.recalled).push({
       node,
-      life: this.livesOf(node),
+      life: this.countCrashes(node),
       event: index,
-      because: isAboutIt ? because : null,
+      trigger: isAboutIt ? because : null,
     });
     return record;
   }

@@ -18,7 +18,7 @@ export function eventIn(text: string): Result<EventWritten> {
   const signs = signsIn(text);
   if (!signs.ok) return signs;
   const parser = new Parser(signs.value);
-  const event = parser.whole();
+  const event = parser.parse();
   return parser.trouble === '' ? ok(event) : wrong(parser.trouble);
 }
 
@@ -85,23 +85,23 @@ class Parser {
   /** The first error. */
   trouble = '';
   private place = 0;
-  private readonly signs: readonly Sign[];
+  private readonly tokens: readonly Sign[];
 
   constructor(signs: readonly Sign[]) {
-    this.signs = signs;
+    this.tokens = signs;
   }
 
-  whole(): Json {
-    if (this.signs.length === 0) return '';
-    const event = this.either();
-    const left = this.signs[this.place];
+  parse(): Json {
+    if (this.tokens.length === 0) return '';
+    const event = this.parseOr();
+    const left = this.tokens[this.place];
     if (left) this.fail(`Unexpected text: ${left.text}`);
     return event;
   }
 
   /** AND binds more tightly than OR. */
-  private either(): Json {
-    return this.joined(OR, () => this.joined(AND, () => this.one()));
+  private parseOr(): Json {
+    return this.joined(OR, () => this.joined(AND, () => this.parseOperand()));
   }
 
   private joined(operators: RegExp, next: () => Json): Json {
@@ -116,23 +116,23 @@ class Parser {
   }
 
   private operator(among: RegExp): string | null {
-    const sign = this.signs[this.place];
+    const sign = this.tokens[this.place];
     if (sign?.is !== 'operator' || !among.test(sign.text)) return null;
     this.place++;
     return sign.text;
   }
 
-  private one(): Json {
-    const sign = this.signs[this.place++];
+  private parseOperand(): Json {
+    const sign = this.tokens[this.place++];
     switch (sign?.is) {
       case 'quoted':
         return sign.text;
       case 'text':
         return valueOf(sign.text);
       case '(':
-        return this.within(')');
+        return this.parseBrackets(')');
       case '[':
-        return { list: asList(this.within(']')) };
+        return { list: asList(this.parseBrackets(']')) };
       default:
         return this.fail(
           sign ? `Something is missing before ${sign.text}` : 'Something is missing at the end',
@@ -141,26 +141,26 @@ class Parser {
   }
 
   /** Without a comma, parentheses only group their contents. */
-  private within(end: ')' | ']'): Json {
+  private parseBrackets(end: ')' | ']'): Json {
     const parts: Json[] = [];
     let commas = end === ']' ? 1 : 0;
-    while (this.signs[this.place]?.is !== end) {
-      parts.push(this.member());
+    while (this.tokens[this.place]?.is !== end) {
+      parts.push(this.parseMember());
       if (this.trouble !== '') return '';
-      if (this.signs[this.place]?.is !== ',') break;
+      if (this.tokens[this.place]?.is !== ',') break;
       this.place++;
       commas++;
     }
-    if (this.signs[this.place++]?.is !== end) return this.fail(`A ${end} is missing`);
+    if (this.tokens[this.place++]?.is !== end) return this.fail(`A ${end} is missing`);
     const [only] = parts;
     return commas === 0 && only !== undefined ? only : parts;
   }
 
   /** The last element of a tuple is its operator, with or without quotation marks. */
-  private member(): Json {
-    const [sign, next] = this.signs.slice(this.place, this.place + 2);
+  private parseMember(): Json {
+    const [sign, next] = this.tokens.slice(this.place, this.place + 2);
     const isLast = next === undefined || [',', ')', ']'].includes(next.is);
-    if (sign?.is !== 'operator' || !isLast) return this.either();
+    if (sign?.is !== 'operator' || !isLast) return this.parseOr();
     this.place++;
     return sign.text;
   }

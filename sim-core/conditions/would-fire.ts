@@ -19,7 +19,7 @@ import { eventIn } from './typed.ts';
 export interface WouldFire<Message extends Sent> {
   readonly batches: readonly Firing<Message>[];
   /** The reason why an accepted condition does nothing or fails, or '' if it works. */
-  readonly trouble: string;
+  readonly warning: string;
 }
 
 interface Firing<Message extends Sent> {
@@ -55,13 +55,13 @@ function replayed<Message extends Sent>(
   const batches: Firing<Message>[] = [];
   for (const [at, message] of messages.entries()) {
     const asked = ask(push(table, message));
-    if (asked.error) return ok({ batches, trouble: failureWords(asked.error) });
+    if (asked.error) return ok({ batches, warning: failureWords(asked.error) });
     table = asked.table;
     for (const batch of asked.batches) batches.push({ at, messages: batch.messages });
   }
   const condition = table.events[0]?.condition;
-  if (!condition) return ok({ batches, trouble: '' });
-  return ok({ batches, trouble: zeroWords(condition, empty) || tagWords(condition, messages) });
+  if (!condition) return ok({ batches, warning: '' });
+  return ok({ batches, warning: zeroWords(condition, empty) || tagWords(condition, messages) });
 }
 
 /** Example: "“2/3” is neither a whole number nor a percentage. MARO rejects it: ..." */

@@ -44,7 +44,7 @@ export function gatherEvents(
       faults++;
       continue;
     }
-    const problem = gathering.see(event, index);
+    const problem = gathering.add(event, index);
     if (problem !== null) return wrong(`${placeOf(index)}: ${problem}`);
   }
   if (faults > 0) notices.add(`Skipped ${count(faults, 'nemesis event')}: faults are not calls.`);
@@ -91,7 +91,7 @@ class Gathering {
     return !names.some((name) => name === asWord(operation, names));
   }
 
-  see(written: Json, index: number): Problem {
+  add(written: Json, index: number): Problem {
     if (!isObject(written)) return `an event must be an object, not ${quoted(written)}.`;
     const event = normalizeEvent(written);
     const said = asWord(event['type'], TYPES);
@@ -102,14 +102,14 @@ class Gathering {
     if (strange !== null) return strangeWords(`${of} has no field`, strange, fields);
     const process = nameOf(event['process']);
     if (process === null) return notAProcess(event['process']);
-    const late = this.tick(event['time']);
+    const late = this.checkTime(event['time']);
     if (late !== null) return late;
     return type === 'invoke'
       ? this.begin(process, event, index)
       : this.end(process, type, { event, index });
   }
 
-  private tick(written: Json | undefined): Problem {
+  private checkTime(written: Json | undefined): Problem {
     if (written === undefined) return null;
     const ticks = parseTimestamp(written)?.ticks;
     if (ticks === undefined) return `“time” must be ${TIMESTAMP_WORDS}, not ${quoted(written)}.`;
@@ -137,7 +137,7 @@ class Gathering {
     const problem = problemWithArguments(name, operation, read);
     if (problem !== null) return problem;
     const invocation = { node: process, name, key, args: read, begun: index };
-    const begun = invoked(invocation, this.lives(process));
+    const begun = invoked(invocation, this.countUnknown(process));
     this.operations.push(begun);
     this.open.set(process, begun);
     return null;
@@ -159,12 +159,12 @@ class Gathering {
     begun.outcome = type;
     begun.value = event['value'] ?? null;
     begun.error = String(event['error'] ?? '');
-    if (type === 'info') this.unknown.set(process, this.lives(process) + 1);
+    if (type === 'info') this.unknown.set(process, this.countUnknown(process) + 1);
     else begun.ended = index;
     return null;
   }
 
-  private lives(process: string): number {
+  private countUnknown(process: string): number {
     return this.unknown.get(process) ?? 0;
   }
 }

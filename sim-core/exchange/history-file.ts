@@ -69,7 +69,7 @@ export function parseHistory(text: string, besides: HistoryOptions = {}): Result
     model: model.value,
     initial: initial.value,
     operations: operations.value,
-    notices: notices.sentences(),
+    notices: notices.messages(),
   });
 }
 

@@ -31,7 +31,7 @@ export function testText(
   const what = isShort ? specLines(scenario, spec, steps) : [source(writeLink({ spec, view: {} }))];
   const among = family === undefined ? '' : ', { among: SCENARIOS }';
   const call = `follow(${source(claim)}, ${what.join('\n  ')}${among})`;
-  const spared = sparedVariants(scenario, spec, claim).find(({ spares }) => spares(spec));
+  const spared = sparedVariants(scenario, spec, claim).find(({ passes }) => passes(spec));
   const or = spared ? `, as in the variant ${source(spared.variant)}` : '';
   return [
     `import assert from 'node:assert/strict';`,

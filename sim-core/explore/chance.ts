@@ -124,7 +124,7 @@ class Curve {
     this.draws = draws;
     this.last = draws.events.length;
     this.ownEvents = judged.events;
-    this.seenWithin = isViolated && judged.shownBy >= 0 ? judged.shownBy + 1 : null;
+    this.seenWithin = isViolated && judged.lastWitness >= 0 ? judged.lastWitness + 1 : null;
     // With all draws kept, every run equals the original.
     this.samples.set(this.last, new Array<boolean>(RUNS.most).fill(isViolated));
   }
@@ -145,9 +145,9 @@ class Curve {
           moments.splice(place, 0, middle);
         } else place++;
         // The first curve is published as it grows. Finer curves are published when complete.
-        if (runs === RUNS.first) this.tell(moments, runs);
+        if (runs === RUNS.first) this.publish(moments, runs);
       }
-      this.tell(moments, runs);
+      this.publish(moments, runs);
       if (2 * this.events > most) return;
     }
   }
@@ -184,7 +184,7 @@ class Curve {
     return isBeyondNoise(rose, fell, runs);
   }
 
-  private tell(moments: readonly number[], runs: number): void {
+  private publish(moments: readonly number[], runs: number): void {
     const { events, domains } = this.draws;
     const chanceAt = (moment: number): number =>
       this.sampledAt(moment, runs).filter(Boolean).length / runs;

@@ -16,7 +16,7 @@ export type Ending = Verdict['outcome'] | 'untested';
 interface Judged {
   readonly ending: Ending;
   /** Index of the last witness event, or -1. */
-  readonly shownBy: number;
+  readonly lastWitness: number;
   readonly events: number;
 }
 
@@ -40,7 +40,7 @@ export function judgeOf(scenario: Scenario, spec: RunSpec, name: string): Result
       const bounded = most ? { ...built, bounds: { ...built.bounds, events: most } } : built;
       const { verdicts, events } = runBuilt(bounded, { ...spec, seed }, { ...quick, ...options });
       const [verdict] = verdicts;
-      return { ending: endingOf(verdict), shownBy: verdict?.witness.at(-1) ?? -1, events };
+      return { ending: endingOf(verdict), lastWitness: verdict?.witness.at(-1) ?? -1, events };
     },
   });
 }

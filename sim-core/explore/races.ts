@@ -120,7 +120,7 @@ export function racesIn(trace: Trace, { network }: Pick<Built, 'network'>): Race
 interface Arrival {
   readonly event: number;
   /** All arrivals at the same node, and this arrival's index among them. */
-  readonly line: readonly number[];
+  readonly nodeArrivals: readonly number[];
   readonly place: number;
   /** The receiver's latest event in the causal past of the send. */
   readonly known: number;
@@ -134,7 +134,12 @@ function arrivalsIn(trace: Trace): readonly Arrival[] {
     const [lane, sent] = [trace.lane(event), trace.cause(event)];
     const line = lines[lane];
     if (!line || trace.kind(event) !== 'deliver' || trace.kind(sent) !== 'send') continue;
-    arrivals.push({ event, line, place: line.length, known: pasts.get(sent)?.[lane] ?? -1 });
+    arrivals.push({
+      event,
+      nodeArrivals: line,
+      place: line.length,
+      known: pasts.get(sent)?.[lane] ?? -1,
+    });
     line.push(event);
   }
   return arrivals;
@@ -143,9 +148,11 @@ function arrivalsIn(trace: Trace): readonly Arrival[] {
 function* pairsOf(trace: Trace, arrivals: readonly Arrival[]): Generator<Race> {
   let left = arrivals;
   for (let back = 1; left.length > 0; back++) {
-    left = left.filter(({ line, place, known }) => (line[place - back] ?? -1) > known);
-    for (const { event: second, line, place } of left) {
-      const first = line[place - back] ?? -1;
+    left = left.filter(
+      ({ nodeArrivals, place, known }) => (nodeArrivals[place - back] ?? -1) > known,
+    );
+    for (const { event: second, nodeArrivals, place } of left) {
+      const first = nodeArrivals[place - back] ?? -1;
       // A duplicate is created when its original arrives, so the two do not race.
       if (trace.cause(first) !== trace.cause(second)) yield { first, second };
     }

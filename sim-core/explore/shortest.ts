@@ -143,8 +143,8 @@ function withShorter(
   if (!isViolated || notApplied.some((one) => one.do === 'steps')) {
     return { shorter: `${MAY_BE} ${found}, but it does not violate the claim in a timed run.` };
   }
-  const alike = sparedVariants(scenario, long, claim).find(({ spares }) => {
-    return spares(long) && !spares(spec);
+  const alike = sparedVariants(scenario, long, claim).find(({ passes }) => {
+    return passes(long) && !passes(spec);
   });
   if (alike) {
     const another = `it also violates the claim in the variant ${alike.variant}`;

@@ -197,7 +197,7 @@ class Shrinker implements Shrinking {
       isOver = this.trials.spent >= spent || work.next().done === true;
       if (one.best === this.best || !readsBetter(one.best, this.best)) continue;
       if (this.leader.spared.some((variant) => !one.spared.includes(variant))) continue;
-      if (one instanceof FewerSteps && !this.trials.isForGood(one.best)) return false;
+      if (one instanceof FewerSteps && !this.trials.isPermanent(one.best)) return false;
       this.best = one.best;
       this.leader = one;
     }

@@ -29,7 +29,7 @@ describe('the event queue', () => {
       fc.property(entries, (some) => {
         const agenda = filled(some);
         expect(agenda.pending().map(({ name }) => name)).toEqual(taken(some));
-        expect(agenda.soonest()).toBe(agenda.take()?.at ?? null);
+        expect(agenda.earliest()).toBe(agenda.take()?.at ?? null);
       }),
     );
   });
@@ -46,7 +46,7 @@ describe('the event queue', () => {
         const removed = rest[second % rest.length]!;
         agenda.remove(removed);
         expect(drained(agenda)).toEqual(taken(rest.filter((entry) => entry !== removed)));
-        expect(agenda.soonest()).toBeNull();
+        expect(agenda.earliest()).toBeNull();
       }),
     );
   });

@@ -66,7 +66,7 @@ export class Agenda<What> {
   }
 
   /** Returns the time of the earliest entry, or null. */
-  soonest(): Instant | null {
+  earliest(): Instant | null {
     while (this.heap.first?.cancelled) this.heap.take();
     return this.heap.first?.at ?? null;
   }

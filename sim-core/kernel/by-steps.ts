@@ -42,7 +42,7 @@ export function calmed<Spec extends Pick<WorldSpec, 'network' | 'script' | 'inte
  */
 export function follow(world: World, { steps }: Steps): Followed & { met: keyof Bounds | null } {
   const taken: (TakenStep | null)[] = [];
-  for (const entry of world.agenda.pending()) happen(world, entry);
+  for (const entry of world.queue.pending()) happen(world, entry);
   let met: keyof Bounds | null = exceededBound(world);
   for (const step of steps) {
     if (met !== null) break;
@@ -50,7 +50,7 @@ export function follow(world: World, { steps }: Steps): Followed & { met: keyof 
     if (one !== 'time') taken.push(one);
     met = one === 'time' ? one : exceededBound(world);
   }
-  const pending = world.agenda.pending().filter(({ what }) => !isVoid(what));
+  const pending = world.queue.pending().filter(({ what }) => !isVoid(what));
   return { taken, pending: pending.map(calledOf), met };
 }
 
@@ -100,8 +100,8 @@ function strikeAsStep(
   return { step, event, at, late: 0 };
 }
 
-function named({ agenda }: World, name: string): Entry | null {
-  return agenda.first((entry) => calledOf(entry) === name);
+function named({ queue }: World, name: string): Entry | null {
+  return queue.first((entry) => calledOf(entry) === name);
 }
 
 /**
@@ -114,7 +114,7 @@ function likeliest(world: World, name: string): Entry | null {
   const isInLine = exact?.what.happens === 'threadCall' || exact?.what.happens === 'synced';
   if (exact !== null && !isInLine && !isVoid(exact.what)) return exact;
   const kind = kindOf(name);
-  return world.agenda.first((entry) => {
+  return world.queue.first((entry) => {
     const called = calledOf(entry);
     return called.startsWith(kind) && kindOf(called) === kind && !isVoid(entry.what);
   });

@@ -32,30 +32,30 @@ import type {
 } from './world.ts';
 
 export function carryOut(world: World, asking: StepContext, effects: readonly Effect[]): void {
-  carryOn(world, { asking, effects, next: 0, within: 0 });
+  carryOn(world, { stepContext: asking, effects, next: 0, within: 0 });
 }
 
 /** Runs the remaining effects of a step. Stops if an effect blocks or the node crashes. */
-export function carryOn(world: World, { asking, effects, next, within }: RestOfStep): void {
-  const { node, part } = asking;
+export function carryOn(world: World, { stepContext, effects, next, within }: RestOfStep): void {
+  const { node, part } = stepContext;
   const { lives } = node;
   let done = within;
   for (let place = next; place < effects.length; place++) {
     const effect = effects[place];
     if (effect === undefined) return;
-    const stopped = one(world, asking, effect, done);
+    const stopped = one(world, stepContext, effect, done);
     if (node.lives !== lives) return;
     if (stopped?.again) {
       const rest = { next: place, within: stopped.within, for: 'room', freed: false } as const;
-      part.thread.waiting = { asking, effects, ...rest };
+      part.thread.waiting = { stepContext, effects, ...rest };
       return;
     }
     done = 0;
     if (stopped) {
       const rest = { next: place + 1, within: 0, for: 'disk', freed: false } as const;
-      awaitDisk(part.thread, { asking, effects, ...rest });
+      awaitDisk(part.thread, { stepContext, effects, ...rest });
     }
-    if (world.steering.boundaries.length > 0 && crashesAfter(world, part, effect.type)) return;
+    if (world.faultSchedule.boundaries.length > 0 && crashesAfter(world, part, effect.type)) return;
     if (stopped) return;
   }
 }
@@ -65,7 +65,7 @@ export function carryOn(world: World, { asking, effects, next, within }: RestOfS
  * blocks only the locked keys, and only if effects remain.
  */
 function awaitDisk(thread: ThreadState, rest: SuspendedStep): void {
-  if (rest.asking.locks === null) thread.waiting = rest;
+  if (rest.stepContext.locks === null) thread.waiting = rest;
   else if (rest.next < rest.effects.length) thread.syncing = [...thread.syncing, rest];
 }
 
@@ -163,7 +163,8 @@ function sendAll(
     if (outgoing === undefined) return null;
     const stopped = sendOne(world, asking, outgoing, { replyTo: null, reply: false });
     if (stopped) return { again: true, within: place };
-    if (world.steering.boundaries.length > 0 && crashesAfter(world, part, 'message')) return null;
+    if (world.faultSchedule.boundaries.length > 0 && crashesAfter(world, part, 'message'))
+      return null;
     if (node.lives !== lives) return null;
   }
   return null;

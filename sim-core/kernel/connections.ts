@@ -146,7 +146,7 @@ function sever(world: World, connection: ConnectionState, cause: number): void {
       lose(world, flight, 'reset');
     }
     link.stalled = null;
-    link.free = world.now;
+    link.freeAt = world.now;
     unblockAll(world, link);
   }
   tryAgain(world, connection, cause < 0 ? (downs[0] ?? -1) : cause);
@@ -198,7 +198,7 @@ function planned(world: World, at: Instant, what: ConnectionTimer): AgendaEntry<
     what,
     cancelled: false,
   };
-  world.agenda.add(entry);
+  world.queue.add(entry);
   return entry;
 }
 
@@ -211,7 +211,7 @@ function cancel(connection: ConnectionState, what: 'connecting' | 'stallTimer'):
 function mayConnect(world: World, { ends: [a, b] }: ConnectionState): boolean {
   if (!a.running || !b.running) return false;
   if (isInHealedCore(world, a, b)) return true;
-  return !world.walls.some(
+  return !world.partitions.some(
     (wall) => separates(wall, a.name, b.name) || separates(wall, b.name, a.name),
   );
 }

@@ -51,7 +51,7 @@ export function persist(world: World, asking: StepContext): boolean {
   part.unsynced = [...part.unsynced, image];
   const n = count(node, 'sync');
   const micros = low === high ? low : between(node.sync, world.choices.u32('sync', node.name, n));
-  world.agenda.add({
+  world.queue.add({
     at: later(world.now, micros),
     class: CLASS.timer,
     target: node.place,
@@ -129,9 +129,9 @@ function differs(a: Json | undefined, b: Json | undefined): boolean {
 }
 
 /** Returns the durable fields of the state machine's context. */
-export function imageOf({ chart, spec }: PartState): Image {
-  assert(chart !== null, 'a part must start before it persists');
-  const { context } = readState(chart);
+export function imageOf({ snapshot, spec }: PartState): Image {
+  assert(snapshot !== null, 'a part must start before it persists');
+  const { context } = readState(snapshot);
   const image: Record<string, Json> = {};
   for (const field of spec.durable) image[field] = context[field] ?? null;
   return image;

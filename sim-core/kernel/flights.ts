@@ -28,7 +28,7 @@ export function planArrival(world: World, flight: Flight, at: Instant): void {
   };
   flight.entry = entry;
   flight.held = false;
-  world.agenda.add(entry);
+  world.queue.add(entry);
 }
 
 export function cancelArrival(flight: Flight): void {

@@ -31,8 +31,8 @@ export function resumeStep(world: World, thread: ThreadState): void {
  * not paused.
  */
 export function resumeSynced(world: World, thread: ThreadState, step: number): void {
-  if (thread.waiting?.asking.step === step) return resumeStep(world, thread);
-  const isDue = ({ asking }: SuspendedStep) => asking.step === step;
+  if (thread.waiting?.stepContext.step === step) return resumeStep(world, thread);
+  const isDue = ({ stepContext }: SuspendedStep) => stepContext.step === step;
   if (!thread.syncing.some(isDue)) return;
   thread.syncing = thread.syncing.map((rest) => (isDue(rest) ? { ...rest, freed: true } : rest));
   wake(world, thread);

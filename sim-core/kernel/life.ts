@@ -35,7 +35,7 @@ export function crash(world: World, node: NodeState, how: CrashDetails): boolean
     closeAsUnknown(world, part, 'crashed');
     leaveOnDisk(world, part, unsynced);
     dropTimers(part);
-    part.chart = null;
+    part.snapshot = null;
   }
   const kept = node.parts.filter(({ spec }) => !spec.instances);
   world.instances -= node.parts.length - kept.length;
@@ -71,7 +71,7 @@ export function exit(world: World, { node, step }: StepContext, code: number): v
   crash(world, node, { cause: step, exit: code });
   const { respawns } = node.spec;
   if (respawns === undefined) return;
-  world.agenda.add({
+  world.queue.add({
     at: later(world.now, respawns),
     class: CLASS.start,
     target: node.place,
@@ -123,7 +123,7 @@ export function resume(world: World, node: NodeState, cause: number): boolean {
   record(world, event);
   for (const thread of node.threads) wake(world, thread);
   node.late.splice(0).forEach((what, seq) => {
-    world.agenda.add({
+    world.queue.add({
       at: world.now,
       class: CLASS.timer,
       target: node.place,
@@ -173,7 +173,7 @@ export function closeInstance(world: World, asking: StepContext, { part: of, key
   const closed = record(world, event);
   closeAsUnknown(world, part, 'closed');
   dropTimers(part);
-  part.chart = null;
+  part.snapshot = null;
   part.durable = null;
   part.unsynced = [];
   recordBlocking(world, part, closed);
@@ -189,8 +189,9 @@ function leaveThread(part: PartState): void {
     const rest = list.filter((one) => one.part !== part);
     list.splice(0, list.length, ...rest);
   }
-  if (thread.waiting?.asking.part === part) thread.waiting = { ...thread.waiting, effects: [] };
-  thread.syncing = thread.syncing.filter(({ asking }) => asking.part !== part);
+  if (thread.waiting?.stepContext.part === part)
+    thread.waiting = { ...thread.waiting, effects: [] };
+  thread.syncing = thread.syncing.filter(({ stepContext }) => stepContext.part !== part);
 }
 
 /**

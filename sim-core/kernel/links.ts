@@ -91,13 +91,13 @@ export interface LinkState extends LinkConditions {
   /** Permanent extra latency of this link, or null if not drawn yet. */
   offset: Micros | null;
   /** Time at which the last message finishes transmitting. */
-  free: Instant;
+  freeAt: Instant;
   /** On an ordered link, the time and event at which a partition or clog held the first message. */
   stalled: { readonly since: Instant; readonly event: number } | null;
   /** Threads waiting for room, in arrival order. */
   readonly waiting: BlockedSender[];
   /** The inputs from which the cached fields above were computed. */
-  seen: Pick<World, 'rules' | 'walls' | 'clogs' | 'core'> | null;
+  seen: Pick<World, 'rules' | 'partitions' | 'clogs' | 'core'> | null;
 }
 
 /** A thread that is blocked mid-step on a full link. */
@@ -169,12 +169,12 @@ export function counterFor(link: LinkState, type: string): TypeCounter {
 
 /** Recomputes a link's cached conditions if the rules, partitions, clogs or core have changed. */
 export function refresh(world: World, link: LinkState): void {
-  const { rules, walls, clogs, core } = world;
+  const { rules, partitions, clogs, core } = world;
   const { seen } = link;
   if (
     seen !== null &&
     seen.rules === rules &&
-    seen.walls === walls &&
+    seen.partitions === partitions &&
     seen.clogs === clogs &&
     seen.core === core
   ) {
@@ -187,9 +187,9 @@ export function refresh(world: World, link: LinkState): void {
     link.behaviour = behaviourOf(network.links, calm ? withoutFaults(network.rules) : rules, ends);
     link.offset = null;
   }
-  link.walled = !calm && walls.some((wall) => separates(wall, ends.from, ends.to));
+  link.walled = !calm && partitions.some((wall) => separates(wall, ends.from, ends.to));
   link.clogged = !calm && clogs.some((clog) => concerns(clog, ends));
-  link.seen = { rules, walls, clogs, core };
+  link.seen = { rules, partitions, clogs, core };
 }
 
 /** True if both ends are in the core that liveness mode has healed. */
@@ -275,7 +275,7 @@ function newLink(world: World, from: NodeState, to: NodeState): LinkState {
     walled: false,
     clogged: false,
     offset: null,
-    free: world.now,
+    freeAt: world.now,
     stalled: null,
     waiting: [],
     seen: null,

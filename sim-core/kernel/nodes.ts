@@ -60,7 +60,7 @@ export function newPart(node: NodeState, spec: Part, key: string): PartState {
     address: `${node.name}/${name}`,
     place: node.spec.parts.indexOf(spec),
     mayBlock: mayBlock(spec.machine),
-    chart: null,
+    snapshot: null,
     durable: null,
     blank: null,
     unsynced: [],

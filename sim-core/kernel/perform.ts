@@ -104,7 +104,7 @@ export function perform(world: World, what: PendingAction): void {
       onStallTimeout(world, what);
       break;
     case 'fault':
-      if (strike(world, what.fault, what.cause) && what.by) world.steering.acted.add(what.by);
+      if (strike(world, what.fault, what.cause) && what.by) world.faultSchedule.acted.add(what.by);
       break;
     case 'intervention':
       intervene(world, what.intervention);
@@ -116,7 +116,7 @@ export function perform(world: World, what: PendingAction): void {
       unreachable(what);
   }
   runWokenThreads(world);
-  if (world.steering.due.length > 0) planTriggered(world);
+  if (world.faultSchedule.due.length > 0) planTriggered(world);
 }
 
 /** Like `perform`, but with a chosen delivery outcome for a message. */
@@ -124,7 +124,7 @@ export function performWithFate(world: World, what: PendingAction, fate: ChosenF
   if (what.happens !== 'deliver') return perform(world, what);
   arriveAs(world, what, fate);
   runWokenThreads(world);
-  if (world.steering.due.length > 0) planTriggered(world);
+  if (world.faultSchedule.due.length > 0) planTriggered(world);
 }
 
 /** Returns an action's name. Names contain no time and are unique among pending actions. */

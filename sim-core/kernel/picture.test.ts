@@ -20,14 +20,14 @@ it('lists nested states with their initial states and actions', () => {
 });
 
 it('names each transition’s trigger, guard, targets and rules', () => {
-  const { turns } = pictureOf(PART);
-  expect(turns.find(({ on }) => on.name === 'patience')).toMatchObject({
+  const { transitions } = pictureOf(PART);
+  expect(transitions.find(({ on }) => on.name === 'patience')).toMatchObject({
     from: 'open',
     to: ['closed'],
     on: { kind: 'timer', name: 'patience' },
   });
-  expect(turns.find(({ on }) => on.name === 'ring')).toMatchObject({ on: { kind: 'timer' } });
-  expect(turns.find(({ guard }) => guard === 'mayOpen')).toMatchObject({
+  expect(transitions.find(({ on }) => on.name === 'ring')).toMatchObject({ on: { kind: 'timer' } });
+  expect(transitions.find(({ guard }) => guard === 'mayOpen')).toMatchObject({
     from: 'closed',
     to: ['open'],
     on: { kind: 'input', name: 'push' },
@@ -36,14 +36,14 @@ it('names each transition’s trigger, guard, targets and rules', () => {
       { does: 'setTimer', rule: '', about: 'ring' },
     ],
   });
-  expect(turns.find(({ on }) => on.kind === 'always')).toMatchObject({ guard: 'isOld' });
+  expect(transitions.find(({ on }) => on.kind === 'always')).toMatchObject({ guard: 'isOld' });
 });
 
 it('reports the transitions taken and the guards that failed before them', () => {
-  const { turns } = pictureOf(PART);
+  const { transitions } = pictureOf(PART);
   const [pushed] = stepsAfter([{ type: 'push', hard: true }]);
-  expect(pushed?.turns.map((number) => turns[number]?.guard)).toEqual(['mayOpen']);
-  expect(pushed?.refused).toEqual([]);
+  expect(pushed?.transitions.map((number) => transitions[number]?.guard)).toEqual(['mayOpen']);
+  expect(pushed?.rejected).toEqual([]);
   expect(pushed?.left).toEqual(['closed']);
   expect(pushed?.entered).toEqual([
     'open',
@@ -53,18 +53,23 @@ it('reports the transitions taken and the guards that failed before them', () =>
     'open.fan.slow',
   ]);
   const [softly] = stepsAfter([{ type: 'push', hard: false }]);
-  expect(softly?.refused.map((number) => turns[number]?.guard)).toEqual(['mayOpen', 'isWorn']);
+  expect(softly?.rejected.map((number) => transitions[number]?.guard)).toEqual([
+    'mayOpen',
+    'isWorn',
+  ]);
   expect(softly).toMatchObject({ left: ['closed'], entered: ['closed'], value: 'closed' });
 });
 
 it('reports one transition per region, and none for an unhandled input', () => {
-  const { turns } = pictureOf(PART);
+  const { transitions } = pictureOf(PART);
   const both = stepsAfter([{ type: 'push', hard: true }, { type: 'press' }]);
-  expect(both[0]?.turns.map((number) => turns[number]?.from)).toEqual([
+  expect(both[0]?.transitions.map((number) => transitions[number]?.from)).toEqual([
     'open.light.off',
     'open.fan.slow',
   ]);
-  expect(stepsAfter([{ type: 'press' }])).toMatchObject([{ turns: [], left: [], entered: [] }]);
+  expect(stepsAfter([{ type: 'press' }])).toMatchObject([
+    { transitions: [], left: [], entered: [] },
+  ]);
 });
 
 it('reports an eventless transition as a separate microstep', () => {
@@ -80,8 +85,8 @@ it('reports the states entered at the start', () => {
   ).toEqual([
     {
       input: 'xstate.init',
-      turns: [],
-      refused: [],
+      transitions: [],
+      rejected: [],
       left: [],
       entered: ['', 'closed'],
       value: 'closed',
@@ -110,7 +115,7 @@ it('reports failed guards of wildcard transitions', () => {
   });
   const { state: before } = standardStepper().start(machine, BORN);
   const steps = microstepsOf({ machine, partInput: BORN, before, input: { type: 'parcel' } });
-  expect(steps).toMatchObject([{ turns: [1], refused: [0] }]);
+  expect(steps).toMatchObject([{ transitions: [1], rejected: [0] }]);
 });
 
 type Door = { readonly pushes: number };

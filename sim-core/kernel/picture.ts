@@ -11,7 +11,7 @@ import { rawMicrostepsOf, statesOf, type StepToExplain } from './stepper.ts';
 export interface ChartPicture {
   readonly part: string;
   readonly root: StatePicture;
-  readonly turns: readonly TransitionPicture[];
+  readonly transitions: readonly TransitionPicture[];
 }
 
 export interface StatePicture {
@@ -63,9 +63,9 @@ export interface Microstep {
   /** The step's input, or one that the state machine raised. */
   readonly input: string;
   /** Indexes of the transitions that were taken. */
-  readonly turns: readonly number[];
+  readonly transitions: readonly number[];
   /** Indexes of higher-priority transitions whose guards failed. */
-  readonly refused: readonly number[];
+  readonly rejected: readonly number[];
   /** Paths of the states exited (innermost first) and entered (outermost first). */
   readonly left: readonly string[];
   readonly entered: readonly string[];
@@ -75,7 +75,7 @@ export interface Microstep {
 
 export function pictureOf({ name, machine, timers }: Part): ChartPicture {
   const turns = definitionsOf(machine).map((definition) => turnOf(definition, timers));
-  return { part: name, root: stateOf(machine.root), turns };
+  return { part: name, root: stateOf(machine.root), transitions: turns };
 }
 
 /** Returns the microsteps of a step, or of the state machine's start. */
@@ -85,12 +85,19 @@ export function microstepsOf(asked: StepToExplain): readonly Microstep[] {
   let active = activeIn(asked.before);
   for (const { input, taken, state } of rawMicrostepsOf(asked)) {
     const turns = taken.map((one) => all.indexOf(one as Definition)).filter((n) => n >= 0);
-    const refused = refusedIn({ all, active, input, turns });
+    const refused = refusedIn({ all, active, input, transitions: turns });
     const next = activeIn(state);
     const anew = turns.flatMap((turn) => enteredAnew(all[turn], next));
     const left = active.filter((path) => !next.includes(path) || anew.includes(path)).toReversed();
     const entered = next.filter((path) => !active.includes(path) || anew.includes(path));
-    microsteps.push({ input, turns, refused, left, entered, value: state.value as Json });
+    microsteps.push({
+      input,
+      transitions: turns,
+      rejected: refused,
+      left,
+      entered,
+      value: state.value as Json,
+    });
     active = next;
   }
   return microsteps;
@@ -204,20 +211,20 @@ interface Choice {
   readonly all: readonly Definition[];
   readonly active: readonly string[];
   readonly input: string;
-  readonly turns: readonly number[];
+  readonly transitions: readonly number[];
 }
 
 /**
  * Returns the transitions of active states whose guards failed. The first enabled transition of a
  * state wins, so later ones and those of its ancestors were never evaluated.
  */
-function refusedIn({ all, active, input, turns }: Choice): readonly number[] {
-  const always = turns.some((turn) => all[turn]?.eventType === '');
+function refusedIn({ all, active, input, transitions }: Choice): readonly number[] {
+  const always = transitions.some((turn) => all[turn]?.eventType === '');
   const type = always ? '' : input;
-  const taken = turns.map((turn) => all[turn]);
+  const taken = transitions.map((turn) => all[turn]);
   return all.flatMap((one, number) => {
     const isMeant = one.eventType === type || (one.eventType === '*' && !always);
-    const asked = isMeant && one.guard !== undefined && !turns.includes(number);
+    const asked = isMeant && one.guard !== undefined && !transitions.includes(number);
     if (!asked || !active.includes(pathOf(one.source))) return [];
     return taken.some((by) => by && standsBefore(by, one, all)) ? [] : [number];
   });

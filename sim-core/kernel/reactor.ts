@@ -123,16 +123,18 @@ function isLetIn(blocking: ThreadState['blocking'], mail: Mail): boolean {
   if (blocking.length === 0) return true;
   const { part } = mail;
   const isAsked = blocking.some((one) => one.part === part);
-  return isAsked && part.chart !== null && awaits(part.chart, inputOf(mail));
+  return isAsked && part.snapshot !== null && awaits(part.snapshot, inputOf(mail));
 }
 
 /** True if a step that waits for the disk holds a lock that this input needs. */
 function isLocked(syncing: ThreadState['syncing'], { part, input }: Mail): boolean {
   const { locks } = part.spec;
   if (!locks || syncing.length === 0) return false;
-  const held = syncing.filter(({ asking }) => asking.part === part);
+  const held = syncing.filter(({ stepContext }) => stepContext.part === part);
   const asked = locks(input);
-  return held.some(({ asking }) => asking.locks !== null && overlap(asking.locks, asked));
+  return held.some(
+    ({ stepContext }) => stepContext.locks !== null && overlap(stepContext.locks, asked),
+  );
 }
 
 function overlap(held: Locks, asked: Locks): boolean {
@@ -161,7 +163,7 @@ function begin(world: World, thread: ThreadState, mail: Mail): void {
   const taken = record(world, setData(event, { micros }));
   if (mail.timer) mail.timer.fired = null;
   thread.busy = mail;
-  world.agenda.add({
+  world.queue.add({
     at: later(world.now, micros),
     class: CLASS.timer,
     target: node.place,
@@ -178,12 +180,12 @@ function begin(world: World, thread: ThreadState, mail: Mail): void {
 function take(world: World, mail: Mail, cause: number): void {
   const { part, replyTo, request, timer } = mail;
   if (timer) timer.fired = null;
-  if (part.chart === null) return; // The instance has been closed.
+  if (part.snapshot === null) return; // The instance has been closed.
   const told = part.spec.reads ? readings(world, part, mail.type) : null;
   const input = told ? { ...mail.input, ...told } : mail.input;
-  const { state, effects } = world.spec.stepper.step(part.spec.machine, part.chart, input);
+  const { state, effects } = world.spec.stepper.step(part.spec.machine, part.snapshot, input);
   const step = tellStep(world, part, { type: mail.type, cause, told, state });
-  part.chart = state;
+  part.snapshot = state;
   const locks = part.spec.locks?.(input) ?? null;
   afterStep(world, { node: part.node, part, step, replyTo, request, locks }, effects);
 }
@@ -202,7 +204,7 @@ function startPart(world: World, { part, cause, key, opened }: PendingStart): vo
     ...told,
   });
   const step = tellStep(world, part, { type: 'start', cause, told, state });
-  part.chart = state;
+  part.snapshot = state;
   if (part.durable === null && spec.durable.length > 0) part.blank = imageOf(part);
   afterStep(world, { node, part, step, replyTo: null, request: '', locks: null }, effects);
 }
@@ -235,5 +237,5 @@ function tellStep(world: World, part: PartState, { type, cause, told, state }: S
   const event = draftForPart(part, world, 'step', type);
   event.cause = cause;
   if (told) setData(event, told);
-  return record(world, event, statesEntered(part.chart, state));
+  return record(world, event, statesEntered(part.snapshot, state));
 }

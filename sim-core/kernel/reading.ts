@@ -12,14 +12,14 @@ export function recordNodeState(world: World, event: number, node: NodeState): v
 
 /** Records a `blocked` or `unblocked` event if the part entered or left a blocking state. */
 export function recordBlocking(world: World, part: PartState, step: number): void {
-  const { chart } = part;
+  const { snapshot } = part;
   const { blocking } = part.thread;
   const place = blocking.findIndex((one) => one.part === part);
-  const blocks = chart !== null && isBlocking(chart);
+  const blocks = snapshot !== null && isBlocking(snapshot);
   if (blocks === place >= 0) return;
   const event = draftForPart(part, world, blocks ? 'blocked' : 'unblocked', '');
   event.cause = blocking[place]?.event ?? step;
-  if (blocks) setData(event, { state: readState(chart).value });
+  if (blocks) setData(event, { state: readState(snapshot).value });
   const told = record(world, event);
   if (blocks) blocking.push({ part, event: told });
   else blocking.splice(place, 1);
@@ -31,8 +31,8 @@ function readNode({ name, parts }: NodeState): NodeReading {
 }
 
 /** For a part that is not running, returns only its disk image. */
-function readPart({ name, chart, durable }: PartState): PartReading[] {
-  if (!chart) return durable === null ? [] : [{ name, value: null, context: {}, durable }];
-  const { value, context } = readState(chart);
+function readPart({ name, snapshot, durable }: PartState): PartReading[] {
+  if (!snapshot) return durable === null ? [] : [{ name, value: null, context: {}, durable }];
+  const { value, context } = readState(snapshot);
   return [{ name, value, context, durable }];
 }

@@ -27,7 +27,7 @@ export interface Repeats {
   count: number;
   from: Instant;
   /** Nodes whose last result was a repeat. */
-  readonly asking: Map<NodeId, Asker>;
+  readonly pollers: Map<NodeId, Asker>;
 }
 
 interface Asker {
@@ -46,7 +46,7 @@ const TO_ASK = 5;
 const MANY = 20;
 
 export function newRepeats(): Repeats {
-  return { known: new Set(), isOld: false, count: 0, from: START, asking: new Map() };
+  return { known: new Set(), isOld: false, count: 0, from: START, pollers: new Map() };
 }
 
 /**
@@ -62,24 +62,24 @@ export function noteAnswer(world: World, event: TraceEvent, key: string, value?:
   const isDone = why === 'ok' && (value ?? null) === null;
   if (isDone || !repeats.known.has(said)) {
     repeats.known.add(said);
-    repeats.asking.delete(node);
+    repeats.pollers.delete(node);
     beginAnew(repeats);
     return;
   }
-  repeats.asking.set(node, { old: (repeats.asking.get(node)?.old ?? 0) + 1, fired: 0 });
+  repeats.pollers.set(node, { old: (repeats.pollers.get(node)?.old ?? 0) + 1, fired: 0 });
   if (!repeats.isOld) {
     repeats.isOld = true;
-    repeats.from = world.agenda.latest() ?? now;
+    repeats.from = world.queue.latest() ?? now;
   } else if (repeats.from < now && ++repeats.count >= spec.bounds.repeats) {
     if (!onlyAsks(world)) beginAnew(repeats);
   }
 }
 
 /** True if all armed timers belong to nodes that have long been polling without a new result. */
-function onlyAsks({ agenda, repeats }: World): boolean {
-  return agenda.pending().every(({ what }) => {
+function onlyAsks({ queue, repeats }: World): boolean {
+  return queue.pending().every(({ what }) => {
     if (what.happens !== 'timer') return true;
-    return (repeats.asking.get(what.part.node.name)?.old ?? 0) >= MANY;
+    return (repeats.pollers.get(what.part.node.name)?.old ?? 0) >= MANY;
   });
 }
 
@@ -88,9 +88,9 @@ function onlyAsks({ agenda, repeats }: World): boolean {
  */
 export function noteTimer({ repeats }: World, node: NodeId): void {
   if (!repeats.isOld) return;
-  const { old, fired } = repeats.asking.get(node) ?? { old: 0, fired: TO_ASK };
+  const { old, fired } = repeats.pollers.get(node) ?? { old: 0, fired: TO_ASK };
   if (fired >= TO_ASK) beginAnew(repeats);
-  else repeats.asking.set(node, { old, fired: fired + 1 });
+  else repeats.pollers.set(node, { old, fired: fired + 1 });
 }
 
 function beginAnew(repeats: Repeats): void {

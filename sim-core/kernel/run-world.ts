@@ -30,7 +30,7 @@ export function runWorld(spec: WorldSpec): RunOutcome {
 
 function runBySteps(world: World, steps: Steps): RunOutcome {
   const { met, ...followed } = follow(world, steps);
-  if (!followed.taken.includes(null)) world.steering.acted.add(steps);
+  if (!followed.taken.includes(null)) world.faultSchedule.acted.add(steps);
   const stopped = followed.pending.length > 0 ? 'steps' : 'quiet';
   return { ...finish(world, met ?? (steps.goesOn ? catchUp(world) : stopped)), followed };
 }
@@ -40,9 +40,9 @@ function runBySteps(world: World, steps: Steps): RunOutcome {
  */
 function catchUp(world: World): EndReason {
   for (;;) {
-    const soonest = world.agenda.soonest();
+    const soonest = world.queue.earliest();
     if (soonest === null || soonest >= world.now || exceededBound(world)) return loop(world);
-    const next = world.agenda.take();
+    const next = world.queue.take();
     assert(next !== null, 'the event queue is not empty');
     world.happened++;
     perform(world, next.what);
@@ -55,8 +55,8 @@ function finish(world: World, ended: EndReason): RunOutcome {
   if (ended === 'quiet' && !spec.order) world.now = at(Math.max(world.now, spec.lasts ?? 0));
   const bound = isBound(ended) ? cut(world, ended) : -1;
   closeOperations(world);
-  const { now, events, happened, steering } = world;
-  return { ended, bound, at: now, events, happened, acted: steering.acted };
+  const { now, events, happened, faultSchedule } = world;
+  return { ended, bound, at: now, events, happened, acted: faultSchedule.acted };
 }
 
 /** True if a bound ended the run. */
@@ -73,7 +73,7 @@ function cut(world: World, why: keyof Bounds): number {
 function loop(world: World): EndReason {
   const { order, bounds, ends } = world.spec;
   for (;;) {
-    const soonest = world.agenda.soonest();
+    const soonest = world.queue.earliest();
     const met = exceededBound(world);
     if (soonest === null && !order) return met !== null && hasMail(world) ? met : 'quiet';
     if (met !== null) return met;
@@ -101,7 +101,7 @@ function hasMail({ nodes }: World): boolean {
 
 /** Performs the earliest entry of the event queue. */
 function step(world: World): void {
-  const next = world.agenda.take();
+  const next = world.queue.take();
   assert(next !== null, 'the event queue is not empty');
   assert(world.now <= next.at, 'time never runs backwards');
   world.now = next.at;
@@ -111,7 +111,7 @@ function step(world: World): void {
 
 /** Performs the scheduler's choice. Time advances by a nominal microsecond per step. */
 function stepInOrder(world: World, order: Order): boolean {
-  const pending = world.agenda.pending();
+  const pending = world.queue.pending();
   const chosen = order.next(
     pending.map((entry) => {
       const { at, class: kind, what } = entry;
@@ -127,7 +127,7 @@ function stepInOrder(world: World, order: Order): boolean {
   }
   const next = pending[typeof chosen === 'number' ? chosen : chosen.entry];
   assert(next !== undefined, 'a scheduler must choose a pending entry');
-  world.agenda.remove(next);
+  world.queue.remove(next);
   if (typeof chosen === 'number') perform(world, next.what);
   else performWithFate(world, next.what, chosen.fate);
   return true;
@@ -151,11 +151,11 @@ export function newWorld(spec: WorldSpec): World {
     byName: new Map(nodes.map((node) => [node.name, node])),
     peers: nodes.map(({ name }) => name),
     addresses: new Map(),
-    agenda: new Agenda(spec.ties ? drawnTies(choices, nodes) : null),
+    queue: new Agenda(spec.ties ? drawnTies(choices, nodes) : null),
     awake: [],
     transport: newTransport(),
-    steering,
-    walls: [],
+    faultSchedule: steering,
+    partitions: [],
     clogs: [],
     rules: [],
     weather: [],
@@ -167,7 +167,7 @@ export function newWorld(spec: WorldSpec): World {
     instances: 0,
     happened: 0,
     repeats: newRepeats(),
-    recorder: steering.watchedBy(spec.recorder),
+    recorder: steering.wrapRecorder(spec.recorder),
     choices,
   };
   assert(world.byName.size === nodes.length, 'node names must be unique');
@@ -180,7 +180,7 @@ export function newWorld(spec: WorldSpec): World {
 
 function planStarts(world: World): void {
   for (const node of world.nodes) {
-    world.agenda.add({
+    world.queue.add({
       at: START,
       class: CLASS.start,
       target: node.place,

@@ -42,8 +42,12 @@ function machineWith(here, root = {}) {
 
 function expectSameSteps(machine) {
   const input = (draw) => ({ type: TYPES[draw(TYPES.length)] });
-  const { parting, changes } = walk({ name: 'flat', machine, start: () => START, input }, 400, 1);
-  expect(parting).toBeNull();
+  const { divergence, changes } = walk(
+    { name: 'flat', machine, start: () => START, input },
+    400,
+    1,
+  );
+  expect(divergence).toBeNull();
   expect(changes).toBeGreaterThan(40);
 }
 

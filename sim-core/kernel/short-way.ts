@@ -33,7 +33,7 @@ interface Turn {
   /** Null if there is no guard, or if the transition falls back to XState (see `actions`). */
   readonly guard: Rule<boolean> | null;
   /** Null means fall back to XState. */
-  readonly acts: readonly Act[] | null;
+  readonly actions: readonly Act[] | null;
   /** The target state, or null if the state does not change. */
   readonly enters: string | null;
 }
@@ -45,9 +45,9 @@ type Act =
   | { readonly effect: Effect };
 
 interface Leaf {
-  readonly turns: ReadonlyMap<string, readonly Turn[]>;
+  readonly transitions: ReadonlyMap<string, readonly Turn[]>;
   /** Wildcard transitions, for input types that have none of their own. */
-  readonly others: readonly Turn[];
+  readonly wildcard: readonly Turn[];
   readonly always: readonly Turn[];
   /** Null means fall back to XState. */
   readonly entry: readonly Act[] | null;
@@ -132,7 +132,7 @@ class Walk {
 
   step(): Stepped | null {
     const { leaf: before, args: told, input, state, effects } = this;
-    const first = chosen(before.turns.get(input.type) ?? before.others, told);
+    const first = chosen(before.transitions.get(input.type) ?? before.wildcard, told);
     if (first !== null && !this.take(first)) return null;
     for (;;) {
       const next = chosen(this.leaf.always, this.args);
@@ -150,10 +150,10 @@ class Walk {
   }
 
   /** Returns false if the transition must fall back to XState. */
-  private take({ acts, enters }: Turn): boolean {
-    if (enters === null) return this.act(acts);
+  private take({ actions, enters }: Turn): boolean {
+    if (enters === null) return this.act(actions);
     const target = this.chart.leaves.get(enters);
-    if (target === undefined || !this.act(this.leaf.exit) || !this.act(acts)) return false;
+    if (target === undefined || !this.act(this.leaf.exit) || !this.act(actions)) return false;
     this.leaf = target;
     return this.act(target.entry);
   }
@@ -197,8 +197,8 @@ function leafOf(state: AnyStateNode, root: AnyStateNode, actsOf: ActsOf): Leaf {
     );
   const types = new Set(nodes.flatMap(({ transitions }) => [...transitions.keys()]));
   return {
-    turns: new Map([...types].map((type) => [type, turnsOf(type)])),
-    others: turnsOf(ANY),
+    transitions: new Map([...types].map((type) => [type, turnsOf(type)])),
+    wildcard: turnsOf(ANY),
     always: nodes.flatMap(({ always = [] }) => always).map(turn),
     entry: actsOf(state.entry),
     exit: actsOf(state.exit),
@@ -223,7 +223,7 @@ function turnOf(definition: Definition, root: AnyStateNode, actsOf: ActsOf): Tur
   const isOne = another === undefined && !(source === root && reenter) && goal !== root;
   return {
     guard: isRule ? (guard as unknown as Rule<boolean>) : null,
-    acts: isPlain && isOne ? actsOf(actions) : null,
+    actions: isPlain && isOne ? actsOf(actions) : null,
     enters,
   };
 }

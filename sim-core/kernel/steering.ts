@@ -32,7 +32,7 @@ export interface Steering {
   /** Number of draws so far for each kind of random fault. */
   readonly drawn: Map<string, number>;
   /** Wraps a recorder so that the triggers also see every event. */
-  watchedBy(recorder: Recorder | null): Recorder | null;
+  wrapRecorder(recorder: Recorder | null): Recorder | null;
 }
 
 interface Origin {
@@ -85,7 +85,8 @@ export function newSteering(spec: WorldSpec, drawn: readonly TimedFault[]): Stee
     // A swarm always counts as having taken effect.
     acted: new Set(spec.interventions.filter((one) => one.do === 'swarm')),
     drawn: new Map(),
-    watchedBy: (recorder) => (triggers.length === 0 ? recorder : watching(recorder, triggers, due)),
+    wrapRecorder: (recorder) =>
+      triggers.length === 0 ? recorder : watching(recorder, triggers, due),
   };
 }
 
@@ -132,7 +133,7 @@ function watching(
 
 /** Schedules the timed faults and timed interventions. */
 export function planScript(world: World): void {
-  const { timed, timedInterventions } = world.steering;
+  const { timed, timedInterventions } = world.faultSchedule;
   timed.forEach(({ at, fault, by }, n) => {
     planFault(world, { fault, by, cause: -1, at: later(START, at), n, name: `fault ${n}` });
   });
@@ -142,7 +143,7 @@ export function planScript(world: World): void {
       intervention,
       name: `intervention ${n}`,
     };
-    world.agenda.add({ ...SLOT, at: later(START, intervention.at), seq: timed.length + n, what });
+    world.queue.add({ ...SLOT, at: later(START, intervention.at), seq: timed.length + n, what });
   });
 }
 
@@ -157,7 +158,7 @@ const SLOT = {
 
 /** Schedules the faults that the last step triggered. */
 export function planTriggered(world: World): void {
-  for (const { trigger, event } of world.steering.due.splice(0)) {
+  for (const { trigger, event } of world.faultSchedule.due.splice(0)) {
     const { script, by, key } = trigger;
     const { chance, after = 0 } = script;
     const n = trigger.asked++;
@@ -177,7 +178,7 @@ interface Plan extends Origin {
 }
 
 export function planFault(world: World, { fault, by, cause, at, n, name }: Plan): void {
-  world.agenda.add({
+  world.queue.add({
     ...SLOT,
     at,
     seq: n,
@@ -209,7 +210,7 @@ export function planSwarmEnd(
   n: number,
 ): void {
   if (rules.length === 0) return;
-  const seq = world.steering.timed.length + world.steering.timedInterventions.length + n;
+  const seq = world.faultSchedule.timed.length + world.faultSchedule.timedInterventions.length + n;
   const what = { happens: 'swarmEnd', rules, name: `swarm end ${n}` } as const;
-  world.agenda.add({ ...SLOT, at: later(START, until), seq, what });
+  world.queue.add({ ...SLOT, at: later(START, until), seq, what });
 }

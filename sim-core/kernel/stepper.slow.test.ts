@@ -45,8 +45,8 @@ describe(`over ${STEPS} random steps the standard stepper matches XState for`, (
     ]),
   ])('%s', (_, machine, inputOf) => {
     const walker = { name: machine.id, machine, start: () => input, input: inputOf };
-    const { changes, parting } = walk(walker, STEPS, 2012);
-    expect(parting).toBeNull();
+    const { changes, divergence } = walk(walker, STEPS, 2012);
+    expect(divergence).toBeNull();
     expect(changes).toBeGreaterThan(STEPS / 20);
   });
 });

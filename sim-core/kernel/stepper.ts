@@ -90,8 +90,8 @@ export function standardStepper(): Stepper {
     step(machine, before, input) {
       const known = scopes.get(machine);
       assert(known !== undefined, 'a state machine must start before it steps');
-      const { scope, collected, shortWay } = known;
-      const short = shortWay === null ? null : shortWay(before, input);
+      const { scope, collected, fastPath } = known;
+      const short = fastPath === null ? null : fastPath(before, input);
       if (short !== null) return short;
       collected.length = 0;
       return stepped(machine.transition(before, input, scope), collected);
@@ -139,7 +139,7 @@ export function rawMicrostepsOf({
 interface Scope {
   readonly scope: AnyActorScope;
   readonly collected: ExecutableActionObject[];
-  readonly shortWay: FastPath | null;
+  readonly fastPath: FastPath | null;
 }
 
 /** Creates a scope that executes nothing. XState requires an actor, but it is never started. */
@@ -163,7 +163,7 @@ function inertScope(
     emit: nothing,
     actionExecutor: (action: ExecutableActionObject) => void collected.push(action),
   };
-  return { scope, collected, shortWay: fastPathOf(machine, translate) };
+  return { scope, collected, fastPath: fastPathOf(machine, translate) };
 }
 
 function seeStep(told: InspectionEvent, see: (step: RawMicrostep) => void): void {

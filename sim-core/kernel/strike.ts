@@ -41,7 +41,7 @@ export function endSwarm(world: World, rules: readonly Rule[]): void {
 /** Crashes the part's node if a mid-step crash is due after this effect. Returns true if it did. */
 export function crashesAfter(world: World, part: PartState, effect: string): boolean {
   let deadly: PendingCrash | null = null;
-  for (const boundary of world.steering.boundaries) {
+  for (const boundary of world.faultSchedule.boundaries) {
     const { node, part: of, effect: kind, n } = boundary.script.crashAfter;
     if (node !== part.node.name || of !== part.name || kind !== effect) continue;
     if (boundary.seen++ === n) deadly ??= boundary;
@@ -50,7 +50,7 @@ export function crashesAfter(world: World, part: PartState, effect: string): boo
   const { crashAfter, unsynced } = deadly.script;
   const after = { part: part.name, effect, n: crashAfter.n };
   const died = crash(world, part.node, { cause: -1, unsynced, after });
-  if (died && deadly.by) world.steering.acted.add(deadly.by);
+  if (died && deadly.by) world.faultSchedule.acted.add(deadly.by);
   return died;
 }
 
@@ -59,7 +59,7 @@ export function intervene(world: World, intervention: TimedIntervention['interve
   if (world.core !== null) return;
   const found =
     intervention.do === 'hurry' ? hurry(world, intervention) : deliverNow(world, intervention);
-  if (found) world.steering.acted.add(intervention);
+  if (found) world.faultSchedule.acted.add(intervention);
 }
 
 /** Injects a fault. Returns false if it does not apply, or in liveness mode. */
@@ -146,22 +146,22 @@ function wallOf(world: World, wall: Extract<Fault, { type: 'partition' }>['wall'
   return drawnWall(wall, world.choices, key, countDrawn(world, key));
 }
 
-function countDrawn({ steering }: World, key: string): number {
-  const n = steering.drawn.get(key) ?? 0;
-  steering.drawn.set(key, n + 1);
+function countDrawn({ faultSchedule }: World, key: string): number {
+  const n = faultSchedule.drawn.get(key) ?? 0;
+  faultSchedule.drawn.set(key, n + 1);
   return n;
 }
 
 function raise(world: World, wall: Wall, cause: number): boolean {
   tell(world, 'partition', { cause, data: { ...wall } });
-  world.walls = [...world.walls, wall];
+  world.partitions = [...world.partitions, wall];
   return true;
 }
 
 function healAll(world: World, cause: number): boolean {
-  if (world.walls.length === 0) return false;
+  if (world.partitions.length === 0) return false;
   const healed = tell(world, 'heal', { cause });
-  world.walls = [];
+  world.partitions = [];
   wallsFell(world, healed);
   return true;
 }

@@ -21,7 +21,7 @@ export function callThread(world: World, mail: Mail): void {
   const { node } = mail.part;
   const n = count(node, 'thread call');
   const name = `call ${node.name} ${n}`;
-  world.agenda.add({
+  world.queue.add({
     at: world.now,
     class: CLASS.delivery,
     target: node.place,

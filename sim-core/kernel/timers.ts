@@ -53,7 +53,7 @@ export function setTimer(world: World, asking: StepContext, timer: ChartTimer): 
   slot.set = tellSet(world, asking.step, slot, { n, length });
   slot.due = monotonic(part.node.clock, world.now) + length;
   armWhenDue(world, slot);
-  if (world.steering.collisions.length > 0) collide(world, slot);
+  if (world.faultSchedule.collisions.length > 0) collide(world, slot);
 }
 
 /** Clearing a timer that has fired or was never set does nothing. */
@@ -90,7 +90,7 @@ export function replan(world: World, node: NodeState): void {
       if (slot.entry === null) continue;
       slot.entry.cancelled = true;
       armWhenDue(world, slot);
-      if (world.steering.collisions.length > 0) collide(world, slot);
+      if (world.faultSchedule.collisions.length > 0) collide(world, slot);
     }
   }
 }
@@ -145,8 +145,9 @@ function slotOf(part: PartState, { name, key, fires }: ChartTimer): TimerSlot {
 function drawLength(world: World, slot: TimerSlot): Micros {
   const { part, name, luck, times } = slot;
   const range = part.spec.timers[name];
-  assert(range !== undefined && part.chart !== null, `a timer must have a range: ${name}`);
-  const { low, high } = typeof range === 'function' ? range(readState(part.chart).context) : range;
+  assert(range !== undefined && part.snapshot !== null, `a timer must have a range: ${name}`);
+  const { low, high } =
+    typeof range === 'function' ? range(readState(part.snapshot).context) : range;
   return low === high ? low : between({ low, high }, world.choices.u32('timer', luck, times));
 }
 
@@ -173,7 +174,7 @@ function arm(world: World, slot: TimerSlot, moment: Instant): void {
     cancelled: false,
   };
   slot.entry = entry;
-  world.agenda.add(entry);
+  world.queue.add(entry);
 }
 
 function clearSlot(world: World, slot: TimerSlot): void {
@@ -219,14 +220,14 @@ function tellFired(world: World, slot: TimerSlot): number {
 /** Applies `collide` interventions by moving the later timer to the earlier one's instant. */
 function collide(world: World, slot: TimerSlot): void {
   if (world.core !== null) return;
-  for (const intent of world.steering.collisions) {
+  for (const intent of world.faultSchedule.collisions) {
     const [one, other] = intent.timers.map((name) => findArmed(world, name));
     if (!one?.entry || !other?.entry || (slot !== one && slot !== other)) continue;
     const late = one.entry.at < other.entry.at ? other : one;
     const moment = late === one ? other.entry.at : one.entry.at;
     if (late.entry) late.entry.cancelled = true;
     arm(world, late, later(moment, 0));
-    world.steering.acted.add(intent);
+    world.faultSchedule.acted.add(intent);
   }
 }
 

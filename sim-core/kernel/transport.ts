@@ -198,7 +198,7 @@ function newFlight(
   { to, type, payload, request, replyTo, reply }: AddressedMessage,
 ): Flight {
   const kind = counterFor(link, type);
-  const isRead = world.recorder !== null && !world.spec.isTerse;
+  const isRead = world.recorder !== null && !world.spec.skipPayloadText;
   return {
     happens: 'deliver',
     link,
@@ -259,9 +259,12 @@ function depart(world: World, flight: Flight): void {
 function leavesAt(world: World, { link, text, type }: Flight): Instant {
   const { bytesPerSecond } = link.behaviour;
   if (bytesPerSecond === null) return world.now;
-  const begins = link.free > world.now ? link.free : world.now;
-  link.free = later(begins, transmissionTime(utf8Length(text) + utf8Length(type), bytesPerSecond));
-  return link.free;
+  const begins = link.freeAt > world.now ? link.freeAt : world.now;
+  link.freeAt = later(
+    begins,
+    transmissionTime(utf8Length(text) + utf8Length(type), bytesPerSecond),
+  );
+  return link.freeAt;
 }
 
 function dropOldest(world: World, link: LinkState): void {
@@ -370,7 +373,7 @@ function noteIntervention(
   flight: Flight,
   intervention: NetworkIntervention | null,
 ): void {
-  if (intervention !== null) world.steering.acted.add(intervention);
+  if (intervention !== null) world.faultSchedule.acted.add(intervention);
   flight.applied++;
 }
 

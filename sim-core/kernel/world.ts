@@ -66,7 +66,7 @@ export interface WorldSpec {
   /** Called after each entry of a time-ordered run. Returning false ends the run. */
   readonly afterStep?: (world: World) => boolean;
   /** Leaves message `text` empty, for a recorder that does not read it. This saves about 10%. */
-  readonly isTerse?: boolean;
+  readonly skipPayloadText?: boolean;
 }
 
 export interface World {
@@ -78,13 +78,13 @@ export interface World {
   readonly peers: readonly NodeId[];
   /** Cache of resolved addresses. */
   readonly addresses: Map<Address, Mailbox>;
-  readonly agenda: Agenda<PendingAction>;
+  readonly queue: Agenda<PendingAction>;
   /** Threads to run after the current action. */
   readonly awake: ThreadState[];
   readonly transport: Transport;
-  readonly steering: Steering;
+  readonly faultSchedule: Steering;
   /** Active partitions. */
-  walls: readonly Wall[];
+  partitions: readonly Wall[];
   /** Clogged links. */
   clogs: readonly Between[];
   /** Active rules: the current network conditions, then swarms, then the network's own. */
@@ -175,7 +175,7 @@ export interface PendingStart {
 
 /** The remaining effects of a step. */
 export interface RestOfStep {
-  readonly asking: StepContext;
+  readonly stepContext: StepContext;
   readonly effects: readonly Effect[];
   /** Index of the next effect. `within` is the index of the next message in that effect. */
   readonly next: number;
@@ -210,7 +210,7 @@ export interface PartState {
   readonly place: number;
   /** True if the state machine has a blocking state. */
   readonly mayBlock: boolean;
-  chart: ChartState | null;
+  snapshot: ChartState | null;
   /** The durable fields on disk. */
   durable: Image | null;
   /** Initial values of the durable fields, before anything was written. */

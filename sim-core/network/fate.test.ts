@@ -40,9 +40,9 @@ describe('on datagrams, a message', () => {
   it('can be lost, duplicated, dropped by a partition or held by a clog', () => {
     expect(fate(datagrams(lostPackets))).toEqual({ type: 'lose', why: 'loss' });
     expect(fate(datagrams(doubled))).toEqual({ type: 'duplicate', why: '' });
-    expect(fate(datagrams(), { walled: true })).toEqual({ type: 'lose', why: 'partition' });
+    expect(fate(datagrams(), { partitioned: true })).toEqual({ type: 'lose', why: 'partition' });
     expect(fate(datagrams(), { clogged: true })).toEqual(held('clog'));
-    expect(fate(datagrams(), { walled: true, clogged: true })).toEqual(held('clog'));
+    expect(fate(datagrams(), { partitioned: true, clogged: true })).toEqual(held('clog'));
   });
 
   it('gets its outcome from the first rule that hits', () => {
@@ -68,7 +68,7 @@ describe('on a connection, a message', () => {
   });
 
   it('is held by a partition or a clog until that ends', () => {
-    expect(fate(connections(), { walled: true })).toEqual(held('partition'));
+    expect(fate(connections(), { partitioned: true })).toEqual(held('partition'));
     expect(fate(connections(), { clogged: true })).toEqual(held('clog'));
   });
 
@@ -97,8 +97,7 @@ describe('an intervention', () => {
   const envelope: Envelope = { ...link, type: 'ping', n: 0, copy: 0, reply: false, applied: 0 };
 
   it('drops, delays or duplicates a message', () => {
-    const by = (intervention: NetworkIntervention) =>
-      fate(datagrams(), { intervention: intervention });
+    const by = (intervention: NetworkIntervention) => fate(datagrams(), { intervention });
     expect(by(drop)).toEqual({ type: 'lose', why: 'you' });
     expect(by({ ...drop, do: 'delay', by: 7 })).toEqual({ type: 'delay', why: 'you', by: 7 });
     expect(by({ ...drop, do: 'last' })).toEqual({ type: 'last' });
@@ -118,8 +117,8 @@ describe('an intervention', () => {
       type: 'lose',
       why: 'loss',
     });
-    expect(fate(datagrams(), { intervention: twice, walled: true }).type).toBe('lose');
-    expect(fate(connections(), { intervention: twice, walled: true }).type).toBe('delay');
+    expect(fate(datagrams(), { intervention: twice, partitioned: true }).type).toBe('lose');
+    expect(fate(connections(), { intervention: twice, partitioned: true }).type).toBe('delay');
   });
 
   it('takes priority over partitions, clogs and rules', () => {
@@ -193,7 +192,7 @@ describe('the RNG', () => {
   });
 
   it('is not used on partitioned or clogged links, or to duplicate on TCP', () => {
-    expect(fate(datagrams(lostPackets), { walled: true, luck: noLuck }).type).toBe('lose');
+    expect(fate(datagrams(lostPackets), { partitioned: true, luck: noLuck }).type).toBe('lose');
     expect(fate(datagrams(lostPackets), { clogged: true, luck: noLuck }).type).toBe('delay');
     expect(fate(connections(doubled), { luck: noLuck }).type).toBe('pass');
   });
@@ -308,7 +307,7 @@ describe('a link', () => {
 interface Circumstances {
   readonly n?: number;
   readonly attempts?: number;
-  readonly walled?: boolean;
+  readonly partitioned?: boolean;
   readonly clogged?: boolean;
   readonly intervention?: NetworkIntervention;
   readonly luck?: Choices;
@@ -316,13 +315,17 @@ interface Circumstances {
 
 function fate(network: Network, around: Circumstances = {}): Fate {
   const {
-    walled = false,
+    partitioned = false,
     clogged = false,
     intervention = null,
     luck = keyedLuck(1),
     ...how
   } = around;
-  const conditions: LinkConditions = { behaviour: behaviourIn(network), walled, clogged };
+  const conditions: LinkConditions = {
+    behaviour: behaviourIn(network),
+    walled: partitioned,
+    clogged,
+  };
   return fateOf(conditions, intervention, luck, { ...attempt, ...how });
 }
 

@@ -146,9 +146,9 @@ function fateByIntervention(intervention: NetworkIntervention, ordered: boolean)
 
 function fateByRules(conditions: LinkConditions, choices: Choices, attempt: DeliveryAttempt): Fate {
   if (conditions.clogged) return HELD_BY_CLOG;
-  const { ordered, odds } = conditions.behaviour;
+  const { ordered, arrivalRules } = conditions.behaviour;
   if (conditions.walled) return ordered ? HELD_BY_WALL : WALLED;
-  for (const { type, chance } of odds) {
+  for (const { type, chance } of arrivalRules) {
     if (!happens(chance, choices.u32(type, attempt.luck, attempt.n))) continue;
     if (type === 'duplication') return DOUBLED;
     return ordered ? sentAgain(attempt) : LOST;

@@ -13,7 +13,7 @@ export interface LinkBehaviour {
   readonly offset: Range | null;
   readonly reordering: readonly RuleOf<'reordering'>[];
   /** Loss and duplication rules, evaluated in order on arrival. */
-  readonly odds: readonly Odds[];
+  readonly arrivalRules: readonly Odds[];
   readonly bytesPerSecond: number | null;
   readonly capacity: RuleOf<'capacity'> | null;
 }
@@ -38,7 +38,7 @@ export function behaviourOf(links: LinkKind, rules: readonly Rule[], link: Ends)
     latency: all('latency')[0]?.latency ?? null,
     offset: all('offset')[0]?.range ?? null,
     reordering: ordered ? [] : all('reordering').filter(isOn),
-    odds: concerning.filter((rule) => isOdds(rule, ordered)),
+    arrivalRules: concerning.filter((rule) => isOdds(rule, ordered)),
     bytesPerSecond: all('bandwidth')[0]?.bytesPerSecond ?? null,
     capacity: all('capacity')[0] ?? null,
   };

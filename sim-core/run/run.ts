@@ -151,7 +151,7 @@ export function runBuilt(built: Built, spec: RunSpec, options: RunOptions = {}):
     choices: options.luck ?? keyedLuck(spec.seed),
     stepper: options.stepper ?? standardStepper(),
     recorder: combined(watchers),
-    ...(options.isTerse ? { isTerse: true } : {}),
+    ...(options.isTerse ? { skipPayloadText: true } : {}),
     ...(options.afterStep ? { afterStep: options.afterStep } : {}),
   });
   const met = boundOf(outcome);

@@ -14,7 +14,7 @@ export interface HistoryStyle {
   readonly clients: number;
   readonly keys: number;
   /** Percentage of operations whose result comes from a different execution order. */
-  readonly lies: number;
+  readonly wrongResults: number;
   /** Percentage of operations with an unknown outcome. Half as many fail. */
   readonly losses: number;
   /** Either every written value is unique, or values come from a small set. */
@@ -36,7 +36,7 @@ export const SMALL: HistoryStyle = {
   operations: { least: 4, most: 6 },
   clients: 3,
   keys: 1,
-  lies: 90,
+  wrongResults: 90,
   losses: 10,
   values: 'few',
   points: 'none',
@@ -48,7 +48,7 @@ export const LARGE: HistoryStyle = {
   ...SMALL,
   operations: { least: 200, most: 200 },
   clients: 8,
-  lies: 0,
+  wrongResults: 0,
   losses: 0,
   begins: false,
 };
@@ -72,7 +72,7 @@ interface Choice {
   readonly gap: number;
   readonly length: number;
   /** The moment at which it takes effect, as a percentage of its interval. */
-  readonly share: number;
+  readonly fraction: number;
   /** Its position in the alternative execution order. */
   readonly stray: number;
   readonly lie: number;
@@ -89,7 +89,7 @@ const choice: fc.Arbitrary<Choice> = fc.record({
   known: hundred,
   gap: fc.nat(20),
   length: fc.nat(20),
-  share: hundred,
+  fraction: hundred,
   stray: hundred,
   lie: hundred,
   loss: hundred,
@@ -108,7 +108,7 @@ function historyOf(
   const rumour = answersOf(model, initial, calls, ({ choice: { stray } }) => stray);
   const timed = calls.map((call): Timed => {
     const { operation, from, until } = call;
-    const answer = (call.choice.lie < style.lies ? rumour : truth).get(call);
+    const answer = (call.choice.lie < style.wrongResults ? rumour : truth).get(call);
     const answered = operation.outcome === 'ok' ? { ...operation, ...answer } : operation;
     return { operation: answered, from, until, at: call.happens ? call.at : null };
   });
@@ -147,7 +147,7 @@ function callsOf(model: AnyModel, style: HistoryStyle, choices: readonly Choice[
     });
     client.free = until;
     if (operation.outcome === 'info') client.process++;
-    const at = from + (choice.length * choice.share) / 100;
+    const at = from + (choice.length * choice.fraction) / 100;
     const { outcome } = operation;
     const happens = outcome === 'ok' || (outcome === 'info' && choice.lie % 2 === 0);
     return { choice, operation, from, until, at, happens };

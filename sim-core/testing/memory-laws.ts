@@ -30,16 +30,16 @@ export class MemoryTrial {
   ) {}
 
   /** Returns an error message if the memory is unsound in this run, or else null. */
-  problemIn(events: readonly TraceEvent[], cut: boolean): string | null {
+  findProblem(events: readonly TraceEvent[], cut: boolean): string | null {
     const shown = events.filter((event) => isLookedAt(this.memory, event));
     const outcome = outcomeOf(this.claim.monitor(), events, cut);
     this.outcomes.add(outcome);
     const recalled = recall(this.claim, this.memory, shown, cut).outcome;
     if (recalled !== outcome) return `The run gives ${outcome}, but its memory gives ${recalled}.`;
-    return this.problemWhenCut(events) ?? this.problemOnTheWay(shown);
+    return this.checkPrefixes(events) ?? this.checkEachStep(shown);
   }
 
-  private problemWhenCut(events: readonly TraceEvent[]): string | null {
+  private checkPrefixes(events: readonly TraceEvent[]): string | null {
     for (let cut = 1; cut <= CUTS; cut++) {
       const first = events.slice(0, Math.floor((events.length * cut) / (CUTS + 1)));
       const shown = first.filter((event) => isLookedAt(this.memory, event));
@@ -58,9 +58,9 @@ export class MemoryTrial {
    * Compares two monitors along the run. One sees every event. The other is built as the model
    * checker builds it, from the first events that led to the same state, plus the next event.
    */
-  private problemOnTheWay(shown: readonly TraceEvent[]): string | null {
+  private checkEachStep(shown: readonly TraceEvent[]): string | null {
     const monitor = this.memory.monitor?.() ?? this.claim.monitor();
-    let known = monitor.kept ? this.knownOf([]) : null;
+    let known = monitor.kept ? this.internState([]) : null;
     let wasViolated = false;
     for (const [place, event] of shown.slice(0, MOST_WALKED).entries()) {
       monitor.see(timeless(event, place));
@@ -83,12 +83,12 @@ export class MemoryTrial {
 
   private after(known: Known, event: TraceEvent): Known {
     const text = canonical({ ...timeless(event, 0), data: null });
-    const next = known.next.get(text) ?? this.knownOf([...known.events, event]);
+    const next = known.next.get(text) ?? this.internState([...known.events, event]);
     known.next.set(text, next);
     return next;
   }
 
-  private knownOf(events: readonly TraceEvent[]): Known {
+  private internState(events: readonly TraceEvent[]): Known {
     const recalled = recall(this.claim, this.memory, events, true);
     const text = canonical(recalled.kept);
     const known = this.known.get(text) ?? {

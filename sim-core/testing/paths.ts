@@ -37,7 +37,7 @@ function spaceOf(config: Smallest, claims = claimsOf(config)): Space {
 
 function successors(space: Space, row: Row): { move: Move; row: () => Row }[] {
   const possible = newPossible();
-  space.movesOf(row, possible);
+  space.listMoves(row, possible);
   return possible.moves.slice(0, possible.count).map((move, i) => ({
     move,
     row() {
@@ -164,7 +164,7 @@ export function* walksBesideRuns(config: Smallest, walks: number, longest: numbe
     }
     const texts = [...row.values.subarray(0, row.length)].map((one) => space.values.textOf(one));
     const { world } = runAlong(config, path, { seed: 0, stepper });
-    const pending = world.agenda.pending();
+    const pending = world.queue.pending();
     const nodes = world.nodes.map((node) => {
       return describeNode(
         world,

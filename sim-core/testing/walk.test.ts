@@ -32,8 +32,8 @@ function wrong(way: (next: Stepped, step: number) => Stepped): Stepper {
 }
 
 it('the standard stepper matches the reference', () => {
-  const { steps, changes, parting } = walk(walker, 2000, 1);
-  expect({ steps, parting }).toEqual({ steps: 2000, parting: null });
+  const { steps, changes, divergence } = walk(walker, 2000, 1);
+  expect({ steps, divergence }).toEqual({ steps: 2000, divergence: null });
   expect(changes).toBeGreaterThan(500);
 });
 
@@ -50,12 +50,12 @@ it.each<[string, (next: Stepped) => Stepped]>([
     }),
   ],
 ])('a stepper that %s is detected', (_, way) => {
-  const { parting } = walk(
+  const { divergence } = walk(
     walker,
     2000,
     1,
     wrong((next, step) => (step < 500 ? next : way(next))),
   );
-  expect(parting?.step).toBeGreaterThanOrEqual(500);
-  expect(parting?.standard).not.toBe(parting?.reference);
+  expect(divergence?.step).toBeGreaterThanOrEqual(500);
+  expect(divergence?.standard).not.toBe(divergence?.reference);
 });

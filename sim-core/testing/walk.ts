@@ -34,7 +34,7 @@ export interface Walk {
   /** Number of steps that changed the state. A walk that never changes state tests nothing. */
   readonly changes: number;
   /** The first divergence, with its input and both results. Null if the steppers always agreed. */
-  readonly parting: Parting | null;
+  readonly divergence: Parting | null;
 }
 
 export interface Parting {
@@ -75,12 +75,12 @@ export function walk(
     const reference = truth(from, given);
     if (next.told !== reference) {
       const parting = { step, given: canonical(given as Loose), standard: next.told, reference };
-      return { steps: step + 1, changes, parting };
+      return { steps: step + 1, changes, divergence: parting };
     }
     if (next.state !== null && next.state !== here) changes++;
     here = next.state ?? from;
   }
-  return { steps, changes, parting: null };
+  return { steps, changes, divergence: null };
 }
 
 interface Attempt {

@@ -12,9 +12,9 @@ export interface Moment {
   readonly underway: readonly Journey[];
   readonly operations: readonly Operation[];
   readonly timers: readonly TimerSpan[];
-  readonly walls: readonly WallSpan[];
+  readonly partitions: readonly WallSpan[];
   /** Nodes that are down, paused, busy or blocked, clogged links and broken connections. */
-  readonly stretches: readonly Stretch[];
+  readonly intervals: readonly Stretch[];
 }
 
 export interface NodeMoment {
@@ -35,7 +35,7 @@ const BLOCK = 512;
 export function openMoments(trace: Trace, spans: Spans): MomentAt {
   const end = trace.length;
   const journeys = inBlocks(
-    spans.journeys,
+    spans.messages,
     end,
     ({ from }) => from,
     ({ until }) => until,
@@ -53,13 +53,13 @@ export function openMoments(trace: Trace, spans: Spans): MomentAt {
     ({ ended }) => ended,
   );
   const walls = inBlocks(
-    spans.walls,
+    spans.partitions,
     end,
-    ({ raised }) => raised,
-    ({ fell }) => fell,
+    ({ started }) => started,
+    ({ healed }) => healed,
   );
   const stretches = inBlocks(
-    spans.stretches,
+    spans.intervals,
     end,
     ({ from }) => from,
     ({ until }) => until,
@@ -79,8 +79,8 @@ export function openMoments(trace: Trace, spans: Spans): MomentAt {
       underway: journeys(event),
       operations: operations(event),
       timers: timers(event),
-      walls: walls(event),
-      stretches: open,
+      partitions: walls(event),
+      intervals: open,
     };
   };
 }

@@ -13,13 +13,13 @@ describe('a message span', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { trace, events } = watchTwice(tiny);
-        const { journeys } = spansOf(trace);
+        const { messages } = spansOf(trace);
         const numbered = (...kinds: string[]) =>
           events.filter(({ kind }) => kinds.includes(kind)).map(({ index }) => index);
-        expect(journeys.map(({ from }) => from)).toEqual(numbered('send', 'duplicate'));
-        const ends = journeys.flatMap(({ until }) => (until < 0 ? [] : [until]));
+        expect(messages.map(({ from }) => from)).toEqual(numbered('send', 'duplicate'));
+        const ends = messages.flatMap(({ until }) => (until < 0 ? [] : [until]));
         expect(ends.toSorted((a, b) => a - b)).toEqual(numbered('deliver', 'lose'));
-        const delays = journeys.flatMap((journey) => journey.delays);
+        const delays = messages.flatMap((journey) => journey.delays);
         expect(delays.toSorted((a, b) => a - b)).toEqual(numbered('delay'));
       }),
       { numRuns: 12 },
@@ -30,7 +30,7 @@ describe('a message span', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { trace } = watchTwice(tiny);
-        for (const { sent, from, until, fate, why, copy } of spansOf(trace).journeys) {
+        for (const { sent, from, until, fate, why, copy } of spansOf(trace).messages) {
           expect(trace.kind(sent)).toBe('send');
           expect(trace.kind(from)).toBe(copy === 0 ? 'send' : 'duplicate');
           if (fate === 'underway') expect(until).toBe(-1);
@@ -67,7 +67,7 @@ describe('partition and timer spans', () => {
     const script = [at(100, wall), at(200, wall), at(300, heal()), at(400, wall)];
     const { trace, events } = watch({ ...pingPong(0), script });
     const fell = events.findIndex(({ kind }) => kind === 'heal');
-    expect(spansOf(trace).walls.map((one) => one.fell)).toEqual([fell, fell, -1]);
+    expect(spansOf(trace).partitions.map((one) => one.healed)).toEqual([fell, fell, -1]);
   });
 
   it('timers last until they fire or are cancelled', () => {

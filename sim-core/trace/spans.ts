@@ -48,8 +48,8 @@ export interface Operation {
 
 /** A partition, from its start event to its heal event. The latter is -1 if it never heals. */
 export interface WallSpan {
-  readonly raised: number;
-  readonly fell: number;
+  readonly started: number;
+  readonly healed: number;
   readonly wall: Json;
 }
 
@@ -66,11 +66,11 @@ export interface TimerSpan {
 }
 
 export interface Spans {
-  readonly journeys: readonly Journey[];
+  readonly messages: readonly Journey[];
   readonly operations: readonly Operation[];
-  readonly walls: readonly WallSpan[];
+  readonly partitions: readonly WallSpan[];
   readonly timers: readonly TimerSpan[];
-  readonly stretches: readonly Stretch[];
+  readonly intervals: readonly Stretch[];
 }
 
 /** Computes all spans in one pass over the trace. */
@@ -83,23 +83,23 @@ export function spansOf(trace: Trace): Spans {
 type Open<T> = { -readonly [K in keyof T]: T[K] };
 
 class Reader {
-  private readonly journeys: Open<Journey>[] = [];
+  private readonly messages: Open<Journey>[] = [];
   /** Copies in flight, keyed by send event and copy number. */
   private readonly underway = new Map<number | string, Open<Journey>>();
   private readonly operations: Open<Operation>[] = [];
   private readonly open = new Map<string, Open<Operation>>();
-  private readonly walls: Open<WallSpan>[] = [];
+  private readonly partitions: Open<WallSpan>[] = [];
   private standing: Open<WallSpan>[] = [];
   private readonly timers: Open<TimerSpan>[] = [];
   private readonly armed = new Map<number, Open<TimerSpan>>();
-  private readonly stretches: Stretches;
+  private readonly intervals: Stretches;
 
   constructor(private readonly trace: Trace) {
-    this.stretches = new Stretches(trace);
+    this.intervals = new Stretches(trace);
   }
 
   see(index: number): void {
-    this.stretches.see(index);
+    this.intervals.see(index);
     switch (this.trace.kind(index)) {
       case 'send':
         return this.setOut(index, index, 0);
@@ -132,8 +132,8 @@ class Reader {
   }
 
   spans(): Spans {
-    const { journeys, operations, walls, timers } = this;
-    return { journeys, operations, walls, timers, stretches: this.stretches.found };
+    const { messages, operations, partitions, timers } = this;
+    return { messages, operations, partitions, timers, intervals: this.intervals.found };
   }
 
   private setOut(sent: number, from: number, copy: number): void {
@@ -146,7 +146,7 @@ class Reader {
       copy,
       delays: [],
     };
-    this.journeys.push(journey);
+    this.messages.push(journey);
     this.underway.set(copyKey(sent, copy), journey);
   }
 
@@ -200,17 +200,18 @@ class Reader {
   }
 
   private raise(index: number): void {
-    const wall: Open<WallSpan> = { raised: index, fell: -1, wall: this.trace.event(index).data };
-    this.walls.push(wall);
+    const wall: Open<WallSpan> = { started: index, healed: -1, wall: this.trace.event(index).data };
+    this.partitions.push(wall);
     this.standing.push(wall);
   }
 
   /** Heals the partition that the event names, or all partitions if it names none. */
   private heal(index: number): void {
     const { data, text } = this.trace.event(index);
-    const falls = ({ raised }: WallSpan) => data === null || this.trace.event(raised).text === text;
-    for (const wall of this.standing) if (falls(wall)) wall.fell = index;
-    this.standing = this.standing.filter(({ fell }) => fell < 0);
+    const falls = ({ started }: WallSpan) =>
+      data === null || this.trace.event(started).text === text;
+    for (const wall of this.standing) if (falls(wall)) wall.healed = index;
+    this.standing = this.standing.filter(({ healed }) => healed < 0);
   }
 
   private arm(index: number): void {

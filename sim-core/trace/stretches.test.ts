@@ -112,7 +112,7 @@ describe('partitions', () => {
       { kind: 'heal' },
       { kind: 'partition', data: two },
     ]);
-    expect(spansOf(trace).walls.map(({ fell }) => fell)).toEqual([2, 4, 4, -1]);
+    expect(spansOf(trace).partitions.map(({ healed }) => healed)).toEqual([2, 4, 4, -1]);
   });
 });
 
@@ -151,7 +151,7 @@ function on(node: string, kind: TraceEvent['kind'], more: Partial<Written> = {})
 /** Formats the intervals in start order: "A/kvs busy 0..3". */
 function inWords(events: readonly Written[]): string[] {
   const trace = written(NODES, events);
-  return spansOf(trace).stretches.map(({ kind, lane, part, from, until }) => {
+  return spansOf(trace).intervals.map(({ kind, lane, part, from, until }) => {
     const where = [NODES[lane] ?? '', part].filter((name) => name !== '').join('/');
     return `${where} ${kind} ${from}..${until < 0 ? '' : until}`;
   });

@@ -107,7 +107,7 @@ describe('the snapshot at an event', () => {
           expect(moment.operations.length).toBe(balance(run, event, ['begin'], ['end']));
           const over = ['timerFired', 'timerCancelled'];
           expect(moment.timers.length).toBe(balance(run, event, ['timerSet'], over));
-          expect(moment.walls.length).toBe(wallsAt(run, event));
+          expect(moment.partitions.length).toBe(wallsAt(run, event));
           expect(moment.nodes.map(({ state }) => state?.step ?? -1)).toEqual(
             run.trace.nodes.map((_, lane) => run.trace.stateAt(lane, event)?.step ?? -1),
           );

@@ -14,7 +14,7 @@ import controls from '../../style/controls.module.css';
 
 export interface Copied {
   /** Status message about the last copy, or '' before the first. */
-  readonly told: string;
+  readonly status: string;
   readonly copy: (range: RowRange) => Promise<void>;
   readonly copyEvent: (event: ClipboardEvent, range: RowRange) => void;
 }
@@ -35,7 +35,7 @@ export function useCopied(props: GridProps): Copied {
     event.preventDefault();
     setTold(copiedWords(range));
   };
-  return { told, copy, copyEvent };
+  return { status: told, copy, copyEvent };
 }
 
 export interface CopyRowsProps extends Copied {
@@ -43,12 +43,12 @@ export interface CopyRowsProps extends Copied {
   readonly range: RowRange | null;
 }
 
-export function CopyRows({ told, copy, count, range }: CopyRowsProps) {
+export function CopyRows({ status, copy, count, range }: CopyRowsProps) {
   const rows = range ?? { first: 0, last: count - 1 };
   const name = `Copy ${counted(rows.last - rows.first + 1, 'row')}`;
   return (
     <div className={styles['copy']}>
-      <span role="status">{told}</span>
+      <span role="status">{status}</span>
       <button
         type="button"
         className={controls['icon']}

@@ -92,7 +92,7 @@ function click(event: MouseEvent, row: number, { walk, onEnter, tree }: GridProp
     return;
   }
   walk.goTo(row);
-  if (tree && tree.isOpen(row) !== null) tree.turn(row);
+  if (tree && tree.isOpen(row) !== null) tree.toggle(row);
   else onEnter(row);
 }
 

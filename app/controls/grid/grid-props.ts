@@ -34,7 +34,7 @@ interface GridTree {
   readonly level: (row: number) => number;
   /** Null if the row has no children. */
   readonly isOpen: (row: number) => boolean | null;
-  readonly turn: (row: number) => void;
+  readonly toggle: (row: number) => void;
 }
 
 export interface Sorted {

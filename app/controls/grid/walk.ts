@@ -114,7 +114,7 @@ function across(key: string, { columns, count, tree }: GridProps, walk: GridWalk
   const { active, cell } = walk;
   if (active < 0 || active >= count) return false;
   const isOpen = cell < 0 ? (tree?.isOpen(active) ?? null) : null;
-  if (isOpen === (key === 'ArrowLeft')) tree?.turn(active);
+  if (isOpen === (key === 'ArrowLeft')) tree?.toggle(active);
   else if (key === 'ArrowRight') walk.goTo(active, Math.min(cell + 1, columns.length - 1));
   else walk.goTo(active, Math.max(cell - 1, -1));
   return true;

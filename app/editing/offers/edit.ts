@@ -10,7 +10,7 @@ export interface Edit {
   readonly short: string;
   /** Standalone label: "Crash S1 at 12.4 ms". */
   readonly title: string;
-  readonly make: readonly Intervention[];
+  readonly interventions: readonly Intervention[];
 }
 
 /** A named group of edits on one target, as shown in a menu. */
@@ -25,7 +25,7 @@ export interface Offer {
  * Creates an edit with one intervention. The title defaults to its text in the intervention list.
  */
 export function edit(id: string, short: string, one: Intervention, title?: string): Edit {
-  return { id, short, title: title ?? capital(describeIntervention(one)), make: [one] };
+  return { id, short, title: title ?? capital(describeIntervention(one)), interventions: [one] };
 }
 
 /** Creates an edit that injects a fault at the given time. */

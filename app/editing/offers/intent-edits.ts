@@ -50,12 +50,12 @@ function nextArrival(
   isSuch: (journey: Journey, number: number) => boolean,
   most = Infinity,
 ): Journey | null {
-  const { journeyOf } = surveyOf(trace, spans);
+  const { spanByEvent } = surveyOf(trace, spans);
   let seen = 0;
   for (let event = trace.lastBefore(since - 1) + 1; event < trace.length && seen < most; event++) {
     if (trace.kind(event) !== 'deliver') continue;
-    const number = journeyOf[event] ?? -1;
-    const journey = spans.journeys[number];
+    const number = spanByEvent[event] ?? -1;
+    const journey = spans.messages[number];
     if (journey && isSuch(journey, number)) return journey;
     seen++;
   }

@@ -14,7 +14,7 @@ import { editAt } from './offers.ts';
 const { trace, spans } = sampleRun();
 
 it('gives a message the same name at its send and its delivery', () => {
-  const { sent, until } = spans.journeys[0]!;
+  const { sent, until } = spans.messages[0]!;
   expect(messageAt(trace, sent)).toEqual(messageAt(trace, until));
   const drop = dropAt(trace, sent);
   expect(interventionWords(drop, 'unordered')).toMatch(/^Drop \w+ 1 from [AB] to server$/);
@@ -23,8 +23,8 @@ it('gives a message the same name at its send and its delivery', () => {
 });
 
 it('keeps one intervention per message and ignores a repeat', () => {
-  const drop = dropAt(trace, spans.journeys[0]!.sent);
-  const other = dropAt(trace, spans.journeys[1]!.sent);
+  const drop = dropAt(trace, spans.messages[0]!.sent);
+  const other = dropAt(trace, spans.messages[1]!.sent);
   const once = withIntervention([other], drop);
   expect(once).toEqual([other, drop]);
   expect(withIntervention(once, { ...drop })).toBe(once);
@@ -34,7 +34,7 @@ it('keeps one intervention per message and ignores a repeat', () => {
 });
 
 it('keeps unrelated interventions, without duplicates', () => {
-  const { sent } = spans.journeys[0]!;
+  const { sent } = spans.messages[0]!;
   const drop = dropAt(trace, sent);
   const crash = { do: 'fault', at: 5000, fault: { type: 'crash', node: 'A' } } as const;
   const listed = withIntervention(withIntervention([crash], drop), { ...crash, at: 9000 });
@@ -45,8 +45,8 @@ it('keeps unrelated interventions, without duplicates', () => {
 });
 
 it('increases the delay of a message each time', () => {
-  const { sent } = spans.journeys[0]!;
-  const delay = (run: OpenRun) => editAt(run, { on: 'event', event: sent }, 'delay')!.make;
+  const { sent } = spans.messages[0]!;
+  const delay = (run: OpenRun) => editAt(run, { on: 'event', event: sent }, 'delay')!.interventions;
   const once = delay(sampleRun());
   const twice = delay(sampleRun({ interventions: once }));
   expect(once).toEqual([{ do: 'delay', by: DELAY, ...messageAt(trace, sent) }]);

@@ -60,7 +60,7 @@ function wallForAWhile(at: number, groups: readonly (readonly NodeId[])[], wall:
     id: 'temporary partition',
     short: `Partition for ${timeWords(A_WHILE)}`,
     title: `Partition between ${groups.map(sideWords).join(' and ')} for ${timeWords(A_WHILE)}`,
-    make: [
+    interventions: [
       { do: 'fault', at, fault: wall },
       { do: 'fault', at: at + A_WHILE, fault: { type: 'heal' } },
     ],

@@ -17,15 +17,15 @@ export function messageOffer(place: EditPlace): Offer | null {
   };
 }
 
-function usualEdits({ run, at }: EditPlace, { name, journey }: MessageAt): readonly Edit[] {
+function usualEdits({ run, at }: EditPlace, { name, span }: MessageAt): readonly Edit[] {
   const { links, spec } = run;
   const drop = { do: 'drop', ...name } as const;
   const ordered = links === 'ordered';
-  const dropped = journey?.fate === 'lost' && journey.why === 'you';
+  const dropped = span?.fate === 'lost' && span.why === 'you';
   const taken = spec.interventions.some((one) => one.do === 'drop' && isAbout(one, name));
   const short = ordered ? 'Reset the connection here' : 'Drop';
   const drops = edit('drop', short, drop, interventionWords(drop, links));
-  const free = !taken && !dropped && (ordered || journey?.fate !== 'lost');
+  const free = !taken && !dropped && (ordered || span?.fate !== 'lost');
   return [...(free ? [drops] : []), delayEdit({ run, at }, name), duplicateEdit(name)];
 }
 
@@ -44,12 +44,9 @@ function duplicateEdit(name: MessageName): Edit {
 /**
  * Offers delivery at the playhead if the message is in flight, and otherwise just after its send.
  */
-function timeEdits(
-  { run: { trace }, now }: EditPlace,
-  { name, journey }: MessageAt,
-): readonly Edit[] {
-  const sent = journey ? trace.at(journey.sent) : 0;
-  const ends = journey && journey.until >= 0 ? trace.at(journey.until) : trace.ends;
+function timeEdits({ run: { trace }, now }: EditPlace, { name, span }: MessageAt): readonly Edit[] {
+  const sent = span ? trace.at(span.sent) : 0;
+  const ends = span && span.until >= 0 ? trace.at(span.until) : trace.ends;
   const underway = sent < now && now < ends;
   const when = underway ? now : sent + 1;
   const short = underway ? 'Deliver now' : 'Deliver as soon as it is sent';

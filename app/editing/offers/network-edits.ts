@@ -23,9 +23,11 @@ export function swarmOffer(place: EditPlace): Offer {
 
 function mendingEdits({ run, moment, at }: EditPlace): readonly Edit[] {
   const nodes = everyNode(run);
-  const clogged = moment.stretches.some(({ kind }) => kind === 'clogged');
+  const clogged = moment.intervals.some(({ kind }) => kind === 'clogged');
   return [
-    ...(moment.walls.length > 0 ? [faultEdit('Heal all partitions', at, { type: 'heal' })] : []),
+    ...(moment.partitions.length > 0
+      ? [faultEdit('Heal all partitions', at, { type: 'heal' })]
+      : []),
     ...(clogged ? [faultEdit('Release held messages', at, { type: 'unclog' })] : []),
     faultEdit('Hold every message', at, { type: 'clog' }),
     faultEdit('Hold and release each node in turn', at, {

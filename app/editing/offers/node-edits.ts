@@ -65,7 +65,7 @@ function forAWhile(short: string, type: keyof typeof ENDS, node: NodeId, at: num
     id: `${type} for a while`,
     short,
     title: `${title} for ${timeWords(A_WHILE)}`,
-    make: [
+    interventions: [
       { do: 'fault', at, fault: { type, node } },
       { do: 'fault', at: at + A_WHILE, fault: { type: ENDS[type], node } },
     ],

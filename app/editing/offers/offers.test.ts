@@ -21,7 +21,7 @@ const paused = withFaults(store, [{ type: 'pause', node: 'A' }]);
 
 const made = [store, raft, healed, paused]
   .flatMap((run) => everyTarget(run).flatMap((target) => editsOf(offersAt(run, target))))
-  .flatMap(({ make }) => make);
+  .flatMap(({ interventions }) => interventions);
 const faults = made.flatMap((one) => ('fault' in one ? [one.fault] : []));
 const walls = faults.flatMap((fault) => (fault.type === 'partition' ? [fault.wall] : []));
 
@@ -100,7 +100,7 @@ it.each([
   ['a node', { on: 'lane', lane: 0, at: 20_000 }],
   ['a gap', { on: 'gap', lanes: [0, 1], at: 20_000 }],
 ] as const)('offers no edit on %s that the engine rejects', (_what, target) => {
-  for (const { title, make } of editsOf(nearOffersAt(store, target))) {
+  for (const { title, interventions: make } of editsOf(nearOffersAt(store, target))) {
     const interventions = make.reduce(withIntervention, []);
     expect(prepareRun(SCENARIOS, { ...SAMPLE, interventions }), title).toMatchObject({ ok: true });
   }
@@ -111,7 +111,7 @@ it('applies an edit after its event, so earlier events do not change', () => {
   const { at } = placeOf(store, { on: 'event', event });
   expect(at).toBe(store.trace.at(event) + 1);
   const crash = toolEdit(store, toolOf('crash')!, { on: 'event', event })!;
-  const { trace } = sampleRun({ interventions: crash.make });
+  const { trace } = sampleRun({ interventions: crash.interventions });
   for (let before = 0; before <= event; before++) {
     expect(trace.event(before)).toEqual(store.trace.event(before));
   }
@@ -132,13 +132,13 @@ it('offers to restart a crashed node and to resume a paused one', () => {
 });
 
 it('delivers a message now if it is in flight, else as soon as it is sent', () => {
-  const journey = raft.spans.journeys.find(({ fate }) => fate === 'delivered')!;
+  const journey = raft.spans.messages.find(({ fate }) => fate === 'delivered')!;
   const [sent, ends] = [raft.trace.at(journey.sent), raft.trace.at(journey.until)];
   const deliver = (now: number) =>
     editAt(raft, { on: 'event', event: journey.sent, now }, 'deliver')!;
-  expect(deliver(ends - 1).make[0]).toMatchObject({ at: ends - 1 });
+  expect(deliver(ends - 1).interventions[0]).toMatchObject({ at: ends - 1 });
   expect(deliver(ends - 1).short).toMatch(/^Deliver now/);
-  expect(deliver(ends).make[0]).toMatchObject({ at: sent + 1 });
+  expect(deliver(ends).interventions[0]).toMatchObject({ at: sent + 1 });
   expect(deliver(ends).short).toMatch(/^Deliver as soon as it is sent/);
 });
 
@@ -147,8 +147,8 @@ it('applies a network edit at the end of a run to the whole run', () => {
   const [network] = offersAt(store, over);
   expect(network!.name).toBe('The whole network, from the start');
   const hold = editsOf([network!]).find(({ id }) => id === 'clog')!;
-  expect(hold.make).toMatchObject([{ at: 0 }]);
-  const { fingerprint, notApplied } = sampleRun({ interventions: hold.make });
+  expect(hold.interventions).toMatchObject([{ at: 0 }]);
+  const { fingerprint, notApplied } = sampleRun({ interventions: hold.interventions });
   expect(notApplied).toEqual([]);
   expect(fingerprint).not.toBe(store.fingerprint);
 });
@@ -165,9 +165,9 @@ it.each([
     const offers = offersAt(run, { on: 'network', at });
     const intents = editsOf(offers.filter(({ name }) => name.startsWith('Targeted faults')));
     expect(intents.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
-    for (const { id, title, make } of intents) {
+    for (const { id, title, interventions } of intents) {
       if (id === 'collide') continue;
-      const { fingerprint } = sampleRun({ ...run.spec, interventions: make });
+      const { fingerprint } = sampleRun({ ...run.spec, interventions });
       expect(fingerprint, `${title}, at ${at}`).not.toBe(run.fingerprint);
     }
   }
@@ -175,7 +175,7 @@ it.each([
 
 it('partitions the lanes above a gap from those below, in display order', () => {
   const target = { on: 'gap', lanes: [2, 0], at: 1000 } as const;
-  const [wall] = toolEdit(store, toolOf('wall')!, target, [2, 0, 1])!.make;
+  const [wall] = toolEdit(store, toolOf('wall')!, target, [2, 0, 1])!.interventions;
   const names = store.trace.nodes.map(({ name }) => name);
   const groups = [[names[2]], [names[0], names[1]]];
   expect(wall).toMatchObject({ fault: { wall: { type: 'groups', groups } } });

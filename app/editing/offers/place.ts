@@ -33,7 +33,7 @@ export interface EditPlace {
 
 export interface MessageAt {
   readonly name: MessageName;
-  readonly journey: Journey | null;
+  readonly span: Journey | null;
 }
 
 export function placeOf(run: OpenRun, target: EditTarget): EditPlace {
@@ -51,7 +51,7 @@ export function placeOf(run: OpenRun, target: EditTarget): EditPlace {
     now: 'now' in target ? momentAfter(trace, target.now) : at,
     moment: run.momentAt(Math.max(0, trace.lastBefore(whole ? 1 : at))),
     event,
-    message: name && { name, journey: journeyOf(run, event) },
+    message: name && { name, span: journeyOf(run, event) },
     lanes: lanesAt(run, target),
   };
 }

@@ -18,7 +18,7 @@ export interface CurveProps extends Explored {
 
 export function Curve({ run, verdict, chances, sheet }: CurveProps) {
   const title = chanceTitle(verdict, chances);
-  const { left, right } = sheet.plot;
+  const { left, right } = sheet.area;
   const { line = [], levels = [] } = chances ? layOutCurve(chances, sheet) : {};
   const isSafe = chances?.points.every(({ chance }) => chance === 0);
   const floor = [right, left].map((x) => ({ x, y: CURVE.bottom }));

@@ -92,14 +92,14 @@ function useReports({ run: { spec, fingerprint, trace }, verdict: { claim } }: E
   const enough = Math.min(FIRST_EVENTS, FIRST_RUNS * trace.length);
   const races = useReport({
     name,
-    kept: keptRaces,
-    most: FIRST_EVENTS,
+    cache: keptRaces,
+    maxEvents: FIRST_EVENTS,
     ask: (most, onSoFar) => askRaces({ spec, most }, onSoFar),
   });
   const chances = useReport({
     name: `${name} ${claim}`,
-    kept: keptChances,
-    most: hasLuck ? enough : null,
+    cache: keptChances,
+    maxEvents: hasLuck ? enough : null,
     ask: (most, onSoFar) => askChances({ spec, claim, most }, onSoFar),
   });
   return { races, chances: hasLuck ? chances : null };

@@ -57,7 +57,7 @@ function noneWords({ races, tried }: Races): string {
 function List({ run: { trace }, deciding, onShow }: PairsProps) {
   return (
     <ul className={styles['list']}>
-      {deciding.map(({ first, second, letter, turned, outcome, shown, besides, link }) => (
+      {deciding.map(({ first, second, letter, swap, outcome, verdictSentence, note, link }) => (
         <li key={`${first} ${second}`}>
           <span className={styles['letter']} data-plain={letter === null || undefined}>
             {letter}
@@ -65,11 +65,11 @@ function List({ run: { trace }, deciding, onShow }: PairsProps) {
           <div>
             <p>
               <a href={link} title="Compare both runs">
-                {turned}
+                {swap}
               </a>
               {', '}
               <strong>{`${outcome}.`}</strong>
-              {` ${shown}`}
+              {` ${verdictSentence}`}
             </p>
             <p className={page['note']}>
               <button
@@ -80,7 +80,7 @@ function List({ run: { trace }, deciding, onShow }: PairsProps) {
               >
                 {`At ${lengthWords(trace.at(first))}`}
               </button>
-              {`, ${lengthWords(trace.at(second) - trace.at(first))} apart. ${besides}`}
+              {`, ${lengthWords(trace.at(second) - trace.at(first))} apart. ${note}`}
             </p>
           </div>
         </li>

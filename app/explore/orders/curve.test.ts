@@ -24,7 +24,7 @@ const CHANCES: Chances = {
 const plot = { left: 0, right: 400, top: 0, bottom: 100 };
 
 it('steps at each jump and labels only the later of two close jumps', () => {
-  const { line, levels } = layOutCurve(CHANCES, { plot, xOf: (event) => 60 + 10 * event });
+  const { line, levels } = layOutCurve(CHANCES, { area: plot, xOf: (event) => 60 + 10 * event });
   expect(line.filter(({ x }) => x === 260).map(({ y }) => y)).toEqual([yOf(0.5), yOf(1)]);
   expect(levels.map(({ x, jump }) => [x, jump?.event])).toEqual([
     [0, undefined],
@@ -34,6 +34,6 @@ it('steps at each jump and labels only the later of two close jumps', () => {
 });
 
 it('starts with the probability at the left edge of the plot', () => {
-  const { levels } = layOutCurve(CHANCES, { plot, xOf: (event) => 10 * event - 100 });
+  const { levels } = layOutCurve(CHANCES, { area: plot, xOf: (event) => 10 * event - 100 });
   expect(levels.map(({ chance }) => chance)).toEqual([0.5, 1]);
 });

@@ -25,8 +25,8 @@ export interface Level extends Point {
 /** Width of the label "100%". */
 const LEAST_WIDTH = 50;
 
-export function layOutCurve(chances: Chances, sheet: Pick<Sheet, 'plot' | 'xOf'>): CurveLaidOut {
-  const { left, right } = sheet.plot;
+export function layOutCurve(chances: Chances, sheet: Pick<Sheet, 'area' | 'xOf'>): CurveLaidOut {
+  const { left, right } = sheet.area;
   const whole = chances.points.flatMap(({ event, until, chance }) => {
     const from = event < 0 ? Math.min(left, sheet.xOf(0)) : sheet.xOf(event);
     const to = until === null ? Math.max(from, right) : sheet.xOf(until);

@@ -10,13 +10,13 @@ import { viewOfEvents } from './focus.ts';
 
 export interface Deciding extends ShownRace {
   /** The swap: "If S1 receives put from A before get from B". */
-  readonly turned: string;
+  readonly swap: string;
   /** The claim's outcome after the swap: "it does not happen". */
   readonly outcome: string;
   /** The verdict's sentence after the swap. */
-  readonly shown: string;
+  readonly verdictSentence: string;
   /** Note on other events that overtake the delayed message. Empty for a pure swap. */
-  readonly besides: string;
+  readonly note: string;
   /** Link to a comparison of both runs. */
   readonly link: string;
 }
@@ -45,10 +45,10 @@ export function decidingOf({ run, verdict }: Explored, races: Races | null): rea
     return {
       first,
       second,
-      turned,
+      swap: turned,
       outcome,
-      shown: other.sentence,
-      besides: besidesWords(race),
+      verdictSentence: other.sentence,
+      note: besidesWords(race),
       letter: LETTERS[lettered.indexOf(race)] ?? null,
       sentence: `${turned}, ${outcome}. ${other.sentence}`,
       link: labLink(spec, { ...view, at: second, cone: false, claim, against: { interventions } }),

@@ -42,8 +42,8 @@ export function focusOn(
 /** @param air padding on each side, as a fraction of the window */
 export function viewOfEvents(trace: Trace, events: readonly number[], air: number): TimeView {
   const pace = paceOf(trace);
-  const places = events.map((event) => pace.place(event));
+  const places = events.map((event) => pace.position(event));
   const [from, until] = [Math.min(...places), Math.max(...places)];
-  const more = Math.max(air * (until - from), pace.shortest);
+  const more = Math.max(air * (until - from), pace.minSpan);
   return clamp({ from: pace.at(from - more), until: pace.at(until + more) }, pace);
 }

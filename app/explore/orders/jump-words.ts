@@ -37,7 +37,7 @@ export function jumpLabel({ trace }: Run, { event, drawn }: Jump): string {
 
 function sentWords({ trace, spans }: Run, event: ToldEvent): string {
   const sent = `${event.node} sent ${shortMessageWords(event)} to ${event.peer}`;
-  const journey = spans.journeys.find(({ from }) => from === event.index);
+  const journey = spans.messages.find(({ from }) => from === event.index);
   if (!journey || journey.until < 0) return sent;
   return `${sent}, and it was in flight for ${lengthWords(trace.at(journey.until) - event.at)}`;
 }

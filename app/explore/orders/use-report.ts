@@ -25,9 +25,9 @@ export interface Reported<Report> {
 export interface Asking<Report> {
   /** Cache key. The last report is cached for when the user navigates back. */
   readonly name: string;
-  readonly kept: Kept<Report>;
+  readonly cache: Kept<Report>;
   /** Initial event budget, or null to not start. */
-  readonly most: number | null;
+  readonly maxEvents: number | null;
   ask(most: number, onSoFar: (report: Report) => void): PendingAnswer<Report>;
 }
 
@@ -36,9 +36,9 @@ export interface Kept<Report> {
 }
 
 export function useReport<Report extends Spent>(asking: Asking<Report>): Reported<Report> {
-  const { name, kept } = asking;
-  const [report, setReport] = useState(kept.last?.name === name ? kept.last.report : null);
-  const [most, setMost] = useState(report ? null : asking.most);
+  const { name, cache } = asking;
+  const [report, setReport] = useState(cache.last?.name === name ? cache.last.report : null);
+  const [most, setMost] = useState(report ? null : asking.maxEvents);
   const [trouble, setTrouble] = useState<string | null>(null);
   const fail = useFailing();
   const work = useEffectEvent((events: number, over: () => void) => {
@@ -47,7 +47,7 @@ export function useReport<Report extends Spent>(asking: Asking<Report>): Reporte
     const asked = asking.ask(events, hear);
     const answered = asked.answer.then((answer) => {
       if (answer.ok) {
-        keep(kept, name, answer.value);
+        keep(cache, name, answer.value);
         setReport(answer.value);
       } else setTrouble(answer.error);
       setMost(null);

@@ -80,10 +80,10 @@ export function Dots({ groups, of, isObservation, linkOf, describe }: DotsProps)
   );
 }
 
-const FIRST: Dot = { block: 0, place: 0 };
+const FIRST: Dot = { block: 0, index: 0 };
 
 function runAt({ blocks }: Field, dot: Dot | null): SeedEnding | undefined {
-  return dot ? blocks[dot.block]?.group.runs[dot.place] : undefined;
+  return dot ? blocks[dot.block]?.group.runs[dot.index] : undefined;
 }
 
 function Titles({ field }: { readonly field: Field }) {

@@ -81,7 +81,7 @@ function Going({ seeded }: { readonly seeded: Seeded }) {
   if (trouble || length >= ALL_SEEDS) return null;
   return (
     <p>
-      <button type="button" className={controls['primary']} onClick={seeded.goOn}>
+      <button type="button" className={controls['primary']} onClick={seeded.runAll}>
         {`Run ${grouped(ALL_SEEDS)} seeds`}
       </button>
     </p>

@@ -23,7 +23,7 @@ interface Block {
 /** Address of a run: the index of its block and its index in that block. */
 export interface Dot {
   readonly block: number;
-  readonly place: number;
+  readonly index: number;
 }
 
 /** Height and minimum width of a title, and the gap between blocks. */
@@ -42,9 +42,9 @@ export function fieldOf(groups: readonly Group[], width: number, runs: number): 
   return { pitch, blocks, height: last ? last.top + last.rows * pitch : 0 };
 }
 
-export function centreOf({ blocks, pitch }: Field, { block, place }: Dot): Point {
+export function centreOf({ blocks, pitch }: Field, { block, index }: Dot): Point {
   const { left = 0, top = 0, rows = 1 } = blocks[block] ?? {};
-  const [column, row] = [Math.floor(place / rows), place % rows];
+  const [column, row] = [Math.floor(index / rows), index % rows];
   return { x: left + (column + 0.5) * pitch, y: top + (row + 0.5) * pitch };
 }
 
@@ -53,24 +53,25 @@ export function dotAt({ blocks, pitch }: Field, { x, y }: Point): Dot | null {
   for (const [block, { group, left, top, rows }] of blocks.entries()) {
     const [column, row] = [Math.floor((x - left) / pitch), Math.floor((y - top) / pitch)];
     const place = column * rows + row;
-    if (column >= 0 && row >= 0 && row < rows && place < group.runs.length) return { block, place };
+    if (column >= 0 && row >= 0 && row < rows && place < group.runs.length)
+      return { block, index: place };
   }
   return null;
 }
 
 /** Returns the dot that a key moves to, crossing into the next block. Null for other keys. */
-export function dotAfter({ blocks }: Field, { block, place }: Dot, key: string): Dot | null {
+export function dotAfter({ blocks }: Field, { block, index }: Dot, key: string): Dot | null {
   const lastOf = (one: number): Dot => {
-    return { block: one, place: (blocks[one]?.group.runs.length ?? 1) - 1 };
+    return { block: one, index: (blocks[one]?.group.runs.length ?? 1) - 1 };
   };
-  if (key === 'Home') return { block: 0, place: 0 };
+  if (key === 'Home') return { block: 0, index: 0 };
   if (key === 'End') return lastOf(blocks.length - 1);
   const rows = blocks[block]?.rows ?? 1;
   const by = { ArrowUp: -1, ArrowDown: 1, ArrowLeft: -rows, ArrowRight: rows }[key];
   if (by === undefined) return null;
-  if (place + by < 0) return block > 0 ? lastOf(block - 1) : { block, place: 0 };
-  if (place + by <= lastOf(block).place) return { block, place: place + by };
-  return block + 1 < blocks.length ? { block: block + 1, place: 0 } : lastOf(block);
+  if (index + by < 0) return block > 0 ? lastOf(block - 1) : { block, index: 0 };
+  if (index + by <= lastOf(block).index) return { block, index: index + by };
+  return block + 1 < blocks.length ? { block: block + 1, index: 0 } : lastOf(block);
 }
 
 interface Room {

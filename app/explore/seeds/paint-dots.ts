@@ -28,7 +28,7 @@ export function paintDots(brush: Brush, field: Field, palette: Palette): void {
     for (const [block, { group }] of field.blocks.entries()) {
       for (const [place, run] of group.runs.entries()) {
         if (run.ending !== ending) continue;
-        const { x, y } = centreOf(field, { block, place });
+        const { x, y } = centreOf(field, { block, index: place });
         brush.beginPath();
         if (isRound) brush.arc(x, y, wide, 0, 2 * Math.PI);
         else brush.rect(x - wide, y - high, 2 * wide, 2 * high);

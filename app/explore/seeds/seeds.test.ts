@@ -57,11 +57,11 @@ it('gives every run one dot that the pointer and the keys can reach', () => {
     fc.property(measures, fc.integer({ min: 280, max: 1900 }), (values, width) => {
       const field = fieldOf(groupsOf(measured(values)), width, values.length);
       const seeds = new Set<number | undefined>();
-      let dot: Dot = { block: 0, place: 0 };
+      let dot: Dot = { block: 0, index: 0 };
       for (const _ of values) {
         const { x, y } = centreOf(field, dot);
         expect([x < width, y < field.height, dotAt(field, { x, y })]).toEqual([true, true, dot]);
-        seeds.add(field.blocks[dot.block]?.group.runs[dot.place]?.seed);
+        seeds.add(field.blocks[dot.block]?.group.runs[dot.index]?.seed);
         dot = dotAfter(field, dot, 'ArrowDown')!;
       }
       expect(seeds).toEqual(new Set(values.map((_, place) => place + 1)));

@@ -17,7 +17,7 @@ export interface Seeded {
   readonly trouble: string | null;
   stop(): void;
   /** Continues up to `ALL_SEEDS`. */
-  goOn(): void;
+  runAll(): void;
 }
 
 /** Approximate event budgets for automatic sampling and for one worker batch. */
@@ -47,7 +47,7 @@ export function useEndings(spec: RunSpec, claim: string, events: number): Seeded
       [{ spec, claim, first: endings.runs.length + 1, seeds, hand }],
       {
         found: (_, answer) => coming.add(answer.endings),
-        over: (sentence) => {
+        onDone: (sentence) => {
           coming.show();
           setTrouble(sentence);
           setWanted(null);
@@ -67,7 +67,7 @@ export function useEndings(spec: RunSpec, claim: string, events: number): Seeded
     of: wanted ?? endings.runs.length,
     isRunning: wanted !== null,
     stop: () => setWanted(null),
-    goOn: () => setWanted(ALL_SEEDS),
+    runAll: () => setWanted(ALL_SEEDS),
   };
 }
 

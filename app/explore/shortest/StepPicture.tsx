@@ -83,7 +83,7 @@ const HEAD = {
 };
 
 function Step({ step, height }: { readonly step: StepMark; readonly height: number }) {
-  const { x, y, number, kind, isOfAll, isWitness } = step;
+  const { x, y, number, kind, isGlobal, isWitness } = step;
   const sign = SIGNS[kind];
   return (
     <g
@@ -91,7 +91,7 @@ function Step({ step, height }: { readonly step: StepMark; readonly height: numb
       transform={`translate(${x} ${y})`}
       data-witness={isWitness || undefined}
     >
-      {isOfAll && <path className={styles['across']} d={`M0 0V${height - y}`} />}
+      {isGlobal && <path className={styles['across']} d={`M0 0V${height - y}`} />}
       {sign && <path className={styles['sign']} data-kind={kind} d={sign} />}
       {isWitness ? (
         <rect x={-RADIUS} y={-RADIUS} width={2 * RADIUS} height={2 * RADIUS} rx={3} />

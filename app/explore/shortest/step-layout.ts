@@ -28,7 +28,7 @@ export interface StepMark extends Point {
   readonly number: number;
   readonly kind: EventKind;
   /** True for a network event, which is drawn above the lanes and crosses all of them. */
-  readonly isOfAll: boolean;
+  readonly isGlobal: boolean;
   /** True if the step contains an event of the witness. */
   readonly isWitness: boolean;
 }
@@ -85,7 +85,7 @@ export function layOutSteps(run: Run, steps: Steps, room: number): StepScene {
       ...pointOf(event),
       number: step + 1,
       kind: trace.kind(event),
-      isOfAll: trace.lane(event) < 0,
+      isGlobal: trace.lane(event) < 0,
       isWitness: shown.has(step),
     })),
     arrows: arrived.map(({ sent, until, isReply }) => {
@@ -110,7 +110,7 @@ function stepOf(events: readonly number[], event: number): number {
  */
 function arrivalsOf({ trace, spans }: Run, { events, until: end }: Steps) {
   const { replies } = surveyOf(trace, spans);
-  return spans.journeys
+  return spans.messages
     .map((journey, number) => ({ ...journey, isReply: replies[number] === 1 }))
     .filter(({ fate, until }) => (fate === 'delivered' && until < end) || events.includes(until));
 }

@@ -27,7 +27,7 @@ export interface AnswerViewProps {
   /** Caveats shown below the figure. */
   readonly caption: string;
   /** Renders a link to a run that violates a claim. */
-  readonly wayTo: (answer: Extract<Answer, { is: 'violated' }>) => ReactNode;
+  readonly renderLink: (answer: Extract<Answer, { is: 'violated' }>) => ReactNode;
 }
 
 export function AnswerView({
@@ -36,7 +36,7 @@ export function AnswerView({
   isRunning,
   shape,
   caption,
-  wayTo,
+  renderLink,
 }: AnswerViewProps) {
   const first = answerLookedAt(subject, answers);
   if (!first) return null;
@@ -64,7 +64,7 @@ export function AnswerView({
               {`${toldOf(subject, answer)[0]}: `}
               <strong>{toldOf(subject, answer)[1]}</strong>
               <small>{reservationOf(subject, answer)}</small>
-              {answer.is === 'violated' && <> {wayTo(answer)}</>}
+              {answer.is === 'violated' && <> {renderLink(answer)}</>}
             </span>
           </li>
         ))}

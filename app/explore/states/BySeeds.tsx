@@ -43,7 +43,7 @@ export function BySeeds({ spec, subject, onStop }: BySeedsProps) {
         isRunning={isRunning}
         shape={<Threads />}
         caption={`${limits}These runs use the full lesson and its own faults.`}
-        wayTo={({ claim, seed }) =>
+        renderLink={({ claim, seed }) =>
           seed !== null && <a href={labLink({ ...spec, seed }, { claim })}>{`Open seed ${seed}`}</a>
         }
       />

@@ -55,7 +55,7 @@ export function ByStates({ search, configuration, subject, onStop, onSeeds }: By
           isRunning={isRunning}
           shape={<Shape report={report} answer={first} isGrowing={isRunning} />}
           caption={captionOf(report, configuration)}
-          wayTo={(answer) => (
+          renderLink={(answer) => (
             <button
               type="button"
               className={controls['link']}

@@ -36,16 +36,16 @@ export function Limits(props: LimitsProps) {
       <p className={styles['small']}>{configurationWords(configuration, claim)}</p>
       <fieldset>
         <legend className={controls['hidden']}>Budgets and limits</legend>
-        {limits.map(({ name, title, usual, least, most, empty }) => (
+        {limits.map(({ name, title, initial, min, max, empty }) => (
           <label key={name}>
             <span>{title}</span>
             <input
               type="number"
               className={controls['field']}
               name={name}
-              min={least}
-              max={most}
-              defaultValue={usual ?? ''}
+              min={min}
+              max={max}
+              defaultValue={initial ?? ''}
               placeholder={empty ?? undefined}
               required={empty === null}
             />

@@ -9,9 +9,9 @@ export interface Limit {
   readonly name: string;
   readonly title: string;
   /** Default value, or null if there is none. */
-  readonly usual: number | null;
-  readonly least: number;
-  readonly most: number;
+  readonly initial: number | null;
+  readonly min: number;
+  readonly max: number;
   /** Meaning of an empty field, or null if a value is required. */
   readonly empty: string | null;
 }
@@ -28,7 +28,14 @@ export function limitsOf(
   const { '*': others = null, ...named } = budgets.timeouts;
   const timers = Object.entries(named);
   const budget = (name: string, title: string, usual: number | null): Limit => {
-    return { name, title, usual, least: 0, most: 99, empty: name.startsWith(TIMER) ? 'any' : null };
+    return {
+      name,
+      title,
+      initial: usual,
+      min: 0,
+      max: 99,
+      empty: name.startsWith(TIMER) ? 'any' : null,
+    };
   };
   const [depth, empty] = isSmallest ? [null, 'any'] : [USUAL_DEPTH, null];
   const memory = megabytes(BYTES_IN_A_TAB);
@@ -38,8 +45,8 @@ export function limitsOf(
     budget('crashes', 'Crashes', budgets.crashes),
     budget('losses', 'Losses', budgets.losses),
     budget('duplicates', 'Duplicates', budgets.duplicates),
-    { name: 'depth', title: 'Depth in steps', usual: depth, least: 1, most: 9999, empty },
-    { name: 'memory', title: 'Memory in MB', usual: memory, least: 1, most: 2048, empty: null },
+    { name: 'depth', title: 'Depth in steps', initial: depth, min: 1, max: 9999, empty },
+    { name: 'memory', title: 'Memory in MB', initial: memory, min: 1, max: 2048, empty: null },
   ];
 }
 

@@ -22,7 +22,7 @@ export function useTallies(spec: RunSpec): Tallies {
     if (end) return;
     const crew = runSeeds('tally', [{ spec, seeds: SEEDS }], {
       found: (_, { tally }) => setTallies((before) => [...before, tally]),
-      over: (trouble) => setEnd({ trouble }),
+      onDone: (trouble) => setEnd({ trouble }),
     });
     return crew.stop;
   }, [spec, end]);

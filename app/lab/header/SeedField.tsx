@@ -33,5 +33,5 @@ function submit(event: FormEvent<HTMLFormElement>): void {
   event.preventDefault();
   const seed = parseSeed(String(new FormData(event.currentTarget).get('seed')));
   if (seed.ok) void vary(() => ({ seed: seed.value }));
-  else current.setState(meetProblem({ sentence: seed.error, ways: [] }));
+  else current.setState(meetProblem({ sentence: seed.error, links: [] }));
 }

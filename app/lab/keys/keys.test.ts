@@ -18,7 +18,7 @@ it('describes each shortcut briefly', () => {
 it('includes every shortcut that the edit menus show', () => {
   const shown = KEYS.map((key) => key.shown);
   for (const id of ['drop', 'crash', 'restart', 'partition']) {
-    const key = keyOf({ id, short: '', title: '', make: [] });
+    const key = keyOf({ id, short: '', title: '', interventions: [] });
     expect(shown).toContain(key);
   }
 });

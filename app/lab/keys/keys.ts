@@ -39,7 +39,7 @@ interface NamedKey {
   readonly keys: readonly string[];
   readonly words: string;
   /** True if the shortcut needs a run spec, which an imported recording does not have. */
-  readonly makes?: true;
+  readonly needsSpec?: true;
 }
 
 const by = (event: KeyboardEvent) => (event.key === 'ArrowLeft' ? -1 : 1);
@@ -76,59 +76,59 @@ export const KEYS: readonly Key[] = [
     shown: 'N',
     keys: ['n'],
     words: 'next story step, or next difference between runs; Shift: previous',
-    makes: true,
+    needsSpec: true,
     press: ({ shiftKey }) => goOn(shiftKey ? -1 : 1),
   },
   {
     shown: 'Page ↑ ↓',
     keys: ['pageup', 'pagedown'],
     words: 'previous or next story step (for clickers)',
-    makes: true,
+    needsSpec: true,
     press: ({ key }) => stepInStory(key === 'PageUp' ? -1 : 1),
   },
   { shown: 'C', keys: ['c'], words: 'light cone on or off', act: () => player.setState(showCone) },
-  { shown: 'V', keys: ['v'], words: 'next variant', makes: true, act: nextVariant },
-  { shown: 'R', keys: ['r'], words: 'new seed', makes: true, act: newSeed },
+  { shown: 'V', keys: ['v'], words: 'next variant', needsSpec: true, act: nextVariant },
+  { shown: 'R', keys: ['r'], words: 'new seed', needsSpec: true, act: newSeed },
   {
     shown: 'Delete',
     keys: ['delete'],
     words: 'drop the selected message, or reset its connection',
-    makes: true,
+    needsSpec: true,
     act: dropMessage,
   },
   {
     shown: 'X',
     keys: ['x'],
     words: 'crash the selected node, or restart it',
-    makes: true,
+    needsSpec: true,
     act: crashNode,
   },
   {
     shown: 'P',
     keys: ['p'],
     words: 'partition the selected message’s sender from its receiver',
-    makes: true,
+    needsSpec: true,
     act: partition,
   },
   {
     shown: 'Shift F10',
     keys: ['contextmenu', 'shift+f10'],
     words: 'open the menu for the selection (also the Menu key)',
-    makes: true,
+    needsSpec: true,
     act: () => openMenuThere(),
   },
   {
     shown: 'H',
     keys: ['h'],
     words: 'hide the previous run',
-    makes: true,
+    needsSpec: true,
     act: hideGhost,
   },
   {
     shown: 'Ctrl Z',
     keys: ['ctrl+z'],
     words: 'undo the last edit; with Shift, redo',
-    makes: true,
+    needsSpec: true,
     press: ({ shiftKey }) => void (shiftKey ? redoLast() : undo()),
   },
   {
@@ -143,7 +143,7 @@ export const KEYS: readonly Key[] = [
 ];
 
 /** The shortcuts that also work on an imported recording. */
-export const LOOKING: readonly Key[] = KEYS.filter(({ makes }) => makes === undefined);
+export const LOOKING: readonly Key[] = KEYS.filter(({ needsSpec }) => needsSpec === undefined);
 
 /** Listens until the returned function is called. */
 export function startKeys(): () => void {
@@ -205,7 +205,7 @@ function isTaken({ target, key }: KeyboardEvent): boolean {
 
 /** Steps through the differences when two runs are compared, and otherwise through the story. */
 function goOn(by: -1 | 1): void {
-  if (current.getState().beside) stepDifference(by);
+  if (current.getState().comparedSpec) stepDifference(by);
   else stepInStory(by);
 }
 

@@ -12,11 +12,11 @@ beforeEach(() => panels.update(() => PLAIN));
 
 it('clamps a panel’s size, and collapses a panel that is dragged shut', () => {
   resize('story', 1e6);
-  expect(panels.getState().story).toEqual({ size: LIMITS.story.most, open: true });
-  resize('story', LIMITS.story.least - 1);
-  expect(panels.getState().story).toEqual({ size: LIMITS.story.least, open: true });
-  resize('story', LIMITS.story.least / 2 - 1);
-  expect(panels.getState().story).toEqual({ size: LIMITS.story.least, open: false });
+  expect(panels.getState().story).toEqual({ size: LIMITS.story.max, open: true });
+  resize('story', LIMITS.story.min - 1);
+  expect(panels.getState().story).toEqual({ size: LIMITS.story.min, open: true });
+  resize('story', LIMITS.story.min / 2 - 1);
+  expect(panels.getState().story).toEqual({ size: LIMITS.story.min, open: false });
   resetSize('story');
   expect(panels.getState()).toEqual({ ...PLAIN, story: { size: null, open: true } });
 });

@@ -19,12 +19,10 @@ interface Panel {
 export type Panels = Readonly<Record<PanelName, Panel>>;
 
 /** Size limits in pixels. They keep each panel visible and leave space for the diagram. */
-export const LIMITS: Readonly<
-  Record<PanelName, { readonly least: number; readonly most: number }>
-> = {
-  story: { least: 200, most: 560 },
-  inspector: { least: 220, most: 640 },
-  tables: { least: 96, most: 620 },
+export const LIMITS: Readonly<Record<PanelName, { readonly min: number; readonly max: number }>> = {
+  story: { min: 200, max: 560 },
+  inspector: { min: 220, max: 640 },
+  tables: { min: 96, max: 620 },
 };
 
 const PLAIN: Panel = { size: null, open: null };
@@ -39,9 +37,9 @@ export const panels = new StoredValue<Panels>({
 
 /** Resizes a panel. Dragging it below half of its minimum size collapses it. */
 export function resize(name: PanelName, size: number): void {
-  const { least, most } = LIMITS[name];
-  if (size < least / 2) change(name, { open: false });
-  else change(name, { size: Math.round(Math.max(least, Math.min(most, size))), open: true });
+  const { min, max } = LIMITS[name];
+  if (size < min / 2) change(name, { open: false });
+  else change(name, { size: Math.round(Math.max(min, Math.min(max, size))), open: true });
 }
 
 export function resetSize(name: PanelName): void {
@@ -70,8 +68,8 @@ export function readPanels(text: string): Panels | null {
 function readPanel(name: PanelName, read: unknown): Panel | null {
   if (typeof read !== 'object' || read === null) return null;
   const { size = null, open = null } = read as Partial<Record<keyof Panel, unknown>>;
-  const { least, most } = LIMITS[name];
-  const isSize = size === null || (typeof size === 'number' && least <= size && size <= most);
+  const { min, max } = LIMITS[name];
+  const isSize = size === null || (typeof size === 'number' && min <= size && size <= max);
   const isOpen = open === null || typeof open === 'boolean';
   return isSize && isOpen ? { ...read, size, open } : null;
 }

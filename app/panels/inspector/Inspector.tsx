@@ -41,18 +41,24 @@ export function Inspector({ run }: { readonly run: OpenRecording }) {
         <Section name="The event details" about={index}>
           <AboutEvent run={run} event={index} />
         </Section>
-        <Fold name="why" title="Why?" usually about={index}>
+        <Fold name="why" title="Why?" defaultOpen about={index}>
           <Why run={run} event={index} />
         </Fold>
         {node && made && (
-          <Fold name="chart" title="State machine" landmark="Chart" usually={chosen} about={index}>
+          <Fold
+            name="chart"
+            title="State machine"
+            landmark="Chart"
+            defaultOpen={chosen}
+            about={index}
+          >
             <Suspense fallback={<ChartWaits />}>
               <ChartSection run={made} event={index} />
             </Suspense>
           </Fold>
         )}
         {node && (
-          <Fold name="context" title="State of" of={node.name} usually about={index}>
+          <Fold name="context" title="State of" of={node.name} defaultOpen about={index}>
             <NodeState run={run} event={index} />
           </Fold>
         )}

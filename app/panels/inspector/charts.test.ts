@@ -47,11 +47,12 @@ it('reports the deciding vote of an election and the transition to leader', () =
   const { node } = trace.event(leads);
   const { picture } = chartsOf(built).find((chart) => chart.node === node)!;
   expect(step!.step).toBe(trace.cause(leads));
-  expect(step!.microsteps.map((one) => one.turns.map((n) => turnText(picture.turns[n]!)))).toEqual([
-    ['RequestVoteReply [isVote]: update(countVote)'],
-    ['always [hasMajority] -> leader'],
+  expect(
+    step!.microsteps.map((one) => one.transitions.map((n) => turnText(picture.transitions[n]!))),
+  ).toEqual([['RequestVoteReply [isVote]: update(countVote)'], ['always [hasMajority] -> leader']]);
+  expect(step!.microsteps[0]!.rejected.map((n) => picture.transitions[n]!.guard)).toEqual([
+    'isNewer',
   ]);
-  expect(step!.microsteps[0]!.refused.map((n) => picture.turns[n]!.guard)).toEqual(['isNewer']);
   expect(step!.microsteps[1]).toMatchObject({ left: ['candidate'], entered: ['leader'] });
   expect(firstToRead(usesIn(picture, [step!]))).toEqual({ verb: 'update', rule: 'countVote' });
 });

@@ -38,7 +38,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     for (const [key, picture] of charts) {
       if (drawn.has(key)) continue;
       const text = chartText(picture);
-      expect(picture.turns.map(turnText).filter((turn) => !text.includes(turn))).toEqual([]);
+      expect(picture.transitions.map(turnText).filter((turn) => !text.includes(turn))).toEqual([]);
       for (const detail of ['afar', 'near'] as const) {
         const scene = sceneOf(picture, detail, await elk.layout(graphOf(picture, detail)));
         const labels = [
@@ -46,7 +46,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
           ...scene.boxes.flatMap(({ box }) => box.rows),
         ];
         const shown = new Set(labels.flatMap(({ turns }) => turns));
-        const missing = picture.turns.filter((_, number) => !shown.has(number));
+        const missing = picture.transitions.filter((_, number) => !shown.has(number));
         expect(missing, `${picture.part}, ${detail}`).toEqual([]);
       }
       drawn.add(key);
@@ -54,13 +54,13 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   });
 });
 
-function rulesOf({ root, turns }: ChartPicture): readonly Use[] {
+function rulesOf({ root, transitions }: ChartPicture): readonly Use[] {
   const states = [root, ...root.states];
   const ways = states.flatMap(({ begins, entry, exit }) => [...begins, ...entry, ...exit]);
-  const acts = [...ways, ...turns.flatMap((turn) => turn.acts)];
+  const acts = [...ways, ...transitions.flatMap((turn) => turn.acts)];
   const uses = [
     ...acts.map(({ does, rule }) => ({ verb: does, rule })),
-    ...turns.map(({ guard }) => ({ verb: 'when', rule: guard ?? '' })),
+    ...transitions.map(({ guard }) => ({ verb: 'when', rule: guard ?? '' })),
   ];
   return uses.filter(({ rule }) => rule !== '');
 }

@@ -41,7 +41,7 @@ it('shows the disk contents of a crashed process', () => {
 });
 
 it('keeps the trail of followed causes until the user navigates elsewhere', () => {
-  const { until } = spans.journeys[0]!;
+  const { until } = spans.messages[0]!;
   const cause = reasonsOf(trace, until, false).cause ?? -1;
   const further = reasonsOf(trace, cause, false).cause ?? -1;
   const asked = { ...START, ...goToCause(cause, until, trace)({ ...START, selected: until }) };
@@ -53,7 +53,7 @@ it('keeps the trail of followed causes until the user navigates elsewhere', () =
 });
 
 it('gives the send and the receiver’s previous event as causes of a delivery', () => {
-  const { until } = spans.journeys.findLast(({ fate }) => fate === 'delivered')!;
+  const { until } = spans.messages.findLast(({ fate }) => fate === 'delivered')!;
   const { cause, before } = reasonsOf(trace, until, false);
   expect(cause).toBe(trace.cause(until));
   expect(trace.lane(before!)).toBe(trace.lane(until));
@@ -62,7 +62,7 @@ it('gives the send and the receiver’s previous event as causes of a delivery',
 it('does not treat one message of a broadcast as the cause of another', () => {
   const spec = { scenario: 'raft/election', variant: 'nearly-equal', seed: 1 };
   const { trace: election, spans: of } = sampleRun(spec);
-  const asked = of.journeys.filter(({ sent }) => election.type(sent) === 'RequestVote').slice(0, 4);
+  const asked = of.messages.filter(({ sent }) => election.type(sent) === 'RequestVote').slice(0, 4);
   const reasons = asked.map(({ sent }) => reasonsOf(election, sent, false));
   expect(new Set(reasons.map(({ cause }) => cause)).size).toBe(1);
   expect(election.kind(reasons[0]!.cause!)).toBe('timerFired');
@@ -102,13 +102,13 @@ it('counts the named cause once, whether or not it is a shown event', () => {
 });
 
 it('shows the changes made by a delivery, and none for a lost message', () => {
-  const { sent, until } = spans.journeys[0]!;
+  const { sent, until } = spans.messages[0]!;
   expect(changedIn(until)).toContain('store entries');
   const { last } = handlingOf(trace, until);
   expect(trace.at(last)).toBe(trace.at(until));
   expect(changedIn(last)).toEqual(changedIn(until));
   const lost = sampleRun({ interventions: [dropAt(trace, sent)] });
-  const drop = lost.spans.journeys[0]!.until;
+  const drop = lost.spans.messages[0]!.until;
   expect(lost.trace.kind(drop)).toBe('lose');
   expect(changedIn(drop, lost.trace)).toEqual([]);
 });

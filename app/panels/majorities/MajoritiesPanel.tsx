@@ -19,7 +19,7 @@ import controls from '../../style/controls.module.css';
 import styles from './majorities.module.css';
 
 export default function MajoritiesPanel({ run }: { readonly run: OpenRecording }) {
-  const { majorities, walls, scene } = useMajorities(run);
+  const { majorities, partitions, scene } = useMajorities(run);
   return (
     <section
       className={`${beside['panel']} ${styles['panel']}`}
@@ -28,7 +28,7 @@ export default function MajoritiesPanel({ run }: { readonly run: OpenRecording }
     >
       <h2 data-apart={hasApart(majorities) || undefined}>{findingOf(majorities)}</h2>
       <Picture scene={scene} />
-      <Told majorities={majorities} walls={walls}>
+      <Told majorities={majorities} partitions={partitions}>
         {!hasApart(majorities) && <Elsewhere run={run} />}
       </Told>
     </section>
@@ -51,8 +51,8 @@ function useMajorities({ trace, spans, momentAt }: OpenRecording) {
   const until = event < 0 ? event : handlingOf(trace, event).last;
   return useMemo(() => {
     const majorities = majoritiesAt(trace, until);
-    const walls = until < 0 ? [] : momentAt(until).walls.map(({ wall }) => wall);
-    return { majorities, walls, scene: sceneOf(spans, majorities, walls) };
+    const walls = until < 0 ? [] : momentAt(until).partitions.map(({ wall }) => wall);
+    return { majorities, partitions: walls, scene: sceneOf(spans, majorities, walls) };
   }, [trace, spans, momentAt, until]);
 }
 
@@ -78,7 +78,11 @@ function Elsewhere({ run: { trace } }: { readonly run: OpenRecording }) {
   );
 }
 
-function Picture({ scene: { servers, contenders, walls } }: { readonly scene: MajoritiesScene }) {
+function Picture({
+  scene: { servers, contenders, partitions },
+}: {
+  readonly scene: MajoritiesScene;
+}) {
   return (
     <div className={`${beside['picture']} ${styles['picture']}`}>
       <svg viewBox={`0 0 ${WIDE} ${TALL}`} aria-hidden>
@@ -94,7 +98,7 @@ function Picture({ scene: { servers, contenders, walls } }: { readonly scene: Ma
         {contenders.map((drawn) => (
           <Members key={drawn.contender.name} {...drawn} />
         ))}
-        {walls.map(({ from, to }) => (
+        {partitions.map(({ from, to }) => (
           <path
             key={`${from.x} ${from.y} ${to.x}`}
             className={styles['wall']}
@@ -104,9 +108,9 @@ function Picture({ scene: { servers, contenders, walls } }: { readonly scene: Ma
         {servers.map((server) => (
           <Server key={server.name} {...server} />
         ))}
-        {contenders.map(({ contender, title, shares }) => (
+        {contenders.map(({ contender, title, support }) => (
           <g key={contender.name} style={colorsOf(contender)} className={styles['words']}>
-            {[title, shares].map(({ at, text }) => (
+            {[title, support].map(({ at, text }) => (
               <text key={text} x={at.x} y={at.y}>
                 {text}
               </text>
@@ -157,11 +161,11 @@ function Server({ name, at: { x, y }, role, isDown, contender }: PlacedServer) {
 
 interface ToldProps {
   readonly majorities: Majorities;
-  readonly walls: readonly Json[];
+  readonly partitions: readonly Json[];
   readonly children: ReactNode;
 }
 
-function Told({ majorities, walls, children }: ToldProps) {
+function Told({ majorities, partitions, children }: ToldProps) {
   const { contenders } = majorities;
   return (
     <div className={`${beside['told']} ${styles['told']}`}>
@@ -171,29 +175,31 @@ function Told({ majorities, walls, children }: ToldProps) {
             <b>{contenderWords(contender)}.</b> <span>{sentencesOf(contender).join(' ')}</span>
           </li>
         ))}
-        {aroundWords(majorities, walls).map((sentence) => (
+        {aroundWords(majorities, partitions).map((sentence) => (
           <li key={sentence}>{sentence}</li>
         ))}
       </ul>
       {children}
-      {contenders.length > 0 && <Signs contenders={contenders} hasWalls={walls.length > 0} />}
+      {contenders.length > 0 && (
+        <Signs contenders={contenders} hasPartitions={partitions.length > 0} />
+      )}
     </div>
   );
 }
 
 interface SignsProps {
   readonly contenders: readonly Contender[];
-  readonly hasWalls: boolean;
+  readonly hasPartitions: boolean;
 }
 
-function Signs({ contenders, hasWalls }: SignsProps) {
+function Signs({ contenders, hasPartitions }: SignsProps) {
   return (
     <p className={styles['signs']}>
       <span data-sign="members">members</span>
       {contenders.some(({ isPending }) => isPending) && (
         <span data-sign="pending">pending: not yet committed</span>
       )}
-      {hasWalls && <span data-sign="wall">partition</span>}
+      {hasPartitions && <span data-sign="wall">partition</span>}
       <span data-sign="side">supporters: have its last entry, or voted for it</span>
     </p>
   );

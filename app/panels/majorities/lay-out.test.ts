@@ -53,16 +53,18 @@ it('outlines one server with a circle, and two with a single loop', () => {
 it('draws two disjoint majorities on opposite sides of the partition', () => {
   const trace = membershipBug();
   const spans = spansOf(trace);
-  const { contenders, servers, walls } = sceneOf(spans, majoritiesAt(trace, trace.length - 1), [
-    spans.walls[1]!.wall,
-  ]);
-  expect(contenders.map(({ title, shares }) => `${title.text}: ${shares.text}`)).toEqual([
+  const { contenders, servers, partitions } = sceneOf(
+    spans,
+    majoritiesAt(trace, trace.length - 1),
+    [spans.partitions[1]!.wall],
+  );
+  expect(contenders.map(({ title, support }) => `${title.text}: ${support.text}`)).toEqual([
     'S1 leads term 3: 2 of 3',
     'S2 leads term 2: 2 of 3',
   ]);
   const across = Object.fromEntries(servers.map(({ name, at }) => [name, at.x]));
-  expect(walls).toHaveLength(1);
-  const wall = walls[0]!.from.x;
+  expect(partitions).toHaveLength(1);
+  const wall = partitions[0]!.from.x;
   expect([across['S1']! < wall, across['S4']! < wall]).toEqual([true, true]);
   expect([across['S2']! > wall, across['S3']! > wall]).toEqual([true, true]);
 });

@@ -43,7 +43,7 @@ export interface Contender {
    * Voters that have its last entry. Until it appends an entry in its term, the voters that voted
    * for it.
    */
-  readonly side: readonly string[];
+  readonly supporters: readonly string[];
   /** Supporters that have moved to a newer term. */
   readonly gone: readonly string[];
   /** Description of what pending reads wait for, or null if there are none. */
@@ -68,7 +68,7 @@ export function majoritiesAt(trace: Trace, until: number): Majorities {
     const fields = part ? fieldsIn(part) : {};
     const doing = typeof part?.value === 'string' ? part.value : null;
     const term = termOf(part ? [part] : []) ?? 0;
-    return { name, doing, term, fields, members: membersIn(fields) };
+    return { name, state: doing, term, fields, members: membersIn(fields) };
   });
   const contenders = servers.flatMap((server) => contenderOf(server, servers) ?? []);
   contenders.sort((a, b) => b.term - a.term);
@@ -84,7 +84,7 @@ export function sharedBy(a: Contender, b: Contender): readonly string[] {
 interface Server {
   readonly name: string;
   /** The state machine's state, or null if the server is down. */
-  readonly doing: string | null;
+  readonly state: string | null;
   readonly term: number;
   readonly fields: DataFields;
   readonly members: Members;
@@ -112,8 +112,8 @@ const CONTENDS: ReadonlyMap<string | null, Contender['does']> = new Map([
 ]);
 
 function contenderOf(server: Server, servers: readonly Server[]): Contender | null {
-  const { name, doing, term, members } = server;
-  const does = CONTENDS.get(doing);
+  const { name, state, term, members } = server;
+  const does = CONTENDS.get(state);
   if (!does) return null;
   // A change that affects only learners has the same voters before and after.
   const isSame = String(members.voters) === String(members.outgoing);
@@ -128,7 +128,7 @@ function contenderOf(server: Server, servers: readonly Server[]): Contender | nu
     name,
     term,
     does,
-    side,
+    supporters: side,
     sets: counted,
     learners: members.learners,
     newcomers: newcomersOf(server),
@@ -145,12 +145,12 @@ function newcomersOf({ fields }: Server): readonly string[] {
 }
 
 function sideOf(server: Server, servers: readonly Server[]): readonly string[] {
-  const { name, doing, term, fields } = server;
+  const { name, state, term, fields } = server;
   const last = firstIndexIn(fields) + entriesIn(fields).length - 1;
   const isOwn = termAt(fields, last) === term;
   const agrees = (other: Server): boolean => {
     if (other.name === name) return true;
-    if (doing === 'candidate') return namesIn(fields['votesGranted']).includes(other.name);
+    if (state === 'candidate') return namesIn(fields['votesGranted']).includes(other.name);
     if (isOwn) return termAt(other.fields, last) === term;
     return other.term === term && other.fields['votedFor'] === name;
   };
@@ -177,7 +177,7 @@ function isPending({ fields }: Server): boolean {
 }
 
 function standingOf(
-  { name, doing }: Server,
+  { name, state }: Server,
   servers: readonly Server[],
   contenders: readonly Contender[],
 ): Standing {
@@ -190,5 +190,5 @@ function standingOf(
   };
   const votes = isIn(({ voters, outgoing }) => [...voters, ...outgoing]);
   const role = votes ? 'votes' : isIn(({ learners }) => learners) ? 'learns' : 'is no member';
-  return { name, isDown: doing === null, role };
+  return { name, isDown: state === null, role };
 }

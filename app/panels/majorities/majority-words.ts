@@ -43,7 +43,7 @@ export function contenderWords({ name, does, term }: Contender): string {
 
 /** Describes everything that the diagram shows about a leader or candidate. */
 export function sentencesOf(contender: Contender): readonly string[] {
-  const { name, sets, learners, isPending, side, gone, reading } = contender;
+  const { name, sets, learners, isPending, supporters, gone, reading } = contender;
   const { newcomers } = contender;
   const [now, before] = sets;
   if (!now) return ['It has no configuration.'];
@@ -54,7 +54,7 @@ export function sentencesOf(contender: Contender): readonly string[] {
     `Members: ${listed(now.voters)}${still}.`,
     ...(isPending ? ['This configuration is not committed yet.'] : []),
     ...(votes ? [] : [`${name} is not a member, so it does not count itself.`]),
-    `Supported by ${listed(side) || 'no member'}: ${shares}.`,
+    `Supported by ${listed(supporters) || 'no member'}: ${shares}.`,
     ...(gone.length === 0 ? [] : [`${allOf(gone)} ${has(gone)} moved to a newer term.`]),
     ...(reading === null ? [] : [`Its ${reading}.`]),
     ...(learners.length === 0 ? [] : [`${allOf(learners)} ${learn(learners)}.`]),

@@ -12,7 +12,7 @@ import { contenderWords, sharesWords } from './majority-words.ts';
 export interface MajoritiesScene {
   readonly servers: readonly PlacedServer[];
   readonly contenders: readonly DrawnContender[];
-  readonly walls: readonly Cut[];
+  readonly partitions: readonly Cut[];
 }
 
 export interface PlacedServer extends Standing {
@@ -27,7 +27,7 @@ export interface DrawnContender {
   readonly members: readonly string[];
   /** Outline of the supporters, and a label with their count. */
   readonly side: string;
-  readonly shares: PlacedWords;
+  readonly support: PlacedWords;
   /** "S1 leads term 3" */
   readonly title: PlacedWords;
 }
@@ -49,7 +49,7 @@ export function sceneOf(
   const taken: Point[] = [...spots];
   let lines = 0;
   const contenders = majorities.contenders.map((contender): DrawnContender => {
-    const counted = contender.side.flatMap(spotOf);
+    const counted = contender.supporters.flatMap(spotOf);
     // A contender without supporters, not even itself, has the count next to its own circle.
     const about = counted.length === 0 ? [spotOf(contender.name)].flat() : counted;
     const shares = { at: wordsWithin(about, taken), text: sharesWords(contender) };
@@ -61,13 +61,17 @@ export function sceneOf(
       at: titleSpot(spots[names.indexOf(contender.name)]),
       text: contenderWords(contender),
     };
-    return { contender, members, side: around(counted, RADIUS + 7), shares, title };
+    return { contender, members, side: around(counted, RADIUS + 7), support: shares, title };
   });
   const servers = majorities.servers.map((server, place): PlacedServer => {
     const contender = majorities.contenders.find(({ name }) => name === server.name) ?? null;
     return { ...server, contender, at: spots[place] ?? { x: 0, y: 0 } };
   });
-  return { servers, contenders, walls: walls.flatMap((wall) => cutsAmong(wall, names, spots)) };
+  return {
+    servers,
+    contenders,
+    partitions: walls.flatMap((wall) => cutsAmong(wall, names, spots)),
+  };
 }
 
 const known = new WeakMap<Spans, readonly Point[]>();
@@ -77,7 +81,7 @@ const known = new WeakMap<Spans, readonly Point[]>();
  */
 function placesOf(spans: Spans, names: readonly string[]): readonly Point[] {
   return once(known, spans, () => {
-    const apart = spans.walls.map(({ wall }) => (a: number, b: number) => {
+    const apart = spans.partitions.map(({ wall }) => (a: number, b: number) => {
       return isBetween(wallOf(wall), names[a] ?? '', names[b] ?? '');
     });
     return spotsOf(orderOf(names.length, apart));

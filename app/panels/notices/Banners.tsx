@@ -148,8 +148,8 @@ export interface WaysOnProps {
   readonly framed: boolean;
 }
 
-export function WaysOn({ problem: { ways }, framed }: WaysOnProps) {
-  return ways.map(({ title, href }) => (
+export function WaysOn({ problem: { links }, framed }: WaysOnProps) {
+  return links.map(({ title, href }) => (
     <a key={href} href={href} {...(framed ? { target: '_blank', rel: 'noopener' } : {})}>
       {title}
     </a>

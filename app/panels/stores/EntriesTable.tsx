@@ -78,7 +78,15 @@ function inStrip(
   // A write that one node makes for another belongs to no client request.
   const note = client === '' ? '' : `by ${client}`;
   const became = event === written ? 'held' : 'replaced';
-  return { version, value, event, became, words: `written ${note}`.trim(), sign: '', note };
+  return {
+    version,
+    value,
+    event,
+    outcome: became,
+    words: `written ${note}`.trim(),
+    symbol: '',
+    note,
+  };
 }
 
 function Replica({ node, version, isOld, changed }: ReplicaCell) {

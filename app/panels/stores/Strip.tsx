@@ -16,8 +16,8 @@ export interface VersionMark {
   readonly value: Json;
   readonly event: number;
   /** The version's outcome, shown by its border and by a symbol. */
-  readonly became: string;
-  readonly sign: string;
+  readonly outcome: string;
+  readonly symbol: string;
   /** The outcome as text: "skipped", "written by A". */
   readonly words: string;
   /** The part of that text that is always visible ("by A"), or ''. */
@@ -34,13 +34,13 @@ export function Strip({ run, versions }: StripProps) {
       {leftOut > 0 && <li className={styles['none']}>{leftOut} earlier</li>}
       {versions
         .slice(leftOut)
-        .map(({ version, value, event, became, sign, words, note }, place) => (
-          <li key={`${event} ${version}`} className={styles['version']} data-became={became}>
+        .map(({ version, value, event, outcome, symbol, words, note }, place) => (
+          <li key={`${event} ${version}`} className={styles['version']} data-became={outcome}>
             <To run={run} event={event} title={words}>
               <span className={controls['hidden']}>version </span>
               <b>{version}</b>{' '}
               <span>{valueInShort(value, versions[leftOut + place - 1]?.value)}</span>
-              {sign !== '' && <small aria-hidden> {sign}</small>}
+              {symbol !== '' && <small aria-hidden> {symbol}</small>}
               {note === '' ? (
                 <span className={controls['hidden']}>, {words}</span>
               ) : (

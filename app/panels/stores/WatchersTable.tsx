@@ -14,7 +14,7 @@ export interface WatchersTableProps {
 }
 
 export function WatchersTable({ run, watchers }: WatchersTableProps) {
-  const became = new Set(watchers.flatMap(({ marks }) => marks.map((mark) => mark.became)));
+  const became = new Set(watchers.flatMap(({ marks }) => marks.map((mark) => mark.outcome)));
   return (
     <section className={styles['part']} aria-label="Watchers">
       <table className={styles['table']} aria-label="Notifications to watchers">
@@ -62,8 +62,8 @@ const MEANINGS: Readonly<Record<WatchOutcome, readonly [sign: string, words: str
 };
 
 function inStrip(mark: WatchedCommit): VersionMark {
-  const [sign, words] = MEANINGS[mark.became];
-  return { ...mark, sign, words, note: '' };
+  const [sign, words] = MEANINGS[mark.outcome];
+  return { ...mark, symbol: sign, words, note: '' };
 }
 
 /** Shows a watcher's lag, how it ended, and the checkers' messages for violated guarantees. */

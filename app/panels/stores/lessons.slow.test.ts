@@ -62,7 +62,7 @@ describe('sockets connect to known addresses, and messages appear in their queue
       expect(type).toMatch(/^[A-Z]{3,6}$/);
       expect(addresses).toEqual(expect.arrayContaining([...connects]));
     }
-    const held = run.spans.journeys.flatMap(({ sent }) => {
+    const held = run.spans.messages.flatMap(({ sent }) => {
       const { links, dropped } = socketsAt(trace, momentAt(sent));
       return [...dropped, ...links.flatMap(({ queues }) => queues.flatMap((one) => one.messages))];
     });

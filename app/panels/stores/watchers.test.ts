@@ -147,7 +147,7 @@ describe('a watch that violates a guarantee', () => {
 function told({ name, behind, isOver, error, marks, broken }: WatcherRow): string {
   const end = isOver ? ` over${error && `: ${error}`}` : '';
   const versions = marks.map(
-    ({ version, value, became }) => `${version} ${String(value)} ${became}`,
+    ({ version, value, outcome }) => `${version} ${String(value)} ${outcome}`,
   );
   return [
     `${name}${behind > 0 ? `, ${behind} behind` : ''}${end}`,

@@ -36,7 +36,7 @@ export interface WatchedCommit {
   readonly value: Json;
   /** The link target: the notification, or the commit if there is none. */
   readonly event: number;
-  readonly became: WatchOutcome;
+  readonly outcome: WatchOutcome;
 }
 
 export type WatchOutcome =
@@ -91,15 +91,15 @@ function rowOf(opening: Opening, { event, commits, watch }: Seen): WatcherRow {
     return {
       version,
       value: commit.value,
-      became: becameOf(story, place, tellings),
+      outcome: becameOf(story, place, tellings),
       event: tellings[0]?.event ?? commit.event,
     };
   });
-  const owed = commits.filter((_, place) => !NOT_OWED.has(marks[place]?.became ?? 'told'));
+  const owed = commits.filter((_, place) => !NOT_OWED.has(marks[place]?.outcome ?? 'told'));
   return {
     ...opening,
     marks,
-    behind: marks.filter(({ became }) => became === 'not yet').length,
+    behind: marks.filter(({ outcome }) => outcome === 'not yet').length,
     isOver,
     broken: watch ? breachesOf(watch, owed) : [],
   };

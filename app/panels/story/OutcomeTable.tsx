@@ -55,7 +55,7 @@ export function OutcomeTable({ run, table }: OutcomeTableProps) {
                     cell={cell}
                     isRunning={counted.isRunning}
                     isOpen={isOf(run, table, cell)}
-                    heads={`${id}-${row} ${id}-${cell.variant}`}
+                    headerIds={`${id}-${row} ${id}-${cell.variant}`}
                   />
                 </td>
               ))}
@@ -98,10 +98,10 @@ interface CountProps {
   /** True if the current run belongs to this cell. */
   readonly isOpen: boolean;
   /** Ids of the row and column headers. */
-  readonly heads: string;
+  readonly headerIds: string;
 }
 
-function Count({ cell, isRunning, isOpen, heads }: CountProps) {
+function Count({ cell, isRunning, isOpen, headerIds }: CountProps) {
   const { variant, parameters, runs, violated, first } = cell;
   const isPartial = isRunning && runs < SEEDS;
   if (runs === 0 || isPartial) {
@@ -118,7 +118,7 @@ function Count({ cell, isRunning, isOpen, heads }: CountProps) {
       type="button"
       className={styles['count']}
       aria-current={isOpen || undefined}
-      aria-describedby={heads}
+      aria-describedby={headerIds}
       data-leaves-story
       onClick={() => void seeVariant(variant, { parameters, seed: first ?? 1 })}
     >

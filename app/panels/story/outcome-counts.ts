@@ -86,7 +86,7 @@ export function countAll(run: OpenRun, table: OutcomeTable): void {
         }),
       }));
     },
-    over: (trouble) => counts.setState({ isRunning: false, trouble }),
+    onDone: (trouble) => counts.setState({ isRunning: false, trouble }),
   });
 }
 

@@ -103,7 +103,7 @@ function Tools({ trace, find, searched }: ToolsProps) {
           <input type="checkbox" checked={all} onChange={() => player.setState(showAll)} />
           Show all events
         </label>
-        <FindField trace={trace} troubleId={trouble.length > 0 ? id : undefined} />
+        <FindField trace={trace} errorId={trouble.length > 0 ? id : undefined} />
         <Count searched={searched} asked={find.terms.length > 0} />
         <FindHelp trace={trace} />
       </div>

@@ -12,10 +12,10 @@ import controls from '../../style/controls.module.css';
 export interface FindFieldProps {
   readonly trace: Trace;
   /** Id of the element with the query's error messages. */
-  readonly troubleId: string | undefined;
+  readonly errorId: string | undefined;
 }
 
-export function FindField({ trace, troubleId }: FindFieldProps) {
+export function FindField({ trace, errorId }: FindFieldProps) {
   const find = useStore(player, (state) => state.find);
   const field = useRef<HTMLInputElement>(null);
   const list = useId();
@@ -35,8 +35,8 @@ export function FindField({ trace, troubleId }: FindFieldProps) {
           aria-expanded={open}
           aria-controls={open ? list : undefined}
           aria-activedescendant={open && at >= 0 ? `${list}-${at}` : undefined}
-          aria-invalid={troubleId !== undefined}
-          aria-describedby={troubleId}
+          aria-invalid={errorId !== undefined}
+          aria-describedby={errorId}
           placeholder="Search ( / )"
           autoComplete="off"
           spellCheck={false}
@@ -44,24 +44,24 @@ export function FindField({ trace, troubleId }: FindFieldProps) {
           value={find}
           onChange={({ target }) => {
             player.setState(findEvents(target.value));
-            offered.offer(target);
+            offered.suggest(target);
           }}
           onKeyDown={(event) => press(event, offered)}
           onBlur={offered.close}
         />
       </Popover.Anchor>
       {/* No portal, so that the suggestions stay inside the field's landmark. */}
-      <Offered id={list} offered={offered} />
+      <Offered id={list} suggestions={offered} />
     </Popover.Root>
   );
 }
 
 interface OfferedProps {
   readonly id: string;
-  readonly offered: Offers;
+  readonly suggestions: Offers;
 }
 
-function Offered({ id, offered: { items, at, take } }: OfferedProps) {
+function Offered({ id, suggestions: { items, at, accept } }: OfferedProps) {
   return (
     <Popover.Content
       className={styles['offered'] ?? ''}
@@ -80,7 +80,7 @@ function Offered({ id, offered: { items, at, take } }: OfferedProps) {
           id={`${id}-${place}`}
           item={item}
           chosen={place === at}
-          onTake={() => take(item)}
+          onTake={() => accept(item)}
         />
       ))}
     </Popover.Content>
@@ -116,9 +116,9 @@ interface Offers {
   readonly items: readonly Completion[];
   /** Index of the suggestion that Enter accepts, or -1. */
   readonly at: number;
-  offer(field: HTMLInputElement): void;
-  walk(by: number): void;
-  take(item: Completion): void;
+  suggest(field: HTMLInputElement): void;
+  move(by: number): void;
+  accept(item: Completion): void;
   close(): void;
 }
 
@@ -133,12 +133,12 @@ function useOffered(trace: Trace, field: React.RefObject<HTMLInputElement | null
     open: items.length > 0,
     items,
     at,
-    offer: ({ value, selectionStart }) => show(value, selectionStart ?? value.length),
-    walk: (by) => {
+    suggest: ({ value, selectionStart }) => show(value, selectionStart ?? value.length),
+    move: (by) => {
       const from = by > 0 ? at : Math.max(at, 0);
       setAt((from + by + items.length) % items.length);
     },
-    take: ({ line, caret }) => {
+    accept: ({ line, caret }) => {
       if (line.length > MOST_FIND) return;
       player.setState(findEvents(line));
       show(line, caret);
@@ -153,9 +153,9 @@ function press(event: KeyboardEvent<HTMLInputElement>, offered: Offers): void {
   const { open, items, at } = offered;
   const chosen = items[at];
   if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
-    if (open) offered.walk(event.key === 'ArrowDown' ? 1 : -1);
-    else offered.offer(event.currentTarget);
-  } else if (event.key === 'Enter' && chosen) offered.take(chosen);
+    if (open) offered.move(event.key === 'ArrowDown' ? 1 : -1);
+    else offered.suggest(event.currentTarget);
+  } else if (event.key === 'Enter' && chosen) offered.accept(chosen);
   else if (event.key === 'Enter' || (event.key === 'Escape' && open)) offered.close();
   else return;
   event.preventDefault();

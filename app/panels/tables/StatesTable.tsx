@@ -50,7 +50,7 @@ export function StatesTable({ run }: { readonly run: OpenRecording }) {
       {...(phone ? STACKED : WIDE)}
       count={rows.length}
       current={-1}
-      tree={{ level: (row) => (rows[row]?.field ? 2 : 1), isOpen, turn }}
+      tree={{ level: (row) => (rows[row]?.field ? 2 : 1), isOpen, toggle: turn }}
       keyOf={(row) => keyOf(rows[row])}
       cells={(row) => cellsOf(rows[row], isOpen(row), phone)}
       text={(row) => textOf(rows[row])}

@@ -68,7 +68,7 @@ it('gives the same result for any slice size and reports progress', () => {
     fc.property(fc.integer({ min: 1, max: 60 }), (slice) => {
       const search = startSearch(trace, question);
       let before = -1;
-      while (!search.look(slice)) {
+      while (!search.advance(slice)) {
         expect(search.done).toBeGreaterThan(before);
         before = search.done;
       }
@@ -97,7 +97,7 @@ test.each([
 function foundBy(text: string, among = trace, how = {}): readonly number[] {
   const question = { find: parseFind(text), all: false, selected: null, ...how };
   const search = startSearch(among, question);
-  search.look(among.length);
+  search.advance(among.length);
   return search.found;
 }
 

@@ -30,7 +30,7 @@ export interface Search {
   /** Progress from 0 to 1. */
   readonly done: number;
   /** Examines up to `events` more events. Returns true at the end of the trace. */
-  look(events: number): boolean;
+  advance(events: number): boolean;
 }
 
 type Test = (event: number) => boolean;
@@ -50,7 +50,7 @@ export function startSearch(trace: Trace, { find, all, selected }: Question): Se
     get done() {
       return trace.length === 0 ? 1 : next / trace.length;
     },
-    look(events) {
+    advance(events) {
       const end = Math.min(trace.length, next + events);
       for (; next < end; next++) {
         if (!isAmong(next)) continue;

@@ -44,6 +44,6 @@ export function useSearch(
 
 function lookFor(search: Search, millis: number): boolean {
   const until = performance.now() + millis;
-  while (performance.now() < until) if (search.look(EVENTS)) return true;
+  while (performance.now() < until) if (search.advance(EVENTS)) return true;
   return false;
 }

@@ -21,7 +21,7 @@ export interface LogTableProps {
 export function LogTable({ run: { trace }, event }: LogTableProps) {
   const [open, setOpen] = useState(true);
   const table = useMemo(() => logTableAt(trace, event), [trace, event]);
-  const { columns, packed, rows, leader, focus, leftOut } = table;
+  const { columns, packed, rows, leader, focus, omitted } = table;
   const scroller = useScrollTo(focus);
   return (
     <section className={styles.logs} aria-label="Logs">
@@ -44,7 +44,7 @@ export function LogTable({ run: { trace }, event }: LogTableProps) {
           <table className={styles.table} aria-label="Logs of the servers">
             <thead>
               <tr>
-                <th scope="col">{leftOut > 0 ? `from ${leftOut + 1}` : 'Index'}</th>
+                <th scope="col">{omitted > 0 ? `from ${omitted + 1}` : 'Index'}</th>
                 {columns.map((index) => (
                   <th key={index} scope="col" data-focus={index === focus || undefined}>
                     {index === packed ? snapshotName(index) : index}

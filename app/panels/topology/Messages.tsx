@@ -44,10 +44,10 @@ export function Messages({ run, traffic: { messages }, playing }: MessagesProps)
  * A button for keyboards and screen readers. The pointer uses hit testing on the canvas instead.
  */
 function Message({ run, mark }: { readonly run: OpenRecording; readonly mark: MessageMark }) {
-  const { event, at, share, left, held } = mark;
+  const { event, at, fraction, left, held } = mark;
   const tools = useLongPress((point) => pointAt(run, { on: 'event', event }, point));
   const place: CSSProperties = { left: at.x, top: at.y };
-  const words = [sentenceOf(run.trace.event(event)), held, progressWords(share, left)];
+  const words = [sentenceOf(run.trace.event(event)), held, progressWords(fraction, left)];
   return (
     <li style={place}>
       <button

@@ -42,7 +42,7 @@ export function Nodes({ run, world, timers, selected }: NodesProps) {
           waiting={talk.waiting(lane, moment.event)}
           queued={queuedAt(world, lane)}
           timers={timersOf(timers, lane, world)}
-          isLooked={lane === looked}
+          isSelected={lane === looked}
         />
       ))}
     </ol>
@@ -78,11 +78,11 @@ interface NodeProps {
   /** Description of the messages in its socket queues. */
   readonly queued: string;
   readonly timers: string;
-  readonly isLooked: boolean;
+  readonly isSelected: boolean;
 }
 
 const Node = memo(function Node(props: NodeProps) {
-  const { run, lane, layout, words, waiting, queued, timers, isLooked } = props;
+  const { run, lane, layout, words, waiting, queued, timers, isSelected } = props;
   const { name = '', group = '' } = run.trace.nodes[lane] ?? {};
   const { x, y } = layout.at[lane] ?? { x: 0, y: 0 };
   const sentence = nodeSentence(name, words, [inboxWords(waiting), queued, timers]);
@@ -90,8 +90,8 @@ const Node = memo(function Node(props: NodeProps) {
   const inside = isSmall ? '' : (words.term ?? (name.length <= SHORT ? name : ''));
   const look = { '--radius': `${layout.size.radius}px`, left: x, top: y } as CSSProperties;
   return (
-    <li style={look} data-standing={words.standing} data-role={words.role ?? undefined}>
-      <button type="button" aria-label={sentence} aria-pressed={isLooked} {...useHands(props)}>
+    <li style={look} data-standing={words.condition} data-role={words.role ?? undefined}>
+      <button type="button" aria-label={sentence} aria-pressed={isSelected} {...useHands(props)}>
         <span
           className={styles.body}
           data-term={words.term === null ? undefined : words.term % 6}

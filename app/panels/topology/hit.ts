@@ -7,7 +7,7 @@ const REACH = 14;
 const WALL_REACH = 9;
 
 /** Returns the event of the mark at a point, or null. */
-export function hitAt({ walls, queues }: Ground, { messages, losses }: Traffic, point: Point) {
+export function hitAt({ partitions, queues }: Ground, { messages, losses }: Traffic, point: Point) {
   const marks = [...losses, ...messages, ...queues];
   let [found, least] = [null as number | null, REACH];
   for (const { event, at } of marks) {
@@ -15,6 +15,6 @@ export function hitAt({ walls, queues }: Ground, { messages, losses }: Traffic, 
     if (away >= least) continue;
     [found, least] = [event, away];
   }
-  const wall = walls.find(({ from, to }) => distanceTo([from, to], point) < WALL_REACH);
+  const wall = partitions.find(({ from, to }) => distanceTo([from, to], point) < WALL_REACH);
   return found ?? wall?.event ?? null;
 }

@@ -27,7 +27,7 @@ export function legendAt(stage: Stage, at: number | null): TopologyLegendItem[] 
   const { trace, talk, moment, event } = stage;
   const { messages, losses, timers } = trafficAt(stage, at ?? trace.at(Math.max(0, event)));
   const runs = at === null;
-  const has = (kind: Stretch['kind']) => moment.stretches.some((stretch) => stretch.kind === kind);
+  const has = (kind: Stretch['kind']) => moment.intervals.some((stretch) => stretch.kind === kind);
   const queues = queuesOn(stage);
   const items: readonly (readonly [boolean, LegendMark, string])[] = [
     [runs || messages.some(({ shape }) => shape === 'request'), 'request', 'message'],
@@ -36,7 +36,7 @@ export function legendAt(stage: Stage, at: number | null): TopologyLegendItem[] 
     [runs ? talk.lost.length > 0 : losses.length > 0, 'lost', 'lost'],
     [queues.some((queue) => queue.stage === 'to be sent'), 'to be sent', 'to be sent'],
     [queues.some((queue) => queue.stage === 'to be read'), 'to be read', 'to be read'],
-    [moment.walls.length > 0, 'wall', 'partition'],
+    [moment.partitions.length > 0, 'wall', 'partition'],
     [has('clogged'), 'clogged', 'clogged'],
     [has('broken'), 'broken', 'broken connection'],
   ];

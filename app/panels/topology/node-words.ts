@@ -18,7 +18,7 @@ export interface NodeWords {
   readonly state: string;
   /** The stored value or the pending call. Shown below the state if there is room. */
   readonly holds: string;
-  readonly standing: NodeCondition;
+  readonly condition: NodeCondition;
   /** Determines the outline of a leader or candidate. */
   readonly role: 'leader' | 'candidate' | null;
 }
@@ -41,7 +41,7 @@ export function nodeWords(moment: Moment, lane: number, names: Names = {}): Node
       standing,
     ),
     holds: call ? `${callWords(call)} …` : heldBy(charts),
-    standing,
+    condition: standing,
     role: charts.map(({ value }) => value).find(isRole) ?? null,
   };
 }
@@ -74,12 +74,12 @@ export function progressWords(share: number, left: number | null): string {
   return left === null ? way : `${way}, ${timeWords(Math.max(0, Math.round(left)))} to go`;
 }
 
-function standingOf({ nodes, stretches }: Moment, lane: number): NodeCondition {
+function standingOf({ nodes, intervals }: Moment, lane: number): NodeCondition {
   const node = nodes[lane];
   if (node?.down) return 'down';
   if (node?.paused) return 'paused';
   const is = (kind: Stretch['kind']) =>
-    stretches.some((stretch) => stretch.kind === kind && stretch.lane === lane);
+    intervals.some((stretch) => stretch.kind === kind && stretch.lane === lane);
   if (is('blocked')) return 'blocked';
   return is('busy') ? 'busy' : 'up';
 }

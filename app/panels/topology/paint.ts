@@ -30,9 +30,9 @@ export interface Look {
 }
 
 export function paintGround(brush: Brush, ground: Ground, palette: Palette): void {
-  const { links, walls, queues } = ground;
+  const { links, partitions, queues } = ground;
   for (const link of links) paintLink(brush, link, palette);
-  for (const wall of walls) paintWall(brush, wall, palette);
+  for (const wall of partitions) paintWall(brush, wall, palette);
   for (const queue of queues) paintQueue(brush, queue, palette);
 }
 
@@ -57,10 +57,10 @@ const LINKS: Readonly<Record<LinkMark['state'], { width: number; dash: readonly 
   broken: { width: 1.5, dash: [3, 7] },
 };
 
-function paintLink(brush: Brush, { way, state }: LinkMark, palette: Palette): void {
+function paintLink(brush: Brush, { curve, state }: LinkMark, palette: Palette): void {
   const colors = { open: palette.rule, closed: palette.rule, clogged: palette.wall };
   const color = state === 'broken' ? palette.bad : colors[state];
-  strokeWay(brush, way, { color, ...LINKS[state] });
+  strokeWay(brush, curve, { color, ...LINKS[state] });
 }
 
 /** Approximates a curve with segments, because a `Brush` draws only straight lines. */
@@ -144,11 +144,11 @@ function radiusOf(messages: number, { size }: Layout): number {
 
 function paintMessage(brush: Brush, mark: MessageMark, whole: number, look: Look): void {
   const { palette, playing, marked } = look;
-  const { at, shape, copy, held, event, way, heading } = mark;
+  const { at, shape, copy, held, event, curve, heading } = mark;
   const radius = copy ? whole * 0.7 : whole;
   const isReply = shape === 'reply';
   const color = isReply ? palette.reply : palette.message;
-  if (event === marked) strokeWay(brush, way, { color, width: 1.5, dash: isReply ? [5, 4] : [] });
+  if (event === marked) strokeWay(brush, curve, { color, width: 1.5, dash: isReply ? [5, 4] : [] });
   if (!playing) {
     const reach = radius + 6;
     const tip = { x: at.x + Math.cos(heading) * reach, y: at.y + Math.sin(heading) * reach };
@@ -206,7 +206,7 @@ function paintTimer(brush: Brush, mark: TimerMark, { at, size }: Layout, palette
   const radius = size.radius + RING + RINGS_APART * mark.ring;
   brush.beginPath();
   const top = -Math.PI / 2;
-  brush.arc(middle.x, middle.y, radius, top, top + 2 * Math.PI * Math.min(1, mark.share));
+  brush.arc(middle.x, middle.y, radius, top, top + 2 * Math.PI * Math.min(1, mark.fraction));
   brush.strokeStyle = mark.ring === 0 ? palette.accent : palette.soft;
   brush.lineWidth = mark.ring === 0 ? 3 : 2;
   brush.setLineDash(mark.ring === 0 ? [] : [3, 3]);

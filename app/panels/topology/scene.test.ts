@@ -37,7 +37,7 @@ describe('the scene matches its golden file', () => {
 });
 
 describe('a lost message', () => {
-  const lost = MINORITY.spans.journeys.find(({ why }) => why === 'partition')!;
+  const lost = MINORITY.spans.messages.find(({ why }) => why === 'partition')!;
   const when = MINORITY.trace.at(lost.until);
 
   it('is marked with a cross that fades out', () => {
@@ -64,7 +64,7 @@ it('a timer counts down and then disappears', () => {
   const { trace } = ELECTION;
   const share = (at: number) => {
     const { timers } = trafficAt(worldAt(ELECTION, trace.lastBefore(at)), at);
-    return timers.find(({ event }) => event === timer!.set)?.share;
+    return timers.find(({ event }) => event === timer!.set)?.fraction;
   };
   const [from, until] = [trace.at(timer!.set), trace.at(timer!.ended)];
   expect(share(from)).toBeGreaterThan(share((from + until) / 2)!);

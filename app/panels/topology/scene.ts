@@ -25,13 +25,13 @@ import { headingOn, linkBetween, NEARLY, pointOn, shareAt, type LinkCurve } from
 export interface Ground {
   readonly layout: Layout;
   readonly links: readonly LinkMark[];
-  readonly walls: readonly TopologyWall[];
+  readonly partitions: readonly TopologyWall[];
   readonly queues: readonly QueueMark[];
 }
 
 export interface LinkMark {
   readonly lanes: readonly [number, number];
-  readonly way: LinkCurve;
+  readonly curve: LinkCurve;
   /** `closed`: partitioned. `clogged`: messages are held. `broken`: the connection is down. */
   readonly state: 'open' | 'closed' | 'clogged' | 'broken';
 }
@@ -55,8 +55,8 @@ export interface MessageMark {
   readonly peer: number;
   readonly at: Point;
   readonly heading: number;
-  readonly way: LinkCurve;
-  readonly share: number;
+  readonly curve: LinkCurve;
+  readonly fraction: number;
   readonly shape: 'request' | 'reply';
   readonly copy: boolean;
   /** Alternative labels, longest first. */
@@ -82,7 +82,7 @@ export interface TimerMark {
   /** Index of the timer's ring around the node. */
   readonly ring: number;
   /** Remaining time as a fraction of the longest timer with this name. */
-  readonly share: number;
+  readonly fraction: number;
   readonly left: number;
 }
 
@@ -99,16 +99,16 @@ export interface Stage {
 export function groundOf(stage: Stage): Ground {
   const { trace, talk, layout, moment } = stage;
   const names = trace.nodes.map(({ name }) => name);
-  const walls = moment.walls.flatMap(({ raised, wall }) =>
-    cutsOf(wall, standingOf(stage)).map((cut) => ({ ...cut, event: raised })),
+  const walls = moment.partitions.flatMap(({ started, wall }) =>
+    cutsOf(wall, standingOf(stage)).map((cut) => ({ ...cut, event: started })),
   );
   const links = talk.pairs.flatMap(({ lanes }): LinkMark[] => {
     const [a, b] = [layout.at[lanes[0]], layout.at[lanes[1]]];
     if (!a || !b) return [];
     const way = linkBetween(a, b, bendBetween(layout, ...lanes));
-    return [{ lanes, way, state: linkState(stage, names, lanes) }];
+    return [{ lanes, curve: way, state: linkState(stage, names, lanes) }];
   });
-  return { layout, links, walls, queues: queuesOn(stage) };
+  return { layout, links, partitions: walls, queues: queuesOn(stage) };
 }
 
 /** @param at in microseconds. During playback, it can lie between two events. */
@@ -146,9 +146,11 @@ function stopAtWall(stage: Stage, event: number): number {
   const { trace, spans, layout } = stage;
   const standing = standingOf(stage);
   const [lane, peer] = [trace.peerLane(event), trace.lane(event)];
-  const wall = spans.walls.find(
-    ({ raised, fell, wall: one }) =>
-      raised < event && (fell < 0 || event < fell) && isClosed(one, standing.names, lane, peer),
+  const wall = spans.partitions.find(
+    ({ started, healed, wall: one }) =>
+      started < event &&
+      (healed < 0 || event < healed) &&
+      isClosed(one, standing.names, lane, peer),
   );
   const [from, to] = [layout.at[lane], layout.at[peer]];
   if (!wall || !from || !to) return 0.5;
@@ -175,8 +177,8 @@ function messageAt(stage: Stage, journey: Journey, at: number): MessageMark[] {
       event,
       lane,
       peer,
-      way,
-      share,
+      curve: way,
+      fraction: share,
       shape,
       words,
       at: pointOn(way, share),
@@ -200,7 +202,7 @@ const sayings = new WeakMap<Journey, Saying>();
 function sayingOf(trace: Trace, spans: Spans, journey: Journey): Saying {
   return once(sayings, journey, () => {
     const survey = surveyOf(trace, spans);
-    const number = survey.journeyOf[journey.from] ?? -1;
+    const number = survey.spanByEvent[journey.from] ?? -1;
     const event = trace.event(journey.sent);
     const { type, data, short } = event.said ?? { ...event, short: undefined };
     const shape = survey.replies[number] === 1 ? 'reply' : 'request';
@@ -216,11 +218,11 @@ const MOST_LOSSES = 40;
 function lossesAt(stage: Stage, at: number): LossMark[] {
   const { trace, talk, moment } = stage;
   const pace = paceOf(trace);
-  const whole = LINGERS * pace.shown(trace.ends);
+  const whole = LINGERS * pace.toAxis(trace.ends);
   const last = countUpTo(talk.lostBy, moment.event);
   const shown = new Map<number, LossMark>();
   for (const journey of talk.lost.slice(Math.max(0, last - MOST_LOSSES), last)) {
-    const age = pace.shown(at) - pace.shown(trace.at(journey.until));
+    const age = pace.toAxis(at) - pace.toAxis(trace.at(journey.until));
     if (age >= whole) continue;
     const [lane, peer] = [trace.lane(journey.sent), trace.peerLane(journey.sent)];
     const mark = lossAt(stage, journey, whole === 0 ? 1 : 1 - age / whole);
@@ -248,7 +250,7 @@ function timerAt({ trace, talk, layout }: Stage, timer: TimerSpan, at: number): 
   const left = Math.max(0, trace.at(set) + length - at);
   const longest = talk.longest.get(name) ?? length;
   const ring = ringOf(talk, name);
-  return [{ event: set, lane, name, ring, share: longest === 0 ? 0 : left / longest, left }];
+  return [{ event: set, lane, name, ring, fraction: longest === 0 ? 0 : left / longest, left }];
 }
 
 const lengths = new WeakMap<TimerSpan, number | null>();
@@ -272,11 +274,11 @@ function linkState(
   names: readonly NodeId[],
   [a, b]: readonly [number, number],
 ): LinkMark['state'] {
-  const isShut = moment.walls.some(
+  const isShut = moment.partitions.some(
     ({ wall }) => isClosed(wall, names, a, b) || isClosed(wall, names, b, a),
   );
   if (isShut) return 'closed';
-  for (const { kind, from } of moment.stretches) {
+  for (const { kind, from } of moment.intervals) {
     if (kind === 'broken') {
       const ends = [trace.lane(from), trace.peerLane(from)];
       if (ends.includes(a) && ends.includes(b)) return 'broken';

@@ -35,7 +35,7 @@ export function talkOf(trace: Trace, spans: Spans): Talk {
 }
 
 function talkIn(trace: Trace, spans: Spans): Talk {
-  const lost = spans.journeys.filter(({ fate }) => fate === 'lost');
+  const lost = spans.messages.filter(({ fate }) => fate === 'lost');
   lost.sort((a, b) => a.until - b.until);
   return {
     pairs: pairsOf(trace, spans),
@@ -47,7 +47,7 @@ function talkIn(trace: Trace, spans: Spans): Talk {
   };
 }
 
-function pairsOf(trace: Trace, { journeys }: Spans): TalkingPair[] {
+function pairsOf(trace: Trace, { messages: journeys }: Spans): TalkingPair[] {
   const count = trace.nodes.length;
   const messages = new Map<number, number>();
   for (const { sent } of journeys) {

@@ -15,7 +15,7 @@ describe('a message', () => {
     fc.assert(
       fc.property(fc.constantFrom(...RUNS), fc.nat(), fc.nat(), fc.nat(), (run, n, a, b) => {
         const { trace, spans } = run;
-        const journey = spans.journeys[n % spans.journeys.length]!;
+        const journey = spans.messages[n % spans.messages.length]!;
         const from = trace.at(journey.from);
         const until = journey.until < 0 ? trace.ends : trace.at(journey.until);
         const [early, late] = [from + (a % (until - from + 1)), from + (b % (until - from + 1))];
@@ -30,16 +30,16 @@ describe('a message', () => {
 
   it('moves in proportion to the time between two events', () => {
     const { trace, spans } = RUNS[0]!;
-    const journey = spans.journeys.find(({ fate, delays }) => fate === 'delivered' && !delays[0])!;
+    const journey = spans.messages.find(({ fate, delays }) => fate === 'delivered' && !delays[0])!;
     const [from, until] = [trace.at(journey.from), trace.at(journey.until)];
     expect(shareAt(trace, journey, from + (until - from) / 4, () => 0)).toBeCloseTo(0.25);
   });
 
   it('is shown where it arrived while the playhead is at its delivery', () => {
     const run = RUNS[0]!;
-    const event = run.spans.journeys.find(({ fate }) => fate === 'delivered')!.until;
+    const event = run.spans.messages.find(({ fate }) => fate === 'delivered')!.until;
     const { messages } = trafficAt(worldAt(run, event), run.trace.at(event));
-    expect(messages.some(({ share }) => share === 1)).toBe(true);
+    expect(messages.some(({ fraction }) => fraction === 1)).toBe(true);
   });
 });
 

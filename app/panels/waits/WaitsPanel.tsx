@@ -20,7 +20,7 @@ export default function WaitsPanel({ run: { trace } }: { readonly run: OpenRecor
   return (
     <section className={`${beside['panel']} ${styles['panel']}`} aria-label="Who waits for whom">
       <h2 data-stuck={waits.stuck.length > 0 || undefined}>{findingOf(waits)}</h2>
-      {waits.things.length > 0 && <Picture trace={trace} waits={waits} />}
+      {waits.vertices.length > 0 && <Picture trace={trace} waits={waits} />}
       <div className={`${beside['told']} ${styles['told']}`}>
         <ol>
           {sentencesOf(waits).map(({ event: began, text }) => (
@@ -31,7 +31,7 @@ export default function WaitsPanel({ run: { trace } }: { readonly run: OpenRecor
             </li>
           ))}
         </ol>
-        {waits.arrows.some(({ says }) => says === 'waits') ? (
+        {waits.arrows.some(({ relation }) => relation === 'waits') ? (
           <Signs waits={waits} />
         ) : (
           <Past trace={trace} until={until} />
@@ -66,8 +66,8 @@ interface PictureProps {
   readonly waits: WaitsAt;
 }
 
-function Picture({ trace, waits: { things, arrows, stuck } }: PictureProps) {
-  const spots = useMemo(() => spotsOf(thingsOf(trace), things), [trace, things]);
+function Picture({ trace, waits: { vertices, arrows, stuck } }: PictureProps) {
+  const spots = useMemo(() => spotsOf(thingsOf(trace), vertices), [trace, vertices]);
   const isStuck = ({ id }: Thing) =>
     stuck.includes(id) || arrows.some((arrow) => arrow.isStuck && arrow.to === id);
   return (
@@ -78,13 +78,13 @@ function Picture({ trace, waits: { things, arrows, stuck } }: PictureProps) {
           <path
             key={`${arrow.from}>${arrow.to}`}
             d={pathOf(arrow, spots, arrows.some(isOpposite(arrow)))}
-            data-says={arrow.says}
+            data-says={arrow.relation}
             data-stuck={arrow.isStuck || undefined}
             markerEnd={`url(#${arrow.isStuck ? 'waits-stuck' : 'waits-plain'})`}
           />
         ))}
       </svg>
-      {things.map((thing) => (
+      {vertices.map((thing) => (
         <button
           key={thing.id}
           type="button"
@@ -133,7 +133,9 @@ function Signs({ waits: { arrows } }: { readonly waits: WaitsAt }) {
   return (
     <p className={styles['signs']}>
       <span data-says="waits">waits for</span>
-      {arrows.some(({ says }) => says === 'in hands') && <span data-says="in hands">held by</span>}
+      {arrows.some(({ relation }) => relation === 'in hands') && (
+        <span data-says="in hands">held by</span>
+      )}
     </p>
   );
 }

@@ -21,14 +21,14 @@ export interface Arrow {
   readonly from: string;
   readonly to: string;
   /** `from` waits for `to`, or is held by `to`. */
-  readonly says: 'waits' | 'in hands';
+  readonly relation: 'waits' | 'in hands';
   /** The fact that reported the wait or the hold. */
   readonly event: number;
   readonly isStuck: boolean;
 }
 
 export interface WaitsAt {
-  readonly things: readonly Thing[];
+  readonly vertices: readonly Thing[];
   readonly arrows: readonly Arrow[];
   /** Deadlocked parties, in cycle order. */
   readonly stuck: readonly string[];
@@ -83,11 +83,11 @@ export function thingsOf(trace: Trace): readonly Thing[] {
     for (const event of tellingOf(trace)) {
       const change = graph.see(trace.event(event));
       if (change?.type !== 'waits' && change?.type !== 'has') continue;
-      const { things, arrows, stuck } = drawn(graph, systems);
-      for (const thing of things) if (!met.has(thing.id)) met.set(thing.id, thing);
+      const { vertices, arrows, stuck } = drawn(graph, systems);
+      for (const thing of vertices) if (!met.has(thing.id)) met.set(thing.id, thing);
       if (first.length > 0 || stuck.length === 0) continue;
       const inCircle = arrows.filter(({ isStuck }) => isStuck).map(({ from }) => from);
-      first = inCircle.flatMap((id) => things.find((thing) => thing.id === id) ?? []);
+      first = inCircle.flatMap((id) => vertices.find((thing) => thing.id === id) ?? []);
     }
     return [...new Set([...first.map(({ id }) => id), ...met.keys()])].flatMap((id) => {
       return met.get(id) ?? [];
@@ -112,7 +112,7 @@ function systemsOf(trace: Trace): ReadonlyMap<string, string> {
 }
 
 function drawn(graph: WaitFor, systems: ReadonlyMap<string, string>): WaitsAt {
-  const waiting = [...graph.pendingRequests, ...graph.standingCalls.filter((one) => !one.isDone)];
+  const waiting = [...graph.pendingRequests, ...graph.currentCalls.filter((one) => !one.isDone)];
   const parties = [...new Set(waiting.map(({ by }) => by))];
   const cycle = cycleIn(graph, parties);
   const arrows = new Map<string, Arrow>();
@@ -132,17 +132,17 @@ function drawn(graph: WaitFor, systems: ReadonlyMap<string, string>): WaitsAt {
   }
   for (const { by, resource, event } of graph.pendingRequests) {
     const isBehind = graph.edgesFrom(by).length > 0;
-    if (!isBehind) put({ from: by, to: idOf(resource), says: 'waits', event, isStuck: false });
+    if (!isBehind) put({ from: by, to: idOf(resource), relation: 'waits', event, isStuck: false });
   }
   const wanted = new Set(graph.pendingRequests.map(({ resource }) => resource));
-  for (const { by, resource, event } of graph.standingHolds) {
+  for (const { by, resource, event } of graph.currentHolds) {
     // A resource that no party wants blocks nothing.
     if (!wanted.has(resource)) continue;
-    put({ from: idOf(resource), to: by, says: 'in hands', event, isStuck: false });
+    put({ from: idOf(resource), to: by, relation: 'in hands', event, isStuck: false });
   }
   const ids = [...new Set([...arrows.values()].flatMap(({ from, to }) => [from, to]))];
   return {
-    things: ids.map((id) => thingOf(id, systems)),
+    vertices: ids.map((id) => thingOf(id, systems)),
     arrows: [...arrows.values()],
     stuck: [...new Set([...(cycle ?? []).map(({ from }) => from), ...[...others].toSorted()])],
     graph,
@@ -164,12 +164,12 @@ function cycleIn(graph: WaitFor, parties: readonly string[]): Cycle | null {
 /** A request points to its resource and from there to the holder, or to the party ahead of it. */
 function arrowsOf({ from, to, wait, held }: Edge, isStuck: boolean): readonly Arrow[] {
   if (held === null || !('asked' in held) || !('resource' in wait)) {
-    return [{ from, to, says: 'waits', event: wait.event, isStuck }];
+    return [{ from, to, relation: 'waits', event: wait.event, isStuck }];
   }
   const resource = idOf(wait.resource);
   return [
-    { from, to: resource, says: 'waits', event: wait.event, isStuck },
-    { from: resource, to, says: 'in hands', event: held.event, isStuck },
+    { from, to: resource, relation: 'waits', event: wait.event, isStuck },
+    { from: resource, to, relation: 'in hands', event: held.event, isStuck },
   ];
 }
 

@@ -31,12 +31,12 @@ export function sentencesOf(waits: WaitsAt): readonly { event: number; text: str
 }
 
 function callsIn(graph: WaitsAt['graph']) {
-  return graph.standingCalls.filter(({ isDone }) => !isDone);
+  return graph.currentCalls.filter(({ isDone }) => !isDone);
 }
 
 /** Returns "A holds lock1 and waits for lock2, which B holds." */
 function requestWords({ graph }: WaitsAt, { by, resource, again }: ResourceRequest): string {
-  const own = graph.standingHolds.filter((hold) => hold.by === by);
+  const own = graph.currentHolds.filter((hold) => hold.by === by);
   const others = own.filter((hold) => hold.resource !== resource).map((hold) => hold.resource);
   const has = others.length > 0 ? `holds ${allOf(others)} and ` : '';
   const wants = `${by} ${has}waits for ${resource}${again ? ' again' : ''}`;

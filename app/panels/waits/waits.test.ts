@@ -54,7 +54,7 @@ it('the graph grows during the run, and vertices keep their positions', () => {
   const all = thingsOf(trace);
   expect(all.map(({ name }) => name)).toEqual(['A', 'lock2', 'B', 'lock1']);
   const sizes = Array.from({ length: trace.length }, (_, event) => waitsAt(trace, event))
-    .map(({ things, arrows }) => `${things.length} ${arrows.length}`)
+    .map(({ vertices, arrows }) => `${vertices.length} ${arrows.length}`)
     .filter((size, place, sizes) => size !== sizes[place - 1]);
   expect(sizes).toEqual(['0 0', '3 2', '4 4']);
   const spots = [...spotsOf(all, []).values()];

@@ -27,13 +27,13 @@ const known = new WeakMap<Survey, Leases>();
 
 export function leasesOf(survey: Survey): Leases {
   return once(known, survey, () => {
-    const leases = survey.stays.some(({ stance }) => stance === 'leads') ? leasesIn(survey) : [];
+    const leases = survey.states.some(({ stance }) => stance === 'leads') ? leasesIn(survey) : [];
     return { leases, intervals: over(leases) };
   });
 }
 
 /** Each lane has at most one lease at a time. A crash ends it. */
-function leasesIn({ trace, stays }: Survey): readonly Lease[] {
+function leasesIn({ trace, states }: Survey): readonly Lease[] {
   const leases: Lease[] = [];
   const open = new Map<number, Lease>();
   const close = (lane: number, until: number): void => {
@@ -46,7 +46,7 @@ function leasesIn({ trace, stays }: Survey): readonly Lease[] {
     if (trace.kind(event) === 'crash' || type === 'releases') close(lane, at);
     if (type !== 'holds' || open.has(lane)) continue;
     const { by, resource = '' } = stated(trace.event(event), 'holds') ?? {};
-    const leads = stays.some((stay) => {
+    const leads = states.some((stay) => {
       return stay.lane === lane && stay.stance === 'leads' && stay.from <= at && at <= stay.until;
     });
     if (!by && leads) open.set(lane, { event, name: resource, from: at, until: at });

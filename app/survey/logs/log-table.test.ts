@@ -15,7 +15,7 @@ describe('the log table', () => {
   });
 
   it('shows the durable log of a crashed server, with nothing committed', () => {
-    const crash = REPLICATION.spans.stretches.find(({ kind }) => kind === 'down')!;
+    const crash = REPLICATION.spans.intervals.find(({ kind }) => kind === 'down')!;
     const row = logTableAt(trace, crash.from).rows.find(
       ({ lane }) => lane === trace.lane(crash.from),
     )!;

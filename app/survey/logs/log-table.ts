@@ -33,7 +33,7 @@ export interface LogTable {
   /** The column to scroll to: the last that changed, or else the last that is committed. */
   readonly focus: number;
   /** Number of entries omitted before the first column. */
-  readonly leftOut: number;
+  readonly omitted: number;
 }
 
 export interface LogRow {
@@ -130,7 +130,7 @@ export function logTableAt(trace: Trace, event: number): LogTable {
     rows,
     leader: leader?.name ?? null,
     focus: focusOf(rows, columns),
-    leftOut: packed > 0 ? 0 : (columns[0] ?? 1) - 1,
+    omitted: packed > 0 ? 0 : (columns[0] ?? 1) - 1,
   };
 }
 

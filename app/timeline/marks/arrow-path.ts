@@ -41,11 +41,11 @@ export function headAt(from: Point, tip: Point, length: number): Polyline {
 }
 
 function wholeOf(drawing: Drawing, journey: Journey): ArrowPath | null {
-  const { survey, sheet } = drawing;
+  const { traceIndex, plot } = drawing;
   const way = wayOf(drawing, journey);
   if (!way) return null;
-  const delays = journey.delays.map((event) => stopAt(way, event, survey.trace.why(event)));
-  const { left, right } = sheet.plot;
+  const delays = journey.delays.map((event) => stopAt(way, event, traceIndex.trace.why(event)));
+  const { left, right } = plot.area;
   const points = clipX(throughDelays(way, journey, delays), left - 30, right + 30);
   if (points.length < 2) return null;
   return { points, end: journey.fate === 'delivered' ? 'head' : journey.fate, fades: null, delays };
@@ -59,19 +59,19 @@ const STUB_GAP = 80;
  * Returns a stub that points towards the hidden sender or receiver. Returns null if both ends are
  * visible or both are hidden.
  */
-function stubOf({ sheet, survey }: Drawing, { sent, until, fate }: Journey): ArrowPath | null {
-  const [from, to] = [sheet.rowOf(sent), sheet.peerRowOf(sent)];
+function stubOf({ plot, traceIndex }: Drawing, { sent, until, fate }: Journey): ArrowPath | null {
+  const [from, to] = [plot.rowOf(sent), plot.peerRowOf(sent)];
   if (from && to) return null;
-  const [lane, peer] = [survey.trace.lane(sent), survey.trace.peerLane(sent)];
+  const [lane, peer] = [traceIndex.trace.lane(sent), traceIndex.trace.peerLane(sent)];
   const row = to ?? from;
   if (!row || peer < 0) return null;
   if (!from && fate !== 'delivered') return null;
-  const here = { x: sheet.xOf(from ? sent : until), y: row.y };
-  const there = sheet.xOf(from ? (until < 0 ? sent : until) : sent);
+  const here = { x: plot.xOf(from ? sent : until), y: row.y };
+  const there = plot.xOf(from ? (until < 0 ? sent : until) : sent);
   const down = (from ? peer > lane : lane > peer) ? 1 : -1;
   const lean = Math.max(-2 * STUB, Math.min(2 * STUB, ((there - here.x) * STUB) / STUB_GAP));
   const beyond = { x: here.x + lean, y: here.y + down * STUB };
-  const { left, right } = sheet.plot;
+  const { left, right } = plot.area;
   if (Math.max(here.x, beyond.x) < left - 30 || Math.min(here.x, beyond.x) > right + 30)
     return null;
   if (from) {
@@ -93,12 +93,12 @@ interface Way {
 }
 
 function wayOf(drawing: Drawing, { sent }: Journey): Way | null {
-  const { sheet } = drawing;
-  const [from, to] = [sheet.rowOf(sent), sheet.peerRowOf(sent)];
+  const { plot } = drawing;
+  const [from, to] = [plot.rowOf(sent), plot.peerRowOf(sent)];
   if (!from) return null;
-  const start = { x: sheet.xOf(sent), y: from.y };
+  const start = { x: plot.xOf(sent), y: from.y };
   // A message without a receiver points down, or up from the last lane.
-  const target = to?.y ?? from.y + (from.row + 1 < sheet.rows.length ? 40 : -40);
+  const target = to?.y ?? from.y + (from.row + 1 < plot.rows.length ? 40 : -40);
   return { drawing, row: from.row, peer: to?.row ?? -1, start, target };
 }
 
@@ -112,20 +112,20 @@ function throughDelays(way: Way, journey: Journey, delays: readonly Point[]): Po
 
 function lastPointOf(way: Way, { sent, fate, until, why }: Journey): Point {
   const { drawing, start, target } = way;
-  const { sheet, survey } = drawing;
-  const ahead = fate === 'underway' && sheet.stop !== null && wayAhead(sheet, sent);
-  if (ahead) return pointAtX(ahead, Math.max(start.x, sheet.stop ?? 0)) ?? start;
+  const { plot, traceIndex } = drawing;
+  const ahead = fate === 'underway' && plot.stop !== null && wayAhead(plot, sent);
+  if (ahead) return pointAtX(ahead, Math.max(start.x, plot.stop ?? 0)) ?? start;
   if (fate === 'lost') return stopAt(way, until, why);
-  if (fate === 'delivered') return { x: sheet.xOf(until), y: target };
-  return { x: sheet.x(survey.trace.ends), y: start.y + (target - start.y) * 0.5 };
+  if (fate === 'delivered') return { x: plot.xOf(until), y: target };
+  return { x: plot.x(traceIndex.trace.ends), y: start.y + (target - start.y) * 0.5 };
 }
 
 /** Returns the point of a loss or delay: at the partition that caused it, or near the receiver. */
 function stopAt({ drawing, row, peer, start, target }: Way, event: number, why: string): Point {
-  const at = drawing.survey.trace.at(event);
+  const at = drawing.traceIndex.trace.at(event);
   const strip = why === 'partition' ? stripBetween(drawing, at, row, peer) : null;
   const y = strip ? nearSide(strip, start.y) : justShort(start.y, target);
-  return { x: drawing.sheet.xOf(event), y };
+  return { x: drawing.plot.xOf(event), y };
 }
 
 function trimmed(from: Point, to: Point): Point {

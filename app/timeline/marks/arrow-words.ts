@@ -23,15 +23,15 @@ export function nameArrow(
 ): Label | null {
   const piece = longestPiece(points);
   if (!piece) return null;
-  const { words, refusal } = wordsOf(drawing.survey.trace, sent);
+  const { words, isError } = wordsOf(drawing.traceIndex.trace, sent);
   const along = firstOf(words, (text) =>
-    firstOf(SHARES, (share) => drawing.room.placeAlong(text, piece, share)),
+    firstOf(SHARES, (share) => drawing.placer.placeAlong(text, piece, share)),
   );
   if (along || !beside) return along;
   return placeBeside(drawing, piece, words.at(-1) ?? '', (box) => {
     // An error reply is labelled even if that crosses arrows, at the position with fewest
     // crossings.
-    if (refusal) return all.filter((arrow) => crossesBox(arrow.points, box)).length;
+    if (isError) return all.filter((arrow) => crossesBox(arrow.points, box)).length;
     return all.some((arrow) => crossesBox(arrow.points, box)) ? null : 0;
   });
 }
@@ -39,7 +39,7 @@ export function nameArrow(
 interface MessageWords {
   /** Alternative labels, from longest to shortest. */
   readonly words: readonly string[];
-  readonly refusal: boolean;
+  readonly isError: boolean;
 }
 
 const known = new WeakMap<Trace, Map<number, MessageWords>>();
@@ -50,7 +50,7 @@ function wordsOf(trace: Trace, sent: number): MessageWords {
   return once(ofTrace, sent, () => {
     const event = trace.event(sent);
     const { type, data, short } = event.said ?? { ...event, short: undefined };
-    return { words: messageWords(type, data, short), refusal: isRefusal(type, data) };
+    return { words: messageWords(type, data, short), isError: isRefusal(type, data) };
   });
 }
 
@@ -61,7 +61,7 @@ const SHARES = [0.5, 0.36, 0.64, 0.25, 0.75] as const;
  * Places a label on either side of the line, at the lowest cost. A null cost rules a position out.
  */
 function placeBeside(
-  { room }: Drawing,
+  { placer }: Drawing,
   [a, b]: readonly [Point, Point],
   text: string,
   costOf: (box: Box) => number | null,
@@ -76,10 +76,10 @@ function placeBeside(
     ];
   });
   const priced = spots.flatMap((spot) => {
-    if (!room.fits(text, 'code', spot)) return [];
+    if (!placer.fits(text, 'code', spot)) return [];
     const cost = costOf(levelBox(text, 'code', spot));
     return cost === null ? [] : [{ spot, cost }];
   });
   priced.sort((one, other) => one.cost - other.cost);
-  return firstOf(priced, ({ spot }) => room.place(text, 'code', spot));
+  return firstOf(priced, ({ spot }) => placer.place(text, 'code', spot));
 }

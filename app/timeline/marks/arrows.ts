@@ -24,7 +24,7 @@ import type { Survey } from '../../survey/survey.ts';
 import { delayWords, lossWords } from '../../words/wording.ts';
 
 export interface ArrowMark extends ArrowPath {
-  readonly journey: number;
+  readonly message: number;
   readonly sent: number;
   readonly until: number;
   readonly shape: 'request' | 'reply';
@@ -35,10 +35,10 @@ export interface ArrowMark extends ArrowPath {
   /** True for a message that changed nothing, such as a heartbeat. It is drawn faintest. */
   readonly idle: boolean;
   /** True for background traffic that is not highlighted. */
-  readonly aside: boolean;
+  readonly isBackground: boolean;
   readonly weight: Weight;
   /** True if the user changed the delivery outcome. */
-  readonly byViewer: boolean;
+  readonly isEdited: boolean;
   readonly label: Label | null;
   /** The reason for the loss or delay. */
   readonly reason: Label | null;
@@ -90,69 +90,69 @@ export const arrows = {
   legend: [
     {
       kind: 'byViewer',
-      words: 'your edit',
+      label: 'your edit',
       swatch: [{ path: boxPath(1, 2, [24, 10], 4), color: 'accent', fill: 'accentSoft' }],
-      isIn: ({ arrows }) => arrows.some(({ byViewer }) => byViewer),
-      eventsIn: ({ spans, trace }) =>
-        spans.journeys
+      isPresent: ({ arrows }) => arrows.some(({ isEdited }) => isEdited),
+      findEvents: ({ spans, trace }) =>
+        spans.messages
           .flatMap(({ from, until, delays }) => [from, until, ...delays])
           .filter((event) => event >= 0 && trace.why(event) === 'you'),
     },
     {
       kind: 'request',
-      words: 'message',
+      label: 'message',
       swatch: [{ path: 'M1 7h18M18 4l6 3-6 3z', color: 'message', fill: 'message' }],
-      isIn: ({ arrows }) => arrows.some(({ shape }) => shape === 'request'),
-      eventsIn: (survey) => sentOf(survey, (number) => survey.replies[number] !== 1),
+      isPresent: ({ arrows }) => arrows.some(({ shape }) => shape === 'request'),
+      findEvents: (survey) => sentOf(survey, (number) => survey.replies[number] !== 1),
     },
     {
       kind: 'reply',
-      words: 'reply',
+      label: 'reply',
       swatch: [
         { path: 'M1 7h18', color: 'reply', dash: '5 3' },
         { path: 'M18 4l6 3-6 3z', color: 'reply', fill: 'reply' },
       ],
-      isIn: ({ arrows }) => arrows.some(({ shape }) => shape === 'reply'),
-      eventsIn: (survey) => sentOf(survey, (number) => survey.replies[number] === 1),
+      isPresent: ({ arrows }) => arrows.some(({ shape }) => shape === 'reply'),
+      findEvents: (survey) => sentOf(survey, (number) => survey.replies[number] === 1),
     },
     {
       kind: 'lost',
-      words: 'lost',
+      label: 'lost',
       swatch: [
         { path: 'M1 7h18', color: 'message' },
         { path: 'M17 3.5l7 7m0-7l-7 7', color: 'bad', width: 2 },
       ],
-      isIn: ({ arrows }) => arrows.some(({ end }) => end === 'lost'),
-      eventsIn: ({ spans }) =>
-        spans.journeys.filter(({ fate }) => fate === 'lost').map(({ until }) => until),
+      isPresent: ({ arrows }) => arrows.some(({ end }) => end === 'lost'),
+      findEvents: ({ spans }) =>
+        spans.messages.filter(({ fate }) => fate === 'lost').map(({ until }) => until),
     },
     {
       kind: 'copy',
-      words: 'duplicate',
+      label: 'duplicate',
       swatch: [{ path: 'M1 7h18M19 5l5 2-5 2z', color: 'message', fill: 'message', width: 0.8 }],
-      isIn: ({ arrows }) => arrows.some(({ copy }) => copy),
-      eventsIn: ({ spans }) =>
-        spans.journeys.filter(({ copy }) => copy > 0).map(({ from }) => from),
+      isPresent: ({ arrows }) => arrows.some(({ copy }) => copy),
+      findEvents: ({ spans }) =>
+        spans.messages.filter(({ copy }) => copy > 0).map(({ from }) => from),
     },
     {
       kind: 'idle',
-      words: 'heartbeat',
+      label: 'heartbeat',
       swatch: [{ path: [6, 13, 20].map((x) => discPath(x, 1.6)).join(''), fill: 'soft', width: 0 }],
-      isIn: ({ arrows, dots }) => [...dots, ...arrows].some(({ idle }) => idle),
-      eventsIn: (survey) => sentOf(survey, (number) => survey.idle.journeys[number] === 1),
+      isPresent: ({ arrows, dots }) => [...dots, ...arrows].some(({ idle }) => idle),
+      findEvents: (survey) => sentOf(survey, (number) => survey.idle.messages[number] === 1),
     },
     {
       kind: 'aside',
-      words: 'background traffic',
+      label: 'background traffic',
       swatch: [{ path: 'M1 7h18M18 4l6 3-6 3z', color: 'faint', width: 0.6 }],
-      isIn: ({ arrows }) => arrows.some(({ aside }) => aside),
+      isPresent: ({ arrows }) => arrows.some(({ isBackground }) => isBackground),
     },
     {
       kind: 'delayed',
-      words: 'delayed',
+      label: 'delayed',
       swatch: [{ path: 'M1 7h24M11 2v10M15 2v10', color: 'unknown' }],
-      isIn: ({ arrows }) => arrows.some(({ delays }) => delays.length > 0),
-      eventsIn: ({ spans }) => spans.journeys.flatMap(({ delays }) => delays),
+      isPresent: ({ arrows }) => arrows.some(({ delays }) => delays.length > 0),
+      findEvents: ({ spans }) => spans.messages.flatMap(({ delays }) => delays),
     },
   ] satisfies readonly LegendEntry<Arrows & Dots>[],
 };
@@ -177,14 +177,14 @@ const REACH = { line: 6, loss: 9 } as const;
 const known = new WeakMap<Drawing, readonly ArrowMark[]>();
 
 function arrowsIn(drawing: Drawing): readonly ArrowMark[] {
-  const { survey, sheet } = drawing;
-  const { from, until } = sheet.seen;
-  const all = survey.journeys.count(from, until);
+  const { traceIndex, plot } = drawing;
+  const { from, until } = plot.visible;
+  const all = traceIndex.messages.count(from, until);
   const { idle, loud } = ROOM[drawing.furniture];
-  const telling = backgroundOf(survey, drawing.picture)?.telling ?? survey.telling;
-  const shown = all > idle ? telling : survey.journeys;
+  const telling = backgroundOf(traceIndex, drawing.picture)?.significant ?? traceIndex.significant;
+  const shown = all > idle ? telling : traceIndex.messages;
   const total = shown.count(from, until);
-  const found = shown.longest(sheet.seen, total > CROWD ? LONGEST : MOST);
+  const found = shown.longest(plot.visible, total > CROWD ? LONGEST : MOST);
   const numbers = [...new Set([...found, ...markedJourneys(drawing)])].sort((a, b) => a - b);
   const quiet = total > loud && total <= CROWD;
   const arrows: ArrowMark[] = [];
@@ -195,44 +195,44 @@ function arrowsIn(drawing: Drawing): readonly ArrowMark[] {
   const named = arrows.length <= MOST_LABELLED && total <= MOST && drawing.furniture === 'whole';
   // Background traffic is not reported as omitted, because "Show all" reveals it and zooming may
   // not.
-  const others = survey.telling.count(from, until);
-  drawing.leftOut.note(
+  const others = traceIndex.significant.count(from, until);
+  drawing.omissions.note(
     { number: total - found.length, noun: 'message' },
     { number: all - Math.max(total, others), noun: 'heartbeat' },
   );
   return named ? withWords(drawing, arrows) : arrows;
 }
 
-function markedJourneys({ survey, marked, request }: Drawing): number[] {
+function markedJourneys({ traceIndex, marked, request }: Drawing): number[] {
   return [...marked, ...request]
-    .map((event) => survey.journeyOf[event] ?? -1)
+    .map((event) => traceIndex.spanByEvent[event] ?? -1)
     .filter((number) => number >= 0);
 }
 
 /** @param quiet true to draw the arrow fainter */
 function arrowOf(drawing: Drawing, number: number, quiet: boolean): ArrowMark | null {
-  const { survey } = drawing;
-  const journey = survey.spans.journeys[number];
+  const { traceIndex } = drawing;
+  const journey = traceIndex.spans.messages[number];
   const path = journey && pathOf(drawing, journey);
   if (!path) return null;
   const weight = weightOf(drawing, journey.sent, journey.until);
-  const byViewer = isByViewer(survey.trace, journey);
-  const isBehind = backgroundOf(survey, drawing.picture)?.journeys[number] === 1;
+  const byViewer = isByViewer(traceIndex.trace, journey);
+  const isBehind = backgroundOf(traceIndex, drawing.picture)?.messages[number] === 1;
   return {
-    journey: number,
+    message: number,
     sent: journey.sent,
     until: journey.until,
     points: path.points,
-    shape: survey.replies[number] === 1 ? 'reply' : 'request',
+    shape: traceIndex.replies[number] === 1 ? 'reply' : 'request',
     copy: journey.copy > 0,
-    quiet: quiet || survey.quiet[number] === 1,
-    idle: survey.idle.journeys[number] === 1,
+    quiet: quiet || traceIndex.quiet[number] === 1,
+    idle: traceIndex.idle.messages[number] === 1,
     end: path.end,
     fades: path.fades,
     delays: path.delays,
-    aside: isBehind && weight !== 'lit' && !byViewer,
+    isBackground: isBehind && weight !== 'lit' && !byViewer,
     weight,
-    byViewer,
+    isEdited: byViewer,
     label: null,
     reason: null,
   };
@@ -246,14 +246,14 @@ function isByViewer(trace: Trace, { sent, from, delays, why }: Journey): boolean
 
 /** Places loss and delay reasons first, then labels for highlighted arrows, then for long ones. */
 function withWords(drawing: Drawing, arrows: readonly ArrowMark[]): ArrowMark[] {
-  const { trace } = drawing.survey;
+  const { trace } = drawing.traceIndex;
   const transport = new Set(trace.data.guide?.transport);
   const polls = trace.data.guide?.polls !== undefined;
-  const reasons = arrows.map((arrow) => (arrow.aside ? null : reasonFor(drawing, arrow)));
+  const reasons = arrows.map((arrow) => (arrow.isBackground ? null : reasonFor(drawing, arrow)));
   const labels = new Map<ArrowMark, Label | null>();
   const named = new Set<string>();
   for (const arrow of [...arrows].sort((a, b) => urgency(b) - urgency(a))) {
-    if (arrow.copy || arrow.fades !== null || arrow.aside) continue;
+    if (arrow.copy || arrow.fades !== null || arrow.isBackground) continue;
     const standsBack = transport.has(trace.type(arrow.sent)) || (polls && arrow.idle);
     if (standsBack && arrow.weight !== 'lit') continue;
     // A broadcast gets at most one label beside its arrows. Labels along the arrows are not
@@ -284,25 +284,25 @@ function urgency({ weight, points, shape, idle }: ArrowMark): number {
 }
 
 /** Places the reason beside the ✕ or the kink: on the right if it fits, otherwise on the left. */
-function reasonFor({ survey, room, sheet }: Drawing, arrow: ArrowMark): Label | null {
+function reasonFor({ traceIndex, placer, plot }: Drawing, arrow: ArrowMark): Label | null {
   const { end, delays, until } = arrow;
   const spot = end === 'lost' ? arrow.points.at(-1) : (delays[0] ?? doubledAt(arrow));
-  if (!spot || spot.x < sheet.plot.left || spot.x > sheet.plot.right) return null;
-  room.block(boxAbout(spot, 12, 12));
-  const delay = survey.spans.journeys[arrow.journey]?.delays[0] ?? -1;
+  if (!spot || spot.x < plot.area.left || spot.x > plot.area.right) return null;
+  placer.block(boxAbout(spot, 12, 12));
+  const delay = traceIndex.spans.messages[arrow.message]?.delays[0] ?? -1;
   const event = end === 'lost' ? until : delay;
-  const why = event < 0 ? '' : survey.trace.why(event);
+  const why = event < 0 ? '' : traceIndex.trace.why(event);
   const delayed = delays.length > 0 ? delayWords(why) : 'duplicated by you';
   const text = end === 'lost' ? lossWords(why) : delayed;
   return (
-    room.place(text, 'words', { x: spot.x + 10, y: spot.y, align: 'left' }) ??
-    room.place(text, 'words', { x: spot.x - 10, y: spot.y, align: 'right' })
+    placer.place(text, 'words', { x: spot.x + 10, y: spot.y, align: 'left' }) ??
+    placer.place(text, 'words', { x: spot.x - 10, y: spot.y, align: 'right' })
   );
 }
 
 /** Returns the label position for a duplicate that the user created, early on its path. */
-function doubledAt({ points, copy, byViewer }: ArrowMark): Point | undefined {
-  const piece = copy && byViewer ? longestPiece(points) : null;
+function doubledAt({ points, copy, isEdited }: ArrowMark): Point | undefined {
+  const piece = copy && isEdited ? longestPiece(points) : null;
   return piece ? between(...piece, 0.3) : undefined;
 }
 
@@ -312,7 +312,7 @@ const IDLE = 0.28;
 
 function paintArrow(brush: Brush, arrow: ArrowMark, palette: Palette): void {
   const { points, shape, copy, quiet, end, delays, weight } = arrow;
-  const idle = arrow.idle || arrow.aside;
+  const idle = arrow.idle || arrow.isBackground;
   const color = colorOf(arrow, palette);
   const width = weight === 'lit' ? 2.4 : copy || quiet || idle ? 1 : 1.5;
   const ink = idle ? IDLE : quiet ? QUIET : INK.plain;
@@ -376,9 +376,9 @@ function paintCross(brush: Brush, { x, y }: Point, palette: Palette): void {
 
 /** A user's edit is drawn on a tag, to distinguish it from a random fault. */
 function paintReason(brush: Brush, arrow: ArrowMark, reason: Label, palette: Palette): void {
-  const { end, weight, byViewer } = arrow;
+  const { end, weight, isEdited } = arrow;
   brush.globalAlpha = weight === 'dim' ? 0.5 : 1;
-  if (byViewer) {
+  if (isEdited) {
     const { left, right, top, bottom } = levelBox(reason.text, 'words', reason);
     const tag = { left: left - 2, right: right + 2, top: top - 1, bottom: bottom + 1 };
     fillBox(brush, tag, palette.accentSoft, 4);
@@ -393,5 +393,5 @@ function paintReason(brush: Brush, arrow: ArrowMark, reason: Label, palette: Pal
 
 /** Returns the send events of the messages whose indices match the predicate. */
 function sentOf({ spans }: Survey, isOfKind: (number: number) => boolean): readonly number[] {
-  return spans.journeys.filter((_one, number) => isOfKind(number)).map(({ sent }) => sent);
+  return spans.messages.filter((_one, number) => isOfKind(number)).map(({ sent }) => sent);
 }

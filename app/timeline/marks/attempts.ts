@@ -16,23 +16,23 @@ interface AttemptsMark {
 
 export const attempts = {
   layOut(drawing: Drawing): Label | null {
-    const { survey, sheet, request, room, furniture } = drawing;
+    const { traceIndex, plot, request, placer, furniture } = drawing;
     if (request.size === 0 || furniture === 'bare') return null;
     const events = [...request];
-    const told = attemptsIn(survey.trace, events);
+    const told = attemptsIn(traceIndex.trace, events);
     const row =
-      told && sheet.rowOf(events.find((one) => survey.trace.lane(one) === told.lane) ?? 0);
+      told && plot.rowOf(events.find((one) => traceIndex.trace.lane(one) === told.lane) ?? 0);
     if (!told || !row) return null;
-    const { left, right } = sheet.plot;
-    const first = sheet.xOf(events[0] ?? 0);
+    const { left, right } = plot.area;
+    const first = plot.xOf(events[0] ?? 0);
     // The tag of the first execution may occupy the first position.
     const place = (text: string, y: number) =>
       firstOf([first, first + ASIDE], (from) => {
         const x = Math.max(left + 4, Math.min(from, right - widthOf(text, 'words') - 4));
-        return room.place(text, 'words', { x, y, align: 'left' });
+        return placer.place(text, 'words', { x, y, align: 'left' });
       });
     return firstOf([attemptWords(told), attemptsInShort(told)], (text) => {
-      const found = firstOf(linesFor(row, sheet), (y) => place(text, y));
+      const found = firstOf(linesFor(row, plot), (y) => place(text, y));
       return found ?? atFoot(drawing, text, first);
     });
   },
@@ -43,21 +43,21 @@ export const attempts = {
 };
 
 /** Returns label positions that no message crosses: beyond the outer lanes, or below all lanes. */
-function linesFor({ row, y, half }: Row, { rows, plot }: Sheet): readonly number[] {
+function linesFor({ row, y, half }: Row, { rows, area }: Sheet): readonly number[] {
   const isOuter = row === 0 || row === rows.length - 1;
   const side = row === 0 ? -1 : 1;
   const beside = isOuter ? LINES.map((line) => y + side * (half + 3 + line * LINE)) : [];
-  return [...beside, plot.bottom - 2];
+  return [...beside, area.bottom - 2];
 }
 
 /** Falls back to the space for verdict labels, if there are no verdicts. */
-function atFoot({ sheet, verdicts }: Drawing, text: string, first: number): Label | null {
-  const { plot, axis } = sheet;
+function atFoot({ plot, verdicts }: Drawing, text: string, first: number): Label | null {
+  const { area, axis } = plot;
   const width = widthOf(text, 'words');
-  const isFree = axis !== null && axis - plot.bottom > 2.5 * LINE && verdicts.length === 0;
-  if (!isFree || width > plot.right - plot.left) return null;
-  const x = Math.max(plot.left, Math.min(first, plot.right - width));
-  return { text, x, y: plot.bottom + LINE + 2, align: 'left', turn: 0 };
+  const isFree = axis !== null && axis - area.bottom > 2.5 * LINE && verdicts.length === 0;
+  if (!isFree || width > area.right - area.left) return null;
+  const x = Math.max(area.left, Math.min(first, area.right - width));
+  return { text, x, y: area.bottom + LINE + 2, align: 'left', turn: 0 };
 }
 
 const ASIDE = 16;

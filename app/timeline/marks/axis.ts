@@ -16,12 +16,12 @@ const FIGURES = 10;
 
 /** Computes the ticks. There are none inside a break. */
 export function ticksOf(drawing: Drawing): Tick[] {
-  const { sheet } = drawing;
-  const { plot, view, pace } = sheet;
+  const { plot } = drawing;
+  const { area, view, pace } = plot;
   if (pace.axis === 'logical') return numbersOf(drawing);
   if (pace.axis === 'warped') return timesOf(drawing);
-  const count = Math.max(2, Math.floor((plot.right - plot.left) / PER_TICK));
-  const length = pace.shown(view.until) - pace.shown(view.from);
+  const count = Math.max(2, Math.floor((area.right - area.left) / PER_TICK));
+  const length = pace.toAxis(view.until) - pace.toAxis(view.from);
   const unit = unitFor(length / count);
   const step = tickStep(0, length / unit.micros, count);
   const digits = Math.max(0, -Math.floor(Math.log10(step)));
@@ -32,24 +32,24 @@ export function ticksOf(drawing: Drawing): Tick[] {
     const last = Math.floor(until / unit.micros / step);
     for (let i = first; i <= last; i++) {
       const text = i === 0 ? '0' : `${figure(i * step, digits)} ${unit.name}`;
-      const tick = { x: sharp(sheet.x(i * step * unit.micros)), text };
-      if (!isUnderBreak(breaks, tick)) add(sheet, ticks, tick);
+      const tick = { x: sharp(plot.x(i * step * unit.micros)), text };
+      if (!isUnderBreak(breaks, tick)) add(plot, ticks, tick);
     }
   }
   return ticks;
 }
 
 /** Ticks of the logical axis: event numbers, as in the event table. */
-function numbersOf({ survey, sheet }: Drawing): Tick[] {
-  const { plot, view, pace } = sheet;
-  const [from, until] = [pace.shown(view.from), pace.shown(view.until)];
-  const count = Math.max(2, Math.floor((plot.right - plot.left) / PER_TICK));
+function numbersOf({ traceIndex, plot }: Drawing): Tick[] {
+  const { area, view, pace } = plot;
+  const [from, until] = [pace.toAxis(view.from), pace.toAxis(view.until)];
+  const count = Math.max(2, Math.floor((area.right - area.left) / PER_TICK));
   const step = Math.max(1, tickStep(from, until, count));
   const ticks: Tick[] = [];
   for (let place = Math.max(1, Math.ceil(from / step) * step); place <= until; place += step) {
-    const event = pace.first(place);
-    if (event >= survey.trace.length) break;
-    add(sheet, ticks, { x: sharp(sheet.xOf(event)), text: `#${grouped(event)}` });
+    const event = pace.firstEvent(place);
+    if (event >= traceIndex.trace.length) break;
+    add(plot, ticks, { x: sharp(plot.xOf(event)), text: `#${grouped(event)}` });
   }
   return ticks;
 }
@@ -58,15 +58,15 @@ function numbersOf({ survey, sheet }: Drawing): Tick[] {
  * Ticks of the compressed axis: the roundest time near each evenly spaced position. The precision
  * depends on how much time lies to either side.
  */
-function timesOf({ survey, sheet }: Drawing): Tick[] {
-  const { plot, view } = sheet;
+function timesOf({ traceIndex, plot }: Drawing): Tick[] {
+  const { area, view } = plot;
   const unit = unitFor((view.until - view.from) / FIGURES);
   const ticks: Tick[] = [];
-  for (let x = plot.left; x <= plot.right; x += PER_TICK) {
-    const [before, after] = [sheet.at(x - PER_TICK / 3), sheet.at(x + PER_TICK / 3)];
-    const at = roundest(Math.max(0, before), Math.min(after, survey.trace.ends));
-    if (at !== null && sheet.x(at) >= plot.left)
-      add(sheet, ticks, { x: sharp(sheet.x(at)), text: instantWords(at, unit) });
+  for (let x = area.left; x <= area.right; x += PER_TICK) {
+    const [before, after] = [plot.at(x - PER_TICK / 3), plot.at(x + PER_TICK / 3)];
+    const at = roundest(Math.max(0, before), Math.min(after, traceIndex.trace.ends));
+    if (at !== null && plot.x(at) >= area.left)
+      add(plot, ticks, { x: sharp(plot.x(at)), text: instantWords(at, unit) });
   }
   return ticks;
 }
@@ -118,17 +118,17 @@ function busyStretches(pace: Pace, { from, until }: TimeView): TimeView[] {
 }
 
 /** Lays out the visible breaks. Each is labelled with its duration, or the axis would mislead. */
-export function breaksOf({ sheet }: Drawing): BreakMark[] {
-  const { plot, pace } = sheet;
+export function breaksOf({ plot }: Drawing): BreakMark[] {
+  const { area, pace } = plot;
   return pace.breaks.flatMap(({ from, until }) => {
-    const [left, right] = [sheet.x(from), sheet.x(until)];
-    if (right < plot.left || left > plot.right) return [];
-    const within = { left: Math.max(left, plot.left), right: Math.min(right, plot.right) };
+    const [left, right] = [plot.x(from), plot.x(until)];
+    if (right < area.left || left > area.right) return [];
+    const within = { left: Math.max(left, area.left), right: Math.min(right, area.right) };
     const middle = (within.left + within.right) / 2;
     const text = `${lengthWords(until - from)} later`;
     const fits = widthOf(text, 'words') + 8 < within.right - within.left;
-    const label = { text, x: middle, y: (sheet.axis ?? 0) + 13, align: 'center', turn: 0 } as const;
-    return [{ ...within, label: fits && sheet.axis !== null ? label : null }];
+    const label = { text, x: middle, y: (plot.axis ?? 0) + 13, align: 'center', turn: 0 } as const;
+    return [{ ...within, label: fits && plot.axis !== null ? label : null }];
   });
 }
 

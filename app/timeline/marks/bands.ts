@@ -28,8 +28,8 @@ interface Bands {
 
 export const bands = {
   layOut(drawing: Drawing): readonly BandMark[] {
-    const { survey } = drawing;
-    const { blocks, blockIntervals } = doingsOf(survey);
+    const { traceIndex } = drawing;
+    const { blocks, blockIntervals } = doingsOf(traceIndex);
     const blocked = longestIn(drawing, blockIntervals).flatMap((number) => {
       const block = blocks[number];
       return block ? blockedBands(drawing, block) : [];
@@ -38,7 +38,9 @@ export const bands = {
     const isTold = ({ left, top }: Box): boolean =>
       blocked.some((block) => block.top === top && Math.abs(block.left - left) < 1);
     // Label leaders before followers, in case there is no space for both.
-    const inSight = longestIn(drawing, survey.stayIntervals).flatMap((n) => survey.stays[n] ?? []);
+    const inSight = longestIn(drawing, traceIndex.stateIntervals).flatMap(
+      (n) => traceIndex.states[n] ?? [],
+    );
     const stays = [...inSight.filter(leads), ...inSight.filter((stay) => !leads(stay))].flatMap(
       (stay) => stayBands(drawing, stay, isTold),
     );
@@ -65,42 +67,42 @@ export const bands = {
   legend: [
     {
       kind: 'leads',
-      words: 'leader; colour is the term',
-      wordsIn: ({ bands }) => `leader; colour is the ${bands[0]?.termName ?? 'term'}`,
+      label: 'leader; colour is the term',
+      getLabel: ({ bands }) => `leader; colour is the ${bands[0]?.termName ?? 'term'}`,
       swatch: [{ path: BAR, color: 'term0', fill: 'term0Soft' }],
-      isIn: ({ bands }) => bands.some(({ stance }) => stance === 'leads'),
-      eventsIn: ({ stays }) => stepsInto(stays, ({ stance }) => stance === 'leads'),
+      isPresent: ({ bands }) => bands.some(({ stance }) => stance === 'leads'),
+      findEvents: ({ states }) => stepsInto(states, ({ stance }) => stance === 'leads'),
     },
     {
       kind: 'stands',
-      words: 'candidate',
+      label: 'candidate',
       swatch: [{ path: BAR, color: 'term0', fill: 'term0Soft', dash: '3 2' }],
-      isIn: ({ bands }) => bands.some(({ stance }) => stance === 'stands'),
-      eventsIn: ({ stays }) => stepsInto(stays, ({ stance }) => stance === 'stands'),
+      isPresent: ({ bands }) => bands.some(({ stance }) => stance === 'stands'),
+      findEvents: ({ states }) => stepsInto(states, ({ stance }) => stance === 'stands'),
     },
     {
       kind: 'follows',
-      words: 'follower',
+      label: 'follower',
       swatch: [{ path: BAR, fill: 'term0Soft', width: 0 }],
-      isIn: ({ bands }) => bands.some(({ stance }) => stance === 'follows'),
-      eventsIn: ({ stays }) => stepsInto(stays, ({ stance }) => stance === 'follows'),
+      isPresent: ({ bands }) => bands.some(({ stance }) => stance === 'follows'),
+      findEvents: ({ states }) => stepsInto(states, ({ stance }) => stance === 'follows'),
     },
     {
       kind: 'waiting',
-      words: 'waiting',
+      label: 'waiting',
       swatch: [{ path: 'M1 12l8-10M7 12l8-10M13 12l8-10M19 12l6-8', color: 'soft' }],
-      isIn: ({ bands }) => bands.some(({ tone }) => tone === 'waiting'),
-      eventsIn: ({ stays }) => stepsInto(stays, isWaiting),
+      isPresent: ({ bands }) => bands.some(({ tone }) => tone === 'waiting'),
+      findEvents: ({ states }) => stepsInto(states, isWaiting),
     },
     {
       kind: 'blocked',
-      words: 'blocked',
+      label: 'blocked',
       swatch: [
         { path: boxPath(1, 2, [24, 10], 2), color: 'soft' },
         { path: 'M2 11l7-9M7 12l8-10M12 12l8-10M17 12l7-9', color: 'soft' },
       ],
-      isIn: ({ bands }) => bands.some(({ tone }) => tone === 'blocked'),
-      eventsIn: (survey) => doingsOf(survey).blocks.map(({ event }) => event),
+      isPresent: ({ bands }) => bands.some(({ tone }) => tone === 'blocked'),
+      findEvents: (survey) => doingsOf(survey).blocks.map(({ event }) => event),
     },
   ] satisfies readonly LegendEntry<Bands>[],
 };
@@ -121,19 +123,19 @@ const TRIES = 16;
 const LEADS = 0.5;
 
 /** Returns the longest visible intervals that are wide enough to see. */
-export function longestIn({ sheet }: Drawing, intervals: Intervals): number[] {
-  const least = LEAST * sheet.pixel;
-  return intervals.longest({ ...sheet.seen, least }, MOST).sort((a, b) => a - b);
+export function longestIn({ plot }: Drawing, intervals: Intervals): number[] {
+  const least = LEAST * plot.pixel;
+  return intervals.longest({ ...plot.visible, minLength: least }, MOST).sort((a, b) => a - b);
 }
 
 function stayBands(drawing: Drawing, stay: Stay, isTold: (box: Box) => boolean): BandMark[] {
   const { term, stance } = stay;
-  const rows = drawing.sheet.rowsOf(stay.lane).filter(({ strand }) => strand === stay.strand);
-  const termName = drawing.survey.trace.data.guide?.words?.term;
+  const rows = drawing.plot.rowsOf(stay.lane).filter(({ strand }) => strand === stay.strand);
+  const termName = drawing.traceIndex.trace.data.guide?.words?.term;
   const names = namesOf(stay, termName);
   const tone = isWaiting(stay) ? 'waiting' : 'busy';
   // A stored value is more informative than a state name, so it gets the space.
-  const isHolding = heldOf(drawing.survey, drawing.picture).lanes.has(stay.lane);
+  const isHolding = heldOf(drawing.traceIndex, drawing.picture).lanes.has(stay.lane);
   const makesRoom = isHolding && term === null && tone === 'busy';
   return rows.flatMap((row): BandMark[] => {
     const box = boxIn(drawing, row, stay);
@@ -181,7 +183,7 @@ function namesOf({ states, term, stance }: Stay, termName = 'term'): Names {
 }
 
 function blockedBands(drawing: Drawing, block: Block): BandMark[] {
-  const row = drawing.sheet.rowOf(block.event);
+  const row = drawing.plot.rowOf(block.event);
   if (!row) return [];
   const box = boxIn(drawing, row, block);
   const { state, isNamed } = block;
@@ -193,44 +195,48 @@ function blockedBands(drawing: Drawing, block: Block): BandMark[] {
 
 /** Returns the box of an interval on a lane, clipped to slightly beyond the plot area. */
 export function boxIn(
-  { sheet }: Drawing,
+  { plot }: Drawing,
   { y, half }: Row,
   stretch: { readonly from: number; readonly until: number },
 ): Box {
-  const { plot, x } = sheet;
-  const left = Math.max(x(stretch.from), plot.left - 10);
-  const right = Math.min(x(stretch.until), plot.right + 10);
+  const { area, x } = plot;
+  const left = Math.max(x(stretch.from), area.left - 10);
+  const right = Math.min(x(stretch.until), area.right + 10);
   return { left, right, top: y - half, bottom: y + half };
 }
 
 /** Places the first label that fits inside the band, or else above it. */
 export function labelIn(
-  { sheet, room, furniture }: Drawing,
+  { plot, placer, furniture }: Drawing,
   row: Row,
   box: Box,
   { inside, above, least, shortest }: Names,
 ): Label | null {
   if (furniture !== 'whole' || row.folded) return null;
-  const x = Math.max(box.left, sheet.plot.left) + PADDING;
-  const space = Math.min(box.right, sheet.plot.right) - x - PADDING;
+  const x = Math.max(box.left, plot.area.left) + PADDING;
+  const space = Math.min(box.right, plot.area.right) - x - PADDING;
   const within = (text: string): Label | null => {
-    if (sheet.half < 7 || widthOf(text, 'words') > space) return null;
-    return room.place(text, 'words', { x, y: (box.top + box.bottom) / 2, align: 'left' });
+    if (plot.half < 7 || widthOf(text, 'words') > space) return null;
+    return placer.place(text, 'words', { x, y: (box.top + box.bottom) / 2, align: 'left' });
   };
   const over = (): Label | null => {
     if (above === '' || widthOf(above, 'words') * least > space) return null;
-    return room.place(above, 'words', { x: x - PADDING, y: box.top - LINE / 2 - 1, align: 'left' });
+    return placer.place(above, 'words', {
+      x: x - PADDING,
+      y: box.top - LINE / 2 - 1,
+      align: 'left',
+    });
   };
   const along = (text: string): Label | null => {
     const y = (box.top + box.bottom) / 2;
     const places = Array.from({ length: TRIES }, (_none, n) => x + n * TYPE_SIZE);
     const last = x + space - widthOf(text, 'words');
     return firstOf(places, (at) =>
-      at > last ? null : room.place(text, 'words', { x: at, y, align: 'left' }),
+      at > last ? null : placer.place(text, 'words', { x: at, y, align: 'left' }),
     );
   };
   return (
-    firstOf(inside, within) ?? over() ?? (shortest && sheet.half >= FIGURE ? along(shortest) : null)
+    firstOf(inside, within) ?? over() ?? (shortest && plot.half >= FIGURE ? along(shortest) : null)
   );
 }
 

@@ -70,32 +70,32 @@ export const bars = {
   legend: [
     {
       kind: 'ok',
-      words: 'call succeeded',
+      label: 'call succeeded',
       swatch: [{ path: BAR, color: 'ok', fill: 'okSoft' }],
-      isIn: ({ bars }) => bars.some(({ outcome }) => outcome === 'ok'),
-      eventsIn: ({ spans }) => endsOf(spans, 'ok'),
+      isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'ok'),
+      findEvents: ({ spans }) => endsOf(spans, 'ok'),
     },
     {
       kind: 'to come',
-      words: 'call pending',
+      label: 'call pending',
       swatch: [{ path: 'M25 2H1v10h24', color: 'ok', fill: 'okSoft' }],
-      isIn: ({ bars }) => bars.some(({ outcome }) => outcome === 'to come'),
+      isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'to come'),
     },
     {
       kind: 'fail',
-      words: 'call failed',
+      label: 'call failed',
       swatch: [{ path: BAR, color: 'fail', fill: 'failSoft', dash: '4 2' }],
-      isIn: ({ bars }) => bars.some(({ outcome }) => outcome === 'fail'),
-      eventsIn: ({ spans }) => endsOf(spans, 'fail'),
+      isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'fail'),
+      findEvents: ({ spans }) => endsOf(spans, 'fail'),
     },
     {
       kind: 'unknown',
-      words: 'outcome unknown',
+      label: 'outcome unknown',
       swatch: [
         { path: 'M24 2H1v10h23l-3-2 3-2-3-2 3-2-3-1z', color: 'unknown', fill: 'unknownSoft' },
       ],
-      isIn: ({ bars }) => bars.some(({ outcome }) => outcome === 'info'),
-      eventsIn: ({ spans }) =>
+      isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'info'),
+      findEvents: ({ spans }) =>
         spans.operations.filter(({ outcome }) => outcome === 'info').map(({ begun }) => begun),
     },
   ] satisfies readonly LegendEntry<Bars>[],
@@ -114,15 +114,15 @@ const LINE_OFF = 9;
 
 /** @param route the displayed order, whose bars are highlighted */
 function withoutWords(drawing: Drawing, route: Route | null): readonly BarMark[] {
-  const { survey, sheet } = drawing;
-  const { from, until } = sheet.seen;
-  const total = survey.operations.count(from, until);
-  const found = survey.operations
-    .longest(sheet.seen, total > MOST ? LONGEST : MOST)
+  const { traceIndex, plot } = drawing;
+  const { from, until } = plot.visible;
+  const total = traceIndex.operations.count(from, until);
+  const found = traceIndex.operations
+    .longest(plot.visible, total > MOST ? LONGEST : MOST)
     .sort((a, b) => a - b);
   const bars = found.map((number) => barOf(drawing, number, route)).filter((bar) => bar !== null);
-  for (const bar of bars) drawing.room.block(bar);
-  drawing.leftOut.note({ number: total - found.length, noun: 'operation' });
+  for (const bar of bars) drawing.placer.block(bar);
+  drawing.omissions.note({ number: total - found.length, noun: 'operation' });
   return bars;
 }
 
@@ -140,23 +140,23 @@ function withWords(
 }
 
 function barOf(drawing: Drawing, number: number, route: Route | null): BarMark | null {
-  const { survey, sheet } = drawing;
-  const operation = survey.spans.operations[number];
+  const { traceIndex, plot } = drawing;
+  const operation = traceIndex.spans.operations[number];
   if (!operation) return null;
-  const { trace } = survey;
+  const { trace } = traceIndex;
   const { begun, ended, outcome } = operation;
-  const row = sheet.rowOf(begun);
+  const row = plot.rowOf(begun);
   if (!row || row.folded) return null;
-  const left = sheet.xOf(begun);
-  const right = ended < 0 ? sheet.x(trace.ends) : sheet.xOf(ended);
+  const left = plot.xOf(begun);
+  const right = ended < 0 ? plot.x(trace.ends) : plot.xOf(ended);
   return {
     operation: number,
     begun,
     ended,
     outcome: ended < 0 ? 'to come' : outcome,
-    ...barBox(sheet, row, survey.rows[number] ?? 0),
-    left: Math.max(left, sheet.plot.left - 10),
-    right: Math.min(Math.max(right, left + 2), sheet.plot.right + 10),
+    ...barBox(plot, row, traceIndex.rows[number] ?? 0),
+    left: Math.max(left, plot.area.left - 10),
+    right: Math.min(Math.max(right, left + 2), plot.area.right + 10),
     weight: route?.has(begun) ? 'lit' : stretchWeight(drawing, begun, ended < 0 ? begun : ended),
     label: null,
   };
@@ -167,9 +167,9 @@ function barOf(drawing: Drawing, number: number, route: Route | null): BarMark |
  * one inside that omits the written value or the error.
  */
 function labelFor(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): Label | null {
-  const operation = drawing.survey.spans.operations[bar.operation];
+  const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation) return null;
-  const words = drawing.survey.trace.data.guide?.words;
+  const words = drawing.traceIndex.trace.data.guide?.words;
   const [whole = '', ...shorter] = operationWords(operation, words);
   return (
     inside(drawing, whole, bar, taken) ??
@@ -179,9 +179,9 @@ function labelFor(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): Label
 
 /** Places the longest label that fits inside the bar, if any does. */
 function labelInside(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): Label | null {
-  const operation = drawing.survey.spans.operations[bar.operation];
+  const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation || bar.right - bar.left < 2 * LINE) return null;
-  const labels = operationWords(operation, drawing.survey.trace.data.guide?.words);
+  const labels = operationWords(operation, drawing.traceIndex.trace.data.guide?.words);
   return firstOf(labels, (text) => inside(drawing, text, bar, taken));
 }
 
@@ -193,10 +193,10 @@ const NOWHERE: Taken = { left: Infinity, right: -Infinity };
 /**
  * Places a label at the start of the bar if it fits before the occupied range, or else after it.
  */
-function inside({ sheet }: Drawing, text: string, bar: BarMark, taken: Taken): Label | null {
+function inside({ plot }: Drawing, text: string, bar: BarMark, taken: Taken): Label | null {
   if (bar.bottom - bar.top < LEAST_HEIGHT) return null;
-  const left = Math.max(bar.left, sheet.plot.left);
-  const right = Math.min(bar.right, sheet.plot.right);
+  const left = Math.max(bar.left, plot.area.left);
+  const right = Math.min(bar.right, plot.area.right);
   const needed = widthOf(text, 'code') + 2 * PADDING;
   const behind = Math.max(left, taken.right);
   const start = left + needed <= Math.min(right, taken.left) ? left : behind;
@@ -205,14 +205,14 @@ function inside({ sheet }: Drawing, text: string, bar: BarMark, taken: Taken): L
 }
 
 /** Tries the side without messages first, then after the bar, then before it. */
-function beside({ sheet, room }: Drawing, bar: BarMark, text: string): Label | null {
-  const isLow = middleOf(bar) > (sheet.rows[0]?.y ?? 0);
+function beside({ plot, placer }: Drawing, bar: BarMark, text: string): Label | null {
+  const isLow = middleOf(bar) > (plot.rows[0]?.y ?? 0);
   const off = (lines: number): number => {
     const away = LINE_OFF + lines * LINE;
     return isLow ? bar.bottom + away : bar.top - away;
   };
-  const left = Math.max(bar.left, sheet.plot.left) + 1;
-  const right = Math.min(bar.right, sheet.plot.right) - 1;
+  const left = Math.max(bar.left, plot.area.left) + 1;
+  const right = Math.min(bar.right, plot.area.right) - 1;
   const level = middleOf(bar);
   const spots: Spot[] = [
     { x: left, y: off(0), align: 'left' },
@@ -222,7 +222,7 @@ function beside({ sheet, room }: Drawing, bar: BarMark, text: string): Label | n
     { x: left, y: off(1), align: 'left' },
     { x: right, y: off(1), align: 'right' },
   ];
-  return firstOf(spots, (spot) => room.place(text, 'code', spot));
+  return firstOf(spots, (spot) => placer.place(text, 'code', spot));
 }
 
 function middleOf({ top, bottom }: BarMark): number {

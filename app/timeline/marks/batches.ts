@@ -21,7 +21,7 @@ export interface BatchMark {
   readonly right: number;
   readonly arrivals: readonly Point[];
   /** Paths from each arrival into the bar. */
-  readonly ways: readonly Polyline[];
+  readonly paths: readonly Polyline[];
   readonly messages: readonly Polyline[];
 }
 
@@ -32,7 +32,7 @@ export interface Batches {
 export const batches = {
   layOut(drawing: Drawing): readonly BatchMark[] {
     if (drawing.furniture === 'bare') return [];
-    return batchesOf(drawing.survey).flatMap((batch) => markOf(drawing, batch) ?? []);
+    return batchesOf(drawing.traceIndex).flatMap((batch) => markOf(drawing, batch) ?? []);
   },
 
   paint(brush: Brush, { batches }: Batches, palette: Palette): void {
@@ -42,13 +42,13 @@ export const batches = {
   legend: [
     {
       kind: 'batch',
-      words: 'handled together',
+      label: 'handled together',
       swatch: [
         { path: 'M4 8V3h21M14 8V3', color: 'accent', width: 2 },
         { path: discPath(4, 3) + discPath(14, 3), fill: 'accent', width: 0 },
       ],
-      isIn: ({ batches }) => batches.length > 0,
-      eventsIn: (survey) =>
+      isPresent: ({ batches }) => batches.length > 0,
+      findEvents: (survey) =>
         batchesOf(survey).map(({ operation }) => survey.spans.operations[operation]?.begun ?? -1),
     },
   ] satisfies readonly LegendEntry<Batches>[],
@@ -60,11 +60,11 @@ export function batchAt({ batches }: Batches, x: number): BatchMark | null {
 }
 
 export function paintBatch(brush: Brush, batch: BatchMark, palette: Palette): void {
-  const { arrivals, ways, messages } = batch;
+  const { arrivals, paths, messages } = batch;
   brush.globalAlpha = 0.28;
   for (const path of messages) strokePath(brush, path, { color: palette.accent, width: 10 });
   brush.globalAlpha = 1;
-  for (const path of ways) strokePath(brush, path, { color: palette.accent, width: 2 });
+  for (const path of paths) strokePath(brush, path, { color: palette.accent, width: 2 });
   brush.fillStyle = palette.accent;
   for (const { x, y } of arrivals) fillDisc(brush, x, y, DISC);
 }
@@ -75,20 +75,20 @@ const DISC = 5;
 const LEAST = 48;
 
 function markOf(drawing: Drawing, { operation, messages }: Batch): BatchMark | null {
-  const { survey, sheet, selection } = drawing;
-  const call = survey.spans.operations[operation];
-  const row = call && sheet.rowOf(call.begun);
+  const { traceIndex, plot, selection } = drawing;
+  const call = traceIndex.spans.operations[operation];
+  const row = call && plot.rowOf(call.begun);
   if (!row || row.folded) return null;
-  const left = sheet.xOf(call.begun);
-  const right = Math.max(sheet.xOf(call.ended), left + LEAST);
-  const known = messages.filter(({ arrived }) => arrived >= 0 && sheet.rowOf(arrived));
-  const first = Math.min(left, ...known.map(({ arrived }) => sheet.xOf(arrived)));
-  if (right < sheet.plot.left || first > sheet.plot.right) return null;
-  const bar = barBox(sheet, row, survey.rows[operation] ?? 0);
+  const left = plot.xOf(call.begun);
+  const right = Math.max(plot.xOf(call.ended), left + LEAST);
+  const known = messages.filter(({ arrived }) => arrived >= 0 && plot.rowOf(arrived));
+  const first = Math.min(left, ...known.map(({ arrived }) => plot.xOf(arrived)));
+  if (right < plot.area.left || first > plot.area.right) return null;
+  const bar = barBox(plot, row, traceIndex.rows[operation] ?? 0);
   const edge = bar.top > row.y ? bar.top : bar.bottom;
   const aisle = (edge + row.y + Math.sign(edge - row.y) * row.half) / 2;
   const arrivals = known.map(({ arrived }) => {
-    return { x: sheet.xOf(arrived), y: sheet.rowOf(arrived)?.y ?? row.y };
+    return { x: plot.xOf(arrived), y: plot.rowOf(arrived)?.y ?? row.y };
   });
   const events = new Set(known.map(({ arrived }) => arrived));
   const own = arrows.layOut(drawing).filter(({ until }) => events.has(until));
@@ -97,7 +97,7 @@ function markOf(drawing: Drawing, { operation, messages }: Batch): BatchMark | n
     left,
     right,
     arrivals,
-    ways: arrivals.map((from) => [
+    paths: arrivals.map((from) => [
       from,
       { x: from.x, y: aisle },
       { x: left, y: aisle },

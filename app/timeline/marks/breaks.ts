@@ -10,7 +10,7 @@ import type { Sheet } from '../sheet/sheet.ts';
 
 interface Breaks {
   readonly breaks: readonly BreakMark[];
-  readonly sheet: Sheet;
+  readonly plot: Sheet;
 }
 
 export const breaks = {
@@ -19,23 +19,23 @@ export const breaks = {
     const breaks = breaksOf(drawing);
     for (const one of breaks) {
       const middle = middleOf(one);
-      drawing.room.block({ ...drawing.sheet.plot, left: middle - 8, right: middle + 8 });
+      drawing.placer.block({ ...drawing.plot.area, left: middle - 8, right: middle + 8 });
     }
     return breaks;
   },
 
-  paint(brush: Brush, { breaks, sheet }: Breaks, palette: Palette): void {
-    for (const one of breaks) paintTear(brush, middleOf(one), sheet, palette);
+  paint(brush: Brush, { breaks, plot }: Breaks, palette: Palette): void {
+    for (const one of breaks) paintTear(brush, middleOf(one), plot, palette);
   },
 
   legend: [
     {
       kind: 'break',
-      words: 'idle time skipped',
+      label: 'idle time skipped',
       swatch: [
         { path: 'M9 0l3 3.5-3 3.5 3 3.5-3 3.5M14 0l3 3.5-3 3.5 3 3.5-3 3.5', color: 'faint' },
       ],
-      isIn: ({ breaks }) => breaks.length > 0,
+      isPresent: ({ breaks }) => breaks.length > 0,
     },
   ] satisfies readonly LegendEntry<Breaks>[],
 };
@@ -44,10 +44,10 @@ function middleOf({ left, right }: BreakMark): number {
   return (left + right) / 2;
 }
 
-function paintTear(brush: Brush, middle: number, { plot, axis }: Sheet, palette: Palette): void {
-  const steps = Math.round(((axis ?? plot.bottom) - plot.top) / 7);
+function paintTear(brush: Brush, middle: number, { area, axis }: Sheet, palette: Palette): void {
+  const steps = Math.round(((axis ?? area.bottom) - area.top) / 7);
   const edge = (x: number): Polyline =>
-    Array.from({ length: steps + 1 }, (_, i) => ({ x: x + (i % 2) * 4 - 2, y: plot.top + i * 7 }));
+    Array.from({ length: steps + 1 }, (_, i) => ({ x: x + (i % 2) * 4 - 2, y: area.top + i * 7 }));
   const [left, right] = [edge(middle - 4), edge(middle + 4)];
   fillPath(brush, [...left, ...right.toReversed()], palette.paper);
   for (const side of [left, right]) strokePath(brush, side, { color: palette.faint, width: 1 });

@@ -13,7 +13,7 @@ export interface CausesMark {
   /** The path in causal order, from the earliest cause to the original event. */
   readonly points: Polyline;
   /** The chain's events, each with its distance in steps from the original event. */
-  readonly events: readonly (Point & { readonly event: number; readonly asked: number })[];
+  readonly events: readonly (Point & { readonly event: number; readonly depth: number })[];
 }
 
 interface Causes {
@@ -22,15 +22,15 @@ interface Causes {
 
 export const causes = {
   /** Skips events on hidden lanes. */
-  layOut({ sheet, causes, selection }: Drawing): CausesMark | null {
+  layOut({ plot, causes, selection }: Drawing): CausesMark | null {
     if (causes.length === 0 || selection === null) return null;
     const way = [...causes.filter((event) => event !== selection), selection];
     const events = way.flatMap((event, asked) => {
-      const row = sheet.rowOf(event);
-      return row ? [{ event, asked, x: sheet.xOf(event), y: row.y }] : [];
+      const row = plot.rowOf(event);
+      return row ? [{ event, depth: asked, x: plot.xOf(event), y: row.y }] : [];
     });
     const upwards: Point[] = events.map(({ x, y }) => ({ x, y })).reverse();
-    const { left, right } = sheet.plot;
+    const { left, right } = plot.area;
     const points = clipX(upwards, left - 20, right + 20);
     const inSight = events.filter(({ x }) => x >= left && x <= right);
     return points.length < 2 && inSight.length === 0 ? null : { points, events: inSight };
@@ -50,11 +50,11 @@ export const causes = {
 
   /** Numbers the steps. 1 is the direct cause of the original event. */
   paintNumbers(brush: Brush, { causes }: Causes, palette: Palette): void {
-    for (const { x, y, asked } of causes?.events ?? []) {
-      if (asked === 0) continue;
+    for (const { x, y, depth } of causes?.events ?? []) {
+      if (depth === 0) continue;
       brush.fillStyle = palette.past;
       fillDisc(brush, x, y, LINE.disc);
-      const label = { x, y: y + 0.5, text: String(asked), align: 'center', turn: 0 } as const;
+      const label = { x, y: y + 0.5, text: String(depth), align: 'center', turn: 0 } as const;
       write(brush, label, { face: 'words', color: palette.paper });
     }
   },
@@ -62,10 +62,10 @@ export const causes = {
   legend: [
     {
       kind: 'causes',
-      words: 'causal chain',
+      label: 'causal chain',
       swatch: [{ path: 'M2 11L10 4l6 5 8-6', color: 'past', width: 3 }],
-      isIn: ({ causes }) => causes !== null,
-      eventsIn: (_survey, { causes, selection }) => [
+      isPresent: ({ causes }) => causes !== null,
+      findEvents: (_survey, { causes, selection }) => [
         ...causes,
         ...(selection === null ? [] : [selection]),
       ],

@@ -21,9 +21,9 @@ export interface Cones {
 
 export const cones = {
   layOut(drawing: Drawing): readonly ConeMark[] {
-    const { cone, survey } = drawing;
+    const { cone, traceIndex } = drawing;
     if (!cone) return [];
-    const { trace } = survey;
+    const { trace } = traceIndex;
     const past = cone.past.map((event) => (event < 0 ? null : event));
     const future = affectsNothing(drawing)
       ? []
@@ -52,15 +52,15 @@ export const cones = {
   legend: [
     {
       kind: 'past',
-      words: 'past: possible causes',
+      label: 'past: possible causes',
       swatch: [{ path: BAR, color: 'past', fill: 'pastSoft' }],
-      isIn: ({ cones }) => cones.some(({ side }) => side === 'past'),
+      isPresent: ({ cones }) => cones.some(({ side }) => side === 'past'),
     },
     {
       kind: 'future',
-      words: 'future: possible effects',
+      label: 'future: possible effects',
       swatch: [{ path: BAR, color: 'future', fill: 'futureSoft' }],
-      isIn: ({ cones }) => cones.some(({ side }) => side === 'future'),
+      isPresent: ({ cones }) => cones.some(({ side }) => side === 'future'),
     },
   ] satisfies readonly LegendEntry<Cones>[],
 };
@@ -79,8 +79,8 @@ const WORDS = {
 /**
  * True for a crash with no restart and no effects. Its future is an empty lane and is not drawn.
  */
-function affectsNothing({ cone, selection, survey }: Drawing): boolean {
-  const { trace, tracks } = survey;
+function affectsNothing({ cone, selection, traceIndex }: Drawing): boolean {
+  const { trace, tracks } = traceIndex;
   if (!cone || selection === null || trace.kind(selection) !== 'crash') return false;
   const own = trace.lane(selection);
   if (cone.future.some((event, lane) => lane !== own && event < trace.length)) return false;
@@ -96,22 +96,22 @@ type Frontier = readonly (number | null)[];
  */
 function regionOf(drawing: Drawing, side: ConeMark['side'], frontier: Frontier): ConeMark | null {
   if (frontier.every((event) => event === null)) return null;
-  const { sheet, survey } = drawing;
-  const { plot } = sheet;
-  const within = (x: number): number => Math.max(plot.left, Math.min(plot.right, x));
-  const far = within(sheet.x(side === 'past' ? 0 : survey.trace.ends));
-  const edge = sheet.rows.map(({ lane, y }) => {
+  const { plot, traceIndex } = drawing;
+  const { area } = plot;
+  const within = (x: number): number => Math.max(area.left, Math.min(area.right, x));
+  const far = within(plot.x(side === 'past' ? 0 : traceIndex.trace.ends));
+  const edge = plot.rows.map(({ lane, y }) => {
     const event = frontier[lane] ?? null;
-    return { x: event === null ? far : within(sheet.xOf(event)), y };
+    return { x: event === null ? far : within(plot.xOf(event)), y };
   });
   const [first, last] = [edge[0], edge.at(-1)];
   if (!first || !last || edge.every(({ x }) => Math.abs(x - far) < 1)) return null;
   const outline = [
-    { x: far, y: plot.top },
-    { x: first.x, y: plot.top },
+    { x: far, y: area.top },
+    { x: first.x, y: area.top },
     ...edge,
-    { x: last.x, y: plot.bottom },
-    { x: far, y: plot.bottom },
+    { x: last.x, y: area.bottom },
+    { x: far, y: area.bottom },
   ];
   return { side, outline, label: labelFor(drawing, side, edge) };
 }
@@ -121,19 +121,19 @@ function regionOf(drawing: Drawing, side: ConeMark['side'], frontier: Frontier):
  * narrow.
  */
 function labelFor(
-  { room, sheet, furniture }: Drawing,
+  { placer, plot, furniture }: Drawing,
   side: ConeMark['side'],
   edge: readonly Point[],
 ): Label | null {
-  const { plot } = sheet;
+  const { area } = plot;
   if (furniture === 'bare') return null;
   const aside = side === 'past' ? -8 : 8;
   const align = side === 'past' ? 'right' : 'left';
   const spots = [
-    { x: edge.at(-1)?.x ?? plot.left, y: plot.bottom - FOOT },
-    { x: edge[0]?.x ?? plot.left, y: plot.top + HEAD },
-  ].filter(({ x }) => (side === 'past' ? x - plot.left : plot.right - x) >= LEAST_FOOT);
+    { x: edge.at(-1)?.x ?? area.left, y: area.bottom - FOOT },
+    { x: edge[0]?.x ?? area.left, y: area.top + HEAD },
+  ].filter(({ x }) => (side === 'past' ? x - area.left : area.right - x) >= LEAST_FOOT);
   return firstOf(WORDS[side], (text) =>
-    firstOf(spots, ({ x, y }) => room.place(text, 'words', { x: x + aside, y, align })),
+    firstOf(spots, ({ x, y }) => placer.place(text, 'words', { x: x + aside, y, align })),
   );
 }

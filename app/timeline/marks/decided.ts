@@ -17,17 +17,17 @@ interface Decided {
 
 export const decided = {
   layOut(drawing: Drawing): DecidedMark | null {
-    const { sheet, decided: wanted, room } = drawing;
-    const row = wanted && sheet.rowOf(wanted.event);
+    const { plot, decided: wanted, placer } = drawing;
+    const row = wanted && plot.rowOf(wanted.event);
     if (!row) return null;
-    const x = sheet.xOf(wanted.event);
-    if (x < sheet.plot.left || x > sheet.plot.right) return null;
+    const x = plot.xOf(wanted.event);
+    if (x < plot.area.left || x > plot.area.right) return null;
     const away = RADIUS + 18;
     const spots = [away, -away, 2 * away, -2 * away].flatMap((down) => [
       { x: x - 12, y: row.y + down, align: 'right' } as const,
       { x: x + 12, y: row.y + down, align: 'left' } as const,
     ]);
-    const label = firstOf(spots, (spot) => room.place(wanted.words, 'words', spot));
+    const label = firstOf(spots, (spot) => placer.place(wanted.words, 'words', spot));
     return { event: wanted.event, x, y: row.y, label };
   },
 
@@ -52,12 +52,12 @@ export const decided = {
   legend: [
     {
       kind: 'decided',
-      words: 'deciding event',
+      label: 'deciding event',
       swatch: [
         { path: discPath(13, 5), color: 'accent', width: 2.4 },
         { path: discPath(13, 2), color: 'ink', fill: 'ink' },
       ],
-      isIn: ({ decided: mark }) => mark !== null,
+      isPresent: ({ decided: mark }) => mark !== null,
     },
   ] satisfies readonly LegendEntry<Decided>[],
 };

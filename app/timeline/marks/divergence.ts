@@ -22,25 +22,25 @@ interface Divergence {
 
 export const divergence = {
   layOut(drawing: Drawing): DivergenceMark | null {
-    const { sheet, room, furniture } = drawing;
+    const { plot, placer, furniture } = drawing;
     const event = firstDiffering(drawing);
     if (event < 0) return null;
-    const x = sheet.xOf(event);
-    const { left, right } = sheet.plot;
-    const row = sheet.rowOf(event) ?? sheet.rows[0];
+    const x = plot.xOf(event);
+    const { left, right } = plot.area;
+    const row = plot.rowOf(event) ?? plot.rows[0];
     if (!row || x < left || x > right) return null;
-    const tip = tipOf(sheet, row, sheet.peerRowOf(event));
+    const tip = tipOf(plot, row, plot.peerRowOf(event));
     const mark = { event, x, y: row.y, tip };
     if (furniture === 'bare') return { ...mark, label: null };
     const y = tip + 5 * Math.sign(row.y - tip);
-    room.block({ left: x - 2, right: x + 12, top: y - 5, bottom: y + 5 });
+    placer.block({ left: x - 2, right: x + 12, top: y - 5, bottom: y + 5 });
     const spots: Spot[] = [
       { x: x + 15, y, align: 'left' },
       { x: x - 6, y, align: 'right' },
     ];
     const words = ['runs diverge', 'diverge'];
     const label = firstOf(words, (text) =>
-      firstOf(spots, (spot) => room.place(text, 'words', spot)),
+      firstOf(spots, (spot) => placer.place(text, 'words', spot)),
     );
     return { ...mark, label };
   },
@@ -62,10 +62,11 @@ export const divergence = {
   legend: [
     {
       kind: 'differs',
-      words: 'only in this run',
+      label: 'only in this run',
       swatch: [{ path: 'M13 1.5l5.5 5.5-5.5 5.5-5.5-5.5z', color: 'accent', fill: 'accent' }],
-      isIn: ({ divergence, dots }) => divergence !== null || dots.some(({ differs }) => differs),
-      eventsIn: (_survey, { differs }) =>
+      isPresent: ({ divergence, dots }) =>
+        divergence !== null || dots.some(({ differs }) => differs),
+      findEvents: (_survey, { differs }) =>
         [...(differs ?? [])].flatMap((one, event) => (one === 1 ? event : [])),
     },
   ] satisfies readonly LegendEntry<Divergence & Dots>[],
@@ -75,9 +76,9 @@ export const divergence = {
 const STAFF = 24;
 
 /** Bookkeeping events have no mark, so they are flagged only if nothing else differs. */
-function firstDiffering({ differs, survey }: Drawing): number {
+function firstDiffering({ differs, traceIndex }: Drawing): number {
   const isSeen = (one: number, event: number): boolean =>
-    one > 0 && isShown(survey.trace.kind(event), false);
+    one > 0 && isShown(traceIndex.trace.kind(event), false);
   const seen = differs?.findIndex(isSeen) ?? -1;
   return seen < 0 ? (differs?.findIndex((one) => one > 0) ?? -1) : seen;
 }

@@ -28,7 +28,7 @@ export interface DotMark extends Point {
 }
 
 export interface Dots {
-  readonly sheet: Sheet;
+  readonly plot: Sheet;
   readonly dots: readonly DotMark[];
 }
 
@@ -37,16 +37,16 @@ export const dots = {
     const marked = markedDots(drawing);
     if (crowdIn(drawing) > 0) return marked;
     const events = eventsInSight(drawing);
-    const dots = drawing.sheet.rows.flatMap((row, number) => {
+    const dots = drawing.plot.rows.flatMap((row, number) => {
       return dotsOn(drawing, row, inOrder(events[number] ?? []));
     });
     const others = marked.filter(({ events: [event = -1] }) => !isAmong(dots, event));
-    for (const box of crowdsOf(dots)) drawing.room.block(box);
+    for (const box of crowdsOf(dots)) drawing.placer.block(box);
     return [...dots, ...others];
   },
 
-  paint(brush: Brush, { dots, sheet }: Dots, palette: Palette): void {
-    for (const dot of dots) paintDot(brush, dot, sheet.dot, palette);
+  paint(brush: Brush, { dots, plot }: Dots, palette: Palette): void {
+    for (const dot of dots) paintDot(brush, dot, plot.dot, palette);
   },
 
   /** Returns the first event at the point, or the next one if one of them is already selected. */
@@ -60,57 +60,57 @@ export const dots = {
   legend: [
     {
       kind: 'event',
-      words: 'event',
+      label: 'event',
       swatch: [{ path: discPath(13, 2.6), color: 'ink', fill: 'ink' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'event'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'event'),
     },
     {
       kind: 'start',
-      words: 'start',
+      label: 'start',
       swatch: [{ path: 'M13 2v10', width: 2 }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'start'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'start'),
     },
     {
       kind: 'crash',
-      words: 'crash',
+      label: 'crash',
       swatch: [{ path: 'M8.5 2.5l9 9m0-9l-9 9', color: 'bad' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'crash'),
-      eventsIn: ({ trace }) => eventsOf(trace, 'crash'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'crash'),
+      findEvents: ({ trace }) => eventsOf(trace, 'crash'),
     },
     {
       kind: 'restart',
-      words: 'restart',
+      label: 'restart',
       swatch: [{ path: 'M17.5 5.5a5 5 0 1 1-3-3M14 .5l3 2.2-3 2', color: 'ok' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'restart'),
-      eventsIn: ({ trace }) => eventsOf(trace, 'restart'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'restart'),
+      findEvents: ({ trace }) => eventsOf(trace, 'restart'),
     },
     {
       kind: 'reset',
-      words: 'connection reset',
+      label: 'connection reset',
       swatch: [{ path: 'M9.5 3.5l7 7m0-7l-7 7', color: 'wall' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'linkDown'),
-      eventsIn: ({ trace }) => eventsOf(trace, 'linkDown'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'linkDown'),
+      findEvents: ({ trace }) => eventsOf(trace, 'linkDown'),
     },
     {
       kind: 'reconnect',
-      words: 'reconnected',
+      label: 'reconnected',
       swatch: [{ path: discPath(13, 3.4), color: 'wall' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'linkUp'),
-      eventsIn: ({ trace }) => eventsOf(trace, 'linkUp'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'linkUp'),
+      findEvents: ({ trace }) => eventsOf(trace, 'linkUp'),
     },
     {
       kind: 'change',
-      words: 'clock or disk changed',
+      label: 'clock or disk changed',
       swatch: [{ path: boxPath(9, 3, [8, 8]), color: 'unknown', fill: 'unknown' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'change'),
-      eventsIn: ({ trace }) => eventsOf(trace, 'clock', 'slowSync'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'change'),
+      findEvents: ({ trace }) => eventsOf(trace, 'clock', 'slowSync'),
     },
     {
       kind: 'timer',
-      words: 'timer fired',
+      label: 'timer fired',
       swatch: [{ path: 'M9 2.5h8l-8 9h8z', color: 'ink', fill: 'ink' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'timer'),
-      eventsIn: ({ trace }) => eventsOf(trace, 'timerFired'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'timer'),
+      findEvents: ({ trace }) => eventsOf(trace, 'timerFired'),
     },
   ] satisfies readonly LegendEntry<Dots>[],
 };
@@ -135,8 +135,11 @@ const known = new WeakMap<Drawing, readonly (readonly Uint32Array[])[]>();
 /** Returns the visible events by row and track. */
 function eventsInSight(drawing: Drawing): readonly (readonly Uint32Array[])[] {
   return once(known, drawing, () => {
-    const { rows, pace, view } = drawing.sheet;
-    const [first, end] = [pace.first(pace.shown(view.from)), pace.first(pace.shown(view.until))];
+    const { rows, pace, view } = drawing.plot;
+    const [first, end] = [
+      pace.firstEvent(pace.toAxis(view.from)),
+      pace.firstEvent(pace.toAxis(view.until)),
+    ];
     return rows.map(({ tracks }) =>
       tracks.map(({ events }) => events.subarray(before(events, first), before(events, end))),
     );
@@ -170,13 +173,13 @@ function inOrder(ranges: readonly Uint32Array[]): Uint32Array {
 function dotsOn(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[] {
   const spots: { readonly x: number; readonly events: number[] }[] = [];
   for (const event of events) {
-    const x = drawing.sheet.xOf(event);
+    const x = drawing.plot.xOf(event);
     const last = spots.at(-1);
     if (last && x - last.x < SAME_SPOT) last.events.push(event);
     else spots.push({ x, events: [event] });
   }
-  const background = backgroundOf(drawing.survey, drawing.picture)?.events;
-  const isIdle = (event: number): boolean => drawing.survey.idle.events[event] === 1;
+  const background = backgroundOf(drawing.traceIndex, drawing.picture)?.events;
+  const isIdle = (event: number): boolean => drawing.traceIndex.idle.events[event] === 1;
   const isAside = (event: number): boolean => background?.[event] === 1;
   return spots.map(({ x, events: here }) => ({
     x,
@@ -200,10 +203,10 @@ function weightIn(drawing: Drawing, events: readonly number[]): Weight {
 }
 
 /** The most severe event at a point determines the glyph. */
-function shapeOf({ survey }: Drawing, events: readonly number[]): DotShape {
+function shapeOf({ traceIndex }: Drawing, events: readonly number[]): DotShape {
   const [first = 0] = events;
-  if (events.length === 1) return SHAPES[survey.trace.kind(first)] ?? 'event';
-  const shapes = events.map((event) => SHAPES[survey.trace.kind(event)] ?? 'event');
+  if (events.length === 1) return SHAPES[traceIndex.trace.kind(first)] ?? 'event';
+  const shapes = events.map((event) => SHAPES[traceIndex.trace.kind(event)] ?? 'event');
   return GRAVEST.find((shape) => shapes.includes(shape)) ?? shapes[0] ?? 'event';
 }
 
@@ -226,14 +229,14 @@ const GRAVEST: readonly DotShape[] = [
 
 /** Returns dots for the selection and the witness. Steps and facts get a dot only in this way. */
 function markedDots(drawing: Drawing): DotMark[] {
-  const { survey, sheet, marked } = drawing;
-  const { trace } = survey;
+  const { traceIndex, plot, marked } = drawing;
+  const { trace } = traceIndex;
   return [...marked].flatMap((event) => {
-    const row = sheet.rowOf(event);
+    const row = plot.rowOf(event);
     if (!row || trace.kind(event) === 'lose') return [];
     const shape = shapeOf(drawing, [event]);
     const differs = drawing.differs?.[event] === 1;
-    const spot = { x: sheet.xOf(event), y: row.y };
+    const spot = { x: plot.xOf(event), y: row.y };
     const looked = { weight: 'lit', idle: false, aside: false } as const;
     return { ...spot, events: [event], shape, differs, ...looked };
   });

@@ -35,18 +35,18 @@ interface Drops {
 
 export const drops = {
   layOut(drawing: Drawing): readonly DropMark[] {
-    const { plot } = drawing.sheet;
+    const { area } = drawing.plot;
     const piles: Pile[] = [];
-    for (const drop of dropsOf(drawing.survey.trace)) {
-      const x = drawing.sheet.xOf(drop.event);
-      const row = x < plot.left || x > plot.right ? null : drawing.sheet.rowOf(drop.event);
+    for (const drop of dropsOf(drawing.traceIndex.trace)) {
+      const x = drawing.plot.xOf(drop.event);
+      const row = x < area.left || x > area.right ? null : drawing.plot.rowOf(drop.event);
       if (!row || row.folded) continue;
       const pile = piles.findLast((one) => one.row === row);
       if (pile && x - pile.x < TILE + 2) pile.drops.push(drop);
       else piles.push({ row, x, drops: [drop] });
     }
     const marks = piles.slice(0, MOST).map((pile) => ({ pile, mark: markOf(drawing, pile) }));
-    for (const { mark } of marks) drawing.room.block(boxAbout(mark, TILE, TILE));
+    for (const { mark } of marks) drawing.placer.block(boxAbout(mark, TILE, TILE));
     if (drawing.furniture === 'bare') return marks.map(({ mark }) => mark);
     return marks.map(({ pile, mark }) => ({ ...mark, label: labelOf(drawing, pile, mark) }));
   },
@@ -77,12 +77,12 @@ export const drops = {
   legend: [
     {
       kind: 'dropped',
-      words: 'dropped at sender',
-      wordsIn: ({ drops }) =>
+      label: 'dropped at sender',
+      getLabel: ({ drops }) =>
         drops.some(({ hadArrived }) => hadArrived) ? 'dropped' : 'dropped at sender',
       swatch: [{ path: `${boxPath(8, 2, [10, 10], 2)}M10 4l6 6M10 10l6-6`, color: 'bad' }],
-      isIn: ({ drops }) => drops.length > 0,
-      eventsIn: ({ trace }) => dropsOf(trace).map(({ event }) => event),
+      isPresent: ({ drops }) => drops.length > 0,
+      findEvents: ({ trace }) => dropsOf(trace).map(({ event }) => event),
     },
   ] satisfies readonly LegendEntry<Drops>[],
 };
@@ -104,7 +104,7 @@ interface Pile {
 
 /** Places the tile opposite the execution tags, unless operations are on that side. */
 function markOf(drawing: Drawing, { row, x, drops: all }: Pile): DropMark {
-  const side = row.bars > 0 ? sideOf(row, drawing.sheet) : -sideOf(row, drawing.sheet);
+  const side = row.bars > 0 ? sideOf(row, drawing.plot) : -sideOf(row, drawing.plot);
   const edge = row.y + side * row.half;
   const events = all.map(({ event }) => event);
   return {
@@ -118,7 +118,7 @@ function markOf(drawing: Drawing, { row, x, drops: all }: Pile): DropMark {
   };
 }
 
-function labelOf({ room }: Drawing, { drops: all }: Pile, { x, y }: DropMark): Label | null {
+function labelOf({ placer }: Drawing, { drops: all }: Pile, { x, y }: DropMark): Label | null {
   const what = all.length === 1 ? 'dropped' : `${all.length} dropped`;
   const reasons = new Set(all.map(({ why }) => WHY[why] ?? why));
   const spots: readonly Spot[] = [
@@ -126,7 +126,7 @@ function labelOf({ room }: Drawing, { drops: all }: Pile, { x, y }: DropMark): L
     { x: x - TILE, y, align: 'right' },
   ];
   const words = [`${what}: ${[...reasons].join(', ')}`, what];
-  return firstOf(words, (text) => firstOf(spots, (spot) => room.place(text, 'words', spot)));
+  return firstOf(words, (text) => firstOf(spots, (spot) => placer.place(text, 'words', spot)));
 }
 
 const WHY: Readonly<Record<string, string>> = {

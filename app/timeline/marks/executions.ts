@@ -30,18 +30,18 @@ interface Executions {
 
 export const executions = {
   layOut(drawing: Drawing): readonly ExecutionMark[] {
-    const { sheet, survey, room, request } = drawing;
-    const { left, right } = sheet.plot;
-    const marks = executionsOf(survey.trace).flatMap(({ event, kind, nth }) => {
+    const { plot, traceIndex, placer, request } = drawing;
+    const { left, right } = plot.area;
+    const marks = executionsOf(traceIndex.trace).flatMap(({ event, kind, nth }) => {
       if (kind === 'first' && !request.has(event)) return [];
-      const x = sheet.xOf(event);
-      const row = x < left || x > right ? null : sheet.rowOf(event);
+      const x = plot.xOf(event);
+      const row = x < left || x > right ? null : plot.rowOf(event);
       if (!row || row.folded) return [];
-      const y = row.y + sideOf(row, sheet) * (row.half + OFF);
+      const y = row.y + sideOf(row, plot) * (row.half + OFF);
       return [{ event, kind, nth, x, y, weight: weightOf(drawing, event), label: null }];
     });
     const shown = marks.slice(0, MOST);
-    for (const mark of shown) room.block(boxAbout(mark, TAG.width, TAG.height));
+    for (const mark of shown) placer.block(boxAbout(mark, TAG.width, TAG.height));
     if (drawing.furniture === 'bare') return shown;
     return shown.map((mark) => ({ ...mark, label: labelOf(drawing, mark) }));
   },
@@ -57,20 +57,20 @@ export const executions = {
   legend: [
     {
       kind: 'again',
-      words: 'executed again',
+      label: 'executed again',
       swatch: [{ path: boxPath(5, 1.5, [16, 11], 3), color: 'bad', fill: 'bad' }],
-      isIn: ({ executions }) => executions.some(({ kind }) => kind === 'again'),
-      eventsIn: ({ trace }) => eventsWith(trace, 'again'),
+      isPresent: ({ executions }) => executions.some(({ kind }) => kind === 'again'),
+      findEvents: ({ trace }) => eventsWith(trace, 'again'),
     },
     {
       kind: 'recalled',
-      words: 'cached reply',
+      label: 'cached reply',
       swatch: [
         { path: boxPath(5, 1.5, [16, 11], 3), color: 'ok' },
         { path: 'M17 4v4H9m2-2l-2.4 2 2.4 2', color: 'ok' },
       ],
-      isIn: ({ executions }) => executions.some(({ kind }) => kind === 'recalled'),
-      eventsIn: ({ trace }) => eventsWith(trace, 'recalled'),
+      isPresent: ({ executions }) => executions.some(({ kind }) => kind === 'recalled'),
+      findEvents: ({ trace }) => eventsWith(trace, 'recalled'),
     },
   ] satisfies readonly LegendEntry<Executions>[],
 };
@@ -93,7 +93,7 @@ export function sideOf({ row, bars, y, half }: Row, { rows, axis, height }: Shee
   return bars > 0 === isLast ? -1 : 1;
 }
 
-function labelOf({ room }: Drawing, { x, y, kind, nth }: ExecutionMark): Label | null {
+function labelOf({ placer }: Drawing, { x, y, kind, nth }: ExecutionMark): Label | null {
   const aside = TAG.width / 2 + 4;
   const spots: Spot[] = [
     { x: x + aside, y, align: 'left' },
@@ -101,7 +101,7 @@ function labelOf({ room }: Drawing, { x, y, kind, nth }: ExecutionMark): Label |
   ];
   if (kind === 'first') return null;
   const words = kind === 'recalled' ? ['cached reply', 'cached'] : wordsFor(nth);
-  return firstOf(words, (text) => firstOf(spots, (spot) => room.place(text, 'words', spot)));
+  return firstOf(words, (text) => firstOf(spots, (spot) => placer.place(text, 'words', spot)));
 }
 
 function wordsFor(nth: number): readonly string[] {

@@ -28,12 +28,12 @@ export const faults = {
   /** Reserves all boxes first, so that no label overlaps another fault. */
   layOut(drawing: Drawing): readonly FaultMark[] {
     if (drawing.furniture === 'bare') return [];
-    const { seen } = drawing.sheet;
-    const spans = drawing.survey.faults.filter(
-      ({ from, until }) => from <= seen.until && until >= seen.from,
+    const { visible } = drawing.plot;
+    const spans = drawing.traceIndex.faults.filter(
+      ({ from, until }) => from <= visible.until && until >= visible.from,
     );
     const boxes = spans.map((span) => boxOf(drawing, span));
-    for (const box of boxes) drawing.room.block(box);
+    for (const box of boxes) drawing.placer.block(box);
     return spans.flatMap(({ event, words }, place) => {
       const box = boxes[place];
       return box ? [{ ...box, event, label: labelFor(drawing, box, words) }] : [];
@@ -61,26 +61,26 @@ export const faults = {
   legend: [
     {
       kind: 'fault',
-      words: 'network change',
+      label: 'network change',
       swatch: [{ path: 'M2 2v10M2 2h23v10H2', color: 'wall' }],
-      isIn: ({ faults }) => faults.length > 0,
-      eventsIn: ({ faults }) => faults.map(({ event }) => event),
+      isPresent: ({ faults }) => faults.length > 0,
+      findEvents: ({ faults }) => faults.map(({ event }) => event),
     },
   ] satisfies readonly LegendEntry<Faults>[],
 };
 
 const PADDING = 5;
 
-function boxOf({ sheet }: Drawing, { from, until, row }: FaultSpan): Box {
-  const { plot, strip, x } = sheet;
-  const left = Math.max(x(from), plot.left);
+function boxOf({ plot }: Drawing, { from, until, row }: FaultSpan): Box {
+  const { area, strip, x } = plot;
+  const left = Math.max(x(from), area.left);
   const top = strip + row * FAULT_ROW;
-  const right = Math.min(Math.max(x(until), left + 3), plot.right);
+  const right = Math.min(Math.max(x(until), left + 3), area.right);
   return { left, right, top, bottom: top + FAULT_ROW - 3 };
 }
 
 /** Places the longest label that fits inside the mark, or else after or before it. */
-function labelFor({ room }: Drawing, box: Box, words: readonly string[]): Label | null {
+function labelFor({ placer }: Drawing, box: Box, words: readonly string[]): Label | null {
   const { left, right } = box;
   const y = (box.top + box.bottom) / 2;
   const text = words.find((one) => widthOf(one, 'words') + 2 * PADDING <= right - left);
@@ -89,7 +89,7 @@ function labelFor({ room }: Drawing, box: Box, words: readonly string[]): Label 
     { x: right + PADDING, y, align: 'left' },
     { x: left - PADDING, y, align: 'right' },
   ];
-  return firstOf(words, (one) => firstOf(spots, (spot) => room.place(one, 'words', spot)));
+  return firstOf(words, (one) => firstOf(spots, (spot) => placer.place(one, 'words', spot)));
 }
 
 /** Lays out outages in their node's minimap row. `x` maps a time to the minimap. */

@@ -28,9 +28,9 @@ interface Ghosts {
 }
 
 export const ghost = {
-  layOut({ ghost, sheet }: Drawing): GhostMark | null {
+  layOut({ ghost, plot }: Drawing): GhostMark | null {
     if (!ghost) return null;
-    const look = new Before(surveyOf(ghost.trace, ghost.spans), sheet, ghost);
+    const look = new Before(surveyOf(ghost.trace, ghost.spans), plot, ghost);
     const mark = { arrows: look.arrows(), bars: look.bars(), dots: look.dots() };
     return mark.arrows.length + mark.bars.length + mark.dots.length > 0 ? mark : null;
   },
@@ -61,9 +61,9 @@ export const ghost = {
   legend: [
     {
       kind: 'ghost',
-      words: 'previous run',
+      label: 'previous run',
       swatch: [{ path: 'M1 11L21 3M21 3l-4 0m4 0l-3 3', color: 'faint', dash: '2 2' }],
-      isIn: ({ ghost }) => ghost !== null,
+      isPresent: ({ ghost }) => ghost !== null,
     },
   ] satisfies readonly LegendEntry<Ghosts>[],
 };
@@ -104,11 +104,11 @@ class Before {
 
   arrows(): GhostMark['arrows'] {
     const { survey, sheet } = this;
-    const { trace, spans, journeys } = survey;
-    const { left, right } = sheet.plot;
-    return journeys.longest(sheet.seen, MOST).flatMap((number) => {
-      const journey = spans.journeys[number];
-      if (!journey || !(this.isGone(journey.from) || this.isGone(journey.until))) return [];
+    const { trace, spans, messages } = survey;
+    const { left, right } = sheet.area;
+    return messages.longest(sheet.visible, MOST).flatMap((number) => {
+      const journey = spans.messages[number];
+      if (!journey || !(this.isRemoved(journey.from) || this.isRemoved(journey.until))) return [];
       const { sent, until, fate } = journey;
       const from = this.pointOf(sent);
       const peer = this.rowAt(trace.data.peer[sent] ?? -1);
@@ -124,9 +124,10 @@ class Before {
   bars(): readonly Box[] {
     const { survey, sheet } = this;
     const { trace, spans, operations, rows } = survey;
-    return operations.longest(sheet.seen, MOST).flatMap((number) => {
+    return operations.longest(sheet.visible, MOST).flatMap((number) => {
       const operation = spans.operations[number];
-      if (!operation || !(this.isGone(operation.begun) || this.isGone(operation.ended))) return [];
+      if (!operation || !(this.isRemoved(operation.begun) || this.isRemoved(operation.ended)))
+        return [];
       const row = this.rowAt(trace.data.place[operation.begun] ?? -1);
       if (!row || row.bars === 0) return [];
       const left = sheet.x(trace.at(operation.begun));
@@ -138,14 +139,14 @@ class Before {
 
   dots(): GhostMark['dots'] {
     const { survey, sheet, ghost } = this;
-    const { from, until } = sheet.seen;
+    const { from, until } = sheet.visible;
     const { events, times } = goneOf(ghost, survey);
     const [first, end] = [before(times, from), after(times, until)];
     const gone = events.subarray(first, Math.min(end, first + MOST_DOTS));
     return [...gone].flatMap((event) => this.pointOf(event) ?? []);
   }
 
-  private isGone(event: number): boolean {
+  private isRemoved(event: number): boolean {
     return event >= 0 && this.ghost.differs[event] === 1;
   }
 

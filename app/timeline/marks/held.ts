@@ -29,7 +29,7 @@ interface HeldMarks {
 
 export const held = {
   layOut(drawing: Drawing): readonly HeldMark[] {
-    const { stays, intervals } = heldOf(drawing.survey, drawing.picture);
+    const { stays, intervals } = heldOf(drawing.traceIndex, drawing.picture);
     return longestIn(drawing, intervals).flatMap((number) => {
       const stay = stays[number];
       return stay ? marksOf(drawing, stay) : [];
@@ -69,13 +69,13 @@ export const held = {
   legend: [
     {
       kind: 'held',
-      words: 'stored value',
+      label: 'stored value',
       swatch: [
         { path: BAR, color: 'faint', fill: 'term4Soft', width: 1 },
         { path: 'M2 1v12', color: 'ink', width: 2 },
       ],
-      isIn: ({ held }) => held.length > 0,
-      eventsIn: (survey, { picture }) => heldOf(survey, picture).stays.map(({ step }) => step),
+      isPresent: ({ held }) => held.length > 0,
+      findEvents: (survey, { picture }) => heldOf(survey, picture).stays.map(({ step }) => step),
     },
   ] satisfies readonly LegendEntry<HeldMarks>[],
 };
@@ -84,9 +84,9 @@ export const held = {
 const TINTS = ['lane', 'term4Soft', 'term0Soft', 'term3Soft', 'term2Soft', 'term5Soft'] as const;
 
 function marksOf(drawing: Drawing, stay: HeldStay): HeldMark[] {
-  const rows = drawing.sheet.rowsOf(stay.lane).filter(({ strand }) => strand === stay.strand);
+  const rows = drawing.plot.rowsOf(stay.lane).filter(({ strand }) => strand === stay.strand);
   return rows.map((row): HeldMark => {
-    const box = tall(boxIn(drawing, row, stay), row, drawing.sheet.squeeze);
+    const box = tall(boxIn(drawing, row, stay), row, drawing.plot.barScale);
     const { text, look } = stay;
     return { ...box, text, look, label: labelIn(drawing, row, box, stay) };
   });
@@ -107,19 +107,19 @@ const TRIES = 24;
 const STEP = 9;
 
 function labelIn(
-  { sheet, room, furniture }: Drawing,
+  { plot, placer, furniture }: Drawing,
   row: Row,
   box: Box,
   { text, brief }: HeldStay,
 ): Label | null {
   if (furniture !== 'whole' || row.folded) return null;
-  const left = Math.max(box.left, sheet.plot.left) + PADDING;
-  const right = Math.min(box.right, sheet.plot.right) - 2;
+  const left = Math.max(box.left, plot.area.left) + PADDING;
+  const right = Math.min(box.right, plot.area.right) - 2;
   const y = (box.top + box.bottom) / 2;
   const within = (words: string): Label | null => {
     const last = right - widthOf(words, 'value');
     for (let x = left, tries = 0; x <= last && tries < TRIES; x += STEP, tries++) {
-      const label = room.place(words, 'value', { x, y, align: 'left' });
+      const label = placer.place(words, 'value', { x, y, align: 'left' });
       if (label) return label;
     }
     return null;
@@ -129,7 +129,7 @@ function labelIn(
     const last = right - widthOf(words, 'value');
     // A tag and its label may occupy the start of the band.
     for (let x = left - PADDING, tries = 0; x <= last && tries < TRIES; x += STEP, tries++) {
-      const label = room.place(words, 'value', { x, y, align: 'left' });
+      const label = placer.place(words, 'value', { x, y, align: 'left' });
       if (label) return label;
     }
     return null;

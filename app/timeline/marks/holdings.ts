@@ -36,8 +36,8 @@ interface Holdings {
 
 export const holdings = {
   layOut(drawing: Drawing): HoldingsMark {
-    const { survey } = drawing;
-    const resources = resourcesOf(survey);
+    const { traceIndex } = drawing;
+    const resources = resourcesOf(traceIndex);
     const held = longestIn(drawing, resources.holdingIntervals).flatMap((number) => {
       const holding = resources.holdings[number];
       return holding ? (holdingOf(drawing, holding) ?? []) : [];
@@ -78,27 +78,27 @@ export const holdings = {
   legend: [
     {
       kind: 'alone',
-      words: 'exclusive lock',
+      label: 'exclusive lock',
       swatch: [{ path: BAR, color: 'accent', fill: 'accentSoft' }],
-      isIn: ({ holdings: { holdings } }) => holdings.some(({ isShared }) => !isShared),
-      eventsIn: (survey) => eventsOf(resourcesOf(survey).holdings.filter((one) => !one.isShared)),
+      isPresent: ({ holdings: { holdings } }) => holdings.some(({ isShared }) => !isShared),
+      findEvents: (survey) => eventsOf(resourcesOf(survey).holdings.filter((one) => !one.isShared)),
     },
     {
       kind: 'shares',
-      words: 'shared lock',
+      label: 'shared lock',
       swatch: [{ path: BAR, fill: 'accentSoft', width: 0 }],
-      isIn: ({ holdings: { holdings } }) => holdings.some(({ isShared }) => isShared),
-      eventsIn: (survey) => eventsOf(resourcesOf(survey).holdings.filter((one) => one.isShared)),
+      isPresent: ({ holdings: { holdings } }) => holdings.some(({ isShared }) => isShared),
+      findEvents: (survey) => eventsOf(resourcesOf(survey).holdings.filter((one) => one.isShared)),
     },
     {
       kind: 'queue',
-      words: 'waiting for lock',
+      label: 'waiting for lock',
       swatch: [
         { path: boxPath(1, 4, [24, 6], 2), color: 'soft' },
         { path: 'M4 10l4-6M9 10l4-6M14 10l4-6M19 10l4-6', color: 'soft', width: 1 },
       ],
-      isIn: ({ holdings: { queue } }) => queue.length > 0,
-      eventsIn: (survey) => eventsOf(resourcesOf(survey).queueings),
+      isPresent: ({ holdings: { queue } }) => queue.length > 0,
+      findEvents: (survey) => eventsOf(resourcesOf(survey).queueings),
     },
   ] satisfies readonly LegendEntry<Holdings>[],
 };
@@ -111,10 +111,10 @@ function eventsOf(stretches: readonly { readonly event: number }[]): readonly nu
  * Returns null if the node's parts share one row, because their locks would overlap. A lock held by
  * the node itself is always drawn.
  */
-function rowFor({ sheet, survey }: Drawing, event: number, by: string): Row | null {
-  const row = sheet.rowOf(event);
+function rowFor({ plot, traceIndex }: Drawing, event: number, by: string): Row | null {
+  const row = plot.rowOf(event);
   if (!row || row.folded) return null;
-  const strands = survey.tracks.filter(({ lane }) => lane === row.lane).length;
+  const strands = traceIndex.tracks.filter(({ lane }) => lane === row.lane).length;
   return row.strand === null && strands > 1 && by !== row.name ? null : row;
 }
 
@@ -130,13 +130,13 @@ function holdingOf(drawing: Drawing, holding: Holding): HoldingMark | null {
 }
 
 /** Places the label after the dots at the start of the hold, if it fits. */
-function labelOf({ room, furniture }: Drawing, box: Box, text: string): Label | null {
+function labelOf({ placer, furniture }: Drawing, box: Box, text: string): Label | null {
   if (furniture !== 'whole') return null;
   const y = (box.top + box.bottom) / 2;
   return firstOf([7, 15, 23, 31, 43, 55], (away) => {
     const x = box.left + away;
     const ends = x + widthOf(text, 'words') + 4;
-    return ends > box.right ? null : room.place(text, 'words', { x, y, align: 'left' });
+    return ends > box.right ? null : placer.place(text, 'words', { x, y, align: 'left' });
   });
 }
 
@@ -153,6 +153,6 @@ function queueingOf(drawing: Drawing, queueing: Queueing): QueueingMark | null {
   const box = { left, right, top, bottom: top + TALL };
   const spot = { x: left - 4, y: top + TALL / 2, align: 'right' } as const;
   const label =
-    drawing.furniture === 'whole' ? drawing.room.place(queueing.by, 'words', spot) : null;
+    drawing.furniture === 'whole' ? drawing.placer.place(queueing.by, 'words', spot) : null;
   return { ...box, event: queueing.event, label };
 }

@@ -38,18 +38,18 @@ interface Inbox {
 
 export const inbox = {
   layOut(drawing: Drawing): InboxMark {
-    const { sheet, survey } = drawing;
-    const { waits, waitIntervals } = doingsOf(survey);
-    const found = waitIntervals.longest(sheet.seen, MOST).sort((a, b) => a - b);
+    const { plot, traceIndex } = drawing;
+    const { waits, waitIntervals } = doingsOf(traceIndex);
+    const found = waitIntervals.longest(plot.visible, MOST).sort((a, b) => a - b);
     const seen = found.flatMap((number) => {
       const wait = waits[number];
-      const row = wait ? sheet.rowOf(wait.event) : null;
+      const row = wait ? plot.rowOf(wait.event) : null;
       return wait && row && !row.folded ? [{ wait, row }] : [];
     });
     const tiles = seen
       .filter(({ wait }) => wait.slot < SLOTS)
       .map(({ wait, row }) => tileOf(drawing, wait, row));
-    for (const tile of tiles) drawing.room.block(tile);
+    for (const tile of tiles) drawing.placer.block(tile);
     const surplus = crowdsIn(seen.filter(({ wait }) => wait.slot >= SLOTS));
     return { tiles, surplus: surplus.flatMap((crowd) => surplusOf(drawing, crowd)) };
   },
@@ -84,10 +84,10 @@ export const inbox = {
   legend: [
     {
       kind: 'inbox',
-      words: 'queued',
+      label: 'queued',
       swatch: [{ path: 'M2 3h14M6 7h14M10 11h14', color: 'message', width: 2.4 }],
-      isIn: ({ inbox }) => inbox.tiles.length > 0,
-      eventsIn: (survey) => doingsOf(survey).waits.map(({ event }) => event),
+      isPresent: ({ inbox }) => inbox.tiles.length > 0,
+      findEvents: (survey) => doingsOf(survey).waits.map(({ event }) => event),
     },
   ] satisfies readonly LegendEntry<Inbox>[],
 };
@@ -105,8 +105,8 @@ const OFF = 3;
 const LEAST = 5;
 
 function tileOf(drawing: Drawing, wait: Wait, row: Row): TileMark {
-  const { survey } = drawing;
-  const isReply = survey.replies[survey.journeyOf[wait.event] ?? -1] === 1;
+  const { traceIndex } = drawing;
+  const isReply = traceIndex.replies[traceIndex.spanByEvent[wait.event] ?? -1] === 1;
   return {
     ...boxOf(drawing, wait, row),
     event: wait.event,
@@ -115,12 +115,12 @@ function tileOf(drawing: Drawing, wait: Wait, row: Row): TileMark {
   };
 }
 
-function boxOf({ sheet }: Drawing, { event, until, slot }: Wait, row: Row): Box {
-  const { plot } = sheet;
-  const left = Math.max(sheet.xOf(event), plot.left - 10);
-  const right = Math.min(Math.max(sheet.x(until) - 1, left + LEAST), plot.right + 10);
+function boxOf({ plot }: Drawing, { event, until, slot }: Wait, row: Row): Box {
+  const { area } = plot;
+  const left = Math.max(plot.xOf(event), area.left - 10);
+  const right = Math.min(Math.max(plot.x(until) - 1, left + LEAST), area.right + 10);
   const away = row.half + OFF + slot * PITCH;
-  return isUnderneath(row, sheet.rows.length)
+  return isUnderneath(row, plot.rows.length)
     ? { left, right, top: row.y - away - TALL, bottom: row.y - away }
     : { left, right, top: row.y + away, bottom: row.y + away + TALL };
 }
@@ -137,7 +137,7 @@ interface Seen {
 
 /** A period in which a row's queue overflows, with the largest overflow. */
 interface Crowd extends Seen {
-  readonly most: number;
+  readonly count: number;
   readonly until: number;
 }
 
@@ -150,11 +150,11 @@ function crowdsIn(seen: readonly Seen[]): Crowd[] {
     const most = wait.slot + 1 - SLOTS;
     if (crowd && wait.from <= crowd.until) {
       const until = Math.max(crowd.until, wait.until);
-      crowds[place] = { ...crowd, until, most: Math.max(crowd.most, most) };
+      crowds[place] = { ...crowd, until, count: Math.max(crowd.count, most) };
       continue;
     }
     open.set(row, crowds.length);
-    crowds.push({ wait, row, most, until: wait.until });
+    crowds.push({ wait, row, count: most, until: wait.until });
   }
   return crowds;
 }
@@ -163,12 +163,12 @@ function crowdsIn(seen: readonly Seen[]): Crowd[] {
  * Places the count where the next tile would be. It stands for undrawn tiles, so it is never
  * omitted.
  */
-function surplusOf(drawing: Drawing, { wait, row, most }: Crowd): Label[] {
+function surplusOf(drawing: Drawing, { wait, row, count }: Crowd): Label[] {
   const { left, top, bottom } = boxOf(drawing, { ...wait, slot: SLOTS }, row);
-  if (drawing.furniture === 'bare' || left < drawing.sheet.plot.left) return [];
+  if (drawing.furniture === 'bare' || left < drawing.plot.area.left) return [];
   const spot = { x: left, y: top < row.y ? top - 5 : bottom + 5, align: 'left' } as const;
-  const text = `+${most}`;
-  drawing.room.block(levelBox(text, 'code', spot));
+  const text = `+${count}`;
+  drawing.placer.block(levelBox(text, 'code', spot));
   return [{ text, ...spot, turn: 0 }];
 }
 

@@ -16,11 +16,11 @@ export interface LaneMark extends Row {
 
 export const lanes = {
   layOut(drawing: Drawing): readonly LaneMark[] {
-    const { survey, sheet } = drawing;
-    const { plot } = sheet;
-    const left = Math.max(plot.left, sheet.x(0));
-    const right = Math.min(plot.right, sheet.x(survey.trace.ends));
-    return sheet.rows.map((row) => ({ ...row, left, right, gaps: gapsOf(drawing, row.lane) }));
+    const { traceIndex, plot } = drawing;
+    const { area } = plot;
+    const left = Math.max(area.left, plot.x(0));
+    const right = Math.min(area.right, plot.x(traceIndex.trace.ends));
+    return plot.rows.map((row) => ({ ...row, left, right, gaps: gapsOf(drawing, row.lane) }));
   },
 
   paint(brush: Brush, { lanes }: { readonly lanes: readonly LaneMark[] }, palette: Palette): void {

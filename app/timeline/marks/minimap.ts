@@ -9,17 +9,17 @@ import type { Survey } from '../../survey/survey.ts';
 import { fit, isWhole, wholeScale } from '../../axis/view.ts';
 import type { Pace } from '../../axis/axis.ts';
 
-export function minimapOf({ survey, sheet, verdicts }: Drawing): MinimapMark | null {
-  const { minimap, view, pace } = sheet;
+export function minimapOf({ traceIndex, plot, verdicts }: Drawing): MinimapMark | null {
+  const { minimap, view, pace } = plot;
   if (!minimap) return null;
-  const { trace } = survey;
+  const { trace } = traceIndex;
   const x = scaleOf(minimap, pace);
   const placeOf = ({ witness }: ToldVerdict): number => {
     const shown = Math.max(-1, ...witness);
     return x(shown < 0 ? trace.ends : trace.at(shown));
   };
   return {
-    ground: groundOf(survey, minimap, pace),
+    background: groundOf(traceIndex, minimap, pace),
     verdicts: verdicts.filter(isMarked).map((told) => ({ x: placeOf(told), tone: told.tone })),
     window: isWhole(view, pace) ? null : { left: x(view.from), right: x(view.until) },
   };
@@ -27,7 +27,7 @@ export function minimapOf({ survey, sheet, verdicts }: Drawing): MinimapMark | n
 
 function scaleOf({ left, right }: Box, pace: Pace): (at: number) => number {
   const scale = wholeScale(pace, left, right);
-  return (at) => scale(pace.shown(at));
+  return (at) => scale(pace.toAxis(at));
 }
 
 interface Kept {
@@ -56,15 +56,15 @@ function groundIn(survey: Survey, box: Box, pace: Pace): MinimapGround {
   const { trace, spans, tracks } = survey;
   const x = scaleOf(box, pace);
   const whole = fit(pace);
-  const stretch = { from: pace.shown(whole.from), until: pace.shown(whole.until) };
+  const stretch = { from: pace.toAxis(whole.from), until: pace.toAxis(whole.until) };
   const lanes = trace.nodes.map((_node, lane) => tracks.filter((track) => track.lane === lane));
   const columns = Math.max(1, Math.floor((box.right - box.left) / COLUMN));
   return {
     ...box,
     rows: profileOf(lanes, pace, stretch, columns),
-    walls: spans.walls.map(({ raised, fell }) => ({
-      left: x(trace.at(raised)),
-      right: x(fell < 0 ? trace.ends : trace.at(fell)),
+    partitions: spans.partitions.map(({ started, healed }) => ({
+      left: x(trace.at(started)),
+      right: x(healed < 0 ? trace.ends : trace.at(healed)),
     })),
     faults: minimapFaults(survey, x),
     breaks: pace.breaks.map(({ from, until }) => x((from + until) / 2)),

@@ -67,20 +67,20 @@ export function routeOf(drawing: Drawing): Route | null {
 }
 
 function findRoute(drawing: Drawing): Route | null {
-  const { order, survey, sheet } = drawing;
+  const { order, traceIndex, plot } = drawing;
   if (!order) return null;
-  const times = timesOf(survey, order);
-  const { from, until } = sheet.seen;
+  const times = timesOf(traceIndex, order);
+  const { from, until } = plot.visible;
   const end = Math.min(times.size, after(times.earliest, until) + 1);
   const seen = Math.max(0, before(times.earliest, from) - 1);
   const start = Math.max(seen, end - MOST);
   const lead = Math.max(0, start - AHEAD);
-  const xs = spread(sheet, times, { from: lead, until: end });
+  const xs = spread(plot, times, { from: lead, until: end });
   const stops = xs
     .slice(start - lead)
     .flatMap((x, i) => stopAt(drawing, times, start + i, x) ?? []);
   const last = order.stuck && end === times.size ? (stops.at(-1) ?? null) : null;
-  drawing.leftOut.note({ number: start - seen, noun: 'step', which: 'of the order' });
+  drawing.omissions.note({ number: start - seen, noun: 'step', which: 'of the order' });
   return {
     stops: last ? stops.slice(0, -1) : stops,
     stuck: last,
@@ -148,28 +148,33 @@ function spread(
   return xs;
 }
 
-function stopAt({ survey, sheet }: Drawing, times: Times, place: number, x: number): Stop | null {
+function stopAt(
+  { traceIndex, plot }: Drawing,
+  times: Times,
+  place: number,
+  x: number,
+): Stop | null {
   const number = times.operations[place] ?? -1;
-  const operation = survey.spans.operations[number];
+  const operation = traceIndex.spans.operations[number];
   if (!operation) return null;
   const { begun, ended, outcome } = operation;
-  const row = sheet.rowOf(begun);
+  const row = plot.rowOf(begun);
   if (!row) return null;
-  const left = sheet.xOf(begun);
-  const right = ended < 0 ? sheet.x(survey.trace.ends) : sheet.xOf(ended);
-  const bar = { left, right, ...barBox(sheet, row, survey.rows[number] ?? 0) };
+  const left = plot.xOf(begun);
+  const right = ended < 0 ? plot.x(traceIndex.trace.ends) : plot.xOf(ended);
+  const bar = { left, right, ...barBox(plot, row, traceIndex.rows[number] ?? 0) };
   const inner = bar.bottom < row.y ? 'bottom' : 'top';
   const stop = { begun, number: place + 1, inner } as const;
   if (outcome !== 'info' || x <= right) {
     const within = Math.max(left, Math.min(x, right));
-    return { ...stop, x: nearTo(sheet, within), bar, since: null };
+    return { ...stop, x: nearTo(plot, within), bar, since: null };
   }
-  const near = nearTo(sheet, x);
-  return { ...stop, x: near, bar: besideBar(bar, inner, near), since: nearTo(sheet, right) };
+  const near = nearTo(plot, x);
+  return { ...stop, x: near, bar: besideBar(bar, inner, near), since: nearTo(plot, right) };
 }
 
-function nearTo({ plot }: Sheet, x: number): number {
-  return Math.max(plot.left - BEYOND, Math.min(x, plot.right + BEYOND));
+function nearTo({ area }: Sheet, x: number): number {
+  return Math.max(area.left - BEYOND, Math.min(x, area.right + BEYOND));
 }
 
 /** Moves the mark out of the bar's row, which may already hold the next bar. */

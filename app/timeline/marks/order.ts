@@ -38,7 +38,7 @@ interface StepMark {
 /** The step that cannot come next: its bar's box, the path to it and a ✕. */
 interface StuckMark extends Point, Box {
   readonly begun: number;
-  readonly way: Polyline;
+  readonly path: Polyline;
   /** The verdict's tone. If the verdict is unknown, another order may get further. */
   readonly tone: Tone;
   readonly label: Label | null;
@@ -60,11 +60,11 @@ export const order = {
     const { path, stuck } = order;
     const pens = pensFor(order);
     brush.lineJoin = 'round';
-    strokePath(brush, path, { color: palette.paper, width: pens.rim });
+    strokePath(brush, path, { color: palette.paper, width: pens.halo });
     strokePath(brush, path, { color: palette.ink, width: pens.line });
     if (!stuck) return;
-    strokePath(brush, stuck.way, { color: palette.paper, width: FEW.rim });
-    strokePath(brush, stuck.way, { color: toneColor(stuck.tone, palette), width: 2, dash: DASH });
+    strokePath(brush, stuck.path, { color: palette.paper, width: FEW.halo });
+    strokePath(brush, stuck.path, { color: toneColor(stuck.tone, palette), width: 2, dash: DASH });
   },
 
   /** Paints the ticks, their numbers, and the ✕ with its reason. */
@@ -80,21 +80,21 @@ export const order = {
   legend: [
     {
       kind: 'order',
-      words: 'call order',
+      label: 'call order',
       swatch: [{ path: 'M1 10h12V3h12M4 7v6M22 0v6' }],
-      isIn: ({ order }) => order !== null && order.steps.length > 0,
-      eventsIn: (_survey, { order }) => order?.steps.map(({ begun }) => begun) ?? [],
+      isPresent: ({ order }) => order !== null && order.steps.length > 0,
+      findEvents: (_survey, { order }) => order?.steps.map(({ begun }) => begun) ?? [],
     },
     {
       kind: 'stuck',
-      words: 'cannot come next',
+      label: 'cannot come next',
       swatch: [
         { path: 'M1 7h12', width: 2, dash: '3 2' },
         { path: 'M17 3.5l7 7m0-7l-7 7', width: 2 },
       ],
-      isIn: ({ order }) => order !== null && order.stuck !== null,
-      toneIn: ({ order }) => order?.stuck?.tone ?? null,
-      eventsIn: (_survey, { order }) => (order?.stuck ? [order.stuck.begun] : []),
+      isPresent: ({ order }) => order !== null && order.stuck !== null,
+      getTone: ({ order }) => order?.stuck?.tone ?? null,
+      findEvents: (_survey, { order }) => (order?.stuck ? [order.stuck.begun] : []),
     },
   ] satisfies readonly LegendEntry<OrderMarks>[],
 };
@@ -119,7 +119,7 @@ function markOf(drawing: Drawing): OrderMark | null {
   if (!route) return null;
   const { stops, stuck } = route;
   const path = stops.flatMap((stop, i) => legTo(stops[i - 1], stop));
-  for (const box of boxesOf(path)) drawing.room.block(box);
+  for (const box of boxesOf(path)) drawing.placer.block(box);
   const end = stuck && stuckMark(drawing, stops.at(-1), stuck);
   const steps = stops.map((stop) => stepMark(drawing, stop));
   return { path, steps, stuck: end };
@@ -139,7 +139,7 @@ export function takenOf(stop: Stop, isStuck: boolean): Pick<Box, 'left' | 'right
 
 function stepMark(drawing: Drawing, stop: Stop): StepMark {
   const { begun, number, x, bar, since, inner } = stop;
-  const { left, right } = drawing.sheet.plot;
+  const { left, right } = drawing.plot.area;
   const inSight = left <= x && x <= right;
   const label = inSight ? (numberInside(stop) ?? numberBeside(drawing, stop)) : null;
   const y = inner === 'bottom' ? bar.top : bar.bottom;
@@ -165,32 +165,36 @@ function numberInside({ number, x, bar, since }: Stop): Label | null {
 }
 
 /** Places the number on the side away from the lane, or else beside the tick. */
-function numberBeside({ room }: Drawing, { number, x, bar, inner }: Stop): Label | null {
+function numberBeside({ placer }: Drawing, { number, x, bar, inner }: Stop): Label | null {
   const y = (bar.top + bar.bottom) / 2;
   const spots: Spot[] = [
     { x, y: inner === 'bottom' ? bar.top - LINE_OFF : bar.bottom + LINE_OFF, align: 'center' },
     { x: x + CLEAR + 1, y, align: 'left' },
     { x: x - CLEAR - 1, y, align: 'right' },
   ];
-  return firstOf(spots, (spot) => room.place(String(number), 'words', spot));
+  return firstOf(spots, (spot) => placer.place(String(number), 'words', spot));
 }
 
 /** Lays out the path to the impossible step, its ✕ and, if it fits, the reason. */
 function stuckMark(drawing: Drawing, from: Stop | undefined, stop: Stop): StuckMark {
   const { begun, x, bar } = stop;
   const way = legTo(from, stop);
-  for (const box of boxesOf(way)) drawing.room.block(box);
+  for (const box of boxesOf(way)) drawing.placer.block(box);
   const y = (bar.top + bar.bottom) / 2;
   const label = becauseOf(drawing, stop, drawing.order?.stuck ?? null);
   const tone = drawing.tone ?? 'violated';
-  const { plot } = drawing.sheet;
+  const { area } = drawing.plot;
   // Clip the bar, because a very long dashed outline is slow to draw.
-  const left = Math.max(bar.left, plot.left - BEYOND);
-  const right = Math.min(bar.right, plot.right + BEYOND);
-  return { begun, way, x, y, ...bar, left, right, tone, label };
+  const left = Math.max(bar.left, area.left - BEYOND);
+  const right = Math.min(bar.right, area.right + BEYOND);
+  return { begun, path: way, x, y, ...bar, left, right, tone, label };
 }
 
-function becauseOf({ room }: Drawing, { x, bar, inner }: Stop, stuck: Stuck | null): Label | null {
+function becauseOf(
+  { placer }: Drawing,
+  { x, bar, inner }: Stop,
+  stuck: Stuck | null,
+): Label | null {
   if (!stuck) return null;
   const [over, under] = [bar.top - LINE_OFF, bar.bottom + LINE_OFF];
   const [outer, within] = inner === 'bottom' ? [over, under] : [under, over];
@@ -201,7 +205,7 @@ function becauseOf({ room }: Drawing, { x, bar, inner }: Stop, stuck: Stuck | nu
     { x: x + CROSS, y, align: 'right' },
   ]);
   const texts = [`cannot come next: ${stuck.because}`, stuck.because];
-  return firstOf(texts, (text) => firstOf(spots, (spot) => room.place(text, 'words', spot)));
+  return firstOf(texts, (text) => firstOf(spots, (spot) => placer.place(text, 'words', spot)));
 }
 
 /**
@@ -234,14 +238,14 @@ function boxesOf(path: Polyline): Box[] {
 
 interface Pens {
   /** Width of the halo that separates the line from the messages it crosses. */
-  readonly rim: number;
+  readonly halo: number;
   readonly line: number;
   readonly tick: number;
 }
 
-const FEW: Pens = { rim: 5.5, line: 1.8, tick: 3 };
+const FEW: Pens = { halo: 5.5, line: 1.8, tick: 3 };
 /** Thinner pens for long orders, so that the marks between steps stay visible. */
-const MANY: Pens = { rim: 2.6, line: 1, tick: 2 };
+const MANY: Pens = { halo: 2.6, line: 1, tick: 2 };
 const MANY_STEPS = 100;
 /** Distance by which a tick extends beyond its bar. */
 const OVER = 2;

@@ -21,10 +21,10 @@ interface Outages {
 export const outages = {
   /** Labels each outage inside the lane, if the label fits. */
   layOut(drawing: Drawing): readonly OutageMark[] {
-    const { sheet, furniture } = drawing;
+    const { plot, furniture } = drawing;
     return (['down', 'paused'] as const).flatMap((kind) =>
       inSight(drawing, kind).flatMap((outage) =>
-        sheet.rowsOf(outage.lane).map(({ y, half, folded }) => {
+        plot.rowsOf(outage.lane).map(({ y, half, folded }) => {
           const box = { ...extentOf(drawing, outage), top: y - half, bottom: y + half };
           const words = [`${kind} ${lengthWords(outage.until - outage.from)}`, kind];
           const label = furniture === 'whole' && !folded ? nameIn(drawing, box, words) : null;
@@ -56,10 +56,10 @@ export const outages = {
   legend: [
     {
       kind: 'paused',
-      words: 'paused',
+      label: 'paused',
       swatch: [{ path: 'M1 3h24M1 11h24', color: 'faint', dash: '2 3' }],
-      isIn: ({ outages }) => outages.some(({ kind }) => kind === 'paused'),
-      eventsIn: ({ trace }) => eventsOf(trace, 'pause'),
+      isPresent: ({ outages }) => outages.some(({ kind }) => kind === 'paused'),
+      findEvents: ({ trace }) => eventsOf(trace, 'pause'),
     },
   ] satisfies readonly LegendEntry<Outages>[],
 };
@@ -75,24 +75,24 @@ export function gapsOf(drawing: Drawing, lane: number): readonly Pick<Box, 'left
     .map((outage) => extentOf(drawing, outage));
 }
 
-function inSight({ survey, sheet }: Drawing, kind: Outage['kind']): readonly Outage[] {
-  const { from, until } = sheet.seen;
-  return survey.outages.filter(
+function inSight({ traceIndex, plot }: Drawing, kind: Outage['kind']): readonly Outage[] {
+  const { from, until } = plot.visible;
+  return traceIndex.outages.filter(
     (one) => one.kind === kind && one.from <= until && one.until >= from,
   );
 }
 
-function extentOf({ sheet }: Drawing, { from, until }: Outage): Pick<Box, 'left' | 'right'> {
-  const { plot, x } = sheet;
-  return { left: Math.max(x(from), plot.left - 10), right: Math.min(x(until), plot.right + 10) };
+function extentOf({ plot }: Drawing, { from, until }: Outage): Pick<Box, 'left' | 'right'> {
+  const { area, x } = plot;
+  return { left: Math.max(x(from), area.left - 10), right: Math.min(x(until), area.right + 10) };
 }
 
-function nameIn({ room, sheet }: Drawing, box: Box, words: readonly string[]): Label | null {
-  const x = Math.max(box.left, sheet.plot.left) + SIGN + PADDING;
-  const right = Math.min(box.right - SIGN, sheet.plot.right);
+function nameIn({ placer, plot }: Drawing, box: Box, words: readonly string[]): Label | null {
+  const x = Math.max(box.left, plot.area.left) + SIGN + PADDING;
+  const right = Math.min(box.right - SIGN, plot.area.right);
   const y = (box.top + box.bottom) / 2;
   return firstOf(words, (text) => {
     const fits = widthOf(text, 'words') <= right - x;
-    return fits ? room.place(text, 'words', { x, y, align: 'left' }) : null;
+    return fits ? placer.place(text, 'words', { x, y, align: 'left' }) : null;
   });
 }

@@ -6,9 +6,9 @@ import { toneColor, type Palette } from '../../canvas/palette.ts';
 import type { AlongAxis as Scene, VerdictMark } from '../sheet/foot.ts';
 
 export function paintAxis(brush: Brush, scene: Scene, palette: Palette): void {
-  const { axis, plot } = scene.sheet;
+  const { axis, area } = scene.plot;
   if (axis === null) return;
-  strokePath(brush, line(plot.left, axis, plot.right, axis), { color: palette.faint, width: 1 });
+  strokePath(brush, line(area.left, axis, area.right, axis), { color: palette.faint, width: 1 });
   for (const { x, text } of scene.ticks) {
     strokePath(brush, line(x, axis, x, axis + 4), { color: palette.faint, width: 1 });
     const label = { x, y: axis + 13, text, align: 'center', turn: 0 } as const;

@@ -8,10 +8,10 @@ import { toneColor, type Palette } from '../../canvas/palette.ts';
 import { COLUMN, type MinimapFault, type MinimapGround, type MinimapMark } from '../sheet/foot.ts';
 
 export function paintGround(brush: Brush, ground: MinimapGround, palette: Palette): void {
-  const { left, top, bottom, rows, walls, faults, breaks } = ground;
+  const { left, top, bottom, rows, partitions, faults, breaks } = ground;
   fillBox(brush, ground, palette.lane, 4);
   const pen = { color: palette.wall, width: 1 };
-  for (const wall of walls) hatch(brush, { ...ground, ...wall }, pen, 5);
+  for (const wall of partitions) hatch(brush, { ...ground, ...wall }, pen, 5);
   brush.fillStyle = palette.message;
   const pitch = pitchOf(ground);
   rows.forEach((row, lane) => {
@@ -55,10 +55,10 @@ function paintFault(
 /** Paints the verdicts and the visible range over the background. */
 export function paintOverGround(
   brush: Brush,
-  { ground, verdicts, window }: MinimapMark,
+  { background, verdicts, window }: MinimapMark,
   palette: Palette,
 ): void {
-  const { top, bottom } = ground;
+  const { top, bottom } = background;
   for (const { x, tone } of verdicts) {
     fillBox(brush, { left: x - 1, right: x + 1, top, bottom }, toneColor(tone, palette));
     const head = [
@@ -70,8 +70,8 @@ export function paintOverGround(
   }
   if (!window) return;
   const beyond = [
-    { ...ground, right: window.left },
-    { ...ground, left: window.right },
+    { ...background, right: window.left },
+    { ...background, left: window.right },
   ];
   brush.globalAlpha = 0.6;
   for (const box of beyond) fillBox(brush, box, palette.paper);

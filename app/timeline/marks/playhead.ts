@@ -15,7 +15,7 @@ import type { Verdicts } from './verdicts.ts';
 
 /** The parts of the scene that the playhead needs. */
 interface Scene extends Arrows, Batches, Cones, OrderMarks, Verdicts {
-  readonly sheet: Sheet;
+  readonly plot: Sheet;
   readonly ends: number;
 }
 
@@ -24,10 +24,10 @@ type Piece = Pick<Box, 'top' | 'bottom'>;
 export interface PlayheadMark {
   readonly x: number;
   /** Vertical segments of the line, which has gaps for important labels. */
-  readonly pieces: readonly Piece[];
+  readonly segments: readonly Piece[];
   /** Veil over the future. Null while a light cone or an order provides the emphasis. */
   readonly veil: Box | null;
-  readonly travellers: readonly Point[];
+  readonly inFlight: readonly Point[];
   /** The batch that was just passed to a handler. Null at the end of the run. */
   readonly batch: BatchMark | null;
 }
@@ -41,18 +41,20 @@ export function playheadOn(
   at: number,
   stepped: number | null = null,
 ): PlayheadMark | null {
-  const { sheet, arrows, cones, order } = scene;
-  const { plot } = sheet;
-  const x = stepped === null ? sheet.x(at) : sheet.xOf(stepped);
-  if (x > plot.right + 1) return null;
-  const bottom = sheet.axis ?? plot.bottom;
-  const left = Math.max(plot.left, x);
+  const { plot, arrows, cones, order } = scene;
+  const { area } = plot;
+  const x = stepped === null ? plot.x(at) : plot.xOf(stepped);
+  if (x > area.right + 1) return null;
+  const bottom = plot.axis ?? area.bottom;
+  const left = Math.max(area.left, x);
   const isPlain = at < scene.ends && cones.length === 0 && order === null;
   return {
     x: Math.floor(x) + 0.5,
-    pieces: without({ top: plot.top, bottom }, wordsAt(scene, x)),
-    veil: isPlain ? { ...plot, left } : null,
-    travellers: arrows.flatMap(({ points, aside }) => (aside ? [] : (onItsWay(points, x) ?? []))),
+    segments: without({ top: area.top, bottom }, wordsAt(scene, x)),
+    veil: isPlain ? { ...area, left } : null,
+    inFlight: arrows.flatMap(({ points, isBackground }) =>
+      isBackground ? [] : (onItsWay(points, x) ?? []),
+    ),
     batch: at < scene.ends ? batchAt(scene, x) : null,
   };
 }
@@ -84,16 +86,16 @@ function onItsWay(points: Polyline, x: number): Point | null {
 
 export function paintPlayhead(brush: Brush, mark: PlayheadMark | null, palette: Palette): void {
   if (!mark) return;
-  const { x, pieces, veil, travellers, batch } = mark;
+  const { x, segments, veil, inFlight, batch } = mark;
   if (veil) {
     brush.globalAlpha = 0.52;
     fillBox(brush, veil, palette.paper);
     brush.globalAlpha = 1;
   }
   if (batch) paintBatch(brush, batch, palette);
-  for (const { top, bottom } of pieces) {
+  for (const { top, bottom } of segments) {
     strokePath(brush, line(x, top, x, bottom), { color: palette.ink, width: 1, dash: [2, 3] });
   }
   brush.fillStyle = palette.ink;
-  for (const point of travellers) fillDisc(brush, point.x, point.y, 3.5);
+  for (const point of inFlight) fillDisc(brush, point.x, point.y, 3.5);
 }

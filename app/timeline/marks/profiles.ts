@@ -25,14 +25,14 @@ export const profiles = {
   layOut(drawing: Drawing): readonly ProfileMark[] {
     const crowd = crowdIn(drawing);
     if (crowd === 0) return [];
-    drawing.leftOut.noteProfiled(crowd);
-    const { rows, pace, view, plot } = drawing.sheet;
-    const columns = Math.max(1, Math.floor((plot.right - plot.left) / COLUMN));
-    const stretch = { from: pace.shown(view.from), until: pace.shown(view.until) };
+    drawing.omissions.noteProfiled(crowd);
+    const { rows, pace, view, area } = drawing.plot;
+    const columns = Math.max(1, Math.floor((area.right - area.left) / COLUMN));
+    const stretch = { from: pace.toAxis(view.from), until: pace.toAxis(view.until) };
     const tracks = rows.map((row) => row.tracks);
     const heights = profileOf(tracks, pace, stretch, columns);
     return rows.map(({ row, y, half }, number) => {
-      return { row, left: plot.left, y, half, heights: heights[number] ?? [] };
+      return { row, left: area.left, y, half, heights: heights[number] ?? [] };
     });
   },
 
@@ -56,9 +56,9 @@ export const profiles = {
   legend: [
     {
       kind: 'profile',
-      words: 'many events',
+      label: 'many events',
       swatch: [{ path: 'M3 9V5M6 10V4M9 8V6M12 12V2M15 10V4M18 8V6M21 9V5' }],
-      isIn: ({ profiles }) => profiles.length > 0,
+      isPresent: ({ profiles }) => profiles.length > 0,
     },
   ] satisfies readonly LegendEntry<Profiles>[],
 };

@@ -30,16 +30,16 @@ interface Races {
 }
 
 export const races = {
-  layOut({ sheet, room, races: shown }: Drawing): RaceMarks {
-    const { left, right } = sheet.plot;
+  layOut({ plot, placer, races: shown }: Drawing): RaceMarks {
+    const { left, right } = plot.area;
     const diamonds = [...new Set(shown.flatMap(eventsOf))].flatMap((event) => {
-      const [x, row] = [sheet.xOf(event), sheet.rowOf(event)];
+      const [x, row] = [plot.xOf(event), plot.rowOf(event)];
       return row && left <= x && x <= right ? [{ x, y: row.y }] : [];
     });
     const brackets: Bracket[] = [];
-    for (const race of shown) brackets.push(...bracketOf(sheet, race, brackets));
+    for (const race of shown) brackets.push(...bracketOf(plot, race, brackets));
     for (const spot of [...diamonds, ...brackets.map(({ badge }) => badge)]) {
-      room.block(boxAbout(spot, 2 * BADGE, 2 * BADGE));
+      placer.block(boxAbout(spot, 2 * BADGE, 2 * BADGE));
     }
     return { diamonds, brackets };
   },
@@ -68,13 +68,13 @@ export const races = {
   legend: [
     {
       kind: 'races',
-      words: 'racing deliveries',
+      label: 'racing deliveries',
       swatch: [
         { path: 'M5 9V2h16v7', color: 'bad' },
         { path: 'M5 7l3 3-3 3-3-3zM21 7l3 3-3 3-3-3z', color: 'bad', fill: 'bad' },
       ],
-      isIn: ({ races: { diamonds } }) => diamonds.length > 0,
-      eventsIn: (_survey, shown) => shown.races.flatMap(eventsOf),
+      isPresent: ({ races: { diamonds } }) => diamonds.length > 0,
+      findEvents: (_survey, shown) => shown.races.flatMap(eventsOf),
     },
   ] satisfies readonly LegendEntry<Races>[],
 };
@@ -93,7 +93,7 @@ function eventsOf({ first, second }: ShownRace): readonly number[] {
 function bracketOf(sheet: Sheet, race: ShownRace, others: readonly Bracket[]): Bracket[] {
   const [row, end] = [sheet.rowOf(race.first), sheet.rowOf(race.second)];
   const [from, until] = [sheet.xOf(race.first), sheet.xOf(race.second)];
-  const [left, right] = [Math.max(from, sheet.plot.left), Math.min(until, sheet.plot.right)];
+  const [left, right] = [Math.max(from, sheet.area.left), Math.min(until, sheet.area.right)];
   if (race.letter === null || !row || !end || right < left) return [];
   const y = storeysOf(sheet, row).find((storey) =>
     others.every(({ path: [, start, stop] }) => {
@@ -113,10 +113,10 @@ function bracketOf(sheet: Sheet, race: ShownRace, others: readonly Bracket[]): B
 }
 
 /** Returns the candidate levels, trying the side without operation bars first. */
-function storeysOf({ plot, rows }: Sheet, { y, half, row, bars }: Row): readonly number[] {
+function storeysOf({ area, rows }: Sheet, { y, half, row, bars }: Row): readonly number[] {
   const isLast = row > 0 && row === rows.length - 1;
   const side = bars > 0 && !isLast ? 1 : -1;
   return [1, 2, 3, 4]
     .flatMap((storey) => [side, -side].map((way) => y + way * (half + storey * STOREY)))
-    .filter((storey) => BADGE <= storey && storey <= plot.bottom + BADGE);
+    .filter((storey) => BADGE <= storey && storey <= area.bottom + BADGE);
 }

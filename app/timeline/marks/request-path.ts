@@ -26,20 +26,20 @@ interface RequestPath {
 
 export const requestPath = {
   layOut(drawing: Drawing): RequestThread {
-    const { survey, sheet, request } = drawing;
+    const { traceIndex, plot, request } = drawing;
     if (request.size === 0) return { lanes: [], messages: [] };
     const spans = new Map<Row, { left: number; right: number }>();
     for (const event of request) {
-      const row = survey.trace.kind(event) === 'lose' ? null : sheet.rowOf(event);
+      const row = traceIndex.trace.kind(event) === 'lose' ? null : plot.rowOf(event);
       if (!row) continue;
-      const x = sheet.xOf(event);
+      const x = plot.xOf(event);
       const known = spans.get(row);
       const [left, right] = known ? [Math.min(known.left, x), Math.max(known.right, x)] : [x, x];
       spans.set(row, { left, right });
     }
-    const { plot } = sheet;
+    const { area } = plot;
     const lanes = [...spans].flatMap(([row, { left, right }]) => {
-      const [from, until] = [Math.max(left, plot.left - 10), Math.min(right, plot.right + 10)];
+      const [from, until] = [Math.max(left, area.left - 10), Math.min(right, area.right + 10)];
       const edges = [row.y - row.half + EDGE / 2, row.y + row.half - EDGE / 2];
       return until > from ? edges.map((y) => line(from, y, until, y)) : [];
     });
@@ -60,10 +60,10 @@ export const requestPath = {
   legend: [
     {
       kind: 'requestPath',
-      words: 'request path',
+      label: 'request path',
       swatch: [{ path: 'M1 3h9l6 8h9', color: 'accent' }],
-      isIn: ({ requestPath }) => requestPath.lanes.length + requestPath.messages.length > 0,
-      eventsIn: ({ trace }, shown) => shownRequest(trace, shown),
+      isPresent: ({ requestPath }) => requestPath.lanes.length + requestPath.messages.length > 0,
+      findEvents: ({ trace }, shown) => shownRequest(trace, shown),
     },
   ] satisfies readonly LegendEntry<RequestPath>[],
 };

@@ -45,29 +45,29 @@ export const rings = {
   legend: [
     {
       kind: 'witness',
-      words: 'witness',
+      label: 'witness',
       swatch: [{ path: discPath(13, 5.2) }],
-      isIn: ({ rings }) => rings.some(({ kind }) => kind === 'witness'),
-      toneIn: ({ rings }) => rings.find(({ kind }) => kind === 'witness')?.tone ?? null,
-      eventsIn: (_survey, { witness }) => witness,
+      isPresent: ({ rings }) => rings.some(({ kind }) => kind === 'witness'),
+      getTone: ({ rings }) => rings.find(({ kind }) => kind === 'witness')?.tone ?? null,
+      findEvents: (_survey, { witness }) => witness,
     },
     {
       kind: 'selection',
-      words: 'selected event',
+      label: 'selected event',
       swatch: [{ path: discPath(13, 5.6), color: 'accent', width: 2 }],
-      isIn: ({ rings }) => rings.some(({ kind }) => kind === 'selection'),
+      isPresent: ({ rings }) => rings.some(({ kind }) => kind === 'selection'),
     },
   ] satisfies readonly LegendEntry<Rings>[],
 };
 
 /** Returns an event's position. A loss is at the end of its message's arrow. */
 function spotOf(drawing: Drawing, event: number): Point | null {
-  const { sheet } = drawing;
-  const x = sheet.xOf(event);
-  if (x < sheet.plot.left - 1 || x > sheet.plot.right + 1) return null;
+  const { plot } = drawing;
+  const x = plot.xOf(event);
+  if (x < plot.area.left - 1 || x > plot.area.right + 1) return null;
   const lost = arrows.layOut(drawing).find(({ end, until }) => end === 'lost' && until === event);
   const tip = lost?.points.at(-1);
   if (tip) return tip;
-  const row = sheet.rowOf(event);
+  const row = plot.rowOf(event);
   return row ? { x, y: row.y } : null;
 }

@@ -14,13 +14,13 @@ export const ticks = {
 
   paint(
     brush: Brush,
-    { ticks, sheet }: { readonly ticks: readonly Tick[]; readonly sheet: Sheet },
+    { ticks, plot }: { readonly ticks: readonly Tick[]; readonly plot: Sheet },
     palette: Palette,
   ): void {
-    const { top, bottom } = sheet.plot;
+    const { top, bottom } = plot.area;
     for (const { x } of ticks) {
       const pen = { color: palette.rule, width: 1 };
-      strokePath(brush, line(x, top, x, sheet.axis ?? bottom), pen);
+      strokePath(brush, line(x, top, x, plot.axis ?? bottom), pen);
     }
   },
 };

@@ -38,45 +38,45 @@ export const verdicts = {
   legend: [
     {
       kind: 'violated',
-      words: 'violated',
+      label: 'violated',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'bad', fill: 'bad' }],
-      isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'violated'),
-      eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'violated'),
+      isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'violated'),
+      findEvents: (_survey, { verdicts }) => lastShown(verdicts, 'violated'),
     },
     {
       kind: 'undecided',
-      words: 'verdict unknown',
+      label: 'verdict unknown',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'unknown' }],
-      isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'unknown'),
-      eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'unknown'),
+      isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'unknown'),
+      findEvents: (_survey, { verdicts }) => lastShown(verdicts, 'unknown'),
     },
     {
       kind: 'noticed',
-      words: 'conflict noticed',
+      label: 'conflict noticed',
       swatch: [{ path: 'M13 1l6 6-6 6-6-6z', color: 'unknown', fill: 'unknown' }],
-      isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'noticed'),
-      eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'noticed'),
+      isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'noticed'),
+      findEvents: (_survey, { verdicts }) => lastShown(verdicts, 'noticed'),
     },
     {
       kind: 'refused',
-      words: 'conflict rejected',
+      label: 'conflict rejected',
       swatch: [{ path: boxPath(8, 2, [10, 10]), color: 'fail', fill: 'fail' }],
-      isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'refused'),
-      eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'refused'),
+      isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'refused'),
+      findEvents: (_survey, { verdicts }) => lastShown(verdicts, 'refused'),
     },
     {
       kind: 'observed',
-      words: 'observed',
+      label: 'observed',
       swatch: [{ path: 'M13 1l6 6-6 6-6-6z', color: 'unknown', fill: 'unknown' }],
-      isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'observed'),
-      eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'observed'),
+      isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'observed'),
+      findEvents: (_survey, { verdicts }) => lastShown(verdicts, 'observed'),
     },
     {
       kind: 'holds',
-      words: 'holds',
+      label: 'holds',
       swatch: [{ path: discPath(13, 4), color: 'ok', fill: 'ok' }],
-      isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'holds'),
-      eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'holds'),
+      isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'holds'),
+      findEvents: (_survey, { verdicts }) => lastShown(verdicts, 'holds'),
     },
   ] satisfies readonly LegendEntry<Verdicts>[],
 };
@@ -105,37 +105,37 @@ const PADDING = 2;
 /** Verdicts with the same tone and position. */
 interface VerdictSpot {
   readonly x: number;
-  readonly told: ToldVerdict[];
+  readonly members: ToldVerdict[];
 }
 
 /** Groups the visible verdicts that get a mark. */
-function spotsOf({ verdicts, survey, sheet }: Drawing): VerdictSpot[] {
+function spotsOf({ verdicts, traceIndex, plot }: Drawing): VerdictSpot[] {
   const spots: VerdictSpot[] = [];
   for (const verdict of verdicts.filter(isMarked)) {
     const shown = Math.max(-1, ...verdict.witness);
-    const at = shown < 0 ? survey.trace.ends : survey.trace.at(shown);
-    if (at < sheet.seen.from || at > sheet.seen.until) continue;
-    const x = sheet.x(at);
-    const same = spots.find(({ x: other, told: [first] }) => {
+    const at = shown < 0 ? traceIndex.trace.ends : traceIndex.trace.at(shown);
+    if (at < plot.visible.from || at > plot.visible.until) continue;
+    const x = plot.x(at);
+    const same = spots.find(({ x: other, members: [first] }) => {
       return Math.abs(other - x) < STEP && first?.tone === verdict.tone;
     });
-    if (same) same.told.push(verdict);
-    else spots.push({ x, told: [verdict] });
+    if (same) same.members.push(verdict);
+    else spots.push({ x, members: [verdict] });
   }
   return spots;
 }
 
-function markOf({ sheet }: Drawing, { told }: VerdictSpot, x: number): VerdictMark {
-  const { claim = '', tone = 'holds' } = told[0] ?? {};
-  const words = told.map(markWords).join(' · ');
-  const sentence = told.map((verdict) => verdict.sentence).join(' ');
+function markOf({ plot }: Drawing, { members }: VerdictSpot, x: number): VerdictMark {
+  const { claim = '', tone = 'holds' } = members[0] ?? {};
+  const words = members.map(markWords).join(' · ');
+  const sentence = members.map((verdict) => verdict.sentence).join(' ');
   const label = null;
-  return { claim, tone, words, sentence, x, label, y: (sheet.axis ?? sheet.height) - 8 };
+  return { claim, tone, words, sentence, x, label, y: (plot.axis ?? plot.height) - 8 };
 }
 
 /** Returns the nearest free x on the axis. */
-function asideOf({ sheet }: Drawing, marks: readonly VerdictMark[], x: number): number {
-  const { left, right } = sheet.plot;
+function asideOf({ plot }: Drawing, marks: readonly VerdictMark[], x: number): number {
+  const { left, right } = plot.area;
   const start = Math.max(left + REACH, Math.min(right - REACH, x));
   const isFree = (place: number): boolean =>
     left + REACH <= place &&
@@ -153,8 +153,8 @@ function asideOf({ sheet }: Drawing, marks: readonly VerdictMark[], x: number): 
  * options.
  */
 function nameVerdicts(drawing: Drawing, marks: readonly VerdictMark[]): VerdictMark[] {
-  const { sheet } = drawing;
-  const free = new Room({ ...sheet.plot, top: sheet.plot.bottom, bottom: sheet.height });
+  const { plot } = drawing;
+  const free = new Room({ ...plot.area, top: plot.area.bottom, bottom: plot.height });
   for (const mark of marks) free.block(boxAbout(mark, STEP, STEP));
   const named = marks.toReversed().map((mark) => {
     const others = marks.filter((other) => other !== mark);
@@ -184,7 +184,7 @@ function nameOf(
 
 /** Tries beside the mark, then above it, then any free space in the plot area. */
 function placeOf(
-  { room }: Drawing,
+  { placer }: Drawing,
   free: Room,
   mark: VerdictMark,
   shunned: readonly VerdictMark[],
@@ -199,7 +199,7 @@ function placeOf(
   const high = [ROW, 2 * ROW].flatMap((up) => over(mark, words, up)).filter(isClear);
   return (
     firstOf(near, (spot) => free.place(words, 'words', spot)) ??
-    firstOf(high, (spot) => room.place(words, 'words', spot))
+    firstOf(high, (spot) => placer.place(words, 'words', spot))
   );
 }
 

@@ -29,7 +29,7 @@ interface Walls {
 
 /** A partition's strip between rows `gap` and `gap + 1`. */
 export interface Strip extends Box {
-  readonly wall: WallSpan;
+  readonly partition: WallSpan;
   readonly gap: number;
   readonly from: number;
   readonly until: number;
@@ -40,13 +40,13 @@ export const walls = {
   /** A partition with several strips is labelled once, at the first strip with space. */
   layOut(drawing: Drawing): readonly WallMark[] {
     const strips = stripsOf(drawing);
-    for (const strip of strips) drawing.room.block(strip);
+    for (const strip of strips) drawing.placer.block(strip);
     const named = new Set<number>();
-    return strips.map(({ wall, blocks, left, right, top, bottom }) => {
-      const mark = { event: wall.raised, blocks, left, right, top, bottom, label: null };
-      if (drawing.furniture === 'bare' || named.has(wall.raised)) return mark;
-      const label = labelFor(drawing, wall.wall, mark);
-      if (label) named.add(wall.raised);
+    return strips.map(({ partition, blocks, left, right, top, bottom }) => {
+      const mark = { event: partition.started, blocks, left, right, top, bottom, label: null };
+      if (drawing.furniture === 'bare' || named.has(partition.started)) return mark;
+      const label = labelFor(drawing, partition.wall, mark);
+      if (label) named.add(partition.started);
       return { ...mark, label };
     });
   },
@@ -74,10 +74,10 @@ export const walls = {
   legend: [
     {
       kind: 'wall',
-      words: 'partition',
+      label: 'partition',
       swatch: [{ path: 'M1 2h24M1 12h24M2 12l9-10M8 12l9-10M14 12l9-10', color: 'wall' }],
-      isIn: ({ walls }) => walls.length > 0,
-      eventsIn: ({ spans }) => spans.walls.map(({ raised }) => raised),
+      isPresent: ({ walls }) => walls.length > 0,
+      findEvents: ({ spans }) => spans.partitions.map(({ started }) => started),
     },
   ] satisfies readonly LegendEntry<Walls>[],
 };
@@ -91,21 +91,21 @@ function stripsOf(drawing: Drawing): readonly Strip[] {
   return once(known, drawing, () => findStrips(drawing));
 }
 
-function findStrips({ survey, sheet }: Drawing): Strip[] {
-  const { trace, spans } = survey;
-  return spans.walls.flatMap((wall) => {
-    const from = trace.at(wall.raised);
-    const until = wall.fell < 0 ? trace.ends : trace.at(wall.fell);
-    if (until < sheet.seen.from || from > sheet.seen.until) return [];
-    const extent = { left: sheet.x(from), right: Math.max(sheet.x(until), sheet.x(from) + 2) };
-    return gapsOf(wall.wall, sheet.rows).map(({ gap, blocks }) => ({
-      wall,
+function findStrips({ traceIndex, plot }: Drawing): Strip[] {
+  const { trace, spans } = traceIndex;
+  return spans.partitions.flatMap((wall) => {
+    const from = trace.at(wall.started);
+    const until = wall.healed < 0 ? trace.ends : trace.at(wall.healed);
+    if (until < plot.visible.from || from > plot.visible.until) return [];
+    const extent = { left: plot.x(from), right: Math.max(plot.x(until), plot.x(from) + 2) };
+    return gapsOf(wall.wall, plot.rows).map(({ gap, blocks }) => ({
+      partition: wall,
       gap,
       blocks,
       from,
       until,
-      ...clipped(sheet, extent),
-      ...heightIn(sheet, gap),
+      ...clipped(plot, extent),
+      ...heightIn(plot, gap),
     }));
   });
 }
@@ -125,21 +125,21 @@ export function stripBetween(
   return met[0] ?? null;
 }
 
-function labelFor({ room, sheet }: Drawing, wall: Json, { left, top, bottom }: Box): Label | null {
-  const x = Math.max(left, sheet.plot.left) + 2;
+function labelFor({ placer, plot }: Drawing, wall: Json, { left, top, bottom }: Box): Label | null {
+  const x = Math.max(left, plot.area.left) + 2;
   const spots = [bottom + 9, top - 9].map((y) => ({ x, y, align: 'left' as const }));
-  return firstOf(spots, (spot) => room.place(nameOf(wall), 'words', spot));
+  return firstOf(spots, (spot) => placer.place(nameOf(wall), 'words', spot));
 }
 
-function clipped({ plot }: Sheet, { left, right }: Pick<Box, 'left' | 'right'>) {
-  return { left: Math.max(left, plot.left - 10), right: Math.min(right, plot.right + 10) };
+function clipped({ area }: Sheet, { left, right }: Pick<Box, 'left' | 'right'>) {
+  return { left: Math.max(left, area.left - 10), right: Math.min(right, area.right + 10) };
 }
 
 /** Centres the strip in the space between the upper lane and the lower lane's bars. */
 function heightIn(sheet: Sheet, gap: number): Pick<Box, 'top' | 'bottom'> {
   const upper = sheet.rows[gap];
   const above = (upper?.y ?? 0) + (upper?.half ?? 0);
-  const below = sheet.rows[gap + 1]?.ceiling ?? sheet.plot.bottom;
+  const below = sheet.rows[gap + 1]?.ceiling ?? sheet.area.bottom;
   const half = Math.max(1.5, Math.min(THICKNESS, (below - above) * 0.3) / 2);
   const middle = (above + below) / 2;
   return { top: middle - half, bottom: middle + half };

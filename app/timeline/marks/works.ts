@@ -19,9 +19,9 @@ interface Works {
 
 export const works = {
   layOut(drawing: Drawing): readonly WorkMark[] {
-    const { works, workIntervals } = doingsOf(drawing.survey);
-    return longestIn(drawing, workIntervals).flatMap((number) => {
-      const work = works[number];
+    const { busy, busyIntervals } = doingsOf(drawing.traceIndex);
+    return longestIn(drawing, busyIntervals).flatMap((number) => {
+      const work = busy[number];
       return work ? (workOf(drawing, work) ?? []) : [];
     });
   },
@@ -46,10 +46,10 @@ export const works = {
   legend: [
     {
       kind: 'work',
-      words: 'busy',
+      label: 'busy',
       swatch: [{ path: 'M2 3v8M24 3v8M2 7h22', color: 'soft', width: 3 }],
-      isIn: ({ works }) => works.length > 0,
-      eventsIn: (survey) => doingsOf(survey).works.map(({ event }) => event),
+      isPresent: ({ works }) => works.length > 0,
+      findEvents: (survey) => doingsOf(survey).busy.map(({ event }) => event),
     },
   ] satisfies readonly LegendEntry<Works>[],
 };
@@ -58,7 +58,7 @@ export const works = {
 const INSET = 0.62;
 
 function workOf(drawing: Drawing, work: Work): WorkMark | null {
-  const row = drawing.sheet.rowOf(work.event);
+  const row = drawing.plot.rowOf(work.event);
   if (!row) return null;
   const band = boxIn(drawing, row, work);
   const inset = row.half * INSET;

@@ -66,10 +66,10 @@ export interface Ghost {
 }
 
 export interface Drawing extends Shown {
-  readonly survey: Survey;
-  readonly sheet: Sheet;
-  readonly room: Room;
-  readonly leftOut: LeftOut;
+  readonly traceIndex: Survey;
+  readonly plot: Sheet;
+  readonly placer: Room;
+  readonly omissions: LeftOut;
   readonly furniture: Furniture;
   /** The selected event and the witness, which are never omitted. */
   readonly marked: ReadonlySet<number>;
@@ -105,14 +105,23 @@ export function drawingOf(
   const marked = new Set(shown.witness);
   if (shown.selection !== null) marked.add(shown.selection);
   // Labels may extend slightly below the plot area, and fault labels go above it.
-  const top = Math.min(sheet.plot.top, sheet.strip);
-  const within = { ...sheet.plot, top, bottom: sheet.plot.bottom + 5 };
+  const top = Math.min(sheet.area.top, sheet.strip);
+  const within = { ...sheet.area, top, bottom: sheet.area.bottom + 5 };
   const request = new Set(furniture === 'bare' ? [] : shownRequest(survey.trace, shown));
   const { order, cone, differs, ghost } = shown;
   const past = ghost && differs ? firstOther(differs) : 0;
   const isPlain = marked.size + request.size === 0 && !order && !cone && !differs;
-  const known = { ...shown, survey, sheet, furniture, marked, request, past, isPlain };
-  return { ...known, room: new Room(within), leftOut: new LeftOut() };
+  const known = {
+    ...shown,
+    traceIndex: survey,
+    plot: sheet,
+    furniture,
+    marked,
+    request,
+    past,
+    isPlain,
+  };
+  return { ...known, placer: new Room(within), omissions: new LeftOut() };
 }
 
 /**
@@ -141,9 +150,9 @@ function firstOther(differs: Uint8Array): number {
 }
 
 /** True if the event is neither a cause nor an effect of the selected event. */
-function isBeside({ survey, cone, selection }: Drawing, event: number): boolean {
+function isBeside({ traceIndex, cone, selection }: Drawing, event: number): boolean {
   if (cone === null || selection === null) return false;
-  return relation(survey.trace, cone, selection, event) === 'concurrent';
+  return relation(traceIndex.trace, cone, selection, event) === 'concurrent';
 }
 
 /**

@@ -5,7 +5,7 @@ import type { Sheet } from './sheet.ts';
 
 /** The parts of a scene that are painted along the axis. */
 export interface AlongAxis {
-  readonly sheet: Sheet;
+  readonly plot: Sheet;
   readonly ticks: readonly Tick[];
   readonly breaks: readonly BreakMark[];
   readonly verdicts: readonly VerdictMark[];
@@ -46,7 +46,7 @@ export interface MinimapFault {
 
 export interface MinimapMark {
   /** The same object until the plot is resized, so that it is painted only once. */
-  readonly ground: MinimapGround;
+  readonly background: MinimapGround;
   readonly verdicts: readonly { readonly x: number; readonly tone: Tone }[];
   /** The visible range, or null if the whole run is visible. */
   readonly window: { readonly left: number; readonly right: number } | null;
@@ -56,7 +56,7 @@ export interface MinimapMark {
 export interface MinimapGround extends Box {
   /** Event density by lane and column, from 0 to 1. */
   readonly rows: readonly (readonly number[])[];
-  readonly walls: readonly { readonly left: number; readonly right: number }[];
+  readonly partitions: readonly { readonly left: number; readonly right: number }[];
   /** Crashes and pauses. */
   readonly faults: readonly MinimapFault[];
   /** Positions of skipped idle periods. */

@@ -7,19 +7,19 @@ import type { Tone } from '../../words/tone.ts';
 /** `Part` is the part of the scene that the entry needs. */
 export interface LegendEntry<Part> {
   readonly kind: string;
-  readonly words: string;
+  readonly label: string;
   /** Returns the label, if it depends on the scene. */
-  readonly wordsIn?: (scene: Part) => string;
+  readonly getLabel?: (scene: Part) => string;
   readonly swatch: readonly SwatchPath[];
   /** True if the scene has such a mark. */
-  readonly isIn: (scene: Part) => boolean;
+  readonly isPresent: (scene: Part) => boolean;
   /** Returns the tone, for a mark that has a verdict's colour. */
-  readonly toneIn?: (scene: Part) => Tone | null;
+  readonly getTone?: (scene: Part) => Tone | null;
   /**
    * Returns an event for each such mark in the run, visible or not, in any order. Omitted for marks
    * that belong to the diagram and not to the run, whose entries are not clickable.
    */
-  readonly eventsIn?: (survey: Survey, shown: Shown) => Iterable<number>;
+  readonly findEvents?: (survey: Survey, shown: Shown) => Iterable<number>;
 }
 
 /** An SVG path in a box of 26 by 14 CSS pixels. */

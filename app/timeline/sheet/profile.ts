@@ -20,7 +20,7 @@ export function profileOf(
   columns: number,
 ): number[][] {
   const edges = Uint32Array.from({ length: columns + 1 }, (_, column) => {
-    return pace.first(from + ((until - from) * column) / columns);
+    return pace.firstEvent(from + ((until - from) * column) / columns);
   });
   const counts = rows.map((tracks) => {
     const own = new Uint32Array(columns);

@@ -35,9 +35,9 @@ export interface Seat {
 }
 
 export interface Seating {
-  readonly seats: readonly Seat[];
+  readonly specs: readonly Seat[];
   /** Row index for each track of the trace index, or -1 if it is hidden. */
-  readonly seatOf: Int16Array;
+  readonly rowByTrack: Int16Array;
   /** Indices of the hidden nodes. */
   readonly hidden: readonly number[];
 }
@@ -59,7 +59,11 @@ function seated(survey: Survey, { lanes }: Arrangement): Seating {
   const seatOf = Int16Array.from(survey.tracks, (track) => {
     return seats.findIndex(({ tracks }) => tracks.includes(track));
   });
-  return { seats, seatOf, hidden: lanes.filter(({ hidden }) => hidden).map(({ lane }) => lane) };
+  return {
+    specs: seats,
+    rowByTrack: seatOf,
+    hidden: lanes.filter(({ hidden }) => hidden).map(({ lane }) => lane),
+  };
 }
 
 function seatsFor({ trace, tracks }: Survey, { lane, folded, pinned, unfolded }: ArrangedLane) {

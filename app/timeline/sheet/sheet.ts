@@ -20,14 +20,14 @@ import type { Axis, Pace } from '../../axis/axis.ts';
 export interface Sheet {
   readonly width: number;
   readonly height: number;
-  readonly plot: Box;
+  readonly area: Box;
   readonly view: TimeView;
   readonly pace: Pace;
   /**
    * Time range of everything visible. It can exceed the view, because the logical axis spreads out
    * simultaneous events.
    */
-  readonly seen: TimeView;
+  readonly visible: TimeView;
   /** Microseconds per pixel. Anything shorter is narrower than a pixel everywhere in the plot. */
   readonly pixel: number;
   /** Half the height of an unfolded row's band. */
@@ -37,7 +37,7 @@ export interface Sheet {
   /** Indices of the hidden nodes. */
   readonly hidden: readonly number[];
   /** Scale factor for bar heights. Less than 1 when lanes are crowded. */
-  readonly squeeze: number;
+  readonly barScale: number;
   /** The radius of an event's dot. */
   readonly dot: number;
   /** Top of the fault strip above the lanes. */
@@ -134,17 +134,17 @@ export function sheetOf(survey: Survey, options: SheetOptions): Sheet {
     bottom: Math.max(1, height - foot.height),
   };
   const minimap = { ...plot, top: height - EDGE - MINIMAP, bottom: height - EDGE };
-  const { rows, half, squeeze } = rowsIn(plot, seating.seats, whole ? 1 : 0.5);
+  const { rows, half, barScale } = rowsIn(plot, seating.specs, whole ? 1 : 0.5);
   const inSight = keepPinned(rows, scrolled);
   const scale = scaleOf(survey, pace, view, plot);
   return {
     width,
     height,
-    plot,
+    area: plot,
     view,
     pace,
     half,
-    squeeze,
+    barScale,
     ...scale,
     rows: inSight.filter((row) => row !== null),
     ...finderOf(survey, seating, inSight),
@@ -157,21 +157,21 @@ export function sheetOf(survey: Survey, options: SheetOptions): Sheet {
   };
 }
 
-type Scale = Pick<Sheet, 'x' | 'at' | 'xOf' | 'seen' | 'pixel'>;
+type Scale = Pick<Sheet, 'x' | 'at' | 'xOf' | 'visible' | 'pixel'>;
 
 function scaleOf({ trace }: Survey, pace: Pace, view: TimeView, { left, right }: Box): Scale {
-  const [start, end] = [pace.shown(view.from), pace.shown(view.until)];
+  const [start, end] = [pace.toAxis(view.from), pace.toAxis(view.until)];
   const scale = (right - left) / (end - start);
-  const [first, beyond] = [pace.first(start), pace.first(end)];
+  const [first, beyond] = [pace.firstEvent(start), pace.firstEvent(end)];
   const seen = {
     from: first < trace.length ? Math.min(view.from, trace.at(first)) : view.from,
     until: beyond > 0 ? Math.max(view.until, trace.at(beyond - 1)) : view.until,
   };
   return {
-    x: (at) => left + (pace.shown(at) - start) * scale,
+    x: (at) => left + (pace.toAxis(at) - start) * scale,
     at: (x) => pace.at(start + (x - left) / scale),
-    xOf: (event) => left + (pace.place(event) - start) * scale,
-    seen,
+    xOf: (event) => left + (pace.position(event) - start) * scale,
+    visible: seen,
     pixel: pace.axis === 'physical' ? 1 / scale : 0,
   };
 }
@@ -180,13 +180,13 @@ type Finder = Pick<Sheet, 'rowOf' | 'peerRowOf' | 'rowsOf'>;
 
 /** @param rows by row spec, with null for rows that are not visible */
 function finderOf(
-  { trace, trackOf }: Survey,
-  { seatOf }: Seating,
+  { trace, trackByPlace }: Survey,
+  { rowByTrack }: Seating,
   rows: readonly (Row | null)[],
 ): Finder {
   const { place, peer } = trace.data;
   const rowAt = (one: number | undefined): Row | null =>
-    rows[seatOf[trackOf[one ?? 0] ?? -1] ?? -1] ?? null;
+    rows[rowByTrack[trackByPlace[one ?? 0] ?? -1] ?? -1] ?? null;
   return {
     rowOf: (event) => rowAt(place[event]),
     peerRowOf: (event) => rowAt(peer[event]),
@@ -211,8 +211,8 @@ function keepPinned(rows: readonly Row[], scrolled: number): readonly (Row | nul
 
 /** Returns the minimum height for the lanes and the axis. Below it, the plot scrolls. */
 export function leastHeight(survey: Survey, arrangement: Arrangement | null = null): number {
-  const { seats } = seatingOf(survey, arrangement);
-  return lanesHeight(survey, seats, 'least') + VERDICT_ROW + FIGURES + 2 * EDGE;
+  const { specs } = seatingOf(survey, arrangement);
+  return lanesHeight(survey, specs, 'least') + VERDICT_ROW + FIGURES + 2 * EDGE;
 }
 
 interface Foot {
@@ -222,9 +222,9 @@ interface Foot {
 }
 
 /** A short plot omits the minimap first, and then the second row of verdict labels. */
-function footOf(survey: Survey, { height, furniture }: SheetOptions, { seats }: Seating): Foot {
+function footOf(survey: Survey, { height, furniture }: SheetOptions, { specs }: Seating): Foot {
   if (furniture === 'bare') return { verdicts: 0, minimap: 0, height: 0 };
-  const fair = lanesHeight(survey, seats, 'fair') + VERDICT_ROWS + FIGURES + 2 * EDGE;
+  const fair = lanesHeight(survey, specs, 'fair') + VERDICT_ROWS + FIGURES + 2 * EDGE;
   const minimap = height >= fair + MINIMAP ? MINIMAP : 0;
   const verdicts = height >= fair - LANE.fair ? VERDICT_ROWS : VERDICT_ROW;
   return { verdicts, minimap, height: verdicts + FIGURES + minimap + EDGE };
@@ -240,7 +240,7 @@ function stripHeight({ faults }: Survey): number {
   return FAULT_ROW * Math.max(0, ...faults.map(({ row }) => row + 1));
 }
 
-type Rows = Pick<Sheet, 'half' | 'rows' | 'squeeze'>;
+type Rows = Pick<Sheet, 'half' | 'rows' | 'barScale'>;
 
 /**
  * Divides the height left by the bars among the rows. The outer margins are smaller than the gaps.
@@ -260,7 +260,7 @@ function rowsIn(plot: Box, seats: readonly Seat[], most: number): Rows {
     y += (row === 0 ? 0 : (shares[row] ?? 1) * gap) + above;
     return { ...seat, row, y, half: seat.folded ? FOLDED : half, ceiling: y - above };
   });
-  return { half, rows, squeeze: most * scale };
+  return { half, rows, barScale: most * scale };
 }
 
 /** Returns the relative gap above a row: the mean of its weight and its neighbour's. */
@@ -284,12 +284,12 @@ function headroom(rows: number): number {
 
 /** Returns the vertical extent of a bar at this stacking level. */
 export function barBox(
-  { squeeze, rows }: Sheet,
+  { barScale, rows }: Sheet,
   { row, y }: Row,
   storey: number,
 ): Pick<Box, 'top' | 'bottom'> {
-  const near = (BAR_LIFT + storey * ROW_PITCH) * squeeze;
-  const far = near + BAR_HEIGHT * squeeze;
+  const near = (BAR_LIFT + storey * ROW_PITCH) * barScale;
+  const far = near + BAR_HEIGHT * barScale;
   return isUnderneath(row, rows.length)
     ? { top: y + near, bottom: y + far }
     : { top: y - far, bottom: y - near };

@@ -23,7 +23,7 @@ export function sketch(scene: Scene): string {
     ...Object.values(scene.requestPath)
       .flat()
       .map((path) => `thread ${path.map(point).join(' -> ')}`),
-    ...scene.batches.map(({ isSelected, ways }) => {
+    ...scene.batches.map(({ isSelected, paths: ways }) => {
       const paths = ways.map((path) => path.map(point).join(' -> '));
       return `${isSelected ? 'lit ' : ''}batch ${paths.join(', ')}`;
     }),
@@ -38,8 +38,8 @@ export function sketch(scene: Scene): string {
       const extra = [
         arrow.copy && 'copy',
         arrow.idle && 'idle',
-        arrow.aside && 'aside',
-        arrow.byViewer && 'edited',
+        arrow.isBackground && 'aside',
+        arrow.isEdited && 'edited',
       ];
       const kind = [arrow.shape, ...extra, arrow.weight, arrow.end];
       const path = arrow.points.map(point).join(' -> ');
@@ -114,7 +114,7 @@ function route({ path, steps, stuck }: OrderMark): string[] {
       return `step ${number} at ${px(x)} x ${px(top)}..${px(bottom)}${late}${said(label)}`;
     }),
     ...(stuck
-      ? [`stuck ${stuck.way.map(point).join(' -> ')} at ${point(stuck)}${said(stuck.label)}`]
+      ? [`stuck ${stuck.path.map(point).join(' -> ')} at ${point(stuck)}${said(stuck.label)}`]
       : []),
   ];
 }

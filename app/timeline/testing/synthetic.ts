@@ -19,7 +19,7 @@ export interface SyntheticOptions {
 export function syntheticTrace({ events, nodes }: SyntheticOptions): TraceData {
   const names = Array.from({ length: nodes }, (_, i) => (i < CLIENTS ? 'ABC'[i] : `S${i - 2}`));
   const run = new Run(names.map((name) => name ?? ''));
-  run.goOn(events);
+  run.runUntil(events);
   return run.finish();
 }
 
@@ -51,13 +51,13 @@ interface Message {
 }
 
 class Run {
-  private readonly luck = numberLuck(1);
-  private readonly plans: Plan[] = [];
+  private readonly rng = numberLuck(1);
+  private readonly queue: Plan[] = [];
   private readonly recorder: TraceRecorder;
   private readonly clients: readonly string[];
   private readonly followers: readonly string[];
   private readonly leader: string;
-  private readonly away = new Set<string>();
+  private readonly stopped = new Set<string>();
   private readonly timers = new Map<string, number>();
   private isolated = '';
   private now = 0;
@@ -74,16 +74,16 @@ class Run {
     this.clients = names.slice(0, CLIENTS);
     const [leader = '', ...followers] = names.slice(CLIENTS);
     [this.leader, this.followers] = [leader, followers];
-    for (const name of names) this.tell('start', name);
-    this.settle(leader, 'leader', this.tell('step', leader));
+    for (const name of names) this.emit('start', name);
+    this.recordState(leader, 'leader', this.emit('step', leader));
     for (const client of this.clients) this.think(client);
-    this.beat(this.tell('timerSet', leader, { type: 'heartbeat' }));
-    this.trouble();
+    this.scheduleHeartbeat(this.emit('timerSet', leader, { type: 'heartbeat' }));
+    this.scheduleFault();
   }
 
-  goOn(events: number): void {
+  runUntil(events: number): void {
     while (this.index < events) {
-      const next = this.plans.shift();
+      const next = this.queue.shift();
       if (!next) break;
       this.now = next.at;
       next.act();
@@ -95,36 +95,36 @@ class Run {
   }
 
   private think(client: string): void {
-    this.later(2 * MILLI + this.luck(20 * MILLI), () => this.call(client));
+    this.schedule(2 * MILLI + this.rng(20 * MILLI), () => this.call(client));
   }
 
   private call(client: string): void {
     const n = ++this.calls;
     const request = `${client}#${n}`;
     const args = { value: `v${n % 50}` };
-    const begun = this.tell('begin', client, {
+    const begun = this.emit('begin', client, {
       type: 'write',
       n,
       data: { key: 'x', args, process: 0 },
     });
-    this.settle(client, 'waiting', begun);
-    const timer = this.tell('timerSet', client, { type: 'giveUp', cause: begun });
+    this.recordState(client, 'waiting', begun);
+    const timer = this.emit('timerSet', client, { type: 'giveUp', cause: begun });
     let open = true;
     const end = (why: string, cause: number, value: string): void => {
       if (!open) return;
       open = false;
-      this.tell('end', client, { type: 'write', n, why, cause, data: { value } });
-      this.settle(client, 'thinking', this.tell('step', client, { cause }));
+      this.emit('end', client, { type: 'write', n, why, cause, data: { value } });
+      this.recordState(client, 'thinking', this.emit('step', client, { cause }));
       this.think(client);
     };
-    this.later(PATIENCE, () => {
-      if (open) end('info', this.tell('timerFired', client, { type: 'giveUp', cause: timer }), '');
+    this.schedule(PATIENCE, () => {
+      if (open) end('info', this.emit('timerFired', client, { type: 'giveUp', cause: timer }), '');
     });
     this.send({ from: client, to: this.leader, type: 'write', request }, begun, (asked) => {
       this.replicate(asked, n, () => {
         const reply = { from: this.leader, to: client, type: 'writeReply', request };
         this.send(reply, asked, (answered) => {
-          if (open) this.tell('timerCancelled', client, { type: 'giveUp', cause: timer });
+          if (open) this.emit('timerCancelled', client, { type: 'giveUp', cause: timer });
           end('ok', answered, 'ok');
         });
       });
@@ -140,96 +140,98 @@ class Run {
     for (const follower of this.followers) {
       const message = { from: this.leader, to: follower, type: 'AppendEntries' };
       this.send(message, cause, (told, step) => {
-        this.calm(follower, told);
-        if (entry > 0) this.settle(follower, 'follower', step, { entry });
+        this.resetElectionTimer(follower, told);
+        if (entry > 0) this.recordState(follower, 'follower', step, { entry });
         const reply = { from: follower, to: this.leader, type: 'AppendEntriesReply' };
         this.send(reply, told, (_heard, counted) => {
-          if (entry > 0) this.settle(this.leader, 'leader', counted, { [follower]: entry });
+          if (entry > 0) this.recordState(this.leader, 'leader', counted, { [follower]: entry });
           if (++have === 2) done();
         });
       });
     }
   }
 
-  private beat(timer: number): void {
-    this.later(HEARTBEAT, () => {
-      const fired = this.tell('timerFired', this.leader, { type: 'heartbeat', cause: timer });
+  private scheduleHeartbeat(timer: number): void {
+    this.schedule(HEARTBEAT, () => {
+      const fired = this.emit('timerFired', this.leader, { type: 'heartbeat', cause: timer });
       this.replicate(fired, 0, () => {});
-      this.beat(this.tell('timerSet', this.leader, { type: 'heartbeat', cause: fired }));
+      this.scheduleHeartbeat(
+        this.emit('timerSet', this.leader, { type: 'heartbeat', cause: fired }),
+      );
     });
   }
 
   /** Resets a follower's election timer, which fires if no message arrives in time. */
-  private calm(follower: string, cause: number): void {
+  private resetElectionTimer(follower: string, cause: number): void {
     const before = this.timers.get(follower);
     const said = { type: 'election' };
-    if (before !== undefined) this.tell('timerCancelled', follower, { ...said, cause: before });
-    const set = this.tell('timerSet', follower, { ...said, cause });
+    if (before !== undefined) this.emit('timerCancelled', follower, { ...said, cause: before });
+    const set = this.emit('timerSet', follower, { ...said, cause });
     this.timers.set(follower, set);
-    this.later(ELECTION, () => {
+    this.schedule(ELECTION, () => {
       if (this.timers.get(follower) !== set) return;
       this.timers.delete(follower);
-      this.tell('timerFired', follower, { ...said, cause: set });
+      this.emit('timerFired', follower, { ...said, cause: set });
     });
   }
 
   /** Repeatedly injects a temporary partition, crash or pause. */
-  private trouble(): void {
-    this.later(200 * MILLI + this.luck(300 * MILLI), () => {
-      const node = this.followers[this.luck(this.followers.length)] ?? '';
-      const kind = (['partition', 'crash', 'pause'] as const)[this.luck(3)] ?? 'partition';
-      if (this.away.has(node) || this.isolated !== '') return this.trouble();
-      if (kind === 'partition') this.raise(node);
-      else this.takeAway(node, kind);
-      this.later(80 * MILLI, () => {
-        if (kind === 'partition') this.raise('');
-        else this.bringBack(node, kind);
-        this.trouble();
+  private scheduleFault(): void {
+    this.schedule(200 * MILLI + this.rng(300 * MILLI), () => {
+      const node = this.followers[this.rng(this.followers.length)] ?? '';
+      const kind = (['partition', 'crash', 'pause'] as const)[this.rng(3)] ?? 'partition';
+      if (this.stopped.has(node) || this.isolated !== '') return this.scheduleFault();
+      if (kind === 'partition') this.isolate(node);
+      else this.stopNode(node, kind);
+      this.schedule(80 * MILLI, () => {
+        if (kind === 'partition') this.isolate('');
+        else this.recoverNode(node, kind);
+        this.scheduleFault();
       });
     });
   }
 
-  private raise(node: string): void {
+  private isolate(node: string): void {
     this.isolated = node;
-    if (node === '') this.tell('heal', '');
-    else this.tell('partition', '', { data: { type: 'isolate', node } });
+    if (node === '') this.emit('heal', '');
+    else this.emit('partition', '', { data: { type: 'isolate', node } });
   }
 
-  private takeAway(node: string, kind: 'crash' | 'pause'): void {
-    this.away.add(node);
+  private stopNode(node: string, kind: 'crash' | 'pause'): void {
+    this.stopped.add(node);
     if (kind === 'crash') this.timers.delete(node);
-    this.tell(kind, node);
+    this.emit(kind, node);
   }
 
-  private bringBack(node: string, kind: 'crash' | 'pause'): void {
-    this.away.delete(node);
-    this.tell(kind === 'crash' ? 'restart' : 'resume', node);
+  private recoverNode(node: string, kind: 'crash' | 'pause'): void {
+    this.stopped.delete(node);
+    this.emit(kind === 'crash' ? 'restart' : 'resume', node);
   }
 
   private send(message: Message, cause: number, arrive: Arrival): void {
     const { from, to, type, request = '' } = message;
-    const sent = this.tell('send', from, { peer: to, type, request, cause });
-    this.later(MILLI + this.luck(6 * MILLI), () => {
+    const sent = this.emit('send', from, { peer: to, type, request, cause });
+    this.schedule(MILLI + this.rng(6 * MILLI), () => {
       const why = this.whyLost(message);
       const said = { peer: from, type, request, why, cause: sent };
-      if (why !== '') return void this.tell('lose', to, said);
-      const delivery = this.tell('deliver', to, said);
-      arrive(delivery, this.tell('step', to, { type, cause: delivery }));
+      if (why !== '') return void this.emit('lose', to, said);
+      const delivery = this.emit('deliver', to, said);
+      arrive(delivery, this.emit('step', to, { type, cause: delivery }));
     });
   }
 
   private whyLost({ from, to }: Message): string {
-    if (this.away.has(to)) return 'down';
+    if (this.stopped.has(to)) return 'down';
     if (from === this.isolated || to === this.isolated) return 'partition';
-    return this.luck(40) === 0 ? 'loss' : '';
+    return this.rng(40) === 0 ? 'loss' : '';
   }
 
-  private settle(name: string, value: string, step: number, context: Context = {}): void {
+  private recordState(name: string, value: string, step: number, context: Context = {}): void {
     const part = { name: 'part', value, context, durable: null };
     this.recorder.settled?.(step, { name, parts: [part], timers: () => [] });
   }
 
-  private tell(kind: EventKind, node: string, said: Said = {}): number {
+  private emit(kind: EventKind, node: string, said: Said = {}): number {
     const { peer = '', type = '', cause = -1, n = 0, request = '', why = '', data = null } = said;
     const text = data === null ? '' : JSON.stringify(data);
     const part = node === '' ? '' : 'part';
@@ -253,11 +255,11 @@ class Run {
     return this.index++;
   }
 
-  private later(after: number, act: () => void): void {
+  private schedule(after: number, act: () => void): void {
     const at = this.now + after;
-    let place = this.plans.length;
-    while (place > 0 && (this.plans[place - 1]?.at ?? 0) > at) place--;
-    this.plans.splice(place, 0, { at, act });
+    let place = this.queue.length;
+    while (place > 0 && (this.queue[place - 1]?.at ?? 0) > at) place--;
+    this.queue.splice(place, 0, { at, act });
   }
 }
 

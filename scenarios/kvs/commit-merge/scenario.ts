@@ -23,13 +23,13 @@ import { treeOf } from '../instance.ts';
 
 interface Way extends KvsOptions {
   /** True if clients commit with `NO_MERGE`. */
-  readonly alone?: boolean;
+  readonly noMerge?: boolean;
 }
 
 const WAYS: Readonly<Record<string, Way>> = {
   merge: {},
   'all-or-none': { fallsBack: false },
-  'no-merge': { alone: true },
+  'no-merge': { noMerge: true },
 };
 
 const bad = 'X';
@@ -53,9 +53,9 @@ function built(
   threads: 'own' | 'one' = 'own',
 ): Built {
   const way = lookUp(WAYS, variant);
-  const { alone = false, ...options } = way;
+  const { noMerge = false, ...options } = way;
   const [think, busy] = [ms(parameters['think'] ?? 0), ms(parameters['busy'] ?? 0)];
-  const flags = alone ? (['NO_MERGE'] as const) : [];
+  const flags = noMerge ? (['NO_MERGE'] as const) : [];
   const kvs = { ...options, contents: FIRST_IN_QUEUE, busy: { low: 0, high: busy } };
   return {
     nodes: [

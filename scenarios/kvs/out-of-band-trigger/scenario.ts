@@ -47,7 +47,7 @@ function build(
 ): Built {
   const says = lookUp(WAYS, variant);
   return {
-    ...twoRanks({ says, far, word: trigger, again: null, ...way }),
+    ...twoRanks({ says, maxLag: far, word: trigger, again: null, ...way }),
     claims: claimsOf(lesson, variant, [
       actedBeforeTheData(),
       learnsTheLast(loading, ENDS_WITH_THE_NEW),

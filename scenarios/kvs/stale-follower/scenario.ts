@@ -32,7 +32,7 @@ export const scenario: Scenario = {
 function build(variant: string, { far = 0, again = 0 }: Parameters, threads: 'own' | 'one'): Built {
   const says = lookUp(WAYS, variant);
   return {
-    ...twoRanks({ says, far, word: 10, looks: true, again, threads }),
+    ...twoRanks({ says, maxLag: far, word: 10, looks: true, again, threads }),
     claims: claimsOf(lesson, variant, [
       readOlderThanAcknowledged(),
       learnsTheLast(loading, ENDS_WITH_THE_NEW),

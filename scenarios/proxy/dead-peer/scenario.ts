@@ -22,13 +22,13 @@ import { joining } from '../through-redis.ts';
 interface Way {
   readonly lifetime: Micros;
   /** The master's timeout for each reply, or 0 for none. */
-  readonly patience: Micros;
+  readonly timeout: Micros;
 }
 
 const WAYS: Readonly<Record<string, Way>> = {
-  'no-expiry': { lifetime: 0, patience: 0 },
-  'time-limit': { lifetime: 0, patience: seconds(1) },
-  expiring: { lifetime: seconds(1), patience: 0 },
+  'no-expiry': { lifetime: 0, timeout: 0 },
+  'time-limit': { lifetime: 0, timeout: seconds(1) },
+  expiring: { lifetime: seconds(1), timeout: 0 },
 };
 
 const WORKERS = namesOf(3);
@@ -48,7 +48,7 @@ export const scenario: Scenario = {
     const handOut = ({ joining: peers }: Known) => {
       const { worker = [] } = peers as { readonly worker?: readonly string[] };
       const tasks = worker.map((name, place) => [name, `task ${place + 1}`] as const);
-      return scatter({ tag: 'task', destination_payload_list: tasks, timeout: way.patience });
+      return scatter({ tag: 'task', destination_payload_list: tasks, timeout: way.timeout });
     };
     return {
       nodes: joining({

@@ -23,16 +23,16 @@ const news = { tag: 'news', payload: 'news', session_type: 'notification' } as c
 const toOne = { ...news, destination: 'worker_1' };
 
 interface Way {
-  readonly tells: () => PartCall;
+  readonly notify: () => PartCall;
   readonly answers: boolean;
 }
 
 const WAYS: Readonly<Record<string, Way>> = {
-  send: { tells: () => calls.send(toOne), answers: false },
-  isend: { tells: () => calls.isend(toOne), answers: false },
-  answered: { tells: () => calls.send(toOne), answers: true },
+  send: { notify: () => calls.send(toOne), answers: false },
+  isend: { notify: () => calls.isend(toOne), answers: false },
+  answered: { notify: () => calls.send(toOne), answers: true },
   ibroadcast: {
-    tells: () => calls.ibroadcast({ ...news, component_type: 'worker' }),
+    notify: () => calls.ibroadcast({ ...news, component_type: 'worker' }),
     answers: false,
   },
 };
@@ -63,7 +63,7 @@ function built(variant: string, workers: readonly string[]): Built {
       master: [
         inOrder({
           resting: rests(ms(30)),
-          telling: way.tells,
+          telling: way.notify,
           working: works(within(40, 40), 'its own'),
         }),
       ],

@@ -25,7 +25,7 @@ import { joining } from '../through-redis.ts';
 interface Way {
   readonly options: Partial<ComponentOptions>;
   /** True if worker_1 shuts down gracefully and leaves Redis. Otherwise it is killed. */
-  readonly isPolite: boolean;
+  readonly isGraceful: boolean;
   readonly tasks: readonly string[];
   readonly steps: Readonly<Record<string, Step>>;
 }
@@ -59,15 +59,15 @@ const TWICE = {
 const on = { version: 'v0.2', enable_rejoin: true } as const;
 
 const WAYS: Readonly<Record<string, Way>> = {
-  'no-rejoin': { options: { version: 'v0.2' }, isPolite: true, ...FOUR },
-  rejoin: { options: on, isPolite: true, ...FOUR },
-  cache: { options: { ...on, enable_message_cache_for_rejoin: true }, isPolite: true, ...FOUR },
+  'no-rejoin': { options: { version: 'v0.2' }, isGraceful: true, ...FOUR },
+  rejoin: { options: on, isGraceful: true, ...FOUR },
+  cache: { options: { ...on, enable_message_cache_for_rejoin: true }, isGraceful: true, ...FOUR },
   killed: {
     options: { ...on, enable_message_cache_for_rejoin: true },
-    isPolite: false,
+    isGraceful: false,
     ...FOUR,
   },
-  'asks-again': { options: on, isPolite: false, ...TWICE },
+  'asks-again': { options: on, isGraceful: false, ...TWICE },
 };
 
 const WORKERS = namesOf(2);
@@ -78,12 +78,12 @@ export const scenario: Scenario = {
   build(variant): Built {
     const way = lookUp(WAYS, variant);
     const asksAgain = variant === 'asks-again';
-    const isLeaving = (name: string) => way.isPolite && name === 'worker_1';
+    const isLeaving = (name: string) => way.isGraceful && name === 'worker_1';
     const leaving = (name: string): readonly Part[] =>
       isLeaving(name) ? [endsAfter(within(6000, 6000))] : [];
     const killed = asksAgain ? ms(3220) : seconds(6);
     const script: ScriptedFault[] = [
-      ...(way.isPolite ? [] : [at(killed, crash('worker_1'))]),
+      ...(way.isGraceful ? [] : [at(killed, crash('worker_1'))]),
       when({ kind: 'crash', node: 'worker_1' }, restart('worker_1'), {
         after: seconds(asksAgain ? 1 : 11),
       }),

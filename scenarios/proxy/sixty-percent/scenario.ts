@@ -24,7 +24,7 @@ interface Way {
   readonly event: EventWritten;
   readonly rounds: Rules['rounds'];
   /** Number of replies that the condition requires, taken literally. */
-  readonly asks: (workers: number) => number;
+  readonly required: (workers: number) => number;
   /** If omitted, the user's parameter sets it. */
   readonly workers?: number;
 }
@@ -32,16 +32,16 @@ interface Way {
 const sixty = (workers: number) => Math.ceil((workers * 60) / 100);
 
 const WAYS: Readonly<Record<string, Way>> = {
-  'rounded-down': { event: 'worker:update:60%', rounds: 'down', asks: sixty },
-  'one-worker': { event: 'worker:update:60%', rounds: 'down', asks: sixty, workers: 1 },
-  'rounded-up': { event: 'worker:update:60%', rounds: 'up', asks: sixty },
-  all: { event: 'worker:update:100%', rounds: 'down', asks: (workers) => workers },
+  'rounded-down': { event: 'worker:update:60%', rounds: 'down', required: sixty },
+  'one-worker': { event: 'worker:update:60%', rounds: 'down', required: sixty, workers: 1 },
+  'rounded-up': { event: 'worker:update:60%', rounds: 'up', required: sixty },
+  all: { event: 'worker:update:100%', rounds: 'down', required: (workers) => workers },
   'zero-first': {
     event: ['worker:alarm:10%', 'worker:update:100%', 'OR'],
     rounds: 'down',
-    asks: (workers) => workers,
+    required: (workers) => workers,
   },
-  'ten-of-two': { event: 'worker:update:10', rounds: 'down', asks: () => 10, workers: 2 },
+  'ten-of-two': { event: 'worker:update:10', rounds: 'down', required: () => 10, workers: 2 },
 };
 
 export const scenario: Scenario = {
@@ -75,7 +75,7 @@ function built(variant: string, count: number, texts: Texts): Built {
     network: calmConnections,
     script: [],
     claims: claimsOf(lesson, variant, [
-      firesTooEarly(askedIn(texts, peersOf({ workers }), way.asks(workers.length))),
+      firesTooEarly(askedIn(texts, peersOf({ workers }), way.required(workers.length))),
       neverFires(workers),
       hidesWhatStandsAfterIt(workers),
       workIsDone(workers),

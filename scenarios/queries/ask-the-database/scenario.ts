@@ -23,15 +23,15 @@ import { DATABASE, forSeconds, REDIS, ROOM, smallest } from '../flowkit.ts';
 
 interface Way {
   readonly by: ClaimantsOptions['by'];
-  readonly dies: boolean;
+  readonly ownerCrashes: boolean;
 }
 
 const WAYS: Readonly<Record<string, Way>> = {
-  'look-for-the-table': { by: null, dies: false },
-  row: { by: 'a row', dies: false },
-  'row-owner-dies': { by: 'a row', dies: true },
-  redis: { by: 'a key', dies: false },
-  'redis-owner-dies': { by: 'a key', dies: true },
+  'look-for-the-table': { by: null, ownerCrashes: false },
+  row: { by: 'a row', ownerCrashes: false },
+  'row-owner-dies': { by: 'a row', ownerCrashes: true },
+  redis: { by: 'a key', ownerCrashes: false },
+  'redis-owner-dies': { by: 'a key', ownerCrashes: true },
 };
 
 export const scenario: Scenario = {
@@ -61,7 +61,7 @@ function unsafe(variant: string): Smallest {
 
 function build(variant: string): Built {
   const way = lookUp(WAYS, variant);
-  const { by, dies } = way;
+  const { by, ownerCrashes } = way;
   const isInRedis = by === 'a key';
   const how = {
     by,
@@ -79,7 +79,7 @@ function build(variant: string): Built {
       flowMachineOf2018('B', { ...how, users: { colleague: within(500, 1500) } }),
     ],
     network: ROOM,
-    script: dies ? [at(ms(2000), crash('A'))] : [],
+    script: ownerCrashes ? [at(ms(2000), crash('A'))] : [],
     claims: claimsOf(lesson, variant, [
       paidTwice(),
       waitsForEver(),

@@ -22,26 +22,26 @@ interface Way {
   /**
    * True if a process resets all unfinished queries at startup, assuming that they are orphaned.
    */
-  readonly tidies: boolean;
+  readonly resetsAtStartup: boolean;
   /** Lease duration in milliseconds. */
   readonly lease: number | null;
 }
 
 const WAYS: Readonly<Record<string, Way>> = {
-  'as-built': { tidies: false, lease: null },
-  'reset-at-start': { tidies: true, lease: null },
-  lease: { tidies: false, lease: 1500 },
+  'as-built': { resetsAtStartup: false, lease: null },
+  'reset-at-start': { resetsAtStartup: true, lease: null },
+  lease: { resetsAtStartup: false, lease: 1500 },
 };
 
 export const scenario: Scenario = { lesson, question, build, whyNoSmallest };
 
 function build(variant: string): Built {
   const way = lookUp(WAYS, variant);
-  const { tidies, lease } = way;
+  const { resetsAtStartup, lease } = way;
   const isNumbered = lease !== null;
   const queries = { Q: query(forSeconds(2, 3)), P: query(forSeconds(5, 6)) };
   const how = { queries, lease, ifNotExists: isNumbered };
-  const tidy = tidies ? [step('tidy', '', 0, 10)] : [];
+  const tidy = resetsAtStartup ? [step('tidy', '', 0, 10)] : [];
   // B is also slow. Its lease on P expires while it is paused, and A computes P again.
   const slow = isNumbered ? [at(ms(2000), pause('B')), at(ms(4600), resume('B'))] : [];
   const also = isNumbered ? [step('store', 'P', 1000, 1600)] : [];

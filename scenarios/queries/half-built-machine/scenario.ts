@@ -16,13 +16,13 @@ import { question } from './question.ts';
 
 interface Way {
   readonly order: 'state first' | 'table first';
-  readonly dies: boolean;
+  readonly builderCrashes: boolean;
 }
 
 const WAYS: Readonly<Record<string, Way>> = {
-  'state-first': { order: 'state first', dies: false },
-  'builder-dies': { order: 'state first', dies: true },
-  'table-first': { order: 'table first', dies: false },
+  'state-first': { order: 'state first', builderCrashes: false },
+  'builder-dies': { order: 'state first', builderCrashes: true },
+  'table-first': { order: 'table first', builderCrashes: false },
 };
 
 /** A's first write to the entry. */
@@ -45,7 +45,7 @@ export const scenario: Scenario = {
 
 function build(variant: string): Built {
   const way = lookUp(WAYS, variant);
-  const { order, dies } = way;
+  const { order, builderCrashes } = way;
   const queries = { Q: query(forSeconds(1, 2)) };
   const look = { query: 'Q', does: 'look', order, rest: within(0, 20) } as const;
   const store = { query: 'Q', does: 'store', order } as const;
@@ -56,13 +56,15 @@ function build(variant: string): Built {
         B: {
           queries,
           users: {},
-          makers: { analyst: { ...store, rest: dies ? within(150, 250) : within(0, 20) } },
+          makers: {
+            analyst: { ...store, rest: builderCrashes ? within(150, 250) : within(0, 20) },
+          },
         },
       },
       flowRedis(REDIS, { isInRedis: true }),
     ),
     network: calmConnections,
-    script: dies ? [when(BEGUN, crash('A'))] : [],
+    script: builderCrashes ? [when(BEGUN, crash('A'))] : [],
     claims: claimsOf(lesson, variant, [acceptedAndNeverRun(), twoOwners(), isAccepted()]),
     ends: seconds(8),
   };

@@ -28,17 +28,17 @@ const RULES: Readonly<Record<string, Pick<RaftOptions, 'refusesVotesWhileLed' | 
 
 interface Story {
   /** True if S3 is partitioned and rejoins, false if it is removed. */
-  readonly comesBack: boolean;
+  readonly rejoins: boolean;
   /** True if S3 has every entry that the others have. */
   readonly isUpToDate: boolean;
 }
 
 /** Indexed by the parameter `story`. */
 const STORIES: readonly Story[] = [
-  { comesBack: true, isUpToDate: true },
-  { comesBack: true, isUpToDate: false },
-  { comesBack: false, isUpToDate: true },
-  { comesBack: false, isUpToDate: false },
+  { rejoins: true, isUpToDate: true },
+  { rejoins: true, isUpToDate: false },
+  { rejoins: false, isUpToDate: true },
+  { rejoins: false, isUpToDate: false },
 ];
 
 /** Time at which S3 loses contact. All servers have A's first command by then. */
@@ -57,19 +57,19 @@ function build(variant: string, parameters: Parameters): Built {
   const rules = RULES[variant];
   const story = STORIES[parameters['story'] ?? 0];
   assert(rules !== undefined && story !== undefined, `unknown variant ${variant}`);
-  const { comesBack, isUpToDate } = story;
-  const servers = serversNamed(comesBack ? 3 : 4);
+  const { rejoins, isUpToDate } = story;
+  const servers = serversNamed(rejoins ? 3 : 4);
   const options: RaftOptions = {
     ...USUAL_TIMES,
     servers,
     machine: register(),
     ...rules,
-    ...(comesBack ? {} : { changes: 'repaired', tellsRemoved: isUpToDate }),
+    ...(rejoins ? {} : { changes: 'repaired', tellsRemoved: isUpToDate }),
   };
   const first = { ...options, electionTimeout: { low: ms(100), high: ms(110) } };
   const returns = LOST + ms(parameters['away'] ?? 600);
   // A sends its second command while S3 is isolated.
-  const commands = writes(comesBack && !isUpToDate ? ['1', '2'] : ['1']);
+  const commands = writes(rejoins && !isUpToDate ? ['1', '2'] : ['1']);
   const client = { commands, think: within(200, 250), patience: ms(100) };
   const operator = {
     commands: [{ op: 'RemoveServer', oldServer: 'S3' }],
@@ -81,10 +81,10 @@ function build(variant: string, parameters: Parameters): Built {
     nodes: [
       raftClient('A', { ...client, servers }),
       ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
-      ...(comesBack ? [] : [raftClient('O', { ...operator, servers })]),
+      ...(rejoins ? [] : [raftClient('O', { ...operator, servers })]),
     ],
     network: datagrams(),
-    script: comesBack ? wall : [],
+    script: rejoins ? wall : [],
     claims: claimsOf(lesson, variant, [healthyLeaderDeposed('S3'), aCommandCommits(), ...safety()]),
     ends: returns + ms(800),
   };
@@ -99,6 +99,6 @@ function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {
     ...SUCCESSION,
     timeouts,
-    but: ['healthy-leader-deposed'],
+    skipClaims: ['healthy-leader-deposed'],
   });
 }

@@ -8,7 +8,13 @@ const { id, variants, parameters = [] } = duplicateCommand.lesson;
 it.each(variants)('a command commits with A’s longest timeout: $id', ({ id: variant }) => {
   const patience = parameters.find(({ name }) => name === 'patience')?.most ?? 0;
   const outcomes = [18, 19, 20].map((seed) => {
-    const spec = { scenario: id, variant, parameters: { patience }, seed, interventions: [] };
+    const spec = {
+      scenario: id,
+      variant,
+      parameters: { timeout: patience },
+      seed,
+      interventions: [],
+    };
     const { verdicts } = run(duplicateCommand, spec);
     return verdicts.find(({ claim }) => claim === 'a-command-commits')?.outcome;
   });

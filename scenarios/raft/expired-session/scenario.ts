@@ -88,6 +88,6 @@ function smallest(variant: string): Smallest {
     ...IN_A_ROW,
     clients: [asksOnce('A', ['S1'], { op: 'add', by: 1 }, { registers: true })],
     endless: [...IN_A_ROW.endless, 'A>S2'],
-    but: ['same-log-other-state', 'applied-twice'],
+    skipClaims: ['same-log-other-state', 'applied-twice'],
   });
 }

@@ -119,7 +119,7 @@ function smallest(variant: string): Smallest {
       'S1>S2:AppendEntries',
       '>:ClientReply',
     ],
-    but: ['committed-on-both-sides', 'committed-entry-overwritten'],
+    skipClaims: ['committed-on-both-sides', 'committed-entry-overwritten'],
   });
 }
 

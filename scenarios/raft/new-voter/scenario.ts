@@ -93,6 +93,6 @@ function smallest(variant: string): Smallest {
     clients: [asksOnce('O', ['S1'], { op: 'AddServer', newServer: 'S4' })],
     stands: { S1: 1, S2: 1 },
     endless: ['S1>S3', 'S2>S3', 'S1>O'],
-    but: ['nothing-commits-meanwhile'],
+    skipClaims: ['nothing-commits-meanwhile'],
   });
 }

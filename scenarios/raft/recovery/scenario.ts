@@ -149,7 +149,7 @@ function smallest(variant: string): Smallest {
       when({ kind: 'crash' }, restart('S2', isEmpty ? disk : undefined)),
     ],
     endless: apart('S1', 'S3'),
-    but: isEmpty ? ['election-safety', 'log-matching'] : [],
+    skipClaims: isEmpty ? ['election-safety', 'log-matching'] : [],
   });
 }
 

@@ -97,7 +97,7 @@ function smallest(variant: string): Smallest {
     clients: [readsOnce('A', 'S1'), writesOnce('B', 'S2')],
     timeouts: { 'raft/leaderTimeout': 1 },
     endless: [...IN_A_ROW.endless, 'A>S2', 'B>S1'],
-    but: WAYS[variant]?.reads === 'lease' ? ['read-older-than-acknowledged'] : [],
+    skipClaims: WAYS[variant]?.reads === 'lease' ? ['read-older-than-acknowledged'] : [],
   });
 }
 

@@ -28,7 +28,7 @@ import { question } from './question.ts';
 
 interface Way {
   /** The fault, which is independent of the countermeasure. */
-  readonly mishap: 'none' | 'the queue restarts' | 'a worker is slow';
+  readonly fault: 'none' | 'the queue restarts' | 'a worker is slow';
   readonly queue?: QueueOptions;
   readonly worker?: Pick<WorkerOptions, 'pattern' | 'afterSilence'>;
 }
@@ -42,14 +42,14 @@ const SIMPLE = { pattern: 'simple' } as const;
 const RENEW = { heartbeatsList: false };
 
 const WAYS: Readonly<Record<string, Way>> = {
-  simple: { mishap: 'the queue restarts', queue: SIMPLE, worker: SIMPLE },
-  ghost: { mishap: 'the queue restarts' },
-  'next-worker': { mishap: 'the queue restarts', queue: { mandatory: true } },
-  'same-socket': { mishap: 'the queue restarts', worker: { afterSilence: 'same socket' } },
-  'heartbeats-list': { mishap: 'none' },
-  'heartbeats-renew': { mishap: 'none', queue: RENEW },
-  slow: { mishap: 'a worker is slow', queue: RENEW },
-  keys: { mishap: 'a worker is slow', queue: { ...RENEW, keys: true } },
+  simple: { fault: 'the queue restarts', queue: SIMPLE, worker: SIMPLE },
+  ghost: { fault: 'the queue restarts' },
+  'next-worker': { fault: 'the queue restarts', queue: { mandatory: true } },
+  'same-socket': { fault: 'the queue restarts', worker: { afterSilence: 'same socket' } },
+  'heartbeats-list': { fault: 'none' },
+  'heartbeats-renew': { fault: 'none', queue: RENEW },
+  slow: { fault: 'a worker is slow', queue: RENEW },
+  keys: { fault: 'a worker is slow', queue: { ...RENEW, keys: true } },
 };
 
 export const scenario: Scenario = {
@@ -63,14 +63,14 @@ export const scenario: Scenario = {
 
 function build(variant: string, parameters: Parameters): Built {
   const way = wayOf(variant);
-  const isRestarted = way.mishap === 'the queue restarts';
+  const isRestarted = way.fault === 'the queue restarts';
   const away = ms(parameters['away'] ?? 3500);
   return {
     nodes: [...(isRestarted ? BEFORE_AND_AFTER : BUSY), ...poolOf(way, POOL.workers)],
     network: calmConnections,
     script: isRestarted ? restartAfterA(away) : [],
     claims: claimsFor(variant),
-    ends: way.mishap === 'none' ? seconds(8) : seconds(19),
+    ends: way.fault === 'none' ? seconds(8) : seconds(19),
   };
 }
 
@@ -110,8 +110,8 @@ const SLOW: Work = {
   slow: { chance: ratio(1, 30), takes: { low: seconds(3), high: seconds(3) } },
 };
 
-function poolOf({ mishap, queue, worker }: Way, workers: readonly string[]): readonly NodeSpec[] {
-  const work = mishap === 'a worker is slow' ? SLOW : WORK;
+function poolOf({ fault, queue, worker }: Way, workers: readonly string[]): readonly NodeSpec[] {
+  const work = fault === 'a worker is slow' ? SLOW : WORK;
   return [
     pirateQueue('Q', queue),
     ...workers.map((name) => pirateWorker(name, { queue: 'Q', work, ...worker })),
@@ -145,8 +145,8 @@ function smallest(variant: string): Smallest | null {
     endless: ['socket/rcvtimeo', 'queue/poll'],
   };
   if (way.queue === SIMPLE) return { ...usual, ...oneAsksLater(way) };
-  if (way.mishap === 'the queue restarts') return null;
-  return { ...usual, ...(way.mishap === 'none' ? threeJobs(way) : oneJobAskedTwice(way)) };
+  if (way.fault === 'the queue restarts') return null;
+  return { ...usual, ...(way.fault === 'none' ? threeJobs(way) : oneJobAskedTwice(way)) };
 }
 
 type Small = Omit<Smallest, 'network' | 'claims' | 'endless'>;

@@ -26,9 +26,9 @@ interface Way {
   /** Delay before A's update. `reads` is the delay between the reply and A's read. */
   readonly writes: Range;
   readonly reads: (gap: number) => Range;
-  readonly deaths: (gap: number) => readonly ScriptedFault[];
+  readonly crashes: (gap: number) => readonly ScriptedFault[];
   /** Time from the first crash to the end of the run, in milliseconds. */
-  readonly lasts: (gap: number) => number;
+  readonly duration: (gap: number) => number;
 }
 
 const FIRST = 100;
@@ -36,8 +36,8 @@ const FIRST = 100;
 const bothDie: Omit<Way, 'replication'> = {
   writes: within(0, 30),
   reads: (gap) => within(gap + 400, gap + 400),
-  deaths: (gap) => [at(ms(FIRST), crash('N1')), at(ms(FIRST + gap), crash('N2'))],
-  lasts: (gap) => gap + 500,
+  crashes: (gap) => [at(ms(FIRST), crash('N1')), at(ms(FIRST + gap), crash('N2'))],
+  duration: (gap) => gap + 500,
 };
 
 const WAYS: Readonly<Record<string, Way>> = {
@@ -48,8 +48,8 @@ const WAYS: Readonly<Record<string, Way>> = {
     replication: 2,
     writes: within(FIRST + 5, FIRST + 15),
     reads: () => within(20, 20),
-    deaths: () => [at(ms(FIRST), crash('N2'))],
-    lasts: () => 400,
+    crashes: () => [at(ms(FIRST), crash('N2'))],
+    duration: () => 400,
   },
 };
 
@@ -83,13 +83,13 @@ function build(variant: string, parameters: Parameters): Built {
       ...hive.founders.map((name) => hiveNode(name, hive)),
     ],
     network: calmConnections,
-    script: way.deaths(gap),
+    script: way.crashes(gap),
     claims: claimsOf(lesson, variant, [
       presentEntryNotFound(contents),
       acknowledgedUpdateLost(contents),
       writesDoNotWait(),
       everyoneIsAnswered({ A: 2 }),
     ]),
-    ends: ms(FIRST + way.lasts(gap)),
+    ends: ms(FIRST + way.duration(gap)),
   };
 }

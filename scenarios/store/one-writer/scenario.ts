@@ -24,7 +24,7 @@ import { question } from './question.ts';
 interface Way {
   /** One list that all clients write, or one entry per price. */
   readonly entries: 'list' | 'each its own';
-  readonly answersGetLost?: true;
+  readonly losesReplies?: true;
   /** Restrictions that keep the minimal model's state space small. */
   readonly orders: Pick<Smallest, 'endless' | 'patient' | 'prompt'>;
 }
@@ -42,7 +42,7 @@ const WAYS: Readonly<Record<string, Way>> = {
   },
   'answers-lost': {
     entries: 'each its own',
-    answersGetLost: true,
+    losesReplies: true,
     orders: {
       endless: [],
       patient: ['store/timeout', ...PATIENT_TILL],
@@ -61,7 +61,7 @@ export const scenario: Scenario = {
   /** In the lossy variant, A's connection breaks twice, at any point. */
   smallest: (variant) => ({
     ...build(variant, {}),
-    script: wayOf(variant).answersGetLost ? [1, 2].map(() => at(0, BREAK)) : [],
+    script: wayOf(variant).losesReplies ? [1, 2].map(() => at(0, BREAK)) : [],
     ...wayOf(variant).orders,
   }),
 };
@@ -93,7 +93,7 @@ function build(variant: string, parameters: Parameters): Built {
       storeClient('till', 'server', [errands(looks)]),
     ],
     network: calmConnections,
-    script: way.answersGetLost ? ['A', 'B'].flatMap((who) => connectionBreaks(who, often)) : [],
+    script: way.losesReplies ? ['A', 'B'].flatMap((who) => connectionBreaks(who, often)) : [],
     claims: claimsOf(lesson, variant, [
       lostSilently(),
       updateLost(),

@@ -20,16 +20,16 @@ import { question } from './question.ts';
 
 interface Way {
   readonly newcomers: readonly string[];
-  readonly isPatient: boolean;
+  readonly hasBackoff: boolean;
 }
 
 const NEWCOMERS = ['N3', 'N4', 'N5'];
 
 const WAYS: Readonly<Record<string, Way>> = {
-  'joins-in-a-row': { newcomers: NEWCOMERS, isPatient: false },
-  'retry-with-backoff': { newcomers: NEWCOMERS, isPatient: true },
-  'one-join': { newcomers: ['N3'], isPatient: false },
-  stable: { newcomers: [], isPatient: false },
+  'joins-in-a-row': { newcomers: NEWCOMERS, hasBackoff: false },
+  'retry-with-backoff': { newcomers: NEWCOMERS, hasBackoff: true },
+  'one-join': { newcomers: ['N3'], hasBackoff: false },
+  stable: { newcomers: [], hasBackoff: false },
 };
 
 const contents = { car: 'roadster' };
@@ -57,7 +57,7 @@ function build(variant: string, parameters: Parameters): Built {
     migration: 'join, refuse, pull',
   } as const;
   const get = { after: within(0, 40), request: { type: 'get', alias: 'car' } } as const;
-  const patience = way.isPatient ? { attempts: 20, backoff: within(10, 30) } : {};
+  const patience = way.hasBackoff ? { attempts: 20, backoff: within(10, 30) } : {};
   return {
     nodes: [
       hiveClient('A', errands([get, get, get]), { nodes: ['N2'], ...patience }),

@@ -21,7 +21,7 @@ import { question } from './question.ts';
 interface Way {
   readonly call: Errand['request'];
   readonly contents: Readonly<Record<string, string>>;
-  readonly looksAt: readonly string[];
+  readonly reads: readonly string[];
   readonly script: readonly ScriptedFault[];
 }
 
@@ -34,7 +34,7 @@ const WAYS: Readonly<Record<string, Way>> = {
   'remove-all': {
     call: { type: 'remove_all' },
     contents: fleet,
-    looksAt: ends,
+    reads: ends,
     // N3 restarts while the entries are being removed.
     script: [at(ms(40), crash('N3')), at(ms(80), restart('N3'))],
   },
@@ -44,13 +44,13 @@ const WAYS: Readonly<Record<string, Way>> = {
       operations: Object.keys(fleet).map((alias) => ({ type: 'update', alias, content: 'blue' })),
     },
     contents: fleet,
-    looksAt: ends,
+    reads: ends,
     script: [],
   },
   'one-entry': {
     call: { type: 'compare_and_swap', alias: 'fleet', comparand: 'all red', content: 'all blue' },
     contents: { fleet: 'all red' },
-    looksAt: ['fleet'],
+    reads: ['fleet'],
     script: [],
   },
 };
@@ -59,12 +59,12 @@ export const scenario: Scenario = { lesson, question, build, smallest };
 
 function build(variant: string, parameters: Parameters): Built {
   const way = lookUp(WAYS, variant);
-  const { call, contents, looksAt, script } = way;
+  const { call, contents, reads, script } = way;
   const hive = { founders: ['N1', 'N2', 'N3'], ids, contents, stabilization: CHECKS };
   const client = { nodes: ['N1', 'N2'], timeout: ms(100), attempts: 20, backoff: within(5, 10) };
   const think = within(0, parameters['think'] ?? 100);
   const looks = [0, 1, 2, 3].map((n): Errand => {
-    const alias = looksAt[n % looksAt.length] ?? '';
+    const alias = reads[n % reads.length] ?? '';
     return { after: n === 0 ? think : within(0, 5), request: { type: 'get', alias } };
   });
   return {

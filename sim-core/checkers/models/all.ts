@@ -30,8 +30,8 @@ export function anyModel<State extends Json>(model: Model<State>): AnyModel {
     ...model,
     apply: (state, call) => model.apply(state as State, call),
     supply: (state) => model.supply(state as State),
-    alike(calls) {
-      const alike = model.alike?.(calls);
+    mergeStates(calls) {
+      const alike = model.mergeStates?.(calls);
       return alike ? (state) => alike(state as State) : null;
     },
     ...(model.normal ? { normal: (state) => model.normal?.(state as State) ?? state } : {}),

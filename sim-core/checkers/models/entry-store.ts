@@ -80,7 +80,7 @@ export const entryStore: Model<Content> = {
   },
   supply: (content) => cellSupply(cellOf, content),
   // The cast is safe because the function returns one of the states that it was given.
-  alike: (calls) => cellAlike(cellOf, calls) as ((content: Content) => Content) | null,
+  mergeStates: (calls) => cellAlike(cellOf, calls) as ((content: Content) => Content) | null,
   holds: (value): value is Content => isA('text or nothing', value),
 };
 

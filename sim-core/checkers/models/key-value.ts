@@ -37,7 +37,7 @@ export const keyValue: Model<string> = {
     return call.name === 'get' ? { is: 'read', value: call.value } : null;
   },
   supply: supplyOf,
-  alike: untilSeen,
+  mergeStates: untilSeen,
   holds: (value): value is string => isA('text', value),
 };
 
@@ -58,13 +58,13 @@ function supplyOf(text: string): Supply {
     allows({ name, outcome, value }) {
       if (name !== 'get' || outcome !== 'ok') return true;
       const got = String(value);
-      const reached = new Set(begins.endsIn(got, 0));
+      const reached = new Set(begins.matchEnds(got, 0));
       // The loop also visits the positions that it adds to the set.
       for (const place of reached) {
         if (place === got.length) return true;
         tried += pieces.lengths.size;
         if (tried > MOST_TRIED) return true;
-        for (const end of pieces.endsIn(got, place)) reached.add(end);
+        for (const end of pieces.matchEnds(got, place)) reached.add(end);
       }
       return false;
     },
@@ -82,7 +82,7 @@ class Texts {
   }
 
   /** Returns the end position of each string that occurs at this position. */
-  endsIn(whole: string, place: number): number[] {
+  matchEnds(whole: string, place: number): number[] {
     const ends = [...this.lengths].map((length) => place + length);
     return ends.filter((end) => end <= whole.length && this.texts.has(whole.slice(place, end)));
   }

@@ -46,7 +46,7 @@ export interface Model<State extends Json = Json> {
    * from it, now or later. It merges as many states as possible. Returns null if the calls
    * distinguish all states.
    */
-  alike?(calls: readonly ModelCall[]): ((state: State) => State) | null;
+  mergeStates?(calls: readonly ModelCall[]): ((state: State) => State) | null;
   /**
    * Returns, for each call, the indexes of the calls that must precede it, or null. This applies
    * only to a call whose effect is never undone and conflicts with no other call. The search can
@@ -65,7 +65,7 @@ export interface Model<State extends Json = Json> {
    * Projects a whole-object read onto one partition, as a call on that partition.
    * @param about a call on the partition
    */
-  glimpse?(whole: ModelCall, about: ModelCall): Pick<ModelCall, 'name' | 'args' | 'value'>;
+  project?(whole: ModelCall, about: ModelCall): Pick<ModelCall, 'name' | 'args' | 'value'>;
   /** True if the value is a valid state. Initial states come from user input. */
   holds(value: Json): value is State;
 }

@@ -120,7 +120,7 @@ function forAll(
   law: (made: AnyHistory) => void,
 ): void {
   const operations = { least: 1, most: 15 };
-  const alone = { ...SMALL, operations, clients: 1, lies: 0, losses: 0, ...style };
+  const alone = { ...SMALL, operations, clients: 1, wrongResults: 0, losses: 0, ...style };
   fc.assert(fc.property(anyHistory(model, alone), law), { numRuns: 50 });
 }
 

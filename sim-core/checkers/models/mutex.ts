@@ -27,7 +27,7 @@ export const mutex: Model<Holder> = {
   },
   supply: (holder) => cellSupply(cellOf, holder),
   // The cast is safe because the function returns one of the states that it was given.
-  alike: (calls) => cellAlike(cellOf, calls) as ((holder: Holder) => Holder) | null,
+  mergeStates: (calls) => cellAlike(cellOf, calls) as ((holder: Holder) => Holder) | null,
   holds: (value): value is Holder => value === null || isHolder(value),
 };
 

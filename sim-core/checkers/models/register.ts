@@ -39,7 +39,7 @@ export const register: Model = {
   words: (value) => `holds ${shown(value)}`,
   plain,
   supply: (value) => cellSupply(cellOf, value),
-  alike: (calls) => cellAlike(cellOf, calls),
+  mergeStates: (calls) => cellAlike(cellOf, calls),
   holds: (value): value is Json => isA('anything', value),
 };
 
@@ -54,7 +54,7 @@ export const casRegister: Model = {
   words: (value) => `holds ${shown(value)}`,
   plain,
   supply: (value) => cellSupply(cellOf, value),
-  alike: (calls) => cellAlike(cellOf, calls),
+  mergeStates: (calls) => cellAlike(cellOf, calls),
   holds: (value): value is Json => isA('anything', value),
 };
 

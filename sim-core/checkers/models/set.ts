@@ -55,7 +55,7 @@ export const set: Model<Elements> = {
   settled,
   normal: inOrder,
   part: (call) => (call.name === 'read' ? null : canonical(argument(call, 'element'))),
-  glimpse(whole, about) {
+  project(whole, about) {
     const element = argument(about, 'element');
     return { name: 'contains', args: { element }, value: seenBy(whole)(element) };
   },

@@ -54,9 +54,9 @@ class Converges implements Monitor {
   private readonly waits = new NodeWaits();
   private readonly settled: ReturnType<Settled['watch']> | null;
   private healing: Healing | null = null;
-  private answered = 0;
+  private completed = 0;
   private now: Instant | 0 = 0;
-  private broken: Judgement | null = null;
+  private violation: Judgement | null = null;
 
   constructor(private readonly convergence: Convergence) {
     this.settled = convergence.settled?.watch() ?? null;
@@ -73,18 +73,18 @@ class Converges implements Monitor {
   }
 
   verdict(run: RunEnd): Judgement {
-    const { healing, answered, settled, broken } = this;
+    const { healing, completed, settled, violation } = this;
     if (healing === null)
       return holds('No core of nodes was healed, so there is nothing to check.', 0);
-    const premises = answered + (settled ? 1 : 0);
+    const premises = completed + (settled ? 1 : 0);
     // A client that gave up never gets a response, however the run ends.
-    if (broken) return { ...broken, premises: premises + 1 };
-    const due = this.openAtTheEnd(healing) ?? this.unsettled(healing);
+    if (violation) return { ...violation, premises: premises + 1 };
+    const due = this.checkOpen(healing) ?? this.checkSettled(healing);
     if (due) {
       const { sentence, witness } = due;
       return run.cut ? unknown(sentence, witness) : { ...due, premises: premises + 1 };
     }
-    const answers = `The core completed ${count(answered, 'operation')} after it was healed`;
+    const answers = `The core completed ${count(completed, 'operation')} after it was healed`;
     const rest = settled ? ', and it converged' : '';
     return holds(`${answers}${rest}.`, premises, [healing.event]);
   }
@@ -95,17 +95,17 @@ class Converges implements Monitor {
    */
   private end(event: TraceEvent): void {
     const { healing } = this;
-    const operation = this.waits.operationOf(event);
+    const operation = this.waits.findOperation(event);
     if (!healing || !operation || !healing.core.includes(event.node)) return;
-    if (event.why !== 'info') this.answered++;
+    if (event.why !== 'info') this.completed++;
     else if (event.cause !== operation.event && healing.event < operation.event) {
       const gaveUp = `and the client gave up at ${timeWords(event.at)}`;
       const witness = [healing.event, operation.event, event.index];
-      this.broken ??= violated(this.sentence(unanswered(operation), gaveUp), witness);
+      this.violation ??= violated(this.sentence(unanswered(operation), gaveUp), witness);
     }
   }
 
-  private openAtTheEnd(healing: Healing): Judgement | null {
+  private checkOpen(healing: Healing): Judgement | null {
     const { within = 0 } = this.convergence;
     if (this.now - healing.at < within) return null;
     const open = healing.core.flatMap((node) => this.waits.openOperations(node));
@@ -115,7 +115,7 @@ class Converges implements Monitor {
     return violated(this.sentence(unanswered(old), ''), witness);
   }
 
-  private unsettled({ core, event }: Healing): Judgement | null {
+  private checkSettled({ core, event }: Healing): Judgement | null {
     const { settled } = this.convergence;
     if (!settled || this.settled?.holds(core)) return null;
     return violated(this.sentence(settled.otherwise, ''), [event]);

@@ -43,7 +43,7 @@ export class NodeWaits {
 
   see(event: TraceEvent): void {
     this.now = event.at;
-    if (event.node !== '') this.listsOf(event.node);
+    if (event.node !== '') this.ensureLists(event.node);
     this.seeNode(event);
     this.seeMessage(event);
     this.seeWork(event);
@@ -56,7 +56,7 @@ export class NodeWaits {
   }
 
   /** Returns the operation that this event ends, if it is still open. */
-  operationOf({ node, n }: Pick<TraceEvent, 'node' | 'n'>): OpenWait | undefined {
+  findOperation({ node, n }: Pick<TraceEvent, 'node' | 'n'>): OpenWait | undefined {
     return this.list(node, 'calls').get(String(n));
   }
 
@@ -68,11 +68,11 @@ export class NodeWaits {
   words(node: NodeId): string {
     const out = this.out.get(node);
     if (out) return `${node} had been ${out.words} since ${timeWords(out.at)}`;
-    const all = ORDER.flatMap((name) => this.listWords(node, name));
+    const all = ORDER.flatMap((name) => this.describeList(node, name));
     return `${node} waited for ${allOf(all.length === 0 ? ['nothing'] : all)}`;
   }
 
-  private listWords(node: NodeId, name: List): string[] {
+  private describeList(node: NodeId, name: List): string[] {
     const { before, since, rest } = LISTS[name];
     const all = [...this.list(node, name).values()];
     const told = all.slice(0, MOST).map(({ words, at }) => {
@@ -87,7 +87,7 @@ export class NodeWaits {
     return (this.lists.get(node) ?? emptyLists())[name];
   }
 
-  private listsOf(node: NodeId): Record<List, Map<string, OpenWait>> {
+  private ensureLists(node: NodeId): Record<List, Map<string, OpenWait>> {
     const known = this.lists.get(node) ?? emptyLists();
     this.lists.set(node, known);
     return known;
@@ -128,28 +128,28 @@ export class NodeWaits {
     const { kind, node, peer, index, cause, copy } = event;
     switch (kind) {
       case 'send':
-        return this.setOut(event, { to: peer, from: node, id: `${index} 0` });
+        return this.addInFlight(event, { to: peer, from: node, id: `${index} 0` });
       case 'duplicate':
-        return this.setOut(event, { to: node, from: peer, id: `${cause} ${copy}` });
+        return this.addInFlight(event, { to: node, from: peer, id: `${cause} ${copy}` });
       case 'delay':
-        return this.keepBack(event);
+        return this.markHeld(event);
       case 'deliver':
       case 'lose':
         this.list(node, 'underway').delete(`${cause} ${copy}`);
     }
   }
 
-  private setOut(
+  private addInFlight(
     { type, index, at }: TraceEvent,
     { to, from, id }: { readonly to: NodeId; readonly from: NodeId; readonly id: string },
   ): void {
     const words = `${type} from ${from}`;
     const message = { node: to, part: '', event: index, at, words };
-    this.listsOf(to).underway.set(id, message);
+    this.ensureLists(to).underway.set(id, message);
   }
 
   /** A delay without a duration holds the message until the obstacle is removed. */
-  private keepBack({ node, cause, copy, type, peer, why, data }: TraceEvent): void {
+  private markHeld({ node, cause, copy, type, peer, why, data }: TraceEvent): void {
     const id = `${cause} ${copy}`;
     const message = this.list(node, 'underway').get(id);
     if (!message || (data as { readonly by: number | null }).by !== null) return;

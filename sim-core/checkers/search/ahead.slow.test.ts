@@ -18,7 +18,7 @@ const CROWDED: HistoryStyle = {
   operations: { least: 5, most: 6 },
   clients: 6,
   losses: 30,
-  lies: 30,
+  wrongResults: 30,
 };
 
 /** Number of histories per style. */
@@ -68,7 +68,7 @@ describe.each(models)('the search hints of a %s', (_, model) => {
 
   it('merge states only if no sequence of calls distinguishes them', () => {
     forAll(model, style, (state, calls) => {
-      const alike = model.alike?.(calls);
+      const alike = model.mergeStates?.(calls);
       if (!alike) return;
       const first = alike(state);
       for (const order of everyOrder(calls)) {

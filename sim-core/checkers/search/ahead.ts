@@ -24,7 +24,7 @@ const ASKING = 10;
 
 export function lookingAhead(input: SearchInput, chains: Chains): Problem {
   const { model, operations, initial } = input;
-  const alike = model.alike?.(operations) ?? null;
+  const alike = model.mergeStates?.(operations) ?? null;
   const stateOf = alike ?? ((state) => state);
   const problem = problemOf(
     { ...input, initial: stateOf(initial), kinds: kindsOf(model, operations, stateOf) },
@@ -42,7 +42,7 @@ export class Ahead {
   /**
    * For each operation, the first from it onwards in its chain that may become impossible, or -1.
    */
-  private readonly telling: Int32Array;
+  private readonly nextCheckable: Int32Array;
   /** For each operation, 1 if it is placed. */
   private readonly isPlaced: Uint8Array;
   cost = 0;
@@ -58,12 +58,12 @@ export class Ahead {
     const settled = model.settled?.(operations) ?? null;
     this.settled = settled && settled.map((before) => before && before.filter(binds));
     this.isPlaced = new Uint8Array(operations.length);
-    this.telling = new Int32Array(operations.length).fill(-1);
+    this.nextCheckable = new Int32Array(operations.length).fill(-1);
     for (let number = operations.length - 1; number >= 0; number--) {
       const operation = operations[number];
       const after = chains.after[number] ?? -1;
       const isTelling = operation && binds(number) && mayBeImpossible(model, operation);
-      this.telling[number] = isTelling ? number : (this.telling[after] ?? -1);
+      this.nextCheckable[number] = isTelling ? number : (this.nextCheckable[after] ?? -1);
     }
   }
 
@@ -82,8 +82,8 @@ export class Ahead {
   }
 
   /** True if the earliest remaining result has become impossible. */
-  isHopeless(heads: Int32Array, state: number): boolean {
-    const next = this.nextTelling(heads);
+  isDeadEnd(heads: Int32Array, state: number): boolean {
+    const next = this.findNextCheckable(heads);
     const operation = this.operations[next];
     if (!operation) return false;
     const supply = this.model.supply(this.states.of(state));
@@ -99,11 +99,11 @@ export class Ahead {
     return !supply.allows(operation);
   }
 
-  private nextTelling(heads: Int32Array): number {
+  private findNextCheckable(heads: Int32Array): number {
     this.cost += ASKING * heads.length;
     let [next, soonest] = [-1, Infinity];
     for (const head of heads) {
-      const telling = this.telling[head] ?? -1;
+      const telling = this.nextCheckable[head] ?? -1;
       const ended = this.operations[telling]?.ended ?? Infinity;
       if (ended < soonest) [next, soonest] = [telling, ended];
     }

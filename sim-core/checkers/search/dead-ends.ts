@@ -33,7 +33,7 @@ export class DeadEnds {
       slot = (slot + 1) & (this.table.length - 1);
     }
     this.table[slot] = this.count;
-    this.keep(heads, state, mixed);
+    this.store(heads, state, mixed);
     return true;
   }
 
@@ -46,13 +46,13 @@ export class DeadEnds {
     return true;
   }
 
-  private keep(heads: Int32Array, state: number, mixed: number): void {
+  private store(heads: Int32Array, state: number, mixed: number): void {
     const entry = this.count++;
     if (entry === this.hashes.length) this.grow();
     this.hashes[entry] = mixed;
     this.words[entry * this.width] = state;
     this.words.set(heads, entry * this.width + 1);
-    if (this.count * 2 > this.table.length) this.spread();
+    if (this.count * 2 > this.table.length) this.rehash();
   }
 
   private grow(): void {
@@ -64,7 +64,7 @@ export class DeadEnds {
     this.words = words;
   }
 
-  private spread(): void {
+  private rehash(): void {
     const table = new Int32Array(this.table.length * 2).fill(-1);
     for (let entry = 0; entry < this.count; entry++) {
       let slot = (this.hashes[entry] ?? 0) & (table.length - 1);

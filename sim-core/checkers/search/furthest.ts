@@ -15,10 +15,10 @@ const MOST_KEPT = 4;
 /** The furthest point reached, the operation due there, and the states and orders that reach it. */
 export class Furthest {
   due = -1;
-  private far = -1;
+  private progress = -1;
   private now = -1;
   /** For each state, the value of `time` when the state was last seen at the furthest point. */
-  private readonly met: number[] = [];
+  private readonly lastSeen: number[] = [];
   private time = 0;
   private at: number[] = [];
   private readonly orders: Kept[] = [];
@@ -36,22 +36,22 @@ export class Furthest {
 
   reach(far: number, due: number, state: number): void {
     this.now = far;
-    if (far < this.far) return;
-    if (far > this.far) {
-      this.far = far;
+    if (far < this.progress) return;
+    if (far > this.progress) {
+      this.progress = far;
       this.due = due;
       this.time++;
       this.at = [];
       this.count = 0;
     }
-    if (this.met[state] === this.time) return;
-    this.met[state] = this.time;
+    if (this.lastSeen[state] === this.time) return;
+    this.lastSeen[state] = this.time;
     this.at.push(state);
   }
 
   /** Records an order that cannot be extended. */
   end(path: Int32Array, placed: number, state: number): void {
-    if (this.now < this.far) return;
+    if (this.now < this.progress) return;
     const kept = this.place(placed);
     if (!kept) return;
     kept.order.length = kept.same;

@@ -53,7 +53,7 @@ export function problemOf(
     const reads = operation.outcome === 'fail' || model.operations[operation.name]?.reads;
     pure[number] = reads ? 1 : 0;
   });
-  const first = states.numberOf(initial);
+  const first = states.intern(initial);
   const each = kinds ?? Int32Array.from(begun.keys());
   return { chains, states, initial: first, begun, ended, pure, kinds: each };
 }

@@ -119,12 +119,12 @@ class Search {
     for (;;) {
       this.placeReads();
       if (this.left === 0) return this.found('yes');
-      if (this.isSpent()) return this.found('gave up');
+      if (this.isExhausted()) return this.found('gave up');
       if (!this.descend() && !this.takeNext()) return this.found('no');
     }
   }
 
-  private isSpent(): boolean {
+  private isExhausted(): boolean {
     return this.spent() > this.budget || this.isFull();
   }
 
@@ -153,7 +153,7 @@ class Search {
         placed = true;
       }
     }
-    if (this.left > 0) this.furthest.reach(this.far(), this.due, this.state);
+    if (this.left > 0) this.furthest.reach(this.progress(), this.due, this.state);
   }
 
   private findDue(): void {
@@ -187,7 +187,7 @@ class Search {
    * Returns the real time explained so far or, with several groups, the number of operations
    * placed.
    */
-  private far(): number {
+  private progress(): number {
     return this.isOneGroup ? this.limit : this.placed;
   }
 
@@ -197,7 +197,7 @@ class Search {
    */
   private descend(): boolean {
     const start = this.chosen;
-    if (!this.problem.ahead?.isHopeless(this.heads, this.state)) this.gatherChoices(start);
+    if (!this.problem.ahead?.isDeadEnd(this.heads, this.state)) this.gatherChoices(start);
     const count = (this.chosen - start) / 2;
     if (count > 1 && this.isNew()) {
       this.framePlaced[this.frames] = this.placed;
@@ -237,7 +237,7 @@ class Search {
   private gatherChoices(start: number): void {
     const { heads } = this;
     const { pure, ended, states, ahead } = this.problem;
-    const without = ahead ? this.stateWithoutLost() : -1;
+    const without = ahead ? this.stateWithoutOptional() : -1;
     for (let chain = 0; chain < heads.length; chain++) {
       const head = heads[chain] ?? -1;
       if (head < 0 || pure[head] === 1 || this.mustWait(chain, head)) continue;
@@ -248,11 +248,11 @@ class Search {
       if (without >= 0 && states.after(without, head) === next) continue;
       this.choose(start, head, next);
     }
-    this.keepSoonest(start);
+    this.keepEarliest(start);
   }
 
   /** Returns the state before the last placed operation if that was optional, or else -1. */
-  private stateWithoutLost(): number {
+  private stateWithoutOptional(): number {
     const last = this.path[this.placed - 1] ?? -1;
     if (this.placed === 0 || this.problem.ended[last] !== Infinity) return -1;
     const without = this.before[this.placed - 1] ?? -1;
@@ -263,7 +263,7 @@ class Search {
    * Keeps only the choice of each kind that ends first. Of two operations with the same effect, the
    * one that ends later can always take the other's position.
    */
-  private keepSoonest(start: number): void {
+  private keepEarliest(start: number): void {
     const { choices, kindSince } = this;
     const { kinds } = this.problem;
     if (this.chosen - start < 4) return;

@@ -48,7 +48,7 @@ export class States {
     const call = this.operations[operation];
     const before = this.of(state);
     const next = call ? this.apply(before, call) : null;
-    const found = next === null ? -1 : next.state === before ? state : this.numberOf(next.state);
+    const found = next === null ? -1 : next.state === before ? state : this.intern(next.state);
     this.cost += TRYING;
     this.tried[operation] = state;
     this.found[operation] = found;
@@ -59,7 +59,7 @@ export class States {
     return this.states[number] ?? null;
   }
 
-  numberOf(state: Json): number {
+  intern(state: Json): number {
     const known = isPlain(state) ? this.plain.get(state) : undefined;
     if (known !== undefined) return known;
     const number = this.states.push(state) - 1;

@@ -40,7 +40,7 @@ const MEMORY: Memory = { looksAt: SESSION_EVENTS };
 interface Kept {
   /** The verdict if the guarantee holds, given the number of pairs of operations compared. */
   words(premises: number): string;
-  readonly never: string;
+  readonly vacuous: string;
 }
 
 function monitorOf(guarantees: readonly SessionGuarantee[], scope: Scope, kept: Kept): Monitor {
@@ -52,10 +52,10 @@ function monitorOf(guarantees: readonly SessionGuarantee[], scope: Scope, kept: 
     verdict() {
       const found = guarantees.map((guarantee) => judgeSessions(operations, guarantee, scope));
       const premises = found.reduce((sum, one) => sum + one.premises, 0);
-      const breaches = found.flatMap((one) => one.breaches.slice(0, 1)).sort(byTime);
+      const breaches = found.flatMap((one) => one.violations.slice(0, 1)).sort(byTime);
       const [first] = breaches;
       if (first) return violated(sentenceOf(first), witnessOf(first), premises);
-      return holds(premises === 0 ? kept.never : kept.words(premises), premises);
+      return holds(premises === 0 ? kept.vacuous : kept.words(premises), premises);
     },
   };
 }
@@ -99,27 +99,27 @@ const KEPT: Readonly<Record<SessionGuarantee, Kept>> = {
     words: (times) =>
       `${count(times, 'read')} followed the client's own write, and none returned an older ` +
       'version.',
-    never: 'No client read a key that it had written.',
+    vacuous: 'No client read a key that it had written.',
   },
   'monotonic reads': {
     words: (times) =>
       `${count(times, 'read')} followed an earlier read, and none returned an older version.`,
-    never: 'No client read anything twice.',
+    vacuous: 'No client read anything twice.',
   },
   'monotonic writes': {
     words: (times) =>
       `${count(times, 'write')} followed an earlier write, and none was applied before it.`,
-    never: 'No client wrote anything twice.',
+    vacuous: 'No client wrote anything twice.',
   },
   'writes follow reads': {
     words: (times) =>
       `${count(times, 'write')} followed a read, and none preceded the version that was read.`,
-    never: 'No client wrote a key that it had read.',
+    vacuous: 'No client wrote a key that it had read.',
   },
 };
 
 const ALL_KEPT: Kept = {
   words: (times) =>
     `No client went back to an older version (${count(times, 'pair')} of calls compared).`,
-  never: 'No client returned to a key that it had read or written.',
+  vacuous: 'No client returned to a key that it had read or written.',
 };

@@ -16,8 +16,8 @@ describe('the session guarantees', () => {
         const { operations, see } = gatherSessions();
         events.forEach(see);
         for (const guarantee of SESSION_GUARANTEES) {
-          const { breaches } = judgeSessions(operations, guarantee, scope);
-          const found = breaches.map(({ earlier, later }) => {
+          const { violations } = judgeSessions(operations, guarantee, scope);
+          const found = violations.map(({ earlier, later }) => {
             return `${later.by.operation.request} ${later.key} ${earlier.version}`;
           });
           expect(found.sort(), guarantee).toEqual(byDefinition(events, guarantee, scope));
@@ -46,9 +46,9 @@ describe('the session guarantees', () => {
         const { operations, see } = gatherSessions();
         played(acts).forEach((said, index) => see(numbered(said(index), index)));
         for (const guarantee of SESSION_GUARANTEES) {
-          const { breaches, premises } = judgeSessions(operations, guarantee);
-          expect(breaches.length).toBeLessThanOrEqual(premises);
-          for (const { earlier, later } of breaches) {
+          const { violations, premises } = judgeSessions(operations, guarantee);
+          expect(violations.length).toBeLessThanOrEqual(premises);
+          for (const { earlier, later } of violations) {
             expect(earlier.by.session).toBe(later.by.session);
             expect(earlier.key).toBe(later.key);
             expect(earlier.by.operation.ended).toBeLessThan(later.by.operation.begun);
@@ -68,7 +68,7 @@ describe('the session guarantees', () => {
       acts.forEach((said, n) => see(numbered(said(index + n), index)));
     }
     expect(judgeSessions(operations, 'monotonic reads')).toEqual({
-      breaches: [],
+      violations: [],
       premises: 2_999,
     });
   });

@@ -62,7 +62,7 @@ export interface SessionBreach {
 
 export interface SessionFindings {
   /** Sorted by the invocation of the later operation. */
-  readonly breaches: readonly SessionBreach[];
+  readonly violations: readonly SessionBreach[];
   /** Number of later accesses that had an earlier access to compare with. */
   readonly premises: number;
 }
@@ -90,7 +90,7 @@ export function judgeSessions(
       if (later.version < earlier.version) breaches.push({ guarantee, earlier, later });
     }
   }
-  return { breaches, premises };
+  return { violations: breaches, premises };
 }
 
 interface Rule {

@@ -26,7 +26,7 @@ interface Cluster {
   firstEnd: number;
   lastBegun: number;
   ender: HistoryOperation | null;
-  beginner: HistoryOperation | null;
+  lastToBegin: HistoryOperation | null;
 }
 
 /**
@@ -58,7 +58,7 @@ export function explainRegister(calls: readonly PlainCall[], initial: Json): Qui
 /** The initial value has the time -1, before all operations. */
 function clusterOf(write: HistoryOperation | null): Cluster {
   const { ended = -1, begun = -1 } = write ?? {};
-  return { write, reads: [], firstEnd: ended, lastBegun: begun, ender: write, beginner: write };
+  return { write, reads: [], firstEnd: ended, lastBegun: begun, ender: write, lastToBegin: write };
 }
 
 function takeIn(cluster: Cluster, read: HistoryOperation): void {
@@ -68,7 +68,7 @@ function takeIn(cluster: Cluster, read: HistoryOperation): void {
   }
   if (read.begun > cluster.lastBegun) {
     cluster.lastBegun = read.begun;
-    cluster.beginner = read;
+    cluster.lastToBegin = read;
   }
 }
 
@@ -110,6 +110,6 @@ function explainClusters(clusters: readonly Cluster[]): QuickAnswer {
 /** The last call to begin still saw one value after a call with the other value had ended. */
 function clashOf(one: Cluster, other: Cluster): QuickAnswer {
   const [last, first] = one.lastBegun < other.lastBegun ? [other, one] : [one, other];
-  assert(last.beginner !== null, 'the initial value precedes all operations');
-  return { order: null, clash: { culprit: last.beginner, against: first.ender } };
+  assert(last.lastToBegin !== null, 'the initial value precedes all operations');
+  return { order: null, clash: { culprit: last.lastToBegin, against: first.ender } };
 }

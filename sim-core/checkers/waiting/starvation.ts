@@ -53,7 +53,7 @@ export interface StarvationOptions extends WaitForOptions {
 class Starvation implements Monitor {
   private readonly overtakers = new WeakMap<ResourceRequest, Hold[]>();
   private requests = 0;
-  private broken: Judgement | null = null;
+  private violation: Judgement | null = null;
 
   constructor(
     private readonly most: number,
@@ -64,13 +64,13 @@ class Starvation implements Monitor {
   see(event: TraceEvent): void {
     const change = this.graph.see(event);
     const wants = stated(event, 'wants');
-    if (wants && change?.type === 'waits' && this.isMeant(wants)) this.requests++;
-    if (change?.type !== 'gave back' || this.broken) return;
+    if (wants && change?.type === 'waits' && this.isChecked(wants)) this.requests++;
+    if (change?.type !== 'gave back' || this.violation) return;
     for (const request of this.graph.waitersOf(change.hold.resource)) {
-      if (!this.isMeant(request) || !overtakes(change.hold, request)) continue;
+      if (!this.isChecked(request) || !overtakes(change.hold, request)) continue;
       const before = [...(this.overtakers.get(request) ?? []), change.hold];
       this.overtakers.set(request, before);
-      if (before.length > this.most) this.broken ??= starved(request, before, '');
+      if (before.length > this.most) this.violation ??= starved(request, before, '');
     }
   }
 
@@ -84,12 +84,12 @@ class Starvation implements Monitor {
       const times = this.overtakers.get(request)?.length ?? 0;
       return [`${by} ${resource}`, [times, parties(later), parties(having)]] as const;
     });
-    return keptUntil(this.broken, [graph, new Map(requests)]);
+    return keptUntil(this.violation, [graph, new Map(requests)]);
   }
 
   verdict({ cut }: RunEnd): Judgement {
-    if (this.broken) return { ...this.broken, premises: this.requests };
-    for (const request of this.graph.pendingRequests.filter((one) => this.isMeant(one))) {
+    if (this.violation) return { ...this.violation, premises: this.requests };
+    for (const request of this.graph.pendingRequests.filter((one) => this.isChecked(one))) {
       const having = this.graph
         .holdersOf(request.resource)
         .filter((hold) => overtakes(hold, request));
@@ -108,7 +108,7 @@ class Starvation implements Monitor {
     return holds(this.requests === 0 ? 'No request had to wait.' : sentence, this.requests);
   }
 
-  private isMeant({ mode }: Pick<ResourceRequest, 'mode'>): boolean {
+  private isChecked({ mode }: Pick<ResourceRequest, 'mode'>): boolean {
     return this.of === undefined || this.of === mode;
   }
 }

@@ -110,13 +110,13 @@ export class WaitFor {
     if (event.kind === 'crash') this.crash(event.node);
     if (event.kind !== 'fact') return null;
     const wants = stated(event, 'wants');
-    if (wants) return this.want({ ...wants, ...this.markOf(event, wants) });
+    if (wants) return this.want({ ...wants, ...this.recordOrigin(event, wants) });
     const holds = stated(event, 'holds');
-    if (holds) return this.hold({ ...holds, ...this.markOf(event, holds) });
+    if (holds) return this.hold({ ...holds, ...this.recordOrigin(event, holds) });
     const releases = stated(event, 'releases');
-    if (releases) return this.release({ ...releases, ...this.markOf(event, releases) });
+    if (releases) return this.release({ ...releases, ...this.recordOrigin(event, releases) });
     const awaits = stated(event, 'awaits');
-    if (awaits) return this.call({ ...awaits, ...this.markOf(event, awaits) });
+    if (awaits) return this.call({ ...awaits, ...this.recordOrigin(event, awaits) });
     const done = stated(event, 'executed') ?? stated(event, 'recalled');
     if (done) this.finish(done.request);
     const resumes = stated(event, 'resumes');
@@ -145,7 +145,7 @@ export class WaitFor {
   }
 
   /** Current holds on all resources, in order of acquisition. */
-  get standingHolds(): Hold[] {
+  get currentHolds(): Hold[] {
     return this.holders.all();
   }
 
@@ -154,25 +154,25 @@ export class WaitFor {
     return this.requests.all();
   }
 
-  get standingCalls(): BlockingCall[] {
+  get currentCalls(): BlockingCall[] {
     return this.calls.all();
   }
 
   /** Resolves a name to a party that facts have named, or else to its node. */
-  private partyNamed(name: string): Party {
+  private resolveParty(name: string): Party {
     return this.parties.has(name) ? name : nodeOf(name);
   }
 
   edgesFrom(party: Party): Edge[] {
     const edges: Edge[] = [];
     for (const request of this.requests.of(party)) {
-      for (const held of this.inTheWayOf(request)) {
+      for (const held of this.findBlockers(request)) {
         edges.push({ from: party, to: held.by, wait: request, held });
       }
     }
     for (const call of this.calls.of(party)) {
       if (call.isDone) continue;
-      edges.push({ from: party, to: this.partyNamed(call.of), wait: call, held: null });
+      edges.push({ from: party, to: this.resolveParty(call.of), wait: call, held: null });
     }
     return edges;
   }
@@ -292,7 +292,7 @@ export class WaitFor {
     return home === node || (speaker === node && !this.nodes.has(home));
   }
 
-  private inTheWayOf(request: ResourceRequest): (Hold | ResourceRequest)[] {
+  private findBlockers(request: ResourceRequest): (Hold | ResourceRequest)[] {
     const all = this.holders.of(request.resource).filter((hold) => conflict(request, hold));
     const others = all.filter(({ by }) => by !== request.by);
     // In a pool, a party waits for itself only if it holds the whole pool.
@@ -310,7 +310,10 @@ export class WaitFor {
     return (isQueue || request.behind !== undefined) && other.event < request.event;
   }
 
-  private markOf({ node, index, at }: TraceEvent, { by = node }: { readonly by?: Party }): Mark {
+  private recordOrigin(
+    { node, index, at }: TraceEvent,
+    { by = node }: { readonly by?: Party },
+  ): Mark {
     this.nodes.add(node);
     this.parties.add(by);
     return { by, node, event: index, at };

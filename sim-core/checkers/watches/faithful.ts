@@ -7,7 +7,7 @@ import { judgeWatches, occasionsOf } from './judge.ts';
 import { gatherWatches, keptOf } from './record.ts';
 
 export function watchGuarantee(words: ClaimWords, guarantee: WatchGuarantee): Claim {
-  const { occasion, kept } = WORDS[guarantee];
+  const { noun, kept } = WORDS[guarantee];
   return {
     ...words,
     memory: BY_ITSELF.includes(guarantee) ? MEMORY : { ...MEMORY, isAboutTheEnd: true },
@@ -21,7 +21,7 @@ export function watchGuarantee(words: ClaimWords, guarantee: WatchGuarantee): Cl
           const premises = occasionsOf(record, guarantee);
           if (first) return violated(first.sentence, first.witness, Math.max(1, premises));
           if (premises === 0) return holds('No watcher received an event that this applies to.', 0);
-          return holds(`${count(premises, occasion)}${kept}.`, premises);
+          return holds(`${count(premises, noun)}${kept}.`, premises);
         },
       };
     },
@@ -35,18 +35,18 @@ const BY_ITSELF: readonly WatchGuarantee[] = ['ordered', 'unique', 'filter'];
 
 /** The counted noun and the rest of the verdict: "3 changes received, none of them twice". */
 interface Kept {
-  readonly occasion: string;
+  readonly noun: string;
   readonly kept: string;
 }
 
 const WORDS: Readonly<Record<WatchGuarantee, Kept>> = {
-  ordered: { occasion: 'change', kept: ' received, never an older one after a newer one' },
-  unique: { occasion: 'change', kept: ' received, none of them twice' },
-  reliable: { occasion: 'event', kept: ' received, with no gaps' },
-  atomic: { occasion: 'change', kept: ' received, each with its whole transaction' },
-  resumable: { occasion: 'start', kept: ' of a watch, always at the requested version' },
-  bookmarkable: { occasion: 'bookmark', kept: ' received, with no earlier change outstanding' },
-  filter: { occasion: 'change', kept: ' received, all matching the watch' },
-  'previous value': { occasion: 'change', kept: ' received with the correct previous value' },
-  'is create': { occasion: 'change', kept: ' received with the correct create flag' },
+  ordered: { noun: 'change', kept: ' received, never an older one after a newer one' },
+  unique: { noun: 'change', kept: ' received, none of them twice' },
+  reliable: { noun: 'event', kept: ' received, with no gaps' },
+  atomic: { noun: 'change', kept: ' received, each with its whole transaction' },
+  resumable: { noun: 'start', kept: ' of a watch, always at the requested version' },
+  bookmarkable: { noun: 'bookmark', kept: ' received, with no earlier change outstanding' },
+  filter: { noun: 'change', kept: ' received, all matching the watch' },
+  'previous value': { noun: 'change', kept: ' received with the correct previous value' },
+  'is create': { noun: 'change', kept: ' received with the correct create flag' },
 };

@@ -42,7 +42,7 @@ interface Link {
   readonly from: string;
   readonly to: string;
   /** Minimum time from a cause on `from` to its effect on `to`. A negative value means skew. */
-  quickest: Micros;
+  minLatency: Micros;
 }
 
 function quickestLinks({ causes, times }: Pick<Log, 'causes' | 'times'>, nodes: readonly string[]) {
@@ -53,8 +53,8 @@ function quickestLinks({ causes, times }: Pick<Log, 'causes' | 'times'>, nodes: 
     const took = times[event]! - times[cause]!;
     const key = formatPlace(from, to);
     const link = links.get(key);
-    if (!link) links.set(key, { from, to, quickest: took });
-    else if (took < link.quickest) link.quickest = took;
+    if (!link) links.set(key, { from, to, minLatency: took });
+    else if (took < link.minLatency) link.minLatency = took;
   });
   return [...links.values()];
 }
@@ -66,8 +66,8 @@ function howFarBehind(links: readonly Link[]): ReadonlyMap<string, Micros> | nul
   const nodes = new Set(links.flatMap(({ from, to }) => [from, to]));
   for (let round = 0; round <= nodes.size; round++) {
     let isSettled = true;
-    for (const { from, to, quickest } of links) {
-      const least = of(from) - quickest;
+    for (const { from, to, minLatency } of links) {
+      const least = of(from) - minLatency;
       if (of(to) >= least) continue;
       behind.set(to, least);
       isSettled = false;

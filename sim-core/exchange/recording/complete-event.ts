@@ -20,7 +20,7 @@ export function completeEvent(fields: Fields, placed: Placed, defaults: Defaults
   const kind = fields['kind'] as EventKind;
   const node = textOr(fields['node'], '');
   const place = { kind, node, part: textOr(fields['part'], '') };
-  const source = defaults.sourceOf(place, placed.source);
+  const source = defaults.findSource(place, placed.source);
   const inherited = defaults.inherited(kind, source);
   const where = {
     kind,
@@ -35,13 +35,13 @@ export function completeEvent(fields: Fields, placed: Placed, defaults: Defaults
     at,
     ...where,
     cause,
-    n: numberOr(fields['n'], defaults.numberOf(where, source)),
+    n: numberOr(fields['n'], defaults.getSequenceNumber(where, source)),
     copy: numberOr(fields['copy'], 0),
     request: textOr(fields['request'], inherited.request),
     why: textOr(fields[kind === 'end' ? 'outcome' : 'why'], ''),
     ...saidIn(fields, { kind, node, inherited }, defaults),
   };
-  defaults.see(event, source);
+  defaults.record(event, source);
   return event;
 }
 
@@ -58,7 +58,7 @@ function saidIn(
 ): Pick<TraceEvent, 'data' | 'text'> {
   const { key = '', args = {}, value, error, data } = fields;
   if (kind === 'begin') {
-    return withText({ process: numberOr(fields['process'], defaults.processOf(node)), key, args });
+    return withText({ process: numberOr(fields['process'], defaults.getProcess(node)), key, args });
   }
   if (kind === 'end') {
     return withText({ ...(value === undefined ? {} : { value }), ...(error ? { error } : {}) });

@@ -36,7 +36,7 @@ export class Defaults {
   private readonly unknown = new Map<string, number>();
 
   /** Returns the `send` of a message event, or the `begin` of an `end`. */
-  sourceOf(
+  findSource(
     { kind, node, part }: Pick<TraceEvent, 'kind' | 'node' | 'part'>,
     cause: TraceEvent | undefined,
   ): TraceEvent | null {
@@ -58,12 +58,12 @@ export class Defaults {
   }
 
   /** Returns the event's sequence number among events with the same counter key, from 0. */
-  numberOf(event: Counted, source: TraceEvent | null): number {
+  getSequenceNumber(event: Counted, source: TraceEvent | null): number {
     return source?.n ?? this.counts.get(countedAs(event)) ?? 0;
   }
 
   /** Returns the process number, which increases after each operation with an unknown outcome. */
-  processOf(node: string): number {
+  getProcess(node: string): number {
     return this.unknown.get(node) ?? 0;
   }
 
@@ -74,13 +74,13 @@ export class Defaults {
   }
 
   /** Records a completed event. */
-  see(event: TraceEvent, source: TraceEvent | null): void {
+  record(event: TraceEvent, source: TraceEvent | null): void {
     const { kind, node, why, n } = event;
     const counted = countedAs(event);
     if (counted !== '') this.counts.set(counted, n + 1);
     if (kind === 'begin') this.begin(event);
     if (kind !== 'end') return;
-    if (why === 'info') this.unknown.set(node, this.processOf(node) + 1);
+    if (why === 'info') this.unknown.set(node, this.getProcess(node) + 1);
     if (source) this.ended.add(source.index);
   }
 

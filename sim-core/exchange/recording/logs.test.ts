@@ -32,7 +32,7 @@ describe('a message', () => {
       note(2300, 'A', 'over'),
     ]);
     expect(lines).toContain('1.400  B <- A  ✕ put {"x":1} lost:');
-    expect(spans.journeys.map(({ fate }) => fate)).toEqual(['delivered', 'lost', 'underway']);
+    expect(spans.messages.map(({ fate }) => fate)).toEqual(['delivered', 'lost', 'underway']);
     expect(notices).toEqual(['1 message was sent but never received, and shown as lost.']);
   });
 
@@ -43,7 +43,7 @@ describe('a message', () => {
       deliver(400, 'B', 'm1'),
       deliver(900, 'B', 'm1'),
     ]);
-    expect(spans.journeys).toMatchObject([
+    expect(spans.messages).toMatchObject([
       { sent: 0, from: 0, copy: 0, fate: 'delivered' },
       { sent: 0, copy: 1, fate: 'delivered' },
       { sent: 0, copy: 2, fate: 'delivered' },
@@ -157,7 +157,7 @@ describe('a node', () => {
       { name: '', value: null, context: {}, durable: { term: 2 } },
       { name: '', value: null, context: {}, durable: { term: 2 } },
     ]);
-    expect(spans.stretches).toMatchObject([{ kind: 'down', from: 2, until: 3 }]);
+    expect(spans.intervals).toMatchObject([{ kind: 'down', from: 2, until: 3 }]);
   });
 
   it('ends calls by id, else latest first, and the rest when the log ends', () => {

@@ -16,7 +16,7 @@ export class Notices {
     this.others.push(sentence);
   }
 
-  sentences(): readonly string[] {
+  messages(): readonly string[] {
     const fields = [...this.ignored].map(([field, { where, times }]) => {
       const others = times === 1 ? '' : `, here and in ${count(times - 1, 'other place')}`;
       return `${where}: ${field}${/[.?]$/.test(field) ? '' : '.'} It is ignored${others}.`;

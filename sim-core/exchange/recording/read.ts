@@ -114,8 +114,8 @@ function inOrder({ head, span, nodes, log, placeOf, notices }: Opened): Result<R
   }
   const traced = traceOf({ nodes, log, order: found.order, ends });
   if ('problem' in traced) return wrong(`${placeOf(traced.event)}: ${traced.problem}`);
-  const { trace, eventOf } = traced;
-  const verdicts = readVerdicts(head.verdicts ?? [], eventOf, notices);
+  const { trace, findEvent } = traced;
+  const verdicts = readVerdicts(head.verdicts ?? [], findEvent, notices);
   if (!verdicts.ok) return verdicts;
   const measured = readMeasured(head.measured ?? [], notices);
   if (!measured.ok) return measured;
@@ -126,7 +126,7 @@ function inOrder({ head, span, nodes, log, placeOf, notices }: Opened): Result<R
     trace,
     verdicts: verdicts.value,
     measured: measured.value,
-    notices: notices.sentences(),
+    notices: notices.messages(),
   });
 }
 

@@ -20,7 +20,7 @@ export interface Ordered {
 
 export interface Traced {
   readonly trace: TraceData;
-  readonly eventOf: EventOf;
+  readonly findEvent: EventOf;
 }
 
 /** An error in an event that only becomes apparent once the events are ordered. */
@@ -50,7 +50,10 @@ export function traceOf({ nodes, log, order, ends }: Ordered): Traced | Untracea
     const number = ids.get(id);
     return number === undefined ? undefined : places[number];
   };
-  return { trace: writer.finish(order.length, Math.max(ends, last) as Instant), eventOf };
+  return {
+    trace: writer.finish(order.length, Math.max(ends, last) as Instant),
+    findEvent: eventOf,
+  };
 }
 
 class Writer {

@@ -21,7 +21,7 @@ export class StateWriter {
     this.held = new Uint32Array(this.names.length);
     this.valueOf = openValues(data, openTexts(data.texts));
     data.states.step.forEach((_, row) => {
-      const event = this.eventOf(row);
+      const event = this.findEvent(row);
       const known = this.rows.get(event);
       if (known) known.push(row);
       else this.rows.set(event, [row]);
@@ -29,22 +29,22 @@ export class StateWriter {
   }
 
   /** Returns an event's state fields. Must be called for events in order. */
-  fieldsOf(event: TraceEvent): readonly Field[] {
-    const slots = this.changedBy(event.index);
-    if (event.kind === 'crash') return this.leftBy(event, slots);
+  serialize(event: TraceEvent): readonly Field[] {
+    const slots = this.applyChanges(event.index);
+    if (event.kind === 'crash') return this.serializeSurvivors(event, slots);
     if (slots.length === 0) return [];
     const parts = new Map<string, PartChange>();
     const fields: Field[] = [];
-    for (const { slot, was, is } of slots) {
+    for (const { slot, before, after } of slots) {
       const name = this.names[slot];
       if (name === undefined) continue;
       if (name.what === 'timers') {
-        if (was !== 0 || !this.isEmpty(is)) fields.push(['timers', this.textOf(is)]);
+        if (before !== 0 || !this.isEmpty(after)) fields.push(['timers', this.formatValue(after)]);
         continue;
       }
       const part = parts.get(name.part) ?? new PartChange();
       parts.set(name.part, part);
-      part.see(name, was, is === 0 ? null : this.textOf(is));
+      part.record(name, before, after === 0 ? null : this.formatValue(after));
     }
     return [...partFields(event, parts, fields.length > 0), ...fields];
   }
@@ -54,7 +54,7 @@ export class StateWriter {
    * resume at once, as when links have room again, the trace records one node's change at another
    * node's event.
    */
-  private eventOf(row: number): number {
+  private findEvent(row: number): number {
     const { step, slot, node } = this.trace.data.states;
     const lane = node[slot[row] ?? 0] ?? 0;
     let event = step[row] ?? 0;
@@ -63,11 +63,16 @@ export class StateWriter {
   }
 
   /** A crash clears all state, so the surviving state is written again in full. */
-  private leftBy({ node, index }: TraceEvent, slots: readonly Change[]): readonly Field[] {
+  private serializeSurvivors(
+    { node, index }: TraceEvent,
+    slots: readonly Change[],
+  ): readonly Field[] {
     const lane = this.trace.nodes.findIndex(({ name }) => name === node);
     const { parts = [], timers = [] } = this.trace.stateAt(lane, index) ?? {};
     const left = parts.map((part): Field => [part.name, objectText(fieldsOfPart(part))]);
-    const isFirst = slots.some(({ was, slot }) => was === 0 && this.names[slot]?.what === 'timers');
+    const isFirst = slots.some(
+      ({ before, slot }) => before === 0 && this.names[slot]?.what === 'timers',
+    );
     return [
       ...(left.length > 0 || isFirst ? [['states', objectText(left)] as const] : []),
       ...(timers.length > 0 ? [['timers', canonical(timers)] as const] : []),
@@ -75,29 +80,33 @@ export class StateWriter {
   }
 
   /** Returns the slots that an event changed, in the order in which the slots were created. */
-  private changedBy(event: number): readonly Change[] {
+  private applyChanges(event: number): readonly Change[] {
     const { slot: slots, value } = this.trace.data.states;
     const after = new Map<number, number>();
     for (const row of this.rows.get(event) ?? []) after.set(slots[row] ?? 0, value[row] ?? 0);
-    const changes = [...after].map(([slot, is]) => ({ slot, was: this.held[slot] ?? 0, is }));
-    for (const { slot, is } of changes) this.held[slot] = is;
-    return changes.filter(({ was, is }) => was !== is).sort((a, b) => a.slot - b.slot);
+    const changes = [...after].map(([slot, is]) => ({
+      slot,
+      before: this.held[slot] ?? 0,
+      after: is,
+    }));
+    for (const { slot, after } of changes) this.held[slot] = after;
+    return changes.filter(({ before, after }) => before !== after).sort((a, b) => a.slot - b.slot);
   }
 
-  private textOf(ref: number): string {
+  private formatValue(ref: number): string {
     return canonical(this.valueOf(ref));
   }
 
   private isEmpty(ref: number): boolean {
-    return this.textOf(ref) === '[]';
+    return this.formatValue(ref) === '[]';
   }
 }
 
 /** A slot with references to its old and new values. 0 means no value. */
 interface Change {
   readonly slot: number;
-  readonly was: number;
-  readonly is: number;
+  readonly before: number;
+  readonly after: number;
 }
 
 class PartChange {
@@ -109,7 +118,7 @@ class PartChange {
   private readonly gone: string[] = [];
 
   /** @param text the new value, or null if it was removed */
-  see({ what, field }: FieldName, was: number, text: string | null): void {
+  record({ what, field }: FieldName, was: number, text: string | null): void {
     if (what === 'context') {
       if (text === null) this.gone.push(field);
       else this.variables.push([field, text]);

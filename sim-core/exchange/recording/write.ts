@@ -83,7 +83,7 @@ function eventTexts(trace: Trace, begins: number): readonly string[] {
   const defaults = new Defaults();
   const states = new StateWriter(trace);
   const underway = new Set<number>();
-  for (const { from, sent, fate } of spansOf(trace).journeys) {
+  for (const { from, sent, fate } of spansOf(trace).messages) {
     if (fate === 'underway' && from === sent) underway.add(from);
   }
   const texts: string[] = [];
@@ -93,7 +93,7 @@ function eventTexts(trace: Trace, begins: number): readonly string[] {
     const fields = [
       ...fieldsOf(event, event.cause < 0 ? undefined : trace.event(event.cause), defaults),
       ...(underway.has(index) ? [['underway', 'true'] as const] : []),
-      ...states.fieldsOf(event),
+      ...states.serialize(event),
     ];
     const text = `{"id":${index},"at":${begins + event.at},${objectText(fields).slice(1)}`;
     texts.push(text);
@@ -109,7 +109,7 @@ function fieldsOf(
   defaults: Defaults,
 ): readonly Field[] {
   const { kind, node, why, n, copy } = event;
-  const source = defaults.sourceOf(event, cause);
+  const source = defaults.findSource(event, cause);
   const inherited = defaults.inherited(kind, source);
   const fields: Field[] = [['kind', `"${kind}"`]];
   const needs = EVENTS.get(kind)?.needs ?? [];
@@ -122,14 +122,14 @@ function fieldsOf(
   add('type', event.type, inherited.type);
   add('peer', event.peer, inherited.peer);
   add('peerPart', event.peerPart, inherited.peerPart);
-  add('n', n, defaults.numberOf(event, source));
+  add('n', n, defaults.getSequenceNumber(event, source));
   add('copy', copy, 0);
   add('request', event.request, inherited.request);
   add(kind === 'end' ? 'outcome' : 'why', why, '');
-  if (kind === 'begin') fields.push(...callFields(event, defaults.processOf(node)));
+  if (kind === 'begin') fields.push(...callFields(event, defaults.getProcess(node)));
   else if (kind === 'end') fields.push(...ownFields(event.data));
   else if (event.text !== inherited.text) fields.push(['data', event.text || 'null']);
-  defaults.see(event, source);
+  defaults.record(event, source);
   return fields;
 }
 

@@ -27,27 +27,27 @@ export class FewerSteps {
     private readonly trials: Trials,
     public best: Failure,
   ) {
-    this.spared = trials.sparedBy(best);
+    this.spared = trials.findPassingVariants(best);
   }
 
   *shrink(): Work {
-    yield* this.cutOff();
+    yield* this.truncate();
     yield* this.attempt(this.pieces.map(untimed));
     for (let before = Infinity; this.pieces.length < before;) {
       before = this.pieces.length;
-      yield* this.leaveOutAlike(nodeOf);
-      yield* this.leaveOutAlike(kindOfStep);
-      yield* this.leaveOutStretches();
+      yield* this.removeGroups(nodeOf);
+      yield* this.removeGroups(kindOfStep);
+      yield* this.removeRanges();
       yield* this.simplify();
     }
   }
 
   /** Runs the expensive passes, which are worthwhile only for the best of several seeds. */
   *polish(): Work {
-    while (this.pieces.length <= LONGEST_FOR_PAIRS && (yield* this.leaveOutPair())) {
+    while (this.pieces.length <= LONGEST_FOR_PAIRS && (yield* this.removePair())) {
       yield* this.shrink();
     }
-    while (yield* this.gather());
+    while (yield* this.groupByNode());
   }
 
   private get pieces(): readonly Piece[] {
@@ -57,21 +57,21 @@ export class FewerSteps {
   /** Returns true, and keeps these steps as the best, if they fail in the same way. */
   private *attempt(pieces: readonly Piece[]): Work<boolean> {
     const failure = this.trials.follow(this.best.spec, pieces);
-    const spared = failure ? this.trials.sparedBy(failure) : [];
+    const spared = failure ? this.trials.findPassingVariants(failure) : [];
     const isTheSame = failure !== null && this.spared.every((one) => spared.includes(one));
     if (isTheSame) [this.best, this.spared] = [failure, spared];
     yield;
     return isTheSame;
   }
 
-  private *cutOff(): Work {
+  private *truncate(): Work {
     const { verdict, taken } = this.best;
     const last = Math.max(...verdict.witness);
     const needed = taken.filter(({ event }) => event <= last).length;
     if (needed < taken.length) yield* this.attempt(this.pieces.slice(0, needed));
   }
 
-  private *leaveOutAlike(groupOf: (step: Step) => string): Work {
+  private *removeGroups(groupOf: (step: Step) => string): Work {
     for (const group of new Set(this.pieces.map(({ step }) => groupOf(step)).reverse())) {
       const rest = this.pieces.filter(({ step }) => groupOf(step) !== group);
       if (rest.length + 1 < this.pieces.length) yield* this.attempt(rest);
@@ -79,11 +79,11 @@ export class FewerSteps {
   }
 
   /** Works backwards, because late steps have more dependencies and fewer dependants. */
-  private *leaveOutStretches(): Work {
+  private *removeRanges(): Work {
     for (let size = this.pieces.length >> 1; size >= 1; size >>= 1) {
       for (let end = this.pieces.length; end > 0; end = Math.min(end - size, this.pieces.length)) {
         const from = Math.max(0, end - size);
-        if (yield* this.attempt(this.pieces.toSpliced(from, end - from))) yield* this.cutOff();
+        if (yield* this.attempt(this.pieces.toSpliced(from, end - from))) yield* this.truncate();
       }
     }
   }
@@ -92,7 +92,7 @@ export class FewerSteps {
    * Some steps can only be removed together, such as a crash and its restart, or a timeout and its
    * recovery.
    */
-  private *leaveOutPair(): Work<boolean> {
+  private *removePair(): Work<boolean> {
     for (let second = this.pieces.length - 1; second > 0; second--) {
       for (let first = second - 1; first >= 0; first--) {
         if (yield* this.attempt(this.pieces.toSpliced(second, 1).toSpliced(first, 1))) return true;
@@ -116,7 +116,7 @@ export class FewerSteps {
    * Moves one step so that the run switches between nodes less often. Returns false if no move
    * helps.
    */
-  private *gather(): Work<boolean> {
+  private *groupByNode(): Work<boolean> {
     const { pieces } = this;
     const changes = changesOfNode(pieces);
     for (const [from, piece] of pieces.entries()) {

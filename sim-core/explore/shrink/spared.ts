@@ -14,7 +14,7 @@ import { isSafe } from '../every-order.ts';
 export interface Spared {
   readonly variant: string;
   /** True if the claim is not violated when this variant follows the spec's steps loosely. */
-  readonly spares: (spec: RunSpec) => boolean;
+  readonly passes: (spec: RunSpec) => boolean;
 }
 
 /** Variants that are expected to satisfy all their safety claims come first. */
@@ -33,6 +33,6 @@ export function sparedVariants(scenario: Scenario, spec: RunSpec, claim: string)
       const spares = (steps: RunSpec): boolean => {
         return runBuilt(built, { ...steps, variant }, how).verdicts[0]?.outcome !== 'violated';
       };
-      return built.claims.length > 0 ? [{ variant, spares }] : [];
+      return built.claims.length > 0 ? [{ variant, passes: spares }] : [];
     });
 }

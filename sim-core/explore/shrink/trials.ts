@@ -83,7 +83,7 @@ export class Trials {
    * True if the violation persists when the run continues, even with all faults repaired. A call
    * that is merely still open does not count as waiting forever.
    */
-  isForGood({ spec, pieces }: Failure): boolean {
+  isPermanent({ spec, pieces }: Failure): boolean {
     if (this.isSettled) return true;
     const nodes = this.whole.nodes.map(({ name }) => name);
     const mends = nodes.flatMap((node): Fault[] => [
@@ -98,13 +98,13 @@ export class Trials {
   /** True if the steps contain only delays, and violate the claim in every fixed variant too. */
   isMerelyLate(failure: Failure): boolean {
     const isCalm = failure.pieces.every(({ step }) => !('fault' in step || 'fate' in step));
-    return isCalm && this.mended.length > 0 && this.sparedBy(failure).length === 0;
+    return isCalm && this.mended.length > 0 && this.findPassingVariants(failure).length === 0;
   }
 
   /** Returns the fixed variants in which the same steps do not violate the claim. */
-  sparedBy({ spec, events }: Failure): string[] {
+  findPassingVariants({ spec, events }: Failure): string[] {
     this.spent += this.mended.length * (events + EVENTS_OF_A_RUN);
-    return this.mended.filter(({ spares }) => spares(spec)).map(({ variant }) => variant);
+    return this.mended.filter(({ passes }) => passes(spec)).map(({ variant }) => variant);
   }
 
   /**

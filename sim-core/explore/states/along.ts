@@ -61,13 +61,13 @@ function make(world: World, { does, text }: Move): ScheduledChoice {
     happen(world, asEntry(does.fault));
     return does;
   }
-  const pending = world.agenda.pending().sort((a, b) => a.seq - b.seq || a.copy - b.copy);
+  const pending = world.queue.pending().sort((a, b) => a.seq - b.seq || a.copy - b.copy);
   const entry = pending.find(({ what }) => textOf(what) === text);
   assert(entry !== undefined, 'every move on a path must be possible in a real run');
   const { what } = entry;
   const fate = 'fate' in does ? does.fate : 'deliver';
   const take = nameOf(what);
-  world.agenda.remove(entry);
+  world.queue.remove(entry);
   happen(world, what, fate);
   if (what.happens === 'fault') return { fault: what.fault };
   return fate === 'deliver' ? { take } : { take, fate };

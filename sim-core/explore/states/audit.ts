@@ -138,7 +138,7 @@ function drawPath(space: Space, key: number, longest: number): { path: Move[]; i
   let [row, next] = [newRow(), newRow()];
   space.first(row);
   for (let draw = 0; draw < longest; draw++) {
-    space.movesOf(row, possible);
+    space.listMoves(row, possible);
     if (possible.count === 0) break;
     const chosen = below(possible.count, random.u32('pick', 'move', draw));
     const move = possible.moves[chosen];

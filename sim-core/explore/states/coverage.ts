@@ -116,7 +116,7 @@ function watcher(limits: Limits | null, see: (hash: Hash) => boolean) {
     return hash;
   };
   const afterStep = (world: World): boolean => {
-    const pending = world.agenda.pending();
+    const pending = world.queue.pending();
     if (pending.some(({ what }) => what.happens === 'start')) return true;
     const pieces = world.nodes.map((node) => {
       const own = pending.filter(({ what }) => ownerOf(what) === node);

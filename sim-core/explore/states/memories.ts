@@ -37,7 +37,7 @@ interface Remembering {
   readonly claim: Claim;
   readonly memory: Memory;
   /** True if the claim's monitor has a `state()`. */
-  readonly keeps: boolean;
+  readonly hasState: boolean;
   readonly known: Map<number, Remembered>;
   /** True if any step had an event that the claim observes. */
   hasSeenEvent: boolean;
@@ -67,13 +67,20 @@ export class Memories {
     this.claims = claims.map((claim) => {
       const memory = typeof claim.memory === 'object' ? claim.memory : EVERYTHING;
       const keeps = memory !== EVERYTHING && recall(claim, memory, [], true).kept !== undefined;
-      return { claim, memory, keeps, known: new Map(), hasSeenEvent: false, hasMetPremise: false };
+      return {
+        claim,
+        memory,
+        hasState: keeps,
+        known: new Map(),
+        hasSeenEvent: false,
+        hasMetPremise: false,
+      };
     });
     this.first = this.valueOf(this.claims.map((one) => this.remember(one, null, [])));
   }
 
   /** Returns the value number of a step's observed events. */
-  tell(events: readonly TraceEvent[]): number {
+  internEvents(events: readonly TraceEvent[]): number {
     const seen = events.filter((event) => this.claims.some((one) => isLookedAt(one.memory, event)));
     if (seen.length === 0) return NOTHING_TOLD;
     const value = this.values.of(seen.map(describe));
@@ -132,14 +139,14 @@ export class Memories {
   }
 
   private remember(one: Remembering, before: Remembered | null, events: readonly TraceEvent[]) {
-    const { memory, keeps, known } = one;
+    const { memory, hasState, known } = one;
     const { values } = this;
-    const isAsked = keeps || !memory.isAboutTheEnd;
+    const isAsked = hasState || !memory.isAboutTheEnd;
     const recalled = isAsked ? replay(one, [...eventsOf(before), ...events], true) : null;
     const isViolated = recalled?.outcome === 'violated' && !memory.isAboutTheEnd;
     let value = before?.value ?? values.of('nothing yet');
     if (isViolated) value = values.of('violated');
-    else if (keeps) value = values.of({ kept: recalled?.kept });
+    else if (hasState) value = values.of({ kept: recalled?.kept });
     else for (const event of events) value = values.pair(value, values.of(describe(event)));
     const met = known.get(value);
     if (met) return met;

@@ -64,7 +64,7 @@ export class Moves {
   ) {}
 
   ofMessage(flight: Flight): Move[] {
-    const turn = this.turnOf(flight);
+    const turn = this.getPriority(flight);
     if (turn === null || flight.held) return [];
     const { losses, duplicates } = this.budgets;
     const [text, node] = [textOf(flight), flight.link.to.place];
@@ -94,7 +94,7 @@ export class Moves {
   ofEntries(entries: readonly Entry[], node: number): Move[] {
     const [firstCall] = callsIn(entries);
     const moves = entries.flatMap(({ what }, entry): Move[] => {
-      const turn = this.turnOf(what);
+      const turn = this.getPriority(what);
       if (turn === null || (what.happens === 'threadCall' && what !== firstCall)) return [];
       const account = this.accountOf(what);
       return [{ does: { entry }, text: textOf(what), node, turn, account, steps: new Map() }];
@@ -108,7 +108,7 @@ export class Moves {
   }
 
   /** Returns null if the action is disabled. */
-  private turnOf(what: PendingAction): number | null {
+  private getPriority(what: PendingAction): number | null {
     const { never, prompt, patient } = this.limits;
     const entry = { name: nameOf(what) };
     if (prompt(entry)) return TURN.eager;

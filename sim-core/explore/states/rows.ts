@@ -61,7 +61,7 @@ export class Rows {
    */
   add(key: Row, row: Row, parent: number, move: number): number {
     const hash = hashOf(key);
-    const slot = this.slotOf(key, hash);
+    const slot = this.findSlot(key, hash);
     if (this.table[slot] !== 0) return -1;
     const { length } = key;
     // A block ends with a zero, and no state starts with one.
@@ -85,12 +85,12 @@ export class Rows {
 
   /** Returns the offset of the state with this row, or -1. */
   find(key: Row): number {
-    return (this.table[this.slotOf(key, hashOf(key))] ?? 0) - 1;
+    return (this.table[this.findSlot(key, hashOf(key))] ?? 0) - 1;
   }
 
   /** Reads the row to expand. */
   read(state: number, into: Row): void {
-    const block = this.blockOf(state);
+    const block = this.getBlock(state);
     const length = (into.length = this.word(state) & (BLOCK - 1));
     const from = (state & (BLOCK - 1)) + HEAD + (this.copies - 1) * length;
     for (let i = 0; i < length; i++) into.values[i] = block[from + i] ?? 0;
@@ -123,14 +123,14 @@ export class Rows {
     return moves.reverse();
   }
 
-  private slotOf({ values, length }: Row, hash: number): number {
+  private findSlot({ values, length }: Row, hash: number): number {
     const { table } = this;
     const mask = table.length - 2;
     for (let slot = (hash << 1) & mask; ; slot = (slot + 2) & mask) {
       const state = (table[slot] ?? 0) - 1;
       if (state < 0) return slot;
       if (table[slot + 1] !== hash || (this.word(state) & (BLOCK - 1)) !== length) continue;
-      const block = this.blockOf(state);
+      const block = this.getBlock(state);
       const from = (state & (BLOCK - 1)) + HEAD;
       let same = 0;
       while (same < length && block[from + same] === values[same]) same++;
@@ -152,12 +152,12 @@ export class Rows {
     }
   }
 
-  private blockOf(at: number): Int32Array {
+  private getBlock(at: number): Int32Array {
     return this.blocks[at >> SHIFT] ?? this.block;
   }
 
   private word(at: number): number {
-    return this.blockOf(at)[at & (BLOCK - 1)] ?? 0;
+    return this.getBlock(at)[at & (BLOCK - 1)] ?? 0;
   }
 }
 

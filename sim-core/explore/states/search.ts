@@ -64,7 +64,7 @@ export class StateSearch implements Search {
   private state = NO_PARENT;
   private done = 0;
   private depth = 0;
-  private sharedAt: number | null = null;
+  private splitDepth: number | null = null;
   private varying: SearchReport['varying'] = null;
   private readonly row = newRow();
   private readonly next = newRow();
@@ -100,7 +100,7 @@ export class StateSearch implements Search {
     const { mostBytes = MOST_BYTES } = options;
     for (let left = states; left > 0 && this.reach === 'under way'; left--) {
       if (options.endsAtViolation && this.findings.areAllViolated) this.end('violation');
-      else if (!rows.makeRoom(mostBytes - space.bytes) || !this.goOn()) this.end('memory');
+      else if (!rows.makeRoom(mostBytes - space.bytes) || !this.expandNext()) this.end('memory');
       else if (this.check?.asymmetry) this.restartWithoutSymmetry(this.check.asymmetry);
       else if (++this.done === this.widths[this.depth]) {
         this.depth++;
@@ -138,7 +138,7 @@ export class StateSearch implements Search {
     const { check, next } = this;
     this.space.first(next);
     check?.checkFirst(next);
-    if (!check?.asymmetry) this.meet(NO_PARENT, 0);
+    if (!check?.asymmetry) this.visit(NO_PARENT, 0);
     if (check?.asymmetry) this.restartWithoutSymmetry(check.asymmetry);
     else this.beginDepth();
   }
@@ -161,7 +161,7 @@ export class StateSearch implements Search {
     const width = widths[depth] ?? 0;
     if (width === 0) return this.end('all');
     if (depth === options.depth) return this.end('depth');
-    if (options.shard && width >= STATES_A_SHARD * options.shard.of) this.sharedAt ??= depth;
+    if (options.shard && width >= STATES_A_SHARD * options.shard.of) this.splitDepth ??= depth;
     this.done = 0;
     widths.push(0);
   }
@@ -175,13 +175,13 @@ export class StateSearch implements Search {
    * Takes every move of the next state. Returns false if a successor has too many messages for a
    * row.
    */
-  private goOn(): boolean {
+  private expandNext(): boolean {
     const { rows, space, row, next, possible, depth, widths, check } = this;
     const state = (this.state = this.state === NO_PARENT ? 0 : rows.after(this.state));
     const { shard } = this.options;
-    if (shard && depth === this.sharedAt && this.done % shard.of !== shard.part - 1) return true;
+    if (shard && depth === this.splitDepth && this.done % shard.of !== shard.part - 1) return true;
     rows.read(state, row);
-    space.movesOf(row, possible);
+    space.listMoves(row, possible);
     const before = rows.count;
     for (let i = 0; i < possible.count; i++) {
       const move = possible.moves[i];
@@ -191,14 +191,14 @@ export class StateSearch implements Search {
       check?.checkStep(row, move, place, step);
       if (check?.asymmetry) return true;
       if (next.length < 0) return false;
-      this.meet(state, i);
+      this.visit(state, i);
     }
     this.steps += possible.count;
     widths[depth + 1] = (widths[depth + 1] ?? 0) + rows.count - before;
     return true;
   }
 
-  private meet(parent: number, move: number): void {
+  private visit(parent: number, move: number): void {
     const { symmetry, next, key } = this;
     symmetry?.least(next, key);
     const state = this.rows.add(symmetry ? key : next, next, parent, move);
@@ -231,7 +231,7 @@ function pathOf(space: Space, chosen: readonly number[]): Move[] {
   let [row, next]: [Row, Row] = [newRow(), newRow()];
   space.first(row);
   return chosen.map((i) => {
-    space.movesOf(row, possible);
+    space.listMoves(row, possible);
     const move = possible.moves[i];
     assert(move !== undefined && i < possible.count, 'a replayed state must have the same moves');
     space.take(row, move, possible.places[i] ?? 0, next);

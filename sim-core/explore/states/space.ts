@@ -61,8 +61,8 @@ export class Space {
   readonly messages: number;
   private readonly spentAt: number;
   private readonly keepsMessages: boolean;
-  private readonly takesBack: NonNullable<Smallest['takesBack']>;
-  private stepsKept = 0;
+  private readonly stateConstraint: NonNullable<Smallest['takesBack']>;
+  private memoizedSteps = 0;
 
   constructor(config: Smallest, { budgets, limits, claims, seed }: SpaceOptions) {
     const { values } = this;
@@ -71,7 +71,7 @@ export class Space {
     this.memories = new Memories(claims, values);
     this.isOrdered = config.network.links === 'ordered';
     this.keepsMessages = config.messages === 'kept';
-    this.takesBack = config.takesBack ?? (() => false);
+    this.stateConstraint = config.takesBack ?? (() => false);
     this.surroundings = config.nodes.length;
     this.spentAt = this.surroundings + 1;
     this.memory = this.surroundings + 2;
@@ -80,7 +80,7 @@ export class Space {
 
   /** Approximate memory use of the pieces and the memoized steps. */
   get bytes(): number {
-    const steps = 4 * ENTRY_BYTES * this.stepsKept;
+    const steps = 4 * ENTRY_BYTES * this.memoizedSteps;
     return this.values.bytes + this.stage.bytes + this.memories.bytes + steps;
   }
 
@@ -88,12 +88,16 @@ export class Space {
   first(into: Row): void {
     into.values[this.spentAt] = this.accounts.nothing;
     const { stage, memories } = this;
-    this.write({ ...stage.first, told: memories.tell(stage.first.events) }, memories.first, into);
+    this.write(
+      { ...stage.first, told: memories.internEvents(stage.first.events) },
+      memories.first,
+      into,
+    );
   }
 
   /** Lists the enabled moves of a state, in an order that depends only on the state. */
-  movesOf(row: Row, into: Possible): void {
-    const soonest = this.gather(row, into);
+  listMoves(row: Row, into: Possible): void {
+    const soonest = this.collectMoves(row, into);
     let count = 0;
     for (let i = 0; i < into.count; i++) {
       const move = into.moves[i];
@@ -114,7 +118,7 @@ export class Space {
     const last = row.length > this.messages ? row.values[row.length - 1] : undefined;
     const mayArrive = last !== undefined && this.stage.messages.get(last).moves.length > 0;
     if (mayArrive && !this.isOrdered) return false;
-    this.gather(row, scratch);
+    this.collectMoves(row, scratch);
     for (let i = 0; i < scratch.count; i++) {
       const move = scratch.moves[i];
       if (!move || move.turn === TURN.fault) continue;
@@ -128,7 +132,10 @@ export class Space {
     const { memories, stage } = this;
     let memory = values[this.memory] ?? 0;
     for (let place = 0; place < this.surroundings; place++) {
-      memory = memories.after(memory, memories.tell(stage.nodes.get(values[place] ?? 0).closing));
+      memory = memories.after(
+        memory,
+        memories.internEvents(stage.nodes.get(values[place] ?? 0).closing),
+      );
     }
     return memory;
   }
@@ -176,17 +183,17 @@ export class Space {
   }
 
   private computeStep(row: Row, move: Move, place: number, key: number): Step {
-    const taken = this.stage.take(this.piecesOf(row), move, place - this.messages);
+    const taken = this.stage.take(this.readPieces(row), move, place - this.messages);
     const { nodes, surroundings, sent, events, isLocal } = taken;
-    const isTakenBack = events.some(this.takesBack);
-    const told = this.memories.tell(isTakenBack ? [] : events);
+    const isTakenBack = events.some(this.stateConstraint);
+    const told = this.memories.internEvents(isTakenBack ? [] : events);
     if (!isLocal) {
       const { messages } = this.withKept(taken, row, place);
       return { isLocal, isTakenBack, nodes, surroundings, messages, told };
     }
     const step = { isLocal, isTakenBack, node: nodes[move.node] ?? 0, surroundings, sent, told };
     move.steps.set(key, step);
-    this.stepsKept++;
+    this.memoizedSteps++;
     return step;
   }
 
@@ -196,22 +203,22 @@ export class Space {
     if (row.length < 0 || row.length === values.length) return void (row.length = -1);
     if (this.isDropped(message)) return;
     if (this.keepsMessages && values.subarray(this.messages, row.length).includes(message)) return;
-    const rank = this.rankOf(message);
+    const rank = this.getRank(message);
     let place = row.length++;
-    for (; place > this.messages && this.rankOf(values[place - 1] ?? 0) > rank; place--) {
+    for (; place > this.messages && this.getRank(values[place - 1] ?? 0) > rank; place--) {
       values[place] = values[place - 1] ?? 0;
     }
     values[place] = message;
   }
 
-  private rankOf(message: number): number {
+  private getRank(message: number): number {
     if (!this.isOrdered) return this.values.high[message] ?? 0;
     const { from, to } = this.stage.messages.get(message);
     return from * this.surroundings + to;
   }
 
   /** Collects the moves of all pieces. Returns the highest priority among those within budget. */
-  private gather(row: Row, into: Possible): number {
+  private collectMoves(row: Row, into: Possible): number {
     const { values, length } = row;
     let soonest: number = TURN.fault;
     into.count = 0;
@@ -219,7 +226,7 @@ export class Space {
       if (place === this.spentAt || place === this.memory) continue;
       const value = values[place] ?? 0;
       const isBehind = this.isOrdered && place > this.messages;
-      if (isBehind && this.rankOf(value) === this.rankOf(values[place - 1] ?? 0)) continue;
+      if (isBehind && this.getRank(value) === this.getRank(values[place - 1] ?? 0)) continue;
       for (const move of this.movesAt(place, value)) {
         into.moves[into.count] = move;
         into.places[into.count++] = place;
@@ -261,7 +268,7 @@ export class Space {
     for (const message of messages) this.insert(message, into);
   }
 
-  private piecesOf({ values, length }: Row): Pieces {
+  private readPieces({ values, length }: Row): Pieces {
     return {
       nodes: [...values.subarray(0, this.surroundings)],
       surroundings: values[this.surroundings] ?? 0,

@@ -92,14 +92,14 @@ export class Stage {
   readonly messages = new ByValue<MessagePiece>();
   readonly surroundings = new ByValue<SurroundingsPiece>();
   /** Value numbers of all node states, in discovery order. */
-  readonly nodesMet: number[] = [];
+  readonly nodeValues: number[] = [];
   readonly first: Taken;
   bytes = 0;
   hasReadings = false;
   private readonly world: World;
   private readonly bounds = { ...BOUNDS };
   private events: TraceEvent[] = [];
-  private surroundingsMet = 0;
+  private environmentCount = 0;
   /** For each node index, the loaded state (if known) and its entries. */
   private readonly loaded: { value: number; entries: Entry[] }[];
 
@@ -143,7 +143,7 @@ export class Stage {
 
   private load({ nodes, surroundings, messages }: Pieces) {
     const { world } = this;
-    world.agenda.clear();
+    world.queue.clear();
     emptyLinks(world);
     // The event counter is not reset, because a waiting step is identified by its event index.
     this.bounds.events = world.events + LONGEST_STEP;
@@ -186,7 +186,7 @@ export class Stage {
   private read(touched: Set<NodeState>, planned: readonly Entry[], before: readonly Flight[]) {
     const { world, events } = this;
     this.hasReadings ||= events.some(({ kind, data }) => kind === 'step' && data !== null);
-    const fresh = world.agenda.pending();
+    const fresh = world.queue.pending();
     const entriesOf = (old: readonly Entry[], isOwn: (what: PendingAction) => boolean) => [
       ...old.filter(({ cancelled }) => !cancelled),
       ...fresh.filter(({ what }) => isOwn(what)),
@@ -217,9 +217,9 @@ export class Stage {
     const closing = (this.events = []);
     for (const part of node.parts) closeAsUnknown(world, part, 'still open at the end of the run');
     // No scripted fault reacts to the end of a run.
-    world.steering.due.length = 0;
+    world.faultSchedule.due.length = 0;
     this.nodes.set(value, { saved, moves: this.moves.ofNode(node, entries), closing });
-    this.nodesMet.push(value);
+    this.nodeValues.push(value);
     this.bytes += NODE_BYTES + 2 * values.textOf(value).length;
     return value;
   }
@@ -239,7 +239,7 @@ export class Stage {
     if (this.surroundings.has(value)) return value;
     const saved = saveSurroundings(this.world, entries);
     const moves = this.moves.ofEntries(entries, -1);
-    this.surroundings.set(value, { saved, moves, n: this.surroundingsMet++ });
+    this.surroundings.set(value, { saved, moves, n: this.environmentCount++ });
     this.bytes += PIECE_BYTES;
     return value;
   }

@@ -144,8 +144,8 @@ export class SymmetryCheck {
     const { space, symmetry } = this;
     const piece = symmetry.renamed(row.values[own.place] ?? 0, renaming);
     const place = this.twinRow.values.indexOf(piece);
-    const signature = symmetry.renamed(this.signatureOf(own.move), renaming);
-    const move = space.movesAt(place, piece).find((one) => this.signatureOf(one) === signature);
+    const signature = symmetry.renamed(this.getSignature(own.move), renaming);
+    const move = space.movesAt(place, piece).find((one) => this.getSignature(one) === signature);
     assert(move !== undefined, 'a renamed piece must have the renamed moves');
     return { move, place };
   }
@@ -165,9 +165,9 @@ export class SymmetryCheck {
     this.checkedPieces.add(piece);
     const own = space.movesAt(place, piece);
     const findUnmatched = (moves: readonly Move[], by: Renaming, others: Set<number>) =>
-      moves.find((move) => !others.has(symmetry.renamed(this.signatureOf(move), by)));
+      moves.find((move) => !others.has(symmetry.renamed(this.getSignature(move), by)));
     const signatures = (moves: readonly Move[], by: Renaming) =>
-      new Set(moves.map((move) => symmetry.renamed(this.signatureOf(move), by)));
+      new Set(moves.map((move) => symmetry.renamed(this.getSignature(move), by)));
     for (const renaming of symmetry.renamings) {
       const twins = space.movesAt(place, symmetry.renamed(piece, renaming));
       const move =
@@ -178,7 +178,7 @@ export class SymmetryCheck {
   }
 
   /** Returns a value that identifies a move within its piece, including its priority and budget. */
-  private signatureOf(move: Move): number {
+  private getSignature(move: Move): number {
     const known = this.signatures.get(move);
     if (known !== undefined) return known;
     const { does, text, turn, account } = move;

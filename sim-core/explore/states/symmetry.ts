@@ -61,7 +61,7 @@ export class Symmetry {
     let [best] = this.renamings;
     let least = Infinity;
     for (const renaming of this.renamings) {
-      const sum = this.sumOf(row, renaming);
+      const sum = this.sumHashes(row, renaming);
       if (sum >= least) continue;
       least = sum;
       best = renaming;
@@ -69,7 +69,7 @@ export class Symmetry {
     if (best) this.write(row, best, into);
   }
 
-  private sumOf({ values, length }: Row, renaming: Renaming): number {
+  private sumHashes({ values, length }: Row, renaming: Renaming): number {
     const { messages, isOrdered, stage } = this.space;
     const { high } = this.space.values;
     let sum = 0;

@@ -36,9 +36,9 @@ export function timelessWorld(built: Built & Pick<Smallest, 'messages'>, setting
     stepper,
     recorder,
   });
-  for (const entry of world.agenda.pending()) {
+  for (const entry of world.queue.pending()) {
     if (entry.class !== CLASS.start || entry.what.happens !== 'start') continue;
-    world.agenda.remove(entry);
+    world.queue.remove(entry);
     perform(world, entry.what);
   }
   if (built.messages === 'queued') connectAll(world);

@@ -16,7 +16,7 @@ export class Values {
   readonly low: number[] = [];
   /** Approximate memory use. */
   bytes = 0;
-  private readonly made: (string | readonly [number, number])[] = [];
+  private readonly contents: (string | readonly [number, number])[] = [];
   private readonly known = new Map<string | number, number>();
 
   of(data: Loose): number {
@@ -41,7 +41,7 @@ export class Values {
 
   /** Returns the text of a value, or '' for a pair. */
   textOf(value: number): string {
-    const made = this.made[value];
+    const made = this.contents[value];
     return typeof made === 'string' ? made : '';
   }
 
@@ -52,7 +52,7 @@ export class Values {
   renamed(value: number, rename: Rename, done: Map<number, number>): number {
     const known = done.get(value);
     if (known !== undefined) return known;
-    const made = this.made[value] ?? 'null';
+    const made = this.contents[value] ?? 'null';
     const other =
       typeof made === 'string'
         ? this.of(JSON.parse(rename(made)) as Loose)
@@ -62,10 +62,10 @@ export class Values {
     return other;
   }
 
-  private add(key: string | number, made: Values['made'][number], high: number, low: number) {
-    const value = this.made.length;
+  private add(key: string | number, made: Values['contents'][number], high: number, low: number) {
+    const value = this.contents.length;
     this.known.set(key, value);
-    this.made.push(made);
+    this.contents.push(made);
     this.high.push(high);
     this.low.push(low);
     this.bytes += 4 * ENTRY_BYTES;
@@ -111,21 +111,21 @@ export function mixed(word: number): number {
 
 /** A map from value numbers to data. It is a dense array, because it is read very often. */
 export class ByValue<Thing> {
-  private readonly things: (Thing | undefined)[] = [];
+  private readonly items: (Thing | undefined)[] = [];
 
   has(value: number): boolean {
-    return value < this.things.length && this.things[value] !== undefined;
+    return value < this.items.length && this.items[value] !== undefined;
   }
 
   /** Throws if the value has no entry. */
   get(value: number): Thing {
-    const thing = this.things[value];
+    const thing = this.items[value];
     if (thing === undefined) throw new Error('every piece of a state must have been stored');
     return thing;
   }
 
   set(value: number, thing: Thing): void {
-    while (this.things.length <= value) this.things.push(undefined);
-    this.things[value] = thing;
+    while (this.items.length <= value) this.items.push(undefined);
+    this.items[value] = thing;
   }
 }

@@ -9,9 +9,9 @@ import type { Space } from './space.ts';
 
 export function mostVarying({ stage, memories }: Space): SearchReport['varying'] {
   const seen = new Map<string, Set<number>>();
-  for (const value of stage.nodesMet) {
+  for (const value of stage.nodeValues) {
     for (const { fields: part } of stage.nodes.get(value).saved.parts) {
-      const context = part.chart ? readState(part.chart).context : {};
+      const context = part.snapshot ? readState(part.snapshot).context : {};
       for (const [name, held] of Object.entries(context)) {
         const field = `${part.spec.name}.${name}`;
         seen.set(field, (seen.get(field) ?? new Set()).add(hashText(canonical(held))));

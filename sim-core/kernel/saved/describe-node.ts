@@ -62,7 +62,7 @@ export function describeEntry(what: PendingAction): Loose {
     case 'synced': {
       const { part, image, step, life } = what;
       const steps = [part.thread.waiting, ...part.thread.syncing];
-      const waits = steps.findIndex((rest) => rest?.asking.step === step);
+      const waits = steps.findIndex((rest) => rest?.stepContext.step === step);
       return [what.happens, part.address, life, part.unsynced.indexOf(image), waits];
     }
     default:
@@ -72,10 +72,10 @@ export function describeEntry(what: PendingAction): Loose {
 
 /** For a closed instance, describes only what it left on disk. */
 function describePart(part: PartState): Described<PartState> | undefined {
-  const { chart, durable, operation } = part;
+  const { snapshot, durable, operation } = part;
   const isOpen = part.node.parts.includes(part);
   if (!isOpen && durable === null) return LEFT_OUT;
-  const read = chart && readState(chart);
+  const read = snapshot && readState(snapshot);
   return {
     spec: LEFT_OUT,
     name: isOpen,
@@ -84,7 +84,7 @@ function describePart(part: PartState): Described<PartState> | undefined {
     address: LEFT_OUT,
     place: LEFT_OUT,
     mayBlock: LEFT_OUT,
-    chart: chart && read && [read.value, withSets(part, read.context), historyOf(chart)],
+    snapshot: snapshot && read && [read.value, withSets(part, read.context), historyOf(snapshot)],
     durable: durable && withSets(part, durable),
     blank: durable === null && part.blank ? withSets(part, part.blank) : LEFT_OUT,
     unsynced: part.unsynced,
@@ -123,8 +123,15 @@ function describeMail({ part, input, timer }: Mail): Loose {
   return [part.address, input, timer?.label];
 }
 
-function describeRest({ asking, effects, next, within, freed, for: what }: SuspendedStep): Loose {
-  const { part, replyTo, request, locks } = asking;
+function describeRest({
+  stepContext,
+  effects,
+  next,
+  within,
+  freed,
+  for: what,
+}: SuspendedStep): Loose {
+  const { part, replyTo, request, locks } = stepContext;
   // Effects are plain data. Their interfaces just lack an index signature.
   const rest = effects
     .slice(next)

@@ -24,7 +24,7 @@ export function emptyLinks(world: World): void {
   for (const link of everyLink(world)) {
     link.first = link.last = link.stalled = null;
     link.underway = link.sent = link.waiting.length = 0;
-    link.free = world.now;
+    link.freeAt = world.now;
   }
 }
 

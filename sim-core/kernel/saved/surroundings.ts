@@ -12,7 +12,7 @@ import type { World } from '../world.ts';
 import type { Entry } from './node.ts';
 
 export interface SavedSurroundings {
-  readonly fields: Pick<World, 'walls' | 'clogs' | 'rules' | 'weather' | 'core'>;
+  readonly fields: Pick<World, 'partitions' | 'clogs' | 'rules' | 'weather' | 'core'>;
   readonly broken: readonly ConnectionState['ends'][];
   readonly blocked: readonly (readonly [LinkState, readonly BlockedSender[]])[];
   readonly triggers: Steering['triggers'];
@@ -31,21 +31,21 @@ export function isOfSurroundings({ happens }: PendingAction): boolean {
 }
 
 export function saveSurroundings(world: World, entries: readonly Entry[]): SavedSurroundings {
-  const { walls, clogs, rules, weather, core, steering } = world;
+  const { partitions, clogs, rules, weather, core, faultSchedule } = world;
   return {
-    fields: { walls, clogs, rules, weather, core },
+    fields: { partitions, clogs, rules, weather, core },
     broken: brokenIn(world).map(({ ends }) => ends),
     blocked: fullIn(world).map((link) => [link, [...link.waiting]]),
-    triggers: steering.triggers.map((trigger) => ({ ...trigger })),
-    boundaries: steering.boundaries.map((boundary) => ({ ...boundary })),
-    drawn: new Map(steering.drawn),
+    triggers: faultSchedule.triggers.map((trigger) => ({ ...trigger })),
+    boundaries: faultSchedule.boundaries.map((boundary) => ({ ...boundary })),
+    drawn: new Map(faultSchedule.drawn),
     entries,
   };
 }
 
 /** Restores the environment and returns its entries in order. Call it after `loadConnections`. */
 export function loadSurroundings(world: World, saved: SavedSurroundings): Entry[] {
-  const { triggers, boundaries, drawn } = world.steering;
+  const { triggers, boundaries, drawn } = world.faultSchedule;
   Object.assign(world, saved.fields);
   for (const [link, senders] of saved.blocked) link.waiting.push(...senders);
   triggers.forEach((trigger, place) => Object.assign(trigger, saved.triggers[place]));
@@ -65,23 +65,23 @@ export function loadSurroundings(world: World, saved: SavedSurroundings): Entry[
 const DOWN = { up: false };
 
 export function describeSurroundings(world: World, entries: readonly Entry[]): Loose {
-  const { walls, clogs, weather, core, steering, spec, nodes } = world;
+  const { partitions, clogs, weather, core, faultSchedule, spec, nodes } = world;
   // Crashed nodes matter because the first message on an ordered link detects them.
   const dead = spec.network.links === 'ordered' ? nodes.filter(isDead) : [];
   // Partitions, clogs and rules are plain data. Their interfaces just lack an index signature.
-  const faults = [walls, clogs, weather, core] as unknown as Loose;
+  const faults = [partitions, clogs, weather, core] as unknown as Loose;
   return {
     faults,
     dead: bag(dead.map(({ name }) => name)),
     broken: bag(brokenIn(world).map(describeConnection)),
     blocked: bag(fullIn(world).map(({ name, waiting }) => [name, ...waiting.map(addressOf)])),
-    triggers: steering.triggers.map(({ script, left, counted, asked }) => {
+    triggers: faultSchedule.triggers.map(({ script, left, counted, asked }) => {
       return [left, counted, script.chance ? asked : 0];
     }),
-    boundaries: steering.boundaries.map(({ script, seen }) => {
+    boundaries: faultSchedule.boundaries.map(({ script, seen }) => {
       return Math.min(seen, script.crashAfter.n + 1);
     }),
-    drawn: Object.fromEntries(steering.drawn),
+    drawn: Object.fromEntries(faultSchedule.drawn),
     entries: bag(entries.map(({ what }) => describePlanned(what))),
   };
 }

@@ -20,7 +20,7 @@ interface Answered {
   readonly node: NodeId;
   readonly begun: number;
   readonly ended: number;
-  readonly took: Micros;
+  readonly duration: Micros;
 }
 
 /** @returns an observer that reports each successful operation with this name */
@@ -32,7 +32,7 @@ function timed(operation: string) {
     const ended = history.see(event);
     if (ended?.name !== operation || ended.outcome !== 'ok') return null;
     const took = event.at - (begun.get(ended.begun) ?? event.at);
-    return { node: ended.node, begun: ended.begun, ended: event.index, took };
+    return { node: ended.node, begun: ended.begun, ended: event.index, duration: took };
   };
 }
 
@@ -53,8 +53,8 @@ export function shortRequestsWait(operation: string, within: Micros): Claim {
           const one = look(event);
           if (!one) return;
           answered++;
-          if (one.took <= within) return;
-          const sentence = `${one.node} waited ${timeWords(one.took)} for a ${operation}.`;
+          if (one.duration <= within) return;
+          const sentence = `${one.node} waited ${timeWords(one.duration)} for a ${operation}.`;
           broken ??= violated(sentence, [one.begun, one.ended]);
         },
         verdict: () =>
@@ -67,7 +67,7 @@ export function shortRequestsWait(operation: string, within: Micros): Claim {
 export function longestWait(operation: string): Measure {
   return longest(LONGEST_WAIT, () => {
     const look = timed(operation);
-    return (event) => look(event)?.took ?? null;
+    return (event) => look(event)?.duration ?? null;
   });
 }
 

@@ -15,7 +15,7 @@ export interface Failures {
    * Returns the original broker crash that broke a client's connection, or null if only a
    * connection failed.
    */
-  readonly behind: (linkDown: TraceEvent) => Failure | null;
+  readonly findCause: (linkDown: TraceEvent) => Failure | null;
   readonly kept: () => Json;
 }
 
@@ -70,7 +70,7 @@ export function gatherFailures(tree: Tree, by: 'causes' | 'who is down' = 'cause
       }
       if (kind === 'linkDown' && !isByDeath(event) && parents.get(node) === peer) loses(node, null);
     },
-    behind: (linkDown) => (isByDeath(linkDown) ? (died.get(linkDown.peer) ?? null) : null),
+    findCause: (linkDown) => (isByDeath(linkDown) ? (died.get(linkDown.peer) ?? null) : null),
     kept: () =>
       asData([down, ...[cutOff, died].map((why) => byKey(why, (one) => one?.node ?? null))]),
   };

@@ -180,7 +180,7 @@ function eachCommitAnsweredOnce(): Claim {
 const COMMITS: readonly string[] = ['commit', 'fence'];
 
 function answersTo({ copies }: RequestRecord): readonly number[] {
-  return copies.filter(({ way }) => way === 'back').map(({ event }) => event);
+  return copies.filter(({ direction }) => direction === 'back').map(({ event }) => event);
 }
 
 function witnessOf(commit: RequestRecord): number[] {

@@ -41,22 +41,23 @@ interface Heard {
 
 /** States that were written, and states that the follower saw. */
 interface News {
-  readonly made: readonly Heard[];
+  readonly written: readonly Heard[];
   readonly heard: readonly Heard[];
 }
 
 export function statesMissed(followed: Followed): Claim {
   const { follower, about } = followed;
   return aboutTheEnd(
-    onNews(STATES_MISSED, followed, ({ made, heard }, run) => {
-      const missed = made.filter(({ value }) => !heard.some((one) => one.value === value));
+    onNews(STATES_MISSED, followed, ({ written, heard }, run) => {
+      const missed = written.filter(({ value }) => !heard.some((one) => one.value === value));
       const [first] = missed;
-      if (!first) return holds(`${follower} saw ${count(made.length, 'state')}.`, made.length);
+      if (!first)
+        return holds(`${follower} saw ${count(written.length, 'state')}.`, written.length);
       const names = missed.map(({ value }) => String(value)).join(', ');
       const next = heard.find(({ event }) => event > first.event);
       const witness = inOrder([...missed.map(({ event }) => event), ...(next ? [next.event] : [])]);
       const sentence = `${follower} never saw that ${about} was ${names}.`;
-      return notYet(sentence, run, { witness, premises: made.length });
+      return notYet(sentence, run, { witness, premises: written.length });
     }),
   );
 }
@@ -64,17 +65,17 @@ export function statesMissed(followed: Followed): Claim {
 export function everyStateInOrder(followed: Followed): Claim {
   const { follower } = followed;
   return aboutTheEnd(
-    onNews(EVERY_STATE_IN_ORDER, followed, ({ made, heard }, run) => {
-      const place = heard.findIndex(({ value }, index) => value !== made[index]?.value);
-      const [wrong, due] = [heard[place], made[place] ?? made[heard.length]];
-      if (!wrong && heard.length === made.length) {
+    onNews(EVERY_STATE_IN_ORDER, followed, ({ written, heard }, run) => {
+      const place = heard.findIndex(({ value }, index) => value !== written[index]?.value);
+      const [wrong, due] = [heard[place], written[place] ?? written[heard.length]];
+      if (!wrong && heard.length === written.length) {
         return holds(`${follower} saw ${count(heard.length, 'state')}, in order.`, heard.length);
       }
       const [got, want] = [String(wrong?.value ?? 'nothing'), String(due?.value ?? 'nothing')];
       const witness = inOrder([wrong, due].flatMap((one) => (one ? [one.event] : [])));
       const sentence = `${follower} saw ${got} instead of ${want}.`;
-      if (wrong) return violated(sentence, witness, made.length);
-      return notYet(sentence, run, { witness, premises: made.length });
+      if (wrong) return violated(sentence, witness, written.length);
+      return notYet(sentence, run, { witness, premises: written.length });
     }),
   );
 }
@@ -91,10 +92,10 @@ export function hearsTheEnd(followed: Followed): Claim {
 
 export function reachesTheEnd(followed: Followed): Claim {
   const { about, states } = followed;
-  return onNews(REACHES_THE_END, followed, ({ made }, run) => {
-    const witness = made.map(({ event }) => event);
-    if (made.length === states.length) {
-      return holds(`${about} went through ${count(made.length, 'state')}.`, 1, witness);
+  return onNews(REACHES_THE_END, followed, ({ written }, run) => {
+    const witness = written.map(({ event }) => event);
+    if (written.length === states.length) {
+      return holds(`${about} went through ${count(written.length, 'state')}.`, 1, witness);
     }
     return notYet(`${about} never reached its final state.`, run, { premises: 1, witness });
   });
@@ -119,7 +120,7 @@ function onNews(
           if (event.node === follower) heard.push(told);
         },
         kept: () => [made, heard].map((all) => all.map(({ value }) => value)),
-        verdict: (run) => verdict({ made, heard }, run),
+        verdict: (run) => verdict({ written: made, heard }, run),
       };
     },
   };

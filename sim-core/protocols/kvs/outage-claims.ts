@@ -47,7 +47,7 @@ function cutOffMonitor({ failed, clients }: Outage, failures: Failures): Monitor
       const ended = history.see(event);
       // An idle client also counts as cut off.
       if (event.kind === 'linkDown' && clients.includes(event.node)) {
-        const failure = failures.behind(event);
+        const failure = failures.findCause(event);
         const sentence = `${failed} failed, and ${event.node} lost its broker.`;
         if (failure?.node === failed) broken ??= violated(sentence, [failure.event, event.index]);
       }

@@ -31,30 +31,30 @@ export function updateLost(): Claim {
  */
 class Grants {
   private readonly given = new Map<string, TraceEvent>();
-  private readonly got = new Map<string, TraceEvent>();
+  private readonly acquired = new Map<string, TraceEvent>();
 
   see(event: TraceEvent): void {
     const written = stated(event, 'committed');
     if (written?.store === 'Redis' && typeof written.value === 'string') {
       this.given.set(written.value, event);
     }
-    if (stated(event, 'holds')) this.got.set(event.node, this.given.get(event.node) ?? event);
+    if (stated(event, 'holds')) this.acquired.set(event.node, this.given.get(event.node) ?? event);
   }
 
   /** Returns only the relative order of the grants and the given events. */
-  keptWith(events: readonly number[]): Keepable {
-    const grants = [...this.given.values(), ...this.got.values()].map(({ index }) => index);
+  getOrder(events: readonly number[]): Keepable {
+    const grants = [...this.given.values(), ...this.acquired.values()].map(({ index }) => index);
     const all = inOrder([-1, ...grants, ...events]);
     const placeOf = ({ index }: TraceEvent) => all.indexOf(index);
     return [
       byKey(this.given, placeOf),
-      byKey(this.got, placeOf),
+      byKey(this.acquired, placeOf),
       events.map((index) => all.indexOf(index)),
     ];
   }
 
   of(process: string): TraceEvent | undefined {
-    return this.got.get(process);
+    return this.acquired.get(process);
   }
 }
 
@@ -69,22 +69,22 @@ export function olderTokenAfterNewer(): Claim {
     let newest: {
       readonly writer: string;
       readonly write: TraceEvent;
-      readonly got: number;
+      readonly acquired: number;
     } | null = null;
     return {
       looksAt: ['committed', 'holds'],
-      kept: () => grants.keptWith(newest ? [newest.got] : []),
+      kept: () => grants.getOrder(newest ? [newest.acquired] : []),
       see(event) {
         grants.see(event);
         if (!stated(event, 'committed')) return null;
         const writer = writerOf(event);
         const own = grants.of(writer);
         if (!own) return null;
-        if (newest && own.index < newest.got) {
+        if (newest && own.index < newest.acquired) {
           const sentence = `${writer} wrote after ${newest.writer}, which got the lock later.`;
-          return violated(sentence, [own.index, newest.got, newest.write.index, event.index]);
+          return violated(sentence, [own.index, newest.acquired, newest.write.index, event.index]);
         }
-        newest = { writer, write: event, got: own.index };
+        newest = { writer, write: event, acquired: own.index };
         return 'fine';
       },
     };
@@ -94,31 +94,32 @@ export function olderTokenAfterNewer(): Claim {
 export function tokenGrows(): Claim {
   return firstBreach(TOKEN_GROWS, 'An owner had a higher token than its predecessor', () => {
     const grants = new Grants();
-    const numbers: { readonly who: string; readonly got: number; readonly number: number }[] = [];
+    const numbers: { readonly who: string; readonly acquired: number; readonly number: number }[] =
+      [];
     return {
       looksAt: ['committed', 'holds', 'believes'],
       kept: () => [
-        grants.keptWith(numbers.map(({ got }) => got)),
+        grants.getOrder(numbers.map(({ acquired }) => acquired)),
         numbers.map(({ number }) => number),
       ],
       see(event) {
         grants.see(event);
         const believes = stated(event, 'believes');
         if (believes?.about !== 'number') return null;
-        const mine = { who: event.node, got: grants.of(event.node)?.index ?? -1 };
+        const mine = { who: event.node, acquired: grants.of(event.node)?.index ?? -1 };
         const number = Number(believes.value);
         const wrong = numbers.find((one) => {
-          return one.number === number || one.got > mine.got === one.number < number;
+          return one.number === number || one.acquired > mine.acquired === one.number < number;
         });
         numbers.push({ ...mine, number });
         if (!wrong) return numbers.length > 1 ? 'fine' : null;
         const [earlier, later] =
-          wrong.got < mine.got ? [wrong.who, mine.who] : [mine.who, wrong.who];
+          wrong.acquired < mine.acquired ? [wrong.who, mine.who] : [mine.who, wrong.who];
         const which = wrong.number === number ? 'same' : 'lower';
         const sentence = `${later} got the lock after ${earlier}, but has the ${which} token.`;
         return violated(
           sentence,
-          [mine.got, wrong.got, event.index].toSorted((a, b) => a - b),
+          [mine.acquired, wrong.acquired, event.index].toSorted((a, b) => a - b),
         );
       },
     };

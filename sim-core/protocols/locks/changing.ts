@@ -7,7 +7,7 @@ import { FOR_EVER, result, type AcquireCall, type ReleaseCall, type TimeOut } fr
 export function changing(rules: LockRules) {
   /** Wakes the waiters that may proceed. */
   const notify = (lock: Lock): Lock => {
-    const notified = rules.notified(lock);
+    const notified = rules.selectWaiters(lock);
     const waiting = lock.waiting.map((one) => {
       return notified.includes(one) ? { ...one, woken: true } : one;
     });
@@ -22,7 +22,7 @@ export function changing(rules: LockRules) {
     return { ...lock, fields: rules.acquire(lock.fields, asked), holders: held(lock, asked) };
   };
   return {
-    mayHave: (lock: Lock, asking: AcquireCall) => rules.mayGoOn(lock, askedIn(asking)),
+    mayHave: (lock: Lock, asking: AcquireCall) => rules.canAcquire(lock, askedIn(asking)),
     isRefused: ({ waiting }: Lock, { type }: AcquireCall) =>
       rules.promotesOne === true && type === 'promote' && waiting.some(isPromoted),
     acquired: (lock: Lock, asking: AcquireCall) => enter(lock, askedIn(asking)),
@@ -35,9 +35,9 @@ export function changing(rules: LockRules) {
       return { fields, holders, waiting: [...lock.waiting, waiter] };
     },
     isNotHeld: ({ fields }: Lock, { from }: ReleaseCall) =>
-      (rules.refuses?.(fields, from) ?? '') !== '',
+      (rules.releaseError?.(fields, from) ?? '') !== '',
     raiseRuntimeError: ({ fields }: Lock, { from }: ReleaseCall): PartCall =>
-      result(from, false, rules.refuses?.(fields, from)),
+      result(from, false, rules.releaseError?.(fields, from)),
     released: (lock: Lock, { from }: ReleaseCall) =>
       notify({ ...lock, fields: rules.release(lock.fields), holders: given(lock, from) }),
     demoted: (lock: Lock, { from }: ReleaseCall) => {
@@ -47,7 +47,7 @@ export function changing(rules: LockRules) {
       return notify({ ...lock, fields: rules.demote?.(lock.fields) ?? lock.fields, holders });
     },
     gaveUp: (lock: Lock, { key }: TimeOut) => notify(leave(lock, key)),
-    wokenMayHave: (lock: Lock) => rules.mayGoOn(lock, wokenIn(lock)),
+    wokenMayHave: (lock: Lock) => rules.canAcquire(lock, wokenIn(lock)),
     wokenAcquired: (lock: Lock) => {
       const woken = wokenIn(lock);
       return enter(leave(lock, woken.thread), woken);

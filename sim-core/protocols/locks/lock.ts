@@ -42,18 +42,18 @@ export interface LockRules<Fields = LockFields> {
   /** Fields of a free lock. */
   readonly free: Fields;
   /** True if the thread may acquire the lock now. */
-  mayGoOn(lock: Lock<Fields>, asked: Asked): boolean;
+  canAcquire(lock: Lock<Fields>, asked: Asked): boolean;
   /** Returns the fields after the thread acquires the lock. */
   acquire(fields: Fields, asked: Asked): Fields;
   /** Called when the thread starts and stops waiting, whether or not it got the lock. */
   readonly wait?: (fields: Fields, asked: Asked) => Fields;
   readonly wake?: (fields: Fields, asked: Asked) => Fields;
   /** Returns the exception text if this thread may not release the lock, or '' if it may. */
-  readonly refuses?: (fields: Fields, thread: string) => string;
+  readonly releaseError?: (fields: Fields, thread: string) => string;
   release(fields: Fields): Fields;
   readonly demote?: (fields: Fields) => Fields;
   /** Returns the waiters to notify after the lock changes. */
-  notified(lock: Lock<Fields>): readonly Waiter[];
+  selectWaiters(lock: Lock<Fields>): readonly Waiter[];
   /** `promote` keeps the read lock while it waits, and a second promotion is rejected. */
   readonly promotesOne?: true;
   /** Requests that have priority over a request in this mode. Defaults to none. */

@@ -12,7 +12,7 @@ export type RWLock = { readonly rwlock: number; readonly writers_waiting: number
 
 export const RWLOCK: LockRules<RWLock> = {
   free: { rwlock: 0, writers_waiting: 0 },
-  mayGoOn: ({ fields: { rwlock, writers_waiting } }, asked) =>
+  canAcquire: ({ fields: { rwlock, writers_waiting } }, asked) =>
     isRead(asked) ? rwlock >= 0 && writers_waiting === 0 : rwlock - givenUp(asked) === 0,
   acquire: ({ rwlock, writers_waiting }, asked) => {
     return { rwlock: isRead(asked) ? rwlock + 1 : -1, writers_waiting };
@@ -29,7 +29,7 @@ export const RWLOCK: LockRules<RWLock> = {
     return { rwlock: rwlock < 0 ? 0 : rwlock - 1, writers_waiting };
   },
   demote: ({ writers_waiting }) => ({ rwlock: 1, writers_waiting }),
-  notified: ({ fields: { rwlock, writers_waiting }, waiting }) => {
+  selectWaiters: ({ fields: { rwlock, writers_waiting }, waiting }) => {
     if (writers_waiting === 0) return waiting;
     return rwlock === 0 ? waiting.filter(isWriter).slice(0, 1) : [];
   },
@@ -39,8 +39,9 @@ export const RWLOCK: LockRules<RWLock> = {
 /** A writer waits until there are no readers. This is problem 1 of Courtois et al. */
 export const READERS_FIRST: LockRules<RWLock> = {
   ...RWLOCK,
-  mayGoOn: (lock, asked) => (isRead(asked) ? lock.fields.rwlock >= 0 : RWLOCK.mayGoOn(lock, asked)),
-  notified: ({ fields: { rwlock }, waiting }) => {
+  canAcquire: (lock, asked) =>
+    isRead(asked) ? lock.fields.rwlock >= 0 : RWLOCK.canAcquire(lock, asked),
+  selectWaiters: ({ fields: { rwlock }, waiting }) => {
     const readers = waiting.filter(isRead);
     if (readers.length > 0) return readers;
     return rwlock === 0 ? waiting.slice(0, 1) : [];
@@ -51,8 +52,8 @@ export const READERS_FIRST: LockRules<RWLock> = {
 /** One FIFO queue. Consecutive readers at its head enter together. */
 export const FAIR: LockRules<RWLock> = {
   ...RWLOCK,
-  mayGoOn: (lock, asked) => isNext(lock, asked) && RWLOCK.mayGoOn(alone(lock), asked),
-  notified: (lock) => {
+  canAcquire: (lock, asked) => isNext(lock, asked) && RWLOCK.canAcquire(alone(lock), asked),
+  selectWaiters: (lock) => {
     const { fields, waiting } = lock;
     const writer = waiting.findIndex(isWriter);
     if (writer === 0) return fields.rwlock === 0 ? waiting.slice(0, 1) : [];
@@ -64,9 +65,9 @@ export const FAIR: LockRules<RWLock> = {
 /** Allows nested reads: a thread that is already reading overtakes a waiting writer. */
 export const REENTRANT_READS: LockRules<RWLock> = {
   ...RWLOCK,
-  mayGoOn: (lock, asked) =>
+  canAcquire: (lock, asked) =>
     (isRead(asked) && holderOf(lock, asked.thread)?.mode === 'shared') ||
-    RWLOCK.mayGoOn(lock, asked),
+    RWLOCK.canAcquire(lock, asked),
 };
 
 /**
@@ -75,15 +76,15 @@ export const REENTRANT_READS: LockRules<RWLock> = {
  */
 export const ONE_UPGRADER: LockRules<RWLock> = {
   ...RWLOCK,
-  mayGoOn: (lock, asked) => {
+  canAcquire: (lock, asked) => {
     if (isPromoted(asked)) return lock.fields.rwlock === 1;
-    return !lock.waiting.some(isPromoted) && RWLOCK.mayGoOn(lock, asked);
+    return !lock.waiting.some(isPromoted) && RWLOCK.canAcquire(lock, asked);
   },
   wait: (fields, asked) => (isPromoted(asked) ? fields : changed(RWLOCK.wait, fields, asked)),
   wake: (fields, asked) => (isPromoted(asked) ? fields : changed(RWLOCK.wake, fields, asked)),
-  notified: (lock) => {
+  selectWaiters: (lock) => {
     const upgraders = lock.waiting.filter(isPromoted);
-    if (upgraders.length === 0) return RWLOCK.notified(lock);
+    if (upgraders.length === 0) return RWLOCK.selectWaiters(lock);
     return lock.fields.rwlock === 1 ? upgraders : [];
   },
   promotesOne: true,

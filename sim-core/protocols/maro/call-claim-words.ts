@@ -64,12 +64,12 @@ export const WORK_IS_DONE: ClaimWords = {
   name: 'work-is-done',
   kind: 'eventually',
   sentence: 'Each running worker finishes some work.',
-  source: 'so that the other claims do not hold vacuously',
+  source: 'guards against the other claims holding vacuously',
 };
 
 export const ALL_ASK: ClaimWords = {
   name: 'all-ask',
   kind: 'eventually',
   sentence: 'Each process sends a request and waits for a reply.',
-  source: 'so that the other claims do not hold vacuously',
+  source: 'guards against the other claims holding vacuously',
 };

@@ -35,7 +35,7 @@ export const ALL_ARE_REGISTERED: ClaimWords = {
   name: 'all-are-registered',
   kind: 'eventually',
   sentence: 'Every process registers in Redis.',
-  source: 'so that the other claims do not hold vacuously',
+  source: 'guards against the other claims holding vacuously',
 };
 
 export const LOOP_ENDS: ClaimWords = {
@@ -70,7 +70,7 @@ export const WORKER_IS_ONLINE: ClaimWords = {
   name: 'worker-is-online',
   kind: 'eventually',
   sentence: 'A worker does a task.',
-  source: 'so that the other claims do not hold vacuously',
+  source: 'guards against the other claims holding vacuously',
 };
 
 export const BROADCAST_IS_MISSED: ClaimWords = {

@@ -102,7 +102,7 @@ export function listener(name: NodeId, options: ListenerOptions): NodeSpec {
   const isAlone = listening.in === 'the main loop';
   const thread = isAlone ? 'main' : 'loop';
   const timeout = isAlone ? listening.timeout : null;
-  const receiving = { ...loop({ timeout, tells: isAlone ? 'health' : 'program' }), thread };
+  const receiving = { ...loop({ timeout, notifies: isAlone ? 'health' : 'program' }), thread };
   return defineNode(name, 'subscribers', [
     ...(isAlone
       ? [receiving]

@@ -26,14 +26,14 @@ export interface Applying {
    */
   answers(server: Server, input?: Stamped): readonly Outgoing[];
   /** True if a retried command was already applied, so that its response is cached. */
-  recalls(server: Server, request: ClientRequest): boolean;
+  hasCachedReply(server: Server, request: ClientRequest): boolean;
   /** Evaluates a read-only query. */
   readonly answer: AnswerQuery;
 }
 
 export interface ApplyingRules extends SessionRules {
   /** Emits the state after each entry. Set where the states of servers could diverge. */
-  readonly tellsStates: boolean;
+  readonly emitsStates: boolean;
 }
 
 export function applying(machine: StateMachine, rules: ApplyingRules): Applying {
@@ -80,14 +80,14 @@ export function applying(machine: StateMachine, rules: ApplyingRules): Applying 
       return { state, sessions, lastApplied: server.commitIndex };
     },
     applies(server, input) {
-      return steps(server, input).flatMap((step) => factsOf(step, rules.tellsStates));
+      return steps(server, input).flatMap((step) => factsOf(step, rules.emitsStates));
     },
     answers(server, input) {
       return steps(server, input).flatMap((step) => answersTo(server, step));
     },
-    recalls({ sessions }, request) {
-      const { isKept } = rules;
-      return isKept && sessionOf(sessions, request)?.sequenceNum === request.sequenceNum;
+    hasCachedReply({ sessions }, request) {
+      const { isEnabled } = rules;
+      return isEnabled && sessionOf(sessions, request)?.sequenceNum === request.sequenceNum;
     },
     answer: (state, query) => machine.apply(state, query)[1],
   };

@@ -250,10 +250,10 @@ export function settingsOf(options: RaftOptions): Settings {
     first: configurationOf(members),
     initial: machine.initial,
     applying: applying(machine, {
-      isKept: sessions,
+      isEnabled: sessions,
       timeout: sessionTimeout ?? null,
       mistake,
-      tellsStates: isReplicaAtRisk,
+      emitsStates: isReplicaAtRisk,
     }),
     commitment: {
       by: options.acknowledgeAfter ?? 'majority',

@@ -44,7 +44,7 @@ describe(`with every pair of features, over ${PAIR_RUNS} untimed runs,`, () => {
 });
 
 function inWords(setting: Setting): string {
-  const ways = SWITCHES.map(({ name, ways: all }, place) => {
+  const ways = SWITCHES.map(({ name, values: all }, place) => {
     const way = Object.values(all[setting[place] ?? 0] ?? {});
     return way.length === 0 ? '' : `${name} ${way.join(' ')}`;
   });

@@ -138,7 +138,7 @@ function clientRequest(settings: Settings) {
   return [
     ...whileHandingOver(settings),
     {
-      guard: when(applying.recalls),
+      guard: when(applying.hasCachedReply),
       actions: [fact(recalling), reply(remembered)],
     },
     {

@@ -30,7 +30,7 @@ const BOTH = ['0 A registers', '0 B registers'];
 
 /** Returns the counter after this log, and the leader's reply to the last entry. */
 function carriedOut(log, { mistake = null, steady = 0, known = 0 } = {}) {
-  const rules = { isKept: true, timeout: TIMEOUT, mistake, tellsStates: true };
+  const rules = { isEnabled: true, timeout: TIMEOUT, mistake, emitsStates: true };
   const { apply, answers } = applying(counter(), rules);
   const entries = entriesOf(log);
   const before = server({ currentTerm: 1, log: entries, commitIndex: known, state: 0 });

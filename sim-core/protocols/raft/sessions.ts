@@ -12,7 +12,7 @@ import type { Mistake } from './mistakes.ts';
 
 export interface SessionRules {
   /** If false, a command that arrives twice is executed twice. */
-  readonly isKept: boolean;
+  readonly isEnabled: boolean;
   /** Idle time after which a session expires, or null if sessions never expire. */
   readonly timeout: Micros | null;
   readonly mistake: Mistake | null;
@@ -34,7 +34,7 @@ function keyOf({ clientId, session }: Command): string {
 }
 
 export function knownOf(sessions: Sessions, command: Command, rules: SessionRules): Known {
-  if (!rules.isKept) return { is: 'new' };
+  if (!rules.isEnabled) return { is: 'new' };
   const op = opOf(command);
   if (rules.timeout !== null && op === 'RegisterClient') return { is: 'registers' };
   const session = sessionOf(sessions, command);
@@ -71,7 +71,7 @@ export function remember(
   { known, response }: { readonly known: Known; readonly response: Json },
   rules: SessionRules,
 ): Sessions {
-  if (!rules.isKept) return sessions;
+  if (!rules.isEnabled) return sessions;
   const { sequenceNum } = command;
   if (rules.timeout === null) return { ...sessions, [keyOf(command)]: { sequenceNum, response } };
   const key = known.is === 'registers' ? String(index) : keyOf(command);

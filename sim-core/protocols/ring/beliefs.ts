@@ -39,7 +39,7 @@ export class Beliefs {
   }
 
   /** Returns the belief events with this value, ordered by each node's first belief. */
-  whoBelieve(value: Json): readonly TraceEvent[] {
+  findBelievers(value: Json): readonly TraceEvent[] {
     return [...this.last.values()].filter((one) => one.value === value).map(({ event }) => event);
   }
 }

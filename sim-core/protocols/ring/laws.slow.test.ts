@@ -35,7 +35,7 @@ describe(`over ${RUNS} runs with one or two faults`, () => {
 function problemsIn(seed: number, less: RingOptions['repairs']): string[] {
   const run = randomRun(seed);
   const options = { ...run.options, repairs: { ...run.options.repairs, ...less } };
-  const found = problemsOf(resized(run.change, options, run.more), { ...run, options });
+  const found = problemsOf(resized(run.change, options, run.worldOptions), { ...run, options });
   return found.map((problem) => `seed ${seed}, ${run.words}: ${problem}`);
 }
 

@@ -108,7 +108,7 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
       return { phase: 1, next: to, heard: [], reached: null, ...round };
     },
 
-    doAllListen({ subscribers }: Master): boolean {
+    haveAllSubscribed({ subscribers }: Master): boolean {
       return to.every((member) => subscribers.includes(member));
     },
 
@@ -117,7 +117,7 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
     },
 
     // Any phase: "it waits for all the members to respond".
-    isAnswer({ phase, epoch, heard }: Master, answer: Answer): boolean {
+    isExpectedReply({ phase, epoch, heard }: Master, answer: Answer): boolean {
       if (counts === 'anything') return true;
       const isOfThisRound = (answer.epoch ?? 0) === epoch;
       return isOfThisRound && answer.phase === phase && !heard.includes(answer.from);
@@ -134,7 +134,7 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
       return { ...counted, reached: reached === null ? job : outermost(reached, job) };
     },
 
-    haveAllAnswered(master: Master): boolean {
+    haveAllReplied(master: Master): boolean {
       const { heard } = master;
       const all = concerned(master);
       if (counts === 'anything') return all.length <= heard.length;

@@ -55,7 +55,7 @@ export function masterChart(settings: MasterSettings, start: MasterStart) {
   const rules = masterRules(settings);
   const { waitsIn, givesUp, gathers, standby } = settings;
   const patience = givesUp ? [awaitAnswers] : [];
-  const allAnswered = when(rules.haveAllAnswered);
+  const allAnswered = when(rules.haveAllReplied);
   const resized = { target: 'normal', actions: [clearPatience, update(end), fact(isAtWork)] };
   return createMachine({
     id: 'master',
@@ -78,7 +78,7 @@ export function masterChart(settings: MasterSettings, start: MasterStart) {
       standby: standingBy,
       normal: { on: { resize: gathers ? 'gathering' : 'stopping' } },
       // "Counted, but not listening": the resize starts when all members have subscribed.
-      gathering: { always: { guard: when(rules.doAllListen), target: 'stopping' } },
+      gathering: { always: { guard: when(rules.haveAllSubscribed), target: 'stopping' } },
       stopping: {
         ...round(settings),
         entry: [update(rules.begin), send(rules.stop), ...patience],
@@ -113,7 +113,7 @@ function round(settings: MasterSettings) {
   return {
     ...(settings.hasOneThread ? { tags: 'blocking', meta: { awaits: isForTheMaster } } : {}),
     on: {
-      SYNC: { guard: when(rules.isAnswer), actions: update(rules.count) },
+      SYNC: { guard: when(rules.isExpectedReply), actions: update(rules.count) },
       ...(settings.givesUp ? { patience: 'givingUp' } : {}),
     },
   } as const;

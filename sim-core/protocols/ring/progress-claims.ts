@@ -38,7 +38,7 @@ class Blows {
   }
 
   /** Returns the witness events for the given stopped members. */
-  witnessOf(standing: readonly TraceEvent[]): readonly number[] {
+  getWitness(standing: readonly TraceEvent[]): readonly number[] {
     const stops = standing.map(({ index }) => index);
     const first = Math.min(...stops);
     const blow = this.seen.find((index) => first < index) ?? first;
@@ -65,7 +65,7 @@ export function memberStandsForEver(): Claim {
         },
         kept: () => ring.kept(),
         verdict({ cut }) {
-          const standing = ring.whoBelieve('stands still');
+          const standing = ring.findBelievers('stands still');
           const [first] = standing;
           if (!first) {
             const sentence = 'Every member that stopped later resumed.';
@@ -74,7 +74,7 @@ export function memberStandsForEver(): Claim {
           const who = allOf(standing.map(({ node }) => node));
           const verb = standing.length === 1 ? 'has' : 'have';
           const sentence = `${who} ${verb} been stopped since ${timeWords(first.at)}.`;
-          const witness = blows.witnessOf(standing);
+          const witness = blows.getWitness(standing);
           return cut ? unknown(sentence, witness) : violated(sentence, witness, stops);
         },
       };
@@ -99,13 +99,13 @@ export function ringStoppedForEver(): Claim {
         },
         kept: () => asData([ring, stops > 0]),
         verdict({ cut }) {
-          const standing = ring.whoBelieve('stands still');
-          const going = ring.whoBelieve('is at work');
+          const standing = ring.findBelievers('stands still');
+          const going = ring.findBelievers('is at work');
           if (stops === 0) return holds(NONE_STOPPED, 0);
           if (standing.length === 0) return holds('No member is stopped at the end.', stops);
           const [first] = going;
           if (first) return holds(`${first.node} is working.`, stops, [first.index]);
-          const witness = blows.witnessOf(standing);
+          const witness = blows.getWitness(standing);
           const who = allOf(standing.map(({ node }) => node));
           const verb = standing.length === 1 ? 'is' : 'are';
           const sentence = `${who} ${verb} stopped at the end, and no other member is working.`;
@@ -150,7 +150,7 @@ export function masterBelievesAllIsWell(): Claim {
         kept: () => ring.kept(),
         verdict({ cut }) {
           const master = ring.of(MASTER);
-          const [standing] = ring.whoBelieve('stands still');
+          const [standing] = ring.findBelievers('stands still');
           if (master?.value !== 'is at work')
             return holds('The Master does not believe that the ring is running.', 0);
           if (!standing) return holds('The ring is running, as the Master believes.', 1);

@@ -173,7 +173,7 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
   }
 
   return {
-    want: (): Partial<RepairedMaster> => ({ wanted: to, told: true }),
+    requestResize: (): Partial<RepairedMaster> => ({ wanted: to, told: true }),
 
     /** Between rounds: true if the list is not the wanted one, or a member has lost its state. */
     mustBegin(master: RepairedMaster): boolean {
@@ -187,7 +187,7 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
     /**
      * During a round, before its release: true if a participant is silent or has lost its state.
      */
-    mustBeginAnew(master: RepairedMaster): boolean {
+    mustRestartRound(master: RepairedMaster): boolean {
       const { decides, taking, lost } = master;
       const isMissing = (member: NodeId) => lost.includes(member) || isSilent(master, member);
       return decides === null && taking.some(isMissing);

@@ -59,7 +59,11 @@ const refused = {
 export function repairedMasterChart(settings: RepairedSettings, start: RepairedStart) {
   const own = rules.repairedRules(settings);
   const begins = { guard: when(own.mustBegin), target: 'stopping' } as const;
-  const beginsAnew = { guard: when(own.mustBeginAnew), target: 'stopping', reenter: true } as const;
+  const beginsAnew = {
+    guard: when(own.mustRestartRound),
+    target: 'stopping',
+    reenter: true,
+  } as const;
   const goesOn = when(rules.haveAllAnswered);
   const check = [send(own.checkMembers), update(own.tick)];
   const askWhetherStillMaster = [update(rules.noteAnswers), call(rules.askToCheck)];
@@ -109,7 +113,7 @@ export function repairedMasterChart(settings: RepairedSettings, start: RepairedS
       SUBSCRIBE: { actions: update(rules.subscribe) },
       'link.down': { actions: update(rules.unsubscribe) },
       SYNC: { actions: update(rules.hear) },
-      resize: { actions: update(own.want) },
+      resize: { actions: update(own.requestResize) },
       ...secondResize(settings),
       check: isAlone
         ? { actions: [awaitCheck, ...checks] }

@@ -59,7 +59,7 @@ describe('a dropped member that hears from the Master again', () => {
   it('does not treat jobs with rejected results as done', () => {
     // The first of 700 runs that needs this rule. All members are partitioned and keep working.
     const run = randomRun(224);
-    expect(problemsOf(resized(run.change, run.options, run.more), run)).toEqual([]);
+    expect(problemsOf(resized(run.change, run.options, run.worldOptions), run)).toEqual([]);
   });
 });
 

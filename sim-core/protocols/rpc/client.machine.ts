@@ -30,11 +30,11 @@ export interface ClientSettings {
   /** If true, checks that a reply matches the current request. */
   readonly compares: boolean;
   /** True if the client has a timeout, and so can give up. */
-  readonly isPatient: boolean;
+  readonly hasTimeout: boolean;
   /** If true, each request carries a deadline. */
   readonly saysUntil: boolean;
   /** Returns the mean timeout of the current attempt, in microseconds. */
-  readonly patienceOf: (client: Client) => Micros;
+  readonly getTimeout: (client: Client) => Micros;
 }
 
 export type Client = {
@@ -52,7 +52,7 @@ const client = chartOf<Client, FromSocket & Asking>()('think', 'patience');
 
 /** Creates the client's state machine. Its socket is the part `req`. */
 export function clientChart(settings: ClientSettings) {
-  const { requests, sends, renews, compares, isPatient, patienceOf, saysUntil } = settings;
+  const { requests, sends, renews, compares, hasTimeout, getTimeout, saysUntil } = settings;
 
   const isOver = (context: Client) => requests <= context.number;
   const maySendAgain = (context: Client) => context.sends < sends;
@@ -65,12 +65,12 @@ export function clientChart(settings: ClientSettings) {
   const isRefusedEarly = (context: Client, received: Received) =>
     maySendAgain(context) && replyIn(received).tooLate === true;
   const until = (context: Client, { clock = 0 }: Asking) =>
-    saysUntil ? { until: clock + patienceOf(context) } : {};
+    saysUntil ? { until: clock + getTimeout(context) } : {};
   const ask = (context: Client, asking: Asking) => request(context, until(context, asking));
   const letGo = () =>
     renews ? [callSocket('req', 'close'), callSocket('req', 'open')] : [recvFrom('req', NOT_NOW)];
 
-  const patience = isPatient
+  const patience = hasTimeout
     ? {
         after: {
           patience: [

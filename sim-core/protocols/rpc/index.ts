@@ -112,9 +112,9 @@ function chartFor({ patience, ...settings }: Settings): ReturnType<typeof client
   const lengths = patience.map(({ low, high }) => Math.floor((low + high) / 2));
   const chart = clientChart({
     ...settings,
-    isPatient: patience.length > 0,
+    hasTimeout: patience.length > 0,
     sends: Math.max(1, patience.length),
-    patienceOf: ({ sends }) => lengths[sends - 1] ?? REQUEST_TIMEOUT,
+    getTimeout: ({ sends }) => lengths[sends - 1] ?? REQUEST_TIMEOUT,
   });
   charts.set(key, chart);
   return chart;

@@ -13,7 +13,7 @@ import { aboutLosses } from './update-claims.ts';
  */
 export function actedOnAnOldPrice(): Claim {
   return aboutLosses(ACTED_ON_AN_OLD_PRICE, ({ losses, writes }) => {
-    const first = losses.find(({ cameBack }) => !cameBack);
+    const first = losses.find(({ isAba }) => !isAba);
     if (!first) return holds(`${count(writes, 'write')}, none at a stale price.`, writes);
     const since = 'the price changed after it was read';
     const sentence = `${first.writer} bought at a stale price: ${since}.`;

@@ -310,7 +310,7 @@ function ofEachCall(words: ClaimWords, { fine, none }: Outcomes, judge: CallJudg
           if (found === 'fine') return;
           broken ??= violated(found.sentence, [...found.witness, event.index]);
         },
-        kept: () => keptUntil(broken, history.keptWhole()),
+        kept: () => keptUntil(broken, history.fullState()),
         verdict() {
           if (broken) return { ...broken, premises: calls };
           return holds(calls === 0 ? none : `${count(calls, 'call')}: ${fine}.`, calls);

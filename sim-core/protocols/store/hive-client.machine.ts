@@ -46,7 +46,7 @@ export interface FinderSettings {
   /** "Three consecutive errors will result in a definitive error returned to the user." */
   readonly attempts: number;
   /** True if the client backs off before it retries. */
-  readonly rests: boolean;
+  readonly hasBackoff: boolean;
   /** Number of nodes that hold each entry. Reads go to each of them in turn. */
   readonly replicas: number;
 }
@@ -55,10 +55,10 @@ type Input = ProgramCall | RunBatch | RemoveAll | Answerable<Reply> | Answerable
 
 const finder = chartOf<Finder, Input>()('timeout', 'backoff');
 
-export function hiveClientChart({ nodes, attempts, rests, replicas }: FinderSettings) {
+export function hiveClientChart({ nodes, attempts, hasBackoff, replicas }: FinderSettings) {
   const ask = (finder: Finder) => askHolder(finder, replicas);
   const mayTryAgain = ({ failures }: Finder) => failures + 1 < attempts;
-  const next = rests ? 'resting' : 'locating';
+  const next = hasBackoff ? 'resting' : 'locating';
   const again = { target: next, reenter: true, actions: update(fail) } as const;
   const onward = { target: 'locating', reenter: true } as const;
 
@@ -121,7 +121,7 @@ export function hiveClientChart({ nodes, attempts, rests, replicas }: FinderSett
         on: { reply: answered(library.isAwaited) },
       },
       removing: removing(mayTryAgain),
-      ...(rests ? { resting: { after: { backoff: 'locating' } } } : {}),
+      ...(hasBackoff ? { resting: { after: { backoff: 'locating' } } } : {}),
     },
   });
 }

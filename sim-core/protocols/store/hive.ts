@@ -141,7 +141,7 @@ export function hiveClient(name: NodeId, program: Part, options: HiveClientOptio
   const { nodes, timeout = TIMEOUT, attempts = 3, backoff, replicas = 1 } = options;
   const library = definePart({
     name: 'store',
-    machine: hiveClientChart({ nodes, attempts, replicas, rests: backoff !== undefined }),
+    machine: hiveClientChart({ nodes, attempts, replicas, hasBackoff: backoff !== undefined }),
     timers: { timeout: { low: timeout, high: timeout }, ...(backoff ? { backoff } : {}) },
     durable: [],
   });

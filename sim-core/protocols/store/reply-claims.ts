@@ -130,7 +130,7 @@ export function retryUndoesAnother(): Claim {
           broken ??= violated(sentence, [before.event, replaced.event, index]);
         },
         kept: () =>
-          keptUntil(broken, [authors, history.keptWhole('those of its node'), keysOf(writes)]),
+          keptUntil(broken, [authors, history.fullState('those of its node'), keysOf(writes)]),
         verdict() {
           if (broken) return { ...broken, premises: retries };
           const sentence = `${count(retries, 'call')} retried, and no other write undone.`;
@@ -170,7 +170,7 @@ export function noReplyIsNoFailure(): Claim {
           const record = requests.see(event);
           if (event.kind !== 'end' || !record?.operation) return;
           const isBack = record.copies.some(
-            ({ way, fate }) => way === 'back' && fate === 'delivered',
+            ({ direction, fate }) => direction === 'back' && fate === 'delivered',
           );
           if (isBack) return;
           silences++;

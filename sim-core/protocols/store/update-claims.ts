@@ -35,7 +35,7 @@ interface Loss {
   /** Event indexes of the writer's read, the other commit and this commit. */
   readonly witness: readonly number[];
   /** True if the overwritten value equals the one the writer read, in a later version (ABA). */
-  readonly cameBack: boolean;
+  readonly isAba: boolean;
   /** Event index at which the writer noticed the loss, or -1. */
   noticed: number;
 }
@@ -124,7 +124,7 @@ class Losses implements LossCounts {
       return [last?.request, last?.version, before?.version];
     });
     const losses = this.losses.map(
-      ({ writer, key, cameBack, noticed }) => `${writer} ${key} ${cameBack} ${noticed >= 0}`,
+      ({ writer, key, isAba, noticed }) => `${writer} ${key} ${isAba} ${noticed >= 0}`,
     );
     return asData([seen, this.contents, new Set(losses)]);
   }
@@ -150,7 +150,7 @@ class Losses implements LossCounts {
     const seen = this.contents.get(`${key} ${basis.version}`);
     const cameBack = seen !== undefined && seen === this.contents.get(`${key} ${version - 1}`);
     const writer = clientOf(event.request);
-    this.losses.push({ writer, key, version, witness, cameBack, noticed: -1 });
+    this.losses.push({ writer, key, version, witness, isAba: cameBack, noticed: -1 });
   }
 
   private notice(event: TraceEvent): void {

@@ -23,7 +23,7 @@ export function AboutEvent({ run, event }: AboutEventProps) {
       key={about.title}
       name={place === 0 ? 'about' : 'operation'}
       title={about.title}
-      usually={place === 0}
+      defaultOpen={place === 0}
     >
       <Topic run={run} about={about} />
     </Fold>

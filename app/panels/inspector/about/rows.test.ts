@@ -8,7 +8,7 @@ const run = sampleRun();
 const { trace, spans } = run;
 
 it('shows the same message details at both ends, with links between them', () => {
-  const { sent, until } = spans.journeys[0]!;
+  const { sent, until } = spans.messages[0]!;
   expect(topic(sent, 'Message')).toEqual(topic(until, 'Message'));
   const { rows, data } = topic(sent, 'Message');
   expect(rows.find(({ name }) => name === 'sent')?.event).toBe(sent);
@@ -17,11 +17,11 @@ it('shows the same message details at both ends, with links between them', () =>
 });
 
 it('shows why a message was lost', () => {
-  const { sent } = spans.journeys[0]!;
+  const { sent } = spans.messages[0]!;
   const { node, peer, type, n } = trace.event(sent);
   const drop = { do: 'drop', from: node, to: peer, type, n, copy: 0 } as const;
   const lossy = sampleRun({ interventions: [drop] });
-  const [about] = aboutEvent(lossy, lossy.spans.journeys[0]!.until);
+  const [about] = aboutEvent(lossy, lossy.spans.messages[0]!.until);
   expect(about?.rows).toContainEqual(expect.objectContaining({ name: 'lost' }));
   expect(about?.rows.find(({ name }) => name === 'why')?.words).not.toBe('');
 });

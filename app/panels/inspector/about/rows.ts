@@ -55,7 +55,7 @@ function aboutMessage({ trace, spans }: OpenRecording, event: number): About | n
   if (!journey) return null;
   const { sent, copy } = journey;
   const { node, peer, peerPart, type, n, request, data } = trace.event(sent);
-  const others = spans.journeys.filter((other) => other.sent === sent && other !== journey);
+  const others = spans.messages.filter((other) => other.sent === sent && other !== journey);
   return {
     title: 'Message',
     rows: [

@@ -104,7 +104,7 @@ function PartChart({ run: { trace, protocols }, event, part, chart, taken }: Par
       </ChartWindow>
       <Taken picture={picture} steps={mine} use={use} onUse={ask} />
       {use && (
-        <Fold name="source" title="Source of" of={use.rule} usually={false}>
+        <Fold name="source" title="Source of" of={use.rule} defaultOpen={false}>
           <Suspense fallback={<p className={styles['refused']}>Loading the source …</p>}>
             <RuleSource protocols={protocols} picture={picture} use={use} />
           </Suspense>

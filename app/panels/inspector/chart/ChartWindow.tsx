@@ -46,9 +46,9 @@ function SceneWindow({ scene, detail, lit, label, children }: SceneWindowProps) 
   const [moved, setMoved] = useState<Moved | null>(null);
   // The view follows the current state. A manual pan or zoom lasts until the state changes.
   const place = [...lit.live].join();
-  const byHand = moved?.place === place ? moved.view : null;
+  const byHand = moved?.states === place ? moved.view : null;
   const shown = size && (byHand ?? readable(scene, size, middleOfEvents(scene, lit, size)));
-  const show = (view: Viewport) => setMoved({ place, view });
+  const show = (view: Viewport) => setMoved({ states: place, view });
   const change = (to: (from: Viewport) => Viewport) => shown && show(to(shown));
   return (
     <div className={styles['chart']} data-detail={detail}>
@@ -101,7 +101,7 @@ function Tool({ label, words, onUse }: ToolProps) {
 
 interface Moved {
   /** The active states when the user moved the view. */
-  readonly place: string;
+  readonly states: string;
   readonly view: Viewport;
 }
 

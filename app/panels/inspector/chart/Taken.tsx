@@ -48,15 +48,15 @@ interface SmallProps {
 
 /** One microstep: its transitions with their guards and actions, and the guards that failed. */
 function Small({ picture, microstep, use, onUse }: SmallProps) {
-  const { turns, refused, value, input } = microstep;
+  const { transitions, rejected, value, input } = microstep;
   const rule = (of: Use, words: string) => (
     <RuleButton key={words} words={words} of={of} isOpen={isSame(use, of)} onUse={onUse} />
   );
   return (
     <div>
-      {turns.length === 0 && <p>{restWords(microstep)}</p>}
-      {turns.map((number) => {
-        const turn = picture.turns[number];
+      {transitions.length === 0 && <p>{restWords(microstep)}</p>}
+      {transitions.map((number) => {
+        const turn = picture.transitions[number];
         if (!turn) return null;
         const way =
           turn.to.join() === turn.from || turn.to.length === 0 ? '' : ` → ${turn.to.join(', ')}`;
@@ -77,7 +77,7 @@ function Small({ picture, microstep, use, onUse }: SmallProps) {
         );
       })}
       <Ways picture={picture} microstep={microstep} rule={rule} />
-      {refused.length > 0 && <Refused picture={picture} refused={refused} rule={rule} />}
+      {rejected.length > 0 && <Refused picture={picture} refused={rejected} rule={rule} />}
       {input === 'xstate.init' && <p className={styles['refused']}>in {chartWords(value)}</p>}
     </div>
   );
@@ -134,7 +134,7 @@ interface RefusedProps extends Pick<SmallProps, 'picture'> {
 }
 
 function Refused({ picture, refused, rule }: RefusedProps) {
-  const guards = new Set(refused.map((number) => picture.turns[number]?.guard ?? ''));
+  const guards = new Set(refused.map((number) => picture.transitions[number]?.guard ?? ''));
   return (
     <p className={styles['refused']}>
       failed guards:{' '}
@@ -174,8 +174,8 @@ function isSame(one: Use | null, other: Use): boolean {
 }
 
 /** Describes a microstep without a transition: the machine started, or ignored the input. */
-function restWords({ input, value, refused }: Microstep): string {
+function restWords({ input, value, rejected }: Microstep): string {
   if (input === 'xstate.init') return 'started';
-  const why = refused.length > 0 ? 'no guard passed' : 'no transition matches';
+  const why = rejected.length > 0 ? 'no guard passed' : 'no transition matches';
   return `ignored ${input} in ${chartWords(value)}: ${why}`;
 }

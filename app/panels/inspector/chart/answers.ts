@@ -22,8 +22,8 @@ export function useSteps(spec: RunSpec, events: readonly number[]): readonly Ste
 }
 
 interface Answers<Question, T> {
-  readonly kept: Map<string, T>;
-  readonly ask: (question: Question) => PendingAnswer<T>;
+  readonly results: Map<string, T>;
+  readonly send: (question: Question) => PendingAnswer<T>;
 }
 
 interface StepsAsked {
@@ -31,10 +31,10 @@ interface StepsAsked {
   readonly events: readonly number[];
 }
 
-const charts: Answers<RunSpec, readonly NodeChart[]> = { kept: new Map(), ask: askCharts };
+const charts: Answers<RunSpec, readonly NodeChart[]> = { results: new Map(), send: askCharts };
 const steps: Answers<StepsAsked, readonly StepTaken[]> = {
-  kept: new Map(),
-  ask: ({ spec, events }) => askSteps(spec, events),
+  results: new Map(),
+  send: ({ spec, events }) => askSteps(spec, events),
 };
 
 const NO_STEPS: readonly StepTaken[] = [];
@@ -47,19 +47,19 @@ function useAnswer<Question, T>(answers: Answers<Question, T>, question: Questio
   const fail = useFailing();
   const key = JSON.stringify(question);
   useEffect(() => {
-    const { kept, ask } = answers;
+    const { results, send } = answers;
     const asking = JSON.parse(key) as Question | null;
-    if (asking === null || kept.has(key)) return;
-    const asked = ask(asking);
+    if (asking === null || results.has(key)) return;
+    const asked = send(asking);
     asked.answer
       .then((answer) => {
         assert(answer.ok, 'queries about an existing run succeed');
-        if (kept.size >= MOST_KEPT) kept.clear();
-        kept.set(key, answer.value);
+        if (results.size >= MOST_KEPT) results.clear();
+        results.set(key, answer.value);
         redraw();
       })
       .catch(fail);
     return () => asked.stop();
   }, [answers, key, fail]);
-  return answers.kept.get(key) ?? null;
+  return answers.results.get(key) ?? null;
 }

@@ -19,12 +19,12 @@ export function withTimerNames(picture: ChartPicture, words?: PlainWords): Chart
     exit: renameActions(state.exit),
     states: state.states.map(renameState),
   });
-  const turns = picture.turns.map(({ on, acts, ...rest }) => ({
+  const turns = picture.transitions.map(({ on, acts, ...rest }) => ({
     ...rest,
     on: on.kind === 'timer' ? { ...on, name: timerName(on.name, words) } : on,
     acts: renameActions(acts),
   }));
-  return { ...picture, root: renameState(picture.root), turns };
+  return { ...picture, root: renameState(picture.root), transitions: turns };
 }
 
 /** Returns "put", "after think" or "always". */
@@ -55,7 +55,7 @@ export function actsWords(acts: readonly ActionPicture[]): string {
 }
 
 /** Formats a state machine with one transition per line, as a text alternative to the drawing. */
-export function chartText({ root, turns }: ChartPicture): string {
+export function chartText({ root, transitions }: ChartPicture): string {
   const lines: string[] = [];
   const visit = (state: ChartPicture['root'], depth: number): void => {
     const indent = '  '.repeat(depth);
@@ -65,7 +65,7 @@ export function chartText({ root, turns }: ChartPicture): string {
     for (const what of ['begins', 'entry', 'exit'] as const) {
       if (state[what].length > 0) lines.push(`${indent}  ${what}: ${actsWords(state[what])}`);
     }
-    const own = turns.filter(({ from }) => from === state.path);
+    const own = transitions.filter(({ from }) => from === state.path);
     lines.push(...own.map((turn) => `${indent}  ${turnText(turn)}`));
     for (const child of state.states) visit(child, depth + 1);
   };

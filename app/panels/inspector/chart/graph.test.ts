@@ -35,7 +35,7 @@ it('draws one arrow per pair of states, and none for internal transitions', () =
   const every = [...arrowsOf(raft, 'near'), root, ...root.boxes].flatMap((one) =>
     ('labels' in one ? one.labels : one.rows).flatMap(({ turns }) => turns),
   );
-  expect(every.toSorted((a, b) => a - b)).toEqual(raft.turns.map((_, number) => number));
+  expect(every.toSorted((a, b) => a - b)).toEqual(raft.transitions.map((_, number) => number));
 });
 
 it('labels only triggers in the overview, and everything in the detailed view', () => {
@@ -108,7 +108,9 @@ it('fits the whole machine if it is readable, or else shows the active state', (
 it('keeps the active state and the label of the last transition in view', async () => {
   const raft = chartOf('raft/election', 'raft');
   const scene = await laidOut(raft, 'afar');
-  const ran = raft.turns.findIndex(({ from, to }) => from === 'follower' && to[0] === 'candidate');
+  const ran = raft.transitions.findIndex(
+    ({ from, to }) => from === 'follower' && to[0] === 'candidate',
+  );
   const lit = { live: new Set(['candidate']), left: new Set<string>(), ran: new Set([ran]) };
   const window = { width: 264, height: 300 };
   const { x } = middleOfEvents(scene, { ...lit, event: 0 }, window);
@@ -179,7 +181,7 @@ const NESTED: ChartPicture = {
       state('closed', { kind: 'final', blocking: true }),
     ],
   }),
-  turns: [
+  transitions: [
     turn('open.ajar', 'open.wide', 'push'),
     turn('open.wide', 'open.ajar', 'pull'),
     turn('open', 'closed', 'slam'),

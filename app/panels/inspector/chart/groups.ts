@@ -37,9 +37,9 @@ export interface StateFrame {
   readonly boxes: readonly StateFrame[];
 }
 
-export function arrowsOf({ turns }: ChartPicture, detail: ChartDetail): readonly Arrow[] {
+export function arrowsOf({ transitions }: ChartPicture, detail: ChartDetail): readonly Arrow[] {
   const groups = new Map<string, { from: string; to: string; turns: number[] }>();
-  turns.forEach((turn, number) => {
+  transitions.forEach((turn, number) => {
     if (stays(turn)) return;
     for (const to of turn.to) {
       const key = `${turn.from}>${to}`;
@@ -51,7 +51,7 @@ export function arrowsOf({ turns }: ChartPicture, detail: ChartDetail): readonly
   return [...groups.values()].map(({ from, to, turns: numbers }) => ({
     from,
     to,
-    labels: labelsOf(turns, numbers, detail),
+    labels: labelsOf(transitions, numbers, detail),
   }));
 }
 
@@ -61,7 +61,7 @@ export function boxOf(
   state = picture.root,
 ): StateFrame {
   const { path, name, kind, blocking, initial } = state;
-  const staying = picture.turns.flatMap((turn, number) =>
+  const staying = picture.transitions.flatMap((turn, number) =>
     turn.from === path && stays(turn) ? [number] : [],
   );
   return {
@@ -70,7 +70,7 @@ export function boxOf(
     kind,
     blocking,
     initial,
-    rows: [...wayRows(state, detail), ...labelsOf(picture.turns, staying, detail)],
+    rows: [...wayRows(state, detail), ...labelsOf(picture.transitions, staying, detail)],
     boxes: state.states.map((child) => boxOf(picture, detail, child)),
   };
 }
@@ -92,7 +92,7 @@ function wayRows(
 }
 
 function labelsOf(
-  turns: ChartPicture['turns'],
+  turns: ChartPicture['transitions'],
   numbers: readonly number[],
   detail: ChartDetail,
 ): readonly TransitionLabel[] {

@@ -36,8 +36,8 @@ async function layOut(picture: ChartPicture, detail: ChartDetail): Promise<Chart
   const isOver = wait();
   try {
     layouter ??= startLayouter();
-    const { elk, lost } = layouter;
-    const laid = await Promise.race([elk.layout(graphOf(picture, detail)), lost]);
+    const { elk, failed } = layouter;
+    const laid = await Promise.race([elk.layout(graphOf(picture, detail)), failed]);
     return sceneOf(picture, detail, laid);
   } finally {
     isOver();
@@ -47,7 +47,7 @@ async function layOut(picture: ChartPicture, detail: ChartDetail): Promise<Chart
 interface Layouter {
   readonly elk: InstanceType<typeof ELK>;
   /** Rejects if the worker fails to load or crashes. ELK itself would wait forever. */
-  readonly lost: Promise<never>;
+  readonly failed: Promise<never>;
 }
 
 let layouter: Layouter | null = null;
@@ -60,5 +60,5 @@ function startLayouter(): Layouter {
       lose(message ? new Error(message) : new NotFetched());
     });
   });
-  return { elk: new ELK({ workerFactory: () => worker, algorithms: ['layered'] }), lost };
+  return { elk: new ELK({ workerFactory: () => worker, algorithms: ['layered'] }), failed: lost };
 }

@@ -27,7 +27,7 @@ export function litAt(trace: Trace, event: number, part: string, steps: readonly
   const valueAt = (at: number) =>
     at < 0 ? null : trace.stateAt(lane, at)?.parts.find(({ name }) => name === part)?.value;
   const mine = steps.filter(({ step }) => trace.event(step).part === part);
-  const turns = mine.flatMap(({ microsteps }) => microsteps.flatMap((one) => one.turns));
+  const turns = mine.flatMap(({ microsteps }) => microsteps.flatMap((one) => one.transitions));
   return {
     live: new Set(pathsOf(valueAt(last) ?? null)),
     left: new Set(pathsOf(valueAt(first - 1) ?? null)),

@@ -4,10 +4,13 @@ import type { Use } from '../source/find-rule.ts';
 import { stateAt } from './chart-words.ts';
 
 /** Lists each microstep's guards, then its transition actions, then its entry actions. */
-export function usesIn({ root, turns }: ChartPicture, steps: readonly StepTaken[]): readonly Use[] {
+export function usesIn(
+  { root, transitions }: ChartPicture,
+  steps: readonly StepTaken[],
+): readonly Use[] {
   const small = steps.flatMap(({ microsteps }) => microsteps);
-  return small.flatMap(({ turns: numbers, entered }) => {
-    const taken = numbers.flatMap((number) => turns[number] ?? []);
+  return small.flatMap(({ transitions: numbers, entered }) => {
+    const taken = numbers.flatMap((number) => transitions[number] ?? []);
     const guards = taken.map(({ guard }) => ({ verb: 'when', rule: guard ?? '' }));
     const entries = entered.flatMap((path) => stateAt(root, path)?.entry ?? []);
     const acts = [...taken.flatMap((turn) => turn.acts), ...entries];

@@ -46,7 +46,7 @@ export function Tree({ label, root }: TreeProps) {
   return (
     <ul ref={list} role="tree" aria-label={label} className={styles['tree']} onKeyDown={hear}>
       {rows.map((row, place) => (
-        <Row key={row.path} row={row} isCurrent={place === here} onTurn={turn} />
+        <Row key={row.path} row={row} isCurrent={place === here} onToggle={turn} />
       ))}
     </ul>
   );
@@ -55,10 +55,10 @@ export function Tree({ label, root }: TreeProps) {
 interface RowProps {
   readonly row: ContextRow;
   readonly isCurrent: boolean;
-  readonly onTurn: (row: ContextRow) => void;
+  readonly onToggle: (row: ContextRow) => void;
 }
 
-function Row({ row, isCurrent, onTurn }: RowProps) {
+function Row({ row, isCurrent, onToggle }: RowProps) {
   const { branch, level, open, more, place, of } = row;
   return (
     <li
@@ -72,7 +72,7 @@ function Row({ row, isCurrent, onTurn }: RowProps) {
       data-became={more > 0 ? undefined : branch.became}
       data-turns={open !== null || more > 0 || undefined}
       style={{ '--inset': `${(level - 1) * 13}px` } as CSSProperties}
-      onClick={() => onTurn(row)}
+      onClick={() => onToggle(row)}
     >
       <span aria-hidden="true" className={styles['sign']}>
         {open === null ? '' : open ? '▾' : '▸'}

@@ -100,7 +100,7 @@ function wordsIn(file: string, text: string, files: Files): ReadonlySet<string> 
   return new Set([text, ...parts].flatMap((each) => each.match(/\w+/g) ?? []));
 }
 
-function wordsOf({ part, root, turns }: ChartPicture): readonly string[] {
+function wordsOf({ part, root, transitions }: ChartPicture): readonly string[] {
   const words = new Set([part]);
   const visit = (state: StatePicture): void => {
     if (state.path !== '') words.add(state.name);
@@ -109,7 +109,7 @@ function wordsOf({ part, root, turns }: ChartPicture): readonly string[] {
   };
   visit(root);
   // Inputs are omitted, because a machine may generate similar ones from a list.
-  for (const { guard, acts } of turns) {
+  for (const { guard, acts } of transitions) {
     words.add(guard ?? '');
     for (const act of acts) words.add(act.rule);
   }

@@ -136,7 +136,7 @@ function Firings({ run, now, text }: AnswerProps) {
       </p>
     );
   }
-  const { batches, trouble } = answer.value;
+  const { batches, warning } = answer.value;
   const [first, ...others] = batches.map(({ at, messages }) => ({
     at,
     with: sendersWords(messages),
@@ -144,7 +144,7 @@ function Firings({ run, now, text }: AnswerProps) {
   const way = (at: number) => <Way run={run} pushed={pushes[at]} number={at + 1} />;
   return (
     <div className={styles['answer']} role="status">
-      {trouble !== '' && <p className={styles['wrong']}>{trouble}</p>}
+      {warning !== '' && <p className={styles['wrong']}>{warning}</p>}
       {first && (
         <p>
           On its own, it would have fired at {way(first.at)}, with {first.with}.
@@ -160,7 +160,7 @@ function Firings({ run, now, text }: AnswerProps) {
           {others.length > MOST && <li>and {others.length - MOST} more times</li>}
         </ol>
       )}
-      {!first && trouble === '' && <p>{silenceWords(pushes.length, failure !== null)}</p>}
+      {!first && warning === '' && <p>{silenceWords(pushes.length, failure !== null)}</p>}
     </div>
   );
 }

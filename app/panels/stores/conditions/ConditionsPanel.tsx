@@ -41,7 +41,7 @@ export function ConditionsPanel({ run, event, kept }: ConditionsPanelProps) {
         {now.unwanted.length > 0 && (
           <div className={styles['unwanted']}>
             <p>No condition matches</p>
-            <Tokens senders={senders} pushed={now.unwanted} most={6} withTags />
+            <Tokens senders={senders} pushed={now.unwanted} max={6} withTags />
           </div>
         )}
         <ConditionField run={run} now={now} />

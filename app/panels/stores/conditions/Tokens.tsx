@@ -19,13 +19,13 @@ export interface TokensProps {
   readonly isTaken?: boolean;
   /** Number of empty slots. */
   readonly free?: number;
-  readonly most?: number;
+  readonly max?: number;
   readonly withTags?: boolean;
 }
 
 export function Tokens(props: TokensProps) {
-  const { senders, pushed, isTaken = false, free = 0, most = 12, withTags = false } = props;
-  const shown = pushed.length > most ? pushed.slice(0, most - 1) : pushed;
+  const { senders, pushed, isTaken = false, free = 0, max = 12, withTags = false } = props;
+  const shown = pushed.length > max ? pushed.slice(0, max - 1) : pushed;
   return (
     <ul className={styles['tokens']} data-taken={isTaken || undefined}>
       {shown.map(({ message: { source, tag }, event, arrived }) => (

@@ -127,7 +127,8 @@ export function tablesAt(run: Told, until: number, part: string): readonly Table
           const fires = kept.batches.some((batch) => batch.name === name);
           const now = events.find((one) => one.name === name);
           const queued = fires ? asked.find((one) => one.name === name) : now;
-          const tree = now && queued ? treeOf(now.condition, { table, come, now, queued }) : null;
+          const tree =
+            now && queued ? treeOf(now.condition, { table, received: come, now, queued }) : null;
           return { name, text: typedFrom(event), tree, fires };
         }),
         batches: batchesAt(run, lane, until),
@@ -138,7 +139,7 @@ export function tablesAt(run: Told, until: number, part: string): readonly Table
 
 interface Asked {
   readonly table: Table<Message>;
-  readonly come: readonly Pushed[];
+  readonly received: readonly Pushed[];
   readonly now: Registered<Message>;
   /** The event's queues when the table was last queried. */
   readonly queued: Registered<Message>;
@@ -148,13 +149,13 @@ function treeOf(condition: Condition, asked: Asked): TreeNow {
   if ('parts' in condition) {
     return { ...condition, parts: condition.parts.map((part) => treeOf(part, asked)) };
   }
-  const { table, come, now, queued } = asked;
+  const { table, received, now, queued } = asked;
   const { unit } = condition;
   const need = needOf(table, condition);
   const waiting = now.queues[unit] ?? [];
   const taken = without(queued.queues[unit] ?? [], waiting);
   const pushed = (message: Message) =>
-    come.findLast((one) => one.message.message_id === message.message_id) ?? [];
+    received.findLast((one) => one.message.message_id === message.message_id) ?? [];
   return {
     unit,
     need: need.ok ? need.value : null,

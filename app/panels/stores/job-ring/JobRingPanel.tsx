@@ -37,7 +37,7 @@ export function JobRingPanel({ run: { trace, momentAt }, event, kept }: JobRingP
       <Clock at={at} dial={dial} />
       <div className={beside['told']}>
         <Members at={at} />
-        <Signs ring={ring} isOfBars={dial.bars.length > 0} />
+        <Signs ring={ring} hasBars={dial.bars.length > 0} />
       </div>
     </section>
   );
@@ -76,7 +76,7 @@ function Clock({ at, dial }: { readonly at: Place; readonly dial: Dial }) {
           type="button"
           className={styles['member']}
           style={placeAt({ x, y })}
-          data-standing={member.standing}
+          data-standing={member.status}
           data-dot={!dial.isNamed || undefined}
           title={dial.isNamed ? undefined : member.name}
           aria-label={memberSentence(member, ring)}
@@ -90,7 +90,7 @@ function Clock({ at, dial }: { readonly at: Place; readonly dial: Dial }) {
   );
 }
 
-function Bands({ dial: { sectors, bars, wide } }: { readonly dial: Dial }) {
+function Bands({ dial: { sectors, bars, barWidth } }: { readonly dial: Dial }) {
   return (
     <svg viewBox={`0 0 ${DIAL.width} ${DIAL.height}`} aria-hidden>
       {sectors.map(({ owner, list, isDisputed, path, label }) => (
@@ -110,7 +110,7 @@ function Bands({ dial: { sectors, bars, wide } }: { readonly dial: Dial }) {
             className={styles['bar']}
             data-state={state}
             d={path}
-            strokeWidth={wide}
+            strokeWidth={barWidth}
           />
         )),
       )}
@@ -140,8 +140,8 @@ function Members({ at }: { readonly at: Place }) {
   const newest = ring.lists.at(-1)?.members.join();
   // During a resize, every member briefly has the old list.
   const isOver = ring.master?.phase === 0 && ring.master.next === null;
-  const isBehind = ({ members, standing }: MemberNow) =>
-    isOver && standing !== 'down' && members.join() !== newest;
+  const isBehind = ({ members, status }: MemberNow) =>
+    isOver && status !== 'down' && members.join() !== newest;
   return (
     <table className={styles['members']} aria-label="Members of the ring">
       <thead>
@@ -153,7 +153,7 @@ function Members({ at }: { readonly at: Place }) {
       </thead>
       <tbody>
         {ring.members.map((member) => (
-          <tr key={member.name} data-standing={member.standing}>
+          <tr key={member.name} data-standing={member.status}>
             <th scope="row">{member.name}</th>
             <td data-old={isBehind(member) || undefined}>{listWords(member)}</td>
             <td>{nowWords(member, ring)}</td>
@@ -173,14 +173,14 @@ function listWords({ members }: MemberNow): string {
 
 interface SignsProps {
   readonly ring: JobRing;
-  readonly isOfBars: boolean;
+  readonly hasBars: boolean;
 }
 
-function Signs({ ring, isOfBars }: SignsProps) {
+function Signs({ ring, hasBars }: SignsProps) {
   const states = new Map<JobState, number>();
   for (const job of ring.jobs) states.set(stateOf(job), (states.get(stateOf(job)) ?? 0) + 1);
   return (
-    <ul className={styles['signs']} data-bars={isOfBars || undefined}>
+    <ul className={styles['signs']} data-bars={hasBars || undefined}>
       {[...states].map(([state, jobs]) => (
         <li key={state} data-state={state}>
           <i />

@@ -19,7 +19,7 @@ export interface Dial {
   readonly jobs: readonly (CirclePoint & { readonly job: Job })[];
   readonly bars: readonly Bar[];
   /** Width of a bar. */
-  readonly wide: number;
+  readonly barWidth: number;
 }
 
 /** Adjacent hours that have the same owner in one list. */
@@ -80,7 +80,7 @@ export function layOutDial(ring: JobRing): Dial {
         })
       : [],
     bars: isRoomy ? [] : barsOf(ring),
-    wide: Math.min(BAND, (Math.PI * RADII.jobs) / Math.min(hours, MOST_BARS)),
+    barWidth: Math.min(BAND, (Math.PI * RADII.jobs) / Math.min(hours, MOST_BARS)),
   };
 }
 

@@ -49,13 +49,13 @@ export interface MemberNow {
   readonly hour: number;
   readonly phase: number;
   /** `works`: active. `stands`: blocked by a resize. `out`: not in the list. `down`: crashed. */
-  readonly standing: 'works' | 'stands' | 'out' | 'down';
+  readonly status: 'works' | 'stands' | 'out' | 'down';
   /** The list that this member uses. */
   readonly members: readonly string[];
   /** The running job, or 0. */
   readonly job: number;
   /** True if a message to or from this member is in flight. */
-  readonly isTold: boolean;
+  readonly hasMessageInFlight: boolean;
 }
 
 export interface Job {
@@ -85,7 +85,7 @@ export function jobRingAt(trace: Trace, moment: Moment, parts: RingParts): JobRi
     const isTold = moment.underway.some(({ sent }) => {
       return trace.peerLane(sent) === lane || trace.lane(sent) === lane;
     });
-    return [memberAt(moment, lane, parts.member, { name, hour, isTold })];
+    return [memberAt(moment, lane, parts.member, { name, hour, hasMessageInFlight: isTold })];
   });
   members.sort((a, b) => a.lane - b.lane);
   const master = masterAt(moment, parts.master);
@@ -157,12 +157,12 @@ function memberAt(
   moment: Moment,
   lane: number,
   part: string,
-  place: Pick<MemberNow, 'name' | 'hour' | 'isTold'>,
+  place: Pick<MemberNow, 'name' | 'hour' | 'hasMessageInFlight'>,
 ): MemberNow {
   const { phase = 0, job = 0, members } = partAt(moment, lane, part)?.context ?? {};
   const known = { ...place, lane, phase: Number(phase), members: namesIn(members) };
   const isDown = moment.nodes[lane]?.down === true;
-  return { ...known, job: Number(job), standing: isDown ? 'down' : standingOf(known) };
+  return { ...known, job: Number(job), status: isDown ? 'down' : standingOf(known) };
 }
 
 /** A member that has not started is not in a list yet. */
@@ -176,7 +176,7 @@ function listsIn(
   members: readonly MemberNow[],
   master: MasterNow | null,
 ): readonly (readonly string[])[] {
-  const inUse = members.filter(({ standing }) => standing === 'works' || standing === 'stands');
+  const inUse = members.filter(({ status }) => status === 'works' || status === 'stands');
   const known = [...inUse, ...(master ? [master] : [])].map((one) => one.members);
   const newest = master?.next ?? master?.members ?? known[0] ?? [];
   // A newcomer has no list yet, so it causes no conflict.

@@ -28,7 +28,7 @@ function runsTwice(ring: JobRing): string | null {
 
 function twoLists({ members, lists }: JobRing): string | null {
   const newest = lists.at(-1)?.members.join();
-  const atWork = members.filter(({ standing }) => standing === 'works');
+  const atWork = members.filter(({ status }) => status === 'works');
   const behind = atWork.filter((member) => member.members.join() !== newest);
   if (behind.length === 0 || behind.length === atWork.length) return null;
   return `${namesOf(behind)} ${behind.length === 1 ? 'uses' : 'use'} the old list`;
@@ -39,8 +39,8 @@ function twoLists({ members, lists }: JobRing): string | null {
  * believes that the resize is over.
  */
 function isForgotten({ members, master }: JobRing): string | null {
-  const standing = members.filter(({ standing: is, job, isTold }) => {
-    return is === 'stands' && job === 0 && !isTold;
+  const standing = members.filter(({ status: is, job, hasMessageInFlight }) => {
+    return is === 'stands' && job === 0 && !hasMessageInFlight;
   });
   if ((master?.phase ?? 0) !== 0 || standing.length === 0) return null;
   const stand = standing.length === 1 ? 'is' : 'are';
@@ -51,10 +51,10 @@ function isForgotten({ members, master }: JobRing): string | null {
 /** A member that crashed before replying holds up all blocked members. */
 function isDown({ members, lists, master }: JobRing): string | null {
   const list = lists.at(-1)?.members ?? [];
-  const down = members.filter(({ standing, name }) => standing === 'down' && list.includes(name));
+  const down = members.filter(({ status, name }) => status === 'down' && list.includes(name));
   if (down.length === 0) return null;
   const are = down.length === 1 ? 'is' : 'are';
-  const standing = members.filter((member) => member.standing === 'stands');
+  const standing = members.filter((member) => member.status === 'stands');
   const isAwaited = down.some(({ name }) => !master?.heard.includes(name));
   if (master && master.phase > 0 && isAwaited && standing.length > 0) {
     const stand = standing.length === 1 ? 'is' : 'are';
@@ -65,12 +65,13 @@ function isDown({ members, lists, master }: JobRing): string | null {
 
 /** The ring is stuck if no message is in flight and no awaited member is running a job. */
 function isStuck({ members, lists, master }: JobRing): string | null {
-  if (!master || master.phase === 0 || members.some(({ isTold }) => isTold)) return null;
+  if (!master || master.phase === 0 || members.some(({ hasMessageInFlight }) => hasMessageInFlight))
+    return null;
   const list = lists.at(-1)?.members ?? [];
   const isAwaited = ({ name }: MemberNow) => list.includes(name) && !master.heard.includes(name);
   const awaited = members.filter(isAwaited);
   if (awaited.length === 0 || awaited.some(({ job }) => job > 0)) return null;
-  const others = members.filter((one) => one.standing === 'stands' && !isAwaited(one));
+  const others = members.filter((one) => one.status === 'stands' && !isAwaited(one));
   const stand = others.length === 1 ? 'is' : 'are';
   const wait =
     others.length === 0 ? 'The Master is blocked' : `${namesOf(others)} ${stand} blocked`;
@@ -89,7 +90,7 @@ function phaseOf({ master }: JobRing): string | null {
 function progressOf({ jobs, members }: JobRing): string {
   const done = jobs.filter((job) => stateOf(job) === 'done').length;
   if (done === jobs.length) return `All ${jobs.length} jobs are done, each once`;
-  const atWork = members.filter(({ standing }) => standing === 'works');
+  const atWork = members.filter(({ status }) => status === 'works');
   const who = `${count(atWork.length, 'member')} ${atWork.length === 1 ? 'is' : 'are'}`;
   return `${done} of ${jobs.length} jobs are done; ${who} active`;
 }
@@ -105,12 +106,12 @@ export function memberSentence(member: MemberNow, ring: JobRing): string {
 }
 
 /** Returns a member's status, such as "job 14", "job 14 again" or "idle". */
-export function nowWords({ job, standing, phase }: MemberNow, { jobs }: JobRing): string {
-  if (standing === 'down') return 'down';
+export function nowWords({ job, status, phase }: MemberNow, { jobs }: JobRing): string {
+  if (status === 'down') return 'down';
   const known = jobs[job - 1];
   if (known) return `job ${job}${known.done.length > 0 ? ' again' : ''}`;
-  if (standing === 'stands') return `blocked, phase ${phase}`;
-  return standing === 'out' ? 'not in the list' : 'idle';
+  if (status === 'stands') return `blocked, phase ${phase}`;
+  return status === 'out' ? 'not in the list' : 'idle';
 }
 
 /** "Job 14: run by D and by A" */

@@ -48,8 +48,8 @@ export function statesAt(
   until: number,
   kept: StatesKept,
 ): StatesNow {
-  const { pendingRequests, standingCalls } = waitForAt(trace, until);
-  const calls = standingCalls.filter(({ isDone }) => !isDone);
+  const { pendingRequests, currentCalls } = waitForAt(trace, until);
+  const calls = currentCalls.filter(({ isDone }) => !isDone);
   const waiting = new Set([...pendingRequests, ...calls].map(({ by }) => by));
   const { nodes } = momentAt(until);
   const slots = kept.slots.flatMap((one) =>

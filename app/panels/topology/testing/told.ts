@@ -16,19 +16,19 @@ export function toldScene(world: Stage, at: number): string {
     ),
     'links',
     ...ground.links.map(({ lanes: [a, b], state }) => `  ${name(a)} - ${name(b)} ${state}`),
-    ...ground.walls.map(({ from, to, blocks }) => {
+    ...ground.partitions.map(({ from, to, blocks }) => {
       return `partition ${place(from)} to ${place(to)}${blocks ? ' one way' : ''}`;
     }),
     ...ground.queues.map(({ at: here, words }) => `  ${place(here)} ${words}`),
     'in flight',
-    ...messages.map(({ lane, peer, at: here, share, shape, words, held }) => {
-      const way = `${name(lane)} -> ${name(peer)} ${Math.round(share * 100)} %`;
+    ...messages.map(({ lane, peer, at: here, fraction, shape, words, held }) => {
+      const way = `${name(lane)} -> ${name(peer)} ${Math.round(fraction * 100)} %`;
       return `  ${place(here)} ${shape} ${words[0] ?? ''}, ${way}${held && `, ${held}`}`;
     }),
     ...losses.map(({ at: here, words }) => `  ${place(here)} ✕ ${words}`),
     'timers',
-    ...timers.map(({ lane, name: timer, ring, share }) => {
-      return `  ${name(lane)} ${timer} on ring ${ring}, ${Math.round(share * 100)} % left`;
+    ...timers.map(({ lane, name: timer, ring, fraction }) => {
+      return `  ${name(lane)} ${timer} on ring ${ring}, ${Math.round(fraction * 100)} % left`;
     }),
   ];
   return `${lines.join('\n')}\n`;

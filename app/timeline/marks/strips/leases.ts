@@ -22,7 +22,7 @@ interface Leases {
 
 export const leases = {
   layOut(drawing: Drawing): readonly Strip[] {
-    const { leases: all, intervals } = leasesOf(drawing.survey);
+    const { leases: all, intervals } = leasesOf(drawing.traceIndex);
     return longestIn(drawing, intervals).flatMap((number) => {
       const lease = all[number];
       return lease ? (stripUnder(drawing, lease, [lease.name]) ?? []) : [];
@@ -44,10 +44,10 @@ export const leases = {
   legend: [
     {
       kind: 'lease',
-      words: 'holds a lease',
+      label: 'holds a lease',
       swatch: [{ path: boxPath(1, 4, [24, 6], 2), color: 'accent', fill: 'accentSoft' }],
-      isIn: ({ leases: marks }) => marks.length > 0,
-      eventsIn: (survey) => leasesOf(survey).leases.map(({ event }) => event),
+      isPresent: ({ leases: marks }) => marks.length > 0,
+      findEvents: (survey) => leasesOf(survey).leases.map(({ event }) => event),
     },
   ] satisfies readonly LegendEntry<Leases>[],
 };

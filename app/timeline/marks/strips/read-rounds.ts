@@ -26,11 +26,11 @@ const MOST = 200;
 
 export const readRounds = {
   layOut(drawing: Drawing): readonly ReadRoundMark[] {
-    const { rounds, intervals } = readRoundsOf(drawing.survey);
-    return intervals.longest({ ...drawing.sheet.seen, least: 0 }, MOST).flatMap((number) => {
+    const { rounds, intervals } = readRoundsOf(drawing.traceIndex);
+    return intervals.longest({ ...drawing.plot.visible, minLength: 0 }, MOST).flatMap((number) => {
       const { round, isAnswered, ...stretch } = rounds[number]!;
       const name = `round ${round}`;
-      const isGivenUp = !isAnswered && stretch.until < drawing.survey.trace.ends;
+      const isGivenUp = !isAnswered && stretch.until < drawing.traceIndex.trace.ends;
       const names = isGivenUp ? [`${name}: no majority`, name] : [name];
       const strip = stripUnder(drawing, stretch, names);
       return strip ? { ...strip, isAnswered } : [];
@@ -58,10 +58,10 @@ function entry(isAnswered: boolean): LegendEntry<ReadRounds> {
   const isSuch = (round: { readonly isAnswered: boolean }) => round.isAnswered === isAnswered;
   return {
     kind: isAnswered ? 'round' : 'unanswered',
-    words: `read round: ${isAnswered ? 'a' : 'no'} majority replies`,
+    label: `read round: ${isAnswered ? 'a' : 'no'} majority replies`,
     swatch: [{ path: boxPath(1, 4, [24, 6], 2), color: 'accent', ...look }],
-    isIn: (scene) => scene.readRounds.some(isSuch),
-    eventsIn: (survey) =>
+    isPresent: (scene) => scene.readRounds.some(isSuch),
+    findEvents: (survey) =>
       readRoundsOf(survey)
         .rounds.filter(isSuch)
         .map(({ event }) => event),

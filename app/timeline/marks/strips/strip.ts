@@ -33,7 +33,7 @@ export function stripUnder(
   names: readonly string[],
 ): Strip | null {
   const { event } = stretch;
-  const row = drawing.sheet.rowOf(event);
+  const row = drawing.plot.rowOf(event);
   if (!row || row.folded) return null;
   const { left, right, bottom } = boxIn(drawing, row, stretch);
   const top = bottom + GAP;
@@ -54,11 +54,11 @@ export function stripAt(strips: readonly Strip[], point: Point): number | null {
 }
 
 /** Places the label after the strip or, if that does not fit, before it. */
-function labelOf({ room, furniture }: Drawing, box: Box, name: string): Label | null {
+function labelOf({ placer, furniture }: Drawing, box: Box, name: string): Label | null {
   if (furniture !== 'whole') return null;
   const y = (box.top + box.bottom) / 2;
   return (
-    room.place(name, 'words', { x: box.right + 4, y, align: 'left' }) ??
-    room.place(name, 'words', { x: box.left - 4, y, align: 'right' })
+    placer.place(name, 'words', { x: box.right + 4, y, align: 'left' }) ??
+    placer.place(name, 'words', { x: box.left - 4, y, align: 'right' })
   );
 }

@@ -64,7 +64,7 @@ export function answersTo(steps: readonly Step[], version: Version): readonly ob
     },
   );
   const times = timed.map(({ at }) => ms(at));
-  return new Telling(events, seen, names).answersTo(acts, times);
+  return new Telling(events, seen, names).report(acts, times);
 }
 
 /** The master's state after a step: its proxy and the unread messages in its socket. */
@@ -190,18 +190,18 @@ class Telling {
     private readonly names: Names,
   ) {}
 
-  answersTo(acts: readonly Act[], times: readonly number[]): readonly object[] {
+  report(acts: readonly Act[], times: readonly number[]): readonly object[] {
     const answers: object[] = [];
     for (const { at } of acts) {
       const until = times.find((time) => time > at) ?? Infinity;
-      const answer = this.answerIn(this.events.filter((one) => one.at >= at && one.at < until));
+      const answer = this.reportCall(this.events.filter((one) => one.at >= at && one.at < until));
       answers.push(answer);
       if ('waits' in answer || 'exit' in answer) break;
     }
     return answers;
   }
 
-  private answerIn(events: readonly TraceEvent[]): object {
+  private reportCall(events: readonly TraceEvent[]): object {
     const own = events.filter(({ node }) => node === SELF);
     const result = own.find(({ kind, type }) => kind === 'call' && type === 'result');
     const exit = own.find(({ kind }) => kind === 'crash');

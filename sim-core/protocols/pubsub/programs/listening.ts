@@ -32,11 +32,11 @@ export interface Loop {
   /** Receive timeout in microseconds, or null to block forever. */
   readonly timeout: Micros | null;
   /** The part to notify when the loop has ended. */
-  readonly tells: string;
+  readonly notifies: string;
 }
 
 /** The receive loop. It checks the stop flag after each receive. */
-export function loop({ timeout, tells }: Loop): Part {
+export function loop({ timeout, notifies }: Loop): Part {
   return programPart<Memory, Result | Told>({
     memory: { hasToStop: false },
     begins: 'opening',
@@ -49,7 +49,10 @@ export function loop({ timeout, tells }: Loop): Part {
         'looking',
       ),
       looking: { waits: { moment: [{ if: isToldToStop, go: 'closing' }, 'receiving'] } },
-      closing: asks(closeSubscriber, { asks: () => ({ part: tells, type: 'ended' }), go: 'over' }),
+      closing: asks(closeSubscriber, {
+        asks: () => ({ part: notifies, type: 'ended' }),
+        go: 'over',
+      }),
       over: {},
     },
     always: { stop: { learns: () => ({ hasToStop: true }) } },

@@ -33,20 +33,20 @@ const WALLS = ['partition', 'heal'] as const;
  * happens.
  */
 class Wall {
-  rose = -1;
-  fell = -1;
+  started = -1;
+  healed = -1;
 
   see({ kind, index }: TraceEvent): void {
-    if (kind === 'partition' && this.rose < 0) this.rose = index;
-    if (kind === 'heal' && this.rose >= 0 && this.fell < 0) this.fell = index;
+    if (kind === 'partition' && this.started < 0) this.started = index;
+    if (kind === 'heal' && this.started >= 0 && this.healed < 0) this.healed = index;
   }
 
-  get stands(): boolean {
-    return this.rose >= 0 && this.fell < 0;
+  get isActive(): boolean {
+    return this.started >= 0 && this.healed < 0;
   }
 
   kept(): Json {
-    return [this.rose >= 0, this.fell >= 0];
+    return [this.started >= 0, this.healed >= 0];
   }
 }
 
@@ -62,12 +62,12 @@ export function committedWhileWalledOff(leader: NodeId): Claim {
       return {
         see(event) {
           wall.see(event);
-          if (!wall.stands || !isFact(event, event.type)) return;
+          if (!wall.isActive || !isFact(event, event.type)) return;
           if (isAccepted(event, leader)) accepted.set(event.text, event.index);
           const from = accepted.get(event.text);
           if (event.type !== 'applied' || from === undefined) return;
           const sentence = `${event.node} applied ${entryWords(event)} during the partition.`;
-          broken ??= violated(sentence, [wall.rose, from, event.index], accepted.size);
+          broken ??= violated(sentence, [wall.started, from, event.index], accepted.size);
         },
         kept: () => keptUntil(broken, [wall, keysOf(accepted)]),
         verdict: () => broken ?? holds(acceptedWords(leader, accepted.size), accepted.size),
@@ -113,7 +113,7 @@ class ItIsForgotten implements Monitor {
     if (event.node === this.leader) {
       for (const { text } of removed) this.delete(text, event.index);
     }
-    if (this.wall.stands && isAccepted(event, this.leader)) {
+    if (this.wall.isActive && isAccepted(event, this.leader)) {
       this.accepted.set(event.text, { event: event.index, deleted: -1 });
     }
     if (event.type === 'applied' && this.accepted.has(event.text)) {
@@ -216,12 +216,12 @@ class Behind {
   constructor(private readonly client: NodeId) {}
 
   get until(): number {
-    return this.wall.fell;
+    return this.wall.healed;
   }
 
   see(event: TraceEvent): void {
     this.wall.see(event);
-    if (!this.wall.stands || event.node !== this.client) return;
+    if (!this.wall.isActive || event.node !== this.client) return;
     if (event.kind === 'begin') this.begin(event);
     if (this.calls > 0 && isFact(event, 'noticed')) this.told ??= [this.begun, event.index];
     const begun = event.kind === 'end' ? this.open.get(event.request) : undefined;

@@ -50,7 +50,7 @@ class StillAnswers implements Monitor {
   private readonly clients = new Set<NodeId>();
   /** The client of each command sent after the last server crash. */
   private readonly sent = new Map<string, NodeId>();
-  private death: { readonly node: NodeId; readonly event: number } | null = null;
+  private lastCrash: { readonly node: NodeId; readonly event: number } | null = null;
   private found: Judgement | null = null;
 
   see(event: TraceEvent): void {
@@ -58,20 +58,20 @@ class StillAnswers implements Monitor {
     if (kind === 'crash') this.crash(node, index);
     if (kind === 'begin') {
       this.clients.add(node);
-      if (this.death) this.sent.set(request, node);
+      if (this.lastCrash) this.sent.set(request, node);
     }
-    if (kind !== 'end' || event.why !== 'ok' || !this.death || !this.sent.has(request)) return;
-    const sentence = `${node} got a reply after ${this.death.node} crashed.`;
-    this.found ??= holds(sentence, 1, [this.death.event, index]);
+    if (kind !== 'end' || event.why !== 'ok' || !this.lastCrash || !this.sent.has(request)) return;
+    const sentence = `${node} got a reply after ${this.lastCrash.node} crashed.`;
+    this.found ??= holds(sentence, 1, [this.lastCrash.event, index]);
   }
 
   kept(): Json {
-    return asData([this.clients, this.sent, this.death !== null, this.found !== null]);
+    return asData([this.clients, this.sent, this.lastCrash !== null, this.found !== null]);
   }
 
   verdict(run: RunEnd): Judgement {
-    if (!this.death) return holds('No server crashed.', 0);
-    const { node, event } = this.death;
+    if (!this.lastCrash) return holds('No server crashed.', 0);
+    const { node, event } = this.lastCrash;
     if (this.found) return this.found;
     if (this.sent.size === 0) return holds(`No command was sent after ${node} crashed.`, 0);
     const sentence = `No new command got a reply after ${node} crashed.`;
@@ -84,7 +84,7 @@ class StillAnswers implements Monitor {
       for (const [request, by] of this.sent) if (by === node) this.sent.delete(request);
       return;
     }
-    this.death = { node, event };
+    this.lastCrash = { node, event };
     this.sent.clear();
     this.found = null;
   }
@@ -167,7 +167,7 @@ class CommittedEntryLost implements Monitor {
     this.logs.see(event);
     this.commits.see(event);
     if (event.type === 'applied') this.applied.set(event.node, event.text);
-    if (event.type === 'executed') this.carryOut(event);
+    if (event.type === 'executed') this.recordExecution(event);
     if (event.type === 'leads') this.ask(event);
   }
 
@@ -183,7 +183,7 @@ class CommittedEntryLost implements Monitor {
     return holds(this.compared ? sentence : 'No leader was elected after an ack.', this.compared);
   }
 
-  private carryOut(event: TraceEvent): void {
+  private recordExecution(event: TraceEvent): void {
     const request = String(fieldOf(event, 'request'));
     const entry = this.applied.get(event.node);
     if (entry === undefined) return;

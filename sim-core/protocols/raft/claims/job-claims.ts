@@ -49,18 +49,18 @@ export function executedTwice(): Claim {
     (times) => `${eachOf(times, 'result', 'the only one of its job')}.`,
     () => {
       const carriedOut = commandsOf(machine);
-      const first = new Map<string, { readonly whose: string; readonly event: number }>();
+      const first = new Map<string, { readonly client: string; readonly event: number }>();
       return {
         looksAt: ['applied'],
         kept: () => [carriedOut.kept(), keysOf(first)],
         see(event) {
           const done = carriedOut.see(event);
           if (!done || !isRecorded(done)) return null;
-          const { job, whose } = done;
+          const { job, client } = done;
           const known = first.get(job);
-          if (!known) first.set(job, { whose, event: event.index });
+          if (!known) first.set(job, { client, event: event.index });
           if (!known) return 'fine';
-          const sentence = `${known.whose}’s result for ${job} was recorded, and then ${whose}’s.`;
+          const sentence = `${known.client}’s result for ${job} was recorded, and then ${client}’s.`;
           return violated(sentence, [known.event, event.index]);
         },
       };
@@ -134,7 +134,7 @@ interface CarriedOut {
   readonly response: unknown;
   /** Empty if the command names no job. */
   readonly job: string;
-  readonly whose: string;
+  readonly client: string;
 }
 
 function isRecorded({ command, response }: CarriedOut): boolean {
@@ -163,7 +163,12 @@ function commandsOf(machine: StateMachine): Look<CarriedOut | null> {
       const [next, response] = machine.apply(state, asked.command);
       state = next;
       const command = asked.command as JobCommand;
-      return { command, response, job: 'job' in command ? command.job : '', whose: asked.clientId };
+      return {
+        command,
+        response,
+        job: 'job' in command ? command.job : '',
+        client: asked.clientId,
+      };
     },
   };
 }

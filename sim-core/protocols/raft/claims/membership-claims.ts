@@ -39,7 +39,7 @@ class CommittedOnBothSides implements Monitor {
   private broken: Judgement | null = null;
 
   see(event: TraceEvent): void {
-    if (event.kind === 'partition') this.wall = { rose: event.index, sides: sidesOf(event) };
+    if (event.kind === 'partition') this.wall = { started: event.index, sides: sidesOf(event) };
     if (event.kind === 'heal') this.wall = null;
     if (event.kind !== 'fact' && event.kind !== 'crash') return;
     const isCommitted = this.commits.see(event) !== null;
@@ -62,7 +62,7 @@ class CommittedOnBothSides implements Monitor {
     return holds(taken ? sentence : 'No server accepted a command during a partition.', taken);
   }
 
-  private commit(event: TraceEvent, { rose, sides }: StandingWall): void {
+  private commit(event: TraceEvent, { started, sides }: StandingWall): void {
     const side = sides.find(({ nodes }) => nodes.includes(event.node));
     if (!side) return;
     side.first ??= event;
@@ -70,12 +70,12 @@ class CommittedOnBothSides implements Monitor {
     if (!first) return;
     const one = `${first.node} committed ${entryWords(first)}`;
     const sentence = `${one}, and ${event.node} committed ${entryWords(event)} on the other side.`;
-    this.broken ??= violated(sentence, [rose, first.index, event.index]);
+    this.broken ??= violated(sentence, [started, first.index, event.index]);
   }
 }
 
 interface StandingWall {
-  readonly rose: number;
+  readonly started: number;
   readonly sides: readonly { readonly nodes: readonly NodeId[]; first: TraceEvent | null }[];
 }
 
@@ -108,7 +108,7 @@ class NothingCommitsMeanwhile implements Monitor {
   /** The commit index when the new server was added. */
   private lacked = 0;
   private committed = 0;
-  private death: TraceEvent | null = null;
+  private crash: TraceEvent | null = null;
   /** The event in which the leader accepted each command, by entry text. */
   private readonly taken = new Map<string, TraceEvent>();
   private readonly open = new Set<string>();
@@ -121,27 +121,27 @@ class NothingCommitsMeanwhile implements Monitor {
     this.logs.see(event);
     const commit = this.commits.see(event);
     const { newServer } = this;
-    if (event.kind === 'crash' && event.node !== newServer && this.isBehind()) this.death ??= event;
+    if (event.kind === 'crash' && event.node !== newServer && this.isBehind()) this.crash ??= event;
     if (event.type === 'appended' && isOfClient(event)) this.take(event);
     if (commit) this.commit(event, commit.index);
   }
 
   kept(): Json {
-    const { commits, logs, newServer, lacked, committed, death, without } = this;
+    const { commits, logs, newServer, lacked, committed, crash, without } = this;
     const entries = [keysOf(this.taken), this.open];
-    const since = [newServer, lacked, committed, death !== null, without > 0];
+    const since = [newServer, lacked, committed, crash !== null, without > 0];
     return keptUntil(this.broken, [commits, logs, since, entries]);
   }
 
   verdict(run: RunEnd): Judgement {
-    const { death, without, open } = this;
-    if (!death) return holds('No server crashed while a new one lacked the log.', 0);
+    const { crash, without, open } = this;
+    if (!crash) return holds('No server crashed while a new one lacked the log.', 0);
     if (this.broken) return this.broken;
     const words = count(without, 'command');
-    const done = `With ${death.node} down, ${words} committed without ${this.newServer ?? ''}.`;
+    const done = `With ${crash.node} down, ${words} committed without ${this.newServer ?? ''}.`;
     if (without > 0 || open.size === 0) return holds(done, without);
-    const sentence = `No command was committed after ${death.node} crashed.`;
-    return notYet(sentence, run, { witness: [death.index], premises: open.size });
+    const sentence = `No command was committed after ${crash.node} crashed.`;
+    return notYet(sentence, run, { witness: [crash.index], premises: open.size });
   }
 
   private add(newServer: NodeId | null): void {
@@ -157,19 +157,19 @@ class NothingCommitsMeanwhile implements Monitor {
   private take(event: TraceEvent): void {
     if (this.taken.has(event.text)) return;
     this.taken.set(event.text, event);
-    if (!this.death || this.isBehind()) this.open.add(event.text);
+    if (!this.crash || this.isBehind()) this.open.add(event.text);
   }
 
   private commit(event: TraceEvent, index: number): void {
-    const { newServer, death } = this;
+    const { newServer, crash } = this;
     this.committed = Math.max(this.committed, index);
-    if (!this.open.delete(event.text) || !death || !newServer) return;
+    if (!this.open.delete(event.text) || !crash || !newServer) return;
     const taken = this.taken.get(event.text) ?? event;
     if (!hasEntry(this.logs.of(newServer), index, event.text)) this.without++;
     else {
       const time = timeWords(event.at - taken.at);
-      const sentence = `${death.node} crashed, and a command waited ${time} for ${newServer}.`;
-      const witness = [death.index, taken.index, event.index].sort((a, b) => a - b);
+      const sentence = `${crash.node} crashed, and a command waited ${time} for ${newServer}.`;
+      const witness = [crash.index, taken.index, event.index].sort((a, b) => a - b);
       this.broken ??= violated(sentence, witness);
     }
   }

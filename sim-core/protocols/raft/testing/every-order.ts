@@ -53,12 +53,12 @@ export function inEveryOrder(configuration: Configuration): Searched {
   for (let worlds = [beginning(moves, configuration)]; worlds.length > 0;) {
     const next: World[] = [];
     for (const world of worlds) {
-      const charts = world.servers.map(({ chart }) => chart);
+      const charts = world.servers.map(({ machineState }) => machineState);
       const broken = compare(world.seen, charts).broken ?? configuration.wrong?.(charts) ?? null;
       if (broken !== null) return { broken, path: pathTo(world), states: known.size };
       next.push(...following(moves, world, own).filter((one) => known.add(one)));
     }
-    worlds = next.filter((world) => known.isFullest(world));
+    worlds = next.filter((world) => known.isMaximal(world));
   }
   return { broken: null, path: [], states: known.size };
 }
@@ -131,23 +131,23 @@ function pathTo({ last }: World): readonly Move[] {
  * moves.
  */
 class Known {
-  private readonly fullest = new Map<string, readonly bigint[]>();
+  private readonly maximal = new Map<string, readonly bigint[]>();
 
   get size(): number {
-    return this.fullest.size;
+    return this.maximal.size;
   }
 
   /** Adds a state and returns true, unless a visited state subsumes it. */
   add(world: World): boolean {
     const [key, open] = [keyOf(world), openIn(world)];
-    const others = this.fullest.get(key) ?? [];
+    const others = this.maximal.get(key) ?? [];
     if (others.some((other) => (other & open) === open)) return false;
-    this.fullest.set(key, [...others.filter((other) => (other & open) !== other), open]);
+    this.maximal.set(key, [...others.filter((other) => (other & open) !== other), open]);
     return true;
   }
 
-  isFullest(world: World): boolean {
-    return this.fullest.get(keyOf(world))?.includes(openIn(world)) ?? false;
+  isMaximal(world: World): boolean {
+    return this.maximal.get(keyOf(world))?.includes(openIn(world)) ?? false;
   }
 }
 

@@ -22,7 +22,7 @@ export type Numbered<T> = T & { readonly id: number };
 
 export interface ServerState {
   readonly name: NodeId;
-  readonly chart: ChartState;
+  readonly machineState: ChartState;
   readonly disk: Payload | null;
   /** The server's monotonic clock. */
   readonly steady: Micros;
@@ -42,13 +42,13 @@ export class Moves {
   private readonly parts: ReadonlyMap<NodeId, Part | undefined>;
   private readonly moves = new Numbers<Move>();
   private readonly states = new Numbers<ServerState>();
-  private readonly seens = new Numbers<Seen>();
+  private readonly observations = new Numbers<Seen>();
   /** Memoized results, indexed by the ids of the server state and the move. */
   private readonly made: Moved[][] = [];
 
   constructor(servers: readonly NodeSpec[]) {
     this.parts = new Map(servers.map(({ name, parts }) => [name, parts[0]]));
-    this.nothingSeen = this.seens.of(NOTHING_SEEN, NOTHING_SEEN);
+    this.nothingSeen = this.observations.of(NOTHING_SEEN, NOTHING_SEEN);
   }
 
   number(move: Move): Numbered<Move> {
@@ -57,35 +57,35 @@ export class Moves {
 
   start(name: NodeId, disk: Payload | null): Numbered<ServerState> {
     const told = { self: { node: name, part: 'raft' }, peers: [], key: '', opened: {} };
-    const { state } = this.stepper.start(this.partOf(name).machine, { ...told, restored: disk });
-    return this.stateOf({ name, chart: state, disk, steady: 0 });
+    const { state } = this.stepper.start(this.getPart(name).machine, { ...told, restored: disk });
+    return this.internState({ name, machineState: state, disk, steady: 0 });
   }
 
   make(server: Numbered<ServerState>, move: Numbered<Move>): Moved {
     const known = (this.made[server.id] ??= []);
-    return (known[move.id] ??= this.anew(server, move));
+    return (known[move.id] ??= this.compute(server, move));
   }
 
-  private anew(server: ServerState, move: Move): Moved {
+  private compute(server: ServerState, move: Move): Moved {
     if ('input' in move) return this.take(server, move.input);
     const { name, disk, steady } = server;
     const next =
       'passes' in move
-        ? this.stateOf({ ...server, steady: steady + move.passes })
+        ? this.internState({ ...server, steady: steady + move.passes })
         : this.start(name, move.restart === 'empty' ? null : disk);
     return { server: next, sent: [], see: (seen) => seen };
   }
 
   private take(server: ServerState, taken: Input): Moved {
-    const { name, chart: before, steady } = server;
-    const { machine, durable } = this.partOf(name);
+    const { name, machineState: before, steady } = server;
+    const { machine, durable } = this.getPart(name);
     const input = { ...taken, steady };
     const { state: after, effects } = this.stepper.step(machine, before, input);
     const persists = effects.some(({ type }) => type === 'persist');
     const posts = effects.flatMap((effect) => messagesOf(effect, name, input));
     const disk = persists ? diskOf(after, durable) : server.disk;
     return {
-      server: this.stateOf({ name, chart: after, disk, steady }),
+      server: this.internState({ name, machineState: after, disk, steady }),
       sent: posts.filter(({ to }) => this.parts.has(to)).map((post) => this.number(post)),
       see: this.observer({ before, input, after, effects }),
     };
@@ -96,18 +96,18 @@ export class Moves {
     return (before) => {
       if (known[before.id] === undefined) {
         const { id: _, ...seen } = { ...before, ...observe(before, step) };
-        known[before.id] = this.seens.of(seen, seen);
+        known[before.id] = this.observations.of(seen, seen);
       }
       return known[before.id] ?? before;
     };
   }
 
-  private stateOf(state: ServerState): Numbered<ServerState> {
-    const { chart, disk, steady } = state;
-    return this.states.of(state, [chart.value, chart.context, disk, steady]);
+  private internState(state: ServerState): Numbered<ServerState> {
+    const { machineState, disk, steady } = state;
+    return this.states.of(state, [machineState.value, machineState.context, disk, steady]);
   }
 
-  private partOf(name: NodeId): Part {
+  private getPart(name: NodeId): Part {
     const part = this.parts.get(name);
     assert(part !== undefined, `${name} must be a server`);
     return part;

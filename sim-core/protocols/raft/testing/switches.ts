@@ -10,55 +10,55 @@ type Options = Partial<RaftOptions>;
 export interface Switch {
   readonly name: string;
   /** The feature's possible values, starting with off. */
-  readonly ways: readonly Options[];
+  readonly values: readonly Options[];
 }
 
 /** With membership changes, S4 joins later. */
 const members = ['S1', 'S2', 'S3'];
 
 export const SWITCHES: readonly Switch[] = [
-  { name: 'prevote', ways: [{}, { preVote: 'logs' }, { preVote: 'full' }] },
-  { name: 'votes', ways: [{}, { refusesVotesWhileLed: true }] },
-  { name: 'quorum', ways: [{}, { stepsDownWithoutQuorum: true }] },
+  { name: 'prevote', values: [{}, { preVote: 'logs' }, { preVote: 'full' }] },
+  { name: 'votes', values: [{}, { refusesVotesWhileLed: true }] },
+  { name: 'quorum', values: [{}, { stepsDownWithoutQuorum: true }] },
   {
     name: 'reads',
-    ways: [
+    values: [
       {},
       { reads: 'readIndex' },
       { reads: 'readIndex', followersRead: true },
       { reads: 'lease' },
     ],
   },
-  { name: 'snapshots', ways: [{}, { snapshotAfter: 3 }] },
+  { name: 'snapshots', values: [{}, { snapshotAfter: 3 }] },
   {
     name: 'members',
-    ways: [
+    values: [
       {},
       { changes: 'repaired', members },
       { changes: 'repaired', members, catchesUp: false },
       { changes: 'joint', members },
     ],
   },
-  { name: 'transfer', ways: [{}, { transfers: true }] },
-  { name: 'sessions', ways: [{}, { sessions: false }, { sessionTimeout: ms(400) }] },
+  { name: 'transfer', values: [{}, { transfers: true }] },
+  { name: 'sessions', values: [{}, { sessions: false }, { sessionTimeout: ms(400) }] },
 ];
 
 /** The index of the chosen value for each switch. */
 export type Setting = readonly number[];
 
 export function optionsOf(setting: Setting): Options {
-  return Object.assign({}, ...SWITCHES.map(({ ways }, place) => ways[setting[place] ?? 0]));
+  return Object.assign({}, ...SWITCHES.map(({ values }, place) => values[setting[place] ?? 0]));
 }
 
 /** Returns settings that cover every pair of values of every two switches at least once. */
 export function everyPair(): readonly Setting[] {
-  const open = new Set(pairsOf(SWITCHES.map(({ ways }) => ways.length)));
+  const open = new Set(pairsOf(SWITCHES.map(({ values }) => values.length)));
   const settings: Setting[] = [];
   while (open.size > 0) {
     const [first = ''] = open;
-    const setting = SWITCHES.reduce((so: readonly number[], { ways }, place) => {
+    const setting = SWITCHES.reduce((so: readonly number[], { values }, place) => {
       const given = wayIn(first, place);
-      const choices = given === null ? ways.map((_, way) => way) : [given];
+      const choices = given === null ? values.map((_, way) => way) : [given];
       const news = (way: number) =>
         so.filter((other, before) => open.has(pair(before, other, place, way))).length;
       return [...so, choices.reduce((best, way) => (news(best) < news(way) ? way : best))];

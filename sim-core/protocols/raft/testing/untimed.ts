@@ -52,7 +52,7 @@ export function runUntimed({ seed, steps, ...how }: Untimed): UntimedResult {
     const { leaders } = world.seen;
     something(world, frequencies, draw);
     if (step % 64 !== 0 && leaders === world.seen.leaders) continue;
-    const charts = world.nodes.flatMap(({ chart }) => chart ?? []);
+    const charts = world.nodes.flatMap(({ machineState }) => machineState ?? []);
     world.seen = compare(world.seen, charts);
   }
   const { broken, committed, leaders } = world.seen;
@@ -63,7 +63,7 @@ interface Node {
   readonly name: NodeId;
   readonly machine: ReturnType<typeof raftServer>['parts'][number]['machine'];
   readonly durable: readonly string[];
-  chart: ChartState | null;
+  machineState: ChartState | null;
   disk: Payload | null;
   /** The key of each running timer, by name. */
   readonly timers: Map<string, string>;
@@ -93,7 +93,7 @@ function newWorld(how: Omit<Untimed, 'seed' | 'steps'>): World {
     const [part] = raftServer(name, options).parts;
     assert(part !== undefined, 'a server has one part');
     const { machine, durable } = part;
-    return { name, machine, durable, chart: null, disk: null, timers: new Map() };
+    return { name, machine, durable, machineState: null, disk: null, timers: new Map() };
   });
   return {
     nodes,
@@ -130,7 +130,7 @@ interface Frequencies {
   readonly request: number;
   readonly crash: number;
   readonly loss: number;
-  readonly doubled: number;
+  readonly duplication: number;
 }
 
 function drawFrequencies(draw: Draw): Frequencies {
@@ -141,7 +141,7 @@ function drawFrequencies(draw: Draw): Frequencies {
     request: 2 + draw(8),
     crash: draw(5),
     loss: draw(40),
-    doubled: draw(30),
+    duplication: draw(30),
   };
 }
 
@@ -184,12 +184,12 @@ interface How {
 }
 
 /** Delivers a random message in flight. The message may be lost, or kept to be delivered again. */
-function deliver(world: World, { loss, doubled }: Frequencies, { draw, cut }: How): void {
+function deliver(world: World, { loss, duplication }: Frequencies, { draw, cut }: How): void {
   const { underway } = world;
   if (underway.length === 0) return;
   const place = draw(underway.length);
   const { to, input } = underway[place]!;
-  if (doubled <= draw(100)) underway.splice(place, 1);
+  if (duplication <= draw(100)) underway.splice(place, 1);
   const node = world.nodes.find(({ name }) => name === to);
   if (node && loss <= draw(100)) take(world, node, input, cut);
 }
@@ -239,7 +239,7 @@ function hear(world: World, { request: id = '', status, response }: Input): void
 }
 
 function crash(world: World, node: Node): void {
-  node.chart = null;
+  node.machineState = null;
   node.timers.clear();
   start(world, node, Infinity);
 }
@@ -253,18 +253,18 @@ function start(world: World, node: Node, cut: number): void {
     opened: {},
   };
   const { state, effects } = world.stepper.start(node.machine, told);
-  node.chart = state;
+  node.machineState = state;
   carryOut(world, node, { type: '' }, effects.slice(0, cut));
 }
 
 /** Runs a step and its first `cut` effects. If any effects remain, the server crashes. */
 function take(world: World, node: Node, input: Input, cut: number): void {
-  if (!node.chart) return;
-  const before = node.chart;
+  if (!node.machineState) return;
+  const before = node.machineState;
   world.now += ms(1);
   const read = { ...input, steady: world.now };
   const { state, effects } = world.stepper.step(node.machine, before, read);
-  node.chart = state;
+  node.machineState = state;
   const done = effects.slice(0, cut);
   world.seen = observe(world.seen, { before, input, after: state, effects: done });
   carryOut(world, node, input, done);
@@ -275,7 +275,8 @@ function carryOut(world: World, node: Node, input: Input, effects: readonly Effe
   for (const effect of effects) {
     if (effect.type === 'setTimer') node.timers.set(effect.params.name, effect.params.key);
     if (effect.type === 'clearTimer') node.timers.delete(effect.params.name);
-    if (effect.type === 'persist' && node.chart) node.disk = diskOf(node.chart, node.durable);
+    if (effect.type === 'persist' && node.machineState)
+      node.disk = diskOf(node.machineState, node.durable);
     for (const message of messagesOf(effect, node.name, input)) post(world, message);
   }
 }

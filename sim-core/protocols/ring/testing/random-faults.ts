@@ -16,7 +16,7 @@ import { exactly, type Change, type More } from './outcome.ts';
 export interface RandomRun {
   readonly change: Change;
   readonly options: Partial<RingOptions>;
-  readonly more: More;
+  readonly worldOptions: More;
   /** Nodes that crashed and never restart. */
   readonly dead: readonly string[];
   readonly words: string;
@@ -43,7 +43,7 @@ export function randomRun(seed: number): RandomRun {
   return {
     change,
     options: { repairs, resize: exactly(400 + draw.number('resize', 300)) },
-    more: {
+    worldOptions: {
       network,
       choices,
       ends: ms(11_000),
