@@ -30,7 +30,7 @@ test('the build works under a subpath', { tag: '@smoke' }, async ({ page }) => {
 plain('a page opened from disk explains what to do', async ({ page }) => {
   await page.goto(pathToFileURL('dist/index.html').href);
   await expect(page.getByRole('heading', { name: 'Lightcone has not started' })).toBeVisible();
-  await expect(page.getByRole('listitem').first()).toContainText(/from a disk\?.* npm start/s);
+  await expect(page.getByRole('listitem').first()).toContainText(/as a local file\..* npm start/s);
 });
 
 test('two copies on one host install as two apps', () => {

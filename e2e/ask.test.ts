@@ -44,7 +44,9 @@ test('a number key picks a choice, and Page Down does not reveal the answer', as
   await page.keyboard.press('PageDown');
   await page.getByRole('button', { name: 'think so' }).click();
   await atRest(page);
-  await expect(page.getByRole('region', { name: 'What happened' })).toContainText('You said this.');
+  await expect(page.getByRole('region', { name: 'What happened' })).toContainText(
+    'You chose this.',
+  );
 });
 
 test('“Show me” skips the question in this lesson and in later ones', async ({ page }) => {
@@ -71,11 +73,11 @@ test('a presented lesson asks, then steps through', { tag: '@smoke' }, async ({ 
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, '#/store/put-versus-update');
   await page.getByRole('button', { name: 'Present' }).click();
-  await expect(page.getByText('Vote by hand.')).toBeVisible();
+  await expect(page.getByText('Show of hands.')).toBeVisible();
   expect(await smallestLetters(page)).toBeGreaterThanOrEqual(16);
   await page.keyboard.press('PageDown');
   await atRest(page);
-  await expect(page.getByRole('heading', { level: 2 })).toHaveText('A found sedan.');
+  await expect(page.getByRole('heading', { level: 2 })).toHaveText('A read sedan.');
   await page.keyboard.press('PageDown');
   const steps = page.getByRole('group', { name: 'Steps of the story' });
   await expect(steps).toContainText('1 / 3');
@@ -96,10 +98,10 @@ async function answerQuestion(page: Page, lesson: string): Promise<void> {
   await page.getByRole('button', { name: 'sure', exact: true }).click();
   await atRest(page);
   const told = page.getByRole('region', { name: 'What happened' });
-  await expect(told).toContainText(/You said this|This happened/);
+  await expect(told).toContainText(/You chose this|This happened/);
   // Omit the choices, which were visible all along.
   const answer = (await told.locator('h2, p').allInnerTexts()).filter(
-    (words) => !/You said|This happened/.test(words),
+    (words) => !/You chose|This happened/.test(words),
   );
   const secrets = [...answer, ...(await verdictsOf(page, lesson))];
   const revealed = secrets.filter((words) => before.includes(words));

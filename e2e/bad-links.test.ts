@@ -8,21 +8,29 @@ import { fingerprintOf, open, test } from './visitor.ts';
 
 const GOOD = '#/store/put-versus-update?variant=both-put&seed=5';
 const BAD: readonly (readonly [what: string, hash: string, sentence: RegExp])[] = [
-  ['an unknown scenario', '#/store/put-versus-updat', /no scenario “store\/put-versus-updat”/],
-  ['an unknown variant', '#/store/counter?variant=best', /no variant “best”; its variants are/],
+  ['an unknown lesson', '#/store/put-versus-updat', /Unknown lesson “store\/put-versus-updat”/],
+  ['an unknown variant', '#/store/counter?variant=best', /no variant “best”\. Did you mean/],
   ['a seed out of range', '#/store/counter?seed=4294967296', /“?seed”?.*4294967295/],
   ['a seed that is not a number', '#/store/counter?seed=lucky', /“?seed”?.*not “lucky”/],
   ['an unknown parameter', '#/store/counter?speed-of-light=3', /speed-of-light/],
   ['a parameter out of bounds', '#/store/counter?think=99999999', /“think”.*99999999/],
-  ['a repeated field', '#/store/counter?seed=1&seed=2', /gives “seed” twice/],
-  ['a damaged percent sign', '#/store/%E0%A4%A?%=%', /has a field “%”; none is called so\./],
-  ['a damaged scenario', '#/store/%E0%A4%A', /should be named like .* not “store\/%E0%A4%A”/],
+  ['a repeated field', '#/store/counter?seed=1&seed=2', /sets “seed” twice/],
+  ['a damaged percent sign', '#/store/%E0%A4%A?%=%', /has an invalid field name “%”\./],
+  ['a damaged lesson id', '#/store/%E0%A4%A', /should be an id like .* not “store\/%E0%A4%A”/],
   ['an oversized link', `#/store/counter?seed=${'1'.repeat(9000)}`, /characters long/],
   ['truncated interventions', '#/store/counter?x=1.q1ZKz', /damaged or cut off/],
-  ['interventions from another version', '#/store/counter?x=99.AAAA', /made by a newer Lightcone/],
-  ['a decompression bomb', `#/store/counter?x=${bomb()}`, /far larger/],
-  ['an unknown node', `#/store/counter?x=${packed([dropFrom('nobody')])}`, /names “nobody”/],
-  ['nonsense', '#/%00/../<script>?=&&==', /has a field “”; none is called so\./],
+  [
+    'interventions from another version',
+    '#/store/counter?x=99.AAAA',
+    /created by a newer version of Lightcone/,
+  ],
+  ['a decompression bomb', `#/store/counter?x=${bomb()}`, /exceed the size limit/],
+  [
+    'an unknown node',
+    `#/store/counter?x=${packed([dropFrom('nobody')])}`,
+    /the unknown node “nobody”/,
+  ],
+  ['nonsense', '#/%00/../<script>?=&&==', /has an invalid field name “”\./],
 ];
 
 test('every invalid link shows an error and a link to the gallery', async ({ page }) => {
@@ -31,7 +39,7 @@ test('every invalid link shows an error and a link to the gallery', async ({ pag
       await open(page, hash);
       const alert = page.getByRole('alert');
       await expect(alert).toContainText(sentence);
-      await alert.getByRole('link', { name: 'See all scenarios' }).click();
+      await alert.getByRole('link', { name: 'See all lessons' }).click();
       await expect(page.getByRole('heading', { level: 1 })).toHaveText(/What do you want/);
       await expect(alert).toBeHidden();
     });
@@ -61,7 +69,7 @@ test('an invalid link keeps the gallery open', { tag: '@smoke' }, async ({ page 
   const gallery = page.getByRole('heading', { name: 'What do you want to understand?' });
   await expect(gallery).toBeVisible();
   await page.evaluate(() => void (location.hash = '#/store/nothing'));
-  await expect(page.getByRole('alert')).toContainText('no scenario “store/nothing”');
+  await expect(page.getByRole('alert')).toContainText('Unknown lesson “store/nothing”');
   await expect(gallery).toBeVisible();
 });
 

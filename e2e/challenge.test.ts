@@ -13,9 +13,9 @@ test('an edit solves a challenge, and undo reverts that', { tag: '@smoke' }, asy
     .click();
   await page.keyboard.press('Delete');
   await atRest(page);
-  await expect(story).toContainText('Solved. A client was never answered.');
-  await expect(story).not.toContainText('what the lesson says always holds');
-  await expect(verdict(page, /^Verdict: .* Solved\. A client was never answered/)).toContainText(
+  await expect(story).toContainText('Solved. A client never got a reply.');
+  await expect(story).not.toContainText('something that the lesson says never happens');
+  await expect(verdict(page, /^Verdict: .* Solved\. A client never got a reply/)).toContainText(
     'Solved',
   );
   await page.keyboard.press('Control+z');
@@ -30,5 +30,5 @@ test('a challenge solved by changing a parameter is reported as solved', async (
     await page.keyboard.press('r');
     await atRest(page);
   }
-  await expect(story).toContainText('Solved. A had told B that one pair was complete');
+  await expect(story).toContainText('Solved. A notified B that one pair was complete');
 });

@@ -17,7 +17,7 @@ test('one edit breaks a run, and the edit is graded immediately', async ({ page 
   await page.keyboard.press('Delete');
   await atRest(page);
   await expect(strip).toContainText('Not yet.');
-  await strip.getByRole('button', { name: 'Give me a hint' }).click();
+  await strip.getByRole('button', { name: 'Show a hint' }).click();
   await page.keyboard.press('Control+z');
   await page.getByRole('combobox', { name: 'Search events' }).fill('B sent update');
   await events.getByRole('row', { name: /B sent update/ }).click();
@@ -55,8 +55,8 @@ test('a rule is fixed, and a prediction counts once', { tag: '@smoke' }, async (
   await open(page, '#/challenges?play=predict/one-more-server');
   const outcome = page.getByRole('region', { name: 'What came of it' });
   for (const [answer, words] of [
-    ['Yes, A is still answered', 'Not yet.'],
-    ['No, A is answered no more', 'Only the first prediction has points.'],
+    ['Yes, A still gets replies', 'Not yet.'],
+    ['No, A gets no more replies', 'Only the first prediction earns points.'],
   ] as const) {
     for (const choice of await page.getByRole('radio', { name: answer }).all()) {
       await choice.check();

@@ -28,7 +28,7 @@ test('a user compares two variants and finds where they diverge', async ({ page 
   await expect(currentRow(page)).toContainText('B calls compare_and_swap');
   await page.getByRole('button', { name: /^Verdicts: 2 differ/ }).click();
   const verdicts = page.getByRole('dialog', { name: 'Verdicts of both runs' });
-  await expect(verdicts.getByRole('row').nth(1)).toContainText('one successful put per alias');
+  await expect(verdicts.getByRole('row').nth(1)).toContainText('only one put of a key succeeds');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Stop comparing' }).click();
   await expect(half(page, 'Above')).toBeHidden();
@@ -49,7 +49,7 @@ test('Back returns from a comparison to the run, not to the previous page', asyn
 test('a link to a comparison restores the view of both runs', async ({ page }) => {
   await open(page, PAIR);
   await half(page, 'Below').getByRole('button', { name: 'Inspect' }).click();
-  await page.getByRole('switch', { name: 'Scroll apart' }).check();
+  await page.getByRole('switch', { name: 'Unlink scrolling' }).check();
   await page.keyboard.press('w');
   await atRest(page);
   const fit = (place: 'Above' | 'Below') => {
@@ -64,7 +64,7 @@ test('a link to a comparison restores the view of both runs', async ({ page }) =
   await atRest(page);
   expect(page.url()).toBe(link);
   expect(await fingerprintOf(page)).toBe(print);
-  await expect(page.getByRole('switch', { name: 'Scroll apart' })).toBeChecked();
+  await expect(page.getByRole('switch', { name: 'Unlink scrolling' })).toBeChecked();
   await expect(fit('Below')).toBeVisible();
   await expect(fit('Above')).toBeHidden();
   await expect(half(page, 'Above').getByRole('button', { pressed: true })).toBeVisible();
@@ -76,11 +76,11 @@ test('a run can be compared with itself without an edit', async ({ page }) => {
   await atRest(page);
   await compareWith(page, /^“Reset the connection at update 1/);
   await expect(half(page, 'Above')).toContainText('1 change');
-  await expect(found(page)).toContainText(/Above: .*server lost update/);
+  await expect(found(page)).toContainText(/Above: .*update from \w+ to server was lost/);
   await expect(found(page)).toContainText('server received update');
   // After the undo, the two runs are identical.
   await page.keyboard.press('Control+z');
-  await expect(found(page)).toContainText('The two runs are the same, event by event.');
+  await expect(found(page)).toContainText('The two runs have identical events.');
   await expect(page.getByRole('button', { name: 'First difference' })).toBeHidden();
 });
 
@@ -93,7 +93,9 @@ test(
     const field = page.getByRole('textbox', { name: 'Link of the other run' });
     await field.fill('#/store/counter');
     await field.press('Enter');
-    await expect(page.getByRole('alert')).toContainText('Only runs of one scenario are compared');
+    await expect(page.getByRole('alert')).toContainText(
+      'Only runs of the same lesson can be compared',
+    );
     await field.fill('https://example.org/#/store/put-versus-update?variant=both-put&seed=3');
     await field.press('Enter');
     await expect(half(page, 'Below')).toContainText('seed 3');

@@ -22,7 +22,7 @@ test('a user types a condition that counts no worker twice', async ({ page }) =>
   await expect(condition).toHaveValue('*:update:3');
   await condition.fill('worker:update:3');
   await expect(answer(page)).toContainText('“worker” is not a type of peer');
-  await expect(answer(page)).toContainText('MARO accepts it, and fails at the first message');
+  await expect(answer(page)).toContainText('MARO accepts it but fails on the first message');
   await condition.fill(EACH);
   await expect(answer(page)).toContainText(
     'On its own, it would have fired at message 5, with worker_1',
@@ -37,7 +37,7 @@ test('a user types a condition that counts no worker twice', async ({ page }) =>
   await page.reload();
   expect(await fingerprintOf(page)).toBe(fingerprint);
   await expect(condition).toHaveValue(EACH);
-  await table(page).getByRole('button', { name: 'As it was' }).click();
+  await table(page).getByRole('button', { name: 'Reset', exact: true }).click();
   await expect(condition).toHaveValue('*:update:3');
   await atRest(page);
   expect(page.url()).not.toContain('condition=');

@@ -44,7 +44,9 @@ async function lookThrough(page: Page, run: ChartsSeen): Promise<void> {
     await atRest(page);
     const tab = inspector(page).getByRole('tab', { name: part, exact: true });
     if (await tab.isVisible()) await tab.click();
-    const chart = inspector(page).getByRole('img', { name: `Chart of ${node}’s ${part}: in` });
+    const chart = inspector(page).getByRole('img', {
+      name: `State machine of ${node}’s ${part}: in`,
+    });
     await expectWhole(page, where);
     await expect(chart, where).toBeVisible();
     expect((await stateOf(page)).selected, where).toBe(event);

@@ -11,25 +11,30 @@ const FAILS = 'store/put-versus-update?variant=both-update&seed=1';
 test('a search that is stopped or runs out of memory does not say “never”', async ({ page }) => {
   await explore(page, 'raft/forgotten-vote?variant=on-the-disk&seed=1');
   const all = section(page, 'All states');
-  await all.getByRole('spinbutton', { name: 'Other time-outs' }).fill('');
-  await all.getByRole('button', { name: 'Try all states' }).click();
-  await expect(all.getByRole('heading', { name: /^Not within \d+ steps, so far/ })).toBeVisible();
-  await expect(all.getByRole('progressbar')).toHaveAccessibleName(/states, .* a second\./);
+  await all.getByRole('spinbutton', { name: 'Other timeouts' }).fill('');
+  await all.getByRole('button', { name: 'Run the model checker' }).click();
+  await expect(
+    all.getByRole('heading', { name: /^Not found up to depth \d+, so far/ }),
+  ).toBeVisible();
+  await expect(all.getByRole('progressbar')).toHaveAccessibleName(/states, .* states per second\./);
   await all.getByRole('button', { name: 'Stop' }).press('Enter');
-  await expect(all.getByText(/^It was stopped after [\d\s]+ states/)).toBeVisible();
-  await expect(all.getByRole('heading', { name: /^Not within \d+ steps$/ })).toBeVisible();
-  await expect(all.getByRole('button', { name: 'Try all states' })).toBeFocused();
+  await expect(all.getByText(/^The search was stopped after [\d,]+ states/)).toBeVisible();
+  await expect(all.getByRole('heading', { name: /^Not found up to depth \d+$/ })).toBeVisible();
+  await expect(all.getByRole('button', { name: 'Run the model checker' })).toBeFocused();
 
   await all.getByRole('spinbutton', { name: 'Memory in MB' }).fill('2');
   await page.keyboard.press('Enter');
-  const full = /^Its 2 MB of memory were full after [\d\s]+ states.* What varies most is /;
+  const full =
+    /^The search used up its 2 MB of memory after [\d,]+ states.* most distinct values is /;
   await expect(all.getByText(full)).toBeVisible();
-  await expect(all.getByRole('img', { name: /^A shape that is cut off/ })).toBeVisible();
-  await expect(all.getByText(/in all [\d\s]+ states/)).toHaveCount(0);
+  await expect(all.getByRole('img', { name: /^A cut-off shape/ })).toBeVisible();
+  await expect(all.getByText(/model-checked, [\d,]+ states/)).toHaveCount(0);
   expect(await findingsOf(page, 'section[aria-label="All states"]')).toEqual([]);
 
-  await all.getByRole('button', { name: 'Try seeds' }).click();
-  await expect(all.getByRole('heading', { name: /^Not in [\d\s]+ seeds/ })).toBeVisible();
+  await all.getByRole('button', { name: 'Sample seeds' }).click();
+  await expect(
+    all.getByRole('heading', { name: /^Never happened \(sampled, [\d,]+ seeds\)/ }),
+  ).toBeVisible();
   // The page states a confidence only from 30 runs on.
   const caveat = all.getByRole('figure').getByText(/It may still be possible\./);
   await expect(caveat).toBeVisible();
@@ -41,10 +46,12 @@ test('a search that is stopped or runs out of memory does not say “never”', 
 test('a result is not shown for another claim, or kept when budgets change', async ({ page }) => {
   await explore(page, 'raft/leader-in-the-minority?claim=committed-while-walled-off');
   const all = section(page, 'All states');
-  await all.getByRole('button', { name: 'Try all states' }).click();
-  await expect(all.getByText(/^holds in all [\d\s]+ states$/).first()).toBeVisible();
-  await expect(all.getByRole('heading', { level: 3 })).toHaveText('Not judged');
-  await expect(all.getByRole('figure')).toContainText('It rests on a script');
+  await all.getByRole('button', { name: 'Run the model checker' }).click();
+  await expect(
+    all.getByText(/^always holds \(model-checked, [\d,]+ states\)$/).first(),
+  ).toBeVisible();
+  await expect(all.getByRole('heading', { level: 3 })).toHaveText('Not checked');
+  await expect(all.getByRole('figure')).toContainText('This claim depends on the fault script');
   await all.getByRole('spinbutton', { name: 'Crashes' }).fill('1');
   await expect(all.getByRole('heading', { level: 3 })).toHaveCount(0);
 });
@@ -52,13 +59,13 @@ test('a result is not shown for another claim, or kept when budgets change', asy
 test('a model-checked violation has a minimal counterexample that opens', async ({ page }) => {
   await explore(page, FAILS);
   const all = section(page, 'All states');
-  await all.getByRole('button', { name: 'Try all states' }).click();
-  await expect(all.getByRole('heading', { name: /^It happens in \d+ steps$/ })).toBeVisible();
+  await all.getByRole('button', { name: 'Run the model checker' }).click();
+  await expect(all.getByRole('heading', { name: /^Happens in \d+ steps$/ })).toBeVisible();
   await expect(all.getByText(/No shorter run exists within these budgets: no crash/)).toBeVisible();
   expect(await findingsOf(page, 'section[aria-label="All states"]')).toEqual([]);
   await all.getByRole('link', { name: 'Open as a run' }).click();
   await atRest(page);
-  await expect(verdict(page, 'It happened')).toBeVisible();
+  await expect(verdict(page, 'A silent conflict occurred')).toBeVisible();
 });
 
 test('a counterexample is proven minimal, and can be saved as a test', async ({ page }) => {
@@ -66,7 +73,7 @@ test('a counterexample is proven minimal, and can be saved as a test', async ({ 
   const shortest = section(page, 'The shortest run');
   await expect(shortest.getByText(/No shorter run exists within/)).toBeVisible();
   expect(await findingsOf(page, 'section[aria-label="The shortest run"]')).toEqual([]);
-  await shortest.getByRole('button', { name: 'Keep as a test' }).click();
+  await shortest.getByRole('button', { name: 'Save as a test' }).click();
   const text = await page.getByRole('textbox', { name: 'Test' }).inputValue();
   expect(text).toContain("await follow('silent-conflict'");
   const saved = page.waitForEvent('download');
@@ -77,7 +84,7 @@ test('a counterexample is proven minimal, and can be saved as a test', async ({ 
 test('a passing run links to a failing one', async ({ page }) => {
   await explore(page, 'raft/forgotten-vote?variant=on-the-disk&seed=1');
   const shortest = section(page, 'The shortest run');
-  await expect(shortest.getByText(/^Seed \d+ of “the vote in memory” does/)).toBeVisible();
+  await expect(shortest.getByText(/^Seed \d+ of “vote in memory” violates it/)).toBeVisible();
   await shortest.getByRole('link').click();
   await expect(shortest.getByRole('heading')).toHaveText(/Eight\ssteps are enough/);
 });
@@ -89,10 +96,10 @@ test('coverage is shown as a curve, a table and a fraction of the state space', 
   const coverage = section(page, 'Coverage');
   await coverage.evaluate(stopAfterThousandRuns);
   await coverage.getByRole('button', { name: /^Count the states/ }).click();
-  await expect(coverage.getByRole('rowheader', { name: /^1\s000$/ })).toBeVisible();
-  const seen = /^\d\s\d{3} runs have seen \d\d\s% of the 94 states/;
+  await expect(coverage.getByRole('rowheader', { name: /^1,000$/ })).toBeVisible();
+  const seen = /^\d,\d{3} runs covered \d\d% of the minimal model’s 94 states/;
   await expect(coverage.getByRole('heading')).toHaveText(seen);
-  await expect(coverage.getByRole('img', { name: /^A curve/ })).toBeVisible();
+  await expect(coverage.getByRole('img', { name: /^Plot of new states/ })).toBeVisible();
   await expect(coverage.getByRole('progressbar')).toHaveCount(0);
   expect(await findingsOf(page, 'section[aria-label="Coverage"]')).toEqual([]);
 });
@@ -100,8 +107,8 @@ test('coverage is shown as a curve, a table and a fraction of the state space', 
 test('leaving the page ends a search', async ({ page }) => {
   await explore(page, 'raft/forgotten-vote?variant=on-the-disk&seed=1');
   const all = section(page, 'All states');
-  await all.getByRole('spinbutton', { name: 'Other time-outs' }).fill('');
-  await all.getByRole('button', { name: 'Try all states' }).click();
+  await all.getByRole('spinbutton', { name: 'Other timeouts' }).fill('');
+  await all.getByRole('button', { name: 'Run the model checker' }).click();
   await expect(all.getByRole('progressbar')).toBeVisible();
   await page.getByRole('link', { name: 'Back to the run' }).click();
   await atRest(page);
@@ -114,7 +121,7 @@ test('leaving the page ends a search', async ({ page }) => {
  */
 function stopAfterThousandRuns(coverage: Element): void {
   new MutationObserver(() => {
-    if (!/^1\s000$/.test(coverage.querySelector('tbody th')?.textContent ?? '')) return;
+    if (!/^1,000$/.test(coverage.querySelector('tbody th')?.textContent ?? '')) return;
     const buttons = [...coverage.querySelectorAll('button')];
     buttons.find(({ textContent }) => textContent === 'Stop')?.click();
   }).observe(coverage, { childList: true, characterData: true, subtree: true });

@@ -11,9 +11,9 @@ test('a race that decides the verdict opens as a comparison', async ({ page }) =
   await expect(page).toHaveURL(/#\/explore\/store\/aba\?.*seed=3/);
   const orders = section(page, 'Other orders');
   await expect(orders.getByRole('heading', { level: 2 })).toHaveText(
-    '5 pairs of messages could have come the other way round. 5 change the verdict.',
+    '5 pairs of messages could have been reordered. 5 change the verdict.',
   );
-  await expect(orders.getByText('their order decides')).toBeVisible();
+  await expect(orders.getByText('racing deliveries')).toBeVisible();
   await expect(orders.getByText('Not a pure swap')).toHaveCount(2);
   await orders.getByRole('link').first().press('Enter');
   await atRest(page);
@@ -25,12 +25,10 @@ test('a race that decides the verdict opens as a comparison', async ({ page }) =
 test('the probability is shown, and each of 10,000 dots opens a run', async ({ page }) => {
   await page.goto(`./#/explore/${RUN}`);
   const orders = section(page, 'Other orders');
-  await expect(
-    orders.getByText(/^The chance is \d+\s% at the start, and 100\s% at the end/),
-  ).toBeVisible();
+  await expect(orders.getByText(/^The probability starts at \d+% and ends at 100%/)).toBeVisible();
   await expect(orders.getByText(/set its timer/).first()).toBeVisible();
   const seeds = section(page, 'Other seeds');
-  const title = /^Happened in 8\s\d{3} of 10\s000 runs/;
+  const title = /^A silent conflict occurred: happened in 8,\d{3} of 10,000 runs/;
   await expect(seeds.getByRole('heading')).toHaveText(title);
   for (const name of ['Other orders', 'Other seeds']) {
     expect(await findingsOf(page, `section[aria-label="${name}"]`)).toEqual([]);
@@ -41,7 +39,9 @@ test('the probability is shown, and each of 10,000 dots opens a run', async ({ p
     /^Seed (\d+): ([\w ]+)\./.exec(await seeds.getByText(/^Seed \d+/).innerText()) ?? [];
   await dot.press('Enter');
   await expect(page).toHaveURL(new RegExp(`#/store/.*seed=${seed}&`));
-  await expect(verdict(page, 'It happened')).toHaveCount(ending === 'happened' ? 1 : 0);
+  await expect(verdict(page, 'A silent conflict occurred')).toHaveCount(
+    ending === 'happened' ? 1 : 0,
+  );
   await expect(page.getByRole('textbox', { name: /seed/i })).toHaveValue(seed);
   await page.goBack();
   await expect(seeds.getByRole('heading')).toHaveText(title);
@@ -49,9 +49,9 @@ test('the probability is shown, and each of 10,000 dots opens a run', async ({ p
 
 test('nothing links to Explore until the lesson’s question is answered', async ({ page }) => {
   await open(page, '#/store/aba');
-  await expect(page.getByRole('button', { name: /^(Explore|Show me the shortest)$/ })).toHaveCount(
-    0,
-  );
+  await expect(
+    page.getByRole('button', { name: /^(Explore|Minimal counterexample)$/ }),
+  ).toHaveCount(0);
 });
 
 function section(page: Page, name: string) {

@@ -15,7 +15,7 @@ test('a failing panel keeps the run', { tag: '@smoke' }, async ({ page, browserE
   await open(page, LAB);
   await page.getByRole('radio', { name: 'Topology' }).click();
   const alert = page.getByRole('alert');
-  await expect(alert).toContainText('The topology could not be shown.');
+  await expect(alert).toContainText('The topology could not be shown because of a bug');
   await expect(alert).toContainText('no such node');
   await expect(inspector(page)).toBeVisible();
   await page.getByRole('radio', { name: 'Timeline' }).click();
@@ -30,11 +30,11 @@ test('the page keeps working if the statechart layout fails to load', async ({
 }) => {
   await page.route(/elk-worker.*\.js$/, (route) => route.abort());
   await open(page, `${LAB}&selected=20&at=20`);
-  await expect(inspector(page).getByRole('alert')).toContainText('“Chart” did not arrive.');
+  await expect(inspector(page).getByRole('alert')).toContainText('“State machine” failed to load.');
   await expect(diagram(page)).toBeVisible();
   await page.unroute(/elk-worker.*\.js$/);
-  await inspector(page).getByRole('button', { name: 'Load the page again' }).click();
-  await expect(inspector(page).getByRole('img', { name: /^Chart of/ })).toBeVisible();
+  await inspector(page).getByRole('button', { name: 'Reload the page' }).click();
+  await expect(inspector(page).getByRole('img', { name: /^State machine of/ })).toBeVisible();
   forgive(browserErrors);
 });
 
@@ -42,7 +42,7 @@ test('a menu, list or comparison that fails to load breaks nothing else', async 
   page,
   browserErrors,
 }) => {
-  const lost = /(?:LaneMenu|LanesList|HandMenu|Compare)-.*\.js$/;
+  const lost = /(?:LaneMenu|LanesList|EditMenu|Compare)-.*\.js$/;
   await page.route(lost, (route) => route.abort());
   const ways: readonly (() => Promise<void>)[] = [
     () => page.getByRole('list', { name: 'Nodes' }).getByRole('button').first().click(),
@@ -54,7 +54,7 @@ test('a menu, list or comparison that fails to load breaks nothing else', async 
     await page.goto('about:blank');
     await open(page, LAB);
     await way();
-    await expect(page.getByRole('alert')).toContainText('did not arrive');
+    await expect(page.getByRole('alert')).toContainText('failed to load');
     await expect(diagram(page)).toBeVisible();
     await expect(page.getByRole('button', { name: 'Compare', exact: true })).toBeInViewport();
   }
@@ -64,9 +64,9 @@ test('a menu, list or comparison that fails to load breaks nothing else', async 
 test('a link shows an error if the worker fails to load', async ({ page, browserErrors }) => {
   await page.route(/worker-.*\.js$/, (route) => route.abort());
   await page.goto(`./${LAB}`);
-  await expect(page.getByRole('alert')).toContainText('A part of Lightcone did not arrive');
+  await expect(page.getByRole('alert')).toContainText('Part of Lightcone failed to load');
   await page.unroute(/worker-.*\.js$/);
-  await page.getByRole('button', { name: 'Try this link again' }).click();
+  await page.getByRole('button', { name: 'Reload this link' }).click();
   await expect(diagram(page)).toBeVisible();
   forgive(browserErrors);
 });
@@ -102,7 +102,7 @@ test('uncaught errors are shown if they come from the app, and ignored otherwise
 test('synthetic clicks from extensions cause no errors', async ({ page }) => {
   await open(page, `${LAB}&selected=20&at=20`);
   const pressed = [
-    inspector(page).getByRole('group', { name: 'Move and zoom the chart' }),
+    inspector(page).getByRole('group', { name: 'Pan and zoom the state machine' }),
     page.getByRole('slider', { name: 'Time' }),
     page.getByRole('separator').first(),
     diagram(page),
@@ -140,8 +140,8 @@ test.describe('with the style sheet of an extension', () => {
     await page.addStyleTag({ url: 'http://elsewhere.test/extension.css' });
     await page.getByRole('button', { name: 'Share' }).click();
     const dialog = page.getByRole('dialog', { name: 'Share this run' });
-    await dialog.getByRole('tab', { name: 'Picture' }).click();
-    await expect(dialog.getByRole('img', { name: /^Picture of/ })).toBeVisible();
+    await dialog.getByRole('tab', { name: 'Image' }).click();
+    await expect(dialog.getByRole('img', { name: /^Diagram of/ })).toBeVisible();
     await expect(page.getByRole('alert')).toHaveCount(0);
   });
 });

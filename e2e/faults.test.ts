@@ -17,13 +17,13 @@ test('a crash and a restart are shown, and one is removed', { tag: '@smoke' }, a
   await expect(legend.getByText('restart', { exact: true })).toBeVisible();
   await page.getByRole('combobox', { name: 'Search events' }).fill('server crashes');
   await page.getByRole('row', { name: /server crashes/ }).click();
-  await expect(inspector(page)).toContainText('It is down');
+  await expect(inspector(page)).toContainText('The node is down');
   const done = page.getByRole('region', { name: 'Your interventions' });
   await expect(done.getByRole('listitem')).toHaveText([
     'server crashes at 30 ms',
     'server restarts at 60 ms',
   ]);
-  await done.getByRole('button', { name: 'Take back: server restarts at 60 ms' }).click();
+  await done.getByRole('button', { name: 'Remove: server restarts at 60 ms' }).click();
   await expect(done.getByRole('listitem')).toHaveText(['server crashes at 30 ms']);
   await expect(legend.getByText('restart', { exact: true })).toBeHidden();
   expect(await fingerprintOf(page)).not.toBe(before);
@@ -34,7 +34,7 @@ test('selecting a network fault does not dim the whole diagram', async ({ page }
   await open(page, linkWith(clog));
   await page.getByRole('combobox', { name: 'Search events' }).fill('messages to server');
   await page.getByRole('row', { name: /messages to server are held/ }).click();
-  await expect(page.getByRole('list', { name: 'Legend' })).not.toContainText('could have caused');
+  await expect(page.getByRole('list', { name: 'Legend' })).not.toContainText('possible causes');
 });
 
 test('impossible faults are rejected with a reason', async ({ page }) => {
@@ -43,7 +43,9 @@ test('impossible faults are rejected with a reason', async ({ page }) => {
     'server cannot restart at 60 ms: it has not crashed.',
   );
   await open(page, linkWith({ ...CRASH, fault: { type: 'crash', node: 'servers' } }));
-  await expect(page.getByRole('alert')).toContainText('names “servers”; did you mean server?');
+  await expect(page.getByRole('alert')).toContainText(
+    'the unknown node “servers”. Did you mean server,',
+  );
 });
 
 function linkWith(...interventions: readonly object[]): string {

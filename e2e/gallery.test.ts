@@ -10,10 +10,10 @@ test('a search that matches a claim but not the card shows that claim', async ({
   await search(page).fill('split vote');
   await expect(cards(page)).toHaveText(['An election']);
   await expect(page.getByRole('listitem')).toContainText(
-    'split vote: Several servers stand for election',
+    'split vote: Several servers are candidates',
   );
   await search(page).fill('linearisability');
-  await expect(cards(page).first()).toHaveText('The answer was ok');
+  await expect(cards(page).first()).toHaveText('The reply was ok');
   await search(page).fill('race');
   await expect(cards(page).nth(30)).toBeAttached();
 });
@@ -53,7 +53,7 @@ test('the search is kept if the user leaves before the URL is updated', async ({
 
 test('an unknown theme shows a notice and all lessons', async ({ page }) => {
   await open(page, '#/?theme=nix');
-  await expect(page.getByRole('status').filter({ hasText: 'no theme “nix”' })).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: 'Unknown theme “nix”' })).toBeVisible();
   await expect(page.getByRole('radio', { name: 'All themes' })).toBeChecked();
   await expect(page.getByRole('link', { name: 'A counter' })).toBeVisible();
 });
@@ -65,7 +65,7 @@ test('the visible cards have their thumbnails once the page is idle', async ({ p
 });
 
 function search(page: Page) {
-  return page.getByRole('searchbox', { name: 'Search scenarios' });
+  return page.getByRole('searchbox', { name: 'Search lessons' });
 }
 
 function cards(page: Page) {
@@ -76,5 +76,5 @@ async function expectLock(page: Page): Promise<void> {
   await atRest(page);
   await expect(search(page)).toHaveValue('lock');
   await expect(page.getByRole('radio', { name: 'Consensus' })).toBeChecked();
-  await expect(cards(page)).toHaveText(['A lock and a lost answer']);
+  await expect(cards(page)).toHaveText(['A lock and a lost reply']);
 }

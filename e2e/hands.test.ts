@@ -22,7 +22,7 @@ test('by mouse: crash a node, partition the network, and undo both', async ({ pa
   const first = await fingerprintOf(page);
   await tool(page, 'Crash a node').click();
   await expect(tool(page, 'Crash a node')).toHaveAttribute('aria-pressed', 'true');
-  await expect(page.getByText('Choose where on a lane')).toBeVisible();
+  await expect(page.getByText('Choose a point on a lane')).toBeVisible();
   await picture(page).click({ position: await spotOf(page, 'server', 0.6) });
   await expect(done(page).getByRole('listitem')).toHaveText([/^server crashes at \d+(\.\d+)? ms$/]);
   const crashed = await fingerprintOf(page);
@@ -37,26 +37,29 @@ test('by mouse: crash a node, partition the network, and undo both', async ({ pa
   const menu = page.getByRole('menu', { name: /^Between A and server, at/ });
   await expect(menu.getByRole('menuitem')).not.toHaveCount(0);
   expect(await findingsOf(page, '[role="menu"]')).toEqual([]);
-  await menu.getByRole('menuitem', { name: /^Wall/ }).first().click();
+  await menu
+    .getByRole('menuitem', { name: /^Partition/ })
+    .first()
+    .click();
   await expect(menu).toBeHidden();
   await expect(done(page).getByRole('listitem')).toHaveCount(2);
-  await expect(done(page)).toContainText('A wall between A and server, B at');
+  await expect(done(page)).toContainText('A partition between A and server, B at');
 
-  const wall = done(page).getByRole('button', { name: /^Change: A wall/ });
+  const wall = done(page).getByRole('button', { name: /^Change: A partition/ });
   await wall.click();
   await done(page).getByRole('textbox', { name: 'at' }).fill('5');
   await page.keyboard.press('Enter');
-  await expect(done(page)).toContainText('A wall between A and server, B at 5 ms');
+  await expect(done(page)).toContainText('A partition between A and server, B at 5 ms');
   await done(page)
-    .getByRole('button', { name: /^A wall between/ })
+    .getByRole('button', { name: /^A partition between/ })
     .click();
-  await expect(inspector(page)).toContainText('a wall rises between A and server, B');
+  await expect(inspector(page)).toContainText('a partition starts between A and server, B');
 
   await page.keyboard.press('h');
   await expect(before(page)).toBeHidden();
   // Undo restores the earlier run, without a previous-run overlay.
   await done(page).getByRole('button', { name: 'Undo' }).click();
-  await expect(done(page)).not.toContainText('A wall between A and server, B at 5 ms');
+  await expect(done(page)).not.toContainText('A partition between A and server, B at 5 ms');
   await expect(before(page)).toBeHidden();
   await done(page).getByRole('button', { name: 'Undo' }).click();
   expect(await fingerprintOf(page)).toBe(crashed);
@@ -82,7 +85,9 @@ test('by keyboard alone: crash, partition, search all commands, undo and redo', 
   await page.getByRole('grid', { name: 'Events' }).focus();
   await page.keyboard.press('[');
   await page.keyboard.press('p');
-  await expect(done(page).getByRole('listitem')).toHaveText([/^A wall between server and A at/]);
+  await expect(done(page).getByRole('listitem')).toHaveText([
+    /^A partition between server and A at/,
+  ]);
 
   await page.keyboard.press('Shift+F10');
   const menu = page.getByRole('menu', { name: /^reply 1, server → A/ });
@@ -94,12 +99,12 @@ test('by keyboard alone: crash, partition, search all commands, undo and redo', 
   const commands = page.getByRole('dialog', { name: 'Commands' });
   await expect(commands.getByRole('combobox')).toBeFocused();
   expect(await findingsOf(page, '[role="dialog"]')).toEqual([]);
-  await page.keyboard.type('B crash torn');
+  await page.keyboard.type('B crash tearing');
   await page.keyboard.press('Enter');
   await expect(commands).toBeHidden();
   await expect(page.getByRole('grid', { name: 'Events' })).toBeFocused();
   await expect(done(page).getByRole('listitem').nth(1)).toHaveText(
-    /^B crashes, its unsynced writes torn at/,
+    /^B crashes, tearing its unsynced writes at/,
   );
   await page.keyboard.press('Control+k');
   await page.keyboard.type('seed 12');
@@ -132,7 +137,7 @@ test('a network change made at the end of a run applies to the whole run', async
   await page
     .getByRole('menuitem', { name: 'Loss and latency, from the start' })
     .press('ArrowRight');
-  await page.getByRole('menuitem', { name: 'Slow: 20 to 80 ms' }).press('Enter');
+  await page.getByRole('menuitem', { name: 'Latency: 20 to 80 ms' }).press('Enter');
   await expect(before(page)).toContainText(/^\d+ events .* from before/);
 });
 
@@ -149,11 +154,11 @@ test('by touch on a phone: use a tool, and long-press for a menu', async ({ brow
   await open(page, RACE);
   const first = await fingerprintOf(page);
   await page.getByRole('button', { name: 'Tools', exact: true }).tap();
-  await tool(page, 'Draw a wall').tap();
-  await expect(page.getByText('Choose where between two lanes')).toBeVisible();
+  await tool(page, 'Partition the network').tap();
+  await expect(page.getByText('Choose a point between two lanes')).toBeVisible();
   await picture(page).tap({ position: await gapBelow(page, 'A', 0.3) });
   expect(await fingerprintOf(page)).not.toBe(first);
-  await page.getByRole('button', { name: 'Put it down' }).tap();
+  await page.getByRole('button', { name: 'Deselect' }).tap();
   await atRest(page);
   const finger = await context.newCDPSession(page);
   await putDown(finger, await onPage(page, await spotOf(page, 'B', 0.3)));
@@ -173,13 +178,13 @@ test('an intent makes two timers collide, and is listed as an edit', async ({ pa
   await page.keyboard.press('ArrowRight');
   await atRest(page);
   await page.getByRole('group', { name: 'Tools' }).getByRole('button', { name: 'More' }).click();
-  await page.getByRole('menuitem', { name: /^Bad luck on purpose/ }).press('ArrowRight');
+  await page.getByRole('menuitem', { name: /^Targeted faults/ }).press('ArrowRight');
   const collide = page.getByRole('menuitem', {
-    name: /^Let S\d’s and S\d’s electionTimeout collide$/,
+    name: /^Fire S\d’s and S\d’s electionTimeout together$/,
   });
   await collide.first().press('Enter');
   await expect(done(page).getByRole('listitem')).toHaveText([
-    /^S\d’s electionTimeout and S\d’s electionTimeout fire at one instant$/,
+    /^S\d’s electionTimeout and S\d’s electionTimeout fire at the same time$/,
   ]);
   await expect(verdict(page, /^Verdict: /)).toBeVisible();
 });

@@ -28,5 +28,5 @@ test('a truncated log is reported as truncated, whatever its extension', async (
 async function openLog(page: Page, name: string, text: string): Promise<void> {
   await page.goto('/');
   const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) };
-  await page.getByLabel('File with a run').setInputFiles(file);
+  await page.getByLabel('Run file').setInputFiles(file);
 }

@@ -24,7 +24,7 @@ test('a user follows a message through the statecharts of both ends', async ({ p
   await expect(inspector(page)).toContainText('A received reply');
   await inspector(page).getByRole('tab', { name: 'store' }).click();
   await expect(chart(page, 'A’s store: in idle')).toBeVisible();
-  await expect(ran(page)).toContainText('took reply in waiting → idle since isAwaited');
+  await expect(ran(page)).toContainText('took reply in waiting → idle with guard isAwaited');
 });
 
 test('the executed rule and the changed state are shown', { tag: '@smoke' }, async ({ page }) => {
@@ -32,9 +32,9 @@ test('the executed rule and the changed state are shown', { tag: '@smoke' }, asy
   await ran(page).getByRole('button', { name: 'begin(operation)' }).click();
   const source = page.getByRole('figure', { name: 'Source of operation' });
   await expect(source).toContainText('store/client.machine.ts:');
-  await expect(source).toContainText('function operation(library: Library');
-  await ran(page).getByRole('button', { name: 'update(takeUp)' }).click();
-  const other = page.getByRole('figure', { name: 'Source of takeUp' });
+  await expect(source).toContainText('function operation(library: ClientContext');
+  await ran(page).getByRole('button', { name: 'update(startRequest)' }).click();
+  const other = page.getByRole('figure', { name: 'Source of startRequest' });
   await expect(other).toContainText('return { request, sent: sent + 1');
   const tree = inspector(page).getByRole('tree', { name: 'Context of store' });
   const sent = tree.getByRole('treeitem', { name: /^sent/ });
@@ -86,14 +86,14 @@ test('every field of a long message is visible, with log entries described in wo
 test('a large statechart opens in a dialog, and keys pan and zoom it', async ({ page }) => {
   await open(page, '#/raft/election?seed=1&selected=60');
   await page.getByRole('button', { name: 'Enlarge' }).click();
-  const dialog = page.getByRole('dialog', { name: 'The chart of raft' });
-  const picture = dialog.getByRole('img', { name: /^Chart of S\d’s raft/ });
-  await expect(picture).toContainText('RequestVote [mayVoteFor] / update(vote)');
+  const dialog = page.getByRole('dialog', { name: 'State machine of raft' });
+  const picture = dialog.getByRole('img', { name: /^State machine of S\d’s raft/ });
+  await expect(picture).toContainText('RequestVote [canVoteFor] / update(vote)');
   const before = await picture.getAttribute('viewBox');
-  await dialog.getByRole('group', { name: 'Move and zoom the chart' }).press('ArrowDown');
-  await dialog.getByRole('group', { name: 'Move and zoom the chart' }).press('-');
+  await dialog.getByRole('group', { name: 'Pan and zoom the state machine' }).press('ArrowDown');
+  await dialog.getByRole('group', { name: 'Pan and zoom the state machine' }).press('-');
   expect(await picture.getAttribute('viewBox')).not.toBe(before);
-  await dialog.getByRole('button', { name: 'Fit the chart' }).click();
+  await dialog.getByRole('button', { name: 'Zoom to fit' }).click();
   await expectNoFindings(page);
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
@@ -106,9 +106,9 @@ test.describe('by touch, on a phone, in the dark theme', () => {
     await open(page, SENT);
     await page.getByRole('button', { name: 'Inspector' }).tap();
     const sheet = page.getByRole('dialog', { name: 'Inspector' });
-    await expect(sheet.getByRole('img', { name: /^Chart of A’s store/ })).toBeVisible();
-    await sheet.getByRole('button', { name: 'update(takeUp)' }).tap();
-    await expect(sheet.getByRole('figure', { name: 'Source of takeUp' })).toBeVisible();
+    await expect(sheet.getByRole('img', { name: /^State machine of A’s store/ })).toBeVisible();
+    await sheet.getByRole('button', { name: 'update(startRequest)' }).tap();
+    await expect(sheet.getByRole('figure', { name: 'Source of startRequest' })).toBeVisible();
     const beyond = await sheet.evaluate(
       ({ scrollWidth, clientWidth }) => scrollWidth - clientWidth,
     );
@@ -118,11 +118,11 @@ test.describe('by touch, on a phone, in the dark theme', () => {
 });
 
 function chart(page: Page, words: string) {
-  return inspector(page).getByRole('img', { name: `Chart of ${words}` });
+  return inspector(page).getByRole('img', { name: `State machine of ${words}` });
 }
 
 function ran(page: Page) {
-  return inspector(page).getByRole('group', { name: 'What ran' });
+  return inspector(page).getByRole('group', { name: 'Transitions taken' });
 }
 
 async function expectNoFindings(page: Page): Promise<void> {

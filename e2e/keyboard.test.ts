@@ -33,7 +33,7 @@ test('by keyboard alone: find a race, inspect it, change it, share it', async ({
   await press(page, '.');
   await expect(inspector(page).getByRole('heading', { name: 'Selected event' })).toBeVisible();
   await expect(
-    page.getByRole('status').filter({ hasText: /It happened: a silent conflict/ }),
+    page.getByRole('status').filter({ hasText: /A silent conflict occurred/ }),
   ).toBeAttached();
   const cone = inspector(page).getByRole('checkbox', { name: 'Show the light cone' });
   await expect(cone).toBeChecked();
@@ -175,5 +175,5 @@ async function tabTo(page: Page, name: string): Promise<void> {
 }
 
 function help(page: Page) {
-  return page.getByRole('dialog', { name: 'The picture and the keys' });
+  return page.getByRole('dialog', { name: 'Diagram and keyboard shortcuts' });
 }

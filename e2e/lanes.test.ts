@@ -48,14 +48,14 @@ test('the lane list shows every lane, and resets the arrangement', async ({ page
   await list.getByRole('button', { name: 'Fold S3' }).click();
   await list.getByRole('button', { name: 'Move up S5' }).click();
   await expect(heads(page)).toHaveText(['A', 'S1', 'S3', 'S5', 'S4']);
-  await list.getByRole('button', { name: 'As at first' }).click();
+  await list.getByRole('button', { name: 'Reset' }).click();
   await expect(heads(page)).toHaveText(['A', 'S1', 'S2', 'S3', 'S4', 'S5']);
   await expect(page).not.toHaveURL(/lanes=/);
 });
 
 test('stepping and zooming work on every axis', async ({ page }) => {
   await open(page, RACE);
-  for (const axis of ['Order', 'Warped', 'Time']) {
+  for (const axis of ['Logical', 'Compressed', 'Time']) {
     await page.getByRole('radio', { name: axis, exact: true }).click();
     await page.getByRole('img', { name: /^Space-time diagram/ }).focus();
     await page.keyboard.press('w');

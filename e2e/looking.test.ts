@@ -35,8 +35,8 @@ test('by mouse: zoom, drag, use the minimap, and fit', { tag: '@smoke' }, async 
 
 test('the legend jumps to the next mark of a kind, and reports hidden marks', async ({ page }) => {
   await open(page, RACE);
-  await expect(page.getByText(/messages with nothing new are not drawn: zoom in/)).toBeVisible();
-  const lost = page.getByRole('button', { name: 'lost: show me another' });
+  await expect(page.getByText(/heartbeats are not drawn: zoom in/)).toBeVisible();
+  const lost = page.getByRole('button', { name: 'lost: go to next' });
   await lost.click();
   await atRest(page);
   const first = (await stateOf(page)).selected ?? -1;

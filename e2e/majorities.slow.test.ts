@@ -15,16 +15,18 @@ test('stepping through the presented story shows the two majorities', async ({ p
 
 test('removing two servers at once gives two majorities', async ({ page }) => {
   await open(page, '#/raft/membership?show');
-  await expect(verdict(page, /^Verdict: Both sides of the wall committed commands/)).toBeVisible();
+  await expect(
+    verdict(page, /^Verdict: Both sides of the partition committed commands/),
+  ).toBeVisible();
   const panel = page.getByRole('region', { name: 'Majorities' });
   await panel
     .getByRole('button', { name: /^At [\d.]+ ms, two majorities share no server$/ })
     .click();
   await expect(panel.getByRole('heading')).toHaveText('Two majorities share no server');
-  await expect(panel).toContainText('S1 leads term 3. Its members: S1, S3, S4.');
-  await expect(panel).toContainText('S2 leads term 2. Its members: S2, S3, S4.');
+  await expect(panel).toContainText('S1 leads term 3. Members: S1, S3, S4.');
+  await expect(panel).toContainText('S2 leads term 2. Members: S2, S3, S4.');
 
-  for (const cure of ['repaired', 'joint consensus']) {
+  for (const cure of ['fixed', 'joint consensus']) {
     await page.getByRole('radio', { name: cure }).click();
     await atRest(page);
     await expect(verdict(page, /^Verdict: every (?:exercised )?claim holds/)).toBeVisible();

@@ -135,7 +135,7 @@ for (const reducedMotion of ['reduce', 'no-preference'] as const) {
       await open(page, `${RACE}&speed=0.25&at=68&claim=silent-conflict`);
       await pauseClock(page);
       await story(page)
-        .getByRole('button', { name: /^See “both put” under/ })
+        .getByRole('button', { name: /^See “both put” with/ })
         .click();
       await expect(page.getByRole('radio', { name: 'both put' })).toBeChecked();
       const { at, playing, link } = await stateOf(page);

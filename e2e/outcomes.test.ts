@@ -12,14 +12,14 @@ test('the table fills on request, and opens runs', { tag: '@smoke' }, async ({ p
   await story.getByRole('button', { name: /^Run all \d+$/ }).click();
   await expect(story.getByRole('button', { name: 'Stop', exact: true })).toBeVisible();
   await expect(story.getByRole('button', { name: /^Run all/ })).toBeVisible();
-  const told = (await story.getByText(/, in so many of 50 runs:$/).textContent()) ?? '';
-  const number = story.getByRole('button', { name: /^[1-9]\d* % ?, \d+ of 50 runs$/ }).last();
+  const told = (await story.getByText(/ \(out of 50 runs\):$/).textContent()) ?? '';
+  const number = story.getByRole('button', { name: /^[1-9]\d*% ?, \d+ of 50 runs$/ }).last();
   await number.click();
   await atRest(page);
   await expect(number).toHaveAttribute('aria-current', 'true');
   await expect(story.locator('button[aria-current="true"]')).toHaveCount(1);
   const ended = story.getByRole('list', { name: 'How it ended' });
-  await expect(ended).toContainText(told.split(', in so many')[0] ?? '');
+  await expect(ended).toContainText(told.split(' (out of')[0] ?? '');
 
   // The table follows when the same choice is made in the parameters.
   await page.getByRole('button', { name: 'Parameters' }).click();

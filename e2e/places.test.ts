@@ -43,7 +43,7 @@ test('panels collapse and resize by key and mouse, and keep their layout', async
 
 test('a long run opens zoomed to its story, and one key shows all of it', async ({ page }) => {
   await open(page, LONG);
-  await expect(verdict(page, /Two servers led in one term/)).toBeVisible();
+  await expect(verdict(page, /Two servers were leader in one term/)).toBeVisible();
   expect(await stateOf(page)).toMatchObject({ playing: false });
   expect((await stateOf(page)).link).toMatch(/&from=\d+&until=\d+/);
   await page.keyboard.press('f');
@@ -95,7 +95,7 @@ test.describe('on a phone', () => {
     const renew = page.getByRole('button', { name: 'New seed' });
     const place = await renew.boundingBox();
     await page.getByRole('combobox', { name: 'Variant' }).selectOption('compare-and-swap');
-    await expect(verdict(page, 'conflict refused')).toBeVisible();
+    await expect(verdict(page, 'a conflicting call is rejected')).toBeVisible();
     await renew.tap();
     await page.getByRole('combobox', { name: 'Variant' }).selectOption('both put');
     await atRest(page);
@@ -105,7 +105,7 @@ test.describe('on a phone', () => {
   test('the axis and the topology are behind one button', async ({ page }) => {
     await open(page, LAB);
     await page.getByRole('button', { name: 'View', exact: true }).tap();
-    await page.getByRole('radio', { name: 'Order' }).tap();
+    await page.getByRole('radio', { name: 'Logical' }).tap();
     await atRest(page);
     expect((await stateOf(page)).link).toContain('&axis=logical');
     await page.getByRole('radio', { name: 'Topology' }).tap();
@@ -125,7 +125,7 @@ test.describe('on a phone', () => {
     await story.getByRole('button', { name: 'Close' }).tap();
     await expect(page.getByRole('button', { name: 'Story', exact: true })).toBeFocused();
     await page.getByRole('button', { name: 'Story', exact: true }).tap();
-    await story.getByRole('button', { name: /A client is told ok/ }).tap();
+    await story.getByRole('button', { name: /A client’s write succeeds/ }).tap();
     await expect(story).toBeHidden();
     expect((await stateOf(page)).selected).not.toBeNull();
   });
@@ -155,9 +155,9 @@ function sizesOfFields(page: Page): Promise<number[]> {
 
 test('a search without results says so, and offers to show all lessons', async ({ page }) => {
   await open(page);
-  await page.getByRole('searchbox', { name: 'Search scenarios' }).fill('no such word');
-  await expect(page.getByText('No scenario matches “no such word”.')).toBeVisible();
-  await page.getByRole('button', { name: 'Show all scenarios' }).click();
+  await page.getByRole('searchbox', { name: 'Search lessons' }).fill('no such word');
+  await expect(page.getByText('No lesson matches “no such word”.')).toBeVisible();
+  await page.getByRole('button', { name: 'Show all lessons' }).click();
   await expect(page.getByRole('link', { name: 'A counter' })).toBeVisible();
 });
 
@@ -166,7 +166,9 @@ test('without a canvas, the lab shows a notice and the tables still work', async
     HTMLCanvasElement.prototype.getContext = () => null;
   });
   await open(page, LAB);
-  await expect(page.getByText('This browser gives the page no canvas to draw on.')).toBeVisible();
+  await expect(
+    page.getByText('The diagram needs canvas, which this browser does not provide.'),
+  ).toBeVisible();
   await expect(entries(page)).toBeVisible();
   await page.getByRole('tab', { name: 'Events' }).click();
   await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
@@ -177,9 +179,9 @@ test('a worker crash is reported as a bug in Lightcone', async ({ page, browserE
     route.fulfill({ contentType: 'text/javascript', body: 'throw new Error("no memory left");' }),
   );
   await page.goto(`./${LAB}`);
-  await expect(page.getByRole('alert')).toContainText('Something in Lightcone is broken');
+  await expect(page.getByRole('alert')).toContainText('Lightcone hit an internal error');
   await expect(page.getByRole('alert')).toContainText('no memory left');
-  await expect(page.getByRole('link', { name: 'See all scenarios' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'See all lessons' })).toBeVisible();
   // The browser also logs the error, once for the first worker and once for the retry.
   expect(browserErrors.length).toBeLessThanOrEqual(2);
   (browserErrors as string[]).length = 0;
@@ -192,9 +194,9 @@ test('a component that fails to load is reported, and the link is kept', async (
   await open(page, LAB);
   await page.route(/Topology-.*\.js$/, (route) => route.abort());
   await page.getByRole('radio', { name: 'Topology' }).click();
-  await expect(page.getByRole('alert')).toContainText('did not arrive');
+  await expect(page.getByRole('alert')).toContainText('failed to load');
   await page.unroute(/Topology-.*\.js$/);
-  await page.getByRole('button', { name: 'Load the page again' }).click();
+  await page.getByRole('button', { name: 'Reload the page' }).click();
   await expect(page.getByRole('region', { name: 'Topology' })).toBeVisible();
   // The browser is expected to log the error too.
   (browserErrors as string[]).length = 0;

@@ -14,19 +14,19 @@ interface Race {
 const RACES: readonly Race[] = [
   {
     lesson: 'store/put-versus-update',
-    struck: /^Verdict: It happened: a silent conflict/,
+    struck: /^Verdict: A silent conflict occurred/,
     cure: 'both put',
-    spared: /^Verdict: conflict refused/,
+    spared: /^Verdict: a conflicting call is rejected/,
   },
   {
     lesson: 'kvs/watch-chaining',
-    struck: /^Verdict: A watcher was not told of every state/,
+    struck: /^Verdict: A watcher missed a state/,
     cure: 'one touch-point',
     spared: /^Verdict: every (?:exercised )?claim holds/,
   },
   {
     lesson: 'raft/stale-read',
-    struck: /^Verdict: A client read what was there before the last write/,
+    struck: /^Verdict: A client read a stale value/,
     cure: 'ask the others first',
     spared: /^Verdict: every (?:exercised )?claim holds/,
   },

@@ -7,7 +7,7 @@ const FILE = 'docs/recording-etcd.json';
 
 test.beforeEach(async ({ page }) => {
   await page.goto('/');
-  await page.getByLabel('File with a run').setInputFiles(FILE);
+  await page.getByLabel('Run file').setInputFiles(FILE);
   await expect(page.getByRole('img', { name: /^Space-time diagram/ })).toBeVisible();
 });
 
@@ -48,7 +48,7 @@ test('a recording is saved, and opens again unchanged', { tag: '@smoke' }, async
   expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({ format: 'lightcone-recording' });
   await page.keyboard.press('Escape');
   const title = await page.getByRole('heading', { level: 1 }).textContent();
-  await page.getByRole('link', { name: 'Lightcone: all scenarios' }).click();
-  await page.getByLabel('File with a run').setInputFiles(path);
+  await page.getByRole('link', { name: 'Lightcone: all lessons' }).click();
+  await page.getByLabel('Run file').setInputFiles(path);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(title ?? '');
 });

@@ -68,9 +68,9 @@ test('a teacher previews the students’ copy and returns to the solutions', asy
   await openCourse(page, { steps });
   await reload(page);
   await page.getByRole('radio', { name: 'A', exact: true }).check();
-  await expect(page.getByText(/It is: B|cannot read/)).toHaveCount(0);
+  await expect(page.getByText(/The correct answer is: B|cannot read/)).toHaveCount(0);
   await page.getByRole('button', { name: 'Use the copy with solutions' }).click();
-  await expect(page.getByText('It is: B.')).toBeVisible();
+  await expect(page.getByText('The correct answer is: B.')).toBeVisible();
 });
 
 test('a link opens without the edits that no longer apply', async ({ page }) => {
@@ -93,7 +93,7 @@ test('a run file with numbers as text opens, and ignored fields are reported', a
   const spec = { scenario: 'store/counter', seed: '7', parameters: { think: '80' } };
   const file = { format: 'lightcone-run', version: '1', spec, view: null, note: 'Monday' };
   await open(page);
-  await page.getByLabel('File with a run').setInputFiles({
+  await page.getByLabel('Run file').setInputFiles({
     name: 'run.json',
     mimeType: 'application/json',
     buffer: Buffer.from(JSON.stringify(file)),
@@ -112,7 +112,7 @@ async function reload(page: Page): Promise<void> {
 async function openCourse(page: Page, fields: object): Promise<void> {
   const pack = { format: 'lightcone-pack', version: 1, id: 'old', title: 'Old', ...fields };
   await open(page);
-  await page.getByLabel('File with a run').setInputFiles({
+  await page.getByLabel('Run file').setInputFiles({
     name: 'old.json',
     mimeType: 'application/json',
     buffer: Buffer.from(JSON.stringify(pack)),

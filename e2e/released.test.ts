@@ -23,9 +23,9 @@ test('stored packs, answers, name and draft are used', { tag: '@smoke' }, async 
   await open(page, '#/teach?make');
   await expect(page.getByLabel('Title')).toHaveValue('Locks, autumn 2027');
   await expect(page.getByRole('button', { name: 'Remove A counter' })).toBeVisible();
-  await page.getByText('Words and settings').last().click();
+  await page.getByText('Text and settings').last().click();
   await expect(page.getByRole('textbox', { name: 'Question' })).toHaveValue('Who knew?');
-  await expect(page.getByRole('radio', { name: 'Choice 2 is right' })).toBeChecked();
+  await expect(page.getByRole('radio', { name: 'Choice 2 is correct' })).toBeChecked();
 });
 
 test('the stored theme, panels, course and "Show me" choice are used', async ({ page }) => {
@@ -37,7 +37,7 @@ test('the stored theme, panels, course and "Show me" choice are used', async ({ 
   const edge = page.getByRole('separator', { name: 'Width of the story' });
   await expect(edge).toHaveAttribute('aria-valuenow', '344');
   const story = page.getByRole('complementary', { name: 'Story' });
-  await expect(story).toContainText('the story is yours to tell');
+  await expect(story).toContainText('This course hides the story');
   await expect(story.getByRole('link', { name: /Which client was told/ })).toBeVisible();
 });
 
@@ -75,5 +75,5 @@ async function restoreStorage(page: Page): Promise<void> {
 
 async function openFile(page: Page, name: string): Promise<void> {
   await open(page);
-  await page.getByLabel('File with a run').setInputFiles(`${DATA}/files/${name}`);
+  await page.getByLabel('Run file').setInputFiles(`${DATA}/files/${name}`);
 }

@@ -9,13 +9,13 @@ test('a user crashes a member in phase 1, in the original ring and in the fixed 
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
 
   // Start the resize earlier than the operator does in this run.
-  await command(page, 'Master resize fire now');
+  await command(page, 'Master resize fire');
   await expect(done(page).getByRole('listitem')).toHaveText([/^Master’s resize fires at \d+/]);
   await command(page, 'crash A');
   await expect(done(page).getByRole('listitem').nth(1)).toHaveText(/^A crashes at \d+/);
   await page.keyboard.press('End');
   const ring = page.getByRole('region', { name: 'Ring' });
-  await expect(ring.getByRole('heading')).toHaveText('B, C and D stand still for A, which is down');
+  await expect(ring.getByRole('heading')).toHaveText('B, C and D are blocked by A, which is down');
   await expect(ring.getByRole('button', { name: 'Master phase 1' })).toBeVisible();
   const stuck = { link: await shareLink(page), fingerprint: await fingerprintOf(page) };
 

@@ -113,13 +113,13 @@ test('input from a link is treated as text', async ({ page }) => {
 
 test('typed input is treated as text', async ({ page }) => {
   await open(page);
-  await page.getByRole('searchbox', { name: 'Search scenarios' }).fill(HOSTILE);
-  await expect(page.getByText(/^No scenario matches/)).toBeVisible();
+  await page.getByRole('searchbox', { name: 'Search lessons' }).fill(HOSTILE);
+  await expect(page.getByText(/^No lesson matches/)).toBeVisible();
   await expectHarmless(page);
   await follow(page, LAB);
   await page.getByRole('textbox', { name: 'seed' }).fill(HOSTILE);
   await page.getByRole('textbox', { name: 'seed' }).press('Enter');
-  await expect(page.getByRole('alert')).toContainText('A seed is a whole number');
+  await expect(page.getByRole('alert')).toContainText('The seed must be a whole number');
   await expectHarmless(page);
 });
 

@@ -8,8 +8,8 @@ const RACE = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-
 
 test('a user exports the diagram as SVG and as PNG', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
-  const dialog = await share(page, 'Picture');
-  await expect(dialog.getByRole('img', { name: /^Picture of Put versus update/ })).toBeVisible();
+  const dialog = await share(page, 'Image');
+  await expect(dialog.getByRole('img', { name: /^Diagram of Put versus update/ })).toBeVisible();
   const svg = await contentOf(page, 'Download SVG');
   expect(svg.name).toBe('store-put-versus-update-both-update-1.svg');
   expect(svg.text).toContain('>server</text>');
@@ -30,7 +30,7 @@ test('a user exports the diagram as SVG and as PNG', { tag: '@smoke' }, async ({
 
 test('an image in the other theme uses none of this theme’s colours', async ({ page }) => {
   await open(page, '#/raft/election?seed=3');
-  const dialog = await share(page, 'Picture');
+  const dialog = await share(page, 'Image');
   const light = await contentOf(page, 'Download SVG');
   await dialog.getByRole('radiogroup', { name: 'Theme' }).getByText('Dark').click();
   const dark = await contentOf(page, 'Download SVG');
@@ -54,7 +54,7 @@ test('a user configures an embed and previews it', async ({ page }) => {
 
 test('the image and the embed of a comparison include both runs', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-put&seed=7&with-variant=both-update');
-  const dialog = await share(page, 'Picture');
+  const dialog = await share(page, 'Image');
   await expect(
     dialog.getByRole('img', { name: /both put, and below it .*both update/ }),
   ).toBeVisible();
@@ -83,7 +83,7 @@ test('a saved run file opens again, by button and by drag and drop', async ({ pa
   expect(await fingerprintOf(page)).toBe(made);
 
   await drop(page, '{"format":"lightcone-run","version":9}');
-  await expect(page.getByRole('alert')).toContainText('made by a newer Lightcone');
+  await expect(page.getByRole('alert')).toContainText('created by a newer version of Lightcone');
   await drop(page, file.text.replace('"seed": 1', '"seed": 2').replace(/"fingerprint".*\n/, ''));
   await expect(page.getByRole('textbox', { name: 'seed' })).toHaveValue('2');
   await expect(page.getByRole('alert')).toBeHidden();
@@ -108,8 +108,8 @@ test('UTF-16 files and percent-encoded links open', async ({ page }) => {
 
 test('the share tabs and the event search pass axe', async ({ page }) => {
   await open(page, RACE);
-  const dialog = await share(page, 'Picture');
-  for (const way of ['Picture', 'File']) {
+  const dialog = await share(page, 'Image');
+  for (const way of ['Image', 'File']) {
     await dialog.getByRole('tab', { name: way }).click();
     await expectNoFindings(page);
   }

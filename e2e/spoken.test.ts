@@ -30,12 +30,12 @@ test('stepping through a lesson announces every event as the table describes it'
 
 test('a verdict and a new outcome are announced', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-update&seed=1');
-  const struck = 'both update, seed 1. It happened: a silent conflict. B read';
+  const struck = 'both update, seed 1. A silent conflict occurred. B read';
   expect(await saidBy(page)).toContain(struck);
   await page.keyboard.press('.');
-  await expect(live(page)).toHaveText(/^It happened: a silent conflict\. B read roadster after/);
+  await expect(live(page)).toHaveText(/^A silent conflict occurred\. B read roadster after/);
   await page.keyboard.press('v');
-  await expect(live(page)).toHaveText(/did not happen: a silent conflict: /);
+  await expect(live(page)).toHaveText(/No silent conflict occurred\. /);
 });
 
 function live(page: Page) {

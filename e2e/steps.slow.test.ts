@@ -16,15 +16,15 @@ test('the story lists the link’s steps, and they can be removed', async ({ pag
   await expect(page.getByRole('group', { name: 'Tools' })).toBeVisible();
 
   await open(page, `${ORDINARY}&x=${STEPS}`);
-  await expect(page.getByRole('banner')).toContainText('goes by 8 steps');
+  await expect(page.getByRole('banner')).toContainText('follows 8 steps');
   await expect(page.getByRole('button', { name: /S1 votes for S\d/ })).toHaveCount(2);
   await expect(page.getByRole('list', { name: 'How it ended' })).toContainText(
-    'both lead in term 1',
+    'are both leader in term 1',
   );
-  await expect(page.getByRole('group', { name: /^Tools|^Do something/ })).toHaveCount(0);
+  await expect(page.getByRole('group', { name: /^Tools|^Actions on/ })).toHaveCount(0);
   expect(await findingsOf(page)).toEqual([]);
 
-  await page.getByRole('button', { name: 'Take back: Go by 8 steps, and no further' }).click();
+  await page.getByRole('button', { name: 'Remove: Follow 8 steps, then stop' }).click();
   await atRest(page);
   await expect.poll(() => fingerprintOf(page)).toBe(ordinary);
 });

@@ -47,7 +47,7 @@ test('two tabs edit one draft, and each undoes only its own edits', async ({ con
   await expect(second.getByLabel('Title')).toHaveValue('');
 
   await open(second, COURSE);
-  await second.getByRole('button', { name: 'Make your own from this' }).click();
+  await second.getByRole('button', { name: 'Copy and edit' }).click();
   await first.getByRole('button', { name: 'Open Untitled course' }).click();
   await expect(second.getByRole('button', { name: 'Remove A heading' })).toBeVisible();
   expect(await findingsOf(second)).toEqual([]);
@@ -98,14 +98,14 @@ test('full storage is reported wherever work is done, until there is room', asyn
   await expect(warning('answers')).toBeVisible();
 
   await open(page, '#/teach?make');
-  await page.getByRole('button', { name: 'Add a question with choices' }).click();
+  await page.getByRole('button', { name: 'Add a multiple-choice question' }).click();
   await expect(warning('draft')).toBeVisible();
-  await expect(page.getByText('kept on this device')).toBeHidden();
+  await expect(page.getByText(/stored (only )?on this device/)).toBeHidden();
   await openFile(page, await download(page, 'Save draft as a file'));
   await expect(warning('courses')).toBeVisible();
   await page.getByRole('radio').first().check();
   await expect(page.getByRole('listitem').getByRole('alert')).toBeVisible();
-  await expect(page.getByText('kept on this device')).toBeHidden();
+  await expect(page.getByText(/stored (only )?on this device/)).toBeHidden();
   expect(await findingsOf(page)).toEqual([]);
 
   await page.evaluate(() => localStorage.clear());
@@ -113,7 +113,7 @@ test('full storage is reported wherever work is done, until there is room', asyn
   await page.reload();
   await expect(page.getByText('1 of 1 answered')).toBeVisible();
   await open(page, '#/teach');
-  await expect(page.getByText('3 answers, kept on this device')).toBeVisible();
+  await expect(page.getByText('3 answers, stored only on this device')).toBeVisible();
 });
 
 for (const failure of ['throws', 'is null']) {
@@ -131,7 +131,7 @@ for (const failure of ['throws', 'is null']) {
     await open(page, '#/teach');
     const handIn = page.getByRole('region', { name: 'Hand in' });
     await expect(handIn).toContainText('storage is blocked');
-    await expect(handIn).not.toContainText('kept on this device');
+    await expect(handIn).not.toContainText(/stored (only )?on this device/);
     expect(await download(page, 'Save as a file')).toContain('store/put-versus-update');
   });
 }
@@ -181,7 +181,9 @@ test('a second answer to a lesson does not replace the first', async ({ context 
   const first = await openTab(context, LESSON);
   const second = await openTab(context, LESSON);
   await answerLesson(first, 0);
-  await expect(second.getByText('your first answer counts')).toBeVisible();
+  await expect(
+    second.getByText('You have already answered. Your first answer counts.'),
+  ).toBeVisible();
   await answerLesson(second, 1);
   await expect(second.getByText('Your first answer counts:')).toBeVisible();
   const stored = await readStorage(second);
@@ -196,7 +198,7 @@ test('a course’s question counts the first choice, and arrow keys do not choos
   await page.getByRole('radio', { name: 'Ada' }).press('ArrowUp');
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('Space');
-  await expect(page.getByText('It is: neither.')).toBeVisible();
+  await expect(page.getByText('The correct answer is: neither.')).toBeVisible();
   await page.getByRole('radio', { name: 'neither' }).check();
   await expect(page.getByText('Your first answer counts: Bob')).toBeVisible();
   await page.reload();
@@ -228,7 +230,7 @@ async function answerChallenge(page: Page): Promise<void> {
 
 async function openFile(page: Page, text: string): Promise<void> {
   const file = { name: 'file.json', mimeType: 'application/json', buffer: Buffer.from(text) };
-  await page.getByLabel('File with a run').setInputFiles(file);
+  await page.getByLabel('Run file').setInputFiles(file);
 }
 
 async function download(page: Page, button: string): Promise<string> {

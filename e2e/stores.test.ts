@@ -14,11 +14,11 @@ test('an entry shows its writer and links to the write', { tag: '@smoke' }, asyn
   await expect(page.getByRole('tab', { name: 'Store' })).toHaveAttribute('aria-selected', 'true');
   await expect(car(page)).toContainText('roadster');
   await page.getByRole('button', { name: 'version 1 sedan by B' }).click();
-  await expect(inspector(page)).toContainText('server now holds car = sedan');
+  await expect(inspector(page)).toContainText('server stores car = sedan');
   await expect(car(page)).toHaveText(/sedan \(changed\)/);
   await expect(car(page)).not.toContainText('roadster');
   await page.keyboard.press('Home');
-  await expect(page.getByText('There is no entry yet.')).toBeVisible();
+  await expect(page.getByText('There are no entries yet.')).toBeVisible();
 });
 
 test('the store panel works by keyboard, and the link stores the open table', async ({ page }) => {
@@ -32,19 +32,19 @@ test('the store panel works by keyboard, and the link stores the open table', as
   await atRest(page);
   expect(page.url()).toContain('&tab=events');
   await open(page, '#/raft/election?tab=store');
-  await expect(page.getByText('The link opens a table “store”')).toBeVisible();
+  await expect(page.getByText('The link names the unknown table “store”')).toBeVisible();
   await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
 });
 
 test('a user sees a watcher’s notifications and a lagging rank’s tree', async ({ page }) => {
   await open(page, CHAINED);
-  const watcher = page.getByRole('table', { name: 'What watchers were told' }).getByRole('row');
-  await expect(watcher.filter({ hasText: 'lwj.next-id' })).toContainText('told');
+  const watcher = page.getByRole('table', { name: 'Notifications to watchers' }).getByRole('row');
+  await expect(watcher.filter({ hasText: 'lwj.next-id' })).toContainText(', notified');
   await watcher
     .filter({ hasText: 'lwj.next-id' })
     .getByRole('button', { name: /^version 1 7/ })
     .click();
-  await expect(inspector(page)).toContainText('JSC.1 is told that lwj.next-id is 7');
+  await expect(inspector(page)).toContainText('JSC.1 is notified that lwj.next-id is 7');
   const ranks = page.getByRole('table', { name: 'Root versions of the ranks' });
   await expect(ranks.getByRole('row', { name: /rank1/ })).toContainText('1 behind');
   await ranks.getByRole('button', { name: 'rank1' }).click();
@@ -57,19 +57,19 @@ test('a user sees queued messages and jumps to where one was queued', async ({ p
   const sockets = page.getByRole('region', { name: 'Sockets' });
   await expect(sockets.getByRole('heading')).toHaveText('C’s request waits for S, which is down');
   await sockets.getByRole('button', { name: /^From C to S: C#1 to be sent/ }).press('Enter');
-  await expect(inspector(page)).toContainText('C’s req takes send');
+  await expect(inspector(page)).toContainText('C’s req handles send');
   await page.keyboard.press('End');
-  await expect(sockets.getByRole('heading')).toHaveText('Nothing waits in a queue');
+  await expect(sockets.getByRole('heading')).toHaveText('All queues are empty');
   await expect(sockets.getByRole('button', { name: 'S/rep: REP, ready' })).toBeVisible();
 });
 
 test('a user sees two lists in use and jumps to a job that ran twice', async ({ page }) => {
   await open(page, RING);
   const ring = page.getByRole('region', { name: 'Ring' });
-  await expect(ring.getByRole('heading')).toHaveText(/^Two lists are at work/);
+  await expect(ring.getByRole('heading')).toHaveText(/^Two lists are in use/);
   await expect(ring.getByRole('row', { name: /^A / })).toContainText('A B C');
   await ring.getByRole('button', { name: 'Job 9: run by A and D' }).press('Enter');
-  await expect(inspector(page)).toContainText('D carried out request job 9');
+  await expect(inspector(page)).toContainText('D executed request job 9');
   await ring.getByRole('button', { name: 'Master phase 0' }).click();
   await expect(ring.getByRole('heading')).not.toHaveText(/^Two lists/);
 });

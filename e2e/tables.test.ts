@@ -12,7 +12,7 @@ test.describe('with a clipboard', () => {
     await open(page, EVENTS);
     const field = page.getByRole('combobox', { name: 'Search events' });
     await field.fill('node=server kind=');
-    await expect(page.getByText('Which kind? Write it behind the =.')).toBeVisible();
+    await expect(page.getByText('“kind” needs a value after =.')).toBeVisible();
     await page.getByRole('option', { name: 'kind=deliver' }).click();
     await expect(field).toHaveValue('node=server kind=deliver ');
     await expect(page.getByText('4 of 38')).toBeVisible();
@@ -45,7 +45,7 @@ test.describe('with a clipboard', () => {
     }));
     const recording = { format: 'lightcone-recording', version: 1, events: notes };
     await open(page, '#/');
-    await page.getByLabel('File with a run').setInputFiles({
+    await page.getByLabel('Run file').setInputFiles({
       name: 'formulas.json',
       mimeType: 'application/json',
       buffer: Buffer.from(JSON.stringify(recording)),
@@ -69,7 +69,7 @@ test.describe('with a clipboard', () => {
     const field = page.getByRole('combobox', { name: 'Search events' });
     await expect(field).toHaveValue('kind=send ');
     await page.keyboard.type('-server loud=1');
-    await expect(page.getByText('There is no field “loud”')).toBeVisible();
+    await expect(page.getByText('Unknown field “loud”')).toBeVisible();
     await field.fill('kind=send');
     await events(page).focus();
     await page.keyboard.press('Home');
@@ -115,8 +115,8 @@ test('the tables show node states, and sort calls by time', { tag: '@smoke' }, a
 
   await page.getByRole('tab', { name: 'Operations' }).click();
   const calls = page.getByRole('grid', { name: 'Operations' });
-  await calls.getByRole('button', { name: 'Took' }).click();
-  await expect(calls.getByRole('columnheader', { name: 'Took' })).toHaveAttribute(
+  await calls.getByRole('button', { name: 'Duration' }).click();
+  await expect(calls.getByRole('columnheader', { name: 'Duration' })).toHaveAttribute(
     'aria-sort',
     'ascending',
   );

@@ -10,10 +10,10 @@ test('a course leads from lesson to lesson', { tag: '@smoke' }, async ({ page })
   await page.getByRole('link', { name: 'Distributed systems in fourteen weeks' }).click();
   await expect(page.getByRole('heading', { name: '1. Order and time' })).toBeVisible();
   await expect(page.getByRole('link', { name: 'A follower too far behind' })).toBeVisible();
-  await page.getByRole('button', { name: 'Make your own from this' }).click();
+  await page.getByRole('button', { name: 'Copy and edit' }).click();
   await expect(page.getByRole('heading', { name: 'Make a course' })).toBeInViewport();
   await page.goBack();
-  await page.getByRole('link', { name: 'Begin' }).click();
+  await page.getByRole('link', { name: 'Start', exact: true }).click();
   await atRest(page);
   expect(page.url()).toContain('#/store/client-order');
 });
@@ -23,13 +23,13 @@ test('a teacher creates a course, and a student answers and submits it', async (
   await page.getByLabel('Title').fill('Databases <b>2027</b>');
   await page.getByRole('combobox', { name: 'Lesson' }).selectOption({ label: 'A counter' });
   await page.getByRole('button', { name: 'Add lesson' }).click();
-  await page.getByRole('button', { name: 'Add a question with choices' }).click();
-  await expect(page.getByText(/^Not yet\. Step 2: What a question asks/)).toBeVisible();
+  await page.getByRole('button', { name: 'Add a multiple-choice question' }).click();
+  await expect(page.getByText(/^Not ready yet\. Step 2: The “ask” of a question/)).toBeVisible();
   await page.getByLabel('Question', { exact: true }).fill('Who knew?');
   await page.getByLabel('Choice 1', { exact: true }).fill('A');
   await page.getByLabel('Choice 2', { exact: true }).fill('neither');
-  await page.getByRole('radio', { name: 'Choice 2 is right' }).check();
-  const mine = await savedBy(page, 'Save with the answers, for you');
+  await page.getByRole('radio', { name: 'Choice 2 is correct' }).check();
+  const mine = await savedBy(page, 'Save with solutions');
   const theirs = await savedBy(page, 'Save for students');
   expect(theirs.text).not.toContain('solutions');
 
@@ -45,7 +45,7 @@ test('a teacher creates a course, and a student answers and submits it', async (
   const { students } = await runCli<{ students: unknown }>(...asked);
   expect(students).toMatchObject([{ name: 'Ada', marks: [null, 'right'] }]);
 
-  await page.getByRole('button', { name: 'Forget everything I answered' }).click();
+  await page.getByRole('button', { name: 'Delete all my answers' }).click();
   await expect(page.getByText('0 of 2 answered')).toBeVisible();
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect(page.getByText('1 of 2 answered')).toBeVisible();
@@ -75,7 +75,7 @@ test('a lesson in a course omits what the teacher has hidden', async ({ page }) 
   await open(page, run);
   await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
   await expect(verdict(page, /^Verdict:/)).toBeHidden();
-  await expect(story).toContainText('the story is yours to tell');
+  await expect(story).toContainText('This course hides the story');
   await expect(story.getByRole('button', { name: 'Find a seed that shows it' })).toBeHidden();
   await expect(story.getByRole('heading', { name: 'Your turn' })).toBeHidden();
 
@@ -100,7 +100,7 @@ test('steps can be reordered by mouse and by keyboard, and changes can be undone
   await expect(page.getByRole('button', { name: 'Move A mailbox up' })).toBeFocused();
   await page.keyboard.press('Alt+ArrowUp');
   await expect(rows).toHaveText(['A mailbox', 'A counter', 'The last seat']);
-  const grips = page.getByTitle('Drag to another place');
+  const grips = page.getByTitle('Drag to reorder');
   await grips.nth(0).dragTo(grips.nth(2));
   await expect(rows).toHaveText(['A counter', 'The last seat', 'A mailbox']);
   await page.getByRole('button', { name: 'Remove A counter' }).click();
@@ -123,7 +123,9 @@ test('a pack loads from the page’s own host, and an invalid one changes nothin
   await expect(page.getByRole('alert')).toContainText('damaged or cut off');
   await expect(page.getByRole('link', { name: 'Mine' })).toBeVisible();
   await drop(page, JSON.stringify({ ...pack, version: 2 }));
-  await expect(page.getByRole('alert').first()).toContainText('made by a newer Lightcone');
+  await expect(page.getByRole('alert').first()).toContainText(
+    'created by a newer version of Lightcone',
+  );
 });
 
 test('the course list, a course and the course maker pass axe', async ({ page }) => {
@@ -131,7 +133,7 @@ test('the course list, a course and the course maker pass axe', async ({ page })
     await open(page, place);
     if (place.endsWith('make')) {
       await page.getByRole('button', { name: 'Add lesson' }).click();
-      await page.getByRole('button', { name: 'Add a question with choices' }).click();
+      await page.getByRole('button', { name: 'Add a multiple-choice question' }).click();
     }
     expect(await findingsOf(page), place).toEqual([]);
   }

@@ -50,7 +50,7 @@ test('the mouse selects nodes and messages, and drags nodes', async ({ page }) =
   await page.mouse.click(x, y);
   await expect(inspector(page)).toContainText('sent');
   await page.getByRole('radio', { name: 'Columns' }).click();
-  await expect(page.getByRole('button', { name: 'Put back' })).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Reset positions' })).toBeHidden();
 });
 
 test('the topology works by keyboard', async ({ page }) => {
@@ -67,7 +67,7 @@ test('the topology works by keyboard', async ({ page }) => {
   const first = message(page).first();
   await first.focus();
   const words = (await first.getAttribute('aria-label')) ?? '';
-  expect(words).toMatch(/sent \w+.* % of the way/);
+  expect(words).toMatch(/sent \w+.* \d+% of the way/);
   const at = (await stateOf(page)).at;
   await page.keyboard.press('Enter');
   await atRest(page);
@@ -115,7 +115,7 @@ function node(page: Page, name: string): Locator {
 }
 
 function message(page: Page): Locator {
-  return page.getByRole('list', { name: 'Underway' }).getByRole('button');
+  return page.getByRole('list', { name: 'In flight' }).getByRole('button');
 }
 
 /** Returns how many pixels of the first visible column are hidden behind the row headers. */

@@ -34,7 +34,7 @@ test('the next-verdict key shows the witness', async ({ page }) => {
   await expect(orderOf(page)).toBeHidden();
   await press(page, '.');
   await expect(orderOf(page).getByRole('listitem')).toHaveText(STEPS);
-  await expect(legend(page, 'one order of the calls')).toBeVisible();
+  await expect(legend(page, 'call order')).toBeVisible();
   await expect(legend(page, 'cannot come next')).toBeVisible();
   await press(page, 'Escape');
   await expect(legend(page, 'cannot come next')).toBeHidden();
@@ -42,9 +42,9 @@ test('the next-verdict key shows the witness', async ({ page }) => {
 
 test('a request executed twice is drawn as one thread before it is selected', async ({ page }) => {
   await open(page, VIOLATED);
-  await legend(page, 'one request').click();
+  await legend(page, 'request path').click();
   await expect(inspector(page)).toContainText(
-    'A#1: asked once, doubled once on the way, carried out twice, answered twice',
+    'A#1: sent once, duplicated once in flight, executed twice, replied to twice',
   );
 });
 
@@ -71,18 +71,18 @@ test('the table of verdicts matches the CLI', async ({ page }) => {
   const there = await runCli<{ readonly verdicts: readonly Judged[] }>('replay', link);
   const said = there.verdicts.find(({ claim }) => claim === CLAIM);
   expect(said?.outcome).toBe('violated');
-  const row = page.getByRole('row', { name: /broken store is linearizable/ });
-  await expect(row).toContainText('broken');
-  await expect(row).toContainText(said?.sentence ?? 'a sentence');
+  const row = page.getByRole('row', { name: /violated the store is linearizable/ });
+  await expect(row).toContainText('violated');
+  await expect(row).toContainText(said?.sentence ?? 'a verdict from the CLI');
   await row.click();
   await expect(orderOf(page).getByRole('listitem')).toHaveText(STEPS);
 });
 
 test('a claim that holds shows a valid order of the calls', { tag: '@smoke' }, async ({ page }) => {
   await open(page, `${RUN}&claim=${CLAIM}`);
-  await expect(orderOf(page)).toContainText('An order that explains every answer');
+  await expect(orderOf(page)).toContainText('An order that explains every response');
   await expect(orderOf(page).getByRole('listitem')).toHaveCount(4);
-  await expect(legend(page, 'one order of the calls')).toBeVisible();
+  await expect(legend(page, 'call order')).toBeVisible();
   await expect(legend(page, 'cannot come next')).toBeHidden();
 });
 
@@ -92,12 +92,12 @@ test('a user’s edits break linearizability', async ({ page }) => {
   await page.getByRole('row', { name: /A sent update/ }).click();
   await inspector(page).getByRole('button', { name: 'Duplicate' }).click();
   await atRest(page);
-  await page.getByRole('combobox', { name: 'Search events' }).fill('a copy of update');
-  await page.getByRole('row', { name: /server received a copy of update/ }).click();
+  await page.getByRole('combobox', { name: 'Search events' }).fill('a duplicate update');
+  await page.getByRole('row', { name: /server received a duplicate update/ }).click();
   await inspector(page).getByRole('button', { name: 'Delay by 10 ms' }).click();
   await atRest(page);
   await page.getByRole('tab', { name: 'Verdicts' }).click();
-  await page.getByRole('row', { name: /broken store is linearizable/ }).click();
+  await page.getByRole('row', { name: /violated the store is linearizable/ }).click();
   await expect(orderOf(page).getByRole('listitem')).toHaveText(STEPS);
 });
 
@@ -106,12 +106,12 @@ test('a verdict stays open while the run changes', async ({ page }) => {
   const judged = inspector(page).getByRole('region', { name: 'Verdict' });
   const said = page.getByRole('status').filter({ hasText: 'The store is not linearizable' });
   await expect(said).toContainText('no order of these operations allows it');
-  await page.getByRole('button', { name: 'Take back', exact: true }).click();
+  await page.getByRole('button', { name: 'Clear', exact: true }).click();
   await atRest(page);
   await expect(judged).toContainText('store is linearizable');
   await expect(judged).not.toContainText('violated');
-  const done = page.getByRole('status').filter({ hasText: /^Taken back/ });
-  await expect(done).toContainText('Now kept: store is linearizable.');
+  const done = page.getByRole('status').filter({ hasText: /^Removed: / });
+  await expect(done).toContainText('Now holds: the store is linearizable.');
   await expect(legend(page, 'cannot come next')).toBeHidden();
   await press(page, 'v');
   await expect(judged).toContainText('store is linearizable');
@@ -123,21 +123,21 @@ test('the story reports the claims that an edit violated', async ({ page }) => {
   const story = page.getByRole('complementary', { name: 'Story' });
   const ended = story.getByRole('list', { name: 'How it ended' });
   await expect(ended.getByRole('button')).toHaveText([
-    /^It happened: a silent conflict\./,
+    /^A silent conflict occurred\./,
     /^The store is not linearizable\./,
-    /^server carried out A#1 twice:/,
+    /^server executed A#1 twice:/,
     /^each client reads its own writes, in order:/,
   ]);
-  const broke = 'You changed this run, and it shows what the lesson says never happens:';
+  const broke = 'You edited this run, and it shows something that the lesson says never happens:';
   await expect(story).toContainText(`${broke} The store is not linearizable,`);
-  await page.getByRole('button', { name: 'Take back', exact: true }).click();
+  await page.getByRole('button', { name: 'Clear', exact: true }).click();
   await expect(story).not.toContainText(broke);
 });
 
 test('a verdict without a witness event clears the selected event', async ({ page }) => {
   await open(page, `${RUN}&selected=45&tab=verdicts`);
   await expect(inspector(page)).toContainText('Selected event');
-  await page.getByRole('row', { name: /kept each call is carried out exactly once/ }).click();
+  await page.getByRole('row', { name: /holds each call is executed exactly once/ }).click();
   await atRest(page);
   await expect(inspector(page)).not.toContainText('Selected event');
   await inspector(page).getByRole('button', { name: 'Clear selection' }).click();
@@ -170,7 +170,7 @@ interface Judged {
 }
 
 function orderOf(page: Page) {
-  return inspector(page).getByRole('group', { name: 'Order of the calls' });
+  return inspector(page).getByRole('group', { name: 'Order of operations' });
 }
 
 function legend(page: Page, words: string) {

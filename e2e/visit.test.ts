@@ -29,13 +29,18 @@ test('a user goes from the gallery to a race', { tag: '@smoke' }, async ({ page 
   await expect(
     page.getByRole('img', { name: /^Space-time diagram of A, server, B/ }),
   ).toBeVisible();
-  await expect(page.getByRole('listitem').filter({ hasText: 'went wrong' })).toBeVisible();
+  await expect(
+    page
+      .getByRole('list', { name: 'Legend' })
+      .getByRole('listitem')
+      .filter({ hasText: 'violated' }),
+  ).toBeVisible();
 });
 
 test('a user searches the gallery', async ({ page }) => {
   await open(page);
-  await page.getByRole('searchbox', { name: 'Search scenarios' }).fill('store/counter');
-  await expect(page.getByRole('status').filter({ hasText: '1 scenario' })).toBeAttached();
+  await page.getByRole('searchbox', { name: 'Search lessons' }).fill('store/counter');
+  await expect(page.getByRole('status').filter({ hasText: '1 lesson' })).toBeAttached();
   await expect(page.getByRole('link', { name: 'A counter' })).toBeVisible();
   await expect(page.getByRole('link', { name: 'Put versus update' })).toBeHidden();
 });
@@ -94,7 +99,7 @@ test('a user follows a verdict to its witness and its causes', async ({ page }) 
   ).toBeVisible();
   await expect(inspector(page).getByText(/^25 events could have caused it$/)).toBeVisible();
   await expect(
-    page.getByRole('listitem').filter({ hasText: 'could have caused it' }),
+    page.getByRole('listitem').filter({ hasText: 'past: possible causes' }),
   ).not.toHaveCount(0);
   await inspector(page)
     .getByRole('button', { name: /B received reply/ })
@@ -203,7 +208,7 @@ test('a link reports that its run has changed since it was shared', async ({ pag
   await open(page, RACE);
   const { hash } = new URL(await shareLink(page));
   await open(page, hash.replace(/fp=[0-9a-f]{16}/, 'fp=0123456789abcdef'));
-  await expect(page.getByRole('alert')).toContainText('the scenario has changed since');
+  await expect(page.getByRole('alert')).toContainText('the lesson has changed since');
   await open(page);
   await open(page, `${RACE}&fp=0123456789abcdef&v=999`);
   await expect(page.getByRole('alert')).toContainText('the engine has changed since');

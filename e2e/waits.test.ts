@@ -9,36 +9,36 @@ test('a user sees a pool deadlock, adds a thread, and runs dependencies first', 
   page,
 }) => {
   await open(page, POOL);
-  await expect(finding(page)).toHaveText('None of them waits');
+  await expect(finding(page)).toHaveText('Nothing is blocked');
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('4');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(finding(page)).toHaveText('D, Q1 and Q2 wait in a circle');
+  await expect(finding(page)).toHaveText('D, Q1 and Q2 wait in a cycle');
   await expect(graph(page).getByRole('listitem')).toHaveText([
-    'D waits for a thread of A, which Q1 and Q2 have.',
-    'Q1 waits for an answer from D.',
-    'Q2 waits for an answer from D.',
+    'D waits for a thread of A, which Q1 and Q2 hold.',
+    'Q1 waits for a reply from D.',
+    'Q2 waits for a reply from D.',
   ]);
   await page.getByRole('tab', { name: 'Queries' }).click();
   const threads = page.getByRole('group', { name: 'Threads of A' });
-  await expect(threads.getByRole('listitem')).toHaveText(['Q1 waits', 'Q2 waits']);
+  await expect(threads.getByRole('listitem')).toHaveText(['Q1 (waiting)', 'Q2 (waiting)']);
 
   await page.getByRole('radio', { name: 'one more thread and query' }).click();
   await atRest(page);
   await page.keyboard.press('End');
   await expect(verdict(page, 'deadlock')).toBeVisible();
   await expect(threads.getByRole('listitem')).toHaveText([
-    /^Q\d waits$/,
-    /^Q\d waits$/,
-    /^Q\d waits$/,
+    /^Q\d \(waiting\)$/,
+    /^Q\d \(waiting\)$/,
+    /^Q\d \(waiting\)$/,
   ]);
-  await page.getByRole('tab', { name: 'Who waits' }).click();
-  await expect(finding(page)).toHaveText(/^D, Q\d, Q\d and Q\d wait in a circle$/);
+  await page.getByRole('tab', { name: 'Waits' }).click();
+  await expect(finding(page)).toHaveText(/^D, Q\d, Q\d and Q\d wait in a cycle$/);
 
   await page.getByRole('radio', { name: 'dependencies first' }).click();
   await atRest(page);
   await page.keyboard.press('End');
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
-  await expect(finding(page)).toHaveText('None of them waits');
+  await expect(finding(page)).toHaveText('Nothing is blocked');
 });
 
 test('a paused holder overwrites a newer value, and a fencing token prevents it', async ({
@@ -46,17 +46,17 @@ test('a paused holder overwrites a newer value, and a fencing token prevents it'
 }) => {
   await open(page, LEASE);
   const story = page.getByRole('complementary', { name: 'Story' });
-  await expect(story).toContainText('The process that has the lock is paused');
-  await expect(story).toContainText('A wrote file over an update that it had not read.');
+  await expect(story).toContainText('The lock holder is paused');
+  await expect(story).toContainText('A overwrote an update to file without reading it.');
   await expect(story).toContainText('A wrote after B, which got the lock later.');
 
-  await page.getByRole('radio', { name: 'the file checks reads, too' }).click();
+  await page.getByRole('radio', { name: 'the file checks reads too' }).click();
   await atRest(page);
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
   await page.keyboard.press('End');
   await page.getByRole('tab', { name: 'Operations' }).click();
   const operations = page.getByRole('tabpanel', { name: 'Operations' });
-  await expect(operations).toContainText('number too low');
+  await expect(operations).toContainText('stale token');
 });
 
 test('two blocking sends wait for each other', { tag: '@smoke' }, async ({ page }) => {
@@ -65,15 +65,15 @@ test('two blocking sends wait for each other', { tag: '@smoke' }, async ({ page 
   await expect(verdict(page, 'deadlock')).toBeVisible();
   await expect(finding(page)).toHaveText('A and B wait for each other');
   await expect(graph(page).getByRole('listitem')).toHaveText([
-    'A waits for an answer from B.',
-    'B waits for an answer from A.',
+    'A waits for a reply from B.',
+    'B waits for a reply from A.',
   ]);
 
-  await page.getByRole('radio', { name: 'isend, then answer one' }).click();
+  await page.getByRole('radio', { name: 'isend, then serve one' }).click();
   await atRest(page);
   await page.keyboard.press('End');
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
-  await expect(finding(page)).toHaveText('None of them waits');
+  await expect(finding(page)).toHaveText('Nothing is blocked');
 });
 
 function graph(page: Page) {
