@@ -105,7 +105,7 @@ test('a verdict stays open while the run changes', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}`);
   const judged = inspector(page).getByRole('region', { name: 'Verdict' });
   const said = page.getByRole('status').filter({ hasText: 'The store is not linearizable' });
-  await expect(said).toContainText('no order of these operations allows it');
+  await expect(said).toContainText('car holds sedan in every valid order');
   await page.getByRole('button', { name: 'Clear', exact: true }).click();
   await atRest(page);
   await expect(judged).toContainText('store is linearizable');
