@@ -54,7 +54,7 @@ export async function followSteps(
   const scenarios =
     (among as readonly Scenario[] | undefined) ?? (await loadScenarios(asked.scenario));
   const { built, spec, scenario, skipped } = valueOf(prepareRun(scenarios, asked));
-  const { followed, notApplied } = runBuilt(built, spec, { isLoose: true });
+  const { followed, notApplied } = runBuilt(built, spec, { fuzzySteps: true });
   const own = stepsOf(spec);
   const found = followed?.taken.flatMap((one) => one?.step ?? []) ?? [];
   const exact = own ? stepsRun(spec, found, own) : spec;

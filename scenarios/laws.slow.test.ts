@@ -124,7 +124,7 @@ describe('overriding one draw', () => {
         const luck: Choices = {
           u32: (...draw) => (draw.join(' ') === latency ? 0xffffffff : usual.u32(...draw)),
         };
-        const { trace } = runTwice(scenario, spec, { record: true, luck });
+        const { trace } = runTwice(scenario, spec, { record: true, rng: luck });
         const after = openTrace(trace!);
         const sent = (one: TraceEvent) => one.kind === 'send' && one.type === type && one.n === n;
         const from = (one: TraceEvent) => one.node === peer && one.peer === node;

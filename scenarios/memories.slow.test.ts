@@ -43,7 +43,7 @@ it('every claim declares its memory or that it depends on time', () => {
 
 function isSilent({ memory, monitor }: Claim): boolean {
   if (memory === NEEDS_TIME) return false;
-  return memory === undefined || (memory.monitor ?? monitor)().kept === undefined;
+  return memory === undefined || (memory.monitor ?? monitor)().state === undefined;
 }
 
 describe.each(SCENARIOS)('the memories of $lesson.id', (scenario) => {
@@ -68,7 +68,7 @@ describe.each(SCENARIOS)('the memories of $lesson.id', (scenario) => {
     const smallest = scenario.smallest?.(variant.id);
     if (!smallest) return;
     const small = new Court(smallest);
-    const limits = { ...limitsOf(smallest), prompt: () => false };
+    const limits = { ...limitsOf(smallest), eager: () => false };
     for (let run = 0; run < 3 * RUNS; run++) {
       let steps = 0;
       const order = choosing((of) => (steps++ < MOST_STEPS ? pick.below(of) : null), limits);
@@ -136,7 +136,7 @@ class Court {
     const events: TraceEvent[] = [];
     const recorder = { event: (event: TraceEvent) => void events.push(event) };
     const unjudged = { ...this.built, claims: [] };
-    const result = runBuilt(unjudged, spec, { ...options, recorder, isAnonymous: true });
+    const result = runBuilt(unjudged, spec, { ...options, recorder, skipFingerprint: true });
     const problems = [...this.trials].flatMap(([claim, trial]) => {
       const problem = trial.findProblem(events, boundOf(result) !== null);
       return problem === null ? [] : [`${claim}: ${problem}`];
@@ -145,7 +145,7 @@ class Court {
   }
 
   violates(spec: RunSpec, claims: readonly string[]): boolean {
-    const { verdicts } = runBuilt(this.built, spec, { isAnonymous: true });
+    const { verdicts } = runBuilt(this.built, spec, { skipFingerprint: true });
     return verdicts.some(({ claim, outcome }) => outcome === 'violated' && claims.includes(claim));
   }
 

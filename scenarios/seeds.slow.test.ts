@@ -62,7 +62,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
 
 function runSeeds(scenario: Scenario, variant: string): Tally {
   const spec = { scenario: scenario.lesson.id, variant, parameters: {}, interventions: [] };
-  const { events } = run(scenario, { ...spec, seed: 1 }, { isAnonymous: true });
+  const { events } = run(scenario, { ...spec, seed: 1 }, { skipFingerprint: true });
   const seeds = Math.floor(EVENTS_PER_VARIANT / Math.max(1, events));
   const last = Math.max(MIN_SEEDS, Math.min(seeds, MAX_SEEDS));
   return tallyRuns(scenario, spec, { first: 1, last });

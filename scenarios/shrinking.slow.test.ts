@@ -131,7 +131,7 @@ describe('shrinking', () => {
     const mended = scenario.lesson.variants.filter((one) => one.expect[claim]?.is === 'holds');
     expect(mended.length).toBeGreaterThan(0);
     for (const { id: variant } of mended) {
-      expect(outcomeOf(run(scenario, { ...spec, variant }, { isLoose: true }), claim)).not.toBe(
+      expect(outcomeOf(run(scenario, { ...spec, variant }, { fuzzySteps: true }), claim)).not.toBe(
         'violated',
       );
     }

@@ -48,7 +48,7 @@ describe('the counterexamples of a minimal model', () => {
       // also do so with fuzzy step matching, which saved tests use.
       for (const isLoose of [false, true]) {
         const spec = stepsRun(plain, steps, { smallest: true });
-        const { verdicts, notApplied } = run(one, spec, { isLoose });
+        const { verdicts, notApplied } = run(one, spec, { fuzzySteps: isLoose });
         expect(notApplied).toEqual([]);
         expect(verdicts.find((its) => its.claim === claim)).toMatchObject({
           outcome: 'violated',
@@ -63,7 +63,7 @@ describe('the counterexamples of a minimal model', () => {
 describe('a random walk with faults ends in the same state as a real run', () => {
   it.each(SCENARIOS)('$lesson.id', (one) => {
     const built = builtOf(one, { variant: one.lesson.variants[0]!.id, parameters: {} });
-    const config = { ...built, endless: [], budgets: { crashes: 2, losses: 1, duplicates: 1 } };
+    const config = { ...built, disabled: [], budgets: { crashes: 2, losses: 1, duplicates: 1 } };
     for (const { searched, real } of walksBesideRuns(config, 8, 80)) {
       expect(searched).toEqual(real);
     }

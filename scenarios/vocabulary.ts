@@ -94,7 +94,7 @@ export function inStates(built: Built, { but = [], ...limits }: Limits = {}): Sm
     ...built,
     claims: neversOf(built.claims, ...but),
     onlyStates: true,
-    endless: [],
+    disabled: [],
     ...limits,
   };
 }

@@ -122,11 +122,11 @@ function walksAndRuns(seed: number, minutes: number): Answer {
   );
   const soFar = () =>
     `${counts['runs']} runs, ${counts['events']} events; ${walks.machines} machines, ` +
-    `${walks.least()}+ steps each`;
+    `${walks.minSteps()}+ steps each`;
   for (let round = 0, spoke = 0; ; round++) {
     const isLate = secondsSo() >= 60 * minutes;
-    if (isLate && walks.least() >= LEAST_STEPS) break;
-    const parted = walks.least() < LEAST_STEPS ? stages.walkOn(walks) : null;
+    if (isLate && walks.minSteps() >= LEAST_STEPS) break;
+    const parted = walks.minSteps() < LEAST_STEPS ? stages.walkOn(walks) : null;
     if (parted !== null) return answer(parted, 1);
     const done: Done = isLate ? { counts: {} } : stages.randomRound(seed, round);
     if ('wrong' in done) return answer(done.wrong, 1);

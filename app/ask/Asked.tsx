@@ -35,7 +35,7 @@ export interface AskedProps {
 }
 
 export function Asked({ run, asking, way, transport }: AskedProps) {
-  const { told, whole } = asking;
+  const { isRevealed, whole } = asking;
   const [often, setOften] = useState<OftenAsked | null>(null);
   useEffect(startAskingKeys, []);
   return (
@@ -44,7 +44,7 @@ export function Asked({ run, asking, way, transport }: AskedProps) {
       <Banners />
       <main className={styles['main']}>
         <Section name="The question" about={asking}>
-          {told ? <Told asking={asking} /> : <Question asking={asking} way={way} />}
+          {isRevealed ? <Told asking={asking} /> : <Question asking={asking} way={way} />}
         </Section>
         {often === null ? (
           <Section name="The diagram" about={run}>
@@ -57,8 +57,8 @@ export function Asked({ run, asking, way, transport }: AskedProps) {
         )}
       </main>
       <footer className={styles['foot']}>
-        {(way === 'framed' || (way === 'whole' && !told)) && transport}
-        {told && way !== 'framed' && (
+        {(way === 'framed' || (way === 'whole' && !isRevealed)) && transport}
+        {isRevealed && way !== 'framed' && (
           <Onwards
             asking={asking}
             way={way}
@@ -83,8 +83,8 @@ interface OftenAsked {
 }
 
 /** Returns the screen-reader text: the question, then nothing during playback, then the outcome. */
-function newsOf({ question, given, told }: Asking): string {
+function newsOf({ question, given, isRevealed }: Asking): string {
   const { happened, because } = question.answer;
-  if (told) return `${happened} ${because}`;
+  if (isRevealed) return `${happened} ${because}`;
   return given ? '' : question.text;
 }

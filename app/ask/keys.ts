@@ -45,5 +45,5 @@ function actOf(name: string, target: EventTarget | null): (() => void) | undefin
 function goOn(): void {
   const { asking } = current.getState();
   if (!asking?.given) playOn('think so');
-  else if (asking.told) tellStepByStep();
+  else if (asking.isRevealed) tellStepByStep();
 }

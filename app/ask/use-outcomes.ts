@@ -28,7 +28,7 @@ export function useOutcomes(wanted: readonly SeedsWanted[]): Outcomes {
   const crew = useRef<Crew>(null);
   useEffect(() => {
     const begun = runSeeds('often', wanted, {
-      found: (place, { outcomes }) => {
+      onResult: (place, { outcomes }) => {
         setState((before) => ({ ...before, found: withMore(before.found, place, outcomes) }));
       },
       onDone: (trouble) => setState((before) => ({ ...before, isRunning: false, trouble })),

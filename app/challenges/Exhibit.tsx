@@ -33,7 +33,7 @@ export function Exhibit({ shown }: { readonly shown: ShownRun }) {
           selection={selected}
           axis="physical"
           arrangement={null}
-          ghost={null}
+          previousRun={null}
           differs={null}
           aim={null}
           onSelect={setSelected}
@@ -42,7 +42,7 @@ export function Exhibit({ shown }: { readonly shown: ShownRun }) {
           onVerdict={setClaim}
           onArrange={() => undefined}
           onTools={() => undefined}
-          foretell={() => ''}
+          describeEdit={() => ''}
           describe={(event) => timedSentence(trace.event(event))}
         />
       </div>

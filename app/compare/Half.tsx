@@ -31,7 +31,7 @@ export function Half({ pair, place }: HalfProps) {
       style={{ gridTemplateRows: `auto minmax(${heightOf(run)}px, 1fr)` }}
     >
       {/* Any click in a run's header activates that run. */}
-      <header onClickCapture={() => half.turn()}>
+      <header onClickCapture={() => half.activate()}>
         <Title run={run} other={pair[place === 'upper' ? 'lower' : 'upper']} />
         <VerdictChip run={run} />
         <span className={styles['space']} />
@@ -113,9 +113,9 @@ function useHalf(pair: RunPair, place: HalfName): PictureHalf {
       differs,
       pace,
       span,
-      looked,
+      isActive: looked,
       onView: (next) => player.setState(there ? lookThere(next) : lookAt(next)),
-      turn: () => {
+      activate: () => {
         if (other) turnToOther(selected);
       },
     }),

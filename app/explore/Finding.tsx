@@ -25,19 +25,19 @@ export function Finding({ name, title, note, children }: FindingProps) {
 
 export interface ProgressProps {
   /** Progress as text: "3,200 of 10,000 runs". */
-  readonly words: string;
+  readonly label: string;
   /** Fraction from 0 to 1, or null if the total is unknown. */
-  readonly share: number | null;
+  readonly fraction: number | null;
   /** Omitted if the work is too short to stop. */
   readonly onStop?: () => void;
 }
 
-export function Progress({ words, share, onStop }: ProgressProps) {
+export function Progress({ label, fraction, onStop }: ProgressProps) {
   const id = useId();
   return (
     <div className={styles['progress']}>
-      <progress aria-labelledby={id} value={share ?? undefined} />
-      <span id={id}>{words}</span>
+      <progress aria-labelledby={id} value={fraction ?? undefined} />
+      <span id={id}>{label}</span>
       {onStop && (
         <button type="button" className={controls['button']} onClick={onStop}>
           Stop

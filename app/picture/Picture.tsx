@@ -48,9 +48,9 @@ export interface PictureHalf {
   /** The combined time span of both runs. */
   readonly span: TimedRun;
   /** True for the active run, whose light cone is shown. */
-  readonly looked: boolean;
+  readonly isActive: boolean;
   /** Makes this run the active one. Called before any other action. */
-  readonly turn: () => void;
+  readonly activate: () => void;
 }
 
 export function Picture({ run, half = null }: PictureProps) {
@@ -61,8 +61,8 @@ export function Picture({ run, half = null }: PictureProps) {
   const selected = useStore(player, (state) =>
     within(half ? half.selected : state.selected, trace.length),
   );
-  const cone = useStore(player, (state) => state.cone && (half?.looked ?? true));
-  const causes = useStore(player, (state) => (half?.looked === false ? NOTHING : state.causes));
+  const cone = useStore(player, (state) => state.cone && (half?.isActive ?? true));
+  const causes = useStore(player, (state) => (half?.isActive === false ? NOTHING : state.causes));
   const claim = useStore(player, (state) => state.claim);
   const order = useStore(player, (state) => state.order);
   const axis = useStore(player, (state) => state.axis);
@@ -82,17 +82,17 @@ export function Picture({ run, half = null }: PictureProps) {
       spans={spans}
       view={view}
       playhead={at}
-      stepped={half && !half.looked ? null : stepped}
+      stepped={half && !half.isActive ? null : stepped}
       selection={selected}
       // Verdicts would give away the outcome.
       verdicts={covered ? NO_VERDICTS : verdicts}
       {...argument}
       axis={axis}
-      pace={half?.pace ?? pace}
+      timeScale={half?.pace ?? pace}
       covered={covered}
       decided={decided}
       arrangement={lanes?.lanes.length === trace.nodes.length ? lanes : null}
-      ghost={before?.ghost ?? null}
+      previousRun={before?.ghost ?? null}
       picture={pictureOf(run, all)}
       differs={half?.differs ?? before?.comparison.differsB ?? null}
       causes={causes}
@@ -108,23 +108,23 @@ function handsOn(run: OpenRecording, half: PictureHalf | null) {
   const { trace, verdicts } = run;
   return {
     onSelect: (event: number | null) => {
-      half?.turn();
+      half?.activate();
       player.setState(event === null ? clearSelection() : goTo(event, trace));
     },
     onView: half?.onView ?? ((view: TimeView | null) => player.setState(lookAt(view))),
     onSeek: (at: number) => player.setState(seek(at, half?.span ?? trace)),
     onVerdict: (claim: string) => {
-      half?.turn();
+      half?.activate();
       const verdict = verdicts.find((known) => known.claim === claim);
       if (verdict) showVerdict(verdict);
     },
     onArrange: (lanes: Arrangement) =>
       player.setState(arrange(isAsAtFirst(lanes, trace) ? null : lanes)),
     onTools: (target: EditTarget, at: ClientPoint) => {
-      half?.turn();
+      half?.activate();
       pointAt(run, target, at);
     },
-    foretell: (target: EditTarget) => heldEdit(run, target)?.title ?? 'Nothing to do here.',
+    describeEdit: (target: EditTarget) => heldEdit(run, target)?.title ?? 'Nothing to do here.',
     describe: (event: number) => {
       const now = nowHeld(surveyOf(trace, run.spans), pictureOf(run, false), event);
       return `${timedSentence(trace.event(event))}${now}`;
@@ -141,12 +141,12 @@ function useAsked(run: OpenRecording) {
   const axis = useStore(player, (state) => state.axis);
   return useMemo(() => {
     if (!asking) return { covered: null, decided: null, pace: null };
-    const { whole, given, told, question } = asking;
+    const { whole, given, isRevealed, question } = asking;
     const { decides, label = '' } = question.answer;
-    const covered = told ? null : given ? ('played' as const) : ('asked' as const);
+    const covered = isRevealed ? null : given ? ('played' as const) : ('asked' as const);
     return {
       covered,
-      decided: told && decides !== null ? { event: decides, words: label } : null,
+      decided: isRevealed && decides !== null ? { event: decides, words: label } : null,
       // Use the whole run's scale, so that nothing moves when the rest is revealed.
       pace: run.trace === whole.trace ? null : paceOf(whole.trace, axis),
     };

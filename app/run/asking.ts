@@ -21,7 +21,7 @@ export interface Asking {
   /** The user's prediction, or null if there is none yet. */
   readonly given: GivenChoice | null;
   /** True once the run has played far enough to show the answer. */
-  readonly told: boolean;
+  readonly isRevealed: boolean;
 }
 
 export interface GivenChoice {

@@ -24,7 +24,7 @@ export function arriveAsking(
   question: PosedQuestion,
   still: boolean,
 ): { readonly asking: Asking; readonly run: OpenRun; readonly player: Player } {
-  const asking: Asking = { question, whole, given: null, told: false };
+  const asking: Asking = { question, whole, given: null, isRevealed: false };
   const run = beginningOf(whole, question.stop);
   const view = stretchAsked(asking, START.axis);
   const from = Math.max(0, Math.floor(view.from));
@@ -90,11 +90,11 @@ export function startAsking(): void {
 
 function tellWhenSeen(): void {
   const { asking } = current.getState();
-  if (!asking?.given || asking.told) return;
+  if (!asking?.given || asking.isRevealed) return;
   const { at, playing } = player.getState();
   const { trace } = asking.whole;
   if (playing || at < trace.at(asking.question.answer.shows)) return;
-  current.setState({ run: asking.whole, asking: { ...asking, told: true } });
+  current.setState({ run: asking.whole, asking: { ...asking, isRevealed: true } });
 }
 
 const KEY = 'lightcone.shown';

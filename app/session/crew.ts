@@ -16,7 +16,7 @@ export interface SeedsWanted {
   /** Defaults to 1. */
   readonly first?: number;
   /** Number of seeds per batch. Defaults to 10. */
-  readonly hand?: number;
+  readonly batchSize?: number;
   /** The claim whose outcomes are requested. */
   readonly claim?: string;
 }
@@ -31,7 +31,7 @@ type Kind = 'often' | 'tally' | 'endings';
 
 export interface CrewTold<Asked extends Kind> {
   /** @param place index of the spec in the request */
-  found(place: number, answer: Extract<Tell, { tell: Asked }>): void;
+  onResult(place: number, answer: Extract<Tell, { tell: Asked }>): void;
   /** Called at the end, with null on success or with an error message. */
   onDone(trouble: string | null): void;
 }
@@ -47,7 +47,7 @@ interface Hand {
   readonly spec: RunSpec;
   readonly seeds: SeedRange;
   readonly claim: string;
-  readonly place: number;
+  readonly jobIndex: number;
 }
 
 export function runSeeds<Asked extends Kind>(
@@ -75,7 +75,7 @@ export function runSeeds<Asked extends Kind>(
     worker.addEventListener('message', ({ data }: MessageEvent<Tell>) => {
       if (data.tell === 'wrong' || data.tell === 'broken') return end(data.error);
       if (!isAnswer(data) || !hand) return;
-      told.found(hand.place, data);
+      told.onResult(hand.jobIndex, data);
       left--;
       if (left === 0) return end(null);
       hand = hands.shift();
@@ -87,15 +87,15 @@ export function runSeeds<Asked extends Kind>(
   return { stop };
 }
 
-function asked(ask: Kind, { place: _, ...hand }: Hand): Ask {
+function asked(ask: Kind, { jobIndex: _, ...hand }: Hand): Ask {
   return { ask, ...hand };
 }
 
 function handsOf(wanted: SeedsWanted, place: number): Hand[] {
-  const { spec, seeds, first: from = 1, hand = HAND, claim = '' } = wanted;
-  return Array.from({ length: Math.ceil((seeds - from + 1) / hand) }, (_, number) => {
-    const first = from + number * hand;
-    const last = Math.min(first + hand - 1, seeds);
-    return { id: number, spec, seeds: { first, last }, claim, place };
+  const { spec, seeds, first: from = 1, batchSize = HAND, claim = '' } = wanted;
+  return Array.from({ length: Math.ceil((seeds - from + 1) / batchSize) }, (_, number) => {
+    const first = from + number * batchSize;
+    const last = Math.min(first + batchSize - 1, seeds);
+    return { id: number, spec, seeds: { first, last }, claim, jobIndex: place };
   });
 }

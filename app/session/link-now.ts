@@ -52,7 +52,7 @@ function challengeNow(): Pick<LinkView, 'challenge'> {
 
 function isHeldBack(): boolean {
   const { asking } = current.getState();
-  return asking !== null && !asking.told;
+  return asking !== null && !asking.isRevealed;
 }
 
 /** Omits the tab if it is the run's default. */

@@ -16,6 +16,6 @@ function titleOf({ run, place, asking }: Current): string {
   if (!hasRecipe(run)) return `${run.title} · Lightcone`;
   const { lesson, variant, spec } = run;
   // A variant's name may reveal the outcome.
-  if (asking && !asking.told) return `${lesson.title} · Lightcone`;
+  if (asking && !asking.isRevealed) return `${lesson.title} · Lightcone`;
   return `${lesson.title}: ${variant.title}, seed ${spec.seed} · Lightcone`;
 }

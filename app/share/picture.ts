@@ -90,7 +90,14 @@ function sceneOf(
   const survey = surveyOf(trace, spans);
   const view = (of === 'screen' ? state.view : null) ?? fit(pace);
   const height = Math.max(400, Math.round(leastHeight(survey, arrangement) * 1.6));
-  const sheet = { width: WIDTH, height, view, furniture: 'whole', pace, arrangement } as const;
+  const sheet = {
+    width: WIDTH,
+    height,
+    view,
+    furniture: 'whole',
+    timeScale: pace,
+    arrangement,
+  } as const;
   const told = { selection: state.selected, verdicts: run.verdicts, ...argumentOf(run, state) };
   const picture = lessonPicture(run, state.all);
   const shown = { ...NOTHING_SHOWN, ...told, differs, picture };

@@ -40,7 +40,7 @@ export function CourseView({ pack, step }: CourseViewProps) {
         <span>
           {done} of {asking.length} answered
         </span>
-        {next && <GoOn step={next} place={pack.steps.indexOf(next)} begun={done > 0} />}
+        {next && <GoOn step={next} index={pack.steps.indexOf(next)} hasStarted={done > 0} />}
       </p>
       <ol className={styles['steps']}>
         {pack.steps.map((one, place) => (
@@ -87,13 +87,13 @@ function SolvedCopy({ pack }: { readonly pack: Pack }) {
 
 interface GoOnProps {
   readonly step: Step;
-  readonly place: number;
-  readonly begun: boolean;
+  readonly index: number;
+  readonly hasStarted: boolean;
 }
 
 /** Links to the next step, or scrolls to it if it is a teacher's question on this page. */
-function GoOn({ step, place, begun }: GoOnProps) {
-  const words = begun ? 'Continue' : 'Start';
+function GoOn({ step, index, hasStarted }: GoOnProps) {
+  const words = hasStarted ? 'Continue' : 'Start';
   const href = wayOf(step)?.href;
   if (href) {
     return (
@@ -102,7 +102,7 @@ function GoOn({ step, place, begun }: GoOnProps) {
       </a>
     );
   }
-  const show = () => document.getElementById(`step-${place + 1}`)?.scrollIntoView();
+  const show = () => document.getElementById(`step-${index + 1}`)?.scrollIntoView();
   return (
     <button type="button" className={controls['primary']} onClick={show}>
       {words}

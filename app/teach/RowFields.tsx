@@ -37,7 +37,7 @@ export function RowFields({ row }: { readonly row: Row }) {
         {'heading' in step && (
           <Words
             name="Heading"
-            most={LONGEST.title}
+            maxLength={LONGEST.title}
             value={step.heading}
             onChange={(heading) => set({ ...step, heading }, 'heading')}
           />
@@ -46,7 +46,7 @@ export function RowFields({ row }: { readonly row: Row }) {
         {'question' in step && <QuestionFields row={row} step={step} set={set} />}
         <Words
           name="Your note"
-          most={LONGEST.text}
+          maxLength={LONGEST.text}
           rows={2}
           value={step.text ?? ''}
           onChange={(text) => {
@@ -66,14 +66,14 @@ function isBlank(step: Step): boolean {
 interface WordsProps {
   readonly name: string;
   readonly value: string;
-  readonly most: number;
+  readonly maxLength: number;
   /** Omit for a single-line input. */
   readonly rows?: number;
   onChange(value: string): void;
 }
 
-function Words({ name, value, most, rows, onChange }: WordsProps) {
-  const field = { className: controls['field'], maxLength: most, value };
+function Words({ name, value, maxLength, rows, onChange }: WordsProps) {
+  const field = { className: controls['field'], maxLength, value };
   return (
     <label>
       <span>{name}</span>
@@ -150,7 +150,7 @@ function QuestionFields({ row, step, set }: QuestionFieldsProps) {
     <>
       <Words
         name="Question"
-        most={LONGEST.ask}
+        maxLength={LONGEST.ask}
         rows={2}
         value={step.ask}
         onChange={(ask) => set({ ...step, ask }, 'ask')}
@@ -158,7 +158,7 @@ function QuestionFields({ row, step, set }: QuestionFieldsProps) {
       {choices && <ChoiceFields row={row} step={step} set={set} choices={choices} />}
       <Words
         name={choices ? 'Explanation' : 'Model answer'}
-        most={LONGEST.text}
+        maxLength={LONGEST.text}
         rows={2}
         value={solution.text ?? ''}
         onChange={(text) => {

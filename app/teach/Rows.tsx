@@ -49,7 +49,7 @@ export function Rows({ rows, announce }: RowsProps) {
         <OneRow
           key={row.key}
           row={row}
-          place={place}
+          index={place}
           move={move}
           drag={drag}
           setDrag={setDrag}
@@ -69,7 +69,7 @@ function focusIn(list: HTMLElement | null, key: number, by: By): void {
 
 interface OneRowProps {
   readonly row: Row;
-  readonly place: number;
+  readonly index: number;
   readonly isLast: boolean;
   readonly drag: Drag | null;
   setDrag(drag: Drag | null): void;
@@ -77,28 +77,28 @@ interface OneRowProps {
   move(row: Row, to: number, by: By): void;
 }
 
-function OneRow({ row, place, isLast, drag, setDrag, drop, move }: OneRowProps) {
+function OneRow({ row, index, isLast, drag, setDrag, drop, move }: OneRowProps) {
   const title = titleOf(row.step);
   const take = ({ dataTransfer }: DragEvent) => {
     dataTransfer.setData('text/plain', title);
     dataTransfer.effectAllowed = 'move';
-    setDrag({ key: row.key, over: place });
+    setDrag({ key: row.key, over: index });
   };
   const dragOver = (event: DragEvent) => {
     if (!drag) return;
     event.preventDefault();
-    if (drag.over !== place) setDrag({ ...drag, over: place });
+    if (drag.over !== index) setDrag({ ...drag, over: index });
   };
   const moveByKey = (event: KeyboardEvent) => {
     const by = event.altKey ? BY_KEY[event.key] : undefined;
     if (!by) return;
     event.preventDefault();
-    move(row, by === 'up' ? place - 1 : place + 1, by);
+    move(row, by === 'up' ? index - 1 : index + 1, by);
   };
   return (
     <li
       data-row={row.key}
-      data-over={drag?.over === place || undefined}
+      data-over={drag?.over === index || undefined}
       data-part={'heading' in row.step || undefined}
       onDragOver={dragOver}
       onDrop={drop}
@@ -116,16 +116,16 @@ function OneRow({ row, place, isLast, drag, setDrag, drop, move }: OneRowProps) 
           ⠿
         </span>
         <strong>{title}</strong>
-        <RowButtons row={row} place={place} isLast={isLast} move={move} />
+        <RowButtons row={row} index={index} isLast={isLast} move={move} />
       </div>
       <RowFields row={row} />
     </li>
   );
 }
 
-type RowButtonsProps = Pick<OneRowProps, 'row' | 'place' | 'isLast' | 'move'>;
+type RowButtonsProps = Pick<OneRowProps, 'row' | 'index' | 'isLast' | 'move'>;
 
-function RowButtons({ row, place, isLast, move }: RowButtonsProps) {
+function RowButtons({ row, index, isLast, move }: RowButtonsProps) {
   const title = titleOf(row.step);
   return (
     <>
@@ -134,8 +134,8 @@ function RowButtons({ row, place, isLast, move }: RowButtonsProps) {
         className={controls['icon']}
         data-by="up"
         aria-label={`Move ${title} up`}
-        disabled={place === 0}
-        onClick={() => move(row, place - 1, 'up')}
+        disabled={index === 0}
+        onClick={() => move(row, index - 1, 'up')}
       >
         ↑
       </button>
@@ -145,7 +145,7 @@ function RowButtons({ row, place, isLast, move }: RowButtonsProps) {
         data-by="down"
         aria-label={`Move ${title} down`}
         disabled={isLast}
-        onClick={() => move(row, place + 1, 'down')}
+        onClick={() => move(row, index + 1, 'down')}
       >
         ↓
       </button>

@@ -11,7 +11,7 @@ import type { TimelineProps } from './props.ts';
 
 export interface HintProps extends Pick<
   TimelineProps,
-  'aim' | 'playhead' | 'foretell' | 'describe'
+  'aim' | 'playhead' | 'describeEdit' | 'describe'
 > {
   readonly scene: Scene;
   readonly pointer: Point | null;
@@ -36,10 +36,10 @@ export function Hint(props: HintProps) {
   );
 }
 
-function wordsAt({ scene, aim, playhead, foretell, describe }: HintProps, pointer: Point) {
+function wordsAt({ scene, aim, playhead, describeEdit, describe }: HintProps, pointer: Point) {
   if (aim) {
     const target = targetAt(scene, pointer, aim, playhead);
-    return target && foretell(target);
+    return target && describeEdit(target);
   }
   const hit = hitAt(scene, pointer);
   if (hit.on === 'event') return describe(hit.event);

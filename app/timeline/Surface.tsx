@@ -41,7 +41,7 @@ export interface SurfaceProps extends Pick<
   | 'onRace'
   | 'isInset'
   | 'onTools'
-  | 'foretell'
+  | 'describeEdit'
   | 'describe'
 > {
   readonly scene: Scene;
@@ -73,7 +73,7 @@ export function Surface(props: SurfaceProps) {
   const saySeen = useCallback(() => setPassed('once'), []);
   useGestures(element, props, {
     hover: setPointer,
-    pass: () => setPassed((before) => (before === 'not yet' ? 'now' : before)),
+    wheelIgnored: () => setPassed((before) => (before === 'not yet' ? 'now' : before)),
   });
   const { width, height } = scene.plot;
   const hit = pointer && hitAt(scene, pointer);
@@ -113,7 +113,7 @@ function Ground({ ground, colors }: { readonly ground: MinimapGround; readonly c
 interface Told {
   hover(point: Point | null): void;
   /** Called when a wheel event is left to the host page. */
-  pass(): void;
+  wheelIgnored(): void;
 }
 
 /** Binds the gestures to the surface once. The handlers always use the latest props. */
@@ -123,13 +123,13 @@ function useGestures(
   told: Told,
 ): void {
   const { scene } = props;
-  const { pace } = scene.plot;
+  const { timeScale } = scene.plot;
   const gestures = useRef<Gestures | null>(null);
   const look = useEffectEvent((view: TimeView) => {
-    props.onView(isWhole(view, pace) ? null : view);
+    props.onView(isWhole(view, timeScale) ? null : view);
   });
   const seek = useEffectEvent((at: number) => {
-    props.onSeek(Math.round(Math.max(0, Math.min(pace.ends, at))));
+    props.onSeek(Math.round(Math.max(0, Math.min(timeScale.ends, at))));
   });
   const ask = useEffectEvent((point: Point) => {
     const target = targetAt(props.scene, point, props.aim ?? 'any', props.playhead);
@@ -144,7 +144,7 @@ function useGestures(
     else props.onSelect(hit.on === 'event' ? hit.event : null);
   });
   const hover = useEffectEvent(told.hover);
-  const pass = useEffectEvent(told.pass);
+  const pass = useEffectEvent(told.wheelIgnored);
   const begin = useEffectEvent((on: HTMLElement, Fetched: typeof Gestures) => {
     const hand = { look, seek, tap, hover, ask, pass };
     gestures.current = new Fetched(on, scene, hand, parent !== window || props.isInset === true);

@@ -106,7 +106,7 @@ function useScene(
   size: Size | null,
   { logs, scrolled }: Sheet,
 ): Scene | null {
-  const { trace, spans, view, arrangement, axis, pace = null } = props;
+  const { trace, spans, view, arrangement, axis, timeScale = null } = props;
   const shown = useShown(props);
   const asks = props.covered === 'asked';
   return useMemo(() => {
@@ -115,17 +115,17 @@ function useScene(
     const sheet = {
       height: size.height,
       width: size.width - logs,
-      view: view ?? fit(pace ?? paceOf(trace, axis)),
+      view: view ?? fit(timeScale ?? paceOf(trace, axis)),
       furniture: 'whole',
       gutter,
       arrangement,
       axis,
-      pace,
+      timeScale,
       scrolled,
-      asks,
+      hasQuestion: asks,
     } as const;
     return layOut(surveyOf(trace, spans), sheet, shown);
-  }, [trace, spans, view, shown, size, logs, arrangement, axis, pace, scrolled, asks]);
+  }, [trace, spans, view, shown, size, logs, arrangement, axis, timeScale, scrolled, asks]);
 }
 
 /** Width of a socket state in characters. In its small font, "REQ waiting" is as wide as nine. */

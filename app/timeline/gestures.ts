@@ -83,10 +83,10 @@ export class Gestures {
    */
   show(scene: Scene): void {
     this.scene = scene;
-    const { pace, area, view } = scene.plot;
+    const { timeScale, area, view } = scene.plot;
     const { left, right } = area;
-    const whole = wholeScale(pace, left, right);
-    const [start, end] = [whole(pace.toAxis(view.from)), whole(pace.toAxis(view.until))];
+    const whole = wholeScale(timeScale, left, right);
+    const [start, end] = [whole(timeScale.toAxis(view.from)), whole(timeScale.toAxis(view.until))];
     const length = whole.invert(right) - whole.invert(left);
     const scale = (right - left) / (end - start);
     this.lastTransform = zoomIdentity.translate(left, 0).scale(scale).translate(-start, 0);
@@ -97,7 +97,7 @@ export class Gestures {
     this.zoom
       .extent(plane)
       .translateExtent(plane)
-      .scaleExtent([1, length / pace.minSpan])
+      .scaleExtent([1, length / timeScale.minSpan])
       .transform(this.surface, this.lastTransform);
   }
 
@@ -106,11 +106,11 @@ export class Gestures {
     const { lastTransform } = this;
     if (transform.k === lastTransform.k && transform.x === lastTransform.x) return;
     if (this.press?.gesture === 'click') return this.zoom.transform(this.surface, lastTransform);
-    const { pace, area } = this.scene.plot;
-    const whole = wholeScale(pace, area.left, area.right);
+    const { timeScale, area } = this.scene.plot;
+    const whole = wholeScale(timeScale, area.left, area.right);
     const [from = 0, until = 0] = transform.rescaleX(whole).domain();
     this.lastTransform = transform;
-    this.hand.look({ from: pace.at(from), until: pace.at(until) });
+    this.hand.look({ from: timeScale.at(from), until: timeScale.at(until) });
   }
 
   private isForD3(event: MouseEvent | WheelEvent | TouchEvent): boolean {

@@ -56,7 +56,7 @@ it('dims what two runs share after they diverge, but not their common past', () 
     const { arrows } = layOut(survey, sheetFor(survey), {
       ...NOTHING_SHOWN,
       differs,
-      ghost: behind,
+      previousRun: behind,
     });
     return [first, sends.at(-1)].map((one) => arrows.find(({ sent }) => sent === one)?.weight);
   };
@@ -351,7 +351,7 @@ it('does work proportional to the visible events, not to the length of the run',
     let reads = 0;
     const counted = (target) => new Proxy(target, { get: (_, key) => (reads++, target[key]) });
     const [trace, spans] = synthetic(events);
-    const lists = { journeys: counted(spans.messages), operations: counted(spans.operations) };
+    const lists = { messages: counted(spans.messages), operations: counted(spans.operations) };
     const survey = surveyOf(counted(trace), { ...spans, ...lists });
     // The first layout fills the run's caches.
     scene(survey, { from: 200_000, until: 260_000 });

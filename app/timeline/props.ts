@@ -34,11 +34,11 @@ export interface TimelineProps {
   readonly order: OrderShown | null;
   readonly axis: Axis;
   /** Scale for an axis shared with another run. Defaults to the run's own scale. */
-  readonly pace?: Pace | null;
+  readonly timeScale?: Pace | null;
   /** Null shows every lane in the run's order. */
   readonly arrangement: Arrangement | null;
   /** The run before the user's edit, drawn behind this one. */
-  readonly ghost: Ghost | null;
+  readonly previousRun: Ghost | null;
   /** By event: 1 if the compared run has no such event, 2 if it has a different version of it. */
   readonly differs: Uint8Array | null;
   /** Hides the run after the playhead, while a question is open or while the rest is played. */
@@ -73,7 +73,7 @@ export interface TimelineProps {
   /** Kind of target for the selected tool. If null, a click selects. */
   readonly aim: Aim | null;
   /** Describes what the selected tool would do to the target. */
-  readonly foretell: (target: ToolTarget) => string;
+  readonly describeEdit: (target: ToolTarget) => string;
   /** Describes an event. */
   readonly describe: (event: number) => string;
 }

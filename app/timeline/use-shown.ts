@@ -6,7 +6,7 @@ import type { TimelineProps } from './props.ts';
 const NONE: readonly never[] = [];
 
 export function useShown(props: TimelineProps): Shown {
-  const { selection, cone, verdicts, witness, tone, order, ghost, differs } = props;
+  const { selection, cone, verdicts, witness, tone, order, previousRun, differs } = props;
   const { causes = NONE, races = NONE, decided = null, picture = null } = props;
   return useMemo(
     () => ({
@@ -17,7 +17,7 @@ export function useShown(props: TimelineProps): Shown {
       tone,
       order,
       causes,
-      ghost,
+      previousRun,
       differs,
       decided,
       races,
@@ -31,7 +31,7 @@ export function useShown(props: TimelineProps): Shown {
       tone,
       order,
       causes,
-      ghost,
+      previousRun,
       differs,
       decided,
       races,

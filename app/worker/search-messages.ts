@@ -71,11 +71,11 @@ export interface Configuration {
   readonly nodes: readonly string[];
   readonly budgets: Budgets;
   /**
-   * Inputs that are disabled, whatever the budgets. `patient` ones occur only when all else is
+   * Inputs that are disabled, whatever the budgets. `whenIdle` ones occur only when all else is
    * idle.
    */
-  readonly endless: readonly string[];
-  readonly patient: readonly string[];
+  readonly disabled: readonly string[];
+  readonly whenIdle: readonly string[];
   /** True if the model has scripted faults. */
   readonly hasScript: boolean;
   /** The claims that are not safety properties of this variant. */

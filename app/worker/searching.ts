@@ -77,7 +77,7 @@ function* shortestPieces(scenario: Scenario, asked: SearchAsk<'shortest'>): Piec
 }
 
 function* failurePieces(scenario: Scenario, asked: SearchAsk<'failure'>): Pieces<'failure'> {
-  const runSeed = runner(scenario, asked.spec, { isAnonymous: true });
+  const runSeed = runner(scenario, asked.spec, { skipFingerprint: true });
   let [tried, hasFailed] = [0, false];
   const tryNext = (): boolean => {
     const verdict = runSeed(++tried).verdicts.find(({ claim }) => claim === asked.claim);
@@ -97,8 +97,8 @@ function* configurationPieces(
       variant,
       isSmallest,
       hasScript: config.script.length > 0,
-      endless: config.endless,
-      patient: config.patient ?? [],
+      disabled: config.disabled,
+      whenIdle: config.whenIdle ?? [],
       observations: scenario.lesson.claims
         .map(({ name }) => name)
         .filter((name) => isObservation(scenario.lesson, variant, name)),

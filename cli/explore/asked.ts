@@ -161,10 +161,10 @@ function budgetsIn(
   return ok({ ...Object.fromEntries(faults), ...named });
 }
 
-function timersOf({ nodes, endless }: Smallest): string[] {
+function timersOf({ nodes, disabled }: Smallest): string[] {
   const parts = nodes.flatMap((node) => node.parts);
   const all = parts.flatMap(({ name, timers }) =>
     Object.keys(timers).map((one) => `${name}/${one}`),
   );
-  return [...new Set(all)].filter((timer) => !endless.includes(timer)).sort();
+  return [...new Set(all)].filter((timer) => !disabled.includes(timer)).sort();
 }

@@ -70,8 +70,8 @@ function asJson(found: Found, claims: readonly Told[], telling: Telling): string
   const { reach, states, depth, widths, budgets, isSymmetric, hasReadings, hasPrompt } = found;
   const what = { scenario, variant, ...(size === null ? {} : { size }) };
   const how = { smallest: telling.subject.isSmallest, isSymmetric, hasReadings, hasPrompt };
-  const { endless } = telling.subject.config;
-  const all = { ...what, reach, states, depth, widths, budgets, endless, ...how, claims };
+  const { disabled } = telling.subject.config;
+  const all = { ...what, reach, states, depth, widths, budgets, endless: disabled, ...how, claims };
   return json({ ...all, asymmetry: found.asymmetry });
 }
 
@@ -148,14 +148,14 @@ function rowOf(one: Told, found: Found, { ink }: Terminal): string[] {
 
 function factsOf(found: Found, telling: Telling): (readonly [string, string])[] {
   const { budgets, isSymmetric, hasReadings, hasPrompt } = found;
-  const { endless, patient = [], script } = telling.subject.config;
-  const messages = endless.filter(isMessage);
+  const { disabled, whenIdle = [], script } = telling.subject.config;
+  const messages = disabled.filter(isMessage);
   const scripted = script.length > 0 ? '; plus the scripted faults' : '';
   const facts: (readonly [string, string | false])[] = [
     ['states', statesWords(found, telling)],
-    ['budgets', describeBudgets(budgets, endless) + scripted],
+    ['budgets', describeBudgets(budgets, disabled) + scripted],
     ['disabled', messages.length > 0 && allOf(messages.map(leftOutWords))],
-    ['when idle', patient.length > 0 && `${allOf(patient)}: only when nothing else can happen`],
+    ['when idle', whenIdle.length > 0 && `${allOf(whenIdle)}: only when nothing else can happen`],
     ['eager', hasPrompt && 'some messages and timers are handled immediately, in a fixed order'],
     [
       'symmetric',

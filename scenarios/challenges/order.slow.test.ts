@@ -173,7 +173,7 @@ it.each(MODULES.map(({ challenge, trial }) => [challenge.card, challenge.grade, 
  */
 function failsOnSomeSeed({ scenario, variant }) {
   const spec = { scenario: scenario.lesson.id, variant, parameters: {}, interventions: [] };
-  const runSeed = runner(scenario, { ...spec, seed: 1 }, { isAnonymous: true });
+  const runSeed = runner(scenario, { ...spec, seed: 1 }, { skipFingerprint: true });
   const seeds = Array.from({ length: 200 }, (_, index) => index + 1);
   return seeds.some((seed) => runSeed(seed).verdicts.some(({ outcome }) => outcome !== 'holds'));
 }

@@ -29,9 +29,9 @@ export const election: Model = {
       ...PLAIN,
       nodes: servers.map((name) => raftServer(name, { ...options, persistsVotes })),
       claims: [twoLeadersInATerm()],
-      endless: ['raft/heartbeat', '>:AppendEntries'],
+      disabled: ['raft/heartbeat', '>:AppendEntries'],
       budgets: { timeouts: { 'raft/electionTimeout': 1 }, crashes: persistsVotes ? 0 : 1 },
-      alike: [servers],
+      symmetric: [servers],
     };
   },
 };

@@ -33,7 +33,7 @@ export function invariant<Value extends Json>(
   return {
     ...words,
     kind: 'always',
-    memory: { looksAt: ['believes'] },
+    memory: { eventKinds: ['believes'] },
     monitor() {
       const variable: Record<string, Value> = {};
       const statedAt = new Map<string, number>();
@@ -50,7 +50,7 @@ export function invariant<Value extends Json>(
           const sentence = breach(variable);
           if (sentence !== null) broken = violated(sentence, inOrder(statedAt.values()));
         },
-        kept: () => (broken === null ? { ...variable } : 'violated'),
+        state: () => (broken === null ? { ...variable } : 'violated'),
         verdict: () =>
           broken ?? holds('The invariant holds in every state of this run.', statedAt.size),
       };

@@ -45,7 +45,7 @@ export const lamportMutex: Model = {
       nodes: all.map((name) => node(name, all)),
       claims: [mutex],
       messages: 'queued',
-      takesBack: isNotEnabled,
+      stateConstraint: isNotEnabled,
     };
   },
 };

@@ -57,7 +57,7 @@ export interface Counted {
 export const PLAIN: Omit<Smallest, 'nodes' | 'claims'> = {
   network: { ...calmConnections, links: 'unordered' },
   script: [],
-  endless: [],
+  disabled: [],
   ends: ms(1000),
 };
 

@@ -76,7 +76,12 @@ export const paxos: Model = {
   build(variant, size = 3) {
     const acceptors = named('a', size);
     const nodes = nodesOf(['v1', 'v2'], acceptors, variant);
-    return { ...PLAIN, nodes, claims: [oneValueChosen(majorityOf(acceptors))], alike: [acceptors] };
+    return {
+      ...PLAIN,
+      nodes,
+      claims: [oneValueChosen(majorityOf(acceptors))],
+      symmetric: [acceptors],
+    };
   },
 };
 

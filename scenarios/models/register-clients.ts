@@ -51,7 +51,7 @@ export function registerOf(size: number, chart: (cluster: Cluster) => Part['mach
   const at = (place: number) => addresses[place % size] ?? '';
   const clients = ['A', 'B'].map((name, place) => client(name, at(place), at(place + 1)));
   const nodes = [...clients, ...servers];
-  return { ...PLAIN, nodes, claims: [isLinearizable()], takesBack: isNotEnabled };
+  return { ...PLAIN, nodes, claims: [isLinearizable()], stateConstraint: isNotEnabled };
 }
 
 /** Creates a client that puts its own name as the value. */
@@ -112,9 +112,9 @@ function isLinearizable(): Claim {
         calls[node] = [...(calls[node] ?? []), kind === 'begin' ? { ...returned } : data];
         if (kind === 'end') returned[node] = (returned[node] ?? 0) + 1;
       },
-      kept: () => calls,
+      state: () => calls,
       verdict: (run) => judge.verdict(run),
     };
   };
-  return { ...claim, memory: { looksAt: ['begin', 'end'], monitor } };
+  return { ...claim, memory: { eventKinds: ['begin', 'end'], monitor } };
 }

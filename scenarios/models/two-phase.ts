@@ -59,7 +59,7 @@ export const twoPhase: Model = {
       defineNode('TM', 'transaction manager', [tm]),
       ...rms.map((name) => defineNode(name, 'resource managers', [rm])),
     ];
-    return { ...PLAIN, nodes, claims: [consistent], alike: [rms], messages: 'kept' };
+    return { ...PLAIN, nodes, claims: [consistent], symmetric: [rms], messages: 'kept' };
   },
 };
 

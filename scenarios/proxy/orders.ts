@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim-core/base/names.ts';
 import type { Smallest } from '../../sim-core/run/scenario.ts';
 import { MASTER } from './cluster.ts';
 
-type Few = Pick<Smallest, 'endless' | 'patient' | 'prompt' | 'keepsPrompt'>;
+type Few = Pick<Smallest, 'disabled' | 'whenIdle' | 'eager' | 'keepsEager'>;
 
 /** Returns the handshake, subscription and close messages between one process and some others. */
 export function connecting(others: readonly NodeId[], to: NodeId): readonly string[] {
@@ -15,7 +15,7 @@ export function connecting(others: readonly NodeId[], to: NodeId): readonly stri
 /** Returns model options under which the master and its workers connect immediately. */
 export function orderly(workers: readonly NodeId[], ...prompt: readonly string[]): Few {
   const all = [...connecting(workers, MASTER), ...prompt];
-  return { endless: [], patient: [], prompt: all, keepsPrompt: true };
+  return { disabled: [], whenIdle: [], eager: all, keepsEager: true };
 }
 
 /** Eager timer that brings all proxies online before anything else happens. */

@@ -58,11 +58,11 @@ export function smallest(
   machines: readonly string[],
   users: readonly string[] = [],
   alsoPrompt: readonly string[] = [],
-): Pick<Smallest, 'endless' | 'patient' | 'prompt'> {
+): Pick<Smallest, 'disabled' | 'whenIdle' | 'eager'> {
   return {
-    endless: [],
-    patient: ['job/poll', 'job/poll2', ...users.map((user) => `${user}/poll`)],
-    prompt: [
+    disabled: [],
+    whenIdle: ['job/poll', 'job/poll2', ...users.map((user) => `${user}/poll`)],
+    eager: [
       ...machines.flatMap((name) => [`call ${name}`, `${name}>${DATABASE}`, `${DATABASE}>${name}`]),
       ...alsoPrompt,
     ],
@@ -82,6 +82,6 @@ export const LOOKS_ONCE = { 'job/poll': 1, 'job/poll2': 1 };
 
 /** Limits every poller to one poll, for buggy variants in which some would poll forever. */
 export function looksOnce(config: Smallest): Smallest {
-  const timeouts = Object.fromEntries((config.patient ?? []).map((timer) => [timer, 1]));
+  const timeouts = Object.fromEntries((config.whenIdle ?? []).map((timer) => [timer, 1]));
   return inStates(config, { budgets: { timeouts } });
 }

@@ -10,19 +10,19 @@ import type { NodeSpec } from '../../sim-core/kernel/part.ts';
 import { raftClient, raftServer, register } from '../../sim-core/protocols/raft/index.ts';
 import type { ClientOptions, RaftOptions } from '../../sim-core/protocols/raft/index.ts';
 import type { Budgets } from '../../sim-core/run/budgets.ts';
-import type { Built, Smallest } from '../../sim-core/run/scenario.ts';
+import { upgradeModelFields, type Built, type Smallest } from '../../sim-core/run/scenario.ts';
 import { neversOf, within } from '../vocabulary.ts';
 import { datagrams, serversNamed, USUAL_TIMES } from './cluster.ts';
 
 export interface Little
-  extends Partial<Budgets>, Partial<Pick<Smallest, 'endless' | 'alike' | 'script'>> {
+  extends Partial<Budgets>, Partial<Pick<Smallest, 'disabled' | 'symmetric' | 'script'>> {
   /** Default: the lesson's own servers. */
   readonly servers?: readonly NodeSpec[];
   readonly clients?: readonly NodeSpec[];
   /** Maximum number of election timeouts for each server. */
   readonly stands: { readonly [server: NodeId]: number };
   /** Claims that this model does not check. */
-  readonly skipClaims?: readonly string[];
+  readonly but?: readonly string[];
 }
 
 /**
@@ -31,7 +31,13 @@ export interface Little
  */
 export function smallCluster({ nodes, claims }: Built, little: Little): Smallest {
   const { servers = nodes.filter(({ group }) => group === 'servers'), clients = [] } = little;
-  const { stands, endless = [], alike = [], script = [], skipClaims = [] } = little;
+  const {
+    stands,
+    disabled = [],
+    symmetric = [],
+    script = [],
+    but = [],
+  } = upgradeModelFields(little);
   const { crashes = 0, mortal = null } = little;
   const elections = Object.entries(stands).map(
     ([server, most]) => [`${server}/raft/electionTimeout`, most] as const,
@@ -42,11 +48,11 @@ export function smallCluster({ nodes, claims }: Built, little: Little): Smallest
     nodes: [...clients, ...servers],
     network: datagrams(),
     script,
-    claims: neversOf(claims, ...skipClaims),
+    claims: neversOf(claims, ...but),
     onlyStates: true,
     budgets: { timeouts, crashes, mortal },
-    endless,
-    alike,
+    disabled,
+    symmetric,
   };
 }
 
@@ -88,7 +94,7 @@ export function apart(one: NodeId, other: NodeId): readonly string[] {
 export const SUCCESSION = {
   clients: [writesOnce('A', 'S1')],
   stands: { S1: 1, S2: 1 },
-  endless: [
+  disabled: [
     'S1>S3:RequestVote',
     'S1>S3:PreVote',
     'S2>S1:RequestVote',
@@ -100,5 +106,5 @@ export const SUCCESSION = {
 /** Like SUCCESSION, but no message passes between S1 and S3. */
 export const IN_A_ROW = {
   ...SUCCESSION,
-  endless: [...SUCCESSION.endless, ...apart('S1', 'S3')],
+  disabled: [...SUCCESSION.disabled, ...apart('S1', 'S3')],
 } satisfies Little;

@@ -62,7 +62,7 @@ export const NO_SUSPICION = ['master/check', 'member/lease', 'client/patience'];
 /** Minimal model: the Master cannot reach D, drops it, and reassigns its job to A. */
 export function dropsD(
   repairs: RingOptions['repairs'],
-): Pick<Smallest, 'nodes' | 'script' | 'endless' | 'budgets'> {
+): Pick<Smallest, 'nodes' | 'script' | 'disabled' | 'budgets'> {
   return {
     nodes: ring({
       ...D_JOINS_A,
@@ -70,7 +70,7 @@ export function dropsD(
       repairs: { ...repairs, checks: 2, lease: null },
     }),
     script: [],
-    endless: [`${MASTER}>D`, 'master/resize', 'master/again', 'client/patience'],
+    disabled: [`${MASTER}>D`, 'master/resize', 'master/again', 'client/patience'],
     budgets: { timeouts: { 'master/check': 2 } },
   };
 }

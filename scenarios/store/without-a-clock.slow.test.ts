@@ -72,7 +72,7 @@ function broken(build: Scenario['build'], variant: string, patient: readonly str
     const spec = { scenario: '', variant, parameters: {}, seed, interventions: [] };
     const { verdicts } = runBuilt({ ...built, claims }, spec, {
       stepper,
-      order: choosing(byLuck(seed), { never: () => false, patient: isOneOf(patient) }),
+      order: choosing(byLuck(seed), { disabled: () => false, whenIdle: isOneOf(patient) }),
     });
     return verdicts.filter(({ outcome }) => outcome !== 'holds').map(({ claim }) => claim);
   });

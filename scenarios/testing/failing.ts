@@ -11,7 +11,7 @@ export function firstFailing(scenario: Scenario): RunSpec | null {
   for (const { id: variant, expect } of variants) {
     if (Object.values(expect).every(({ is }) => is === 'holds')) continue;
     const spec = { scenario: id, variant, parameters: {}, seed: own, interventions: [] };
-    const runOf = runner(scenario, spec, { isAnonymous: true });
+    const runOf = runner(scenario, spec, { skipFingerprint: true });
     const seed = [own, ...SEEDS].find((one) => {
       return runOf(one).verdicts.some(({ outcome }) => outcome === 'violated');
     });

@@ -103,7 +103,7 @@ export function steppersAgree(seed: number): Stage {
     const heard = tryAll(specs.map((spec) => [scenario, spec]));
     if ('wrong' in heard) return heard;
     const walks = startWalks(new Map([[scenario, specs]]), seed);
-    while (walks.least() < LEAST_STEPS) {
+    while (walks.minSteps() < LEAST_STEPS) {
       const wrong = walkOn(walks);
       if (wrong !== null) return { wrong };
     }

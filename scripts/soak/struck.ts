@@ -61,7 +61,7 @@ const BATCH = 25;
 /** Yields runs with their own seeds and faults. Throws if the run without faults throws. */
 function* batch(scenario: Scenario, calm: RunSpec, pick: Pick): Generator<RunResult> {
   const built = builtOf(scenario, calm);
-  const how = { stepper: standardStepper(), isAnonymous: true };
+  const how = { stepper: standardStepper(), skipFingerprint: true };
   const heard = hear(scenario, calm);
   if (heard === null) throw new Error(`This run throws: ${JSON.stringify(calm)}`);
   for (let n = 0; n < BATCH; n++) {

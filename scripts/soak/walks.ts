@@ -11,7 +11,7 @@ export interface Walks {
   /** Number of state machines. */
   readonly machines: number;
   /** Returns the lowest step count of any state machine. */
-  least(): number;
+  minSteps(): number;
   /** Returns the total step count. */
   steps(): number;
   /**
@@ -46,7 +46,7 @@ export function startWalks(heard: ReadonlyMap<Scenario, readonly RunSpec[]>, see
   const behind = () => charts.reduce((least, one) => (one.steps < least.steps ? one : least));
   return {
     machines: charts.length,
-    least: () => behind().steps,
+    minSteps: () => behind().steps,
     steps: () => charts.reduce((sum, { steps }) => sum + steps, 0),
     next() {
       const chart = behind();

@@ -11,7 +11,7 @@ import type { Memory } from './memory.ts';
 export function aboutHistory(
   words: ClaimWords,
   judge: (operations: readonly HistoryOperation[]) => Judgement,
-  memory: Memory = { looksAt: ['begin', 'end'], isAboutTheEnd: true },
+  memory: Memory = { eventKinds: ['begin', 'end'], isAboutTheEnd: true },
   among: Compared = 'all',
 ): Claim {
   return {
@@ -21,7 +21,7 @@ export function aboutHistory(
       const history = gatherHistory();
       return {
         see: (event) => void history.see(event),
-        kept: () => history.fullState(among),
+        state: () => history.fullState(among),
         verdict: () => judge(history.operations),
       };
     },

@@ -69,7 +69,7 @@ export interface Monitor {
    * Returns everything that can still affect the outcome, without event indexes. Two monitors with
    * equal states must judge every continuation equally (see `memory.ts`).
    */
-  kept?(): Json;
+  state?(): Json;
 }
 
 export interface RunEnd {

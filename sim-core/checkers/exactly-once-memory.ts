@@ -23,7 +23,7 @@ export function requestsMemory(forbidden: Forbidden): Memory {
   const { lost, earlyReply } = forbidden;
   const messages = ['begin', 'end', 'send', 'duplicate', 'deliver', 'lose', 'recalled'] as const;
   return {
-    looksAt: ['executed', 'crash', ...(lost || earlyReply ? messages : [])],
+    eventKinds: ['executed', 'crash', ...(lost || earlyReply ? messages : [])],
     monitor: () => new RequestsById(forbidden),
   };
 }
@@ -35,7 +35,7 @@ type Asked = {
   call: readonly [NodeId, number] | 'unknown' | 'answered' | null;
   /** True once a reply has reached the client. The next field counts request messages in flight. */
   hasReply: boolean;
-  underway: number;
+  inFlight: number;
 };
 
 class RequestsById implements Monitor {
@@ -60,7 +60,7 @@ class RequestsById implements Monitor {
     else if (request !== '' && !this.done.has(request)) this.follow(event);
   }
 
-  kept(): Json {
+  state(): Json {
     if (this.isBroken) return 'violated';
     const { asked, done, executed } = this;
     return asData({ asked, done, executed });
@@ -72,7 +72,7 @@ class RequestsById implements Monitor {
     const premises = Math.max(this.done.size, this.executions);
     if (missing.length === 0) return holds('No request was mishandled.', premises);
     const sentence = 'A request was never executed.';
-    const mayCome = cut || missing.every(({ underway }) => underway > 0);
+    const mayCome = cut || missing.every(({ inFlight }) => inFlight > 0);
     return mayCome ? unknown(sentence) : violated(sentence, []);
   }
 
@@ -96,13 +96,13 @@ class RequestsById implements Monitor {
     const [from, to] = kind === 'send' || kind === 'begin' ? [node, peer] : [peer, node];
     const setsOut = kind === 'send' || kind === 'duplicate';
     if (!this.asked.has(request) && (setsOut || kind === 'begin')) {
-      this.asked.set(request, { client: from, call: null, hasReply: false, underway: 0 });
+      this.asked.set(request, { client: from, call: null, hasReply: false, inFlight: 0 });
     }
     const asked = this.asked.get(request);
     if (!asked) return;
     if (kind === 'begin') asked.call = [node, n];
     else if (from !== asked.client && to === asked.client) asked.hasReply ||= kind === 'deliver';
-    else asked.underway = Math.max(0, asked.underway + (setsOut ? 1 : -1));
+    else asked.inFlight = Math.max(0, asked.inFlight + (setsOut ? 1 : -1));
   }
 
   /** A failure that the client reports on its own does not count as a reply. */

@@ -26,7 +26,7 @@ import { inOrder } from './stated.ts';
 export type Where = 'in one server’s life' | 'anywhere';
 
 export function executedAtMostOnce(words: ClaimWords, where: Where): Claim {
-  return claimOn(words, { twice: where }, { seen: twice(where), onSuccess: eachOnce(where) });
+  return claimOn(words, { twice: where }, { onEvent: twice(where), onSuccess: eachOnce(where) });
 }
 
 /** A rejection also counts as a reply, so a server must have attempted the request. */
@@ -35,7 +35,7 @@ export function noneAnsweredUnexecuted(words: ClaimWords): Claim {
   return claimOn(
     words,
     { earlyReply: true },
-    { seen: unexecuted, onSuccess: (requests) => askedWords(requests, fine) },
+    { onEvent: unexecuted, onSuccess: (requests) => askedWords(requests, fine) },
   );
 }
 
@@ -45,7 +45,7 @@ export function exactlyOnce(words: ClaimWords, where: Where): Claim {
     words,
     { twice: where, lost: true, earlyReply: true },
     {
-      seen: (record, event) => isTwice(record, event) ?? unexecuted(record, event),
+      onEvent: (record, event) => isTwice(record, event) ?? unexecuted(record, event),
       atEnd: lost,
       onSuccess: (requests) =>
         askedWords(requests, 'executed twice, lost, or replied to before it was executed'),
@@ -57,7 +57,7 @@ export function exactlyOnce(words: ClaimWords, where: Where): Claim {
  * A claim's checks: `onEvent` runs as requests are handled, and `atEnd` runs when the run is over.
  */
 interface Rules {
-  readonly seen?: (record: RequestRecord, event: TraceEvent) => Judgement | null;
+  readonly onEvent?: (record: RequestRecord, event: TraceEvent) => Judgement | null;
   readonly atEnd?: (requests: Requests, run: RunEnd) => Judgement | null;
   /** The verdict if nothing is wrong. Its premise count is also used for a violation. */
   readonly onSuccess: (requests: Requests) => Judgement;
@@ -66,7 +66,7 @@ interface Rules {
 function claimOn(
   words: ClaimWords,
   forbidden: Forbidden,
-  { seen, atEnd, onSuccess }: Rules,
+  { onEvent, atEnd, onSuccess }: Rules,
 ): Claim {
   return {
     ...words,
@@ -77,7 +77,7 @@ function claimOn(
       return {
         see(event) {
           const record = requests.see(event);
-          if (record && seen) broken ??= seen(record, event);
+          if (record && onEvent) broken ??= onEvent(record, event);
         },
         verdict(run) {
           const otherwise = onSuccess(requests);

@@ -79,7 +79,7 @@ export interface ShownOrder {
   /** The operation that cannot come next, and a description of its object's state. */
   readonly stuck: { readonly operation: HistoryOperation; readonly because: string } | null;
   /** True if the store executed the operations in exactly this order. */
-  readonly isOwn?: boolean;
+  readonly isActual?: boolean;
 }
 
 /** Builds evidence by replaying each order that is short enough to draw. */
@@ -97,7 +97,7 @@ export function evidenceOf(
 
 function pathOf(
   model: AnyModel,
-  { order, stuck, isOwn }: ShownOrder,
+  { order, stuck, isActual }: ShownOrder,
   initialOf: InitialOf,
 ): OrderShown {
   const states = new Map<string, Json>();
@@ -108,7 +108,7 @@ function pathOf(
     states.set(key, after);
     const leaves = stateWords(model, key, model.words(after));
     const placed = { begun, words: ownerWords(model, operation), leaves };
-    return isOwn ? { ...placed, point } : placed;
+    return isActual ? { ...placed, point } : placed;
   });
   if (stuck === null) return { steps, stuck };
   const { operation, because } = stuck;

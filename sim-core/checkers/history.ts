@@ -30,7 +30,7 @@ export interface History {
   /** Records the event. Returns the operation that the event ends, if any. */
   see(event: TraceEvent): HistoryOperation | null;
   /** Returns the open operations, which suffice for a monitor that checks each one as it ends. */
-  kept(): Json;
+  state(): Json;
   /**
    * Returns all operations by node. Each lists the operations that ended before it began, and its
    * position in its own node's execution order. Execution order across nodes is omitted.
@@ -47,7 +47,7 @@ export function gatherHistory(): History {
   const byRequest = new Map<string, HistoryOperation>();
   return {
     operations,
-    kept: () =>
+    state: () =>
       asData(byKey(open, ({ name, key, args, request }) => ({ name, key, args, request }))),
     fullState: (among = 'all') =>
       asData([byKey(open, (one) => placeOf(one, operations)), byNode(operations, among)]),

@@ -44,14 +44,14 @@ describe('a claim made by a factory', () => {
     recall(claim, claim.memory as Memory, [crashOf(node)], true);
 
   it('has the memory of its observer, and none for a bare function', () => {
-    expect(noCrash.memory).toEqual({ looksAt: ['crash'] });
+    expect(noCrash.memory).toEqual({ eventKinds: ['crash'] });
     expect(firstBreach(WORDS, '', () => crashes).memory).toBeUndefined();
   });
 
   it('remembers only the events that pass its filter', () => {
     const ofA = shownOnly(noCrash, ({ node }) => node === 'A');
-    expect(recalled(ofA, 'A')).toEqual({ outcome: 'violated', kept: 'violated', premises: 1 });
-    expect(recalled(ofA, 'B')).toEqual({ outcome: 'holds', kept: null, premises: 0 });
+    expect(recalled(ofA, 'A')).toEqual({ outcome: 'violated', state: 'violated', premises: 1 });
+    expect(recalled(ofA, 'B')).toEqual({ outcome: 'holds', state: null, premises: 0 });
   });
 });
 

@@ -4,6 +4,7 @@
  */
 import { bag, type Json } from '../base/json.ts';
 import type { Judgement } from './claim.ts';
+import { findStateMethod } from './deprecated-fields.ts';
 
 type Key = string | number;
 
@@ -14,14 +15,15 @@ export type Keepable =
   | ReadonlySet<Key>
   | ReadonlyMap<Key, Keepable>
   | readonly Keepable[]
-  | { kept(): Json }
+  | { state(): Json }
   | { readonly [field: string]: Keepable };
 
 export function asData(value: Keepable): Json {
   if (typeof value !== 'object' || value === null) return value ?? null;
   if (Array.isArray(value)) return value.map(asData);
   if (value instanceof Set) return Object.fromEntries([...value].map((key) => [key, true]));
-  if (saysItself(value)) return value.kept();
+  const readState = findStateMethod(value as { state?(): Json });
+  if (readState) return readState();
   const entries: [Key, Keepable][] = value instanceof Map ? [...value] : Object.entries(value);
   return Object.fromEntries(entries.map(([key, one]) => [key, asData(one)]));
 }
@@ -48,8 +50,4 @@ export function keysOf(map: ReadonlyMap<Key, unknown>): Keepable {
 /** Converts a list to a multiset: the count of each value, keyed by its canonical text. */
 export function inAnyOrder(values: Iterable<Keepable>): Json {
   return bag([...values].map(asData));
-}
-
-function saysItself(value: object): value is { kept(): Json } {
-  return 'kept' in value && typeof value.kept === 'function';
 }

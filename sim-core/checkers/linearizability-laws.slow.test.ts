@@ -27,7 +27,7 @@ const models = MODELS.map((model) => [model.name, model] as const);
 
 // Depending on the model, 20% to 70% of these histories are not linearizable (42% overall).
 describe.each(models)('agrees with brute force on small histories of a %s', (_, model) => {
-  const three = { least: 6, most: 6 };
+  const three = { min: 6, max: 6 };
   it.each([
     ['one key', SMALL, 120],
     ['three keys', { ...SMALL, keys: 3, clients: 2, operations: three }, 60],
@@ -109,7 +109,7 @@ describe.each(models)('200 operations by many clients on a %s', (name, model) =>
 describe.each(models.filter(([, { plain }]) => plain))('a %s', (_, model) => {
   it('gets the same result from unique values as from search, on longer histories', () => {
     const { plain: _quick, ...searched } = model;
-    const operations = { least: 8, most: 25 };
+    const operations = { min: 8, max: 25 };
     // Few wrong results, or every history would be invalid. Half the keys are registers or queues.
     const style = { ...SMALL, operations, wrongResults: 4, losses: 6, values: 'unique' } as const;
     const ways = new Set<string>();

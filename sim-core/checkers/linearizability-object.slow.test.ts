@@ -34,7 +34,7 @@ describe.each(models)('a %s checked without the first search', (_, model) => {
         initial: begins,
       });
       const first = judge.firstPass(0, 0);
-      const judged = first.answer === 'unknown' ? judge.again(Infinity) : first;
+      const judged = first.answer === 'unknown' ? judge.retry(Infinity) : first;
       expect(judged.answer).toBe(
         isLinearizable(objects, history) ? 'linearizable' : 'not linearizable',
       );

@@ -82,7 +82,7 @@ export class ObjectJudge {
     const { due, longest } = this.stuck(found);
     // For a partition, describe only the part of the state that concerns the due operation.
     const about = this.object.isPart ? due : null;
-    const states = found.states.map((state) => model.words(problem.states.of(state), about));
+    const states = found.states.map((state) => model.words(problem.states.get(state), about));
     const all = [...new Set(states)];
     return {
       answer: 'not linearizable',
@@ -95,7 +95,7 @@ export class ObjectJudge {
   }
 
   /** Searches again from the start, with lookahead. */
-  again(budget: number): Judged {
+  retry(budget: number): Judged {
     const { operations } = this.object;
     const bad = this.findBadPartition(budget);
     if (bad) return bad;

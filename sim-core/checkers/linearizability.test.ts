@@ -350,11 +350,11 @@ describe('the result', () => {
 
 interface Object {
   readonly model: AnyModel;
-  readonly begins?: Json;
+  readonly initial?: Json;
 }
 
-const REGISTER: Object = { model: anyModel(register), begins: '0' };
-const CAS: Object = { model: anyModel(casRegister), begins: '0' };
+const REGISTER: Object = { model: anyModel(register), initial: '0' };
+const CAS: Object = { model: anyModel(casRegister), initial: '0' };
 const QUEUE: Object = { model: anyModel(queue) };
 const SET: Object = { model: anyModel(set) };
 const MUTEX: Object = { model: anyModel(mutex) };
@@ -370,7 +370,7 @@ function check(object: Object) {
   };
 }
 
-function found({ model, begins }: Object, drawing: string) {
+function found({ model, initial: begins }: Object, drawing: string) {
   const initial = begins === undefined ? {} : { x: begins };
   return checkLinearizability(model, drawn(drawing), { initial });
 }

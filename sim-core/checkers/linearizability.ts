@@ -147,7 +147,7 @@ function inRounds(keys: readonly KeyJudge[], budget: number): Linearizability | 
     last = share;
     for (const { key, parts, results } of keys) {
       parts.forEach((part, place) => {
-        if (results[place] && isOpen(results[place])) results[place] = part.again(share);
+        if (results[place] && isOpen(results[place])) results[place] = part.retry(share);
       });
       const whole = judgementOfParts(key, results);
       if (whole.answer === 'not linearizable') return whole;

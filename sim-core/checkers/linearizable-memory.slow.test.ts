@@ -19,7 +19,7 @@ describe.each(MODELS)('the online monitor for a $name', (model) => {
   it.each([
     ['many calls with unknown outcomes', { ...SMALL, losses: 20 }],
     ['one key', SMALL],
-    ['three keys', { ...SMALL, keys: 3, operations: { least: 6, most: 9 } }],
+    ['three keys', { ...SMALL, keys: 3, operations: { min: 6, max: 9 } }],
   ] as const)('agrees with the offline checker: %s', (_, style) => {
     const outcomes = new Set<string>();
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
@@ -41,7 +41,7 @@ describe('the monitor state for a register', () => {
   const model = anyModel(register);
   const keptOf = (...history: readonly Call[]) => {
     const claim = linearizable(WORDS, model);
-    return recall(claim, linearizableMemory(model, {}), eventsOf(history), true).kept;
+    return recall(claim, linearizableMemory(model, {}), eventsOf(history), true).state;
   };
   const write = (node: string, value: number, begun: number, ended: number): Call => {
     const told = { outcome: 'ok', value: null, error: '' } as const;

@@ -28,7 +28,7 @@ export function linearizableMemory(
   model: AnyModel,
   options: LinearizabilityOptions,
 ): Required<Omit<Memory, 'isAboutTheEnd'>> {
-  return { looksAt: ['begin', 'end'], monitor: () => monitorOf(model, options) };
+  return { eventKinds: ['begin', 'end'], monitor: () => monitorOf(model, options) };
 }
 
 function monitorOf(model: AnyModel, options: LinearizabilityOptions): Monitor {
@@ -49,7 +49,7 @@ function monitorOf(model: AnyModel, options: LinearizabilityOptions): Monitor {
       if (ended) objectOf(call.key).end(id, call);
       else objectOf(call.key).begin(id, call);
     },
-    kept: () => (isStuck() ? 'violated' : asData(objects)),
+    state: () => (isStuck() ? 'violated' : asData(objects)),
     verdict: () =>
       isStuck()
         ? violated('No order of the calls explains every response.', [])
@@ -106,7 +106,7 @@ class Places {
     this.expand(left);
   }
 
-  kept(): Json {
+  state(): Json {
     const asked = ({ name, args }: ModelCall) => ({ name, args });
     return asData({
       open: byKey(this.open, asked),
@@ -124,13 +124,13 @@ class Places {
       const alike = found.get(text) ?? [];
       if (alike.some((other) => spendsNoMore(other, place))) continue;
       found.set(text, [...alike.filter((other) => !spendsNoMore(place, other)), place]);
-      queue.push(...this.after(place));
+      queue.push(...this.successors(place));
     }
     this.places = [...found.values()].flat();
   }
 
   /** Yields the configurations in which one more call has taken effect. */
-  private *after(place: Place): Generator<Place> {
+  private *successors(place: Place): Generator<Place> {
     const { state, met, spent } = place;
     for (const [id, call] of this.open) {
       const next = met.has(id) ? null : this.model.apply(state, call);

@@ -64,7 +64,7 @@ export function judgeHistory(
   const spoken = tellingApart(model, operations, options.initial);
   const found = checkLinearizability(spoken, operations, options);
   const initial: InitialOf = (key) => initialOf(model, key, options);
-  const judgement = judgementOf({ model: spoken, found, initial, operations });
+  const judgement = judgementOf({ model: spoken, result: found, initial, operations });
   // Without a reply that constrains the order, every history is linearizable.
   const isVacuous =
     judgement.outcome === 'holds' && (judgement.premises === 0 || !operations.some(hasReply));
@@ -73,28 +73,32 @@ export function judgeHistory(
 
 interface Judged {
   readonly model: AnyModel;
-  readonly found: Linearizability;
+  readonly result: Linearizability;
   readonly initial: InitialOf;
   readonly operations: readonly HistoryOperation[];
 }
 
-function judgementOf({ model, found, initial, operations }: Judged): HistoryJudgement {
-  switch (found.answer) {
+function judgementOf({ model, result, initial, operations }: Judged): HistoryJudgement {
+  switch (result.answer) {
     case 'linearizable':
-      return explained(model, found.keys, initial);
+      return explained(model, result.keys, initial);
     case 'not linearizable':
-      return refuted(model, found, initial, operations);
+      return refuted(model, result, initial, operations);
     case 'unknown':
-      return undecided(model, found, initial);
+      return undecided(model, result, initial);
     default:
-      return unreachable(found);
+      return unreachable(result);
   }
 }
 
 function explained(model: AnyModel, keys: readonly KeyOrder[], initial: InitialOf): Judgement {
   const all = keys.flatMap(({ order }) => order);
   const witness = witnessOf(all.length <= MOST_LIT ? all : all.slice(-1));
-  const orders = keys.map(({ order, method }) => ({ order, stuck: null, isOwn: method === OWN }));
+  const orders = keys.map(({ order, method }) => ({
+    order,
+    stuck: null,
+    isActual: method === OWN,
+  }));
   const key = keys.length === 1 ? (keys[0]?.key ?? '') : '';
   const drawn = all.length === 0 ? [] : orders;
   return {

@@ -21,7 +21,7 @@ interface Seen {
 export function lostUpdate(words: ClaimWords): Claim {
   return {
     ...words,
-    memory: { looksAt: ['read', 'committed'] },
+    memory: { eventKinds: ['read', 'committed'] },
     monitor() {
       /** The last read by client and key, and the last write by key. */
       const reads = new Map<string, Seen>();
@@ -53,7 +53,7 @@ export function lostUpdate(words: ClaimWords): Claim {
             event.index,
           ]);
         },
-        kept: () =>
+        state: () =>
           keptUntil(
             broken,
             byKey(reads, ({ version }) => version),

@@ -9,10 +9,11 @@ import type { Json } from '../base/json.ts';
 import type { Instant } from '../base/time.ts';
 import type { EventKind, FactName, TraceEvent } from '../trace/event.ts';
 import type { Claim, Judgement, Monitor } from './claim.ts';
+import { findStateMethod, getEventKinds } from './deprecated-fields.ts';
 
 export interface Memory {
   /** Event kinds and fact names that the monitor receives. `fact` matches all facts. */
-  readonly looksAt: readonly (EventKind | FactName)[];
+  readonly eventKinds: readonly (EventKind | FactName)[];
   /**
    * True if only a finished run can violate the claim. If omitted, a violation in a prefix of a run
    * is a violation in every continuation.
@@ -38,8 +39,8 @@ export function aboutTheEnd(claim: Claim): Claim {
 }
 
 /** True if a claim with this memory receives the event. */
-export function isLookedAt({ looksAt }: Memory, { kind, type }: TraceEvent): boolean {
-  return looksAt.some((one) => one === kind || (kind === 'fact' && one === type));
+export function isLookedAt(memory: Memory, { kind, type }: TraceEvent): boolean {
+  return getEventKinds(memory).some((one) => one === kind || (kind === 'fact' && one === type));
 }
 
 /**
@@ -55,7 +56,7 @@ export function timeless(event: TraceEvent, index: number): TraceEvent {
 /** A claim's result for a list of events. */
 export interface Recalled extends Pick<Judgement, 'outcome' | 'premises'> {
   /** The monitor's state, or undefined if it has no `state()` method. */
-  readonly kept: Json | undefined;
+  readonly state: Json | undefined;
 }
 
 /**
@@ -71,9 +72,9 @@ export function recall(
 ): Recalled {
   const monitor = memory.monitor?.() ?? claim.monitor();
   events.forEach((event, index) => monitor.see(timeless(event, index)));
-  const kept = monitor.kept?.();
+  const state = findStateMethod(monitor)?.();
   const { outcome, premises } = monitor.verdict({ events: events.length, cut });
-  return { kept, outcome, premises };
+  return { state, outcome, premises };
 }
 
 /** True if the claim declares that a violation is final, however the run continues. */

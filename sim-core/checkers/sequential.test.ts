@@ -81,7 +81,7 @@ const models = MODELS.map((model) => [model.name, model] as const);
 
 // Depending on the model, 10% to 40% of these histories are not sequentially consistent.
 describe.each(models)('agrees with brute force on small histories of a %s', (_, model) => {
-  const six = { least: 6, most: 6 };
+  const six = { min: 6, max: 6 };
   it.each([
     ['one key', SMALL, 60],
     ['two keys', { ...SMALL, keys: 2, clients: 2, operations: six }, 60],
@@ -134,7 +134,7 @@ describe('for a client with concurrent calls', () => {
 
   it('the result agrees with brute force', () => {
     const [, model] = models[0]!;
-    const style = { ...SMALL, keys: 2, operations: { least: 5, most: 6 } };
+    const style = { ...SMALL, keys: 2, operations: { min: 5, max: 6 } };
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
       const two = history.map((one) => (one.node === 'B' ? { ...one, node: 'A' } : one));
       const is = isSequentiallyConsistent({ model, initial }, two);

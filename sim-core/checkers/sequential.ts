@@ -75,7 +75,7 @@ export function checkSequential(
   }
   const longest = found.longest.map((partial): StuckOrder => {
     const order = orderOf(partial.order);
-    const state = wordsOf(model, problem.states.of(partial.state));
+    const state = wordsOf(model, problem.states.get(partial.state));
     return { order, state, next: nextOf(operations, order) };
   });
   if (found.answer === 'no') return { answer: 'not sequentially consistent', longest };

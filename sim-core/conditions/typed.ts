@@ -84,7 +84,7 @@ function lengthOfText(rest: string): number {
 class Parser {
   /** The first error. */
   trouble = '';
-  private place = 0;
+  private position = 0;
   private readonly tokens: readonly Sign[];
 
   constructor(signs: readonly Sign[]) {
@@ -94,17 +94,17 @@ class Parser {
   parse(): Json {
     if (this.tokens.length === 0) return '';
     const event = this.parseOr();
-    const left = this.tokens[this.place];
+    const left = this.tokens[this.position];
     if (left) this.fail(`Unexpected text: ${left.text}`);
     return event;
   }
 
   /** AND binds more tightly than OR. */
   private parseOr(): Json {
-    return this.joined(OR, () => this.joined(AND, () => this.parseOperand()));
+    return this.parseInfix(OR, () => this.parseInfix(AND, () => this.parseOperand()));
   }
 
-  private joined(operators: RegExp, next: () => Json): Json {
+  private parseInfix(operators: RegExp, next: () => Json): Json {
     const parts = [next()];
     let name = '';
     for (let sign = this.operator(operators); sign; sign = this.operator(operators)) {
@@ -116,14 +116,14 @@ class Parser {
   }
 
   private operator(among: RegExp): string | null {
-    const sign = this.tokens[this.place];
+    const sign = this.tokens[this.position];
     if (sign?.is !== 'operator' || !among.test(sign.text)) return null;
-    this.place++;
+    this.position++;
     return sign.text;
   }
 
   private parseOperand(): Json {
-    const sign = this.tokens[this.place++];
+    const sign = this.tokens[this.position++];
     switch (sign?.is) {
       case 'quoted':
         return sign.text;
@@ -144,24 +144,24 @@ class Parser {
   private parseBrackets(end: ')' | ']'): Json {
     const parts: Json[] = [];
     let commas = end === ']' ? 1 : 0;
-    while (this.tokens[this.place]?.is !== end) {
+    while (this.tokens[this.position]?.is !== end) {
       parts.push(this.parseMember());
       if (this.trouble !== '') return '';
-      if (this.tokens[this.place]?.is !== ',') break;
-      this.place++;
+      if (this.tokens[this.position]?.is !== ',') break;
+      this.position++;
       commas++;
     }
-    if (this.tokens[this.place++]?.is !== end) return this.fail(`A ${end} is missing`);
+    if (this.tokens[this.position++]?.is !== end) return this.fail(`A ${end} is missing`);
     const [only] = parts;
     return commas === 0 && only !== undefined ? only : parts;
   }
 
   /** The last element of a tuple is its operator, with or without quotation marks. */
   private parseMember(): Json {
-    const [sign, next] = this.tokens.slice(this.place, this.place + 2);
+    const [sign, next] = this.tokens.slice(this.position, this.position + 2);
     const isLast = next === undefined || [',', ')', ']'].includes(next.is);
     if (sign?.is !== 'operator' || !isLast) return this.parseOr();
-    this.place++;
+    this.position++;
     return sign.text;
   }
 

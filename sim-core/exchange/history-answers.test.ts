@@ -53,7 +53,7 @@ describe('a failure has a value only if its error returns one:', () => {
 
 describe('every result of a model is accepted and preserved:', () => {
   it.each(MODELS.map((model) => [model.name, model] as const))('%s', (name, model) => {
-    const honest = { ...SMALL, operations: { least: 1, most: 20 }, wrongResults: 0 };
+    const honest = { ...SMALL, operations: { min: 1, max: 20 }, wrongResults: 0 };
     fc.assert(
       fc.property(anyHistory(model, honest), ({ history }) => {
         const found = parsed(name, eventsOf(history));

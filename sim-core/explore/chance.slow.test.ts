@@ -54,7 +54,7 @@ describe('keeping the draws up to an event', () => {
   const { draws, judged } = drawsOf((recorder) => run(scenario, spec, { recorder, record: true }));
   const own = openTrace(judged.trace!);
   const keeping = (moment: number) =>
-    run(scenario, spec, { luck: draws.keeping(moment, keyedLuck(99)), record: true });
+    run(scenario, spec, { rng: draws.keeping(moment, keyedLuck(99)), record: true });
 
   it('gives the same run with all draws, and the other seed’s with none', () => {
     expect(keeping(draws.events.length).fingerprint).toBe(judged.fingerprint);

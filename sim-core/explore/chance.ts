@@ -170,7 +170,7 @@ class Curve {
     const beginning = Math.ceil(1.5 * (this.seenWithin ?? Infinity));
     const isWorth = isLikely && this.judge.isFinal && 3 * beginning <= this.ownEvents;
     return (isWorth ? [beginning, undefined] : [undefined]).some((most) => {
-      const { ending, events } = this.judge.run(this.seed, { luck }, most);
+      const { ending, events } = this.judge.run(this.seed, { rng: luck }, most);
       this.events += events;
       if (ending !== 'untested') this.isExercised = true;
       return ending === 'violated';

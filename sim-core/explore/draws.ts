@@ -16,7 +16,7 @@ export interface Draws {
 interface Draw {
   readonly value: number;
   /** Index of the draw's event in `Draws.events`. */
-  readonly place: number;
+  readonly eventIndex: number;
 }
 
 /** @param run executes the run with the given recorder */
@@ -36,13 +36,13 @@ export function drawsOf<Judged extends { readonly events: number }>(
       const event = Math.max(events.at(-1) ?? 0, AFTER_ITS_EVENT.has(domain) ? next - 1 : next);
       if (event !== events.at(-1)) events.push(event);
       (domains[events.length - 1] ??= new Set()).add(domain);
-      counted.set(counter, { value, place: events.length - 1 });
+      counted.set(counter, { value, eventIndex: events.length - 1 });
     },
   });
   const keeping = (moment: number, other: Choices): Choices => ({
     u32(domain, key, counter) {
       const own = drawn.get(domain)?.get(key)?.get(counter);
-      return own && own.place < moment ? own.value : other.u32(domain, key, counter);
+      return own && own.eventIndex < moment ? own.value : other.u32(domain, key, counter);
     },
   });
   // Draws after the last event are assigned to the last event.

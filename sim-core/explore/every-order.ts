@@ -52,14 +52,14 @@ export function tryEveryOrder(scenario: Scenario, variant: string, most: number)
   };
   const tried = everyOrder(
     (order) => {
-      const { verdicts } = runBuilt(built, spec, { stepper, order, isAnonymous: true });
+      const { verdicts } = runBuilt(built, spec, { stepper, order, skipFingerprint: true });
       if (verdicts.some(({ outcome }) => outcome !== 'holds')) wrong++;
       for (const { claim, outcome } of verdicts) {
         violated[claim] = (violated[claim] ?? 0) + (outcome === 'violated' ? 1 : 0);
         unknown[claim] = (unknown[claim] ?? 0) + (outcome === 'unknown' ? 1 : 0);
       }
     },
-    { ...limitsOf(built), most },
+    { ...limitsOf(built), maxRuns: most },
   );
   return { ...tried, wrong, violated, unknown };
 }

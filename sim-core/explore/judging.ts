@@ -33,7 +33,7 @@ export function judgeOf(scenario: Scenario, spec: RunSpec, name: string): Result
   const claim = whole.claims.find((one) => one.name === name);
   if (!claim) return wrong(`The variant ${spec.variant} has no claim “${name}”.`);
   const built: Built = { ...whole, claims: [claim] };
-  const quick = { stepper: standardStepper(), isAnonymous: true, isTerse: true };
+  const quick = { stepper: standardStepper(), skipFingerprint: true, skipPayloadText: true };
   return ok({
     isFinal: isFinal(claim),
     run(seed, options, most) {

@@ -5,11 +5,11 @@ import { isNamedIn, type NameTest } from '../kernel/orders.ts';
 import type { Smallest } from '../run/scenario.ts';
 
 export interface Limits {
-  readonly never: NameTest;
-  readonly prompt: NameTest;
-  readonly patient: NameTest;
+  readonly disabled: NameTest;
+  readonly eager: NameTest;
+  readonly whenIdle: NameTest;
 }
 
-export function limitsOf({ endless, prompt = [], patient = [] }: Smallest): Limits {
-  return { never: isNamedIn(endless), prompt: isNamedIn(prompt), patient: isNamedIn(patient) };
+export function limitsOf({ disabled, eager = [], whenIdle = [] }: Smallest): Limits {
+  return { disabled: isNamedIn(disabled), eager: isNamedIn(eager), whenIdle: isNamedIn(whenIdle) };
 }

@@ -52,7 +52,7 @@ export function seedPlayer(scenario: Scenario, spec: RunSpec): (seed: number) =>
   const parameters = parametersOf(scenario, spec);
   return (seed) => {
     const recorder = recordPlayed();
-    const options = { stepper, recorder, isAnonymous: true };
+    const options = { stepper, recorder, skipFingerprint: true };
     const { verdicts, measured } = runBuilt(built, { ...spec, seed }, options);
     return recorder.played({ variant: spec.variant, parameters, verdicts, measured });
   };

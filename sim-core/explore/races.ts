@@ -77,7 +77,7 @@ export function turnRaces(scenario: Scenario, spec: RunSpec, most = Infinity): S
   function turn(race: Race): void {
     const interventions = turning(race);
     const recorder = watchOrder(trace, race);
-    const options = { stepper, recorder, isAnonymous: true, isTerse: true };
+    const options = { stepper, recorder, skipFingerprint: true, skipPayloadText: true };
     const { verdicts, events } = runBuilt(built, { ...spec, interventions }, options);
     found.tried++;
     found.events += events;
@@ -121,9 +121,9 @@ interface Arrival {
   readonly event: number;
   /** All arrivals at the same node, and this arrival's index among them. */
   readonly nodeArrivals: readonly number[];
-  readonly place: number;
+  readonly index: number;
   /** The receiver's latest event in the causal past of the send. */
-  readonly known: number;
+  readonly lastKnown: number;
 }
 
 function arrivalsIn(trace: Trace): readonly Arrival[] {
@@ -137,8 +137,8 @@ function arrivalsIn(trace: Trace): readonly Arrival[] {
     arrivals.push({
       event,
       nodeArrivals: line,
-      place: line.length,
-      known: pasts.get(sent)?.[lane] ?? -1,
+      index: line.length,
+      lastKnown: pasts.get(sent)?.[lane] ?? -1,
     });
     line.push(event);
   }
@@ -149,10 +149,10 @@ function* pairsOf(trace: Trace, arrivals: readonly Arrival[]): Generator<Race> {
   let left = arrivals;
   for (let back = 1; left.length > 0; back++) {
     left = left.filter(
-      ({ nodeArrivals, place, known }) => (nodeArrivals[place - back] ?? -1) > known,
+      ({ nodeArrivals, index, lastKnown }) => (nodeArrivals[index - back] ?? -1) > lastKnown,
     );
-    for (const { event: second, nodeArrivals, place } of left) {
-      const first = nodeArrivals[place - back] ?? -1;
+    for (const { event: second, nodeArrivals, index } of left) {
+      const first = nodeArrivals[index - back] ?? -1;
       // A duplicate is created when its original arrives, so the two do not race.
       if (trace.cause(first) !== trace.cause(second)) yield { first, second };
     }

@@ -12,8 +12,8 @@ it.each(SCENARIOS.map((one) => [one.lesson.id, one] as const))(
     for (const { id } of scenario.lesson.variants) {
       const spec = specOf(scenario, id);
       const built = builtOf(scenario, spec);
-      const terse = runBuilt(built, spec, { isAnonymous: true, isTerse: true });
-      expect(terse.verdicts).toEqual(runBuilt(built, spec, { isAnonymous: true }).verdicts);
+      const terse = runBuilt(built, spec, { skipFingerprint: true, skipPayloadText: true });
+      expect(terse.verdicts).toEqual(runBuilt(built, spec, { skipFingerprint: true }).verdicts);
     }
   },
 );

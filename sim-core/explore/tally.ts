@@ -46,7 +46,7 @@ export function tallyRuns(
 ): Tally {
   const { id } = scenario.lesson;
   const spec = { scenario: id, variant, parameters, seed: first, interventions: [] };
-  const runSeed = runner(scenario, spec, { isAnonymous: true });
+  const runSeed = runner(scenario, spec, { skipFingerprint: true });
   const measures = scenario.lesson.measures ?? [];
   const measured = Object.fromEntries(measures.map(({ name }) => [name, new Map()]));
   let tally = NO_RUNS;

@@ -51,7 +51,7 @@ export function turnedInSteps(
     spec.interventions.map((one) => {
       return one.do === 'steps' ? { ...one, steps: steps.flatMap((it) => it?.step ?? []) } : one;
     });
-  const loosely = { isLoose: true, isAnonymous: true };
+  const loosely = { fuzzySteps: true, skipFingerprint: true };
   const run = runBuilt(built, { ...spec, interventions: going(order) }, loosely);
   return going(run.followed?.taken ?? []);
 }

@@ -97,7 +97,7 @@ const entries = fc
 
 function entry(fields: Partial<AgendaEntry<null>>): AgendaEntry<null> {
   const plain = { at: at(1), class: 0, target: 0, source: 0, seq: 0, copy: 0, name: '' };
-  return { ...plain, what: null, cancelled: false, ...fields };
+  return { ...plain, action: null, cancelled: false, ...fields };
 }
 
 function filled(some: readonly AgendaEntry<null>[]): Agenda<null> {

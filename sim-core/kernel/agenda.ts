@@ -25,12 +25,12 @@ export interface AgendaEntry<What> {
   readonly copy: number;
   /** A name that contains no time, such as "A>server put 0". */
   readonly name: string;
-  readonly what: What;
+  readonly action: What;
   cancelled: boolean;
   /** Random tie-break value, drawn per target, source and instant if enabled. */
   tie?: number;
   /** The name that schedulers use. Cached because a search reads it before every choice. */
-  called?: string;
+  cachedName?: string;
 }
 
 function compare(a: AgendaEntry<unknown>, b: AgendaEntry<unknown>): number {

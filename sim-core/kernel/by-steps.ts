@@ -50,7 +50,7 @@ export function follow(world: World, { steps }: Steps): Followed & { met: keyof 
     if (one !== 'time') taken.push(one);
     met = one === 'time' ? one : exceededBound(world);
   }
-  const pending = world.queue.pending().filter(({ what }) => !isVoid(what));
+  const pending = world.queue.pending().filter(({ action }) => !isVoid(action));
   return { taken, pending: pending.map(calledOf), met };
 }
 
@@ -62,7 +62,7 @@ export function kindOf(name: string): string {
 type Entry = AgendaEntry<PendingAction>;
 
 function take(world: World, step: Extract<Step, { take: string }>): TakenStep | 'time' | null {
-  const entry = world.spec.isLoose ? likeliest(world, step.take) : named(world, step.take);
+  const entry = world.spec.fuzzySteps ? likeliest(world, step.take) : named(world, step.take);
   if (entry === null) return null;
   const at = Math.max(world.now, entry.at, step.at ?? 0);
   if (at > world.spec.bounds.time) return 'time';
@@ -77,8 +77,8 @@ function take(world: World, step: Extract<Step, { take: string }>): TakenStep | 
 function happen(world: World, entry: Entry, fate?: Extract<Step, { take: string }>['fate']): void {
   entry.cancelled = true;
   world.happened++;
-  if (fate) performWithFate(world, entry.what, fate);
-  else perform(world, entry.what);
+  if (fate) performWithFate(world, entry.action, fate);
+  else perform(world, entry.action);
 }
 
 function strikeAsStep(
@@ -111,17 +111,17 @@ function named({ queue }: World, name: string): Entry | null {
  */
 function likeliest(world: World, name: string): Entry | null {
   const exact = named(world, name);
-  const isInLine = exact?.what.happens === 'threadCall' || exact?.what.happens === 'synced';
-  if (exact !== null && !isInLine && !isVoid(exact.what)) return exact;
+  const isInLine = exact?.action.happens === 'threadCall' || exact?.action.happens === 'synced';
+  if (exact !== null && !isInLine && !isVoid(exact.action)) return exact;
   const kind = kindOf(name);
   return world.queue.first((entry) => {
     const called = calledOf(entry);
-    return called.startsWith(kind) && kindOf(called) === kind && !isVoid(entry.what);
+    return called.startsWith(kind) && kindOf(called) === kind && !isVoid(entry.action);
   });
 }
 
 function calledOf(entry: Entry): string {
-  return (entry.called ??= nameOf(entry.what));
+  return (entry.cachedName ??= nameOf(entry.action));
 }
 
 /** True for an action from before a crash. It stays in the queue but has no effect. */

@@ -14,7 +14,7 @@ const MILLION = 1_000_000;
 export interface Clock {
   /** Time of the last drift change. The next field is the monotonic reading at that time. */
   readonly since: Instant;
-  readonly said: Micros;
+  readonly reading: Micros;
   /** Drift, in microseconds gained per second. */
   readonly ppm: number;
   /** Wall clock minus monotonic clock. */
@@ -22,13 +22,13 @@ export interface Clock {
 }
 
 export function newClock(): Clock {
-  return { since: at(0), said: 0, ppm: 0, offset: 0 };
+  return { since: at(0), reading: 0, ppm: 0, offset: 0 };
 }
 
 /** Returns the monotonic clock's reading at a true time. */
-export function monotonic({ since, said, ppm }: Clock, now: Instant): Micros {
+export function monotonic({ since, reading, ppm }: Clock, now: Instant): Micros {
   const passed = now - since;
-  return ppm === 0 ? said + passed : said + passed + Math.floor((passed * ppm) / MILLION);
+  return ppm === 0 ? reading + passed : reading + passed + Math.floor((passed * ppm) / MILLION);
 }
 
 /** Returns the wall clock's reading at a true time. */
@@ -38,8 +38,8 @@ export function wallClock(clock: Clock, now: Instant): Micros {
 
 /** Returns the earliest true time at which the monotonic clock reaches `micros`. */
 export function timeWhenClockReads(clock: Clock, micros: Micros): Instant {
-  const { since, said, ppm } = clock;
-  const wait = micros - said;
+  const { since, reading, ppm } = clock;
+  const wait = micros - reading;
   if (ppm === 0) return at(since + wait);
   let moment = at(since + Math.max(0, Math.ceil((wait * MILLION) / (MILLION + ppm))));
   while (monotonic(clock, moment) < micros) moment = at(moment + 1);
@@ -54,5 +54,5 @@ export function stepped(clock: Clock, by: Micros): Clock {
 /** Changes the drift from `now` on. Throws if the clock would stop or run backwards. */
 export function drifting(clock: Clock, ppm: number, now: Instant): Clock {
   assert(Number.isInteger(ppm) && ppm > -MILLION, 'a drifting clock must still run forwards');
-  return { ...clock, since: now, said: monotonic(clock, now), ppm };
+  return { ...clock, since: now, reading: monotonic(clock, now), ppm };
 }

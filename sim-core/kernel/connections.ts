@@ -44,7 +44,7 @@ export interface ConnectionTimer {
  */
 export function isConnected(world: World, { from, to }: LinkState, cause: number): boolean {
   const [a, b] = inOrder(from, to);
-  const place = a.place * world.nodes.length + b.place;
+  const place = a.index * world.nodes.length + b.index;
   const { connections } = world.transport;
   const known = connections[place];
   if (known !== undefined) return known.up;
@@ -189,13 +189,13 @@ function planned(world: World, at: Instant, what: ConnectionTimer): AgendaEntry<
   const entry: AgendaEntry<PendingAction> = {
     at,
     class: CLASS.delivery,
-    target: a.place,
-    source: b.place,
+    target: a.index,
+    source: b.index,
     // Connection changes are ordered before deliveries at the same instant.
     seq: what.happens === 'connect' ? -2 : -1,
     copy: 0,
     name: '',
-    what,
+    action: what,
     cancelled: false,
   };
   world.queue.add(entry);
@@ -247,13 +247,13 @@ function sidesOf({ ends: [a, b] }: ConnectionState): (readonly [NodeState, NodeS
 export function putConnection(world: World, one: NodeState, other: NodeState): ConnectionState {
   const [a, b] = inOrder(one, other);
   const connection = { ...newConnection(a, b), up: true };
-  world.transport.connections[a.place * world.nodes.length + b.place] = connection;
+  world.transport.connections[a.index * world.nodes.length + b.index] = connection;
   return connection;
 }
 
 function connectionOf(world: World, one: NodeState, other: NodeState): ConnectionState | undefined {
   const [a, b] = inOrder(one, other);
-  return world.transport.connections[a.place * world.nodes.length + b.place];
+  return world.transport.connections[a.index * world.nodes.length + b.index];
 }
 
 export function everyConnection({ transport }: World): ConnectionState[] {
@@ -261,7 +261,7 @@ export function everyConnection({ transport }: World): ConnectionState[] {
 }
 
 function inOrder(one: NodeState, other: NodeState): [NodeState, NodeState] {
-  return one.place <= other.place ? [one, other] : [other, one];
+  return one.index <= other.index ? [one, other] : [other, one];
 }
 
 function newConnection(a: NodeState, b: NodeState): ConnectionState {

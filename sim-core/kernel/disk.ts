@@ -23,7 +23,7 @@ export interface PendingSync {
   readonly part: PartState;
   readonly image: Image;
   /** The `persist` event. */
-  readonly asked: number;
+  readonly persistEvent: number;
   /** Event index of the waiting step. */
   readonly step: number;
   /** Sequence number among the node's writes. */
@@ -54,16 +54,16 @@ export function persist(world: World, asking: StepContext): boolean {
   world.queue.add({
     at: later(world.now, micros),
     class: CLASS.timer,
-    target: node.place,
-    source: part.place,
+    target: node.index,
+    source: part.index,
     seq: n,
     copy: 2,
     name: `synced ${node.name}`,
-    what: {
+    action: {
       happens: 'synced',
       part,
       image,
-      asked,
+      persistEvent: asked,
       step: asking.step,
       n,
       life: node.lives,
@@ -75,7 +75,7 @@ export function persist(world: World, asking: StepContext): boolean {
 }
 
 /** Completes a write and unblocks its step. The disk syncs even while the process is paused. */
-export function synced(world: World, { part, image, asked, step, n }: PendingSync): void {
+export function synced(world: World, { part, image, persistEvent, step, n }: PendingSync): void {
   // A sync also covers all earlier writes.
   const place = part.unsynced.indexOf(image);
   if (place >= 0) {
@@ -83,7 +83,7 @@ export function synced(world: World, { part, image, asked, step, n }: PendingSyn
     part.unsynced = part.unsynced.slice(place + 1);
   }
   const event = draftForPart(part, world, 'synced', '');
-  event.cause = asked;
+  event.cause = persistEvent;
   event.n = n;
   recordNodeState(world, record(world, event), part.node);
   resumeSynced(world, part.thread, step);

@@ -18,12 +18,12 @@ export function planArrival(world: World, flight: Flight, at: Instant): void {
   const entry: AgendaEntry<PendingAction> = {
     at,
     class: CLASS.delivery,
-    target: link.to.place,
-    source: link.from.place,
+    target: link.to.index,
+    source: link.from.index,
     seq: flight.seq,
     copy: flight.copy,
     name: flight.type,
-    what: flight,
+    action: flight,
     cancelled: false,
   };
   flight.entry = entry;
@@ -110,7 +110,7 @@ export function blockSender(world: World, link: LinkState, part: PartState, caus
 /** Unblocks as many senders as there is room for. */
 export function makeRoom(world: World, link: LinkState): void {
   const { capacity } = link.behaviour;
-  let room = capacity === null ? link.waiting.length : capacity.messages - link.underway;
+  let room = capacity === null ? link.waiting.length : capacity.messages - link.inFlight;
   for (; room > 0 && link.waiting.length > 0; room--)
     unblockSender(world, link, link.waiting.shift());
 }

@@ -74,12 +74,18 @@ export function exit(world: World, { node, step }: StepContext, code: number): v
   world.queue.add({
     at: later(world.now, respawns),
     class: CLASS.start,
-    target: node.place,
-    source: node.place,
+    target: node.index,
+    source: node.index,
     seq: node.lives,
     copy: 0,
     name: '',
-    what: { happens: 'respawn', node, life: node.lives, cause: died, name: respawnName(node.name) },
+    action: {
+      happens: 'respawn',
+      node,
+      life: node.lives,
+      cause: died,
+      name: respawnName(node.name),
+    },
     cancelled: false,
   });
 }
@@ -126,12 +132,12 @@ export function resume(world: World, node: NodeState, cause: number): boolean {
     world.queue.add({
       at: world.now,
       class: CLASS.timer,
-      target: node.place,
+      target: node.index,
       source: 0,
       seq,
       copy: 1,
       name: what.name,
-      what,
+      action: what,
       cancelled: false,
     });
   });

@@ -43,7 +43,7 @@ export interface Flight {
   /** Sequence number among all messages sent on the link. */
   readonly seq: number;
   /** The RNG key for this copy. */
-  luck: string;
+  rngKey: string;
   due: Instant;
   attempts: number;
   /** Number of interventions applied so far. */
@@ -82,11 +82,11 @@ export interface LinkState extends LinkConditions {
   sent: number;
   first: Flight | null;
   last: Flight | null;
-  underway: number;
+  inFlight: number;
   /** True if an intervention may apply to a message on this link. */
   readonly mayIntervene: boolean;
   behaviour: LinkBehaviour;
-  walled: boolean;
+  partitioned: boolean;
   clogged: boolean;
   /** Permanent extra latency of this link, or null if not drawn yet. */
   offset: Micros | null;
@@ -97,7 +97,7 @@ export interface LinkState extends LinkConditions {
   /** Threads waiting for room, in arrival order. */
   readonly waiting: BlockedSender[];
   /** The inputs from which the cached fields above were computed. */
-  seen: Pick<World, 'rules' | 'partitions' | 'clogs' | 'core'> | null;
+  cachedFor: Pick<World, 'rules' | 'partitions' | 'clogs' | 'core'> | null;
 }
 
 /** A thread that is blocked mid-step on a full link. */
@@ -142,7 +142,7 @@ export function newTransport(): Transport {
 
 /** Returns the link from one node to another, creating or refreshing it as needed. */
 export function linkBetween(world: World, from: NodeState, to: NodeState): LinkState {
-  const place = from.place * world.nodes.length + to.place;
+  const place = from.index * world.nodes.length + to.index;
   const link = (world.transport.links[place] ??= newLink(world, from, to));
   refresh(world, link);
   return link;
@@ -150,7 +150,7 @@ export function linkBetween(world: World, from: NodeState, to: NodeState): LinkS
 
 /** Returns the link if it has ever been used. */
 export function knownLink(world: World, from: NodeState, to: NodeState): LinkState | undefined {
-  return world.transport.links[from.place * world.nodes.length + to.place];
+  return world.transport.links[from.index * world.nodes.length + to.index];
 }
 
 /** Returns all used links, sorted by the names of their ends. */
@@ -170,26 +170,26 @@ export function counterFor(link: LinkState, type: string): TypeCounter {
 /** Recomputes a link's cached conditions if the rules, partitions, clogs or core have changed. */
 export function refresh(world: World, link: LinkState): void {
   const { rules, partitions, clogs, core } = world;
-  const { seen } = link;
+  const { cachedFor } = link;
   if (
-    seen !== null &&
-    seen.rules === rules &&
-    seen.partitions === partitions &&
-    seen.clogs === clogs &&
-    seen.core === core
+    cachedFor !== null &&
+    cachedFor.rules === rules &&
+    cachedFor.partitions === partitions &&
+    cachedFor.clogs === clogs &&
+    cachedFor.core === core
   ) {
     return;
   }
   const ends = endsOf(link);
   const calm = isInHealedCore(world, link.from, link.to);
-  if (seen === null || seen.rules !== rules || seen.core !== core) {
+  if (cachedFor === null || cachedFor.rules !== rules || cachedFor.core !== core) {
     const { network } = world.spec;
     link.behaviour = behaviourOf(network.links, calm ? withoutFaults(network.rules) : rules, ends);
     link.offset = null;
   }
-  link.walled = !calm && partitions.some((wall) => separates(wall, ends.from, ends.to));
+  link.partitioned = !calm && partitions.some((wall) => separates(wall, ends.from, ends.to));
   link.clogged = !calm && clogs.some((clog) => concerns(clog, ends));
-  link.seen = { rules, partitions, clogs, core };
+  link.cachedFor = { rules, partitions, clogs, core };
 }
 
 /** True if both ends are in the core that liveness mode has healed. */
@@ -228,7 +228,7 @@ export function append(flight: Flight): void {
   if (link.last === null) link.first = flight;
   else link.last.after = flight;
   link.last = flight;
-  link.underway++;
+  link.inFlight++;
 }
 
 /** Removes a message from its link's in-flight list. */
@@ -241,7 +241,7 @@ export function takeOff(flight: Flight): void {
   flight.before = null;
   flight.after = null;
   flight.gone = true;
-  link.underway--;
+  link.inFlight--;
 }
 
 /** Returns a link's in-flight messages in send order. */
@@ -269,15 +269,15 @@ function newLink(world: World, from: NodeState, to: NodeState): LinkState {
     sent: 0,
     first: null,
     last: null,
-    underway: 0,
+    inFlight: 0,
     mayIntervene: mayIntervene(interventionsIn(world), from.name, to.name),
     behaviour: behaviourOf(world.spec.network.links, [], ends),
-    walled: false,
+    partitioned: false,
     clogged: false,
     offset: null,
     freeAt: world.now,
     stalled: null,
     waiting: [],
-    seen: null,
+    cachedFor: null,
   };
 }

@@ -10,7 +10,7 @@ export function newNode(spec: NodeSpec, place: number, { disks }: WorldSpec): No
   const node: NodeState = {
     name: spec.name,
     spec,
-    place,
+    index: place,
     parts: [],
     threads,
     running: false,
@@ -58,7 +58,7 @@ export function newPart(node: NodeState, spec: Part, key: string): PartState {
     node,
     thread,
     address: `${node.name}/${name}`,
-    place: node.spec.parts.indexOf(spec),
+    index: node.spec.parts.indexOf(spec),
     mayBlock: mayBlock(spec.machine),
     snapshot: null,
     durable: null,

@@ -38,26 +38,29 @@ describe('the interleavings of', () => {
 
 describe('a search', () => {
   it('reports itself incomplete only if the run limit cut it short', () => {
-    expect(ordersOf(connections([3, 2]), { most: 9 })).toMatchObject({
+    expect(ordersOf(connections([3, 2]), { maxRuns: 9 })).toMatchObject({
       orders: 9,
       complete: false,
     });
-    expect(ordersOf(connections([3, 2]), { most: 10 })).toMatchObject({
+    expect(ordersOf(connections([3, 2]), { maxRuns: 10 })).toMatchObject({
       orders: 10,
       complete: true,
     });
-    expect(ordersOf(connections([1]), { most: 0 })).toMatchObject({ orders: 0, complete: false });
+    expect(ordersOf(connections([1]), { maxRuns: 0 })).toMatchObject({
+      orders: 0,
+      complete: false,
+    });
   });
 
   it('skips disabled entries', () => {
-    const found = ordersOf(connections([2, 2]), { never: ({ name }) => name.startsWith('B>') });
+    const found = ordersOf(connections([2, 2]), { disabled: ({ name }) => name.startsWith('B>') });
     expect(found).toMatchObject({ orders: 1, complete: true, seen: ['A0 A1'] });
   });
 
   it('performs eager entries as soon as possible', () => {
     const prompt = ({ name }: Pending) => name.startsWith('B>');
     const seen = ['A0 A1 C0', 'A0 C0 A1', 'C0 A0 A1'].map((last) => `B0 B1 ${last}`);
-    const found = ordersOf(connections([2, 2, 1]), { prompt });
+    const found = ordersOf(connections([2, 2, 1]), { eager: prompt });
     expect(found).toMatchObject({ orders: 3, complete: true });
     expect(found.seen.toSorted()).toEqual(seen);
   });
@@ -65,7 +68,7 @@ describe('a search', () => {
   it('performs idle-only entries when nothing else can happen', () => {
     const patient = ({ name }: Pending) => name.startsWith('B>');
     const seen = ['A0 A1 C0', 'A0 C0 A1', 'C0 A0 A1'].map((first) => `${first} B0 B1`);
-    const found = ordersOf(connections([2, 2, 1]), { patient });
+    const found = ordersOf(connections([2, 2, 1]), { whenIdle: patient });
     expect(found).toMatchObject({ orders: 3, complete: true });
     expect(found.seen.toSorted()).toEqual(seen);
   });
@@ -78,7 +81,7 @@ describe('a search', () => {
         expect(arrivals).toEqual([3, 4]); // after two starts
         expect(outcome.ended).toBe('quiet');
       },
-      { never: () => false, most: 10 },
+      { disabled: () => false, maxRuns: 10 },
     );
   });
 });
@@ -97,7 +100,7 @@ function ordersOf(tiny: Tiny, limits: Partial<OrderLimits> = {}): Found {
       const arrivals = watch({ ...tiny, order }).events.filter(({ kind }) => kind === 'deliver');
       seen.push(arrivals.map(({ peer, n, type }) => `${peer}${n}${type.slice(1)}`).join(' '));
     },
-    { never: () => false, most: 1000, ...limits },
+    { disabled: () => false, maxRuns: 1000, ...limits },
   );
   return { ...tried, seen };
 }

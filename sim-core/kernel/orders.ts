@@ -14,19 +14,19 @@ export interface EveryOrder {
 
 export interface OrderLimits {
   /** Selects entries that never happen in this search, such as a timeout. */
-  readonly never: (entry: Pending) => boolean;
+  readonly disabled: (entry: Pending) => boolean;
   /**
    * Selects entries that happen eagerly, before any choice. An example is a reply that only lets
    * its receiver send the next request, because other nodes cannot observe its timing.
    */
-  readonly prompt?: (entry: Pending) => boolean;
+  readonly eager?: (entry: Pending) => boolean;
   /**
    * Selects entries that happen only when nothing else can, such as very long waits. Otherwise a
    * client that polls for a change would never terminate.
    */
-  readonly patient?: (entry: Pending) => boolean;
+  readonly whenIdle?: (entry: Pending) => boolean;
   /** Maximum number of runs. */
-  readonly most: number;
+  readonly maxRuns: number;
 }
 
 /** Calls `runOnce` for every interleaving. It must be deterministic apart from its scheduler. */
@@ -34,7 +34,7 @@ export function everyOrder(runOnce: (order: Order) => void, limits: OrderLimits)
   /** The choices of the current run, each with the index taken and the number of options. */
   const path: { taken: number; of: number }[] = [];
   for (let orders = 0; ;) {
-    if (orders === limits.most) return { orders, complete: false };
+    if (orders === limits.maxRuns) return { orders, complete: false };
     runOnce(follow(path, limits));
     orders++;
     while (path.length > 0 && isSpent(path[path.length - 1])) path.pop();
@@ -65,16 +65,16 @@ const NONE = (): boolean => false;
  */
 export function choosing(
   choose: (of: number) => number | null,
-  { never, prompt = NONE, patient = NONE }: Omit<OrderLimits, 'most'>,
+  { disabled, eager = NONE, whenIdle = NONE }: Omit<OrderLimits, 'maxRuns'>,
 ): Order {
   return {
     next(pending) {
       const start = pending.findIndex((entry) => entry.class === CLASS.start);
       if (start >= 0) return start;
-      const first = pending.findIndex(prompt);
+      const first = pending.findIndex(eager);
       if (first >= 0) return first;
-      const all = pending.flatMap((entry, index) => (never(entry) ? [] : [{ entry, index }]));
-      const soon = all.filter(({ entry }) => !patient(entry));
+      const all = pending.flatMap((entry, index) => (disabled(entry) ? [] : [{ entry, index }]));
+      const soon = all.filter(({ entry }) => !whenIdle(entry));
       const possible = soon.length > 0 ? soon : all;
       const choice = possible.length === 0 ? null : choose(possible.length);
       return choice === null ? null : (possible[choice]?.index ?? null);

@@ -22,8 +22,14 @@ export type Readings = {
   /** The node's monotonic clock, on which timers run. It drifts but never jumps. */
   readonly steady?: Micros;
   /** A random number. */
+  readonly random?: number;
+  /** @deprecated The former name of `random`, kept for outside families. */
   readonly luck?: number;
 };
+
+export function isRandomReading(name: keyof Readings): boolean {
+  return name !== 'clock' && name !== 'steady';
+}
 
 export interface Part {
   readonly name: string;

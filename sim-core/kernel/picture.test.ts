@@ -31,7 +31,7 @@ it('names each transition’s trigger, guard, targets and rules', () => {
     from: 'closed',
     to: ['open'],
     on: { kind: 'input', name: 'push' },
-    acts: [
+    actions: [
       { does: 'fact', rule: 'told' },
       { does: 'setTimer', rule: '', about: 'ring' },
     ],

@@ -22,7 +22,7 @@ export interface StatePicture {
   /** Path of the initial child of a compound state. */
   readonly initial: string | null;
   /** Actions of the initial transition, excluding the child's entry actions. */
-  readonly begins: readonly ActionPicture[];
+  readonly initialActions: readonly ActionPicture[];
   readonly entry: readonly ActionPicture[];
   readonly exit: readonly ActionPicture[];
   /** True if the thread accepts only awaited inputs while in this state. */
@@ -40,7 +40,7 @@ export interface TransitionPicture {
   readonly on: TransitionTrigger;
   /** Name of the guard: '' if it is anonymous, null if there is none. */
   readonly guard: string | null;
-  readonly acts: readonly ActionPicture[];
+  readonly actions: readonly ActionPicture[];
 }
 
 /** An input, a timer, or `always` (taken as soon as the guard passes). */
@@ -121,7 +121,7 @@ function stateOf(node: AnyStateNode): StatePicture {
     name: node.key,
     kind: node.type,
     initial: node.type === 'compound' && target ? pathOf(target) : null,
-    begins: node.type === 'compound' ? actsOf(initial.actions) : [],
+    initialActions: node.type === 'compound' ? actsOf(initial.actions) : [],
     entry: actsOf(node.entry),
     exit: actsOf(node.exit),
     blocking: node.tags.includes('blocking'),
@@ -137,7 +137,7 @@ function turnOf(definition: Definition, timers: Part['timers']): TransitionPictu
     reenters: reenter,
     on: triggerOf(eventType, timers),
     guard: guard === undefined ? null : ruleName(guard),
-    acts: actsOf(actions),
+    actions: actsOf(actions),
   };
 }
 

@@ -17,7 +17,7 @@ import type { Effect, Payload } from './effects.ts';
 import { draftForPart, exceededBound, record, setData, tally } from './emit.ts';
 import { count, wake } from './inbox.ts';
 import { CLASS } from './order.ts';
-import type { Locks, Readings } from './part.ts';
+import { isRandomReading, type Locks, type Readings } from './part.ts';
 import { recordBlocking, recordNodeState } from './reading.ts';
 import { awaits, statesEntered, type ChartState, type Input } from './stepper.ts';
 import type {
@@ -95,10 +95,11 @@ function readings(world: World, { spec, node, address }: PartState, type: string
   if (!reads) return null;
   const n = count(node, `reads ${address} ${type}`);
   const { now, choices } = world;
+  const field = reads.find(isRandomReading);
   return {
     ...(reads.includes('clock') ? { clock: wallClock(node.clock, now) } : {}),
     ...(reads.includes('steady') ? { steady: monotonic(node.clock, now) } : {}),
-    ...(reads.includes('luck') ? { luck: choices.u32('luck', `${address}:${type}`, n) } : {}),
+    ...(field ? { [field]: choices.u32('luck', `${address}:${type}`, n) } : {}),
   };
 }
 
@@ -166,12 +167,12 @@ function begin(world: World, thread: ThreadState, mail: Mail): void {
   world.queue.add({
     at: later(world.now, micros),
     class: CLASS.timer,
-    target: node.place,
-    source: mail.part.place,
+    target: node.index,
+    source: mail.part.index,
     seq: n,
     copy: 1,
     name: `served ${key}`,
-    what: { happens: 'served', thread, taken, life: node.lives, name: `served ${key} ${n}` },
+    action: { happens: 'served', thread, taken, life: node.lives, name: `served ${key} ${n}` },
     cancelled: false,
   });
 }
@@ -184,7 +185,7 @@ function take(world: World, mail: Mail, cause: number): void {
   const told = part.spec.reads ? readings(world, part, mail.type) : null;
   const input = told ? { ...mail.input, ...told } : mail.input;
   const { state, effects } = world.spec.stepper.step(part.spec.machine, part.snapshot, input);
-  const step = tellStep(world, part, { type: mail.type, cause, told, state });
+  const step = tellStep(world, part, { type: mail.type, cause, readValues: told, state });
   part.snapshot = state;
   const locks = part.spec.locks?.(input) ?? null;
   afterStep(world, { node: part.node, part, step, replyTo, request, locks }, effects);
@@ -203,7 +204,7 @@ function startPart(world: World, { part, cause, key, opened }: PendingStart): vo
     opened,
     ...told,
   });
-  const step = tellStep(world, part, { type: 'start', cause, told, state });
+  const step = tellStep(world, part, { type: 'start', cause, readValues: told, state });
   part.snapshot = state;
   if (part.durable === null && spec.durable.length > 0) part.blank = imageOf(part);
   afterStep(world, { node, part, step, replyTo: null, request: '', locks: null }, effects);
@@ -227,15 +228,15 @@ function afterStep(world: World, asking: StepContext, effects: readonly Effect[]
 interface Step {
   readonly type: string;
   readonly cause: number;
-  readonly told: Readings | null;
+  readonly readValues: Readings | null;
   /** The state machine's next state. */
   readonly state: ChartState;
 }
 
-function tellStep(world: World, part: PartState, { type, cause, told, state }: Step): number {
+function tellStep(world: World, part: PartState, { type, cause, readValues, state }: Step): number {
   if (!world.recorder) return tally(world);
   const event = draftForPart(part, world, 'step', type);
   event.cause = cause;
-  if (told) setData(event, told);
+  if (readValues) setData(event, readValues);
   return record(world, event, statesEntered(part.snapshot, state));
 }

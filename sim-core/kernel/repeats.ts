@@ -17,9 +17,9 @@ import type { World } from './world.ts';
 
 export interface Repeats {
   /** All operation results so far, each with its node. */
-  readonly known: Set<string>;
+  readonly results: Set<string>;
   /** True if the last result was a repeat. */
-  isOld: boolean;
+  isRepeating: boolean;
   /**
    * Consecutive repeats, counted once everything that was scheduled at the first repeat has
    * happened.
@@ -46,7 +46,7 @@ const TO_ASK = 5;
 const MANY = 20;
 
 export function newRepeats(): Repeats {
-  return { known: new Set(), isOld: false, count: 0, from: START, pollers: new Map() };
+  return { results: new Set(), isRepeating: false, count: 0, from: START, pollers: new Map() };
 }
 
 /**
@@ -60,15 +60,15 @@ export function noteAnswer(world: World, event: TraceEvent, key: string, value?:
   const { node, type, why, text } = event;
   const said = `${node} ${type} ${key} ${why} ${text}`;
   const isDone = why === 'ok' && (value ?? null) === null;
-  if (isDone || !repeats.known.has(said)) {
-    repeats.known.add(said);
+  if (isDone || !repeats.results.has(said)) {
+    repeats.results.add(said);
     repeats.pollers.delete(node);
     beginAnew(repeats);
     return;
   }
   repeats.pollers.set(node, { old: (repeats.pollers.get(node)?.old ?? 0) + 1, fired: 0 });
-  if (!repeats.isOld) {
-    repeats.isOld = true;
+  if (!repeats.isRepeating) {
+    repeats.isRepeating = true;
     repeats.from = world.queue.latest() ?? now;
   } else if (repeats.from < now && ++repeats.count >= spec.bounds.repeats) {
     if (!onlyAsks(world)) beginAnew(repeats);
@@ -77,9 +77,9 @@ export function noteAnswer(world: World, event: TraceEvent, key: string, value?:
 
 /** True if all armed timers belong to nodes that have long been polling without a new result. */
 function onlyAsks({ queue, repeats }: World): boolean {
-  return queue.pending().every(({ what }) => {
-    if (what.happens !== 'timer') return true;
-    return (repeats.pollers.get(what.part.node.name)?.old ?? 0) >= MANY;
+  return queue.pending().every(({ action }) => {
+    if (action.happens !== 'timer') return true;
+    return (repeats.pollers.get(action.part.node.name)?.old ?? 0) >= MANY;
   });
 }
 
@@ -87,13 +87,13 @@ function onlyAsks({ queue, repeats }: World): boolean {
  * Notes that a timer fired. A node that does more than poll may still change other nodes' results.
  */
 export function noteTimer({ repeats }: World, node: NodeId): void {
-  if (!repeats.isOld) return;
+  if (!repeats.isRepeating) return;
   const { old, fired } = repeats.pollers.get(node) ?? { old: 0, fired: TO_ASK };
   if (fired >= TO_ASK) beginAnew(repeats);
   else repeats.pollers.set(node, { old, fired: fired + 1 });
 }
 
 function beginAnew(repeats: Repeats): void {
-  repeats.isOld = false;
+  repeats.isRepeating = false;
   repeats.count = 0;
 }

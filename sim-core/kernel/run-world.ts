@@ -45,7 +45,7 @@ function catchUp(world: World): EndReason {
     const next = world.queue.take();
     assert(next !== null, 'the event queue is not empty');
     world.happened++;
-    perform(world, next.what);
+    perform(world, next.action);
   }
 }
 
@@ -106,7 +106,7 @@ function step(world: World): void {
   assert(world.now <= next.at, 'time never runs backwards');
   world.now = next.at;
   world.happened++;
-  perform(world, next.what);
+  perform(world, next.action);
 }
 
 /** Performs the scheduler's choice. Time advances by a nominal microsecond per step. */
@@ -114,8 +114,8 @@ function stepInOrder(world: World, order: Order): boolean {
   const pending = world.queue.pending();
   const chosen = order.next(
     pending.map((entry) => {
-      const { at, class: kind, what } = entry;
-      return { at, class: kind, name: (entry.called ??= nameOf(what)) };
+      const { at, class: kind, action } = entry;
+      return { at, class: kind, name: (entry.cachedName ??= nameOf(action)) };
     }),
   );
   if (chosen === null) return false;
@@ -128,8 +128,8 @@ function stepInOrder(world: World, order: Order): boolean {
   const next = pending[typeof chosen === 'number' ? chosen : chosen.entry];
   assert(next !== undefined, 'a scheduler must choose a pending entry');
   world.queue.remove(next);
-  if (typeof chosen === 'number') perform(world, next.what);
-  else performWithFate(world, next.what, chosen.fate);
+  if (typeof chosen === 'number') perform(world, next.action);
+  else performWithFate(world, next.action, chosen.fate);
   return true;
 }
 
@@ -183,12 +183,12 @@ function planStarts(world: World): void {
     world.queue.add({
       at: START,
       class: CLASS.start,
-      target: node.place,
+      target: node.index,
       source: 0,
       seq: 0,
       copy: 0,
       name: '',
-      what: { happens: 'start', node },
+      action: { happens: 'start', node },
       cancelled: false,
     });
   }

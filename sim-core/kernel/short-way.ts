@@ -53,7 +53,7 @@ interface Leaf {
   readonly entry: readonly Act[] | null;
   readonly exit: readonly Act[] | null;
   /** The snapshot fields for this state. */
-  readonly place: Pick<ChartState, 'value' | '_nodes' | 'tags'>;
+  readonly snapshotFields: Pick<ChartState, 'value' | '_nodes' | 'tags'>;
 }
 
 /** XState's wildcard input type. */
@@ -94,7 +94,11 @@ interface Chart {
  * Builds the next snapshot. The fields are listed explicitly because spreading an object this large
  * takes ten times as long.
  */
-function moved(state: ChartState, { value, _nodes, tags }: Leaf['place'], context: unknown) {
+function moved(
+  state: ChartState,
+  { value, _nodes, tags }: Leaf['snapshotFields'],
+  context: unknown,
+) {
   const { status, output, error, machine, children, historyValue } = state;
   const { matches, hasTag, can, getMeta, toJSON } = state;
   return {
@@ -146,7 +150,10 @@ class Walk {
     if (leaf === before && args === told) {
       return { state, effects: effects.length === 0 ? NO_EFFECTS : effects };
     }
-    return { state: moved(state, leaf === before ? state : leaf.place, args.context), effects };
+    return {
+      state: moved(state, leaf === before ? state : leaf.snapshotFields, args.context),
+      effects,
+    };
   }
 
   /** Returns false if the transition must fall back to XState. */
@@ -202,7 +209,7 @@ function leafOf(state: AnyStateNode, root: AnyStateNode, actsOf: ActsOf): Leaf {
     always: nodes.flatMap(({ always = [] }) => always).map(turn),
     entry: actsOf(state.entry),
     exit: actsOf(state.exit),
-    place: {
+    snapshotFields: {
       value: state.key,
       _nodes: nodes.toReversed(),
       tags: new Set(nodes.toReversed().flatMap(({ tags }) => tags)),

@@ -44,12 +44,12 @@ interface Trigger extends Origin {
   /** Pattern matches since the trigger last fired. */
   counted: number;
   /** Number of times that it may still fire. */
-  left: number;
+  remaining: number;
   /** Canonical text of its pattern and fault. */
-  readonly same: string;
+  readonly signature: string;
   /** The RNG key. The next field is the RNG counter. */
   key: string;
-  asked: number;
+  draws: number;
 }
 
 export interface PendingCrash extends Origin {
@@ -67,8 +67,10 @@ export function newSteering(spec: WorldSpec, drawn: readonly TimedFault[]): Stee
   );
   triggers.forEach((trigger, place) => {
     // Identical triggers get distinct RNG keys.
-    const twins = triggers.slice(0, place).filter(({ same }) => same === trigger.same).length;
-    if (twins > 0) trigger.key = `${trigger.same} again ${twins}`;
+    const twins = triggers
+      .slice(0, place)
+      .filter(({ signature }) => signature === trigger.signature).length;
+    if (twins > 0) trigger.key = `${trigger.signature} again ${twins}`;
   });
   const due: Steering['due'] = [];
   return {
@@ -106,7 +108,15 @@ function scripted(
 
 function newTrigger(script: TriggeredFault, by: Intervention | null): Trigger {
   const same = canonical({ when: script.when, fault: script.fault } as unknown as Loose);
-  return { script, by, counted: 0, left: script.times ?? 1, same, key: same, asked: 0 };
+  return {
+    script,
+    by,
+    counted: 0,
+    remaining: script.times ?? 1,
+    signature: same,
+    key: same,
+    draws: 0,
+  };
 }
 
 /** Forwards every event to the recorder and matches it against the triggers. */
@@ -121,9 +131,9 @@ function watching(
       recorder?.event(event, entered);
       for (const trigger of triggers) {
         const { when } = trigger.script;
-        if (trigger.left <= 0 || !isCounted(when, trigger.counted, event, entered)) continue;
+        if (trigger.remaining <= 0 || !isCounted(when, trigger.counted, event, entered)) continue;
         if (++trigger.counted < lengthOf(when)) continue;
-        trigger.left--;
+        trigger.remaining--;
         trigger.counted = 0;
         due.push({ trigger, event });
       }
@@ -143,7 +153,12 @@ export function planScript(world: World): void {
       intervention,
       name: `intervention ${n}`,
     };
-    world.queue.add({ ...SLOT, at: later(START, intervention.at), seq: timed.length + n, what });
+    world.queue.add({
+      ...SLOT,
+      at: later(START, intervention.at),
+      seq: timed.length + n,
+      action: what,
+    });
   });
 }
 
@@ -161,7 +176,7 @@ export function planTriggered(world: World): void {
   for (const { trigger, event } of world.faultSchedule.due.splice(0)) {
     const { script, by, key } = trigger;
     const { chance, after = 0 } = script;
-    const n = trigger.asked++;
+    const n = trigger.draws++;
     if (chance && !happens(chance, world.choices.u32('when', key, n))) continue;
     const fault = aimed(script.fault, event);
     const at = later(world.now, after);
@@ -183,7 +198,7 @@ export function planFault(world: World, { fault, by, cause, at, n, name }: Plan)
     at,
     seq: n,
     name,
-    what: { happens: 'fault', fault, by, cause, name },
+    action: { happens: 'fault', fault, by, cause, name },
     cancelled: false,
   });
 }
@@ -212,5 +227,5 @@ export function planSwarmEnd(
   if (rules.length === 0) return;
   const seq = world.faultSchedule.timed.length + world.faultSchedule.timedInterventions.length + n;
   const what = { happens: 'swarmEnd', rules, name: `swarm end ${n}` } as const;
-  world.queue.add({ ...SLOT, at: later(START, until), seq, what });
+  world.queue.add({ ...SLOT, at: later(START, until), seq, action: what });
 }

@@ -24,12 +24,12 @@ export function callThread(world: World, mail: Mail): void {
   world.queue.add({
     at: world.now,
     class: CLASS.delivery,
-    target: node.place,
-    source: node.place,
+    target: node.index,
+    source: node.index,
     seq: n,
     copy: 0,
     name,
-    what: { happens: 'threadCall', mail, n, life: node.lives, name },
+    action: { happens: 'threadCall', mail, n, life: node.lives, name },
     cancelled: false,
   });
 }

@@ -30,7 +30,7 @@ export interface TimerSlot {
   /** A name without times or numbers, such as `S1/raft/electionTimeout@follower`. */
   readonly label: string;
   /** The RNG key. */
-  readonly luck: string;
+  readonly rngKey: string;
   /** Number of times that the timer has been set. */
   times: number;
   /** Its entry in the event queue while it is running. */
@@ -131,7 +131,7 @@ function slotOf(part: PartState, { name, key, fires }: ChartTimer): TimerSlot {
     key,
     fires,
     label: `${part.address}/${name}@${key}`,
-    luck: `${part.address}:${name}@${key}`,
+    rngKey: `${part.address}:${name}@${key}`,
     times: 0,
     entry: null,
     fired: null,
@@ -143,12 +143,12 @@ function slotOf(part: PartState, { name, key, fires }: ChartTimer): TimerSlot {
 }
 
 function drawLength(world: World, slot: TimerSlot): Micros {
-  const { part, name, luck, times } = slot;
+  const { part, name, rngKey, times } = slot;
   const range = part.spec.timers[name];
   assert(range !== undefined && part.snapshot !== null, `a timer must have a range: ${name}`);
   const { low, high } =
     typeof range === 'function' ? range(readState(part.snapshot).context) : range;
-  return low === high ? low : between({ low, high }, world.choices.u32('timer', luck, times));
+  return low === high ? low : between({ low, high }, world.choices.u32('timer', rngKey, times));
 }
 
 /**
@@ -165,12 +165,12 @@ function arm(world: World, slot: TimerSlot, moment: Instant): void {
   const entry: AgendaEntry<PendingAction> = {
     at: moment,
     class: CLASS.timer,
-    target: part.node.place,
-    source: part.place,
+    target: part.node.index,
+    source: part.index,
     seq: slot.times - 1,
     copy: 0,
     name: slot.label,
-    what: slot,
+    action: slot,
     cancelled: false,
   };
   slot.entry = entry;

@@ -74,7 +74,7 @@ export function post(
   const link = linkBetween(world, part.node, message.to.node);
   const { ordered, capacity } = link.behaviour;
   const isUp = !ordered || isConnected(world, link, cause);
-  const isFull = isUp && capacity !== null && link.underway >= capacity.messages;
+  const isFull = isUp && capacity !== null && link.inFlight >= capacity.messages;
   if (isFull && capacity.whenFull === 'block sender') {
     blockSender(world, link, part, cause);
     return false;
@@ -215,7 +215,7 @@ function newFlight(
     text: isRead || link.behaviour.bytesPerSecond !== null ? canonical(payload) : '',
     sent: -1,
     seq: link.sent++,
-    luck: kind.key,
+    rngKey: kind.key,
     due: world.now,
     attempts: 0,
     applied: 0,
@@ -326,7 +326,7 @@ function double(world: World, flight: Flight, why: '' | 'you'): void {
   copies.set(flight.n, copy);
   const luck = luckKey(flight.kind.key, copy, 0);
   const afresh = { attempts: 0, applied: 0, held: false, gone: false, before: null, after: null };
-  const twin = { ...flight, copy, luck, ...afresh };
+  const twin = { ...flight, copy, rngKey: luck, ...afresh };
   if (world.recorder) recordTransit(world, twin, 'duplicate', why);
   else tally(world);
   depart(world, twin);
@@ -347,7 +347,7 @@ function keepBack(
   const { link } = flight;
   if (why === 'retransmission') {
     flight.attempts++;
-    flight.luck = luckKey(flight.kind.key, flight.copy, flight.attempts);
+    flight.rngKey = luckKey(flight.kind.key, flight.copy, flight.attempts);
   }
   const event = recordDelay(world, flight, why, by);
   if (by !== null) return planArrival(world, flight, later(world.now, by));
@@ -361,7 +361,7 @@ function keepBack(
 function release(world: World, link: LinkState): void {
   refresh(world, link);
   const { ordered } = link.behaviour;
-  if (link.clogged || (ordered && link.walled)) return;
+  if (link.clogged || (ordered && link.partitioned)) return;
   if (link.stalled !== null) clearStall(world, link);
   for (const flight of underwayOn(link)) if (flight.held) planArrival(world, flight, world.now);
 }

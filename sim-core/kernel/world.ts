@@ -59,7 +59,7 @@ export interface WorldSpec {
   /** Picks the next entry. Defaults to the earliest. */
   readonly order?: Order;
   /** True if a step whose name matches nothing takes the earliest entry of the same kind. */
-  readonly isLoose?: boolean;
+  readonly fuzzySteps?: boolean;
   readonly stepper: Stepper;
   /** If null, no events are built. The run is otherwise the same. */
   readonly recorder: Recorder | null;
@@ -119,7 +119,7 @@ export interface NodeState {
   readonly name: NodeId;
   readonly spec: NodeSpec;
   /** Index among all nodes sorted by name. */
-  readonly place: number;
+  readonly index: number;
   /** Sorted by name. Changes as instances open and close. */
   parts: readonly PartState[];
   readonly threads: readonly ThreadState[];
@@ -207,7 +207,7 @@ export interface PartState {
   readonly node: NodeState;
   readonly thread: ThreadState;
   readonly address: Address;
-  readonly place: number;
+  readonly index: number;
   /** True if the state machine has a blocking state. */
   readonly mayBlock: boolean;
   snapshot: ChartState | null;

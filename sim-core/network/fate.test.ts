@@ -25,7 +25,7 @@ import type { NetworkIntervention, MessageIntervention } from './interventions.t
 import type { Latency, Network, Rule } from './rules.ts';
 
 const link = { from: 'A', to: 'B' };
-const attempt: DeliveryAttempt = { luck: 'A>B:ping', n: 0, attempts: 0 };
+const attempt: DeliveryAttempt = { rngKey: 'A>B:ping', n: 0, attempts: 0 };
 const always = ratio(1, 1);
 const never = ratio(0, 1);
 const lostPackets: Rule = { type: 'loss', chance: always };
@@ -122,7 +122,7 @@ describe('an intervention', () => {
   });
 
   it('takes priority over partitions, clogs and rules', () => {
-    const around = { intervention: drop, walled: true, clogged: true };
+    const around = { intervention: drop, partitioned: true, clogged: true };
     expect(fate(datagrams(lostPackets), around)).toEqual({ type: 'lose', why: 'you' });
   });
 
@@ -185,20 +185,20 @@ describe('the RNG', () => {
       { type: 'latency', latency: { shape: 'fixed', micros: 1000 } },
       { type: 'offset', range: usual },
     ];
-    expect(fate(datagrams(...off), { luck: noLuck })).toEqual({ type: 'pass' });
+    expect(fate(datagrams(...off), { rng: noLuck })).toEqual({ type: 'pass' });
     expect(travel(datagrams(...off), noLuck)).toBe(1000);
     expect(drawOffset(behaviourIn(datagrams(...off)), noLuck, 'A>B')).toBe(5);
     expect(drawOffset(behaviourIn(datagrams()), noLuck, 'A>B')).toBe(0);
   });
 
   it('is not used on partitioned or clogged links, or to duplicate on TCP', () => {
-    expect(fate(datagrams(lostPackets), { partitioned: true, luck: noLuck }).type).toBe('lose');
-    expect(fate(datagrams(lostPackets), { clogged: true, luck: noLuck }).type).toBe('delay');
-    expect(fate(connections(doubled), { luck: noLuck }).type).toBe('pass');
+    expect(fate(datagrams(lostPackets), { partitioned: true, rng: noLuck }).type).toBe('lose');
+    expect(fate(datagrams(lostPackets), { clogged: true, rng: noLuck }).type).toBe('delay');
+    expect(fate(connections(doubled), { rng: noLuck }).type).toBe('pass');
   });
 
   it('is keyed only by link, type and number', () => {
-    const { asked, luck } = listening();
+    const { asked, rngKey } = listening();
     const bimodal: Latency = {
       shape: 'bimodal',
       usual: { low: 0, high: 9 },
@@ -210,9 +210,13 @@ describe('the RNG', () => {
       { type: 'reordering', chance: always, by: { low: 1, high: 9 } },
     ];
     const third = { ...attempt, n: 3 };
-    travelTime(behaviourIn(datagrams(...rules)), luck, third);
-    fate(datagrams({ type: 'loss', chance: ratio(1, 2) }, doubled), { luck, n: 3 });
-    drawOffset(behaviourIn(datagrams({ type: 'offset', range: { low: 0, high: 9 } })), luck, 'A>B');
+    travelTime(behaviourIn(datagrams(...rules)), rngKey, third);
+    fate(datagrams({ type: 'loss', chance: ratio(1, 2) }, doubled), { rng: rngKey, n: 3 });
+    drawOffset(
+      behaviourIn(datagrams({ type: 'offset', range: { low: 0, high: 9 } })),
+      rngKey,
+      'A>B',
+    );
     expect(asked).toEqual([
       'latency A>B:ping 3',
       'tail A>B:ping 3',
@@ -236,7 +240,7 @@ describe('the RNG', () => {
     const quarter = datagrams({ type: 'loss', chance: ratio(1, 4) });
     const luck = keyedLuck(4);
     let lost = 0;
-    for (let n = 0; n < 8000; n++) if (fate(quarter, { luck, n }).type === 'lose') lost++;
+    for (let n = 0; n < 8000; n++) if (fate(quarter, { rng: luck, n }).type === 'lose') lost++;
     expect(Math.abs(lost - 2000)).toBeLessThan(155); // four standard deviations
   });
 
@@ -310,7 +314,7 @@ interface Circumstances {
   readonly partitioned?: boolean;
   readonly clogged?: boolean;
   readonly intervention?: NetworkIntervention;
-  readonly luck?: Choices;
+  readonly rng?: Choices;
 }
 
 function fate(network: Network, around: Circumstances = {}): Fate {
@@ -318,15 +322,15 @@ function fate(network: Network, around: Circumstances = {}): Fate {
     partitioned = false,
     clogged = false,
     intervention = null,
-    luck = keyedLuck(1),
+    rng = keyedLuck(1),
     ...how
   } = around;
   const conditions: LinkConditions = {
     behaviour: behaviourIn(network),
-    walled: partitioned,
+    partitioned,
     clogged,
   };
-  return fateOf(conditions, intervention, luck, { ...attempt, ...how });
+  return fateOf(conditions, intervention, rng, { ...attempt, ...how });
 }
 
 function travel(network: Network, luck: Choices, n = 0): number {
@@ -367,5 +371,5 @@ function listening() {
       return domain === 'loss' ? 0xffffffff : 0;
     },
   };
-  return { asked, luck };
+  return { asked, rngKey: luck };
 }

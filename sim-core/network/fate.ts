@@ -14,7 +14,7 @@ import type { Latency } from './rules.ts';
 /** An attempt to deliver a message, with the keys for its random draws. */
 export interface DeliveryAttempt {
   /** The RNG key, from `messageRngKey`. */
-  readonly luck: string;
+  readonly rngKey: string;
   /** Sequence number among the link's messages of this type. Used as the RNG counter. */
   readonly n: number;
   /** Number of retransmissions so far, on an ordered link. */
@@ -25,7 +25,7 @@ export interface DeliveryAttempt {
 export interface LinkConditions {
   readonly behaviour: LinkBehaviour;
   /** True if a partition cuts the link. */
-  readonly walled: boolean;
+  readonly partitioned: boolean;
   readonly clogged: boolean;
 }
 
@@ -74,8 +74,8 @@ export function travelTime(
   const { latency, reordering } = behaviour;
   const time = latency === null ? 0 : drawLatency(latency, choices, attempt);
   for (const { chance, by } of reordering) {
-    if (!happens(chance, choices.u32('reordering', attempt.luck, attempt.n))) continue;
-    return time + between(by, choices.u32('overtaken', attempt.luck, attempt.n));
+    if (!happens(chance, choices.u32('reordering', attempt.rngKey, attempt.n))) continue;
+    return time + between(by, choices.u32('overtaken', attempt.rngKey, attempt.n));
   }
   return time;
 }
@@ -91,9 +91,9 @@ export function transmissionTime(bytes: number, bytesPerSecond: number): Micros 
   return Math.ceil((bytes * 1_000_000) / bytesPerSecond);
 }
 
-function drawLatency(latency: Latency, choices: Choices, { luck, n }: DeliveryAttempt): Micros {
+function drawLatency(latency: Latency, choices: Choices, { rngKey, n }: DeliveryAttempt): Micros {
   if (latency.shape === 'fixed') return latency.micros;
-  const draw = choices.u32('latency', luck, n);
+  const draw = choices.u32('latency', rngKey, n);
   switch (latency.shape) {
     case 'uniform':
       return between(latency, draw);
@@ -101,7 +101,7 @@ function drawLatency(latency: Latency, choices: Choices, { luck, n }: DeliveryAt
       return latency.least + exponential(latency.mean, draw);
     case 'bimodal':
       return between(
-        isTail(latency.chance, choices, { luck, n }) ? latency.tail : latency.usual,
+        isTail(latency.chance, choices, { rngKey, n }) ? latency.tail : latency.usual,
         draw,
       );
     default:
@@ -109,8 +109,12 @@ function drawLatency(latency: Latency, choices: Choices, { luck, n }: DeliveryAt
   }
 }
 
-function isTail(chance: Ratio, choices: Choices, { luck, n }: Pick<DeliveryAttempt, 'luck' | 'n'>) {
-  return chance.num > 0 && happens(chance, choices.u32('tail', luck, n));
+function isTail(
+  chance: Ratio,
+  choices: Choices,
+  { rngKey, n }: Pick<DeliveryAttempt, 'rngKey' | 'n'>,
+) {
+  return chance.num > 0 && happens(chance, choices.u32('tail', rngKey, n));
 }
 
 /**
@@ -147,9 +151,9 @@ function fateByIntervention(intervention: NetworkIntervention, ordered: boolean)
 function fateByRules(conditions: LinkConditions, choices: Choices, attempt: DeliveryAttempt): Fate {
   if (conditions.clogged) return HELD_BY_CLOG;
   const { ordered, arrivalRules } = conditions.behaviour;
-  if (conditions.walled) return ordered ? HELD_BY_WALL : WALLED;
+  if (conditions.partitioned) return ordered ? HELD_BY_WALL : WALLED;
   for (const { type, chance } of arrivalRules) {
-    if (!happens(chance, choices.u32(type, attempt.luck, attempt.n))) continue;
+    if (!happens(chance, choices.u32(type, attempt.rngKey, attempt.n))) continue;
     if (type === 'duplication') return DOUBLED;
     return ordered ? sentAgain(attempt) : LOST;
   }

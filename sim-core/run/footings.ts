@@ -113,18 +113,18 @@ const DOUBTS: Readonly<Record<Doubt, string>> = {
 
 function onStates(smallest: Smallest, searched: Searched, claim: string): Footing {
   const { states, depth, isSymmetric, hasReadings } = searched;
-  const { script, endless, prompt = [], keepsPrompt, patient = [] } = smallest;
-  const messages = endless.filter(isMessage);
+  const { script, disabled, eager = [], keepsEager, whenIdle = [] } = smallest;
+  const messages = disabled.filter(isMessage);
   const atRest = smallest.claims.filter(isAboutTheEnd).map(({ name }) => name);
   const isIdle = searched.idle?.includes(claim) ?? false;
   const besides = [
     isIdle && IDLE,
     script.length > 0 && 'The scripted faults are also injected.',
     messages.length > 0 && `These messages never arrive: ${messages.join(', ')}.`,
-    patient.length > 0 && `These steps run only when nothing else can: ${patient.join(', ')}.`,
-    keepsPrompt &&
-      prompt.length > 0 &&
-      `These steps run as early as possible, in a fixed order: ${prompt.join(', ')}.`,
+    whenIdle.length > 0 && `These steps run only when nothing else can: ${whenIdle.join(', ')}.`,
+    keepsEager &&
+      eager.length > 0 &&
+      `These steps run as early as possible, in a fixed order: ${eager.join(', ')}.`,
     isSymmetric && 'States that differ only in the names of symmetric nodes count as one.',
     atRest.length > 0 && `Checked only in terminal states: ${atRest.join(', ')}.`,
     hasReadings && 'Only one value was tried for each clock reading and random choice.',
@@ -140,9 +140,9 @@ function onStates(smallest: Smallest, searched: Searched, claim: string): Footin
 }
 
 /** Returns the model's budgets. A disabled timer gets a budget of zero. */
-function budgetsOf({ budgets, endless }: Smallest): Budgets {
+function budgetsOf({ budgets, disabled }: Smallest): Budgets {
   const all = { ...NO_FAULTS, ...budgets };
-  const never = endless.filter((one) => !isMessage(one)).map((timer) => [timer, 0] as const);
+  const never = disabled.filter((one) => !isMessage(one)).map((timer) => [timer, 0] as const);
   return { ...all, timeouts: { ...all.timeouts, ...Object.fromEntries(never) } };
 }
 

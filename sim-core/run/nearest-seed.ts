@@ -43,7 +43,7 @@ export function* findNearestSeed(
   spec: RunSpec,
   claim: string,
 ): Generator<void, number | null> {
-  const runSeed = runner(scenario, spec, { isAnonymous: true });
+  const runSeed = runner(scenario, spec, { skipFingerprint: true });
   let events = 0;
   for (const seed of seedsAround(spec.seed, FARTHEST)) {
     const result = runSeed(seed);

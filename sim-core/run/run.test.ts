@@ -173,7 +173,7 @@ const scenario: Scenario = {
     variants: [{ id: 'any', title: '', ends: '', expect: {}, story: [] }],
   },
   build: (_, { questions = 0 }) => ({ ...built, nodes: gossips(['A', 'B', 'C'], questions) }),
-  smallest: () => ({ ...built, endless: [] }),
+  smallest: () => ({ ...built, disabled: [] }),
 };
 
 const spec: RunSpec = {

@@ -34,17 +34,17 @@ export interface RunOptions {
    * In a step-by-step run, a step without an exact match takes the earliest pending step of its
    * kind.
    */
-  readonly isLoose?: boolean;
+  readonly fuzzySteps?: boolean;
   /** An additional recorder. */
   readonly recorder?: Recorder;
   /** Skips the fingerprint, for bulk runs that need only verdicts. */
-  readonly isAnonymous?: boolean;
+  readonly skipFingerprint?: boolean;
   /** Omits the `text` of messages but keeps their data. Requires `skipFingerprint` and no trace. */
-  readonly isTerse?: boolean;
+  readonly skipPayloadText?: boolean;
   /** Called after each step of a timed run. Returning false ends the run. */
   readonly afterStep?: (world: World) => boolean;
   /** Replaces the RNG derived from the seed. */
-  readonly luck?: Choices;
+  readonly rng?: Choices;
 }
 
 export interface RunResult {
@@ -131,7 +131,7 @@ export function runBuilt(built: Built, spec: RunSpec, options: RunOptions = {}):
   const tracer = options.record ? recordTrace(lanesOf(built)) : null;
   const gauges = gaugeAll(built.measures ?? []);
   const watchers: Recorder[] = [{ event: court.see }];
-  if (!options.isAnonymous) watchers.unshift(fingerprint);
+  if (!options.skipFingerprint) watchers.unshift(fingerprint);
   if (built.measures) watchers.push({ event: gauges.see });
   if (tracer) watchers.push(tracer);
   if (options.recorder) watchers.push(options.recorder);
@@ -147,11 +147,11 @@ export function runBuilt(built: Built, spec: RunSpec, options: RunOptions = {}):
     ...(built.lasts === undefined ? {} : { lasts: built.lasts }),
     ...(built.disks ? { disks: built.disks } : {}),
     ...(built.ties ? { ties: true } : {}),
-    ...(options.isLoose ? { isLoose: true } : {}),
-    choices: options.luck ?? keyedLuck(spec.seed),
+    ...(options.fuzzySteps ? { fuzzySteps: true } : {}),
+    choices: options.rng ?? keyedLuck(spec.seed),
     stepper: options.stepper ?? standardStepper(),
     recorder: combined(watchers),
-    ...(options.isTerse ? { skipPayloadText: true } : {}),
+    ...(options.skipPayloadText ? { skipPayloadText: true } : {}),
     ...(options.afterStep ? { afterStep: options.afterStep } : {}),
   });
   const met = boundOf(outcome);
@@ -159,10 +159,10 @@ export function runBuilt(built: Built, spec: RunSpec, options: RunOptions = {}):
   const cut = met !== null || ended === 'steps';
   const given = court.verdicts({ events: outcome.events, cut });
   const verdicts =
-    ended === 'steps' && !options.isAnonymous ? upheld(given, built, spec, outcome) : given;
+    ended === 'steps' && !options.skipFingerprint ? upheld(given, built, spec, outcome) : given;
   return {
     spec,
-    fingerprint: options.isAnonymous ? '' : fingerprint.digest(),
+    fingerprint: options.skipFingerprint ? '' : fingerprint.digest(),
     events: outcome.events,
     happened: outcome.happened,
     ends: outcome.at,
@@ -178,8 +178,8 @@ export function runBuilt(built: Built, spec: RunSpec, options: RunOptions = {}):
 
 /** A step-by-step run counts as quiescent if only disabled timers and messages are pending. */
 function endOf({ ended, followed }: RunOutcome, built: Built | Smallest): EndReason {
-  if (ended !== 'steps' || !followed || !('endless' in built)) return ended;
-  const isEndless = isNamedIn(built.endless);
+  if (ended !== 'steps' || !followed || !('disabled' in built)) return ended;
+  const isEndless = isNamedIn(built.disabled);
   return followed.pending.every((name) => isEndless({ name })) ? 'quiet' : ended;
 }
 
@@ -198,7 +198,7 @@ function upheld(verdicts: Verdict[], built: Built, spec: RunSpec, stopped: RunOu
   const steps = stopped.followed?.taken.flatMap((one) => one?.step ?? []) ?? [];
   const bounds = { ...built.bounds, events: stopped.events + EVENTS_AHEAD };
   const ahead = stepsRun(spec, steps, { goesOn: true });
-  const later = runBuilt({ ...built, claims, bounds }, ahead, { isAnonymous: true }).verdicts;
+  const later = runBuilt({ ...built, claims, bounds }, ahead, { skipFingerprint: true }).verdicts;
   return verdicts.map((verdict) => {
     const isMended = later.some(
       ({ claim, outcome }) => claim === verdict.claim && outcome === 'holds',

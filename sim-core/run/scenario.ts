@@ -54,24 +54,24 @@ export interface Smallest extends Built {
    * Timers that never fire during a search, in which no time passes: `part/timer`. Also messages
    * that never arrive: a type on one link (`S1>S2:ping`) or on all links (`>:ping`).
    */
-  readonly endless: readonly string[];
+  readonly disabled: readonly string[];
   /**
    * Steps that run as early as possible, because their order cannot affect other nodes: messages on
    * a link (`server>B`), one type on a link (`server>B:ready`), timers (`part/timer`), and calls
    * between a node's threads (`call server`). Do not list messages that a fault could affect.
    */
-  readonly prompt?: readonly string[];
+  readonly eager?: readonly string[];
   /**
    * By default, model checking also tries other orders of the `eager` steps, so it does not assume
    * that their order is irrelevant. Set this if that is too expensive. The result then says so.
    */
-  readonly keepsPrompt?: true;
+  readonly keepsEager?: true;
   /** Timers that fire only when nothing else can happen. They model very long waits. */
-  readonly patient?: readonly string[];
+  readonly whenIdle?: readonly string[];
   /** Fault budgets for model checking. Defaults to `NO_FAULTS`. */
   readonly budgets?: Partial<Budgets>;
   /** Groups of symmetric nodes. They differ only in their names, and no claim names any of them. */
-  readonly alike?: readonly (readonly NodeId[])[];
+  readonly symmetric?: readonly (readonly NodeId[])[];
   /**
    * Message semantics. By default, delivery consumes a message.
    *
@@ -87,8 +87,18 @@ export interface Smallest extends Built {
    * returns true, as if the step were not enabled or violated a state constraint. The step's
    * message stays in flight.
    */
-  readonly takesBack?: (event: TraceEvent) => boolean;
+  readonly stateConstraint?: (event: TraceEvent) => boolean;
 }
+
+/** Former names of a minimal model's fields, which outside families may still use. */
+const RENAMED_MODEL_FIELDS = {
+  endless: 'disabled',
+  prompt: 'eager',
+  keepsPrompt: 'keepsEager',
+  patient: 'whenIdle',
+  alike: 'symmetric',
+  takesBack: 'stateConstraint',
+} as const;
 
 /**
  * Attaches the family to its scenarios and sorts them in lesson order. `validateFamily` reports
@@ -103,8 +113,28 @@ export function scenariosOf(
 ): readonly Scenario[] {
   const placeOf = ({ lesson }: Scenario) => family.lessons.indexOf(lesson);
   return scenarios
+    .map(acceptDeprecatedFields)
     .map((scenario) => ({ ...scenario, family, searched: searched[scenario.lesson.id] ?? {} }))
     .sort((a, b) => placeOf(a) - placeOf(b));
+}
+
+function acceptDeprecatedFields(scenario: Scenario): Scenario {
+  if (!scenario.smallest) return scenario;
+  return {
+    ...scenario,
+    smallest(variant) {
+      const model = scenario.smallest?.(variant);
+      return model ? upgradeModelFields(model) : null;
+    },
+  };
+}
+
+/** Copies each deprecated field of a minimal model, or of its options, to the current name. */
+export function upgradeModelFields<Model extends object>(model: Model): Model {
+  const renamed = Object.entries(RENAMED_MODEL_FIELDS)
+    .filter(([former]) => former in model)
+    .map(([former, current]) => [current, Reflect.get(model, former)]);
+  return { ...model, ...Object.fromEntries(renamed) };
 }
 
 /** Numeric parameters by name. Each is an integer within the lesson's bounds. */

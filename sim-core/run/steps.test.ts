@@ -151,7 +151,7 @@ describe('the verdicts of a step-by-step run', () => {
     });
     const [words] = run(scenario, stepsRun(spec, shifted)).notApplied.map(notAppliedWords);
     expect(words).toMatch(/^The step “[AB]>server:update#5~0” and \d+ more matched nothing/);
-    const loose = run(scenario, stepsRun(spec, shifted), { isLoose: true });
+    const loose = run(scenario, stepsRun(spec, shifted), { fuzzySteps: true });
     expect(loose.followed?.taken.map((one) => one?.step)).toEqual(steps);
   });
 });

@@ -107,7 +107,7 @@ function trySeeds(
   let worst: Worst | null = null;
   for (let seed = 1; seed <= of; seed++) {
     const spec = { ...about, seed };
-    const { verdicts, events } = runBuilt(built, spec, { stepper, isAnonymous: true });
+    const { verdicts, events } = runBuilt(built, spec, { stepper, skipFingerprint: true });
     const place = verdicts.findIndex(({ outcome }) => outcome !== 'holds');
     const verdict = verdicts[place];
     if (!verdict) continue;

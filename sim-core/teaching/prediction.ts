@@ -64,7 +64,7 @@ export type Truth = {
         /**
          * Links whose messages affect only their receiver, so their delivery time does not matter.
          */
-        readonly prompt: readonly string[];
+        readonly eager: readonly string[];
       }
   );
 
@@ -250,14 +250,14 @@ const MOST_ORDERS = 1000;
 /**
  * Keeps only the claim in question, because checking every claim costs more than the run itself.
  */
-function onlyAsked(scenario: Scenario, { violated, prompt }: EveryOrder): Scenario {
+function onlyAsked(scenario: Scenario, { violated, eager }: EveryOrder): Scenario {
   return {
     ...scenario,
     smallest: (variant) => {
       const built = scenario.smallest?.(variant);
       if (!built) return null;
       const claims = built.claims.filter(({ name }) => name === violated);
-      return { ...built, claims, prompt: [...(built.prompt ?? []), ...prompt] };
+      return { ...built, claims, eager: [...(built.eager ?? []), ...eager] };
     },
   };
 }

@@ -67,8 +67,8 @@ export function readAnswersInLink(packed: string): Result<ReadAnswers> {
 const KIND = {
   format: ANSWERS_FORMAT,
   version: ANSWERS_VERSION,
-  called: 'an answers file',
-  largest: LARGEST_ANSWERS,
+  displayName: 'an answers file',
+  maxSize: LARGEST_ANSWERS,
 };
 
 const ABOUT = z.object({

@@ -52,8 +52,8 @@ export function readPack(written: string): Result<ReadPack> {
 const KIND = {
   format: PACK_FORMAT,
   version: PACK_VERSION,
-  called: 'a pack',
-  largest: LARGEST_PACK,
+  displayName: 'a pack',
+  maxSize: LARGEST_PACK,
 };
 
 /** Syntax of pack and question names, which appear in URLs and as object keys. */

@@ -21,8 +21,8 @@ export interface FileKind {
   readonly format: string;
   readonly version: number;
   /** Name used in error messages: "a pack", "an answers file". */
-  readonly called: string;
-  readonly largest: number;
+  readonly displayName: string;
+  readonly maxSize: number;
 }
 
 /** Hints for file formats that are easily confused. */
@@ -44,22 +44,22 @@ export function detectFormat(text: string): string | null {
 
 /** Parses a file's top-level object, and checks its format and version. */
 export function openObject(text: string, kind: FileKind): Result<Fields> {
-  const { format, version, called, largest } = kind;
-  if (text.length > largest) {
-    const most = `The maximum for ${called} is ${largest}`;
+  const { format, version, displayName, maxSize } = kind;
+  if (text.length > maxSize) {
+    const most = `The maximum for ${displayName} is ${maxSize}`;
     return wrong(`This file has ${text.length} characters. ${most}.`);
   }
   const read = readJson(text);
-  if (!read.ok) return wrong(`This file cannot be read as ${called}. ${read.error}`);
+  if (!read.ok) return wrong(`This file cannot be read as ${displayName}. ${read.error}`);
   const { value } = read.value;
   if (!isObject(value))
-    return wrong(`This file is not ${called}: it does not contain a JSON object.`);
+    return wrong(`This file is not ${displayName}: it does not contain a JSON object.`);
   const given = asWord(value['format'] ?? null, Object.keys(OTHERS));
   if (given !== format) {
     const other = typeof given === 'string' && Object.hasOwn(OTHERS, given) ? OTHERS[given] : null;
     const mismatch = `Its format should be ${format}, not ${quoted(given)}.`;
     const what = other ?? (given === null ? '“format” is missing.' : mismatch);
-    return wrong(`This file is not ${called}. ${what}`);
+    return wrong(`This file is not ${displayName}. ${what}`);
   }
   const its = asWhole(value['version'] ?? null);
   if (its === version) return ok(value);

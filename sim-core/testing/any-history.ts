@@ -10,7 +10,7 @@ import { numbered, operationWith, type Timed } from './drawing.ts';
 import { PLAIN, type PlainObject } from './plain-objects.ts';
 
 export interface HistoryStyle {
-  readonly operations: { readonly least: number; readonly most: number };
+  readonly operations: { readonly min: number; readonly max: number };
   readonly clients: number;
   readonly keys: number;
   /** Percentage of operations whose result comes from a different execution order. */
@@ -22,7 +22,7 @@ export interface HistoryStyle {
   /** Execution points are absent, correct or wrong. */
   readonly points: 'none' | 'right' | 'wrong';
   /** True if x may have an initial value. With unique values, that value is also written again. */
-  readonly begins: boolean;
+  readonly hasInitial: boolean;
 }
 
 export interface AnyHistory {
@@ -33,33 +33,35 @@ export interface AnyHistory {
 
 /** Few enough operations for brute force. */
 export const SMALL: HistoryStyle = {
-  operations: { least: 4, most: 6 },
+  operations: { min: 4, max: 6 },
   clients: 3,
   keys: 1,
   wrongResults: 90,
   losses: 10,
   values: 'few',
   points: 'none',
-  begins: true,
+  hasInitial: true,
 };
 
 /** Many operations by many clients, all with correct results. */
 export const LARGE: HistoryStyle = {
   ...SMALL,
-  operations: { least: 200, most: 200 },
+  operations: { min: 200, max: 200 },
   clients: 8,
   wrongResults: 0,
   losses: 0,
-  begins: false,
+  hasInitial: false,
 };
 
 export function anyHistory(model: AnyModel, style: HistoryStyle): fc.Arbitrary<AnyHistory> {
-  const { least, most } = style.operations;
-  const choices = fc.array(choice, { minLength: least, maxLength: most, size: 'max' });
+  const { min, max } = style.operations;
+  const choices = fc.array(choice, { minLength: min, maxLength: max, size: 'max' });
   // With fast-check's bias, most choices would be the first client, operation and value.
   return fc
-    .noBias(fc.record({ choices, begins: fc.boolean() }))
-    .map(({ choices, begins }) => historyOf(model, style, choices, begins && style.begins));
+    .noBias(fc.record({ choices, hasInitial: fc.boolean() }))
+    .map(({ choices, hasInitial }) =>
+      historyOf(model, style, choices, hasInitial && style.hasInitial),
+    );
 }
 
 /** The random choices for one operation of any model. */

@@ -60,7 +60,7 @@ export class MemoryTrial {
    */
   private checkEachStep(shown: readonly TraceEvent[]): string | null {
     const monitor = this.memory.monitor?.() ?? this.claim.monitor();
-    let known = monitor.kept ? this.internState([]) : null;
+    let known = monitor.state ? this.internState([]) : null;
     let wasViolated = false;
     for (const [place, event] of shown.slice(0, MOST_WALKED).entries()) {
       monitor.see(timeless(event, place));
@@ -73,8 +73,8 @@ export class MemoryTrial {
       }
       if (!known) continue;
       known = this.after(known, event);
-      const own = canonical([soFar, atTheEnd, monitor.kept?.()]);
-      const other = canonical([known.outcome, known.atTheEnd, known.kept]);
+      const own = canonical([soFar, atTheEnd, monitor.state?.()]);
+      const other = canonical([known.outcome, known.atTheEnd, known.state]);
       if (own !== other)
         return `The state omits too much: at ${where}, ${own} is treated as ${other}.`;
     }
@@ -90,7 +90,7 @@ export class MemoryTrial {
 
   private internState(events: readonly TraceEvent[]): Known {
     const recalled = recall(this.claim, this.memory, events, true);
-    const text = canonical(recalled.kept);
+    const text = canonical(recalled.state);
     const known = this.known.get(text) ?? {
       ...recalled,
       events,

@@ -41,7 +41,7 @@ function successors(space: Space, row: Row): { move: Move; row: () => Row }[] {
   return possible.moves.slice(0, possible.count).map((move, i) => ({
     move,
     row() {
-      space.take(row, move, possible.places[i]!, SCRATCH);
+      space.take(row, move, possible.positions[i]!, SCRATCH);
       return { values: SCRATCH.values.slice(0, SCRATCH.length), length: SCRATCH.length };
     },
   }));
@@ -88,11 +88,11 @@ export function countOrders(config: Smallest, most: number): Counts | null {
       const { verdicts } = runBuilt({ ...config, claims }, spec, {
         order,
         stepper,
-        isAnonymous: true,
+        skipFingerprint: true,
       });
       for (const { claim, outcome } of verdicts) if (outcome === 'violated') violated[claim]!++;
     },
-    { ...limitsOf(config), most },
+    { ...limitsOf(config), maxRuns: most },
   );
   return complete ? { runs: orders, violated } : null;
 }
@@ -169,10 +169,10 @@ export function* walksBesideRuns(config: Smallest, walks: number, longest: numbe
       return describeNode(
         world,
         node,
-        pending.filter(({ what }) => ownerOf(what) === node),
+        pending.filter(({ action }) => ownerOf(action) === node),
       );
     });
-    const planned = pending.filter(({ what }) => isOfSurroundings(what));
+    const planned = pending.filter(({ action }) => isOfSurroundings(action));
     const inOrder = (all: string[]) => (space.isOrdered ? all : all.sort());
     yield {
       searched: [

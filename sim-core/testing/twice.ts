@@ -11,7 +11,7 @@ import type { RunSpec } from '../run/spec.ts';
 import { watch, type Tiny, type Watched } from './tiny.ts';
 
 /** Options that can be reused for two runs, which excludes recorders and schedulers. */
-type Options = Pick<RunOptions, 'record' | 'luck' | 'stepper'>;
+type Options = Pick<RunOptions, 'record' | 'rng' | 'stepper'>;
 
 /** The second run is recorded and frozen. Neither may change the result. */
 export function runTwice(scenario: Scenario, spec: RunSpec, options: Options = {}): RunResult {

@@ -73,8 +73,8 @@ export function walk(
       from ? fast.step(machine, from, given as Input) : fast.start(machine, given as PartInput),
     );
     const reference = truth(from, given);
-    if (next.told !== reference) {
-      const parting = { step, given: canonical(given as Loose), standard: next.told, reference };
+    if (next.text !== reference) {
+      const parting = { step, given: canonical(given as Loose), standard: next.text, reference };
       return { steps: step + 1, changes, divergence: parting };
     }
     if (next.state !== null && next.state !== here) changes++;
@@ -86,17 +86,17 @@ export function walk(
 interface Attempt {
   /** Null if the step threw. A rule may reject an input that it never receives in a real run. */
   readonly state: ChartState | null;
-  readonly told: string;
+  readonly text: string;
 }
 
 function attempt(step: () => Stepped): Attempt {
   try {
     const next = step();
-    return { state: next.state, told: told(next) };
+    return { state: next.state, text: told(next) };
   } catch (error) {
     return {
       state: null,
-      told: `throws ${error instanceof Error ? error.message : String(error)}`,
+      text: `throws ${error instanceof Error ? error.message : String(error)}`,
     };
   }
 }
@@ -119,7 +119,7 @@ function rememberedReference(machine: AnyStateMachine) {
         state
           ? reference.step(machine, state, given as Input)
           : reference.start(machine, given as PartInput),
-      ).told;
+      ).text;
     if (known.size >= REMEMBERED) known.clear();
     known.set(key, answer);
     return answer;

@@ -11,7 +11,7 @@ import type { Observed, Watches } from './watch-stream.ts';
 /** One watch, which lasts until the same watcher opens another. */
 interface Told {
   readonly opened: Watches;
-  readonly told: readonly (Observed | Bookmarked)[];
+  readonly received: readonly (Observed | Bookmarked)[];
   readonly history: readonly Committed[];
 }
 
@@ -30,11 +30,14 @@ export function brokenByDefinition(facts: readonly Fact[]): WatchGuarantee[] {
 function toldIn(facts: readonly Fact[], history: readonly Committed[]) {
   const opened = facts.find((fact) => fact.fact === 'watches');
   const told = facts.filter(({ fact }) => fact === 'observed' || fact === 'bookmarked');
-  return { opened, told: told as (Observed | Bookmarked)[], history };
+  return { opened, received: told as (Observed | Bookmarked)[], history };
 }
 
-function unasked(name: WatchGuarantee, { told }: { readonly told: readonly Fact[] }): boolean {
-  return name === 'filter' && told.some(({ fact }) => fact === 'observed');
+function unasked(
+  name: WatchGuarantee,
+  { received }: { readonly received: readonly Fact[] },
+): boolean {
+  return name === 'filter' && received.some(({ fact }) => fact === 'observed');
 }
 
 const BROKEN: Readonly<Record<WatchGuarantee, (watch: Told) => boolean>> = {
@@ -67,10 +70,10 @@ const BROKEN: Readonly<Record<WatchGuarantee, (watch: Told) => boolean>> = {
   },
   bookmarkable: (watch) => {
     const asked = watch.history.filter((change) => matches(watch.opened, change));
-    return watch.told.some((mark, index) => {
+    return watch.received.some((mark, index) => {
       if (mark.fact !== 'bookmarked') return false;
-      const earlier = changes({ ...watch, told: watch.told.slice(0, index) });
-      const later = changes({ ...watch, told: watch.told.slice(index) });
+      const earlier = changes({ ...watch, received: watch.received.slice(0, index) });
+      const later = changes({ ...watch, received: watch.received.slice(index) });
       const owed = due(watch).filter(({ version }) => version <= mark.version);
       const old = asked.filter(({ version }) => version <= mark.version);
       return (
@@ -94,12 +97,12 @@ const BROKEN: Readonly<Record<WatchGuarantee, (watch: Told) => boolean>> = {
     }),
 };
 
-function changes({ told }: Pick<Told, 'told'>): Observed[] {
-  return told.filter((one) => one.fact === 'observed');
+function changes({ received }: Pick<Told, 'received'>): Observed[] {
+  return received.filter((one) => one.fact === 'observed');
 }
 
-function bookmarks({ told }: Pick<Told, 'told'>): Bookmarked[] {
-  return told.filter((one) => one.fact === 'bookmarked');
+function bookmarks({ received }: Pick<Told, 'received'>): Bookmarked[] {
+  return received.filter((one) => one.fact === 'bookmarked');
 }
 
 /** Returns the matching changes after `after`, in version order. */

@@ -49,7 +49,7 @@ export function Diagram(props: DiagramProps) {
         cone={null}
         tone={null}
         order={null}
-        ghost={null}
+        previousRun={null}
         differs={null}
         aim={null}
         isInset
@@ -69,7 +69,7 @@ export function Diagram(props: DiagramProps) {
         onArrange={arrange}
         onSeek={() => undefined}
         onTools={() => undefined}
-        foretell={() => ''}
+        describeEdit={() => ''}
         describe={(event) => timedSentence(trace.event(event))}
       />
     </div>

@@ -89,7 +89,7 @@ function Going({ chances }: { readonly chances: Reported<Chances> }) {
   const { report, isRunning, trouble } = chances;
   if (isRunning) {
     const words = report?.runs ? `${grouped(report.runs)} runs from each point` : 'Sampling';
-    return <Progress words={words} share={null} onStop={chances.stop} />;
+    return <Progress label={words} fraction={null} onStop={chances.stop} />;
   }
   if (trouble || report?.isFinest) return null;
   const more = (): void => chances.begin(4 * Math.max(report?.events ?? 0, FIRST_EVENTS / 4));

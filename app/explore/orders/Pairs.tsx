@@ -94,7 +94,7 @@ function Going({ races }: Pick<PairsProps, 'races'>) {
   if (isRunning) {
     const words = report ? `${grouped(report.tried)} of ${grouped(report.races)} pairs` : 'Pairs';
     const share = report ? report.tried / Math.max(1, report.races) : 0;
-    return <Progress words={words} share={share} onStop={races.stop} />;
+    return <Progress label={words} fraction={share} onStop={races.stop} />;
   }
   if (trouble || (report && report.tried === report.races)) return null;
   return (

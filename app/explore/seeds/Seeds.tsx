@@ -76,7 +76,7 @@ function Going({ seeded }: { readonly seeded: Seeded }) {
   const { length } = endings.runs;
   if (isRunning) {
     const words = `${grouped(length)} of ${grouped(of)} runs`;
-    return <Progress words={words} share={length / of} onStop={seeded.stop} />;
+    return <Progress label={words} fraction={length / of} onStop={seeded.stop} />;
   }
   if (trouble || length >= ALL_SEEDS) return null;
   return (

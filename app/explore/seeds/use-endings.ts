@@ -44,9 +44,9 @@ export function useEndings(spec: RunSpec, claim: string, events: number): Seeded
     const hand = Math.ceil(Math.min(250, EVENTS.hand / events));
     const crew = runSeeds(
       'endings',
-      [{ spec, claim, first: endings.runs.length + 1, seeds, hand }],
+      [{ spec, claim, first: endings.runs.length + 1, seeds, batchSize: hand }],
       {
-        found: (_, answer) => coming.add(answer.endings),
+        onResult: (_, answer) => coming.add(answer.endings),
         onDone: (sentence) => {
           coming.show();
           setTrouble(sentence);

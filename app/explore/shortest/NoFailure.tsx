@@ -31,7 +31,7 @@ export function NoFailure({ run, claim }: { readonly run: OpenRun; readonly clai
   }
   if (is === 'running') {
     const words = `Searching for a violating run: ${grouped(tried)} seeds tried.`;
-    return <Progress words={words} share={tried / SEEDS} onStop={stop} />;
+    return <Progress label={words} fraction={tried / SEEDS} onStop={stop} />;
   }
   const of = failing === run.variant ? '' : ` of “${failing.title}”`;
   if (seed === undefined) {

@@ -42,14 +42,14 @@ export function shorterWords({ stage, shorter }: Shortest, isRunning: boolean): 
 
 /** @param report undefined until the first report arrives */
 export function progressOf(report: Shortest | undefined) {
-  if (!report) return { words: 'Removing steps.', share: 0 };
+  if (!report) return { label: 'Removing steps.', fraction: 0 };
   const { search, steps, progress } = report;
   if (!search) {
-    return { words: `Removing steps: down to ${count(steps.length, 'step')}.`, share: progress };
+    return { label: `Removing steps: down to ${count(steps.length, 'step')}.`, fraction: progress };
   }
   const none = `none found up to depth ${search.depth}`;
   return {
-    words: `Searching for a shorter run: ${none} (${grouped(search.states)} states).`,
-    share: null,
+    label: `Searching for a shorter run: ${none} (${grouped(search.states)} states).`,
+    fraction: null,
   };
 }

@@ -25,8 +25,8 @@ export function BySeeds({ spec, subject, onStop }: BySeedsProps) {
     <>
       {isRunning && (
         <Progress
-          words={`${grouped(runsOf(tallies))} of ${grouped(SEEDS)} runs`}
-          share={runsOf(tallies) / SEEDS}
+          label={`${grouped(runsOf(tallies))} of ${grouped(SEEDS)} runs`}
+          fraction={runsOf(tallies) / SEEDS}
           onStop={() => {
             stop();
             onStop();

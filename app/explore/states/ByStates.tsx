@@ -36,8 +36,8 @@ export function ByStates({ search, configuration, subject, onStop, onSeeds }: By
     <>
       {isRunning && (
         <Progress
-          words={report ? progressWords(report, milliseconds) : 'Starting the search.'}
-          share={report?.expected ? Math.min(1, report.states / report.expected) : null}
+          label={report ? progressWords(report, milliseconds) : 'Starting the search.'}
+          fraction={report?.expected ? Math.min(1, report.states / report.expected) : null}
           onStop={() => {
             stop();
             onStop();

@@ -41,8 +41,8 @@ export function Coverage({ run }: Explored) {
       </p>
       {is === 'running' && (
         <Progress
-          words={`${grouped(seeds)} of ${grouped(SEEDS)} runs`}
-          share={seeds / SEEDS}
+          label={`${grouped(seeds)} of ${grouped(SEEDS)} runs`}
+          fraction={seeds / SEEDS}
           onStop={() => {
             stop();
             begins.current?.focus({ preventScroll: true });

@@ -145,12 +145,12 @@ export function endWords(report: SearchReport): string {
 }
 
 /** Lists the assumptions of a model that do not depend on the budgets. */
-export function grantedWords({ hasScript, endless, patient }: Configuration): readonly string[] {
+export function grantedWords({ hasScript, disabled, whenIdle }: Configuration): readonly string[] {
   const script = 'The scripted faults are also injected, at any time after their triggers.';
   return [
     ...(hasScript ? [script] : []),
-    ...(endless.length > 0 ? [`Disabled: ${allOf(endless)}.`] : []),
-    ...(patient.length > 0 ? [`Only when the system is otherwise idle: ${allOf(patient)}.`] : []),
+    ...(disabled.length > 0 ? [`Disabled: ${allOf(disabled)}.`] : []),
+    ...(whenIdle.length > 0 ? [`Only when the system is otherwise idle: ${allOf(whenIdle)}.`] : []),
   ];
 }
 

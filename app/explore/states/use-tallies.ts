@@ -21,7 +21,7 @@ export function useTallies(spec: RunSpec): Tallies {
   useEffect(() => {
     if (end) return;
     const crew = runSeeds('tally', [{ spec, seeds: SEEDS }], {
-      found: (_, { tally }) => setTallies((before) => [...before, tally]),
+      onResult: (_, { tally }) => setTallies((before) => [...before, tally]),
       onDone: (trouble) => setEnd({ trouble }),
     });
     return crew.stop;

@@ -56,8 +56,12 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
 
 function rulesOf({ root, transitions }: ChartPicture): readonly Use[] {
   const states = [root, ...root.states];
-  const ways = states.flatMap(({ begins, entry, exit }) => [...begins, ...entry, ...exit]);
-  const acts = [...ways, ...transitions.flatMap((turn) => turn.acts)];
+  const ways = states.flatMap(({ initialActions, entry, exit }) => [
+    ...initialActions,
+    ...entry,
+    ...exit,
+  ]);
+  const acts = [...ways, ...transitions.flatMap((turn) => turn.actions)];
   const uses = [
     ...acts.map(({ does, rule }) => ({ verb: does, rule })),
     ...transitions.map(({ guard }) => ({ verb: 'when', rule: guard ?? '' })),

@@ -54,7 +54,9 @@ function ChangedRun() {
   const isOfRun = useStore(current, ({ place }) => place === 'lab' || place === 'explore');
   // The causes, the advice and the offer all reveal the outcome.
   const isSecret = useStore(current, ({ asking, run }) => {
-    return asking?.told === false || (run !== null && hasRecipe(run) && hidesVerdicts(run.spec));
+    return (
+      asking?.isRevealed === false || (run !== null && hasRecipe(run) && hidesVerdicts(run.spec))
+    );
   });
   if (!isOfRun || !replay || (replay.same !== false && !replay.correction)) return null;
   const { sentence, correction } = replay;

@@ -83,7 +83,7 @@ interface Seen {
 
 function rowOf(opening: Opening, { event, commits, watch }: Seen): WatcherRow {
   const isOver = opening.ended >= 0 && opening.ended <= event;
-  const told = (watch?.told ?? []).filter((one) => one.kind === 'observed');
+  const told = (watch?.received ?? []).filter((one) => one.kind === 'observed');
   const story = { opening, isOver, told, commits, start: told[0]?.version ?? null };
   const marks = commits.map((commit, place): WatchedCommit => {
     const { version } = commit;
@@ -167,7 +167,7 @@ function breachesOf(watch: Watch, owed: readonly StoreChange[]): readonly WatchB
   const store = watch.opened?.store ?? '';
   const record = { stores: new Map([[store, owed]]), watches: [watch] };
   const isTold = (version: number) =>
-    watch.told.some((one) => one.kind === 'observed' && one.version === version);
+    watch.received.some((one) => one.kind === 'observed' && one.version === version);
   return judgeWatches(record, ['ordered', 'unique', 'reliable']).filter(
     ({ guarantee, version }) =>
       (guarantee !== 'reliable' || !isTold(version)) &&

@@ -78,7 +78,7 @@ export function countAll(run: OpenRun, table: OutcomeTable): void {
     return { spec: { ...run.spec, variant, parameters, interventions: [] }, seeds: SEEDS };
   });
   crew = runSeeds('tally', wanted, {
-    found(place, { tally }) {
+    onResult(place, { tally }) {
       const { times = 0, first = null } = tally.claims[table.claim]?.violated ?? {};
       counts.setState((before) => ({
         cells: before.cells.map((cell, at) => {

@@ -11,8 +11,8 @@ const reading = (ms, round, ...awaited) => {
 
 function toldOf(...events) {
   const trace = recorded(['S1'], [...events, { ms: 50, kind: 'note', node: 'S1' }]);
-  return readRoundsOf(surveyed(trace)).rounds.map(({ round, from, until, isAnswered }) => {
-    return [round, from / 1000, until / 1000, isAnswered];
+  return readRoundsOf(surveyed(trace)).rounds.map(({ round, from, until, isAcknowledged }) => {
+    return [round, from / 1000, until / 1000, isAcknowledged];
   });
 }
 

@@ -18,7 +18,7 @@ interface ReadRound {
   readonly from: number;
   readonly until: number;
   /** True if a majority replied. False if the leader stepped down, crashed or is still waiting. */
-  readonly isAnswered: boolean;
+  readonly isAcknowledged: boolean;
 }
 
 export interface ReadRounds {
@@ -57,9 +57,9 @@ function roundsIn({ trace }: Survey): readonly ReadRound[] {
     if (before?.round === round) continue;
     // The round counter resets when a leader steps down.
     const isAnswered = Number(fieldsOf(value)['round']) > 0;
-    if (before) rounds.push({ ...before, until: at, isAnswered });
+    if (before) rounds.push({ ...before, until: at, isAcknowledged: isAnswered });
     if (round === undefined) open.delete(lane);
-    else open.set(lane, { event: step, round, from: at, until: trace.ends, isAnswered: false });
+    else open.set(lane, { event: step, round, from: at, until: trace.ends, isAcknowledged: false });
   }
   return [...rounds, ...open.values()];
 }

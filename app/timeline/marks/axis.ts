@@ -17,17 +17,17 @@ const FIGURES = 10;
 /** Computes the ticks. There are none inside a break. */
 export function ticksOf(drawing: Drawing): Tick[] {
   const { plot } = drawing;
-  const { area, view, pace } = plot;
-  if (pace.axis === 'logical') return numbersOf(drawing);
-  if (pace.axis === 'warped') return timesOf(drawing);
+  const { area, view, timeScale } = plot;
+  if (timeScale.axis === 'logical') return numbersOf(drawing);
+  if (timeScale.axis === 'warped') return timesOf(drawing);
   const count = Math.max(2, Math.floor((area.right - area.left) / PER_TICK));
-  const length = pace.toAxis(view.until) - pace.toAxis(view.from);
+  const length = timeScale.toAxis(view.until) - timeScale.toAxis(view.from);
   const unit = unitFor(length / count);
   const step = tickStep(0, length / unit.micros, count);
   const digits = Math.max(0, -Math.floor(Math.log10(step)));
   const ticks: Tick[] = [];
   const breaks = breaksOf(drawing);
-  for (const { from, until } of busyStretches(pace, view)) {
+  for (const { from, until } of busyStretches(timeScale, view)) {
     const first = Math.ceil(Math.max(0, from) / unit.micros / step);
     const last = Math.floor(until / unit.micros / step);
     for (let i = first; i <= last; i++) {
@@ -41,13 +41,13 @@ export function ticksOf(drawing: Drawing): Tick[] {
 
 /** Ticks of the logical axis: event numbers, as in the event table. */
 function numbersOf({ traceIndex, plot }: Drawing): Tick[] {
-  const { area, view, pace } = plot;
-  const [from, until] = [pace.toAxis(view.from), pace.toAxis(view.until)];
+  const { area, view, timeScale } = plot;
+  const [from, until] = [timeScale.toAxis(view.from), timeScale.toAxis(view.until)];
   const count = Math.max(2, Math.floor((area.right - area.left) / PER_TICK));
   const step = Math.max(1, tickStep(from, until, count));
   const ticks: Tick[] = [];
   for (let place = Math.max(1, Math.ceil(from / step) * step); place <= until; place += step) {
-    const event = pace.firstEvent(place);
+    const event = timeScale.firstEvent(place);
     if (event >= traceIndex.trace.length) break;
     add(plot, ticks, { x: sharp(plot.xOf(event)), text: `#${grouped(event)}` });
   }
@@ -119,8 +119,8 @@ function busyStretches(pace: Pace, { from, until }: TimeView): TimeView[] {
 
 /** Lays out the visible breaks. Each is labelled with its duration, or the axis would mislead. */
 export function breaksOf({ plot }: Drawing): BreakMark[] {
-  const { area, pace } = plot;
-  return pace.breaks.flatMap(({ from, until }) => {
+  const { area, timeScale } = plot;
+  return timeScale.breaks.flatMap(({ from, until }) => {
     const [left, right] = [plot.x(from), plot.x(until)];
     if (right < area.left || left > area.right) return [];
     const within = { left: Math.max(left, area.left), right: Math.min(right, area.right) };

@@ -135,10 +135,10 @@ const known = new WeakMap<Drawing, readonly (readonly Uint32Array[])[]>();
 /** Returns the visible events by row and track. */
 function eventsInSight(drawing: Drawing): readonly (readonly Uint32Array[])[] {
   return once(known, drawing, () => {
-    const { rows, pace, view } = drawing.plot;
+    const { rows, timeScale, view } = drawing.plot;
     const [first, end] = [
-      pace.firstEvent(pace.toAxis(view.from)),
-      pace.firstEvent(pace.toAxis(view.until)),
+      timeScale.firstEvent(timeScale.toAxis(view.from)),
+      timeScale.firstEvent(timeScale.toAxis(view.until)),
     ];
     return rows.map(({ tracks }) =>
       tracks.map(({ events }) => events.subarray(before(events, first), before(events, end))),

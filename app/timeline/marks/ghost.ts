@@ -28,9 +28,9 @@ interface Ghosts {
 }
 
 export const ghost = {
-  layOut({ ghost, plot }: Drawing): GhostMark | null {
-    if (!ghost) return null;
-    const look = new Before(surveyOf(ghost.trace, ghost.spans), plot, ghost);
+  layOut({ previousRun, plot }: Drawing): GhostMark | null {
+    if (!previousRun) return null;
+    const look = new Before(surveyOf(previousRun.trace, previousRun.spans), plot, previousRun);
     const mark = { arrows: look.arrows(), bars: look.bars(), dots: look.dots() };
     return mark.arrows.length + mark.bars.length + mark.dots.length > 0 ? mark : null;
   },

@@ -10,18 +10,18 @@ import { fit, isWhole, wholeScale } from '../../axis/view.ts';
 import type { Pace } from '../../axis/axis.ts';
 
 export function minimapOf({ traceIndex, plot, verdicts }: Drawing): MinimapMark | null {
-  const { minimap, view, pace } = plot;
+  const { minimap, view, timeScale } = plot;
   if (!minimap) return null;
   const { trace } = traceIndex;
-  const x = scaleOf(minimap, pace);
+  const x = scaleOf(minimap, timeScale);
   const placeOf = ({ witness }: ToldVerdict): number => {
     const shown = Math.max(-1, ...witness);
     return x(shown < 0 ? trace.ends : trace.at(shown));
   };
   return {
-    background: groundOf(traceIndex, minimap, pace),
+    background: groundOf(traceIndex, minimap, timeScale),
     verdicts: verdicts.filter(isMarked).map((told) => ({ x: placeOf(told), tone: told.tone })),
-    window: isWhole(view, pace) ? null : { left: x(view.from), right: x(view.until) },
+    window: isWhole(view, timeScale) ? null : { left: x(view.from), right: x(view.until) },
   };
 }
 

@@ -26,11 +26,11 @@ export const profiles = {
     const crowd = crowdIn(drawing);
     if (crowd === 0) return [];
     drawing.omissions.noteProfiled(crowd);
-    const { rows, pace, view, area } = drawing.plot;
+    const { rows, timeScale, view, area } = drawing.plot;
     const columns = Math.max(1, Math.floor((area.right - area.left) / COLUMN));
-    const stretch = { from: pace.toAxis(view.from), until: pace.toAxis(view.until) };
+    const stretch = { from: timeScale.toAxis(view.from), until: timeScale.toAxis(view.until) };
     const tracks = rows.map((row) => row.tracks);
-    const heights = profileOf(tracks, pace, stretch, columns);
+    const heights = profileOf(tracks, timeScale, stretch, columns);
     return rows.map(({ row, y, half }, number) => {
       return { row, left: area.left, y, half, heights: heights[number] ?? [] };
     });

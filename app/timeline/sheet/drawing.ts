@@ -32,7 +32,7 @@ export interface Shown {
   readonly order: OrderShown | null;
   /** Events on which the user asked "Why?" to reach the selection, in that order. */
   readonly causes: readonly number[];
-  readonly ghost: Ghost | null;
+  readonly previousRun: Ghost | null;
   /** By event: 1 if the compared run has no such event. */
   readonly differs: Uint8Array | null;
   /** The event that decided a prediction, with a short label. */
@@ -89,7 +89,7 @@ export const NOTHING_SHOWN: Shown = {
   tone: null,
   order: null,
   causes: [],
-  ghost: null,
+  previousRun: null,
   differs: null,
   decided: null,
   races: [],
@@ -108,8 +108,8 @@ export function drawingOf(
   const top = Math.min(sheet.area.top, sheet.strip);
   const within = { ...sheet.area, top, bottom: sheet.area.bottom + 5 };
   const request = new Set(furniture === 'bare' ? [] : shownRequest(survey.trace, shown));
-  const { order, cone, differs, ghost } = shown;
-  const past = ghost && differs ? firstOther(differs) : 0;
+  const { order, cone, differs, previousRun } = shown;
+  const past = previousRun && differs ? firstOther(differs) : 0;
   const isPlain = marked.size + request.size === 0 && !order && !cone && !differs;
   const known = {
     ...shown,
@@ -129,8 +129,8 @@ export function drawingOf(
  * second execution violated a claim.
  */
 export function shownRequest(trace: Trace, shown: Shown): readonly number[] {
-  const { selection, verdicts, witness, order, ghost, differs } = shown;
-  const isPlain = selection === null && witness.length === 0 && !order && !ghost && !differs;
+  const { selection, verdicts, witness, order, previousRun, differs } = shown;
+  const isPlain = selection === null && witness.length === 0 && !order && !previousRun && !differs;
   if (!isPlain) return requestEvents(trace, selection);
   const broken = verdicts.filter(({ outcome }) => outcome === 'violated');
   const shownBy = new Set(broken.flatMap((verdict) => verdict.witness));

@@ -22,7 +22,7 @@ export interface Sheet {
   readonly height: number;
   readonly area: Box;
   readonly view: TimeView;
-  readonly pace: Pace;
+  readonly timeScale: Pace;
   /**
    * Time range of everything visible. It can exceed the view, because the logical axis spreads out
    * simultaneous events.
@@ -83,11 +83,11 @@ export interface SheetOptions {
   /** Defaults to physical time. */
   readonly axis?: Axis;
   /** Defaults to the run's own scale. */
-  readonly pace?: Pace | null;
+  readonly timeScale?: Pace | null;
   /** Vertical scroll offset. Pinned rows stay at the top. */
   readonly scrolled?: number;
   /** True if the run stops for a question. */
-  readonly asks?: boolean;
+  readonly hasQuestion?: boolean;
 }
 
 const BAR_HEIGHT = 22;
@@ -122,7 +122,7 @@ const MOST_FOR_BARS = 0.5;
 
 export function sheetOf(survey: Survey, options: SheetOptions): Sheet {
   const { width, height, view, furniture, gutter, arrangement = null, scrolled = 0 } = options;
-  const pace = options.pace ?? paceOf(survey.trace, options.axis ?? 'physical');
+  const pace = options.timeScale ?? paceOf(survey.trace, options.axis ?? 'physical');
   const whole = furniture === 'whole';
   const seating = seatingOf(survey, arrangement);
   const foot = footOf(survey, options, seating);
@@ -142,7 +142,7 @@ export function sheetOf(survey: Survey, options: SheetOptions): Sheet {
     height,
     area: plot,
     view,
-    pace,
+    timeScale: pace,
     half,
     barScale,
     ...scale,
@@ -151,7 +151,7 @@ export function sheetOf(survey: Survey, options: SheetOptions): Sheet {
     hidden: seating.hidden,
     dot: whole ? 3 : 2,
     strip: EDGE,
-    stop: options.asks ? scale.x(survey.trace.ends) : null,
+    stop: options.hasQuestion ? scale.x(survey.trace.ends) : null,
     axis: whole ? Math.floor(plot.bottom + foot.verdicts) + 0.5 : null,
     minimap: foot.minimap > 0 ? minimap : null,
   };

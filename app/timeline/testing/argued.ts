@@ -31,7 +31,7 @@ export const argued: readonly Fixture[] = [
   { name: 'refused', trace: chat(), shown: witnessed('refused') },
   { name: 'other-verdicts', trace: chat(), shown: { verdicts: otherVerdicts() } },
   { name: 'order-of-calls', trace: called(), shown: { order: orderIn(called()) } },
-  { name: 'as-it-was-before', trace: shorter(), shown: { ghost: before() } },
+  { name: 'as-it-was-before', trace: shorter(), shown: { previousRun: before() } },
   { name: 'what-decided-it', trace: chat(), shown: { decided: { event: 3, words: 'A, by 8 ms' } } },
   { name: 'order-decides', trace: raced(), shown: { races: races() } },
   { name: 'not-answered-yet', trace: stopped() },
@@ -174,7 +174,7 @@ function shorter(): Trace {
   );
 }
 
-function before(): NonNullable<Shown['ghost']> {
+function before(): NonNullable<Shown['previousRun']> {
   const trace = chat();
   const differs = Uint8Array.from(CHAT, (_event, at) => Number(at >= 3 && at < 8));
   return { trace, spans: spansOf(trace), differs };

@@ -81,7 +81,7 @@ const STILL: Omit<TimelineProps, keyof MountedRun | 'view' | 'onView'> = {
   order: null,
   axis: 'physical',
   arrangement: null,
-  ghost: null,
+  previousRun: null,
   differs: null,
   aim: null,
   onSelect: nothing,
@@ -89,6 +89,6 @@ const STILL: Omit<TimelineProps, keyof MountedRun | 'view' | 'onView'> = {
   onVerdict: nothing,
   onArrange: nothing,
   onTools: nothing,
-  foretell: () => '',
+  describeEdit: () => '',
   describe: String,
 };

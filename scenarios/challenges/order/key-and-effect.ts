@@ -76,7 +76,7 @@ export function trial(tiles: readonly string[]): Trial {
       script: script(how),
       ends: seconds(30),
     }),
-    search: { endless: [], patient: ['client/patience'], prompt: connectAtOnce('C', 'S') },
+    search: { disabled: [], whenIdle: ['client/patience'], eager: connectAtOnce('C', 'S') },
   });
 }
 

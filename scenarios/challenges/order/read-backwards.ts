@@ -63,7 +63,7 @@ export function trial(tiles: readonly string[]): Trial {
       network: connections(how),
       script: [],
     }),
-    search: { endless: ['store/timeout'], prompt: ['server>A', 'server>B'] },
+    search: { disabled: ['store/timeout'], eager: ['server>A', 'server>B'] },
   });
 }
 

@@ -64,9 +64,9 @@ export function trial(tiles: readonly string[]): Trial {
       script: [],
     }),
     search: {
-      endless: ['store/timeout'],
-      patient: ['program/again'],
-      prompt: CLIENTS.map((client) => `server>${client}`),
+      disabled: ['store/timeout'],
+      whenIdle: ['program/again'],
+      eager: CLIENTS.map((client) => `server>${client}`),
     },
   });
 }

@@ -42,7 +42,7 @@ export const onlyByWaiting: Prediction = {
       of: 'every order',
       scenario: 'store/put-versus-update',
       violated: 'silent-conflict',
-      prompt: ['server>A', 'server>B'],
+      eager: ['server>A', 'server>B'],
       says: () =>
         'It can happen in exactly the programs that you ticked. In the others, no ' +
         'interleaving allows it.',

@@ -82,7 +82,7 @@ export function trial(does: string): Trial {
       script: how === 'smallest' ? [at(0, crash('S')), when(dies, restart('S'))] : AWAY,
       ends: seconds(30),
     }),
-    search: { endless: [], prompt: [...connectAtOnce('C', 'S'), 'client/think'] },
+    search: { disabled: [], eager: [...connectAtOnce('C', 'S'), 'client/think'] },
   });
 }
 

@@ -96,7 +96,7 @@ export function trial(does: string): Trial {
       // A client that is always rejected would retry forever.
       ends: seconds(1),
     }),
-    search: { endless: ['store/timeout'] },
+    search: { disabled: ['store/timeout'] },
   });
 }
 

@@ -45,7 +45,7 @@ export const scenario: Scenario = {
       variant === 'blocking'
         ? ({ jobs: 0, nodes: 0, ...once } as const)
         : ({ jobs: 1, nodes: 2, ...once, threads: 'one' } as const);
-    return { ...built(variant, size), endless: [] };
+    return { ...built(variant, size), disabled: [] };
   },
 };
 

@@ -74,7 +74,7 @@ function build(variant: string, { gap = 0, late = 0 }: Parameters): Built {
 function smallest(variant: string): Smallest | null {
   if (variant === 'scattered-append') return null;
   return inStates(build(variant, {}), {
-    prompt: [
+    eager: [
       `rank0>${SERVICE}`,
       `${SERVICE}>rank0`,
       'rank1>A',
@@ -82,6 +82,6 @@ function smallest(variant: string): Smallest | null {
       'kvs/store',
       'kvs-watch/behind',
     ],
-    keepsPrompt: true,
+    keepsEager: true,
   });
 }

@@ -41,8 +41,8 @@ export const scenario: Scenario = {
   // On a single thread, rank 0 receives its own new root before it starts the next commit.
   smallest: (variant) => ({
     ...built(variant, {}, ['A', 'B'], 'one'),
-    endless: [],
-    prompt: variant === 'all-or-none' ? ['rank0>A'] : ['rank0>A', 'rank0>B'],
+    disabled: [],
+    eager: variant === 'all-or-none' ? ['rank0>A'] : ['rank0>A', 'rank0>B'],
   }),
 };
 

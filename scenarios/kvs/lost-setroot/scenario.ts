@@ -87,8 +87,8 @@ function build(variant: string, parameters: Parameters): Built {
 function smallest(variant: string): Smallest {
   return inStates(build(variant, {}), {
     script: [when(newLimit, breaks)],
-    prompt: ['rank0>logger', 'rank1>admin', 'rank1>governor', 'kvs/check', 'kvs/store'],
-    keepsPrompt: true,
+    eager: ['rank0>logger', 'rank1>admin', 'rank1>governor', 'kvs/check', 'kvs/store'],
+    keepsEager: true,
     but: ['watcher-never-told', 'each-commit-name-answered-once'],
   });
 }

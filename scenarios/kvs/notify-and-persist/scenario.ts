@@ -46,7 +46,7 @@ export const scenario: Scenario = {
     // The KVS adds many interleavings, so its variants use only one worker.
     const few =
       variant === 'event' ? { size: 1, workers: ['A', 'B'] } : { size: 3, workers: ['A'] };
-    return { ...built(variant, { ...few, late: 0 }), endless: [] };
+    return { ...built(variant, { ...few, late: 0 }), disabled: [] };
   },
 };
 

@@ -31,11 +31,11 @@ export const scenario: Scenario = {
       // If the trigger is a single message, A also reads. Otherwise there are hardly any
       // interleavings.
       ...build(variant, {}, { threads: 'one', looks: !isEvent }),
-      endless: [],
+      disabled: [],
       // Nothing is sent until there is a listener.
-      patient: isEvent ? ['program/wait'] : [],
+      whenIdle: isEvent ? ['program/wait'] : [],
       // Responses to A only let it continue.
-      prompt: isEvent ? [] : ['rank1>A'],
+      eager: isEvent ? [] : ['rank1>A'],
     };
   },
 };

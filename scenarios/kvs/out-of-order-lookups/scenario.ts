@@ -39,10 +39,10 @@ export const scenario: Scenario = {
   build,
   smallest: (variant) => ({
     ...build(variant, { open: 0 }),
-    endless: [],
-    prompt: ['rank0>keeper', 'watchman>rank1', 'rank1>watchman'],
+    disabled: [],
+    eager: ['rank0>keeper', 'watchman>rank1', 'rank1>watchman'],
     // The watchman subscribes before the door moves.
-    keepsPrompt: true,
+    keepsEager: true,
   }),
 };
 

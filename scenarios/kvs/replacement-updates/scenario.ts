@@ -59,9 +59,9 @@ export const scenario: Scenario = {
     ...build(variant, {}),
     // No crashes are needed. The scheduler may start late, which has the same effect.
     script: [],
-    endless: [],
+    disabled: [],
     // No client acts on a response.
-    prompt: ['A', 'B', 'C', 'scheduler'].map((client) => `rank0>${client}`),
+    eager: ['A', 'B', 'C', 'scheduler'].map((client) => `rank0>${client}`),
   }),
 };
 

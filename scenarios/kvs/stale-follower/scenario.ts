@@ -22,10 +22,10 @@ export const scenario: Scenario = {
   build: (variant, parameters) => build(variant, parameters, 'own'),
   smallest: (variant) => ({
     ...build(variant, {}, 'one'),
-    endless: [],
-    patient: ['program/again'],
+    disabled: [],
+    whenIdle: ['program/again'],
     // Responses only let the clients continue. A plain lookup has few interleavings anyway.
-    prompt: variant === 'plain-get' ? ['rank1>A'] : ['rank1>A', 'rank2>B'],
+    eager: variant === 'plain-get' ? ['rank1>A'] : ['rank1>A', 'rank2>B'],
   }),
 };
 

@@ -36,7 +36,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({ ...build(variant, {}), endless: [] }),
+  smallest: (variant) => ({ ...build(variant, {}), disabled: [] }),
 };
 
 function build(variant: string, { behind = 0, pause = 0 }: Parameters): Built {

@@ -40,8 +40,8 @@ export const scenario: Scenario = {
   build,
   smallest: (variant) => ({
     ...build(variant, { think: 0 }),
-    endless: [],
-    prompt: ['rank0>admin', 'rank0>WATCH_FULL', ...moreOf(variant)],
+    disabled: [],
+    eager: ['rank0>admin', 'rank0>WATCH_FULL', ...moreOf(variant)],
   }),
 };
 

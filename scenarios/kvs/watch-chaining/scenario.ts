@@ -44,7 +44,7 @@ export const scenario: Scenario = {
   question,
   build: (variant, parameters) =>
     builtOf(wayOf(variant), variant, { ranks: 2, states: STATES, parameters }),
-  smallest: (variant) => ({ ...smallestOf(variant), endless: [], prompt: promptFor(variant) }),
+  smallest: (variant) => ({ ...smallestOf(variant), disabled: [], eager: promptFor(variant) }),
 };
 
 /**

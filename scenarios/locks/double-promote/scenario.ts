@@ -30,9 +30,9 @@ export const scenario: Scenario = {
   build: (variant) => build(variant, ['P1', 'P2']),
   smallest: (variant) => ({
     ...build(variant, ['P1', 'P2', 'P3']),
-    endless: [],
-    prompt: ['call process', 'P1/change', 'P2/change', 'P3/change'],
-    keepsPrompt: true,
+    disabled: [],
+    eager: ['call process', 'P1/change', 'P2/change', 'P3/change'],
+    keepsEager: true,
   }),
 };
 

@@ -59,11 +59,11 @@ export const scenario: Scenario = {
       : {
           ...build(variant, { lease: 100 }, 1),
           script: [],
-          endless: [],
-          patient: ['program/again'],
+          disabled: [],
+          whenIdle: ['program/again'],
           // A reply affects only its receiver, so pausing before a message is equivalent to pausing
           // while it is in flight.
-          prompt: [
+          eager: [
             'Redis>A',
             'Redis>B',
             'file>A',

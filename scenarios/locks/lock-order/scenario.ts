@@ -26,7 +26,7 @@ export const scenario: Scenario = {
   build: (variant) => build(variant, 5),
   // Two threads can retry forever, so the search enumerates states instead of runs.
   smallest: (variant) =>
-    variant === 'try-lock' ? inStates(build(variant, 1)) : { ...build(variant, 1), endless: [] },
+    variant === 'try-lock' ? inStates(build(variant, 1)) : { ...build(variant, 1), disabled: [] },
 };
 
 function build(variant: string, turns: number): Built {

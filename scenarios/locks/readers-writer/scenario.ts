@@ -39,14 +39,14 @@ export const scenario: Scenario = {
     variant.endsWith('-first')
       ? inStates(build(variant, { ...THREADS, turns: 1, rest: 10, overtaken: 0 }), {
           but: [variant === 'readers-first' ? 'reader-starves' : 'writer-starves'],
-          prompt: ['call process'],
-          keepsPrompt: true,
+          eager: ['call process'],
+          keepsEager: true,
         })
       : {
           ...build(variant, { ...THREADS, turns: 1, rest: 10, overtaken: 0 }),
-          endless: [],
-          prompt: ['call process'],
-          keepsPrompt: true,
+          disabled: [],
+          eager: ['call process'],
+          keepsEager: true,
         },
   whyNoSmallest:
     'The claim tolerates a few overtakes per request, and that many turns produce too many states.',

@@ -24,7 +24,7 @@ export const scenario: Scenario = {
   // If the lock is never released, the search also covers B acquiring it before A. In a timed run,
   // B always comes later.
   smallest: (variant) =>
-    variant === 'released-once' ? inStates(build(variant)) : { ...build(variant), endless: [] },
+    variant === 'released-once' ? inStates(build(variant)) : { ...build(variant), disabled: [] },
 };
 
 function build(variant: string): Built {

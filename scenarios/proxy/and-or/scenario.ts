@@ -52,9 +52,9 @@ export const scenario: Scenario = {
   build: (variant, _parameters, texts) => built(variant, texts, 3),
   smallest: (variant) => ({
     ...built(variant, {}, 1),
-    endless: [],
-    keepsPrompt: true,
-    prompt: [
+    disabled: [],
+    keepsEager: true,
+    eager: [
       ONLINE,
       'program/work',
       'program/resting',

@@ -25,7 +25,7 @@ export const scenario: Scenario = {
   build: (variant, { spread = 22 }) => built(variant, ms(spread)),
   // Serving until idle depends on elapsed time, so it has no minimal model.
   smallest: (variant) =>
-    variant === 'until-quiet' ? null : { ...built(variant, 0), endless: [], prompt: PROMPT },
+    variant === 'until-quiet' ? null : { ...built(variant, 0), disabled: [], eager: PROMPT },
   whyNoSmallest:
     'This claim depends on elapsed time: each process serves until it has been idle for a while.',
 };

@@ -117,7 +117,7 @@ function smallest(variant: string): Smallest | null {
   ];
   return inStates(build(variant, {}), {
     ...orderly(workers, ONLINE, 'program/work', ...answers),
-    endless: never,
+    disabled: never,
     budgets: { timeouts: { 'proxy/pause': 1 } },
     but: variant === 'leaves' ? ['gives-up', 'master-exits'] : ['gives-up'],
   });

@@ -64,10 +64,10 @@ function greetingOnly(variant: string): Smallest {
     network: calmConnections,
     script: [],
     claims: claimsFor(variant, workers),
-    endless: [],
-    patient: ['proxy/silence'],
-    keepsPrompt: true,
-    prompt: [
+    disabled: [],
+    whenIdle: ['proxy/silence'],
+    keepsEager: true,
+    eager: [
       ONLINE,
       'program/starts',
       'program/work',

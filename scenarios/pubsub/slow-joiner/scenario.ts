@@ -65,11 +65,11 @@ export const scenario: Scenario = {
       // A late subscriber receives the last message only because time passes, and model checking
       // ignores time.
       claims: smallest === late ? claims.filter(({ name }) => name !== LAST_IS_HEARD.name) : claims,
-      endless: [],
+      disabled: [],
       // Messages from P to A cannot affect B, so they are delivered immediately.
-      prompt: handshake.by === 'hello' ? ['P>A'] : [],
+      eager: handshake.by === 'hello' ? ['P>A'] : [],
       // P starts before a connection is retried, and hello is repeated only when necessary.
-      patient: ['news/reconnect', 'ready/reconnect', 'ready/rcvtimeo'],
+      whenIdle: ['news/reconnect', 'ready/reconnect', 'ready/rcvtimeo'],
     };
   },
 };

@@ -67,8 +67,8 @@ export const scenario: Scenario = {
       mark: 1,
       work: 0,
     }),
-    endless: [],
-    prompt: BOTH.map((name) => `P>${name}`),
+    disabled: [],
+    eager: BOTH.map((name) => `P>${name}`),
   }),
 };
 

@@ -42,7 +42,7 @@ export const scenario: Scenario = {
     variant === 'redis'
       ? { ...build(variant), ...smallest(['A', 'B'], ['analyst', 'colleague']) }
       : variant === 'row'
-        ? { ...build(variant), endless: [], prompt: ['call A', 'call B', 'FlowDB>A', 'FlowDB>B'] }
+        ? { ...build(variant), disabled: [], eager: ['call A', 'call B', 'FlowDB>A', 'FlowDB>B'] }
         : unsafe(variant),
   whyNoSmallest: prose`This claim depends on the fault script: A crashes while its query runs. If
     the query had just finished, B would compute it again.`,

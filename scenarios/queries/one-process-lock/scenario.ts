@@ -45,7 +45,7 @@ export const scenario: Scenario = {
           ...smallest(['A', 'B'], ['analyst', 'colleague'], answersAtOnce(['A', 'B'])),
         }
       : variant === 'rlock'
-        ? { ...build(variant), endless: [], prompt: ['A>FlowDB', 'FlowDB>A'] }
+        ? { ...build(variant), disabled: [], eager: ['A>FlowDB', 'FlowDB>A'] }
         : inStates(build(variant)),
 };
 

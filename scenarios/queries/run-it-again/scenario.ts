@@ -45,7 +45,7 @@ function built(variant: string, all: People): Built {
 /** Minimal model with one user per process. A user polls only when nothing else can happen. */
 function smallest(variant: string): Smallest {
   return inStates(built(variant, { A: ['user1'], B: ['user4'] }), {
-    patient: ['user1/poll', 'user4/poll', 'job/poll', 'job/poll2'],
+    whenIdle: ['user1/poll', 'user4/poll', 'job/poll', 'job/poll2'],
   });
 }
 

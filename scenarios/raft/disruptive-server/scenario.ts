@@ -99,6 +99,6 @@ function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {
     ...SUCCESSION,
     timeouts,
-    skipClaims: ['healthy-leader-deposed'],
+    but: ['healthy-leader-deposed'],
   });
 }

@@ -70,10 +70,10 @@ function smallest(variant: string): Smallest | null {
   if (variant === 'equal') return null;
   const built = build(variant, {});
   const names = built.nodes.map(({ name }) => name);
-  const little = { stands: { S1: 1, S2: 1 }, alike: [names.slice(0, 2), names.slice(2)] };
-  if (names.length === 3) return smallCluster(built, { ...little, skipClaims: ['split-vote'] });
+  const little = { stands: { S1: 1, S2: 1 }, symmetric: [names.slice(0, 2), names.slice(2)] };
+  if (names.length === 3) return smallCluster(built, { ...little, but: ['split-vote'] });
   return {
-    ...smallCluster(built, { ...little, endless: ['>:AppendEntries'] }),
+    ...smallCluster(built, { ...little, disabled: ['>:AppendEntries'] }),
     claims: [electionSafety()],
   };
 }

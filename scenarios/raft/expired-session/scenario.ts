@@ -87,7 +87,7 @@ function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {
     ...IN_A_ROW,
     clients: [asksOnce('A', ['S1'], { op: 'add', by: 1 }, { registers: true })],
-    endless: [...IN_A_ROW.endless, 'A>S2'],
-    skipClaims: ['same-log-other-state', 'applied-twice'],
+    disabled: [...IN_A_ROW.disabled, 'A>S2'],
+    but: ['same-log-other-state', 'applied-twice'],
   });
 }

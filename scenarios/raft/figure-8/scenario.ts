@@ -81,7 +81,7 @@ function smallest(variant: string): Smallest {
     clients: [writesOnce('A', 'S1'), writesOnce('B', 'S3')],
     stands: { S1: 2, S3: 3 },
     // No claim here is about replies to clients.
-    endless: [...apart('S1', 'S3'), '>:ClientReply'],
+    disabled: [...apart('S1', 'S3'), '>:ClientReply'],
   });
 }
 

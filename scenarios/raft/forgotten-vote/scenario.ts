@@ -71,6 +71,6 @@ function smallest(variant: string): Smallest {
     stands: { S1: 1, S3: 1 },
     crashes: 1,
     mortal: ['S2'],
-    alike: [['S1', 'S3']],
+    symmetric: [['S1', 'S3']],
   });
 }

@@ -91,6 +91,6 @@ function smallest(variant: string): Smallest {
   return smallCluster(built, {
     ...IN_A_ROW,
     clients: [asksOnce('A', ['S1'], { op: 'add', by: 1 }), ...operators],
-    endless: [...IN_A_ROW.endless, 'A>S2', 'Operator>S2'],
+    disabled: [...IN_A_ROW.disabled, 'A>S2', 'Operator>S2'],
   });
 }

@@ -39,10 +39,10 @@ export const scenario: Scenario = {
   /** Only the order of the commands and of the Master's timeouts matters. */
   smallest: (variant) => ({
     ...built(variant, { servers: ['S1'], steps: 1 }),
-    endless: ['raft/heartbeat', 'work/alive', 'client/patience'],
+    disabled: ['raft/heartbeat', 'work/alive', 'client/patience'],
     // The server becomes leader before the job is submitted, because the Master does not retry.
-    keepsPrompt: true,
-    prompt: [
+    keepsEager: true,
+    eager: [
       'raft/electionTimeout',
       'master/begin',
       'Master>S1',

@@ -112,14 +112,14 @@ function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {
     clients: [removes('O', 'S1', 'S2'), removes('P', 'S2', 'S1')],
     stands: { S1: 2, S2: 1 },
-    endless: [
+    disabled: [
       ...apart('S1', 'S3'),
       'S2>S1:RequestVote',
       'S2>S1:AppendEntries',
       'S1>S2:AppendEntries',
       '>:ClientReply',
     ],
-    skipClaims: ['committed-on-both-sides', 'committed-entry-overwritten'],
+    but: ['committed-on-both-sides', 'committed-entry-overwritten'],
   });
 }
 

@@ -92,7 +92,7 @@ function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {
     clients: [asksOnce('O', ['S1'], { op: 'AddServer', newServer: 'S4' })],
     stands: { S1: 1, S2: 1 },
-    endless: ['S1>S3', 'S2>S3', 'S1>O'],
-    skipClaims: ['nothing-commits-meanwhile'],
+    disabled: ['S1>S3', 'S2>S3', 'S1>O'],
+    but: ['nothing-commits-meanwhile'],
   });
 }

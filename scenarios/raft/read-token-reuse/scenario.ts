@@ -93,6 +93,6 @@ function smallest(variant: string): Smallest {
     ...IN_A_ROW,
     clients: [readsOnce('A', 'S1'), readsOnce('B', 'S1'), writesOnce('C', 'S2')],
     timeouts: { 'A/client/patience': 1, 'S1/raft/heartbeat': 1 },
-    endless: [...IN_A_ROW.endless, 'S1>A', 'B>S2', 'C>S1'],
+    disabled: [...IN_A_ROW.disabled, 'S1>A', 'B>S2', 'C>S1'],
   });
 }

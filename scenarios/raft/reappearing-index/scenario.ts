@@ -67,6 +67,6 @@ function smallest(variant: string): Smallest {
     clients: [writesOnce('A', 'S1'), writesOnce('B', 'S2')],
     stands: { S1: 1, S2: 1 },
     timeouts: { 'S2/raft/heartbeat': 1 },
-    endless: [...apart('S1', 'S3'), 'S2>S1:RequestVote', 'S1>S2:AppendEntries', 'A>S2', 'S2>B'],
+    disabled: [...apart('S1', 'S3'), 'S2>S1:RequestVote', 'S1>S2:AppendEntries', 'A>S2', 'S2>B'],
   });
 }

@@ -148,8 +148,8 @@ function smallest(variant: string): Smallest {
       at(0, crash('S2')),
       when({ kind: 'crash' }, restart('S2', isEmpty ? disk : undefined)),
     ],
-    endless: apart('S1', 'S3'),
-    skipClaims: isEmpty ? ['election-safety', 'log-matching'] : [],
+    disabled: apart('S1', 'S3'),
+    but: isEmpty ? ['election-safety', 'log-matching'] : [],
   });
 }
 
@@ -160,6 +160,6 @@ function replaced(built: Built): Smallest {
     clients: operators,
     stands: { S1: 1, S4: 1 },
     timeouts: { 'client/think': REPLACEMENT.length },
-    endless: ['S1>S2', 'S4>S2', 'S4>S1:RequestVote', 'S4>S1:AppendEntries', 'O>S4'],
+    disabled: ['S1>S2', 'S4>S2', 'S4>S1:RequestVote', 'S4>S1:AppendEntries', 'O>S4'],
   });
 }

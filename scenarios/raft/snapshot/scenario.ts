@@ -107,6 +107,6 @@ function smallest(variant: string): Smallest {
     ...SUCCESSION,
     servers: threeServers({ ...MISTAKES[variant], snapshotAfter: 1 }),
     timeouts: { 'S1/raft/heartbeat': 1 },
-    skipClaims: ['same-log-other-state'],
+    but: ['same-log-other-state'],
   });
 }

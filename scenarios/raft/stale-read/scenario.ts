@@ -96,8 +96,8 @@ function smallest(variant: string): Smallest {
     ...IN_A_ROW,
     clients: [readsOnce('A', 'S1'), writesOnce('B', 'S2')],
     timeouts: { 'raft/leaderTimeout': 1 },
-    endless: [...IN_A_ROW.endless, 'A>S2', 'B>S1'],
-    skipClaims: WAYS[variant]?.reads === 'lease' ? ['read-older-than-acknowledged'] : [],
+    disabled: [...IN_A_ROW.disabled, 'A>S2', 'B>S1'],
+    but: WAYS[variant]?.reads === 'lease' ? ['read-older-than-acknowledged'] : [],
   });
 }
 

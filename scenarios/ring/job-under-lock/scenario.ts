@@ -36,8 +36,8 @@ export const scenario: Scenario = {
       resize: within(0, 0),
       work: { B: within(4, 4), D: within(0, 0) },
     }),
-    endless: [],
-    prompt: ['Master>D', 'D>Master', 'B>Master', 'list/wakes', 'call B'],
+    disabled: [],
+    eager: ['Master>D', 'D>Master', 'B>Master', 'list/wakes', 'call B'],
   }),
 };
 

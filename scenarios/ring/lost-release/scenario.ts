@@ -69,7 +69,7 @@ function smallest(variant: string): Smallest {
   return inStates(build(variant), {
     nodes: ring({ ...D_JOINS_A, ...WAYS[variant] }),
     script: [when(syncToA(3), { type: 'reset', between: [MASTER, 'A'] })],
-    endless: NO_SUSPICION,
-    patient: ['master/again'],
+    disabled: NO_SUSPICION,
+    whenIdle: ['master/again'],
   });
 }

@@ -93,7 +93,7 @@ function smallest(variant: string): Smallest | null {
       ...(options === ON_RAFT ? { repairs: { deputies: [DEPUTY] } } : options),
     }),
     script: [],
-    endless: [
+    disabled: [
       ...NO_SUSPICION,
       'master/alive',
       'master/again',

@@ -60,15 +60,15 @@ export const scenario: Scenario = {
   smallest: (variant) =>
     variant.startsWith('repaired')
       ? inStates(build(variant, D_JOINS_A), {
-          endless: NO_SUSPICION,
-          patient: ['master/again'],
+          disabled: NO_SUSPICION,
+          whenIdle: ['master/again'],
           ...(variant.endsWith(LOSSY) ? { script: BREAKS } : {}),
         })
       : {
           ...build(variant, { ...D_JOINS_A, jobs: variant.endsWith(LOSSY) ? 2 : 3 }),
-          endless: [],
+          disabled: [],
           // No fault affects D, and its messages do not affect A.
-          prompt: ['Master>D', 'D>Master'],
+          eager: ['Master>D', 'D>Master'],
         },
 };
 

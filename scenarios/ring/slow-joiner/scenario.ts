@@ -40,9 +40,9 @@ export const scenario: Scenario = {
       work: { A: within(0, 0), D: within(0, 0) },
       listens: { D: within(0, 0) },
     }),
-    endless: [],
+    disabled: [],
     // A's actions and their timing do not affect D.
-    prompt: ['Master>A', 'A>Master:RESULT'],
+    eager: ['Master>A', 'A>Master:RESULT'],
   }),
 };
 

@@ -98,7 +98,7 @@ function smallest(variant: string): Smallest | null {
     nodes: ring({ ...D_JOINS_A, ...WAYS[variant] }),
     network: CONNECTIONS,
     script: [when(syncToA(2), { type: 'reset', between: [MASTER, 'A'] })],
-    endless: NO_SUSPICION,
+    disabled: NO_SUSPICION,
     budgets: { timeouts: { 'master/patience': 1, 'master/again': 1 } },
   });
 }

@@ -58,9 +58,9 @@ export function smallestSecondRound(built: Built): Smallest {
   return inStates(built, {
     nodes: ring(resizeTwice({ ...D_JOINS_A, clock })),
     script: [],
-    endless: NO_SUSPICION,
+    disabled: NO_SUSPICION,
     budgets: { timeouts: { 'master/again': 1 } },
-    prompt: [
+    eager: [
       'Master>Record',
       'Record>Master',
       'A>Record',
@@ -70,7 +70,7 @@ export function smallestSecondRound(built: Built): Smallest {
       'Master>D',
       'D>Master',
     ],
-    keepsPrompt: true,
+    keepsEager: true,
   });
 }
 

@@ -41,9 +41,9 @@ export const scenario: Scenario = {
     return {
       ...build(variant, { away: 300 }, LAZY_PIRATE),
       script: variant === 'missing-frame' ? [] : dies,
-      endless: [],
-      patient: ['client/patience'],
-      prompt: [...connectAtOnce('C', 'S'), ...connectAtOnce('D', 'S'), 'D>S', 'S>D'],
+      disabled: [],
+      whenIdle: ['client/patience'],
+      eager: [...connectAtOnce('C', 'S'), ...connectAtOnce('D', 'S'), 'D>S', 'S>D'],
     };
   },
 };

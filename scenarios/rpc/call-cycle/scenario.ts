@@ -26,9 +26,9 @@ export const scenario: Scenario = {
   build: (variant) => build(variant, variant === 'time-outs' ? 2 : 1),
   smallest: (variant) => ({
     ...build(variant, 1),
-    endless: [],
-    patient: ['peer/patience'],
-    prompt: connectAtOnce('A', 'B'),
+    disabled: [],
+    whenIdle: ['peer/patience'],
+    eager: connectAtOnce('A', 'B'),
   }),
 };
 

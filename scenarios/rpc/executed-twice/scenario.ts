@@ -43,8 +43,8 @@ export const scenario: Scenario = {
   smallest: (variant) => ({
     ...build(variant, { slow: 0 }, variant === 'two-at-a-time' ? 1 : 2),
     ...(variant === 'two-at-a-time' ? patienceRunsOut : serverDies),
-    endless: [],
-    prompt: connectAtOnce('C', 'S'),
+    disabled: [],
+    eager: connectAtOnce('C', 'S'),
   }),
 };
 
@@ -58,7 +58,7 @@ const serverDies = {
     at(0, crash('S')),
     when({ kind: 'crash' }, restart('S'), { times: 2 }),
   ],
-  patient: ['client/patience'],
+  whenIdle: ['client/patience'],
 };
 
 function build(variant: string, parameters: Parameters, requests: number): Built {

@@ -69,14 +69,14 @@ export const scenario: Scenario = {
   smallest: (variant) => {
     if (wayOf(variant).at !== 'S/router')
       return inStates(built(variant, USUAL, 1), {
-        endless: ['queue/poll', 'socket/rcvtimeo'],
-        patient: ORDERS.patient,
+        disabled: ['queue/poll', 'socket/rcvtimeo'],
+        whenIdle: ORDERS.whenIdle,
       });
-    return { ...built(variant, USUAL, 1), endless: [], ...ORDERS };
+    return { ...built(variant, USUAL, 1), disabled: [], ...ORDERS };
   },
 };
 
-const ORDERS = { patient: ['client/patience'], prompt: ['S>A', 'S>B'] };
+const ORDERS = { whenIdle: ['client/patience'], eager: ['S>A', 'S>B'] };
 
 const USUAL = { work: 1000, workers: 2 };
 

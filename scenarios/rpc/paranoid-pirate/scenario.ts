@@ -142,14 +142,14 @@ function smallest(variant: string): Smallest | null {
   const usual = {
     network: calmConnections,
     claims: claimsFor(variant),
-    endless: ['socket/rcvtimeo', 'queue/poll'],
+    disabled: ['socket/rcvtimeo', 'queue/poll'],
   };
   if (way.queue === SIMPLE) return { ...usual, ...oneAsksLater(way) };
   if (way.fault === 'the queue restarts') return null;
   return { ...usual, ...(way.fault === 'none' ? threeJobs(way) : oneJobAskedTwice(way)) };
 }
 
-type Small = Omit<Smallest, 'network' | 'claims' | 'endless'>;
+type Small = Omit<Smallest, 'network' | 'claims' | 'disabled'>;
 
 /** The queue restarts after one client has been served, and then the other client calls. */
 function oneAsksLater(way: Way): Small {
@@ -157,8 +157,8 @@ function oneAsksLater(way: Way): Small {
   return {
     nodes: [...clients, ...poolOf(way, ['W1'])],
     script: [when({ kind: 'end' }, crash('Q')), when({ kind: 'crash' }, restart('Q'))],
-    patient: ['client/patience', 'client/think'],
-    prompt: ['Q>A', 'Q>B', 'A>Q', 'B>Q'],
+    whenIdle: ['client/patience', 'client/think'],
+    eager: ['Q>A', 'Q>B', 'A>Q', 'B>Q'],
   };
 }
 
@@ -172,8 +172,8 @@ function threeJobs(way: Way): Small {
       ...poolOf(way, ['W1']),
     ],
     script: [when({ kind: 'step', node: 'W1', enters: 'busy' }, heartbeatIsDue)],
-    patient: ['client/patience'],
-    prompt: ['Q>A', 'Q>B', 'A>Q', 'B>Q', 'Q>W1'],
+    whenIdle: ['client/patience'],
+    eager: ['Q>A', 'Q>B', 'A>Q', 'B>Q', 'Q>W1'],
   };
 }
 
@@ -183,7 +183,7 @@ function oneJobAskedTwice(way: Way): Small {
   return {
     nodes: [client('A', { think: upTo(100), patience }), ...poolOf(way, POOL.workers)],
     script: [],
-    patient: ['client/think'],
-    prompt: ['Q>A', 'A>Q'],
+    whenIdle: ['client/think'],
+    eager: ['Q>A', 'A>Q'],
   };
 }

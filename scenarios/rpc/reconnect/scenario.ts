@@ -35,8 +35,8 @@ export const scenario: Scenario = {
       script: [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))],
       // The server may restart only after C's last request.
       claims: built.claims.filter(({ kind }) => kind !== 'eventually'),
-      endless: [],
-      prompt: [...connectAtOnce('C', 'S'), 'client/think'],
+      disabled: [],
+      eager: [...connectAtOnce('C', 'S'), 'client/think'],
     };
   },
 };

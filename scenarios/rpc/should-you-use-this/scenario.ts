@@ -129,7 +129,7 @@ function smallest(variant: string): Smallest {
   return inStates(built, {
     nodes,
     script: [],
-    endless: ['S>S3', 'S3>S'],
+    disabled: ['S>S3', 'S3>S'],
     budgets: { timeouts: { ...elections, 'client/think': 1, 'client/patience': 1, '*': 0 } },
     but: ['waits-for-ever'],
   });

@@ -23,8 +23,8 @@ export const scenario: Scenario = {
   build,
   smallest: (variant) => ({
     ...build(variant, { think: 0 }),
-    endless: ['store/timeout'],
-    prompt: ['server>A', 'server>B', 'server>C'],
+    disabled: ['store/timeout'],
+    eager: ['server>A', 'server>B', 'server>C'],
   }),
 };
 

@@ -55,7 +55,7 @@ function build(variant: string, parameters: Parameters): Built {
 function smallest(variant: string): Smallest {
   return {
     ...built(variant, wayOf(variant).fewest, {}),
-    endless: ['store/timeout', ...HANDLES.map((key) => `handle#${key}/timeout`)],
+    disabled: ['store/timeout', ...HANDLES.map((key) => `handle#${key}/timeout`)],
   };
 }
 

@@ -37,7 +37,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({ ...build(variant, { think: 0 }), endless: ['store/timeout'] }),
+  smallest: (variant) => ({ ...build(variant, { think: 0 }), disabled: ['store/timeout'] }),
 };
 
 function build(variant: string, parameters: Parameters): Built {

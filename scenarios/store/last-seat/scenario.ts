@@ -41,9 +41,9 @@ export const scenario: Scenario = {
   smallest: (variant) => ({
     ...build(variant, { think: 0 }),
     script: isLossy(variant) ? [when(SECOND_ANSWER, RESET)] : [],
-    endless: isLossy(variant) ? [] : ['store/timeout'],
-    patient: ['store/timeout'],
-    prompt: isLossy(variant) ? ['server>B'] : [],
+    disabled: isLossy(variant) ? [] : ['store/timeout'],
+    whenIdle: ['store/timeout'],
+    eager: isLossy(variant) ? ['server>B'] : [],
   }),
 };
 

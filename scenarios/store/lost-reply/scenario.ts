@@ -32,9 +32,9 @@ export const scenario: Scenario = {
   smallest: (variant) => ({
     ...build(variant, { patience: 100 }),
     script: [1, 2].map(() => at(0, { type: 'reset', between: ['A', 'server'] })),
-    endless: [],
-    patient: ['store/timeout'],
-    prompt: ['server>B'],
+    disabled: [],
+    whenIdle: ['store/timeout'],
+    eager: ['server>B'],
   }),
 };
 

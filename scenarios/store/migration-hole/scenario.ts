@@ -69,5 +69,5 @@ function build(variant: string, parameters: Parameters): Built {
 
 /** The same cluster, without neighbour checks. */
 function smallest(variant: string): Smallest {
-  return inStates(build(variant, {}), { endless: NO_SUSPICION, budgets: RESTS_ONCE });
+  return inStates(build(variant, {}), { disabled: NO_SUSPICION, budgets: RESTS_ONCE });
 }

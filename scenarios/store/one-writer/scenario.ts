@@ -26,7 +26,7 @@ interface Way {
   readonly entries: 'list' | 'each its own';
   readonly losesReplies?: true;
   /** Restrictions that keep the minimal model's state space small. */
-  readonly orders: Pick<Smallest, 'endless' | 'patient' | 'prompt'>;
+  readonly orders: Pick<Smallest, 'disabled' | 'whenIdle' | 'eager'>;
 }
 
 const PATIENT_TILL = ['program/pause'];
@@ -34,19 +34,19 @@ const PATIENT_TILL = ['program/pause'];
 const WAYS: Readonly<Record<string, Way>> = {
   everybody: {
     entries: 'list',
-    orders: { endless: ['store/timeout'], patient: PATIENT_TILL },
+    orders: { disabled: ['store/timeout'], whenIdle: PATIENT_TILL },
   },
   'one-producer': {
     entries: 'each its own',
-    orders: { endless: ['store/timeout'], prompt: ['server>A', 'server>B', 'server>till'] },
+    orders: { disabled: ['store/timeout'], eager: ['server>A', 'server>B', 'server>till'] },
   },
   'answers-lost': {
     entries: 'each its own',
     losesReplies: true,
     orders: {
-      endless: [],
-      patient: ['store/timeout', ...PATIENT_TILL],
-      prompt: ['server>B', 'server>till'],
+      disabled: [],
+      whenIdle: ['store/timeout', ...PATIENT_TILL],
+      eager: ['server>B', 'server>till'],
     },
   },
 };

@@ -52,7 +52,7 @@ export const scenario: Scenario = {
   build: (variant, parameters) => build(variant, parameters, usual),
   smallest: (variant) => ({
     ...build(variant, { work: 80, expiry: 50 }, smallest),
-    endless: [],
+    disabled: [],
     ...leastChoice(variant),
   }),
 };
@@ -93,13 +93,13 @@ function smallest({ trouble, expires }: Way): Course {
 }
 
 /** Reduces the state space. Replies are delivered eagerly where no other node is affected. */
-function leastChoice(variant: string): Pick<Smallest, 'patient' | 'prompt'> {
+function leastChoice(variant: string): Pick<Smallest, 'whenIdle' | 'eager'> {
   const { trouble, expires } = WAYS[variant] ?? plain;
   const patient = ['program/again', 'store/timeout'];
-  if (expires || trouble === 'none') return { patient, prompt: ['server>A', 'server>B'] };
-  if (trouble === 'a death') return { patient, prompt: ['server>B'] };
+  if (expires || trouble === 'none') return { whenIdle: patient, eager: ['server>A', 'server>B'] };
+  if (trouble === 'a death') return { whenIdle: patient, eager: ['server>B'] };
   // The work may take longer than any client's timeout.
-  return { patient: [...patient, 'program/work'], prompt: ['server>B'] };
+  return { whenIdle: [...patient, 'program/work'], eager: ['server>B'] };
 }
 
 /** @param expiry lifetime of an expiring lock, in milliseconds */

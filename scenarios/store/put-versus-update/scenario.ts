@@ -44,7 +44,7 @@ export const scenario = {
   build,
   smallest: (variant) => ({
     ...build(variant, { think: 0, pause: 0 }),
-    endless: ['store/timeout'],
+    disabled: ['store/timeout'],
   }),
 } satisfies Scenario;
 

@@ -91,7 +91,7 @@ function smallest(variant: string): Smallest | null {
       when({ kind: 'crash' }, restart('server'), { times }),
     ],
     claims: claims.filter(({ kind }) => kind !== 'eventually'),
-    endless: ['store/timeout'],
+    disabled: ['store/timeout'],
   };
 }
 

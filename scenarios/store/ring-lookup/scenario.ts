@@ -83,5 +83,5 @@ function build(variant: string, parameters: Parameters): Built {
 function smallest(variant: string): Smallest {
   const timeouts = { ...RESTS_ONCE.timeouts, 'program/pause': 1, 'N5/ring/join': 0 };
   const but = variant === 'stable' ? [] : ['three-strikes'];
-  return inStates(build(variant, {}), { endless: NO_SUSPICION, budgets: { timeouts }, but });
+  return inStates(build(variant, {}), { disabled: NO_SUSPICION, budgets: { timeouts }, but });
 }

@@ -20,7 +20,7 @@ export const scenario: Scenario = {
   build,
   smallest: (variant) => ({
     ...build(variant, { think: 0, pause: 0 }),
-    endless: ['store/timeout'],
+    disabled: ['store/timeout'],
   }),
 };
 

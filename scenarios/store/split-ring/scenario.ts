@@ -91,7 +91,7 @@ function smallest(variant: string): Smallest {
   const wall = ['N1', 'N2'].flatMap((name) => [`${name}>N3`, `N3>${name}`]);
   return inStates(build(variant, {}), {
     script: [],
-    endless: [...wall, 'ring/search', 'store/timeout'],
+    disabled: [...wall, 'ring/search', 'store/timeout'],
     budgets: { timeouts: { 'ring/check': 2, 'store/backoff': 0, 'program/pause': 1 } },
     but: ['acknowledged-put-overwritten'],
   });

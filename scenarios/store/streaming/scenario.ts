@@ -40,7 +40,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({ ...build(variant, {}), endless: ['store/timeout'] }),
+  smallest: (variant) => ({ ...build(variant, {}), disabled: ['store/timeout'] }),
 };
 
 function build(variant: string, parameters: Parameters): Built {

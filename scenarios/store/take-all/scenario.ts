@@ -43,9 +43,9 @@ export const scenario: Scenario = {
   smallest: (variant) => ({
     ...build(variant, { read: 0 }, isOneCall(variant) ? ['B', 'C'] : ['B']),
     script: WAYS[variant]?.lossy ? [when(FIRST_ANSWER, RESET)] : [],
-    endless: [],
-    patient: ['store/timeout'],
-    prompt: leastChoice(variant),
+    disabled: [],
+    whenIdle: ['store/timeout'],
+    eager: leastChoice(variant),
   }),
 };
 

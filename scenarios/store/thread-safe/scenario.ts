@@ -49,9 +49,9 @@ function smallest(variant: string): Smallest {
   const isAlone = processes.length === 1;
   return {
     ...built(variant, isAlone ? ['T1', 'T2'] : ['T1'], 0),
-    endless: ['handle/timeout'],
+    disabled: ['handle/timeout'],
     // When threads share a mutex, the order in which they request it matters.
-    ...(isAlone && mutex ? {} : { prompt: ['call A', 'call B'] }),
+    ...(isAlone && mutex ? {} : { eager: ['call A', 'call B'] }),
   };
 }
 

@@ -39,9 +39,9 @@ export const scenario: Scenario = {
   build: (variant, parameters) => build(variant, parameters, ['B']),
   smallest: (variant) => ({
     ...build(variant, { think: 0, rounds: 1 }, readersOfSmallest(variant)),
-    endless: ['store/timeout'],
-    patient: ['program/again'],
-    prompt: TWO_CALLS.includes(variant) ? [] : ['server>B'],
+    disabled: ['store/timeout'],
+    whenIdle: ['program/again'],
+    eager: TWO_CALLS.includes(variant) ? [] : ['server>B'],
   }),
 };
 

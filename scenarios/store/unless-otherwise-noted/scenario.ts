@@ -88,5 +88,5 @@ function build(variant: string, parameters: Parameters): Built {
 function smallest(variant: string): Smallest | null {
   if (variant === 'remove-all') return null;
   const budgets = { timeouts: { ...RESTS_ONCE.timeouts, 'B/program/pause': 2 } };
-  return inStates(build(variant, {}), { endless: NO_SUSPICION, budgets });
+  return inStates(build(variant, {}), { disabled: NO_SUSPICION, budgets });
 }

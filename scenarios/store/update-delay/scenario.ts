@@ -34,8 +34,8 @@ export const scenario: Scenario = {
   build,
   smallest: (variant) => ({
     ...built(variant, {}, FEW),
-    endless: ['store/timeout', 'program/poll'],
-    prompt: ['server>B'],
+    disabled: ['store/timeout', 'program/poll'],
+    eager: ['server>B'],
   }),
 };
 

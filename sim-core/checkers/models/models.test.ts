@@ -119,7 +119,7 @@ function forAll(
   style: { readonly values?: 'few' | 'unique' },
   law: (made: AnyHistory) => void,
 ): void {
-  const operations = { least: 1, most: 15 };
+  const operations = { min: 1, max: 15 };
   const alone = { ...SMALL, operations, clients: 1, wrongResults: 0, losses: 0, ...style };
   fc.assert(fc.property(anyHistory(model, alone), law), { numRuns: 50 });
 }

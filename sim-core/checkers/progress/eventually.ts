@@ -9,6 +9,7 @@ import {
   type Judgement,
   type RunEnd,
 } from '../claim.ts';
+import { findStateMethod } from '../deprecated-fields.ts';
 import { gatherHistory, type HistoryOperation } from '../history.ts';
 import { asData, keysOf, type Keepable } from '../kept.ts';
 import { beginLook, memoryOf, type Look, type Looking } from '../look.ts';
@@ -48,8 +49,8 @@ export function onOperationEnd<Found>(
   return () => {
     const history = gatherHistory();
     return {
-      looksAt: ['begin', 'end'],
-      kept: () => history,
+      eventKinds: ['begin', 'end'],
+      state: () => history,
       see(event) {
         const ended = history.see(event);
         return ended === null ? null : shown(ended);
@@ -63,7 +64,7 @@ export interface OperationTest {
   /** True if the operation satisfies the claim for its client. */
   shows(ended: HistoryOperation): boolean;
   /** Returns the state that the test needs. Omitted if the test is stateless. */
-  kept?(): Keepable;
+  state?(): Keepable;
   fine(): string;
   /** @param who the clients with no passing operation, such as "A and B" */
   otherwise(who: string): string;
@@ -77,7 +78,7 @@ export function eachEventually(
 ): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const look = shown();
       const history = gatherHistory();
@@ -87,10 +88,10 @@ export function eachEventually(
           const ended = history.see(event);
           if (ended && look.shows(ended)) done.set(ended.node, event.index);
         },
-        kept: () =>
+        state: () =>
           clients.every((client) => done.has(client))
             ? 'holds'
-            : asData([history, keysOf(done), look.kept?.()]),
+            : asData([history, keysOf(done), findStateMethod(look)?.()]),
         verdict(run) {
           const witness = inOrder(done.values());
           const others = clients.filter((client) => !done.has(client));

@@ -37,7 +37,10 @@ const ORDER = Object.keys(LISTS) as List[];
 
 export class NodeWaits {
   /** Nodes that are down or paused. */
-  private readonly out = new Map<NodeId, { readonly words: string; readonly at: Instant }>();
+  private readonly unavailable = new Map<
+    NodeId,
+    { readonly words: string; readonly at: Instant }
+  >();
   private readonly lists = new Map<NodeId, Record<List, Map<string, OpenWait>>>();
   private now: Instant | 0 = 0;
 
@@ -66,7 +69,7 @@ export class NodeWaits {
 
   /** Describes a node: "S1 had been down since 3 ms", "B waited for its timer retry (for 4 ms)". */
   words(node: NodeId): string {
-    const out = this.out.get(node);
+    const out = this.unavailable.get(node);
     if (out) return `${node} had been ${out.words} since ${timeWords(out.at)}`;
     const all = ORDER.flatMap((name) => this.describeList(node, name));
     return `${node} waited for ${allOf(all.length === 0 ? ['nothing'] : all)}`;
@@ -99,16 +102,16 @@ export class NodeWaits {
     const { kind, node, at, peerPart } = event;
     switch (kind) {
       case 'crash':
-        this.out.set(node, { words: 'down', at });
+        this.unavailable.set(node, { words: 'down', at });
         for (const name of ORDER) {
           if (name !== 'underway') this.list(node, name).clear();
         }
         return;
       case 'pause':
-        return void this.out.set(node, { words: 'paused', at });
+        return void this.unavailable.set(node, { words: 'paused', at });
       case 'restart':
       case 'resume':
-        return void this.out.delete(node);
+        return void this.unavailable.delete(node);
       case 'close':
         return this.close(node, peerPart);
     }

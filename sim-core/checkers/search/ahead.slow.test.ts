@@ -15,7 +15,7 @@ const models = MODELS.map((model) => [model.name, model] as const);
 /** Histories that exercise every optimization: losses, equal values and high concurrency. */
 const CROWDED: HistoryStyle = {
   ...SMALL,
-  operations: { least: 5, most: 6 },
+  operations: { min: 5, max: 6 },
   clients: 6,
   losses: 30,
   wrongResults: 30,
@@ -45,7 +45,7 @@ describe.each(models)('the lookahead search on a %s', (_, model) => {
 });
 
 describe.each(models)('the search hints of a %s', (_, model) => {
-  const style = { ...CROWDED, operations: { least: 4, most: 5 } };
+  const style = { ...CROWDED, operations: { min: 4, max: 5 } };
 
   it('never rule out a result that some order produces', () => {
     let ruledOut = 0;

@@ -86,7 +86,7 @@ export class Ahead {
     const next = this.findNextCheckable(heads);
     const operation = this.operations[next];
     if (!operation) return false;
-    const supply = this.model.supply(this.states.of(state));
+    const supply = this.model.supply(this.states.get(state));
     this.cost += this.states.sizeOf(state);
     for (const head of heads) {
       for (let one = head; one >= 0; one = this.chains.after[one] ?? -1) {

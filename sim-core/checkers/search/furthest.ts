@@ -29,7 +29,7 @@ export class Furthest {
   }
 
   /** The stored orders, longest first. */
-  get kept(): readonly ReachedOrder[] {
+  get longest(): readonly ReachedOrder[] {
     const kept = this.orders.slice(0, this.count);
     return kept.sort((a, b) => b.order.length - a.order.length);
   }
@@ -52,23 +52,23 @@ export class Furthest {
   /** Records an order that cannot be extended. */
   end(path: Int32Array, placed: number, state: number): void {
     if (this.now < this.progress) return;
-    const kept = this.place(placed);
+    const kept = this.findSlot(placed);
     if (!kept) return;
-    kept.order.length = kept.same;
-    for (let i = kept.same; i < placed; i++) kept.order.push(path[i] ?? 0);
-    kept.same = placed;
+    kept.order.length = kept.sharedPrefix;
+    for (let i = kept.sharedPrefix; i < placed; i++) kept.order.push(path[i] ?? 0);
+    kept.sharedPrefix = placed;
     kept.state = state;
   }
 
   /** Notes that the path has shrunk to this length, so stored orders share at most this prefix. */
   forget(length: number): void {
-    for (const kept of this.orders) if (kept.same > length) kept.same = length;
+    for (const kept of this.orders) if (kept.sharedPrefix > length) kept.sharedPrefix = length;
   }
 
   /** Returns a free slot, or the slot of a shorter order. */
-  private place(length: number): Kept | null {
+  private findSlot(length: number): Kept | null {
     if (this.count < MOST_KEPT) {
-      const kept = (this.orders[this.count] ??= { order: [], state: 0, same: 0 });
+      const kept = (this.orders[this.count] ??= { order: [], state: 0, sharedPrefix: 0 });
       this.count++;
       return kept;
     }
@@ -83,5 +83,5 @@ export class Furthest {
 interface Kept {
   readonly order: number[];
   state: number;
-  same: number;
+  sharedPrefix: number;
 }

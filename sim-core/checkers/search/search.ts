@@ -83,7 +83,7 @@ class Search {
   private state: number;
   private hash = 0;
   private steps = 0;
-  private left = 0;
+  private remaining = 0;
   /** The remaining operation that ends first, or -1 if no operation is required. */
   private due = -1;
   /** Operations that begin at or after the limit must wait. `limits` has one limit per group. */
@@ -112,15 +112,15 @@ class Search {
     this.kindSince = new Int32Array(length);
     this.seen = new DeadEnds(this.heads.length + 1);
     this.state = problem.initial;
-    for (const ended of problem.ended) if (ended !== Infinity) this.left++;
+    for (const ended of problem.ended) if (ended !== Infinity) this.remaining++;
   }
 
   run(): SearchResult {
     for (;;) {
       this.placeReads();
-      if (this.left === 0) return this.found('yes');
-      if (this.isExhausted()) return this.found('gave up');
-      if (!this.descend() && !this.takeNext()) return this.found('no');
+      if (this.remaining === 0) return this.finish('yes');
+      if (this.isExhausted()) return this.finish('gave up');
+      if (!this.descend() && !this.takeNext()) return this.finish('no');
     }
   }
 
@@ -153,7 +153,7 @@ class Search {
         placed = true;
       }
     }
-    if (this.left > 0) this.furthest.reach(this.progress(), this.due, this.state);
+    if (this.remaining > 0) this.furthest.reach(this.progress(), this.due, this.state);
   }
 
   private findDue(): void {
@@ -307,7 +307,7 @@ class Search {
     this.heads[chainOf[operation] ?? 0] = after[operation] ?? -1;
     this.path[this.placed++] = operation;
     this.hash ^= mix(operation + 1);
-    if (this.problem.ended[operation] !== Infinity) this.left--;
+    if (this.problem.ended[operation] !== Infinity) this.remaining--;
   }
 
   private unplace(length: number): void {
@@ -318,18 +318,18 @@ class Search {
       this.heads[chainOf[operation] ?? 0] = operation;
       this.hash ^= mix(operation + 1);
       this.problem.ahead?.place(operation, false);
-      if (this.problem.ended[operation] !== Infinity) this.left++;
+      if (this.problem.ended[operation] !== Infinity) this.remaining++;
     }
     this.furthest.forget(length);
   }
 
-  private found(answer: SearchResult['answer']): SearchResult {
+  private finish(answer: SearchResult['answer']): SearchResult {
     const { path, placed, furthest } = this;
     const steps = this.spent();
     if (answer === 'gave up') furthest.end(path, placed, this.state);
     const order = answer === 'yes' ? path.subarray(0, placed) : NOTHING;
-    const { due, kept, states } = furthest;
+    const { due, longest, states } = furthest;
     const isFull = answer === 'gave up' && this.isFull();
-    return { answer, steps, isFull, order, longest: kept, states, due };
+    return { answer, steps, isFull, order, longest, states, due };
   }
 }

@@ -46,7 +46,7 @@ export class States {
   after(state: number, operation: number): number {
     if (this.tried[operation] === state) return this.found[operation] ?? -1;
     const call = this.operations[operation];
-    const before = this.of(state);
+    const before = this.get(state);
     const next = call ? this.apply(before, call) : null;
     const found = next === null ? -1 : next.state === before ? state : this.intern(next.state);
     this.cost += TRYING;
@@ -55,7 +55,7 @@ export class States {
     return found;
   }
 
-  of(number: number): Json {
+  get(number: number): Json {
     return this.states[number] ?? null;
   }
 
@@ -76,7 +76,7 @@ export class States {
 
   /** Returns the length of a string or list. */
   sizeOf(number: number): number {
-    const state = this.of(number);
+    const state = this.get(number);
     return typeof state === 'string' || Array.isArray(state) ? state.length : 0;
   }
 
@@ -85,7 +85,7 @@ export class States {
    * meet, because serializing a long list after every operation would dominate the run time.
    */
   identity(number: number): number {
-    const state = this.of(number);
+    const state = this.get(number);
     if (isPlain(state)) return number;
     const known = this.identities[number];
     if (known !== undefined) return known;

@@ -35,11 +35,11 @@ export function sessionGuarantees(words: ClaimWords, scope: Scope = 'each key'):
   };
 }
 
-const MEMORY: Memory = { looksAt: SESSION_EVENTS };
+const MEMORY: Memory = { eventKinds: SESSION_EVENTS };
 
 interface Kept {
   /** The verdict if the guarantee holds, given the number of pairs of operations compared. */
-  words(premises: number): string;
+  describe(premises: number): string;
   readonly vacuous: string;
 }
 
@@ -48,14 +48,14 @@ function monitorOf(guarantees: readonly SessionGuarantee[], scope: Scope, kept: 
   const { operations, see } = sessions;
   return {
     see,
-    kept: sessions.kept,
+    state: sessions.state,
     verdict() {
       const found = guarantees.map((guarantee) => judgeSessions(operations, guarantee, scope));
       const premises = found.reduce((sum, one) => sum + one.premises, 0);
       const breaches = found.flatMap((one) => one.violations.slice(0, 1)).sort(byTime);
       const [first] = breaches;
       if (first) return violated(sentenceOf(first), witnessOf(first), premises);
-      return holds(premises === 0 ? kept.vacuous : kept.words(premises), premises);
+      return holds(premises === 0 ? kept.vacuous : kept.describe(premises), premises);
     },
   };
 }
@@ -96,30 +96,30 @@ function versionWords({ version, key }: VersionAccess): string {
 
 const KEPT: Readonly<Record<SessionGuarantee, Kept>> = {
   'read your writes': {
-    words: (times) =>
+    describe: (times) =>
       `${count(times, 'read')} followed the client's own write, and none returned an older ` +
       'version.',
     vacuous: 'No client read a key that it had written.',
   },
   'monotonic reads': {
-    words: (times) =>
+    describe: (times) =>
       `${count(times, 'read')} followed an earlier read, and none returned an older version.`,
     vacuous: 'No client read anything twice.',
   },
   'monotonic writes': {
-    words: (times) =>
+    describe: (times) =>
       `${count(times, 'write')} followed an earlier write, and none was applied before it.`,
     vacuous: 'No client wrote anything twice.',
   },
   'writes follow reads': {
-    words: (times) =>
+    describe: (times) =>
       `${count(times, 'write')} followed a read, and none preceded the version that was read.`,
     vacuous: 'No client wrote a key that it had read.',
   },
 };
 
 const ALL_KEPT: Kept = {
-  words: (times) =>
+  describe: (times) =>
     `No client went back to an older version (${count(times, 'pair')} of calls compared).`,
   vacuous: 'No client returned to a key that it had read or written.',
 };

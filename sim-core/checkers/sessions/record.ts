@@ -96,7 +96,7 @@ export function gatherSessions() {
   return {
     /** In order of invocation. */
     operations: operations as readonly SessionOperation[],
-    kept: (): Json =>
+    state: (): Json =>
       asData([history, crashes, keysOf(unawaited), bySession(operations, byRequest)]),
     see(event: TraceEvent): void {
       const { kind, node } = event;

@@ -25,7 +25,7 @@ interface Cluster {
   /** The earliest return and the latest invocation, and their operations. */
   firstEnd: number;
   lastBegun: number;
-  ender: HistoryOperation | null;
+  firstToEnd: HistoryOperation | null;
   lastToBegin: HistoryOperation | null;
 }
 
@@ -58,13 +58,20 @@ export function explainRegister(calls: readonly PlainCall[], initial: Json): Qui
 /** The initial value has the time -1, before all operations. */
 function clusterOf(write: HistoryOperation | null): Cluster {
   const { ended = -1, begun = -1 } = write ?? {};
-  return { write, reads: [], firstEnd: ended, lastBegun: begun, ender: write, lastToBegin: write };
+  return {
+    write,
+    reads: [],
+    firstEnd: ended,
+    lastBegun: begun,
+    firstToEnd: write,
+    lastToBegin: write,
+  };
 }
 
 function takeIn(cluster: Cluster, read: HistoryOperation): void {
   if (read.ended < cluster.firstEnd) {
     cluster.firstEnd = read.ended;
-    cluster.ender = read;
+    cluster.firstToEnd = read;
   }
   if (read.begun > cluster.lastBegun) {
     cluster.lastBegun = read.begun;
@@ -111,5 +118,5 @@ function explainClusters(clusters: readonly Cluster[]): QuickAnswer {
 function clashOf(one: Cluster, other: Cluster): QuickAnswer {
   const [last, first] = one.lastBegun < other.lastBegun ? [other, one] : [one, other];
   assert(last.lastToBegin !== null, 'the initial value precedes all operations');
-  return { order: null, clash: { culprit: last.lastToBegin, against: first.ender } };
+  return { order: null, clash: { culprit: last.lastToBegin, against: first.firstToEnd } };
 }

@@ -19,7 +19,7 @@ import {
 export function deadlockFree(words: ClaimWords, options: WaitForOptions = {}): Claim {
   return {
     ...words,
-    memory: { looksAt: [...SHARING, ...CALLING] },
+    memory: { eventKinds: [...SHARING, ...CALLING] },
     monitor() {
       const graph = new WaitFor(options);
       let waits = 0;
@@ -32,7 +32,7 @@ export function deadlockFree(words: ClaimWords, options: WaitForOptions = {}): C
           const cycle = broken ? null : graph.cycleThrough(change.by);
           if (cycle) broken = violated(deadlockWords(cycle), witnessOf(cycle));
         },
-        kept: () => keptUntil(broken, graph),
+        state: () => keptUntil(broken, graph),
         verdict() {
           if (broken) return { ...broken, premises: waits };
           const sentence = `${count(waits, 'wait')}, and no deadlock.`;

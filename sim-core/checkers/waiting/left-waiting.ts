@@ -10,7 +10,7 @@ import { SHARING, WaitFor, type ResourceRequest, type WaitForOptions } from './w
 export function leftWaiting(words: ClaimWords, options: WaitForOptions = {}): Claim {
   return {
     ...words,
-    memory: { looksAt: SHARING, isAboutTheEnd: true },
+    memory: { eventKinds: SHARING, isAboutTheEnd: true },
     monitor() {
       const graph = new WaitFor(options);
       let requests = 0;
@@ -18,7 +18,7 @@ export function leftWaiting(words: ClaimWords, options: WaitForOptions = {}): Cl
         see(event) {
           if (graph.see(event)?.type === 'waits') requests++;
         },
-        kept: () => graph.kept(),
+        state: () => graph.state(),
         verdict({ cut }) {
           const [waiting] = graph.pendingRequests;
           if (!waiting) {

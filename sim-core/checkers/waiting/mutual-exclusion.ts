@@ -21,7 +21,7 @@ import { conflict, SHARING, WaitFor } from './wait-for.ts';
 export function mutualExclusion(words: ClaimWords, action = 'A resource was acquired'): Claim {
   return {
     ...words,
-    memory: { looksAt: SHARING },
+    memory: { eventKinds: SHARING },
     monitor() {
       const graph = new WaitFor({ onCrash: 'freed' });
       let had = 0;
@@ -39,7 +39,7 @@ export function mutualExclusion(words: ClaimWords, action = 'A resource was acqu
           const sentence = `${since}, and now ${by} holds it too.`;
           broken = violated(sentence, [other.event, event.index]);
         },
-        kept: () => keptUntil(broken, graph),
+        state: () => keptUntil(broken, graph),
         verdict() {
           if (broken) return { ...broken, premises: had };
 

@@ -40,7 +40,7 @@ export function starvationFree(
 ): Claim {
   return {
     ...words,
-    memory: { looksAt: SHARING },
+    memory: { eventKinds: SHARING },
     monitor: () => new Starvation(most, new WaitFor(options), of),
   };
 }
@@ -74,7 +74,7 @@ class Starvation implements Monitor {
     }
   }
 
-  kept(): Json {
+  state(): Json {
     const { graph } = this;
     const parties = (some: readonly ResourceRequest[]) => new Set(some.map(({ by }) => by));
     const requests = graph.pendingRequests.map((request) => {

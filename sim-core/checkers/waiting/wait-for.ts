@@ -125,14 +125,14 @@ export class WaitFor {
   }
 
   /** The state keeps the order of requests only where one must go before another. */
-  kept(): Json {
-    const holders = this.holders.kept(({ node, mode }) => ({ node, mode }));
-    const waiters = this.waiters.kept((request) => {
+  state(): Json {
+    const holders = this.holders.state(({ node, mode }) => ({ node, mode }));
+    const waiters = this.waiters.state((request) => {
       const { node, mode, again, behind, pool, resource } = request;
       const first = this.waitersOf(resource).filter((other) => this.goesFirst(other, request));
       return { node, mode, again, behind, pool, first: new Set(first.map(({ by }) => by)) };
     });
-    const calls = this.calls.kept(({ node, of }) => ({ node, of }));
+    const calls = this.calls.state(({ node, of }) => ({ node, of }));
     return asData([holders, waiters, calls, this.done, this.parties, this.nodes]);
   }
 
@@ -363,7 +363,7 @@ class Table<Entry extends Mark> {
     return entries.sort((one, other) => one.event - other.event);
   }
 
-  kept(matters: (entry: Entry) => Keepable): Keepable {
+  state(matters: (entry: Entry) => Keepable): Keepable {
     return byKey(this.rows, (row) => byKey(row, matters));
   }
 

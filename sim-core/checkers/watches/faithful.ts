@@ -7,7 +7,7 @@ import { judgeWatches, occasionsOf } from './judge.ts';
 import { gatherWatches, keptOf } from './record.ts';
 
 export function watchGuarantee(words: ClaimWords, guarantee: WatchGuarantee): Claim {
-  const { noun, kept } = WORDS[guarantee];
+  const { noun, suffix } = WORDS[guarantee];
   return {
     ...words,
     memory: BY_ITSELF.includes(guarantee) ? MEMORY : { ...MEMORY, isAboutTheEnd: true },
@@ -15,20 +15,20 @@ export function watchGuarantee(words: ClaimWords, guarantee: WatchGuarantee): Cl
       const { record, see } = gatherWatches();
       return {
         see,
-        kept: () => keptOf(record),
+        state: () => keptOf(record),
         verdict() {
           const [first] = judgeWatches(record, [guarantee]);
           const premises = occasionsOf(record, guarantee);
           if (first) return violated(first.sentence, first.witness, Math.max(1, premises));
           if (premises === 0) return holds('No watcher received an event that this applies to.', 0);
-          return holds(`${count(premises, noun)}${kept}.`, premises);
+          return holds(`${count(premises, noun)}${suffix}.`, premises);
         },
       };
     },
   };
 }
 
-const MEMORY: Memory = { looksAt: ['committed', 'watches', 'observed', 'bookmarked'] };
+const MEMORY: Memory = { eventKinds: ['committed', 'watches', 'observed', 'bookmarked'] };
 
 /** A commit that is reported later cannot undo a violation of these guarantees. */
 const BY_ITSELF: readonly WatchGuarantee[] = ['ordered', 'unique', 'filter'];
@@ -36,17 +36,17 @@ const BY_ITSELF: readonly WatchGuarantee[] = ['ordered', 'unique', 'filter'];
 /** The counted noun and the rest of the verdict: "3 changes received, none of them twice". */
 interface Kept {
   readonly noun: string;
-  readonly kept: string;
+  readonly suffix: string;
 }
 
 const WORDS: Readonly<Record<WatchGuarantee, Kept>> = {
-  ordered: { noun: 'change', kept: ' received, never an older one after a newer one' },
-  unique: { noun: 'change', kept: ' received, none of them twice' },
-  reliable: { noun: 'event', kept: ' received, with no gaps' },
-  atomic: { noun: 'change', kept: ' received, each with its whole transaction' },
-  resumable: { noun: 'start', kept: ' of a watch, always at the requested version' },
-  bookmarkable: { noun: 'bookmark', kept: ' received, with no earlier change outstanding' },
-  filter: { noun: 'change', kept: ' received, all matching the watch' },
-  'previous value': { noun: 'change', kept: ' received with the correct previous value' },
-  'is create': { noun: 'change', kept: ' received with the correct create flag' },
+  ordered: { noun: 'change', suffix: ' received, never an older one after a newer one' },
+  unique: { noun: 'change', suffix: ' received, none of them twice' },
+  reliable: { noun: 'event', suffix: ' received, with no gaps' },
+  atomic: { noun: 'change', suffix: ' received, each with its whole transaction' },
+  resumable: { noun: 'start', suffix: ' of a watch, always at the requested version' },
+  bookmarkable: { noun: 'bookmark', suffix: ' received, with no earlier change outstanding' },
+  filter: { noun: 'change', suffix: ' received, all matching the watch' },
+  'previous value': { noun: 'change', suffix: ' received with the correct previous value' },
+  'is create': { noun: 'change', suffix: ' received with the correct create flag' },
 };

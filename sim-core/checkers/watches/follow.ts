@@ -7,13 +7,13 @@ export interface FollowedWatch {
   readonly opened: WatchOpened;
   readonly history: StoreHistory;
   /** All changes that match the watch, from the beginning of the store. */
-  readonly asked: readonly StoreChange[];
+  readonly matching: readonly StoreChange[];
   /**
    * Index in `matching` of the first change that the watch must receive, the first after `after`.
    */
   readonly from: number;
   /** In order of receipt. */
-  readonly told: readonly (SeenChange | BookmarkEvent)[];
+  readonly received: readonly (SeenChange | BookmarkEvent)[];
   /** The received changes, without the bookmarks. */
   readonly seen: readonly SeenChange[];
 }
@@ -24,34 +24,34 @@ export interface SeenChange extends ObservedEvent {
   /** The store's write to this key at this version, if any. */
   readonly change: StoreChange | null;
   /** Index in `matching`, or -1 if the change does not match the watch or never happened. */
-  readonly place: number;
+  readonly index: number;
 }
 
 export function follow(
-  { watcher, told }: Watch,
+  { watcher, received }: Watch,
   opened: WatchOpened,
   history: StoreHistory,
 ): FollowedWatch {
   const asked = history.matching(opened);
-  const both = told.map((one) => {
+  const both = received.map((one) => {
     if (one.kind === 'bookmarked') return one;
     const change = history.at(one.key, one.version);
-    return { ...one, wanted: isAskedFor(opened, one), change, place: placeOf(asked, one) };
+    return { ...one, wanted: isAskedFor(opened, one), change, index: placeOf(asked, one) };
   });
   return {
     watcher,
     opened,
     history,
-    asked,
+    matching: asked,
     from: firstFrom(asked, opened.after + 1),
-    told: both,
+    received: both,
     seen: both.filter((one) => one.kind === 'observed'),
   };
 }
 
 /** Returns the index of the first matching change after this version. */
-export function firstAfter({ asked }: FollowedWatch, version: number): number {
-  return firstFrom(asked, version + 1);
+export function firstAfter({ matching }: FollowedWatch, version: number): number {
+  return firstFrom(matching, version + 1);
 }
 
 function placeOf(asked: readonly StoreChange[], { key, version }: ObservedEvent): number {

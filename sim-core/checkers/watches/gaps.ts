@@ -42,12 +42,12 @@ function state(value: SeenChange['value']): string {
 
 function gaps(followed: FollowedWatch): WatchBreach[] {
   const { from, seen } = followed;
-  const owed = seen.filter(({ place }) => place >= from).sort((a, b) => a.place - b.place);
+  const owed = seen.filter(({ index }) => index >= from).sort((a, b) => a.index - b.index);
   const found: WatchBreach[] = [];
   let next = from;
   for (const one of owed) {
-    if (next < one.place) found.push(gap(followed, { from: next, end: one.place }, one));
-    next = one.place + 1;
+    if (next < one.index) found.push(gap(followed, { from: next, end: one.index }, one));
+    next = one.index + 1;
   }
   // The rest of the last change's transaction may be missing, even if no bookmark reveals it.
   const reach = reachOf(followed, owed.at(-1));
@@ -57,7 +57,7 @@ function gaps(followed: FollowedWatch): WatchBreach[] {
 
 /** Returns the watch's progress: its highest received change, or a bookmark beyond that. */
 function reachOf(followed: FollowedWatch, highest: SeenChange | undefined): Reach | null {
-  const bookmarks = followed.told.filter((one) => one.kind === 'bookmarked');
+  const bookmarks = followed.received.filter((one) => one.kind === 'bookmarked');
   const told = highest ? [highest, ...bookmarks] : bookmarks;
   return told.reduce<Reach | null>((furthest, by) => {
     const end = firstAfter(followed, by.version);
@@ -78,11 +78,11 @@ interface Hole {
 }
 
 function gap(
-  { asked }: FollowedWatch,
+  { matching }: FollowedWatch,
   { from, end }: Hole,
   by: SeenChange | BookmarkEvent,
 ): WatchBreach {
-  const first = asked[from];
+  const first = matching[from];
   assert(first !== undefined, 'a gap must contain a change');
   const more = end - from - 1;
   const what = more === 0 ? named(first) : `${named(first)} and ${more} more`;
@@ -101,9 +101,9 @@ function reached(by: SeenChange | BookmarkEvent): string {
  * change, and to no earlier or later version. This applies to every watch, whether or not it
  * resumes another.
  */
-export function resumable({ seen, opened, asked, from }: FollowedWatch): WatchBreach[] {
-  const first = seen.find(({ place }) => place >= 0);
-  const due = asked[from];
+export function resumable({ seen, opened, matching, from }: FollowedWatch): WatchBreach[] {
+  const first = seen.find(({ index }) => index >= 0);
+  const due = matching[from];
   if (!first || first.version === due?.version) return [];
   const start = `${first.watcher} watched for changes after version ${opened.after}`;
   const stale = first.version <= opened.after;
@@ -120,21 +120,21 @@ export function resumable({ seen, opened, asked, from }: FollowedWatch): WatchBr
  * only to its own watch, so a watch that resumes from an earlier version receives changes again.
  */
 export function bookmarkable(followed: FollowedWatch): WatchBreach[] {
-  const { asked, from, told } = followed;
+  const { matching, from, received } = followed;
   const found: WatchBreach[] = [];
   const known = new Set<number>();
   let best: BookmarkEvent | undefined;
   /** All required changes before `next` have been received. */
   let [next, blamed] = [from, -1];
-  for (const one of told) {
+  for (const one of received) {
     if (one.kind === 'observed') {
-      if (best && one.place >= 0 && one.version <= best.version) found.push(late(one, best));
-      known.add(one.place);
+      if (best && one.index >= 0 && one.version <= best.version) found.push(late(one, best));
+      known.add(one.index);
       while (known.has(next)) next++;
       continue;
     }
     if (!best || best.version < one.version) best = one;
-    const missing = next < firstAfter(followed, one.version) ? asked[next] : undefined;
+    const missing = next < firstAfter(followed, one.version) ? matching[next] : undefined;
     if (missing && blamed !== next) found.push(early(one, missing));
     if (missing) blamed = next;
   }

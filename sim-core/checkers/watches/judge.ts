@@ -36,7 +36,7 @@ export function judgeWatches(
 
 /** Counts how often a guarantee applied, whether or not it held. */
 export function occasionsOf({ watches }: WatchRecord, guarantee: WatchGuarantee): number {
-  const told = watches.flatMap((watch) => watch.told);
+  const told = watches.flatMap((watch) => watch.received);
   const seen = told.filter((one) => one.kind === 'observed');
   switch (guarantee) {
     case 'ordered':
@@ -47,7 +47,8 @@ export function occasionsOf({ watches }: WatchRecord, guarantee: WatchGuarantee)
     case 'reliable':
       return told.length;
     case 'resumable':
-      return watches.filter((watch) => watch.told.some(({ kind }) => kind === 'observed')).length;
+      return watches.filter((watch) => watch.received.some(({ kind }) => kind === 'observed'))
+        .length;
     case 'bookmarkable':
       return told.length - seen.length;
     case 'previous value':
@@ -76,11 +77,11 @@ function breachesOf(
   history: StoreHistory,
   guarantees: readonly WatchGuarantee[],
 ): WatchBreach[] {
-  const { opened, told } = watch;
+  const { opened, received } = watch;
   if (opened) {
     const followed = follow(watch, opened, history);
     return guarantees.flatMap((guarantee) => JUDGES[guarantee](followed));
   }
   if (!guarantees.includes('filter')) return [];
-  return told.filter((one) => one.kind === 'observed').map(neverAsked);
+  return received.filter((one) => one.kind === 'observed').map(neverAsked);
 }

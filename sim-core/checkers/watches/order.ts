@@ -44,8 +44,8 @@ export function atomic(followed: FollowedWatch): WatchBreach[] {
   const versions = new Map<number, SeenChange[]>();
   const known = new Set<number>();
   for (const one of followed.seen) {
-    if (one.place < 0 || known.has(one.place)) continue;
-    known.add(one.place);
+    if (one.index < 0 || known.has(one.index)) continue;
+    known.add(one.index);
     const parts = versions.get(one.version);
     if (parts) parts.push(one);
     else versions.set(one.version, [one]);
@@ -79,9 +79,9 @@ function firstMissing(
   parts: readonly SeenChange[],
   version: number,
 ): StoreChange | undefined {
-  const { asked } = followed;
-  const [from, end] = [firstFrom(asked, version), firstAfter(followed, version)];
+  const { matching } = followed;
+  const [from, end] = [firstFrom(matching, version), firstAfter(followed, version)];
   if (end - from === parts.length) return undefined;
-  const places = new Set(parts.map(({ place }) => place));
-  return asked.slice(from, end).find((_, index) => !places.has(from + index));
+  const places = new Set(parts.map(({ index }) => index));
+  return matching.slice(from, end).find((_, index) => !places.has(from + index));
 }

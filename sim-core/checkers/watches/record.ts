@@ -23,7 +23,7 @@ export interface Watch {
   /** Null for a watcher that receives events without having opened a watch. */
   readonly opened: WatchOpened | null;
   /** In order of receipt. */
-  readonly told: readonly WatchEvent[];
+  readonly received: readonly WatchEvent[];
 }
 
 export interface WatchOpened extends Stated<'watches'> {
@@ -44,13 +44,13 @@ export interface BookmarkEvent extends Stated<'bookmarked'> {
 
 export function gatherWatches() {
   const stores = new Map<string, StoreChange[]>();
-  const watches: (Watch & { readonly told: WatchEvent[] })[] = [];
+  const watches: (Watch & { readonly received: WatchEvent[] })[] = [];
   /** The events of each watcher's current watch. */
   const standing = new Map<string, WatchEvent[]>();
 
   function open(watcher: string, opened: WatchOpened | null): WatchEvent[] {
     const told: WatchEvent[] = [];
-    watches.push({ watcher, opened, told });
+    watches.push({ watcher, opened, received: told });
     standing.set(watcher, told);
     return told;
   }
@@ -80,7 +80,7 @@ export function keptOf({ stores, watches }: WatchRecord): Json {
   return asData([
     byKey(stores, (changes) => changes.map(said)),
     byKey(byWatcher, (own) =>
-      own.map(({ opened, told }) => [opened && said(opened), told.map(said)]),
+      own.map(({ opened, received }) => [opened && said(opened), received.map(said)]),
     ),
   ]);
 }

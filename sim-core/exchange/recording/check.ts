@@ -23,9 +23,9 @@ export function problemWith(shape: Shape, value: Json, onUnknownField: OnUnknown
     const kind = Object.hasOwn(shape.fields, field) ? shape.fields[field] : undefined;
     if (kind === undefined) onUnknownField(unknownField(shape, field));
     else if (!kind.is(value[field] ?? null)) return wrongKind(field, kind.words, value[field]);
-    else if (shape.needs.includes(field)) found++;
+    else if (shape.required.includes(field)) found++;
   }
-  return found === shape.needs.length ? null : missing(shape, value);
+  return found === shape.required.length ? null : missing(shape, value);
 }
 
 export function wrongKind(field: string, words: string, value: Json | undefined): string {
@@ -41,8 +41,8 @@ function unknownField({ what, fields }: Shape, field: string): string {
   return `${what} has no field ${quoted(field)}${hint}`;
 }
 
-function missing({ needs, fields }: Shape, value: Fields): string {
-  const field = needs.find((one) => !Object.hasOwn(value, one)) ?? '';
+function missing({ required, fields }: Shape, value: Fields): string {
+  const field = required.find((one) => !Object.hasOwn(value, one)) ?? '';
   const strangers = Object.keys(value).filter((one) => !Object.hasOwn(fields, one));
   const near = nearest(field, strangers);
   return `“${field}” is missing${near === null ? '.' : `. Is ${quoted(near)} a typo?`}`;

@@ -21,7 +21,7 @@ export function addImplied(log: Log, ends: Micros, notices: Notices): void {
     add(log, { kind: 'lose', at: times[sent]! + due }, sent);
     lost++;
   });
-  for (const [sent, received] of receipts.again) addCopies(log, sent, received);
+  for (const [sent, received] of receipts.repeats) addCopies(log, sent, received);
   if (lost === 0) return;
   const messages = `${count(lost, 'message')} ${lost === 1 ? 'was' : 'were'}`;
   notices.add(`${messages} sent but never received, and shown as lost.`);
@@ -32,7 +32,7 @@ interface Receipts {
   /** The first receipt in the file, or `NONE`. `NO_MESSAGE` for events other than sends. */
   readonly first: Int32Array;
   /** All receipts of the messages that have more than one. */
-  readonly again: ReadonlyMap<number, readonly number[]>;
+  readonly repeats: ReadonlyMap<number, readonly number[]>;
 }
 
 const NONE = -1;
@@ -53,7 +53,7 @@ function receiptsOf({ events, causes }: Log): Receipts {
     else if (others) others.push(event);
     else if (before !== NO_MESSAGE) again.set(sent, [before, event]);
   });
-  return { first, again };
+  return { first, repeats: again };
 }
 
 /** Returns the median latency of the messages that arrived. */

@@ -16,7 +16,7 @@ export function orderOf(log: Log, notices: Notices): Order {
   if (isInOrder(log)) return { order: Uint32Array.from(log.times.keys()) };
   const merge = new Merge(log);
   const order = merge.run();
-  if (order.length < log.times.length) return { circular: merge.stuck() };
+  if (order.length < log.times.length) return { circular: merge.findCycle() };
   if (merge.moved > 0) {
     const events = count(merge.moved, 'event');
     notices.add(`The clocks put ${events} before the cause, so the times were moved forward.`);
@@ -83,7 +83,7 @@ class Merge {
   }
 
   /** Returns an event that waits for itself, directly or indirectly. */
-  stuck(): number {
+  findCycle(): number {
     const nextOn = new Map<number, number>();
     for (const { events, next } of this.lanes) {
       for (const event of events.slice(next)) nextOn.set(event, events[next] ?? event);

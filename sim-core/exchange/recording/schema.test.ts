@@ -55,10 +55,10 @@ describe('the manual', () => {
   it('lists the required fields of each event kind', () => {
     const rows = tablesUnder('kind').flat();
     expect(rows.map(([kind]) => kind).sort()).toEqual([...EVENTS.keys()].map(code).sort());
-    for (const [kind, { needs }] of EVENTS) {
+    for (const [kind, { required }] of EVENTS) {
       const needed = rows.find(([name]) => name === code(kind))?.at(-1) ?? '';
-      const own = needs.filter((field) => !['at', 'kind', 'node'].includes(field));
-      const hasNode = needs.includes('node');
+      const own = required.filter((field) => !['at', 'kind', 'node'].includes(field));
+      const hasNode = required.includes('node');
       expect([kind, needed.includes('no `node`') || needed === 'the same']).toEqual([
         kind,
         !hasNode || needed === 'the same',
@@ -161,7 +161,7 @@ function wholeSchema(): Schema {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     title: 'Lightcone recording, version 1',
     type: 'object',
-    required: HEAD.needs,
+    required: HEAD.required,
     properties: {
       ...head,
       nodes: { ...nodes, items: lane },
@@ -174,7 +174,7 @@ function wholeSchema(): Schema {
 }
 
 function eventSchema(): Schema {
-  const properties = propertiesOf({ fields: eventFields(), needs: ['at', 'kind'] }, [
+  const properties = propertiesOf({ fields: eventFields(), required: ['at', 'kind'] }, [
     ...inEvent,
     ...ofCall,
     ...ofState,
@@ -201,9 +201,9 @@ function eventSchema(): Schema {
 /** Groups the event kinds that have the same required fields. */
 function kindsByNeed(): ReadonlyMap<string, readonly EventKind[]> {
   const groups = new Map<string, readonly EventKind[]>();
-  for (const [kind, { needs }] of EVENTS) {
+  for (const [kind, { required }] of EVENTS) {
     // A kind with its own data schema forms its own group.
-    const need = `${kind in WALLED ? kind : 'any'} ${needs.slice(1).join(' ')}`;
+    const need = `${kind in WALLED ? kind : 'any'} ${required.slice(1).join(' ')}`;
     groups.set(need, [...(groups.get(need) ?? []), kind]);
   }
   return groups;
@@ -232,9 +232,13 @@ const WALLED: { readonly [Kind in EventKind]?: Schema } = {
   heal: { anyOf: [{ $ref: '#/$defs/wall' }, { type: 'null' }] },
 };
 
-function objectOf({ fields, needs }: Shape, rows: readonly Row[]): Schema {
+function objectOf({ fields, required: needs }: Shape, rows: readonly Row[]): Schema {
   const required = needs.length === 0 ? {} : { required: needs };
-  return { type: 'object', ...required, properties: propertiesOf({ fields, needs }, rows) };
+  return {
+    type: 'object',
+    ...required,
+    properties: propertiesOf({ fields, required: needs }, rows),
+  };
 }
 
 /**
@@ -252,11 +256,11 @@ function widen({ schema, alternative, is }: Kind, isNeeded: boolean): Schema {
 }
 
 function propertiesOf(
-  { fields, needs }: Omit<Shape, 'what'>,
+  { fields, required }: Omit<Shape, 'what'>,
   rows: readonly Row[],
 ): Record<string, Schema> {
   const entries = Object.entries(fields).map(([field, kind]) => {
-    const schema = widen(kind, needs.includes(field));
+    const schema = widen(kind, required.includes(field));
     const words = rows.find(([name]) => name === code(field))?.at(-1);
     return [field, words === undefined ? schema : { description: plain(words), ...schema }];
   });

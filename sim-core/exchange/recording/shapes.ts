@@ -25,7 +25,7 @@ export interface Shape {
   /** Name for error messages: "a node", as in “a node has no field …”. */
   readonly what: string;
   readonly fields: { readonly [field: string]: Kind };
-  readonly needs: readonly string[];
+  readonly required: readonly string[];
 }
 
 const TEXTS = listOf(TEXT, 'a list of strings');
@@ -52,14 +52,14 @@ export const HEAD: Shape = {
     measured: OBJECTS,
     events: listOf(ANYTHING, 'a list of events', MOST_EVENTS),
   },
-  needs: ['format', 'version', 'events'],
+  required: ['format', 'version', 'events'],
 };
 
 /** A node that has only a name may also be written as that name. */
 export const LANE: Shape = {
   what: 'a node',
   fields: { name: NODE, group: NAME, parts: TEXTS, threads: TEXTS },
-  needs: ['name'],
+  required: ['name'],
 };
 
 export const VERDICT: Shape = {
@@ -77,46 +77,46 @@ export const VERDICT: Shape = {
     hoped: SWITCH,
     evidence: OBJECT,
   },
-  needs: ['claim', 'outcome', 'sentence'],
+  required: ['claim', 'outcome', 'sentence'],
 };
 
 /** Evidence that the diagram can draw: orders of operations, each identified by its `begin`. */
 export const EVIDENCE: Shape = {
   what: 'the “evidence”',
   fields: { kind: oneOf(['orders']), key: TEXT, orders: OBJECTS },
-  needs: ['orders'],
+  required: ['orders'],
 };
 
 export const ORDER: Shape = {
   what: 'an order',
   fields: { steps: OBJECTS, stuck: OBJECT_OR_NOTHING },
-  needs: ['steps'],
+  required: ['steps'],
 };
 
 export const ORDER_STEP: Shape = {
   what: 'a step of an order',
   fields: { begun: ID, words: TEXT, leaves: TEXT, point: ID },
-  needs: ['begun', 'words', 'leaves'],
+  required: ['begun', 'words', 'leaves'],
 };
 
 /** The operation that cannot come next in an order. */
 export const STUCK: Shape = {
   what: 'the “stuck” of an order',
   fields: { begun: ID, words: TEXT, because: TEXT },
-  needs: ['begun', 'words', 'because'],
+  required: ['begun', 'words', 'because'],
 };
 
 export const MEASURED: Shape = {
   what: 'a measure',
   fields: { name: NAME, title: NAME, unit: NAME, value: NUMBER_OR_NOTHING, otherwise: NAME },
-  needs: ['name', 'title', 'unit', 'value'],
+  required: ['name', 'title', 'unit', 'value'],
 };
 
 /** State fields of one part of a node. */
 export const PART_STATE: Shape = {
   what: 'the state of a part',
   fields: { state: STATE, variables: OBJECT, gone: TEXTS, disk: ANYTHING },
-  needs: [],
+  required: [],
 };
 
 const EVERY = {
@@ -189,7 +189,7 @@ export const EVENTS: ReadonlyMap<EventKind, Shape> = new Map(
 function shapeOf(kind: EventKind): Shape {
   const own = { begin: CALLED, end: RETURNED, send: { ...SAID, underway: SWITCH } };
   const fields = { ...EVERY, ...(kind in own ? own[kind as keyof typeof own] : SAID) };
-  return { what: `“${kind}”`, fields, needs: ['at', 'kind', ...NEEDS[kind]] };
+  return { what: `“${kind}”`, fields, required: ['at', 'kind', ...NEEDS[kind]] };
 }
 
 type FactFields = {

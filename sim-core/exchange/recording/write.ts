@@ -112,7 +112,7 @@ function fieldsOf(
   const source = defaults.findSource(event, cause);
   const inherited = defaults.inherited(kind, source);
   const fields: Field[] = [['kind', `"${kind}"`]];
-  const needs = EVENTS.get(kind)?.needs ?? [];
+  const needs = EVENTS.get(kind)?.required ?? [];
   const add = (name: string, is: string | number, usual: string | number): void => {
     if (is !== usual || needs.includes(name)) fields.push([name, JSON.stringify(is)]);
   };

@@ -29,7 +29,11 @@ export function sparedVariants(scenario: Scenario, spec: RunSpec, claim: string)
     .flatMap(({ id: variant }) => {
       const all = builtOf(scenario, { ...spec, variant });
       const built = { ...all, claims: all.claims.filter(({ name }) => name === claim) };
-      const how = { isLoose: true, isAnonymous: true, stepper: remembered(standardStepper()) };
+      const how = {
+        fuzzySteps: true,
+        skipFingerprint: true,
+        stepper: remembered(standardStepper()),
+      };
       const spares = (steps: RunSpec): boolean => {
         return runBuilt(built, { ...steps, variant }, how).verdicts[0]?.outcome !== 'violated';
       };

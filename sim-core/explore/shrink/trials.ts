@@ -67,14 +67,14 @@ export class Trials {
     this.whole = {
       ...rest,
       claims: [claim],
-      bounds: 'endless' in built ? SHORT : (built.bounds ?? {}),
+      bounds: 'disabled' in built ? SHORT : (built.bounds ?? {}),
     };
     this.soFar = { ...rest, claims: [withoutEnd(claim)] };
   }
 
   /** Returns null if the claim is not violated. */
   run(spec: RunSpec, options: RunOptions = {}, built = this.whole): RunResult | null {
-    const result = runBuilt(built, spec, { isAnonymous: true, ...options });
+    const result = runBuilt(built, spec, { skipFingerprint: true, ...options });
     this.spent += result.events + EVENTS_OF_A_RUN;
     return result.verdicts[0]?.outcome === 'violated' ? result : null;
   }
@@ -119,7 +119,7 @@ export class Trials {
     };
     const specOf = (some: readonly Piece[]) => stepsRun(spec, some.map(stepOf), how);
     const built = end === 'stopped' ? this.soFar : this.whole;
-    const result = this.run(specOf(pieces), { isLoose: true, stepper: this.stepper }, built);
+    const result = this.run(specOf(pieces), { fuzzySteps: true, stepper: this.stepper }, built);
     const [verdict] = result?.verdicts ?? [];
     if (!result?.followed || !verdict) return null;
     if (end === 'quiet' && result.ended !== 'quiet') return null;

@@ -62,13 +62,13 @@ function make(world: World, { does, text }: Move): ScheduledChoice {
     return does;
   }
   const pending = world.queue.pending().sort((a, b) => a.seq - b.seq || a.copy - b.copy);
-  const entry = pending.find(({ what }) => textOf(what) === text);
+  const entry = pending.find(({ action }) => textOf(action) === text);
   assert(entry !== undefined, 'every move on a path must be possible in a real run');
-  const { what } = entry;
+  const { action } = entry;
   const fate = 'fate' in does ? does.fate : 'deliver';
-  const take = nameOf(what);
+  const take = nameOf(action);
   world.queue.remove(entry);
-  happen(world, what, fate);
-  if (what.happens === 'fault') return { fault: what.fault };
+  happen(world, action, fate);
+  if (action.happens === 'fault') return { fault: action.fault };
   return fate === 'deliver' ? { take } : { take, fate };
 }

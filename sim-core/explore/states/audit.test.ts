@@ -29,12 +29,12 @@ function model(claim, count = 3) {
     network: { links: 'unordered', rules: [] },
     script: [],
     claims: [claim],
-    endless: [],
+    disabled: [],
   };
 }
 
 /** Claims that numbers are applied in ascending order, which datagrams do not guarantee. */
-function inOrder({ looksAt = ['applied'], reads = 'applied', premise = reads } = {}) {
+function inOrder({ eventKinds = ['applied'], reads = 'applied', premise = reads } = {}) {
   return firstBreach(WORDS, 'In order', () => {
     let last = -1;
     const see = ({ type, data }) => {
@@ -43,7 +43,7 @@ function inOrder({ looksAt = ['applied'], reads = 'applied', premise = reads } =
       last = data.value;
       return isLate ? violated('Out of order.', []) : 'fine';
     };
-    return { looksAt, kept: () => last, see };
+    return { eventKinds: eventKinds, state: () => last, see };
   });
 }
 
@@ -61,14 +61,19 @@ describe('a claim is not exercised', () => {
   it.each([
     [
       'its eventKinds has a misspelt name',
-      { looksAt: ['aplied'] },
+      { eventKinds: ['aplied'] },
       'no event',
       'Did you mean “applied”?',
     ],
-    ['its eventKinds names another fact', { looksAt: ['received'] }, 'no premise', 'Add “applied”'],
+    [
+      'its eventKinds names another fact',
+      { eventKinds: ['received'] },
+      'no premise',
+      'Add “applied”',
+    ],
     [
       'one of two names is misspelt',
-      { looksAt: ['received', 'applie'], premise: 'received' },
+      { eventKinds: ['received', 'applie'], premise: 'received' },
       'hidden events',
       'Did you mean “applied”?',
     ],
@@ -87,7 +92,7 @@ describe('a claim is not exercised', () => {
 
   it('if it saw no event, even where its monitor reports a premise', () => {
     const monitor = () => ({ see() {}, verdict: () => holds('', 1) });
-    const claim = { ...WORDS, monitor, memory: { looksAt: ['crash'] } };
+    const claim = { ...WORDS, monitor, memory: { eventKinds: ['crash'] } };
     expect(findingOf(claim)).toMatchObject({ outcome: 'holds', vacuity: 'no event' });
   });
 
@@ -109,7 +114,7 @@ it('a walk finds the violation that an incomplete state() hides', () => {
       applied.push(data.value);
       return applied.join() === '2,1,0' ? violated('Reversed.', []) : 'fine';
     };
-    return { looksAt: ['applied'], kept: () => applied.length, see };
+    return { eventKinds: ['applied'], state: () => applied.length, see };
   });
   expect(searchAll(model(forgetful)).findings[0].outcome).toBe('holds');
   expect(findingOf(forgetful)).toMatchObject({ outcome: 'violated', missedBySearch: true });
@@ -124,7 +129,7 @@ it('the second search finds a violation that an omitted fact hides, and walks mi
       applied.push(data.value);
       return applied.join() === '6,5,4,3' ? violated('Reversed.', []) : 'fine';
     };
-    return { looksAt: ['received'], kept: () => applied, see };
+    return { eventKinds: ['received'], state: () => applied, see };
   });
   const config = model(rare, 7);
   const [finding] = auditSearch(config, searchAll(config)).findings;
@@ -133,12 +138,15 @@ it('the second search finds a violation that an omitted fact hides, and walks mi
 });
 
 describe('an invalid model from untyped code is rejected', () => {
-  const returnsFalse = firstBreach(WORDS, '', () => ({ looksAt: ['applied'], see: () => false }));
+  const returnsFalse = firstBreach(WORDS, '', () => ({
+    eventKinds: ['applied'],
+    see: () => false,
+  }));
   it.each([
     [{ budgets: { crash: 1 } }, 'there is no budget "crash"'],
     [{ budgets: { mortal: ['Receiver'] } }, 'mortal names "Receiver"'],
-    [{ alike: [['R', 'T']] }, 'symmetric names "T"'],
-    [{ claims: [inOrder({ looksAt: 'applied' })] }, 'must be a list of names'],
+    [{ symmetric: [['R', 'T']] }, 'symmetric names "T"'],
+    [{ claims: [inOrder({ eventKinds: 'applied' })] }, 'must be a list of names'],
     [{ claims: [returnsFalse] }, "in-order should return 'fine'"],
   ])('for %j', (mistake, message) => {
     expect(() => searchAll({ ...model(inOrder()), ...mistake })).toThrow(message);

@@ -11,6 +11,7 @@ import { keyedLuck } from '../../base/luck.ts';
 import { nearest } from '../../base/nearest.ts';
 import { quoted } from '../../base/quoted.ts';
 import type { Claim } from '../../checkers/claim.ts';
+import { getEventKinds } from '../../checkers/deprecated-fields.ts';
 import { isLookedAt, isSettledOnTheWay, recall, type Recalled } from '../../checkers/memory.ts';
 import type { ScheduledChoice } from '../../kernel/order.ts';
 import { remembered } from '../../kernel/remembered.ts';
@@ -86,8 +87,8 @@ function findLooksAtMistake(
     const shown = walk.events.filter((one) => isLookedAt(memory, one) || nameEvent(one) === added);
     return recall(claim, memory, shown, true);
   };
-  const describe = ({ kept = null, premises }: Recalled): string => canonical([kept, premises]);
-  for (const name of memory.looksAt.filter((one) => !occurring.has(one))) {
+  const describe = ({ state = null, premises }: Recalled): string => canonical([state, premises]);
+  for (const name of getEventKinds(memory).filter((one) => !occurring.has(one))) {
     const meant = nearest(name, omitted);
     if (meant === null) continue;
     if (walks.some((walk) => describe(replay(walk, meant)) !== describe(replay(walk, null)))) {
@@ -107,7 +108,7 @@ function nameEvent({ kind, type }: TraceEvent): string {
 
 function takeWalks(config: Smallest, result: SearchAnswer, claims: readonly Claim[]): Walk[] {
   const { budgets, seed, reach, depth } = result;
-  const limits = limitsOf(config.keepsPrompt ? config : { ...config, prompt: [] });
+  const limits = limitsOf(config.keepsEager ? config : { ...config, eager: [] });
   const space = new Space(config, { budgets, limits, claims: [], seed });
   const stepper = remembered(standardStepper());
   return Array.from({ length: WALKS }, (_, key) => {
@@ -143,7 +144,7 @@ function drawPath(space: Space, key: number, longest: number): { path: Move[]; i
     const chosen = below(possible.count, random.u32('pick', 'move', draw));
     const move = possible.moves[chosen];
     if (!move) break;
-    space.take(row, move, possible.places[chosen] ?? 0, next);
+    space.take(row, move, possible.positions[chosen] ?? 0, next);
     if (next.length < 0) break;
     // A move that the model's state constraint rejects is not a step of a run.
     if (areEqual(row, next)) continue;

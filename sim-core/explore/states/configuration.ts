@@ -19,6 +19,6 @@ export function configurationOf(
 ): Configuration {
   const smallest = scenario.smallest?.(variant);
   if (smallest) return { config: smallest, isSmallest: true };
-  const config = { ...builtOf(scenario, { variant, parameters }), endless: [] };
+  const config = { ...builtOf(scenario, { variant, parameters }), disabled: [] };
   return { config, isSmallest: false };
 }

@@ -58,7 +58,7 @@ function seeing(built: Built, known: Known | null): Coverage {
   const see = (hash: Hash): boolean => {
     // A run that exceeds a budget is abandoned. A run that is only ahead of its eager steps returns
     // to known states.
-    if (known && !known.states.has(hash)) return known.config.keepsPrompt === true;
+    if (known && !known.states.has(hash)) return known.config.keepsEager === true;
     isFull ||= !seen.add(hash, MOST_BYTES);
     return !isFull;
   };
@@ -69,7 +69,7 @@ function seeing(built: Built, known: Known | null): Coverage {
         runBuilt(
           unjudged,
           { ...NAMELESS, seed: seeds + 1 },
-          { stepper, isAnonymous: true, ...watching },
+          { stepper, skipFingerprint: true, ...watching },
         );
         counts[Math.floor(seeds / RUNS_A_POINT)] = seen.count;
       }
@@ -117,9 +117,9 @@ function watcher(limits: Limits | null, see: (hash: Hash) => boolean) {
   };
   const afterStep = (world: World): boolean => {
     const pending = world.queue.pending();
-    if (pending.some(({ what }) => what.happens === 'start')) return true;
+    if (pending.some(({ action }) => action.happens === 'start')) return true;
     const pieces = world.nodes.map((node) => {
-      const own = pending.filter(({ what }) => ownerOf(what) === node);
+      const own = pending.filter(({ action }) => ownerOf(action) === node);
       const known = nodes.get(node.name);
       // Entries from before a restart disappear without an event.
       if (known?.entries === own.length) return known.hash;
@@ -127,12 +127,12 @@ function watcher(limits: Limits | null, see: (hash: Hash) => boolean) {
       nodes.set(node.name, { hash, entries: own.length });
       return hash;
     });
-    const planned = pending.filter(({ what }) => isOfSurroundings(what));
+    const planned = pending.filter(({ action }) => isOfSurroundings(action));
     pieces.push(hashOf(canonical(describeSurroundings(world, planned))));
     const flights = everyLink(world).flatMap(underwayOn);
     if (world.spec.network.links === 'ordered') pieces.push(...flights.map(hashOfMessage));
     else {
-      const arriving = flights.filter((flight) => !limits?.never({ name: nameOf(flight) }));
+      const arriving = flights.filter((flight) => !limits?.disabled({ name: nameOf(flight) }));
       pieces.push(...arriving.map(hashOfMessage).sort((a, b) => a[0] - b[0]));
     }
     return see(hashOfAll(pieces));

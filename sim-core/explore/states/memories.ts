@@ -48,7 +48,7 @@ interface Remembering {
 const NOTHING_TOLD = -1;
 
 /** The memory of a claim that declares none. No two runs are merged for such a claim. */
-const EVERYTHING: Memory = { looksAt: EVENT_KINDS, isAboutTheEnd: true };
+const EVERYTHING: Memory = { eventKinds: EVENT_KINDS, isAboutTheEnd: true };
 
 export class Memories {
   /** The initial memory. */
@@ -66,7 +66,7 @@ export class Memories {
   ) {
     this.claims = claims.map((claim) => {
       const memory = typeof claim.memory === 'object' ? claim.memory : EVERYTHING;
-      const keeps = memory !== EVERYTHING && recall(claim, memory, [], true).kept !== undefined;
+      const keeps = memory !== EVERYTHING && recall(claim, memory, [], true).state !== undefined;
       return {
         claim,
         memory,
@@ -146,7 +146,7 @@ export class Memories {
     const isViolated = recalled?.outcome === 'violated' && !memory.isAboutTheEnd;
     let value = before?.value ?? values.of('nothing yet');
     if (isViolated) value = values.of('violated');
-    else if (hasState) value = values.of({ kept: recalled?.kept });
+    else if (hasState) value = values.of({ kept: recalled?.state });
     else for (const event of events) value = values.pair(value, values.of(describe(event)));
     const met = known.get(value);
     if (met) return met;

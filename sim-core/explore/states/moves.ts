@@ -32,7 +32,7 @@ export interface Move {
   readonly text: string;
   /** Index of the node that the move happens on, or -1. */
   readonly node: number;
-  readonly turn: number;
+  readonly priority: number;
   /** The budget that pays for the move (`accounts.ts`). */
   readonly account: number;
   /** Memoized results, keyed by the node's state and the environment. */
@@ -67,37 +67,42 @@ export class Moves {
     const turn = this.getPriority(flight);
     if (turn === null || flight.held) return [];
     const { losses, duplicates } = this.budgets;
-    const [text, node] = [textOf(flight), flight.link.to.place];
+    const [text, node] = [textOf(flight), flight.link.to.index];
     const unlucky = (fate: ChosenFate, faults: 'losses' | 'duplicates'): Move => {
       const account = this.accounts.of(faults);
-      return { does: { fate }, text, node, turn: TURN.fault, account, steps: new Map() };
+      return { does: { fate }, text, node, priority: TURN.fault, account, steps: new Map() };
     };
     const mayDouble = duplicates > 0 && !flight.link.behaviour.ordered;
     return [
-      { does: { fate: 'deliver' }, text, node, turn, account: FREE, steps: new Map() },
+      { does: { fate: 'deliver' }, text, node, priority: turn, account: FREE, steps: new Map() },
       ...(losses > 0 ? [unlucky('lose', 'losses')] : []),
       ...(mayDouble ? [unlucky('duplicate', 'duplicates')] : []),
     ];
   }
 
-  ofNode({ name, place, running }: NodeState, entries: readonly Entry[]): Move[] {
-    const moves = this.ofEntries(entries, place);
+  ofNode({ name, index, running }: NodeState, entries: readonly Entry[]): Move[] {
+    const moves = this.ofEntries(entries, index);
     const { crashes, mortal } = this.budgets;
     if (crashes === 0 || mortal?.includes(name) === false) return moves;
     const fault: Fault = { type: running ? 'crash' : 'restart', node: name };
     const turn = running ? TURN.fault : TURN.ordinary;
     const account = running ? this.accounts.ofCrash(name) : this.accounts.ofRestart(name);
-    return [...moves, { does: { fault }, text: '', node: place, turn, account, steps: new Map() }];
+    return [
+      ...moves,
+      { does: { fault }, text: '', node: index, priority: turn, account, steps: new Map() },
+    ];
   }
 
   /** The order of the result does not depend on how the entries arose. */
   ofEntries(entries: readonly Entry[], node: number): Move[] {
     const [firstCall] = callsIn(entries);
-    const moves = entries.flatMap(({ what }, entry): Move[] => {
-      const turn = this.getPriority(what);
-      if (turn === null || (what.happens === 'threadCall' && what !== firstCall)) return [];
-      const account = this.accountOf(what);
-      return [{ does: { entry }, text: textOf(what), node, turn, account, steps: new Map() }];
+    const moves = entries.flatMap(({ action }, entry): Move[] => {
+      const turn = this.getPriority(action);
+      if (turn === null || (action.happens === 'threadCall' && action !== firstCall)) return [];
+      const account = this.accountOf(action);
+      return [
+        { does: { entry }, text: textOf(action), node, priority: turn, account, steps: new Map() },
+      ];
     });
     return moves.sort((a, b) => compareNames(a.text, b.text));
   }
@@ -109,10 +114,10 @@ export class Moves {
 
   /** Returns null if the action is disabled. */
   private getPriority(what: PendingAction): number | null {
-    const { never, prompt, patient } = this.limits;
+    const { disabled, eager, whenIdle } = this.limits;
     const entry = { name: nameOf(what) };
-    if (prompt(entry)) return TURN.eager;
-    if (never(entry)) return null;
-    return patient(entry) ? TURN.whenIdle : TURN.ordinary;
+    if (eager(entry)) return TURN.eager;
+    if (disabled(entry)) return null;
+    return whenIdle(entry) ? TURN.whenIdle : TURN.ordinary;
   }
 }

@@ -45,8 +45,8 @@ function letters(senders, each, more = {}) {
     network: { links: 'ordered', rules: [] },
     script: [],
     claims: [],
-    endless: [],
-    alike: [names],
+    disabled: [],
+    symmetric: [names],
     ...more,
   };
 }
@@ -65,7 +65,7 @@ function ticking(more = {}) {
   const nodes = [
     defineNode('T', '', [definePart({ name: 'clock', machine, timers, durable: [] })]),
   ];
-  return { ...letters(0, 0), nodes, alike: [], ...more };
+  return { ...letters(0, 0), nodes, symmetric: [], ...more };
 }
 
 /** @param keeps true if the claim remembers only the number of letters that arrived */
@@ -74,7 +74,7 @@ function claim(name, kind, isWrong, { keeps, ...more } = { keeps: true }) {
     const seen = [];
     return {
       see: (event) => void (event.type === 'believes' && seen.push(event.data)),
-      ...(keeps ? { kept: () => seen.length } : {}),
+      ...(keeps ? { state: () => seen.length } : {}),
       verdict: ({ cut }) => (isWrong(seen, cut) ? violated('', []) : holds('', 1)),
     };
   };
@@ -84,7 +84,7 @@ function claim(name, kind, isWrong, { keeps, ...more } = { keeps: true }) {
     sentence: '',
     source: '',
     monitor,
-    memory: { looksAt: ['believes'] },
+    memory: { eventKinds: ['believes'] },
     ...more,
   };
 }
@@ -126,7 +126,7 @@ describe('the number of states', () => {
 
   it('treats nodes with different budgets as asymmetric', () => {
     const [node] = ticking().nodes;
-    const two = ticking({ nodes: [node, { ...node, name: 'U' }], alike: [['T', 'U']] });
+    const two = ticking({ nodes: [node, { ...node, name: 'U' }], symmetric: [['T', 'U']] });
     const statesWith = (timeouts) =>
       searchAll(two, { symmetry: true, budgets: { timeouts } }).states;
     expect(statesWith({ '*': 2 })).toBe(6);
@@ -135,8 +135,8 @@ describe('the number of states', () => {
   });
 
   it('ignores messages that never arrive', () => {
-    expect(searchAll(letters(2, 2, { ...DATAGRAMS, endless: ['S1>C:letter'] })).states).toBe(4);
-    expect(searchAll(letters(2, 2, { ...DATAGRAMS, endless: ['>:letter'] })).states).toBe(1);
+    expect(searchAll(letters(2, 2, { ...DATAGRAMS, disabled: ['S1>C:letter'] })).states).toBe(4);
+    expect(searchAll(letters(2, 2, { ...DATAGRAMS, disabled: ['>:letter'] })).states).toBe(1);
   });
 
   it('of a timer is bounded by its budget', () => {

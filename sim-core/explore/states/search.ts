@@ -84,7 +84,7 @@ export class StateSearch implements Search {
       'a shard needs a depth limit and cannot use symmetry',
     );
     const budgets = (this.budgets = { ...NO_FAULTS, ...config.budgets, ...options.budgets });
-    const limits = limitsOf(config.keepsPrompt ? config : { ...config, prompt: [] });
+    const limits = limitsOf(config.keepsEager ? config : { ...config, eager: [] });
     this.space = new Space(config, { budgets, limits, claims: claims.filter(isJudged), seed });
     const alike = symmetry ? alikeWithin(config, budgets) : [];
     this.symmetry = alike.length > 0 ? new Symmetry(this.space, config, alike) : null;
@@ -129,7 +129,7 @@ export class StateSearch implements Search {
       mostBytes: options.mostBytes ?? MOST_BYTES,
       varying,
       hasReadings: space.stage.hasReadings,
-      hasPrompt: this.config.keepsPrompt === true && (this.config.prompt ?? []).length > 0,
+      hasPrompt: this.config.keepsEager === true && (this.config.eager ?? []).length > 0,
       findings: this.findings.known.map(findingOf),
     };
   }
@@ -186,7 +186,7 @@ export class StateSearch implements Search {
     for (let i = 0; i < possible.count; i++) {
       const move = possible.moves[i];
       if (!move) break;
-      const place = possible.places[i] ?? 0;
+      const place = possible.positions[i] ?? 0;
       const step = space.take(row, move, place, next);
       check?.checkStep(row, move, place, step);
       if (check?.asymmetry) return true;
@@ -200,7 +200,7 @@ export class StateSearch implements Search {
 
   private visit(parent: number, move: number): void {
     const { symmetry, next, key } = this;
-    symmetry?.least(next, key);
+    symmetry?.canonicalize(next, key);
     const state = this.rows.add(symmetry ? key : next, next, parent, move);
     if (state < 0) return;
     this.findings.see(state, next);
@@ -234,7 +234,7 @@ function pathOf(space: Space, chosen: readonly number[]): Move[] {
     space.listMoves(row, possible);
     const move = possible.moves[i];
     assert(move !== undefined && i < possible.count, 'a replayed state must have the same moves');
-    space.take(row, move, possible.places[i] ?? 0, next);
+    space.take(row, move, possible.positions[i] ?? 0, next);
     [row, next] = [next, row];
     return move;
   });

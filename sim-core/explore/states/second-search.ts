@@ -4,6 +4,7 @@
  * `eventKinds` or `state()` hides from the first search.
  */
 import type { Claim } from '../../checkers/claim.ts';
+import { getEventKinds } from '../../checkers/deprecated-fields.ts';
 import type { ScheduledChoice } from '../../kernel/order.ts';
 import { runBuilt } from '../../run/run.ts';
 import type { Smallest } from '../../run/scenario.ts';
@@ -47,5 +48,7 @@ function widenMemory(claim: Claim): Claim[] {
     const own = claim.monitor();
     return { see: (event) => own.see(event), verdict: (run) => own.verdict(run) };
   };
-  return [{ ...claim, memory: { ...memory, looksAt: [...memory.looksAt, 'fact'], monitor } }];
+  return [
+    { ...claim, memory: { ...memory, eventKinds: [...getEventKinds(memory), 'fact'], monitor } },
+  ];
 }

@@ -36,9 +36,9 @@ export function searchShorter(
       ...spec.interventions.filter((one) => one.do === 'crashAfter'),
       ...beyondBudgets(faults).map((fault) => ({ at: 0, fault })),
     ],
-    endless: [],
-    patient: [],
-    prompt: [],
+    disabled: [],
+    whenIdle: [],
+    eager: [],
   };
   const search = searchStates(config, {
     claims: [claim],

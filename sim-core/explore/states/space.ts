@@ -31,7 +31,7 @@ export interface SpaceOptions {
 /** The enabled moves of a state, each with the row position of its piece. */
 export interface Possible {
   readonly moves: Move[];
-  readonly places: number[];
+  readonly positions: number[];
   count: number;
 }
 
@@ -43,7 +43,7 @@ interface WideStep extends Pieces, Pick<LocalStep, 'isTakenBack' | 'told'> {
 export type Step = LocalStep | WideStep;
 
 export function newPossible(): Possible {
-  return { moves: [], places: [], count: 0 };
+  return { moves: [], positions: [], count: 0 };
 }
 
 /** Multiplier that combines a node's state and the environment into one key. */
@@ -61,7 +61,7 @@ export class Space {
   readonly messages: number;
   private readonly spentAt: number;
   private readonly keepsMessages: boolean;
-  private readonly stateConstraint: NonNullable<Smallest['takesBack']>;
+  private readonly stateConstraint: NonNullable<Smallest['stateConstraint']>;
   private memoizedSteps = 0;
 
   constructor(config: Smallest, { budgets, limits, claims, seed }: SpaceOptions) {
@@ -71,7 +71,7 @@ export class Space {
     this.memories = new Memories(claims, values);
     this.isOrdered = config.network.links === 'ordered';
     this.keepsMessages = config.messages === 'kept';
-    this.stateConstraint = config.takesBack ?? (() => false);
+    this.stateConstraint = config.stateConstraint ?? (() => false);
     this.surroundings = config.nodes.length;
     this.spentAt = this.surroundings + 1;
     this.memory = this.surroundings + 2;
@@ -102,11 +102,12 @@ export class Space {
     for (let i = 0; i < into.count; i++) {
       const move = into.moves[i];
       if (!move) break;
-      const isDue = move.turn === soonest || (move.turn === TURN.fault && soonest !== TURN.eager);
+      const isDue =
+        move.priority === soonest || (move.priority === TURN.fault && soonest !== TURN.eager);
       if (!isDue || !this.isWithinBudget(row, move)) continue;
       into.moves[count] = move;
-      into.places[count++] = into.places[i] ?? 0;
-      if (move.turn === TURN.eager) break;
+      into.positions[count++] = into.positions[i] ?? 0;
+      if (move.priority === TURN.eager) break;
     }
     into.count = count;
   }
@@ -121,7 +122,7 @@ export class Space {
     this.collectMoves(row, scratch);
     for (let i = 0; i < scratch.count; i++) {
       const move = scratch.moves[i];
-      if (!move || move.turn === TURN.fault) continue;
+      if (!move || move.priority === TURN.fault) continue;
       if (!('fault' in move.does) || this.isWithinBudget(row, move)) return false;
     }
     return true;
@@ -229,8 +230,8 @@ export class Space {
       if (isBehind && this.getRank(value) === this.getRank(values[place - 1] ?? 0)) continue;
       for (const move of this.movesAt(place, value)) {
         into.moves[into.count] = move;
-        into.places[into.count++] = place;
-        if (move.turn < soonest && this.isWithinBudget(row, move)) soonest = move.turn;
+        into.positions[into.count++] = place;
+        if (move.priority < soonest && this.isWithinBudget(row, move)) soonest = move.priority;
       }
     }
     return soonest;

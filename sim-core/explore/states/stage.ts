@@ -133,7 +133,7 @@ export class Stage {
       const entry = (this.loaded[move.node]?.entries ?? planned)[does.entry];
       assert(entry !== undefined, 'an executed entry must have been scheduled');
       entry.cancelled = true;
-      happen(world, entry.what);
+      happen(world, entry.action);
     }
     assert(exceededBound(world) === null, 'a step must terminate');
     const touched = this.touchedBy(move);
@@ -163,8 +163,8 @@ export class Stage {
   /** A scripted fault may change any node without an event on that node's lane. */
   private touchedBy(move: Move): Set<NodeState> {
     const { nodes } = this.world;
-    const isTouched = ({ name, place }: NodeState) =>
-      move.node < 0 || move.node === place || this.events.some(({ node }) => node === name);
+    const isTouched = ({ name, index }: NodeState) =>
+      move.node < 0 || move.node === index || this.events.some(({ node }) => node === name);
     return new Set(nodes.filter(isTouched));
   }
 
@@ -189,7 +189,7 @@ export class Stage {
     const fresh = world.queue.pending();
     const entriesOf = (old: readonly Entry[], isOwn: (what: PendingAction) => boolean) => [
       ...old.filter(({ cancelled }) => !cancelled),
-      ...fresh.filter(({ what }) => isOwn(what)),
+      ...fresh.filter(({ action }) => isOwn(action)),
     ];
     const surroundings = this.readSurroundings(entriesOf(planned, isOfSurroundings));
     const messages: number[] = [];
@@ -227,7 +227,7 @@ export class Stage {
   private readMessage(flight: Flight): number {
     const value = this.values.of(describeMessage(flight));
     if (this.messages.has(value)) return value;
-    const [from, to] = [flight.link.from.place, flight.link.to.place];
+    const [from, to] = [flight.link.from.index, flight.link.to.index];
     const moves = this.moves.ofMessage(flight);
     this.messages.set(value, { saved: saveMessage(flight), moves, from, to });
     this.bytes += PIECE_BYTES;

@@ -42,8 +42,8 @@ function locking({ grants = (_c, _from) => true, sender = (_name) => ({}), ...mo
     network: { links: 'unordered', rules: [] },
     script: [],
     claims: [claim((owners) => Object.keys(owners).length > 1)],
-    endless: [],
-    alike: [NAMES],
+    disabled: [],
+    symmetric: [NAMES],
     ...more.config,
   };
 }
@@ -53,12 +53,12 @@ function node(name, machine) {
   return defineNode(name, '', [definePart({ name: 'p', machine, timers, durable: [] })]);
 }
 
-function claim(isWrong, memory = { looksAt: ['believes'] }) {
+function claim(isWrong, memory = { eventKinds: ['believes'] }) {
   const monitor = () => {
     const owners = {};
     return {
       see: ({ type, node, data }) => void (type === 'believes' && (owners[node] = data.value)),
-      kept: () => owners,
+      state: () => owners,
       verdict: () => (isWrong(owners) ? violated('', []) : holds('', 1)),
     };
   };
@@ -67,7 +67,7 @@ function claim(isWrong, memory = { looksAt: ['believes'] }) {
 
 const ORDERED = { network: { links: 'ordered', rules: [] } };
 const CRASH = { ...ORDERED, budgets: { crashes: 1, timeouts: { '*': 1 } } };
-const AT_THE_END = { looksAt: ['believes'], isAboutTheEnd: true };
+const AT_THE_END = { eventKinds: ['believes'], isAboutTheEnd: true };
 const crash = (name) => ({ type: 'crash', node: name });
 
 test.each([
@@ -117,7 +117,7 @@ test.each([
   ],
   [
     'a claim without a memory',
-    { config: { claims: [{ ...claim(({ S3 }) => S3), memory: undefined }], endless: ['>:no'] } },
+    { config: { claims: [{ ...claim(({ S3 }) => S3), memory: undefined }], disabled: ['>:no'] } },
     'the claim safe declares no memory',
   ],
   [
@@ -125,21 +125,21 @@ test.each([
     { config: { script: [{ at: 0, fault: crash('S3') }] } },
     'the script or the network',
   ],
-  ['a disabled link', { config: { endless: ['C>S3'] } }, 'the delivery of ask'],
+  ['a disabled link', { config: { disabled: ['C>S3'] } }, 'the delivery of ask'],
   [
     'a disabled ordered link',
-    { config: { ...ORDERED, endless: ['C>S3'] } },
+    { config: { ...ORDERED, disabled: ['C>S3'] } },
     'has no renamed counterpart',
   ],
   [
     'a state constraint on one node',
-    { config: { takesBack: ({ kind, node }) => kind === 'fact' && node === 'S3' } },
+    { config: { stateConstraint: ({ kind, node }) => kind === 'fact' && node === 'S3' } },
     'the result of the delivery of yes',
   ],
   [
     'a step that is not memoized',
     {
-      config: { ...CRASH, endless: ['>:no'] },
+      config: { ...CRASH, disabled: ['>:no'] },
       onDown: (_, peer) => (peer === 'S3' ? { owner: null } : {}),
     },
     'the result of the fault',

@@ -181,11 +181,11 @@ export class SymmetryCheck {
   private getSignature(move: Move): number {
     const known = this.signatures.get(move);
     if (known !== undefined) return known;
-    const { does, text, turn, account } = move;
+    const { does, text, priority, account } = move;
     const subject = text === '' ? null : (JSON.parse(text) as Json);
     const fate = 'fate' in does ? does.fate : null;
     const { values, accounts } = this.space;
-    const signature = values.of({ move: [subject, fate, turn, accounts.describe(account)] });
+    const signature = values.of({ move: [subject, fate, priority, accounts.describe(account)] });
     this.signatures.set(move, signature);
     return signature;
   }

@@ -57,7 +57,7 @@ export class Symmetry {
   }
 
   /** Writes the canonical representative of a row. */
-  least(row: Row, into: Row): void {
+  canonicalize(row: Row, into: Row): void {
     let [best] = this.renamings;
     let least = Infinity;
     for (const renaming of this.renamings) {
@@ -128,7 +128,7 @@ export class Symmetry {
  * Returns the groups of symmetric nodes that have equal budgets, or none if there would be too many
  * renamings.
  */
-export function alikeWithin({ nodes, alike = [] }: Smallest, budgets: Budgets): NodeId[][] {
+export function alikeWithin({ nodes, symmetric = [] }: Smallest, budgets: Budgets): NodeId[][] {
   const budgetsOf = (node: NodeId): string => {
     const parts = nodes.find(({ name }) => name === node)?.parts ?? [];
     const timers = parts.flatMap(({ name, timers: own }) => {
@@ -136,7 +136,7 @@ export function alikeWithin({ nodes, alike = [] }: Smallest, budgets: Budgets): 
     });
     return [budgets.crashes > 0 && (budgets.mortal?.includes(node) ?? true), ...timers].join();
   };
-  const groups = alike
+  const groups = symmetric
     .flatMap((group) => {
       const kinds = [...new Set(group.map(budgetsOf))];
       return kinds.map((kind) => group.filter((node) => budgetsOf(node) === kind));

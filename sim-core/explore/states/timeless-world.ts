@@ -37,9 +37,9 @@ export function timelessWorld(built: Built & Pick<Smallest, 'messages'>, setting
     recorder,
   });
   for (const entry of world.queue.pending()) {
-    if (entry.class !== CLASS.start || entry.what.happens !== 'start') continue;
+    if (entry.class !== CLASS.start || entry.action.happens !== 'start') continue;
     world.queue.remove(entry);
-    perform(world, entry.what);
+    perform(world, entry.action);
   }
   if (built.messages === 'queued') connectAll(world);
   return world;

@@ -3,10 +3,11 @@
  * search.
  */
 import { assert } from '../../base/assert.ts';
+import { getEventKinds } from '../../checkers/deprecated-fields.ts';
 import { NO_FAULTS } from '../../run/budgets.ts';
 import type { Smallest } from '../../run/scenario.ts';
 
-export function validateModel({ nodes, claims, budgets = {}, alike = [] }: Smallest): void {
+export function validateModel({ nodes, claims, budgets = {}, symmetric = [] }: Smallest): void {
   const known = Object.keys(NO_FAULTS);
   for (const key of Object.keys(budgets)) {
     assert(known.includes(key), `there is no budget "${key}"; the budgets are ${known.join(', ')}`);
@@ -14,7 +15,7 @@ export function validateModel({ nodes, claims, budgets = {}, alike = [] }: Small
   const names = nodes.map(({ name }) => name);
   for (const [field, listed] of Object.entries({
     mortal: budgets.mortal,
-    symmetric: alike.flat(),
+    symmetric: symmetric.flat(),
   })) {
     for (const name of listed ?? []) {
       assert(
@@ -24,7 +25,7 @@ export function validateModel({ nodes, claims, budgets = {}, alike = [] }: Small
     }
   }
   for (const { name, memory } of claims) {
-    const isValid = typeof memory !== 'object' || Array.isArray(memory.looksAt);
+    const isValid = typeof memory !== 'object' || Array.isArray(getEventKinds(memory));
     assert(isValid, `the eventKinds of ${name} must be a list of names`);
   }
 }

@@ -8,6 +8,7 @@
  */
 import { bag, type Loose } from '../../base/json.ts';
 import type { PendingAction } from '../perform.ts';
+import { isRandomReading } from '../part.ts';
 import { historyOf, readState } from '../stepper.ts';
 import type { ThreadCall } from '../thread-calls.ts';
 import type { Mail, NodeState, PartState, SuspendedStep, ThreadState, World } from '../world.ts';
@@ -23,7 +24,7 @@ export function describeNode(world: World, node: NodeState, entries: readonly En
   const fields: Described<NodeState> = {
     name: node.name,
     spec: LEFT_OUT,
-    place: LEFT_OUT,
+    index: LEFT_OUT,
     parts: Object.fromEntries(partsOf(node).map((part) => [part.name, describePart(part)])),
     threads: node.threads.map(describeThread),
     running: node.running,
@@ -38,13 +39,13 @@ export function describeNode(world: World, node: NodeState, entries: readonly En
     counters: Object.fromEntries([...node.counters].filter(([what]) => isLuck(node, what))),
   };
   const connected = bag(connectedBy(world, node).map(({ name }) => name));
-  const planned = bag(entries.map(({ what }) => describeEntry(what)));
+  const planned = bag(entries.map(({ action }) => describeEntry(action)));
   return { ...fields, connected, planned, calls: callsIn(entries).map(describeEntry) };
 }
 
 /** Returns the in-flight calls between a node's threads, in FIFO order. */
 export function callsIn(entries: readonly Entry[]): ThreadCall[] {
-  const calls = entries.map(({ what }) => what).filter((what) => what.happens === 'threadCall');
+  const calls = entries.map(({ action }) => action).filter((what) => what.happens === 'threadCall');
   return calls.sort((a, b) => a.n - b.n);
 }
 
@@ -82,7 +83,7 @@ function describePart(part: PartState): Described<PartState> | undefined {
     node: LEFT_OUT,
     thread: LEFT_OUT,
     address: LEFT_OUT,
-    place: LEFT_OUT,
+    index: LEFT_OUT,
     mayBlock: LEFT_OUT,
     snapshot: snapshot && read && [read.value, withSets(part, read.context), historyOf(snapshot)],
     durable: durable && withSets(part, durable),
@@ -148,7 +149,8 @@ function isLuck(node: NodeState, counter: string): boolean {
   return partsOf(node).some(({ address, spec }) => {
     const prefix = `reads ${address} `;
     return (
-      counter.startsWith(prefix) && spec.reads?.[counter.slice(prefix.length)]?.includes('luck')
+      counter.startsWith(prefix) &&
+      spec.reads?.[counter.slice(prefix.length)]?.some(isRandomReading)
     );
   });
 }

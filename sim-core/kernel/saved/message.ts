@@ -23,7 +23,7 @@ export function emptyLinks(world: World): void {
   world.transport.connections.length = 0;
   for (const link of everyLink(world)) {
     link.first = link.last = link.stalled = null;
-    link.underway = link.sent = link.waiting.length = 0;
+    link.inFlight = link.sent = link.waiting.length = 0;
     link.freeAt = world.now;
   }
 }

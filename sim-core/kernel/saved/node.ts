@@ -51,7 +51,7 @@ export function loadNode({ node, threads, parts, timers, entries }: SavedNode): 
   }
   return entries.map((saved) => {
     const entry = { ...saved, cancelled: false };
-    if (entry.what.happens === 'timer') entry.what.entry = entry;
+    if (entry.action.happens === 'timer') entry.action.entry = entry;
     return entry;
   });
 }

@@ -54,11 +54,12 @@ export function loadSurroundings(world: World, saved: SavedSurroundings): Entry[
   for (const [key, n] of saved.drawn) drawn.set(key, n);
   const broken = saved.broken.map((ends) => Object.assign(putConnection(world, ...ends), DOWN));
   return saved.entries.map((kept) => {
-    const { what } = kept;
+    const { action } = kept;
     const entry = { ...kept, cancelled: false };
-    if (what.happens !== 'connect') return entry;
-    const connection = broken.find(({ name }) => name === what.connection.name) ?? what.connection;
-    return (connection.connecting = { ...entry, what: { ...what, connection } });
+    if (action.happens !== 'connect') return entry;
+    const connection =
+      broken.find(({ name }) => name === action.connection.name) ?? action.connection;
+    return (connection.connecting = { ...entry, action: { ...action, connection } });
   });
 }
 
@@ -75,14 +76,14 @@ export function describeSurroundings(world: World, entries: readonly Entry[]): L
     dead: bag(dead.map(({ name }) => name)),
     broken: bag(brokenIn(world).map(describeConnection)),
     blocked: bag(fullIn(world).map(({ name, waiting }) => [name, ...waiting.map(addressOf)])),
-    triggers: faultSchedule.triggers.map(({ script, left, counted, asked }) => {
-      return [left, counted, script.chance ? asked : 0];
+    triggers: faultSchedule.triggers.map(({ script, remaining, counted, draws }) => {
+      return [remaining, counted, script.chance ? draws : 0];
     }),
     boundaries: faultSchedule.boundaries.map(({ script, seen }) => {
       return Math.min(seen, script.crashAfter.n + 1);
     }),
     drawn: Object.fromEntries(faultSchedule.drawn),
-    entries: bag(entries.map(({ what }) => describePlanned(what))),
+    entries: bag(entries.map(({ action }) => describePlanned(action))),
   };
 }
 

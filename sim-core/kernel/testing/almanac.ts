@@ -5,17 +5,21 @@
 import { chartOf, update } from '../chart.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';
 
-type Page = { readonly clock: number; readonly steady: number; readonly luck: number };
+type Page = { readonly clock: number; readonly steady: number; readonly random: number };
 
 interface Question {
   readonly type: 'ask' | 'measure' | 'toss' | 'both' | 'read';
   readonly clock?: number;
   readonly steady?: number;
-  readonly luck?: number;
+  readonly random?: number;
 }
 
 const machine = chartOf<Page, Question>()().createMachine({
-  context: ({ input: { clock = -1, steady = -1, luck = -1 } }) => ({ clock, steady, luck }),
+  context: ({ input: { clock = -1, steady = -1, random = -1 } }) => ({
+    clock,
+    steady,
+    random,
+  }),
   on: {
     ask: { actions: update(told) },
     measure: { actions: update(told) },
@@ -30,8 +34,8 @@ export function almanac(name: string): NodeSpec {
     start: ['clock', 'steady'],
     ask: ['clock'],
     measure: ['steady'],
-    toss: ['luck'],
-    both: ['clock', 'luck'],
+    toss: ['random'],
+    both: ['clock', 'random'],
   } as const;
   return defineNode(name, 'almanacs', [
     definePart({ name: 'page', machine, timers: {}, durable: [], reads }),
@@ -39,6 +43,6 @@ export function almanac(name: string): NodeSpec {
 }
 
 /** Missing readings are stored as -1. */
-function told(_: Page, { clock = -1, steady = -1, luck = -1 }: Question) {
-  return { clock, steady, luck };
+function told(_: Page, { clock = -1, steady = -1, random = -1 }: Question) {
+  return { clock, steady, random };
 }

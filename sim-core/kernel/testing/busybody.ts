@@ -44,7 +44,7 @@ interface Word {
   readonly hops: number;
   readonly clock: number;
   readonly steady: number;
-  readonly luck: number;
+  readonly random: number;
   readonly key: string;
 }
 
@@ -114,7 +114,7 @@ export function busybody(name: string): NodeSpec {
         remember: { low: 0, high: 9_000 },
       },
       durable: ['asked', 'heard', 'last'],
-      reads: { ask: ['clock', 'steady', 'luck'], start: ['luck', 'steady'] },
+      reads: { ask: ['clock', 'steady', 'random'], start: ['random', 'steady'] },
       service: { ask: { low: 0, high: 2_000 }, remember: { low: 100, high: 100 } },
     }),
     definePart({
@@ -135,10 +135,10 @@ export function busybody(name: string): NodeSpec {
   ]);
 }
 
-function initialMouth({ self, peers, restored, luck = 0, steady = 0 }: PartInput): Mouth {
+function initialMouth({ self, peers, restored, random = 0, steady = 0 }: PartInput): Mouth {
   const { asked = 0, heard: before = 0, last = '' } = (restored ?? {}) as Partial<Mouth>;
   const others = peers.filter((peer) => peer !== self.node);
-  return { self: self.node, others, asked, heard: before, last, told: (luck + steady) & 7 };
+  return { self: self.node, others, asked, heard: before, last, told: (random + steady) & 7 };
 }
 
 function awaits({ self, asked }: Payload, { type, request }: Input): boolean {
@@ -170,8 +170,8 @@ function unknownOutcome() {
   return { outcome: 'info', error: 'patience' } as const;
 }
 
-function heard({ heard: before, told }: Mouth, { from, clock = 0, steady = 0, luck = 0 }: Word) {
-  return { heard: before + 1, last: from, told: told + ((clock + 2 * steady + luck) % 5) };
+function heard({ heard: before, told }: Mouth, { from, clock = 0, steady = 0, random = 0 }: Word) {
+  return { heard: before + 1, last: from, told: told + ((clock + 2 * steady + random) % 5) };
 }
 
 function executed(_: Mouth, { request }: Word) {

@@ -35,8 +35,8 @@ export function paidTwice(): Claim {
   return firstBreach(PAID_TWICE, onceEach, () => {
     const done = new Map<string, number>();
     return {
-      looksAt: ['executed'],
-      kept: () => keysOf(done),
+      eventKinds: ['executed'],
+      state: () => keysOf(done),
       see(event) {
         const request = stated(event, 'executed')?.request;
         if (request === undefined) return null;
@@ -68,7 +68,7 @@ const DIED = 'crashed';
 export function waitsForEver(operations: readonly string[] = ['get']): Claim {
   return {
     ...WAITS_FOR_EVER,
-    memory: { looksAt: ['begin', 'end'], isAboutTheEnd: true },
+    memory: { eventKinds: ['begin', 'end'], isAboutTheEnd: true },
     monitor() {
       let asked = 0;
       let open: TraceEvent | null = null;
@@ -86,7 +86,7 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
           // A user whose process crashed is no longer waiting.
           if (error === DIED && begun.has(id)) asked--;
         },
-        kept: () => (open ? 'left open' : asData(keysOf(begun))),
+        state: () => (open ? 'left open' : asData(keysOf(begun))),
         verdict({ cut }) {
           const all = `${eachOf(asked, 'request', 'completed')}.`;
           if (!open) return holds(asked === 0 ? 'There was no request.' : all, asked);
@@ -108,8 +108,8 @@ export function returnedWithoutResult(): Claim {
       return store && store.index < began.index ? store : undefined;
     };
     return {
-      looksAt: ['begin', 'end'],
-      kept: () => [
+      eventKinds: ['begin', 'end'],
+      state: () => [
         keysOf(promised),
         byKey(asked, (began) => [keyOf(began), storeBefore(began) !== undefined]),
       ],
@@ -162,8 +162,8 @@ export function anotherAsks(): Claim {
   const shown = (): Look<Judgement | null> => {
     const asked: number[] = [];
     return {
-      looksAt: ['begin'],
-      kept: () => asked.length,
+      eventKinds: ['begin'],
+      state: () => asked.length,
       see(event) {
         if (event.kind !== 'begin' || event.type !== 'get') return null;
         asked.push(event.index);

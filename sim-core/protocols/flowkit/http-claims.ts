@@ -25,8 +25,8 @@ export function unknownToTheOtherBackend(): Claim {
   return firstBreach(UNKNOWN_TO_THE_OTHER_BACKEND, 'An accepted query was found later', () => {
     const accepted = new Map<string, number>();
     return {
-      looksAt: ['end'],
-      kept: () => keysOf(accepted),
+      eventKinds: ['end'],
+      state: () => keysOf(accepted),
       see({ kind, type, why, node, index, data }) {
         if (kind !== 'end') return null;
         if (type === 'run' && why === 'ok') accepted.set(node, index);
@@ -49,8 +49,8 @@ export function twoJobs(): Claim {
   return firstBreach(TWO_JOBS, threadWords, () => {
     const threads = new Map<string, number>();
     return {
-      looksAt: ['holds', 'releases'],
-      kept: () => keysOf(threads),
+      eventKinds: ['holds', 'releases'],
+      state: () => keysOf(threads),
       see(event) {
         const given = stated(event, 'releases');
         if (given) threads.delete(given.by ?? '');

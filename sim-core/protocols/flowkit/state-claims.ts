@@ -38,8 +38,8 @@ export function oldOwnerEndsNewRun(): Claim {
   return firstBreach(OLD_OWNER_ENDS_NEW_RUN, endedWords, () => {
     const runs = new Map<string, Run>();
     return {
-      looksAt: ['committed'],
-      kept: () => byKey(runs, ({ by }) => by),
+      eventKinds: ['committed'],
+      state: () => byKey(runs, ({ by }) => by),
       see(event) {
         const said = saidOf(event);
         if (!said) return null;
@@ -70,8 +70,8 @@ export function twoOwners(): Claim {
     const making = new Map<string, string>();
     const began = new Map<string, number>();
     return {
-      looksAt: ['wants', 'holds', 'releases'],
-      kept: () => making,
+      eventKinds: ['wants', 'holds', 'releases'],
+      state: () => making,
       see(event) {
         const { kind, node, part, index } = event;
         const share = stated(event, 'wants') ?? stated(event, 'holds');
@@ -98,7 +98,7 @@ export function twoOwners(): Claim {
 export function failedThoughThere(): Claim {
   return {
     ...FAILED_THOUGH_THERE,
-    memory: { looksAt: ['committed', 'executed'], isAboutTheEnd: true },
+    memory: { eventKinds: ['committed', 'executed'], isAboutTheEnd: true },
     monitor() {
       const states = new Map<string, { readonly state: unknown; readonly event: number }>();
       const done = new Map<string, number>();
@@ -109,7 +109,7 @@ export function failedThoughThere(): Claim {
           const request = stated(event, 'executed')?.request;
           if (request !== undefined) done.set(request, event.index);
         },
-        kept: () =>
+        state: () =>
           asData([byKey(states, ({ state }) => state === 'errored' || undefined), keysOf(done)]),
         verdict() {
           const failed = [...states].find(([query, { state }]) => {
@@ -132,7 +132,7 @@ export function failedThoughThere(): Claim {
 export function acceptedAndNeverRun(operation = 'store'): Claim {
   return {
     ...ACCEPTED_AND_NEVER_RUN,
-    memory: { looksAt: ['begin', 'end', 'executed'], isAboutTheEnd: true },
+    memory: { eventKinds: ['begin', 'end', 'executed'], isAboutTheEnd: true },
     monitor() {
       const accepted = new Map<string, number>();
       const keys = new Map<string, string>();
@@ -148,7 +148,7 @@ export function acceptedAndNeverRun(operation = 'store'): Claim {
           const request = stated(event, 'executed')?.request;
           if (request !== undefined) done.add(request);
         },
-        kept: () => asData([keys, keysOf(accepted), done]),
+        state: () => asData([keys, keysOf(accepted), done]),
         verdict(run) {
           const left = [...accepted].find(([query]) => !done.has(query));
           if (!left) {

@@ -44,7 +44,7 @@ export function allAnswered(words: ClaimWords, times: Readonly<Record<NodeId, nu
         if (outcome === 'ok') answered.set(node, (answered.get(node) ?? 0) + 1);
         return answered.get(node) === times[node];
       },
-      kept: () => answered,
+      state: () => answered,
       fine: () => `${count(sum(answered.values()), 'call')}, each completed.`,
       otherwise: (who) => `${who} had a call that never succeeded.`,
     };
@@ -61,8 +61,8 @@ export function bothCall(clients: readonly NodeId[]): Claim {
     () => {
       const begun = new Map<NodeId, number>();
       return {
-        looksAt: ['begin'],
-        kept: () => keysOf(begun),
+        eventKinds: ['begin'],
+        state: () => keysOf(begun),
         see({ kind, node, index }) {
           if (kind === 'begin' && !begun.has(node)) begun.set(node, index);
           if (!clients.every((client) => begun.has(client))) return null;

@@ -16,7 +16,7 @@ export interface Failures {
    * connection failed.
    */
   readonly findCause: (linkDown: TraceEvent) => Failure | null;
-  readonly kept: () => Json;
+  readonly state: () => Json;
 }
 
 interface Failure {
@@ -71,7 +71,7 @@ export function gatherFailures(tree: Tree, by: 'causes' | 'who is down' = 'cause
       if (kind === 'linkDown' && !isByDeath(event) && parents.get(node) === peer) loses(node, null);
     },
     findCause: (linkDown) => (isByDeath(linkDown) ? (died.get(linkDown.peer) ?? null) : null),
-    kept: () =>
+    state: () =>
       asData([down, ...[cutOff, died].map((why) => byKey(why, (one) => one?.node ?? null))]),
   };
 }

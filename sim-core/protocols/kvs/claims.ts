@@ -59,8 +59,8 @@ function rootSeqNeverDecreases(): Claim {
   return firstBreach(ROOT_SEQ_NEVER_DECREASES, 'A rank adopted a newer root', () => {
     const roots = new Map<NodeId, { version: number; event: number }>();
     return {
-      looksAt: ['adopted', 'crash'],
-      kept: () => byKey(roots, ({ version }) => version),
+      eventKinds: ['adopted', 'crash'],
+      state: () => byKey(roots, ({ version }) => version),
       see(event) {
         // A restarted rank recovers the last version on disk.
         if (event.kind === 'crash') roots.delete(event.node);
@@ -83,8 +83,8 @@ function waitVersionNeverEarly(): Claim {
     const history = gatherHistory();
     const versions = new Map<string, number>();
     return {
-      looksAt: ['begin', 'end', 'read'],
-      kept: () => [history, versions],
+      eventKinds: ['begin', 'end', 'read'],
+      state: () => [history, versions],
       see(event) {
         const read = stated(event, 'read');
         if (read) versions.set(event.request, read.version);
@@ -106,8 +106,8 @@ function appendStreamIsAPrefix(): Claim {
     const commits: (Stated<'committed'> & { readonly event: number })[] = [];
     const told = new Map<string, string>();
     return {
-      looksAt: ['committed', 'watches', 'observed'],
-      kept: () => [commits.map(({ key, version, value }) => [key, version, value]), told],
+      eventKinds: ['committed', 'watches', 'observed'],
+      state: () => [commits.map(({ key, version, value }) => [key, version, value]), told],
       see(event) {
         const committed = stated(event, 'committed');
         if (committed) commits.push({ ...committed, event: event.index });
@@ -134,7 +134,7 @@ function appendStreamIsAPrefix(): Claim {
 function eachCommitAnsweredOnce(): Claim {
   return {
     ...EACH_COMMIT_ANSWERED_ONCE,
-    memory: { looksAt: ['begin', 'send', 'duplicate', 'committed', 'crash', 'linkDown'] },
+    memory: { eventKinds: ['begin', 'send', 'duplicate', 'committed', 'crash', 'linkDown'] },
     monitor() {
       const requests = new Requests();
       const made = new Set<string>();
@@ -151,7 +151,7 @@ function eachCommitAnsweredOnce(): Claim {
           if (stated(event, 'committed')) made.add(request);
           if (kind === 'crash' || kind === 'linkDown') cutOff.set(node, index);
         },
-        kept: () => {
+        state: () => {
           const kept = requests.all.map((record) => {
             const { request, client, operation, copies } = record;
             const answers = Math.min(answersTo(record).length, 2);

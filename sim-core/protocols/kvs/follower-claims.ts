@@ -26,12 +26,12 @@ export function actedBeforeTheData(): Claim {
 function neverOlder(words: ClaimWords): Claim {
   return {
     ...words,
-    memory: { looksAt: SESSION_EVENTS },
+    memory: { eventKinds: SESSION_EVENTS },
     monitor() {
-      const { operations, see, kept } = gatherSessions();
+      const { operations, see, state } = gatherSessions();
       return {
         see,
-        kept: () => asData([kept(), answeredBefore(operations)]),
+        state: () => asData([state(), answeredBefore(operations)]),
         verdict: () => judge(operations),
       };
     },

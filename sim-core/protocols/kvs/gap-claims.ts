@@ -11,7 +11,7 @@ import { RANKS_CATCH_UP, WATCHER_NEVER_TOLD } from './gap-claim-words.ts';
 export function watcherNeverTold(watcher: string, key: string): Claim {
   return {
     ...WATCHER_NEVER_TOLD,
-    memory: { looksAt: [...WRITES, 'believes'], isAboutTheEnd: true },
+    memory: { eventKinds: [...WRITES, 'believes'], isAboutTheEnd: true },
     monitor() {
       let is = { value: '', event: -1 };
       let believed = '';
@@ -24,7 +24,7 @@ export function watcherNeverTold(watcher: string, key: string): Claim {
           const belief = stated(event, 'believes');
           if (belief?.about === key && event.node === watcher) believed = String(belief.value);
         },
-        kept: () => asData([is.event >= 0, is.value, believed, lost]),
+        state: () => asData([is.event >= 0, is.value, believed, lost]),
         verdict(run) {
           if (is.event < 0) return holds(`${key} was never changed.`, 0);
           if (lost.key() !== null) return holds(lostWords(key), 0);
@@ -42,7 +42,7 @@ export function watcherNeverTold(watcher: string, key: string): Claim {
 export function ranksCatchUp(ranks: number): Claim {
   return {
     ...RANKS_CATCH_UP,
-    memory: { looksAt: ['adopted'] },
+    memory: { eventKinds: ['adopted'] },
     monitor() {
       const versions = new Map<string, number>();
       return {
@@ -50,7 +50,7 @@ export function ranksCatchUp(ranks: number): Claim {
           const adopted = stated(event, 'adopted');
           if (adopted) versions.set(event.node, adopted.version);
         },
-        kept: () => asData(versions),
+        state: () => asData(versions),
         verdict(run) {
           const all = [...versions.values()];
           const latest = Math.max(0, ...all);

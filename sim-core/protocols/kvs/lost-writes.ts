@@ -11,7 +11,7 @@ export interface LostWrites {
   readonly see: (event: TraceEvent) => void;
   /** Returns a key whose last commit was lost, or null if there is none. */
   readonly key: () => string | null;
-  readonly kept: () => Json;
+  readonly state: () => Json;
 }
 
 /**
@@ -34,7 +34,7 @@ export function gatherLostWrites(keys: readonly string[]): LostWrites {
       for (const key of written) lost.add(key);
       written.clear();
     },
-    kept: () => asData([written, lost]),
+    state: () => asData([written, lost]),
     key: () => keys.find((key) => lost.has(key)) ?? null,
   };
 }

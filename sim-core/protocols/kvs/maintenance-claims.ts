@@ -52,14 +52,14 @@ export function toldThatAndNotWhat(): Claim {
 export function everybodyKnows(all: readonly NodeId[]): Claim {
   return {
     ...EVERYBODY_KNOWS,
-    memory: { looksAt: ['believes'] },
+    memory: { eventKinds: ['believes'] },
     monitor() {
       const knowing = new Map<NodeId, number>();
       return {
         see(event) {
           if (knows(event)) knowing.set(event.node, event.index);
         },
-        kept: () => asData(keysOf(knowing)),
+        state: () => asData(keysOf(knowing)),
         verdict(run) {
           const others = all.filter((node) => !knowing.has(node));
           const witness = inOrder(knowing.values());
@@ -88,7 +88,7 @@ function neverKnows(
 ): Claim {
   return {
     ...words,
-    memory: { looksAt: ['send', 'end', 'believes'], isAboutTheEnd: true },
+    memory: { eventKinds: ['send', 'end', 'believes'], isAboutTheEnd: true },
     monitor() {
       const asked = new Map<NodeId, number>();
       const knowing = new Set<NodeId>();
@@ -100,7 +100,7 @@ function neverKnows(
           if (kind === 'end' && announced < 0) announced = index;
           if (knows(event)) knowing.add(node);
         },
-        kept: () =>
+        state: () =>
           asData([
             announced >= 0,
             byKey(asked, (first) => 0 <= announced && announced < first),

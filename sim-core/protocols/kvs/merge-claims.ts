@@ -64,7 +64,7 @@ function onCommits(
 ): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const history = gatherHistory();
       const commits: HistoryOperation[] = [];
@@ -73,7 +73,7 @@ function onCommits(
           const ended = history.see(event);
           if (ended?.name === 'commit') commits.push(ended);
         },
-        kept: () =>
+        state: () =>
           asData([
             history,
             inAnyOrder(commits.map(({ node, outcome, value }) => [node, outcome, value])),

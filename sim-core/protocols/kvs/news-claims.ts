@@ -42,19 +42,19 @@ interface Heard {
 /** States that were written, and states that the follower saw. */
 interface News {
   readonly written: readonly Heard[];
-  readonly heard: readonly Heard[];
+  readonly seen: readonly Heard[];
 }
 
 export function statesMissed(followed: Followed): Claim {
   const { follower, about } = followed;
   return aboutTheEnd(
-    onNews(STATES_MISSED, followed, ({ written, heard }, run) => {
-      const missed = written.filter(({ value }) => !heard.some((one) => one.value === value));
+    onNews(STATES_MISSED, followed, ({ written, seen }, run) => {
+      const missed = written.filter(({ value }) => !seen.some((one) => one.value === value));
       const [first] = missed;
       if (!first)
         return holds(`${follower} saw ${count(written.length, 'state')}.`, written.length);
       const names = missed.map(({ value }) => String(value)).join(', ');
-      const next = heard.find(({ event }) => event > first.event);
+      const next = seen.find(({ event }) => event > first.event);
       const witness = inOrder([...missed.map(({ event }) => event), ...(next ? [next.event] : [])]);
       const sentence = `${follower} never saw that ${about} was ${names}.`;
       return notYet(sentence, run, { witness, premises: written.length });
@@ -65,11 +65,11 @@ export function statesMissed(followed: Followed): Claim {
 export function everyStateInOrder(followed: Followed): Claim {
   const { follower } = followed;
   return aboutTheEnd(
-    onNews(EVERY_STATE_IN_ORDER, followed, ({ written, heard }, run) => {
-      const place = heard.findIndex(({ value }, index) => value !== written[index]?.value);
-      const [wrong, due] = [heard[place], written[place] ?? written[heard.length]];
-      if (!wrong && heard.length === written.length) {
-        return holds(`${follower} saw ${count(heard.length, 'state')}, in order.`, heard.length);
+    onNews(EVERY_STATE_IN_ORDER, followed, ({ written, seen }, run) => {
+      const place = seen.findIndex(({ value }, index) => value !== written[index]?.value);
+      const [wrong, due] = [seen[place], written[place] ?? written[seen.length]];
+      if (!wrong && seen.length === written.length) {
+        return holds(`${follower} saw ${count(seen.length, 'state')}, in order.`, seen.length);
       }
       const [got, want] = [String(wrong?.value ?? 'nothing'), String(due?.value ?? 'nothing')];
       const witness = inOrder([wrong, due].flatMap((one) => (one ? [one.event] : [])));
@@ -83,8 +83,8 @@ export function everyStateInOrder(followed: Followed): Claim {
 export function hearsTheEnd(followed: Followed): Claim {
   const { follower, about, states } = followed;
   const last = states.at(-1) ?? '';
-  return onNews(HEARS_THE_END, followed, ({ heard }, run) => {
-    const found = heard.find(({ value }) => value === last);
+  return onNews(HEARS_THE_END, followed, ({ seen }, run) => {
+    const found = seen.find(({ value }) => value === last);
     if (found) return holds(`${follower} knows that ${about} is ${last}.`, 1, [found.event]);
     return notYet(`${follower} never saw that ${about} is ${last}.`, run, { premises: 1 });
   });
@@ -108,7 +108,7 @@ function onNews(
 ): Claim {
   return {
     ...words,
-    memory: { looksAt: ['believes'] },
+    memory: { eventKinds: ['believes'] },
     monitor() {
       const [made, heard]: [Heard[], Heard[]] = [[], []];
       return {
@@ -119,8 +119,8 @@ function onNews(
           if (event.node === maker) made.push(told);
           if (event.node === follower) heard.push(told);
         },
-        kept: () => [made, heard].map((all) => all.map(({ value }) => value)),
-        verdict: (run) => verdict({ written: made, heard }, run),
+        state: () => [made, heard].map((all) => all.map(({ value }) => value)),
+        verdict: (run) => verdict({ written: made, seen: heard }, run),
       };
     },
   };
@@ -130,7 +130,7 @@ function onNews(
 export function watchEnded(): Claim {
   return {
     ...WATCH_ENDED,
-    memory: { looksAt: ['watches', 'noticed'] },
+    memory: { eventKinds: ['watches', 'noticed'] },
     monitor() {
       let watches = 0;
       let ended: Judgement | null = null;
@@ -142,7 +142,7 @@ export function watchEnded(): Claim {
           const sentence = `${event.node}'s ${noticed.about} ended with ${String(noticed.value)}.`;
           ended ??= violated(sentence, [event.index]);
         },
-        kept: () => keptUntil(ended, null),
+        state: () => keptUntil(ended, null),
         verdict: () => ended ?? holds(`No watch ended (${watches} started).`, watches),
       };
     },

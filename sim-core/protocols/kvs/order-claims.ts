@@ -64,7 +64,7 @@ function onSeen(
 ): Claim {
   return {
     ...words,
-    memory: { looksAt: [...WRITES, 'believes'] },
+    memory: { eventKinds: [...WRITES, 'believes'] },
     monitor() {
       const seen: Seen[] = [];
       const lost = gatherLostWrites([key]);
@@ -74,7 +74,7 @@ function onSeen(
           const belief = event.node === looker ? stated(event, 'believes') : null;
           if (belief?.about === key) seen.push({ value: belief.value, event: event.index });
         },
-        kept: () => {
+        state: () => {
           // Repeated values add no information.
           const values = seen.map(({ value }) => value);
           return asData([values.filter((value, place) => value !== values[place - 1]), lost]);

@@ -28,7 +28,7 @@ export function othersAreCutOff(outage: Outage): Claim {
   return {
     ...OTHERS_ARE_CUT_OFF,
     memory: {
-      looksAt: ['crash', 'restart', 'linkDown'],
+      eventKinds: ['crash', 'restart', 'linkDown'],
       monitor: () => cutOffMonitor(outage, gatherFailures(outage.tree, 'who is down')),
     },
     monitor: () => cutOffMonitor(outage, gatherFailures(outage.tree)),
@@ -54,7 +54,7 @@ function cutOffMonitor({ failed, clients }: Outage, failures: Failures): Monitor
       if (!ended || !clients.includes(ended.node) || !hasFailed) return;
       if (!BROKEN.includes(ended.error)) calls++;
     },
-    kept: () => keptUntil(broken, failures),
+    state: () => keptUntil(broken, failures),
     verdict: () =>
       broken ?? holds(`${count(calls, 'call')} of other clients completed normally.`, calls),
   };
@@ -63,7 +63,7 @@ function cutOffMonitor({ failed, clients }: Outage, failures: Failures): Monitor
 export function doneAndNotTold(): Claim {
   return {
     ...DONE_AND_NOT_TOLD,
-    memory: { looksAt: ['begin', 'end', 'committed'] },
+    memory: { eventKinds: ['begin', 'end', 'committed'] },
     monitor() {
       const history = gatherHistory();
       const committed = new Map<string, number>();
@@ -72,7 +72,7 @@ export function doneAndNotTold(): Claim {
           history.see(event);
           if (stated(event, 'committed')) committed.set(event.request, event.index);
         },
-        kept: () => {
+        state: () => {
           const told = history.operations.filter(
             ({ name, error }) => name === 'commit' && BROKEN.includes(error),
           );
@@ -105,8 +105,8 @@ export function allIsWritten(last: Readonly<Record<string, string>>): Claim {
   const shown = (): Look<Judgement | null> => {
     const done = new Map<string, number>();
     return {
-      looksAt: ['committed'],
-      kept: () => keysOf(done),
+      eventKinds: ['committed'],
+      state: () => keysOf(done),
       see(event) {
         const committed = stated(event, 'committed');
         if (committed && last[committed.key] === committed.value)

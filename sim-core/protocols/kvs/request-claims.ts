@@ -68,7 +68,7 @@ function onRequests(
 ): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin', ...POINT_FACTS] },
+    memory: { eventKinds: ['begin', ...POINT_FACTS] },
     monitor() {
       const { operations, see } = gatherHistory();
       const responses = new Map<string, readonly number[]>();
@@ -83,7 +83,7 @@ function onRequests(
           const key = stated(event, 'committed')?.key;
           if (key !== undefined) responses.set(key, [...(responses.get(key) ?? []), event.index]);
         },
-        kept: () => {
+        state: () => {
           const firsts = requests.map(({ client }) =>
             operations.find(({ node }) => node === client),
           );

@@ -28,7 +28,7 @@ interface Told {
 
 interface Values {
   readonly written: readonly Told[];
-  readonly heard: readonly Told[];
+  readonly seen: readonly Told[];
   /** Last line of the key's committed value. */
   readonly latest: Told | null;
   /** True if rank 0 has lost the value. */
@@ -39,8 +39,8 @@ interface Values {
 export function valueNeverSeen(stream: Stream): Claim {
   return onMissing(VALUE_NEVER_SEEN, stream, {
     sentence: (left, values) => missedWords(stream.watcher, left, values),
-    missing({ written, heard }) {
-      const left = heard.map(({ value }) => value);
+    missing({ written, seen }) {
+      const left = seen.map(({ value }) => value);
       return written.filter(({ value }) => {
         const place = left.indexOf(value);
         if (place >= 0) left.splice(place, 1);
@@ -51,14 +51,14 @@ export function valueNeverSeen(stream: Stream): Claim {
 }
 
 /** Describes the missed values. The watcher may have seen a repeated value only once. */
-function missedWords(watcher: string, left: readonly Told[], { written, heard }: Values): string {
-  const isHeard = ({ value }: Told) => heard.some((one) => one.value === value);
+function missedWords(watcher: string, left: readonly Told[], { written, seen }: Values): string {
+  const isHeard = ({ value }: Told) => seen.some((one) => one.value === value);
   const never = left.filter((one) => !isHeard(one));
   const [first] = left;
   if (never.length > 0 || !first) return `${watcher} never saw ${namesOf(never)}.`;
   const times = (all: readonly Told[]) =>
     count(all.filter(({ value }) => value === first.value).length, 'time');
-  return `${first.value} was written ${times(written)}, but ${watcher} saw it ${times(heard)}.`;
+  return `${first.value} was written ${times(written)}, but ${watcher} saw it ${times(seen)}.`;
 }
 
 function namesOf(values: readonly Told[]): string {
@@ -70,11 +70,11 @@ export function historyInferred(stream: Stream, goesByOne: boolean): Claim {
   return onMissing(HISTORY_INFERRED, stream, {
     sentence: (left) =>
       `${stream.watcher} cannot infer whether the value was ever ${namesOf(left)}.`,
-    missing({ written, heard }) {
-      const most = heard.reduce((highest, { value }) => Math.max(highest, Number(value)), 0);
+    missing({ written, seen }) {
+      const most = seen.reduce((highest, { value }) => Math.max(highest, Number(value)), 0);
       return written.filter(
         ({ value }) =>
-          !heard.some((one) => one.value === value) && !(goesByOne && Number(value) <= most),
+          !seen.some((one) => one.value === value) && !(goesByOne && Number(value) <= most),
       );
     },
   });
@@ -98,9 +98,9 @@ function onMissing(words: ClaimWords, stream: Stream, { missing, sentence }: Mis
 }
 
 export function latestKnown(stream: Stream): Claim {
-  return onStream(LATEST_KNOWN, stream, ({ heard, latest, isLost }, run) => {
+  return onStream(LATEST_KNOWN, stream, ({ seen, latest, isLost }, run) => {
     if (isLost) return holds(lostWords(stream.key), 0);
-    const last = heard.at(-1);
+    const last = seen.at(-1);
     if (latest && last?.value === latest.value) {
       const witness = inOrder([latest.event, last.event]);
       return holds(`${stream.watcher} knows that the latest value is ${latest.value}.`, 1, witness);
@@ -116,7 +116,7 @@ function onStream(
 ): Claim {
   return {
     ...words,
-    memory: { looksAt: [...WRITES, 'believes'], isAboutTheEnd: true },
+    memory: { eventKinds: [...WRITES, 'believes'], isAboutTheEnd: true },
     monitor() {
       const [written, heard]: [Told[], Told[]] = [[], []];
       let latest: Told | null = null;
@@ -134,11 +134,12 @@ function onStream(
           const told = { value: String(belief.value), event: event.index };
           (event.node === watcher ? heard : written).push(told);
         },
-        kept: () => {
+        state: () => {
           const values = [written, heard].map((all) => inAnyOrder(all.map(({ value }) => value)));
           return asData([values, heard.at(-1)?.value, latest?.value, lost]);
         },
-        verdict: (run) => verdict({ written, heard, latest, isLost: lost.key() !== null }, run),
+        verdict: (run) =>
+          verdict({ written, seen: heard, latest, isLost: lost.key() !== null }, run),
       };
     },
   };

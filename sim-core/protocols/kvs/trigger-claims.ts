@@ -38,7 +38,7 @@ interface Belief {
 
 interface Beliefs {
   readonly written: readonly Belief[];
-  readonly heard: readonly Belief[];
+  readonly seen: readonly Belief[];
   /** A key whose last value rank 0 has lost. */
   readonly lost: string | null;
 }
@@ -46,15 +46,15 @@ interface Beliefs {
 export function stalePair(trigger: Trigger): Claim {
   const { about, first, follower } = trigger;
   return aboutTheEnd(
-    onBeliefs(STALE_PAIR, trigger, ({ written, heard }) => {
+    onBeliefs(STALE_PAIR, trigger, ({ written, seen }) => {
       const real = [
         first,
         ...written.filter((one) => one.about === about).map(({ value }) => value),
       ];
-      const acted = heard.filter((one) => one.about === about);
+      const acted = seen.filter((one) => one.about === about);
       const stale = acted.find(({ value }) => !real.includes(value));
       if (!stale) return holds(`${follower} acted ${count(acted.length, 'time')}.`, acted.length);
-      const last = heard.findLast(({ event }) => event < stale.event);
+      const last = seen.findLast(({ event }) => event < stale.event);
       const taken = `${follower} believed that ${about} was ${String(stale.value)}`;
       const sentence = `${taken}, which it never was.`;
       return violated(sentence, [...(last ? [last.event] : []), stale.event], acted.length);
@@ -65,10 +65,10 @@ export function stalePair(trigger: Trigger): Claim {
 export function transitionMissed(trigger: Trigger): Claim {
   const { points, follower } = trigger;
   return aboutTheEnd(
-    onBeliefs(TRANSITION_MISSED, trigger, ({ written, heard }, run) => {
+    onBeliefs(TRANSITION_MISSED, trigger, ({ written, seen }, run) => {
       const changes = written.filter((one) => points.includes(one.about));
       const isHeard = (change: Belief) =>
-        heard.some(({ about, value }) => about === change.about && value === change.value);
+        seen.some(({ about, value }) => about === change.about && value === change.value);
       const missed = changes.filter((change) => !isHeard(change));
       const [first] = missed;
       if (!first) {
@@ -82,9 +82,9 @@ export function transitionMissed(trigger: Trigger): Claim {
 
 export function knowsInTheEnd(trigger: Trigger): Claim {
   const { about, follower } = trigger;
-  return onBeliefs(KNOWS_IN_THE_END, trigger, ({ written, heard, lost }, run) => {
+  return onBeliefs(KNOWS_IN_THE_END, trigger, ({ written, seen, lost }, run) => {
     if (lost !== null) return holds(lostWords(lost), 0);
-    const [is, taken] = [written, heard].map((all) => all.findLast((one) => one.about === about));
+    const [is, taken] = [written, seen].map((all) => all.findLast((one) => one.about === about));
     if (is && taken && is.value === taken.value) {
       return holds(`${follower} knows that ${about} is ${String(is.value)}.`, 1, [taken.event]);
     }
@@ -106,7 +106,7 @@ function onBeliefs(
 ): Claim {
   return {
     ...words,
-    memory: { looksAt: [...WRITES, 'believes'] },
+    memory: { eventKinds: [...WRITES, 'believes'] },
     monitor() {
       const [written, heard]: [Belief[], Belief[]] = [[], []];
       const lost = gatherLostWrites(points);
@@ -119,8 +119,8 @@ function onBeliefs(
           if (event.node === writer) written.push({ about, value, event: event.index });
           if (event.node === follower) heard.push({ about, value, event: event.index });
         },
-        kept: () => asData([valuesOf(written), valuesOf(heard), lost]),
-        verdict: (run) => verdict({ written, heard, lost: lost.key() }, run),
+        state: () => asData([valuesOf(written), valuesOf(heard), lost]),
+        verdict: (run) => verdict({ written, seen: heard, lost: lost.key() }, run),
       };
     },
   };

@@ -23,7 +23,7 @@ export function unheard(words: ClaimWords, watcher: NodeId, changing: Changing):
   const { key, value, writer } = changing;
   return {
     ...words,
-    memory: { looksAt: [...WRITES, 'believes', 'noticed'], isAboutTheEnd: true },
+    memory: { eventKinds: [...WRITES, 'believes', 'noticed'], isAboutTheEnd: true },
     monitor() {
       let last: { readonly value: Json; readonly event: number } | null = null;
       let written = -1;
@@ -36,7 +36,7 @@ export function unheard(words: ClaimWords, watcher: NodeId, changing: Changing):
           if (event.node === watcher) last = { value: belief.value, event: event.index };
           if (event.node === writer && belief.value === value) written = event.index;
         },
-        kept: () => asData([last && [last.value], written >= 0, lost]),
+        state: () => asData([last && [last.value], written >= 0, lost]),
         verdict(run) {
           if (last === null || written < 0) return holds(`${watcher} had no change to observe.`, 0);
           if (lost.key() !== null) return holds(lostWords(key), 0);
@@ -59,7 +59,7 @@ function isOld(heard: Json, value: string): boolean {
 export function valueChanges({ key, value, writer }: Changing): Claim {
   return {
     ...VALUE_CHANGES,
-    memory: { looksAt: [...WRITES, 'believes'] },
+    memory: { eventKinds: [...WRITES, 'believes'] },
     monitor() {
       let written = -1;
       const lost = gatherLostWrites([key]);
@@ -69,7 +69,7 @@ export function valueChanges({ key, value, writer }: Changing): Claim {
           const belief = event.node === writer ? stated(event, 'believes') : null;
           if (written < 0 && belief?.value === value) written = event.index;
         },
-        kept: () => asData([written >= 0, lost]),
+        state: () => asData([written >= 0, lost]),
         verdict(run) {
           if (lost.key() !== null) return notYet(lostWords(key), run);
           if (written < 0) return notYet(`${key} never became ${value}.`, run);

@@ -30,24 +30,25 @@ export function updateLost(): Claim {
  * next owner does, if it was paused or its reply was delayed.
  */
 class Grants {
-  private readonly given = new Map<string, TraceEvent>();
+  private readonly granted = new Map<string, TraceEvent>();
   private readonly acquired = new Map<string, TraceEvent>();
 
   see(event: TraceEvent): void {
     const written = stated(event, 'committed');
     if (written?.store === 'Redis' && typeof written.value === 'string') {
-      this.given.set(written.value, event);
+      this.granted.set(written.value, event);
     }
-    if (stated(event, 'holds')) this.acquired.set(event.node, this.given.get(event.node) ?? event);
+    if (stated(event, 'holds'))
+      this.acquired.set(event.node, this.granted.get(event.node) ?? event);
   }
 
   /** Returns only the relative order of the grants and the given events. */
   getOrder(events: readonly number[]): Keepable {
-    const grants = [...this.given.values(), ...this.acquired.values()].map(({ index }) => index);
+    const grants = [...this.granted.values(), ...this.acquired.values()].map(({ index }) => index);
     const all = inOrder([-1, ...grants, ...events]);
     const placeOf = ({ index }: TraceEvent) => all.indexOf(index);
     return [
-      byKey(this.given, placeOf),
+      byKey(this.granted, placeOf),
       byKey(this.acquired, placeOf),
       events.map((index) => all.indexOf(index)),
     ];
@@ -72,8 +73,8 @@ export function olderTokenAfterNewer(): Claim {
       readonly acquired: number;
     } | null = null;
     return {
-      looksAt: ['committed', 'holds'],
-      kept: () => grants.getOrder(newest ? [newest.acquired] : []),
+      eventKinds: ['committed', 'holds'],
+      state: () => grants.getOrder(newest ? [newest.acquired] : []),
       see(event) {
         grants.see(event);
         if (!stated(event, 'committed')) return null;
@@ -97,8 +98,8 @@ export function tokenGrows(): Claim {
     const numbers: { readonly who: string; readonly acquired: number; readonly number: number }[] =
       [];
     return {
-      looksAt: ['committed', 'holds', 'believes'],
-      kept: () => [
+      eventKinds: ['committed', 'holds', 'believes'],
+      state: () => [
         grants.getOrder(numbers.map(({ acquired }) => acquired)),
         numbers.map(({ number }) => number),
       ],

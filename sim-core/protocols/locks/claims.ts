@@ -67,7 +67,7 @@ export function getsTheLock(): Claim {
 export function everyThreadEnds(): Claim {
   return {
     ...EVERY_THREAD_ENDS,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const open = new Map<string, number>();
       /** Index of the crash event, by process. A crash ends all threads of the process. */
@@ -82,7 +82,7 @@ export function everyThreadEnds(): Claim {
           open.delete(`${node}/${part}`);
           done++;
         },
-        kept: () => asData(keysOf(open)),
+        state: () => asData(keysOf(open)),
         verdict(run) {
           const [[thread = '', begun = -1] = []] = open;
           if (done + open.size === 0) return holds('No thread started.', 0);
@@ -106,8 +106,8 @@ export function halfAFile(): Claim {
   return firstBreach(HALF_A_FILE, 'A reader got both lines from one writer', () => {
     const history = gatherHistory();
     return {
-      looksAt: ['begin', 'end'],
-      kept: () => history,
+      eventKinds: ['begin', 'end'],
+      state: () => history,
       see(event) {
         const ended = history.see(event);
         if (ended?.name !== 'read' || ended.outcome !== 'ok') return null;

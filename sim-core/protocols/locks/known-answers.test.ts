@@ -27,7 +27,7 @@ describe('RWLock', () => {
 
   function stepIn(said) {
     const [thread, call] = said.split(' ');
-    return { thread, asked: CALLS[call] };
+    return { thread, call: CALLS[call] };
   }
 
   function rwlockWords({ lock: { fields, holders, waiting }, waits }) {
@@ -64,10 +64,10 @@ describe('threading', () => {
   /** Parses `A acquire 50ms`, `A try` or `A release`. */
   function stepIn(said) {
     const [thread, call, time] = said.split(' ');
-    if (call === 'release') return { thread, asked: release('it') };
+    if (call === 'release') return { thread, call: release('it') };
     const timeout = time?.endsWith('ms') ? ms(Number.parseInt(time, 10)) : Number(time ?? -1);
     const how = { blocking: call !== 'try', timeout };
-    return { thread, asked: acquire('it', 'acquire', how) };
+    return { thread, call: acquire('it', 'acquire', how) };
   }
 
   function threadWords(said, { lock: { fields }, results }) {

@@ -4,10 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { acquire, release } from './index.ts';
 import { reachedBy } from './testing/threads.ts';
 
-const read = (thread) => ({ thread, asked: acquire('it', 'acquire_read') });
-const write = (thread) => ({ thread, asked: acquire('it', 'acquire_write') });
-const promote = (thread) => ({ thread, asked: acquire('it', 'promote') });
-const done = (thread) => ({ thread, asked: release('it') });
+const read = (thread) => ({ thread, call: acquire('it', 'acquire_read') });
+const write = (thread) => ({ thread, call: acquire('it', 'acquire_write') });
+const promote = (thread) => ({ thread, call: acquire('it', 'promote') });
+const done = (thread) => ({ thread, call: release('it') });
 
 /** Returns the holders and the waiters after the last step. */
 function after(kind, ...steps) {

@@ -21,7 +21,7 @@ import { handlerCallAt, sendersOf, type HandlerCall } from './batches.ts';
 function ofEachCall(words: ClaimWords, wrongWith: (call: HandlerCall) => string | null): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin'] },
+    memory: { eventKinds: ['begin'] },
     monitor() {
       let calls = 0;
       let broken: Judgement | null = null;
@@ -33,7 +33,7 @@ function ofEachCall(words: ClaimWords, wrongWith: (call: HandlerCall) => string 
           const wrong = broken ? null : wrongWith(call);
           if (wrong !== null) broken = violated(wrong, [call.event]);
         },
-        kept: () => keptUntil(broken, null),
+        state: () => keptUntil(broken, null),
         verdict() {
           if (broken) return { ...broken, premises: calls };
           const times =
@@ -58,7 +58,7 @@ export function firedWithoutEveryone(workers: readonly NodeId[]): Claim {
 export function handlerIsCalled(): Claim {
   return {
     ...words.HANDLER_IS_CALLED,
-    memory: { looksAt: ['begin'] },
+    memory: { eventKinds: ['begin'] },
     monitor() {
       const error = new TableError();
       let called: Judgement | null = null;
@@ -70,7 +70,7 @@ export function handlerIsCalled(): Claim {
           const got = count(call.messages.length, 'message');
           called = holds(`${call.handler} was called with ${got}.`, 1, [call.event]);
         },
-        kept: () => keptUntil(called, null),
+        state: () => keptUntil(called, null),
         verdict: (run) => called ?? notYet(error.why('No handler was called'), run, error),
       };
     },
@@ -133,7 +133,7 @@ export function strangerCounted(handler: string, workers: readonly NodeId[]): Cl
 function neverCalled(claim: ClaimWords, workers: readonly NodeId[], why: string): Claim {
   return {
     ...claim,
-    memory: { looksAt: ['begin', 'end', 'crash', 'restart', 'noticed'], isAboutTheEnd: true },
+    memory: { eventKinds: ['begin', 'end', 'crash', 'restart', 'noticed'], isAboutTheEnd: true },
     monitor() {
       const made = new CallsMade();
       const error = new TableError();
@@ -148,7 +148,7 @@ function neverCalled(claim: ClaimWords, workers: readonly NodeId[], why: string)
           error.see(event);
           if (handlerCallAt(event)) calls++;
         },
-        kept: () => (calls > 0 ? 'holds' : asData([made, error.witness.length > 0, dead])),
+        state: () => (calls > 0 ? 'holds' : asData([made, error.witness.length > 0, dead])),
         verdict(run) {
           if (calls > 0) return holds(`A handler was called ${timesWords(calls)}.`, 1);
           const done = workers.flatMap((name) => workOf(made, name).slice(0, 1));
@@ -184,7 +184,7 @@ export function hidesWhatStandsAfterIt(workers: readonly NodeId[]): Claim {
 export function everyMessageFails(): Claim {
   return {
     ...words.EVERY_MESSAGE_FAILS,
-    memory: { looksAt: ['call', 'noticed'] },
+    memory: { eventKinds: ['call', 'noticed'] },
     monitor() {
       const failures: TraceEvent[] = [];
       let pushes = 0;
@@ -195,7 +195,7 @@ export function everyMessageFails(): Claim {
           const isError = stated(event, 'noticed')?.about === TABLE_ERROR;
           if (isError && pushes > 0) failures.push(event);
         },
-        kept: () => [pushes > 0, failures.length > 0],
+        state: () => [pushes > 0, failures.length > 0],
         verdict() {
           const [first] = failures;
           if (!first) {

@@ -38,7 +38,7 @@ export function ofCalls(
 ): Claim {
   return {
     ...claim,
-    memory: { looksAt: ['begin', 'end', 'crash', 'restart', 'awaits', 'resumes'] },
+    memory: { eventKinds: ['begin', 'end', 'crash', 'restart', 'awaits', 'resumes'] },
     monitor() {
       const calls = new CallsMade();
       const dead = new Map<NodeId, number>();
@@ -54,7 +54,7 @@ export function ofCalls(
           const resumes = stated(event, 'resumes');
           if (resumes) awaited.delete(resumes.request);
         },
-        kept: () => asData([calls, keysOf(dead), awaited, more(calls)]),
+        state: () => asData([calls, keysOf(dead), awaited, more(calls)]),
         verdict: (run) => judge({ calls, run, dead, awaited }),
       };
     },
@@ -115,7 +115,9 @@ export function atOnce(claim: ClaimWords, looking: Looking<Judgement | null>, fi
   return {
     ...claim,
     // Every call is a premise, so the model checker must pass each `begin` to the claim.
-    ...(typeof memory === 'object' ? { memory: { looksAt: ['begin', ...memory.looksAt] } } : {}),
+    ...(typeof memory === 'object'
+      ? { memory: { eventKinds: ['begin', ...memory.eventKinds] } }
+      : {}),
     monitor() {
       let begun = 0;
       let found: Judgement | null = null;
@@ -147,8 +149,8 @@ export function ackTakenForTheResult(): Claim {
   const look = (): Look<Judgement | null> => {
     const calls = new CallsMade();
     return {
-      looksAt: ['begin', 'end'],
-      kept: () => calls,
+      eventKinds: ['begin', 'end'],
+      state: () => calls,
       see(event) {
         const made = calls.see(event);
         if (event.kind !== 'end' || !made || !WAITING.has(made.name) || made.outcome !== 'ok') {

@@ -55,7 +55,7 @@ export class CallsMade {
   }
 
   /** Returns each node's calls in order, without their return values. */
-  kept(): Json {
+  state(): Json {
     return asData(
       byKey(this.open, (place) => {
         const { name, key, request, outcome } = this.all[place] ?? {};

@@ -88,7 +88,7 @@ export function startsWithFewer(master: NodeId, expected: number): Claim {
 export function allAreRegistered(nodes: readonly NodeId[]): Claim {
   return {
     ...words.ALL_ARE_REGISTERED,
-    memory: { looksAt: ['committed'] },
+    memory: { eventKinds: ['committed'] },
     monitor() {
       const seen = new Map<NodeId, number>();
       return {
@@ -100,7 +100,7 @@ export function allAreRegistered(nodes: readonly NodeId[]): Claim {
             if (!seen.has(name)) seen.set(name, event.index);
           }
         },
-        kept: () => asData(keysOf(seen)),
+        state: () => asData(keysOf(seen)),
         verdict(run) {
           const missing = nodes.filter((name) => !seen.has(name));
           const witness = inOrder(nodes.flatMap((name) => seen.get(name) ?? []));
@@ -139,7 +139,7 @@ function sentBy({ kind, peerPart, data }: TraceEvent): string {
 export function taskLost(tasks: readonly string[]): Claim {
   return {
     ...words.TASK_LOST,
-    memory: { looksAt: ['begin', 'call'], isAboutTheEnd: true },
+    memory: { eventKinds: ['begin', 'call'], isAboutTheEnd: true },
     monitor() {
       const calls = new CallsMade();
       const sent = new Set<string>();
@@ -148,7 +148,7 @@ export function taskLost(tasks: readonly string[]): Claim {
           calls.see(event);
           sent.add(sentBy(event));
         },
-        kept: () => tasks.map((task) => [sent.has(task), doneBy(calls, task).length > 0]),
+        state: () => tasks.map((task) => [sent.has(task), doneBy(calls, task).length > 0]),
         verdict(run) {
           const meant = tasks.filter((task) => sent.has(task));
           const lost = meant.filter((task) => doneBy(calls, task).length === 0);
@@ -223,8 +223,8 @@ export function listsTheDead(master: NodeId): Claim {
   const look = (): Look<Judgement | null> => {
     const dead = new Map<NodeId, number>();
     return {
-      looksAt: ['crash', 'restart', 'end'],
-      kept: () => keysOf(dead),
+      eventKinds: ['crash', 'restart', 'end'],
+      state: () => keysOf(dead),
       see({ kind, node, type, why, index, data }) {
         if (kind === 'crash') dead.set(node, index);
         if (kind === 'restart') dead.delete(node);

@@ -55,7 +55,7 @@ class Jobs {
     if (done) this.settle(node, ({ request }) => request === done.request);
   }
 
-  kept(): Json {
+  state(): Json {
     const jobs = byKey(this.underway, (underway, worker) => [
       underway.map(({ request }) => request),
       this.of(worker).map((given) => [given.request, underway.indexOf(given)]),
@@ -98,7 +98,7 @@ function jobsWords(given: number, to: string): string {
 export function jobGivenToABusyWorker(pool: Pool): Claim {
   return {
     ...JOB_GIVEN_TO_A_BUSY_WORKER,
-    memory: { looksAt: JOB_EVENTS },
+    memory: { eventKinds: JOB_EVENTS },
     monitor() {
       const jobs = new Jobs(pool);
       let broken: Judgement | null = null;
@@ -112,7 +112,7 @@ export function jobGivenToABusyWorker(pool: Pool): Claim {
           }
           jobs.see(event);
         },
-        kept: () => keptUntil(broken, jobs),
+        state: () => keptUntil(broken, jobs),
         verdict() {
           if (broken) return { ...broken, premises: jobs.given };
           const sentence = jobsWords(jobs.given, 'an idle worker');
@@ -131,7 +131,7 @@ export function jobGivenToABusyWorker(pool: Pool): Claim {
 export function jobGivenToAGhost(pool: Pool): Claim {
   return {
     ...JOB_GIVEN_TO_A_GHOST,
-    memory: { looksAt: [...JOB_EVENTS, 'dropped'], isAboutTheEnd: true },
+    memory: { eventKinds: [...JOB_EVENTS, 'dropped'], isAboutTheEnd: true },
     monitor() {
       const jobs = new Jobs(pool);
       let dropped: TraceEvent | null = null;
@@ -141,7 +141,7 @@ export function jobGivenToAGhost(pool: Pool): Claim {
           const isJob = event.part === 'backend' && event.request !== '';
           if (isJob && stated(event, 'dropped')) dropped ??= event;
         },
-        kept: () => (dropped ? 'violated' : jobs.kept()),
+        state: () => (dropped ? 'violated' : jobs.state()),
         verdict() {
           const unread = pool.workers.flatMap((worker) => jobs.of(worker));
           const [first] = [...unread, ...(dropped ? [dropped] : [])].sort(
@@ -170,7 +170,7 @@ export function executedTwice(): Claim {
 export function workersWaitForEver(pool: Pool): Claim {
   return {
     ...WORKERS_WAIT_FOR_EVER,
-    memory: { looksAt: ['send', 'deliver', 'crash', 'restart'], isAboutTheEnd: true },
+    memory: { eventKinds: ['send', 'deliver', 'crash', 'restart'], isAboutTheEnd: true },
     monitor() {
       let back: TraceEvent | null = null;
       let asked: TraceEvent[] = [];
@@ -186,7 +186,7 @@ export function workersWaitForEver(pool: Pool): Claim {
           const isAsked = kind === 'deliver' && node === pool.queue && request !== '';
           if (isAsked && !pool.workers.includes(peer)) asked.push(event);
         },
-        kept: () => asData([dead, back && [asked.length > 0, given > 0]]),
+        state: () => asData([dead, back && [asked.length > 0, given > 0]]),
         verdict() {
           const [first] = asked;
           if (!back || !first) return holds('The queue received no request after a restart.', 0);

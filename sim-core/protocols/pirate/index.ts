@@ -80,7 +80,7 @@ export function pirateWorker(name: NodeId, options: WorkerOptions): NodeSpec {
       },
       durable: [],
       options: settings,
-      reads: { start: ['clock'], received: ['clock', 'luck'], work: ['clock'], sleep: ['clock'] },
+      reads: { start: ['clock'], received: ['clock', 'random'], work: ['clock'], sleep: ['clock'] },
     }),
     simplifiedSocket('socket', pattern === 'simple' ? 'REQ' : 'DEALER', connection),
   ]);

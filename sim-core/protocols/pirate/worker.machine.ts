@@ -15,7 +15,7 @@ import { call, chartOf, fact, update, when } from '../../kernel/chart.ts';
 import type { Heard, Pattern } from './messages.ts';
 import * as working from './working.ts';
 
-const worker = chartOf<working.Worker, Heard & { readonly luck: number }>()('work', 'sleep');
+const worker = chartOf<working.Worker, Heard & { readonly random: number }>()('work', 'sleep');
 
 function workerOf(pattern: Pattern): AnyStateMachine {
   const endPoll = [

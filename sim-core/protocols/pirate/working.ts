@@ -40,7 +40,7 @@ export type Worker = {
   /**
    * The job's random draw, and the number of earlier jobs. Together they determine its duration.
    */
-  readonly luck: number;
+  readonly random: number;
   readonly earlier: number;
 };
 
@@ -56,7 +56,7 @@ export function newWorker({ self, opened, clock = 0, lives = 0 }: PartInput): Wo
     heartbeatAt: clock + HEARTBEAT_INTERVAL,
     sockets: 1 + lives * LIVES,
     job: null,
-    luck: 0,
+    random: 0,
     earlier: 0,
   };
 }
@@ -84,15 +84,15 @@ export function isJob(_worker: Worker, { envelope }: Received): boolean {
   return envelope.length > 0;
 }
 
-export function take(_worker: Worker, received: Received & Luck): Partial<Worker> {
-  return { ...hear(), job: jobIn(received), luck: received.luck };
+export function take(_worker: Worker, received: Received & RandomReading): Partial<Worker> {
+  return { ...hear(), job: jobIn(received), random: received.random };
 }
 
-type Luck = { readonly luck: number };
+type RandomReading = { readonly random: number };
 
 /** Returns the duration of the current job. */
-export function takes({ job, earlier, luck }: Worker, work: Work): Range {
-  return timeFor(work, earlier, luck, job === null ? '' : requestOf(job).client);
+export function takes({ job, earlier, random }: Worker, work: Work): Range {
+  return timeFor(work, earlier, random, job === null ? '' : requestOf(job).client);
 }
 
 function requestOf({ body }: Pick<Job, 'body'>): Request {

@@ -110,10 +110,10 @@ export function aboutNews(
 ): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin', 'end', 'crash'] },
+    memory: { eventKinds: ['begin', 'end', 'crash'] },
     monitor() {
       const record = gatherNews(subscribers);
-      return { see: record.see, kept: record.kept, verdict: (run) => verdict(record, run) };
+      return { see: record.see, state: record.state, verdict: (run) => verdict(record, run) };
     },
   };
 }

@@ -68,7 +68,7 @@ function deadWords({ node: by }: TraceEvent, node: NodeId, call: TraceEvent | nu
 export function shutdownHangs(node: NodeId): Claim {
   return {
     ...SHUTDOWN_HANGS,
-    memory: { looksAt: ['deliver', 'send', 'crash'], isAboutTheEnd: true },
+    memory: { eventKinds: ['deliver', 'send', 'crash'], isAboutTheEnd: true },
     monitor() {
       let told: number | null = null;
       let isOver = false;
@@ -81,7 +81,7 @@ export function shutdownHangs(node: NodeId): Claim {
           if (kind === 'crash' && where === node) isOver = true;
           if (kind === 'end' && type === 'stop' && why === 'fail') givenUp = [index];
         },
-        kept: () => [told !== null, isOver],
+        state: () => [told !== null, isOver],
         verdict() {
           if (told === null) return holds(`${node} was never asked to stop.`, 0);
           if (isOver) return holds(`${node} was asked to stop, and did.`, 1);

@@ -24,7 +24,7 @@ export interface NewsRecord {
   /** True if the subscriber was waiting for a message at this event, or called `receive` later. */
   receivesAfter(subscriber: NodeId, event: number): boolean;
   see(event: TraceEvent): void;
-  kept(): Json;
+  state(): Json;
 }
 
 /** @param subscribers the nodes that should receive the messages */
@@ -41,7 +41,7 @@ export function gatherNews(subscribers: readonly NodeId[]): NewsRecord {
       history.operations.some(({ node, name, ended }) => {
         return node === subscriber && name === 'receive' && ended > event;
       }),
-    kept() {
+    state() {
       const numbers = (news: readonly News[]) => news.map(({ number }) => number);
       const last = published.at(-1)?.event ?? -1;
       const own = byKey(received, (got, subscriber) => {

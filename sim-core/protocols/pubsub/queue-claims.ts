@@ -72,7 +72,7 @@ function missingWords(missing: readonly News[]): string {
 export function allWaitForTheSlowest(): Claim {
   return {
     ...ALL_WAIT_FOR_THE_SLOWEST,
-    memory: { looksAt: ['begin', 'end', 'deliver'] },
+    memory: { eventKinds: ['begin', 'end', 'deliver'] },
     monitor() {
       let begun: TraceEvent | null = null;
       let waits = false;
@@ -89,7 +89,7 @@ export function allWaitForTheSlowest(): Claim {
           if (waits) broken ??= violated(words, [begun.index, event.index]);
           begun = null;
         },
-        kept: () => keptUntil(broken, begun && [begun.node, waits]),
+        state: () => keptUntil(broken, begun && [begun.node, waits]),
         verdict() {
           if (broken) return { ...broken, premises: calls };
           const sentence = `${count(calls, 'message')} published, each without waiting.`;

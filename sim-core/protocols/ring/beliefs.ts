@@ -30,7 +30,7 @@ export class Beliefs {
     }
   }
 
-  kept(): Json {
+  state(): Json {
     return asData(byKey(this.last, ({ value }) => value));
   }
 

@@ -26,8 +26,8 @@ export function stoppedBeforePhase2(): Claim {
     () => {
       const shares = new Shares();
       return {
-        looksAt: ['holds', 'releases', 'crash', 'believes'],
-        kept: () => shares,
+        eventKinds: ['holds', 'releases', 'crash', 'believes'],
+        state: () => shares,
         see(event) {
           shares.see(event);
           if (!isBelief(event, 'the ring', 'has stopped')) return null;
@@ -49,8 +49,8 @@ export function resumedMeetsUnsynchronised(): Claim {
       /** Stopped members that have not yet reported being synchronised, with their stop event. */
       const behind = new Map<NodeId, number>();
       return {
-        looksAt: ['believes', 'crash'],
-        kept: () => keysOf(behind),
+        eventKinds: ['believes', 'crash'],
+        state: () => keysOf(behind),
         see(event) {
           if (isBelief(event, 'the ring', 'stands still')) behind.set(event.node, event.index);
           if (event.kind === 'crash') behind.delete(event.node);
@@ -75,8 +75,8 @@ export function twoMemberListsAtWork(): Claim {
   return firstBreach(TWO_MEMBER_LISTS_AT_WORK, sameListWords, () => {
     const shares = new Shares();
     return {
-      looksAt: ['holds', 'releases', 'crash'],
-      kept: () => shares,
+      eventKinds: ['holds', 'releases', 'crash'],
+      state: () => shares,
       see(event) {
         const begun = shares.see(event);
         if (!begun) return null;
@@ -95,8 +95,8 @@ export function syncToBelowDone(): Claim {
     let cut = 0;
     let last = { job: 0, node: '', event: -1 };
     return {
-      looksAt: ['executed', 'believes'],
-      kept: () => [cut, last.job],
+      eventKinds: ['executed', 'believes'],
+      state: () => [cut, last.job],
       see(event) {
         const job = jobNumber(stated(event, 'executed')?.request);
         if (last.job < job) last = { job, node: event.node, event: event.index };
@@ -132,7 +132,7 @@ class Shares {
     return share;
   }
 
-  kept(): Json {
+  state(): Json {
     return asData(byKey(this.held, ({ list }) => list));
   }
 }

@@ -23,8 +23,8 @@ export function twoMasters(): Claim {
   return firstBreach(TWO_MASTERS, 'A Master took over alone or with a higher term', () => {
     const acting = new Map<string, { readonly term: number; readonly event: number }>();
     return {
-      looksAt: ['leads', 'resigns', 'crash'],
-      kept: () => byKey(acting, ({ term }) => term),
+      eventKinds: ['leads', 'resigns', 'crash'],
+      state: () => byKey(acting, ({ term }) => term),
       see(event) {
         // Ignore the Raft leaders of the record servers.
         if (event.kind !== 'crash' && event.part !== 'master') return null;
@@ -51,8 +51,8 @@ export function resultRecordedTwice(record: StateMachine | null): Claim {
       const recorded = resultsRecorded(record);
       const first = new Map<number, { readonly member: string; readonly event: number }>();
       return {
-        looksAt: recorded.looksAt,
-        kept: () => [recorded.kept(), keysOf(first)],
+        eventKinds: recorded.eventKinds,
+        state: () => [recorded.state(), keysOf(first)],
         see(event) {
           const result = recorded.see(event);
           if (!result) return null;
@@ -75,8 +75,8 @@ export function handedInOnceRunTwice(): Claim {
     const requests = new Map<string, string>();
     const ran = new Map<string, { readonly job: string; readonly event: number }>();
     return {
-      looksAt: ['committed', 'executed'],
-      kept: () => [requests, byKey(ran, ({ job }) => job)],
+      eventKinds: ['committed', 'executed'],
+      state: () => [requests, byKey(ran, ({ job }) => job)],
       see(event) {
         const known = stated(event, 'committed');
         if (known?.store === 'jobs') requests.set(known.key, String(known.value));
@@ -97,8 +97,8 @@ export function livingMemberDropped(): Claim {
   return firstBreach(LIVING_MEMBER_DROPPED, 'The Master dropped a member that had crashed', () => {
     const suspected = suspicions();
     return {
-      looksAt: suspected.looksAt,
-      kept: suspected.kept,
+      eventKinds: suspected.eventKinds,
+      state: suspected.state,
       see(event) {
         const found = suspected.see(event);
         if (!found) return null;
@@ -145,8 +145,8 @@ function suspicions(): Look<{
 } | null> {
   const down = new Set<string>();
   return {
-    looksAt: ['crash', 'restart', 'noticed'],
-    kept: () => down,
+    eventKinds: ['crash', 'restart', 'noticed'],
+    state: () => down,
     see(event) {
       if (event.kind === 'crash') down.add(event.node);
       if (event.kind === 'restart') down.delete(event.node);

@@ -36,7 +36,7 @@ function problemsIn(seed: number, less: RingOptions['repairs']): string[] {
   const run = randomRun(seed);
   const options = { ...run.options, repairs: { ...run.options.repairs, ...less } };
   const found = problemsOf(resized(run.change, options, run.worldOptions), { ...run, options });
-  return found.map((problem) => `seed ${seed}, ${run.words}: ${problem}`);
+  return found.map((problem) => `seed ${seed}, ${run.description}: ${problem}`);
 }
 
 /**

@@ -52,7 +52,7 @@ const NONE_STOPPED = 'No member was told to stop.';
 export function memberStandsForEver(): Claim {
   return {
     ...MEMBER_STANDS_FOR_EVER,
-    memory: { looksAt: ['believes', 'crash'], isAboutTheEnd: true },
+    memory: { eventKinds: ['believes', 'crash'], isAboutTheEnd: true },
     monitor() {
       const ring = new Beliefs('the ring');
       const blows = new Blows();
@@ -63,7 +63,7 @@ export function memberStandsForEver(): Claim {
           blows.see(event);
           if (isBelief(event, 'the ring', 'stands still')) stops++;
         },
-        kept: () => ring.kept(),
+        state: () => ring.state(),
         verdict({ cut }) {
           const standing = ring.findBelievers('stands still');
           const [first] = standing;
@@ -86,7 +86,7 @@ export function memberStandsForEver(): Claim {
 export function ringStoppedForEver(): Claim {
   return {
     ...RING_STOPPED_FOR_EVER,
-    memory: { looksAt: ['believes', 'crash'], isAboutTheEnd: true },
+    memory: { eventKinds: ['believes', 'crash'], isAboutTheEnd: true },
     monitor() {
       const ring = new Beliefs('the ring');
       const blows = new Blows();
@@ -97,7 +97,7 @@ export function ringStoppedForEver(): Claim {
           if (isBelief(event, 'the ring', 'stands still')) stops++;
           if (event.node !== MASTER || event.kind === 'crash') ring.see(event);
         },
-        kept: () => asData([ring, stops > 0]),
+        state: () => asData([ring, stops > 0]),
         verdict({ cut }) {
           const standing = ring.findBelievers('stands still');
           const going = ring.findBelievers('is at work');
@@ -120,7 +120,7 @@ export function ringStoppedForEver(): Claim {
 export function theRingResumes(jobs: number): Claim {
   return {
     ...THE_RING_RESUMES,
-    memory: { looksAt: ['executed'] },
+    memory: { eventKinds: ['executed'] },
     monitor() {
       const missing = new Set(Array.from({ length: jobs }, (_, place) => place + 1));
       let last = -1;
@@ -129,7 +129,7 @@ export function theRingResumes(jobs: number): Claim {
           const job = jobNumber(stated(event, 'executed')?.request);
           if (missing.delete(job)) last = event.index;
         },
-        kept: () => asData(missing),
+        state: () => asData(missing),
         verdict(run) {
           if (missing.size === 0) return holds(`All ${jobs} jobs were run.`, jobs, [last]);
           return notYet(`${jobsNamed([...missing])} never run.`, run, { premises: 1 });
@@ -142,12 +142,12 @@ export function theRingResumes(jobs: number): Claim {
 export function masterBelievesAllIsWell(): Claim {
   return {
     ...MASTER_BELIEVES_ALL_IS_WELL,
-    memory: { looksAt: ['believes', 'crash'], isAboutTheEnd: true },
+    memory: { eventKinds: ['believes', 'crash'], isAboutTheEnd: true },
     monitor() {
       const ring = new Beliefs('the ring');
       return {
         see: (event) => ring.see(event),
-        kept: () => ring.kept(),
+        state: () => ring.state(),
         verdict({ cut }) {
           const master = ring.of(MASTER);
           const [standing] = ring.findBelievers('stands still');
@@ -168,7 +168,7 @@ export function masterBelievesAllIsWell(): Claim {
 export function jobNeverRun(jobs: number): Claim {
   return {
     ...JOB_NEVER_RUN,
-    memory: { looksAt: ['executed'], isAboutTheEnd: true },
+    memory: { eventKinds: ['executed'], isAboutTheEnd: true },
     monitor() {
       const run = new Set<number>();
       let last = -1;
@@ -179,7 +179,7 @@ export function jobNeverRun(jobs: number): Claim {
           run.add(job);
           last = event.index;
         },
-        kept: () => asData(run),
+        state: () => asData(run),
         verdict({ cut }) {
           const missing = Array.from({ length: jobs }, (_, n) => n + 1).filter((n) => !run.has(n));
           if (missing.length === 0) return holds(`All ${jobs} jobs were run.`, jobs);

@@ -14,21 +14,21 @@ describe('a decision', () => {
   it('is accepted from the acting Master, in phase order', () => {
     const record = recordAfter(begin, { op: 'cut', epoch: 1, sync_to: 9, present: ['B', 'C'] });
     expect(record.state()).toMatchObject({ epoch: 1, phase: 2, sync_to: 9, of: OLD });
-    expect(record.told({ op: 'release', epoch: 1 })).toMatchObject({ accepted: true });
+    expect(record.received({ op: 'release', epoch: 1 })).toMatchObject({ accepted: true });
     expect(record.state()).toMatchObject({ phase: 3, members: NEW, of: NEW, since: 1 });
-    expect(record.told({ op: 'release', epoch: 1 })).toMatchObject({ accepted: false });
+    expect(record.received({ op: 'release', epoch: 1 })).toMatchObject({ accepted: false });
   });
 
   it('is rejected from a replaced Master and for a finished round', () => {
     const record = recordAfter(begin);
-    expect(record.told({ op: 'take over', master: 'Deputy', beat: 1 })).toMatchObject({
+    expect(record.received({ op: 'take over', master: 'Deputy', beat: 1 })).toMatchObject({
       accepted: true,
     });
-    expect(record.told(begin)).toMatchObject({ accepted: false });
-    expect(record.told({ op: 'check', master: 'Master' })).toMatchObject({ accepted: false });
-    expect(record.told({ ...begin, master: 'Deputy' })).toMatchObject({ record: { epoch: 2 } });
+    expect(record.received(begin)).toMatchObject({ accepted: false });
+    expect(record.received({ op: 'check', master: 'Master' })).toMatchObject({ accepted: false });
+    expect(record.received({ ...begin, master: 'Deputy' })).toMatchObject({ record: { epoch: 2 } });
     const late = { op: 'cut', epoch: 1, sync_to: 9, present: [] } as const;
-    expect(record.told(late)).toMatchObject({ accepted: false });
+    expect(record.received(late)).toMatchObject({ accepted: false });
   });
 
   it('to take over is rejected while the Master keeps checking its leadership', () => {
@@ -37,8 +37,8 @@ describe('a decision', () => {
       { op: 'check', master: 'Master' },
     );
     const takeOver = (beat: number) => ({ op: 'take over', master: 'Deputy', beat }) as const;
-    expect(record.told(takeOver(2))).toMatchObject({ accepted: false, record: { beat: 3 } });
-    expect(record.told(takeOver(3))).toMatchObject({ accepted: true, record: { term: 2 } });
+    expect(record.received(takeOver(2))).toMatchObject({ accepted: false, record: { beat: 3 } });
+    expect(record.received(takeOver(3))).toMatchObject({ accepted: true, record: { term: 2 } });
   });
 });
 
@@ -59,26 +59,26 @@ describe('the unfinished work of a dropped member', () => {
     const all = { ...begin, members: OLD, taking: OLD };
     const record = recordAfter(...results, begin, cut, all);
     expect(record.state()).toMatchObject({ epoch: 2, again: [] });
-    record.told({ op: 'cut', epoch: 2, sync_to: 13, present: OLD });
+    record.received({ op: 'cut', epoch: 2, sync_to: 13, present: OLD });
     expect(record.state()).toMatchObject({ again: [] });
   });
 
   it('gets one result, because results under the old list are rejected', () => {
     const record = recordAfter(...results, begin, cut, { op: 'release', epoch: 1 });
-    expect(record.told(done('A', 12))).toEqual({ outcome: 'refused' });
-    expect(record.told(done('B', 12, 1))).toEqual({ outcome: 'recorded' });
-    expect(record.told(done('B', 12, 1))).toEqual({ outcome: 'known' });
-    expect(record.told(done('B', 14))).toEqual({ outcome: 'refused' });
+    expect(record.received(done('A', 12))).toEqual({ outcome: 'refused' });
+    expect(record.received(done('B', 12, 1))).toEqual({ outcome: 'recorded' });
+    expect(record.received(done('B', 12, 1))).toEqual({ outcome: 'known' });
+    expect(record.received(done('B', 14))).toEqual({ outcome: 'refused' });
     expect(record.state()).toMatchObject({ again: [] });
   });
 });
 
 it('a submitted job gets a number and then a result', () => {
   const record = recordAfter();
-  expect(record.told({ op: 'submit' })).toEqual({ job: 25 });
-  expect(record.told({ op: 'result', job: 25 })).toEqual({ status: 'waiting' });
-  record.told(done('C', 25));
-  expect(record.told({ op: 'result', job: 25 })).toEqual({ status: 'done', by: 'C' });
+  expect(record.received({ op: 'submit' })).toEqual({ job: 25 });
+  expect(record.received({ op: 'result', job: 25 })).toEqual({ status: 'waiting' });
+  record.received(done('C', 25));
+  expect(record.received({ op: 'result', job: 25 })).toEqual({ status: 'done', by: 'C' });
 });
 
 function done(member: string, job: number, since = 0): RecordCommand {
@@ -94,5 +94,5 @@ function recordAfter(...commands: readonly RecordCommand[]) {
     return response;
   };
   commands.forEach(told);
-  return { told, state: () => state as RingRecord };
+  return { received: told, state: () => state as RingRecord };
 }

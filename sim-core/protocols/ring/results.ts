@@ -20,8 +20,8 @@ export function resultsRecorded(record: StateMachine | null): Look<RecordedResul
   let last = 0;
   const known = new Map<string, number>();
   return {
-    looksAt: ['committed', 'applied'],
-    kept: () => [state, last, known],
+    eventKinds: ['committed', 'applied'],
+    state: () => [state, last, known],
     see(event) {
       const committed = stated(event, 'committed');
       if (committed?.store === 'results')

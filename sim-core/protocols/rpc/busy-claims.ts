@@ -68,7 +68,7 @@ export function longestWaitOf(client: NodeId): Measure {
 export function answerForAnother(): Claim {
   return {
     ...ANSWER_FOR_ANOTHER,
-    memory: { looksAt: ['begin', 'deliver'] },
+    memory: { eventKinds: ['begin', 'deliver'] },
     monitor() {
       const asked = new Map<string, TraceEvent>();
       const clients = new Set<NodeId>();
@@ -88,7 +88,7 @@ export function answerForAnother(): Claim {
           const sentence = `${node} got the reply to ${question.node}’s request ${request}.`;
           broken ??= violated(sentence, [question.index, index]);
         },
-        kept: () => keptUntil(broken, [byKey(asked, ({ node }) => node), clients]),
+        state: () => keptUntil(broken, [byKey(asked, ({ node }) => node), clients]),
         verdict() {
           if (broken) return { ...broken, premises: answers };
           const sentence = `${count(answers, 'reply')}, each to the right client.`;

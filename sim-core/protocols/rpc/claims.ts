@@ -54,7 +54,7 @@ class Calls {
     return null;
   }
 
-  kept(): Json {
+  state(): Json {
     return asData(keysOf(this.open));
   }
 }
@@ -76,7 +76,7 @@ export function isDead(event: TraceEvent): boolean {
 export function waitsForEver(): Claim {
   return {
     ...WAITS_FOR_EVER,
-    memory: { looksAt: ['begin', 'end'], isAboutTheEnd: true },
+    memory: { eventKinds: ['begin', 'end'], isAboutTheEnd: true },
     monitor() {
       const calls = new Calls();
       const crashes: number[] = [];
@@ -87,7 +87,7 @@ export function waitsForEver(): Claim {
           if (event.kind === 'crash') crashes.push(event.index);
           last = event.at;
         },
-        kept: () => calls.kept(),
+        state: () => calls.state(),
         verdict() {
           const [waiting] = calls.open.values();
           if (!waiting) return holds(noneWaits(calls.made), calls.made);
@@ -153,7 +153,7 @@ export function answeredOrGivenUp(within: Micros): Claim {
 export function clientGivesUp(): Claim {
   return {
     ...CLIENT_GIVES_UP,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const calls = new Calls();
       const lost: TraceEvent[] = [];
@@ -161,7 +161,7 @@ export function clientGivesUp(): Claim {
         see(event) {
           if (calls.see(event) && event.why === 'info') lost.push(event);
         },
-        kept: () => (lost.length > 0 ? 'violated' : calls.kept()),
+        state: () => (lost.length > 0 ? 'violated' : calls.state()),
         verdict() {
           const [first] = lost;
           if (first) {
@@ -186,7 +186,7 @@ export function anotherIsServed(client: NodeId): Claim {
 export function isAnswered(words: ClaimWords, client: NodeId): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const calls = new Calls();
       let asked: number[] = [];
@@ -200,7 +200,7 @@ export function isAnswered(words: ClaimWords, client: NodeId): Claim {
           if (!begun || event.why !== 'ok') return;
           answer ??= holds(`${client} got a reply.`, 1, [begun.index, event.index]);
         },
-        kept: () => keptUntil(answer, [calls, asked.length > 0]),
+        state: () => keptUntil(answer, [calls, asked.length > 0]),
         verdict(run) {
           if (answer) return answer;
           if (asked.length === 0) return holds(`${client} made no request, or crashed.`, 0);
@@ -215,7 +215,7 @@ export function isAnswered(words: ClaimWords, client: NodeId): Claim {
 export function givesUpAgain(): Claim {
   return {
     ...GIVES_UP_AGAIN,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const calls = new Calls();
       const last = new Map<NodeId, TraceEvent>();
@@ -229,7 +229,7 @@ export function givesUpAgain(): Claim {
           }
           last.set(event.node, event);
         },
-        kept: () =>
+        state: () =>
           again.length > 0
             ? 'violated'
             : asData([calls, byKey(last, ({ why }) => why === 'info' || undefined)]),
@@ -253,7 +253,7 @@ function share(some: number, all: number): string {
 export function someAreAnswered(): Claim {
   return {
     ...SOME_ARE_ANSWERED,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const calls = new Calls();
       const answered: number[] = [];
@@ -261,7 +261,8 @@ export function someAreAnswered(): Claim {
         see(event) {
           if (calls.see(event) && event.why === 'ok') answered.push(event.index);
         },
-        kept: () => (answered.length > 0 ? 'holds' : asData([calls, calls.made > calls.open.size])),
+        state: () =>
+          answered.length > 0 ? 'holds' : asData([calls, calls.made > calls.open.size]),
         verdict(run) {
           if (calls.made === 0) return holds('There was no request.', 0);
           const sentence = `${share(answered.length, calls.made)} served.`;
@@ -281,7 +282,7 @@ export function someAreAnswered(): Claim {
 export function threeSendsAtMost(most = 3): Claim {
   return {
     ...THREE_SENDS_AT_MOST,
-    memory: { looksAt: ['begin', 'call'] },
+    memory: { eventKinds: ['begin', 'call'] },
     monitor() {
       const sends = new Map<string, number[]>();
       const clients = new Map<string, NodeId>();
@@ -292,7 +293,7 @@ export function threeSendsAtMost(most = 3): Claim {
           const { about = '' } = data as { readonly about?: string };
           if (clients.get(about) === node) sends.set(about, [...(sends.get(about) ?? []), index]);
         },
-        kept: () => asData([clients, byKey(sends, ({ length }) => length)]),
+        state: () => asData([clients, byKey(sends, ({ length }) => length)]),
         verdict() {
           const all = [...sends];
           const [request, events = []] = all.find(([, sent]) => sent.length > most) ?? [];

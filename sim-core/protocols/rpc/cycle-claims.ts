@@ -17,8 +17,8 @@ export function bothAsk(services: readonly NodeId[]): Claim {
   const shown = (): Look<Judgement | null> => {
     const asked = new Map<NodeId, number>();
     return {
-      looksAt: ['send'],
-      kept: () => keysOf(asked),
+      eventKinds: ['send'],
+      state: () => keysOf(asked),
       see({ kind, type, node, index }) {
         if (kind === 'send' && type === 'g' && !asked.has(node)) asked.set(node, index);
         if (!services.every((service) => asked.has(service))) return null;

@@ -10,7 +10,7 @@ import { FLOWAPI_IS_ANSWERED, REFUSED_IN_SILENCE, STRANGER_IS_SERVED } from './d
 export function strangerIsServed(stranger: NodeId): Claim {
   return {
     ...STRANGER_IS_SERVED,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const asked: number[] = [];
       let answered: number | null = null;
@@ -20,7 +20,7 @@ export function strangerIsServed(stranger: NodeId): Claim {
           if (kind === 'begin') asked.push(index);
           if (kind === 'end' && why === 'ok') answered ??= index;
         },
-        kept: () => [asked.length > 0, answered !== null],
+        state: () => [asked.length > 0, answered !== null],
         verdict() {
           if (asked.length === 0) return holds(`${stranger} made no request.`, 0);
           if (answered === null) return holds(`${stranger} got no reply.`, asked.length);
@@ -38,7 +38,7 @@ export function strangerIsServed(stranger: NodeId): Claim {
 export function refusedInSilence(): Claim {
   return {
     ...REFUSED_IN_SILENCE,
-    memory: { looksAt: ['begin', 'end', 'send'], isAboutTheEnd: true },
+    memory: { eventKinds: ['begin', 'end', 'send'], isAboutTheEnd: true },
     monitor() {
       const open = new Map<NodeId, TraceEvent>();
       const refused = new Map<NodeId, number>();
@@ -52,7 +52,7 @@ export function refusedInSilence(): Claim {
             refused.set(peer, index);
           }
         },
-        kept: () => asData([keysOf(open), keysOf(refused)]),
+        state: () => asData([keysOf(open), keysOf(refused)]),
         verdict() {
           const waiting = [...open.values()].find(({ node }) => refused.has(node));
           if (!waiting) {

@@ -21,7 +21,7 @@ export type Flask = serving.Serving & {
 type Asked = Request & {
   readonly type: 'request';
   readonly replyTo: Address;
-  readonly luck: number;
+  readonly random: number;
 };
 
 type Over = { readonly type: 'work'; readonly key: string };
@@ -30,10 +30,10 @@ const server = chartOf<Flask, Asked | Over>()();
 
 export function httpServerChart(work: serving.Work) {
   const takeUp = ({ taken, threads }: Flask, asked: Asked): Partial<Flask> => {
-    const { client, number, replyTo, luck } = asked;
+    const { client, number, replyTo, random } = asked;
     return {
       taken: taken + 1,
-      takes: serving.timeFor(work, taken, luck, client),
+      takes: serving.timeFor(work, taken, random, client),
       threads: { ...threads, [taken + 1]: { job: { client, number }, replyTo } },
     };
   };

@@ -137,7 +137,7 @@ export function rpcServer(name: NodeId, options: ServerOptions): NodeSpec {
       machine: serverChart(work, remembers),
       timers: { work: (context) => (context as unknown as Pick<Server, 'takes'>).takes },
       durable: ['effects', 'results'],
-      reads: { received: ['luck', 'clock'] },
+      reads: { received: ['random', 'clock'] },
     }),
     simplifiedSocket('rep', 'REP', options.socket),
   ]);
@@ -177,7 +177,7 @@ export function httpServer(name: NodeId, work: Work): NodeSpec {
       machine: httpServerChart(work),
       timers: { work: (context) => (context as unknown as Pick<Server, 'takes'>).takes },
       durable: ['effects'],
-      reads: { request: ['luck'] },
+      reads: { request: ['random'] },
     }),
   ]);
 }
@@ -228,7 +228,7 @@ export interface ThreadsOptions {
 /** Parts: `server`, its socket `router`, and a `thread` for each request in progress. */
 export function rpcThreads(name: NodeId, options: ThreadsOptions): NodeSpec {
   const { work, shareSocket = false, remembers = false } = options;
-  const takes = ({ luck, request }: Thread) => timeFor(work, 0, luck, request.client);
+  const takes = ({ random, request }: Thread) => timeFor(work, 0, random, request.client);
   return defineNode(name, 'servers', [
     definePart({ name: 'server', machine: listenerChart(remembers), timers: {}, durable: [] }),
     definePart({
@@ -237,7 +237,7 @@ export function rpcThreads(name: NodeId, options: ThreadsOptions): NodeSpec {
       timers: { work: (context) => takes(context as unknown as Thread) },
       durable: [],
       instances: true,
-      reads: { start: ['luck'] },
+      reads: { start: ['random'] },
     }),
     simplifiedSocket('router', 'ROUTER'),
   ]);

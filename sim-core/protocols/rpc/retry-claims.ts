@@ -38,7 +38,7 @@ import { isDead } from './claims.ts';
 export function lateReplyTaken(): Claim {
   return {
     ...LATE_REPLY_TAKEN,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const history = gatherHistory();
       let answers = 0;
@@ -53,7 +53,7 @@ export function lateReplyTaken(): Claim {
           const sentence = `${ended.node} sent request ${asked} but accepted the reply to ${got}.`;
           broken ??= violated(sentence, [ended.begun, event.index]);
         },
-        kept: () => keptUntil(broken, history),
+        state: () => keptUntil(broken, history),
         verdict() {
           if (broken) return { ...broken, premises: answers };
           const sentence = `${count(answers, 'reply')}, each matching its request.`;
@@ -72,7 +72,7 @@ function numberOf(value: Json): Json {
 export function responseAfterReconnect(): Claim {
   return {
     ...RESPONSE_AFTER_RECONNECT,
-    memory: { looksAt: ['begin', 'end', 'linkUp'] },
+    memory: { eventKinds: ['begin', 'end', 'linkUp'] },
     monitor() {
       const open = new Map<NodeId, number>();
       const up = new Map<NodeId, number>();
@@ -93,7 +93,7 @@ export function responseAfterReconnect(): Claim {
           const sentence = `${node} lost its connection, and got a reply after it reconnected.`;
           answered ??= holds(sentence, 1, [stands, index]);
         },
-        kept: () => keptUntil(answered, [open, up, asked].map(keysOf)),
+        state: () => keptUntil(answered, [open, up, asked].map(keysOf)),
         verdict(run) {
           if (answered) return answered;
           const [unheard] = asked;
@@ -130,13 +130,13 @@ export function doneTooLate(): Claim {
 /** @param happens true if the event is a violation, given the client that abandoned its request */
 function afterGivingUp(
   words: ClaimWords,
-  looksAt: Memory['looksAt'][number],
+  eventKinds: Memory['eventKinds'][number],
   happens: (event: TraceEvent, client: string) => boolean,
   what: string,
 ): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin', 'end', looksAt] },
+    memory: { eventKinds: ['begin', 'end', eventKinds] },
     monitor() {
       const history = gatherHistory();
       /** By request: the event in which its client abandoned it. */
@@ -154,7 +154,7 @@ function afterGivingUp(
           if (!end || !happens(event, end.node)) return;
           broken ??= violated(`${request} ${what}.`, [end.index, event.index]);
         },
-        kept: () => keptUntil(broken, [history, byKey(givenUp, ({ node }) => node)]),
+        state: () => keptUntil(broken, [history, byKey(givenUp, ({ node }) => node)]),
         verdict() {
           if (broken) return { ...broken, premises: givenUp.size };
           const sentence = `${count(givenUp.size, 'request')} abandoned. None ${what}.`;
@@ -177,7 +177,7 @@ export function executedIfAcknowledged(): Claim {
 export function neverExecuted(): Claim {
   return {
     ...NEVER_EXECUTED,
-    memory: { looksAt: ['deliver', 'executed'], isAboutTheEnd: true },
+    memory: { eventKinds: ['deliver', 'executed'], isAboutTheEnd: true },
     monitor() {
       const taken = new Map<string, number>();
       const done = new Set<string>();
@@ -188,7 +188,7 @@ export function neverExecuted(): Claim {
           const isAsked = event.kind === 'deliver' && event.type === 'request';
           if (isAsked && !taken.has(event.request)) taken.set(event.request, event.index);
         },
-        kept: () =>
+        state: () =>
           asData([done, new Set([...taken.keys()].filter((request) => !done.has(request)))]),
         verdict() {
           const [lost] = [...taken].filter(([request]) => !done.has(request));

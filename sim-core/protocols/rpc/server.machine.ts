@@ -30,8 +30,8 @@ const server = chartOf<Server, FromSocket>()('work');
 export function serverChart(work: serving.Work, remembers: serving.Remembers) {
   const take = ({ taken }: Server, received: Received): Partial<Server> => {
     const job = requestIn(received);
-    const { luck } = received as serving.Arrived;
-    return { job, takes: serving.timeFor(work, taken, luck, job.client), taken: taken + 1 };
+    const { random } = received as serving.Arrived;
+    return { job, takes: serving.timeFor(work, taken, random, job.client), taken: taken + 1 };
   };
   const finish = (context: Server): Partial<Server> =>
     context.job === null ? {} : serving.finish(context, context.job, remembers);

@@ -43,12 +43,12 @@ export type Serving = {
  * A received request with a random number, because state machines have no RNG, and the time, for
  * deadlines.
  */
-export type Arrived = Received & { readonly luck: number; readonly clock: number };
+export type Arrived = Received & { readonly random: number; readonly clock: number };
 
 /** @param index the number of requests that the server has started since its last restart */
-export function timeFor(work: Work, place: number, luck: number, client: string): Range {
+export function timeFor(work: Work, place: number, random: number, client: string): Range {
   const { takes, slow, for: own } = work;
-  if (slow !== undefined && happens(slow.chance, luck)) return slow.takes;
+  if (slow !== undefined && happens(slow.chance, random)) return slow.takes;
   return own?.[client] ?? takes[Math.min(place, takes.length - 1)] ?? { low: 0, high: 0 };
 }
 

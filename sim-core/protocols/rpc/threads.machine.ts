@@ -98,7 +98,7 @@ export type Thread = {
   readonly envelope: readonly string[];
   readonly request: Request;
   /** Random number that determines the duration of the work. */
-  readonly luck: number;
+  readonly random: number;
 };
 
 const worker = chartOf<Thread, Sent>()('work');
@@ -124,9 +124,9 @@ export function threadChart(sharesSocket: boolean) {
   });
 }
 
-function newThread({ key, opened, luck = 0 }: PartInput): Thread {
+function newThread({ key, opened, random = 0 }: PartInput): Thread {
   const { envelope, request } = opened as Pick<Thread, 'envelope' | 'request'>;
-  return { key, envelope, request, luck };
+  return { key, envelope, request, random };
 }
 
 function carriedOut({ request }: Thread): Fact {

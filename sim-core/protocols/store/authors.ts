@@ -27,7 +27,7 @@ export class Authors {
     return before;
   }
 
-  kept(): Json {
+  state(): Json {
     return asData(byKey(this.authors, ({ by }) => by));
   }
 

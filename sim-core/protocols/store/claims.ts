@@ -47,7 +47,7 @@ export function sessionsAreKept(): Claim {
 export function oneSuccessfulPutPerAlias(): Claim {
   return {
     ...ONE_SUCCESSFUL_PUT,
-    memory: { looksAt: ['begin', 'end', 'committed'] },
+    memory: { eventKinds: ['begin', 'end', 'committed'] },
     monitor() {
       const history = gatherHistory();
       const removals = new Map<string, number>();
@@ -69,7 +69,7 @@ export function oneSuccessfulPutPerAlias(): Claim {
           if (first) broken ??= twoPuts(first, put, puts);
           holder.set(life, put);
         },
-        kept: () =>
+        state: () =>
           keptUntil(broken, [
             history,
             removals,
@@ -101,7 +101,7 @@ function twoPuts(first: HistoryOperation, second: HistoryOperation, puts: number
 export function silentConflict(): Claim {
   return {
     ...SILENT_CONFLICT,
-    memory: { looksAt: ['begin', 'end', 'believes', 'noticed'] },
+    memory: { eventKinds: ['begin', 'end', 'believes', 'noticed'] },
     monitor() {
       const beliefs = gatherBeliefs();
       const history = gatherHistory();
@@ -123,7 +123,7 @@ export function silentConflict(): Claim {
           const overwritten = commits.get(`${read.key}=${String(read.value)}`);
           broken ??= contradicted(read, belief, overwritten);
         },
-        kept: () => keptUntil(broken, [history, beliefs]),
+        state: () => keptUntil(broken, [history, beliefs]),
         verdict: () => broken ?? holds(readBack(reads), reads),
       };
     },
@@ -164,7 +164,7 @@ function gatherBeliefs() {
       if (!isFact(event, 'believes')) return;
       beliefs.set(id, { value: valueOf(event), event: event.index });
     },
-    kept: () => asData(byKey(beliefs, ({ value }) => value)),
+    state: () => asData(byKey(beliefs, ({ value }) => value)),
     of: (node: string, about: string) => beliefs.get(`${node} ${about}`),
   };
 }
@@ -181,7 +181,7 @@ export function conflictRefused(): Claim {
 export function overwritesOnlyWhatItSaw(): Claim {
   return {
     ...OVERWRITES_ONLY_WHAT_IT_SAW,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const history = gatherHistory();
       let swaps = 0;
@@ -197,7 +197,7 @@ export function overwritesOnlyWhatItSaw(): Claim {
           const sentence = `${node} overwrote ${replaced} but had compared with ${compared}.`;
           broken ??= violated(sentence, [swap.ended]);
         },
-        kept: () => keptUntil(broken, history),
+        state: () => keptUntil(broken, history),
         verdict: () =>
           broken ?? holds(`${count(swaps, 'swap')} succeeded, each on its expected value.`, swaps),
       };
@@ -209,7 +209,7 @@ export function overwritesOnlyWhatItSaw(): Claim {
 export function readsTheNewest(): Claim {
   return {
     ...READS_THE_NEWEST,
-    memory: { looksAt: ['begin', 'end', 'committed', 'read'] },
+    memory: { eventKinds: ['begin', 'end', 'committed', 'read'] },
     monitor: () => new NewestMonitor(),
   };
 }
@@ -238,7 +238,7 @@ class NewestMonitor implements Monitor {
     if (ended.name === 'get') this.compare(ended);
   }
 
-  kept(): Json {
+  state(): Json {
     const { history, wrote, read, newest, floors } = this;
     return keptUntil(this.broken, [history, wrote, read, newest, floors]);
   }
@@ -272,7 +272,7 @@ export function bothClientsReadBack(clients: readonly string[]): Claim {
         if (name !== 'get') wrote.add(node);
         return name === 'get' && outcome === 'ok' && wrote.has(node);
       },
-      kept: () => wrote,
+      state: () => wrote,
       fine: () => 'Every client read the entry after its write.',
       otherwise: (who) =>
         `${who} could not read back ${who.includes(' ') ? 'their' : 'its'} own write.`,

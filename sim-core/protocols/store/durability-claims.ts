@@ -20,7 +20,7 @@ import {
 export function acknowledgedWriteLost(): Claim {
   return {
     ...ACKNOWLEDGED_WRITE_LOST,
-    memory: { looksAt: ['begin', 'end', 'committed', 'read'] },
+    memory: { eventKinds: ['begin', 'end', 'committed', 'read'] },
     monitor: () => new LostMonitor(),
   };
 }
@@ -54,7 +54,7 @@ class LostMonitor implements Monitor {
     if (ended && version !== undefined) this.acknowledge({ write: ended, version });
   }
 
-  kept(): Json {
+  state(): Json {
     const versions = [this.newest, this.floors].map((writes) =>
       byKey(writes, ({ version }) => version),
     );

@@ -68,7 +68,7 @@ function unlessOfSeveral(monitor: Monitor): Monitor {
       if (event.kind === 'begin' && isOfSeveral({ name: event.type })) isKnown = false;
       if (isKnown) monitor.see(event);
     },
-    kept: () => (isKnown ? (monitor.kept?.() ?? null) : 'unknown'),
+    state: () => (isKnown ? (monitor.state?.() ?? null) : 'unknown'),
     verdict: (run) => (isKnown ? monitor.verdict(run) : unknown('A call is not atomic.')),
   };
 }
@@ -261,7 +261,7 @@ export function everyoneIsAnswered(calls: Readonly<Record<NodeId, number>>): Cla
         if (outcome !== 'info') answered.set(node, (answered.get(node) ?? 0) + 1);
         return answered.get(node) === calls[node];
       },
-      kept: () => answered,
+      state: () => answered,
       fine: () => 'Every call of every client got a reply.',
       otherwise: (who) => `Not every call of ${who} got a reply.`,
     };
@@ -296,7 +296,7 @@ type CallJudge = (
 function ofEachCall(words: ClaimWords, { fine, none }: Outcomes, judge: CallJudge): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const history = gatherHistory();
       let calls = 0;
@@ -310,7 +310,7 @@ function ofEachCall(words: ClaimWords, { fine, none }: Outcomes, judge: CallJudg
           if (found === 'fine') return;
           broken ??= violated(found.sentence, [...found.witness, event.index]);
         },
-        kept: () => keptUntil(broken, history.fullState()),
+        state: () => keptUntil(broken, history.fullState()),
         verdict() {
           if (broken) return { ...broken, premises: calls };
           return holds(calls === 0 ? none : `${count(calls, 'call')}: ${fine}.`, calls);

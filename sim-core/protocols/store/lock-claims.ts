@@ -26,7 +26,7 @@ export function refusedByOwnLock(): Claim {
 export function removedAnothersLock(): Claim {
   return {
     ...REMOVED_ANOTHERS_LOCK,
-    memory: { looksAt: ['committed'] },
+    memory: { eventKinds: ['committed'] },
     monitor() {
       const authors = new Authors();
       let removals = 0;
@@ -42,7 +42,7 @@ export function removedAnothersLock(): Claim {
           const sentence = `${by} removed the lock that ${removed.by} had taken.`;
           broken ??= violated(sentence, [removed.event, event.index]);
         },
-        kept: () => keptUntil(broken, authors),
+        state: () => keptUntil(broken, authors),
         verdict() {
           if (broken) return { ...broken, premises: removals };
           const sentence = `${count(removals, 'lock')} removed, each by its holder.`;
@@ -57,7 +57,7 @@ export function removedAnothersLock(): Claim {
 export function lockNeverFree(): Claim {
   return {
     ...LOCK_NEVER_FREE,
-    memory: { looksAt: SHARING, isAboutTheEnd: true },
+    memory: { eventKinds: SHARING, isAboutTheEnd: true },
     monitor() {
       const graph = new WaitFor({ onCrash: 'freed' });
       let requests = 0;
@@ -65,7 +65,7 @@ export function lockNeverFree(): Claim {
         see(event) {
           if (graph.see(event)?.type === 'waits') requests++;
         },
-        kept: () => graph.kept(),
+        state: () => graph.state(),
         verdict({ cut }) {
           const waiting = graph.pendingRequests.find(
             ({ resource }) => graph.holdersOf(resource).length === 0,

@@ -15,7 +15,7 @@ import { lettersIn } from './programs/mailbox.ts';
 export function letterLost(owner: string, before: readonly string[]): Claim {
   return {
     ...LETTER_LOST,
-    memory: { looksAt: ['begin', 'end', 'committed'], isAboutTheEnd: true },
+    memory: { eventKinds: ['begin', 'end', 'committed'], isAboutTheEnd: true },
     monitor() {
       const history = gatherHistory();
       /** The events at which each letter was posted and last taken out. */
@@ -36,7 +36,7 @@ export function letterLost(owner: string, before: readonly string[]): Claim {
           for (const letter of inside) if (!now.includes(letter)) taken.set(letter, event.index);
           inside = now;
         },
-        kept: () => asData([history, keysOf(posted), had, new Set(inside)]),
+        state: () => asData([history, keysOf(posted), had, new Set(inside)]),
         verdict() {
           const letters = [...posted.keys()];
           const lost = letters.find((letter) => !inside.includes(letter) && !had.has(letter));
@@ -57,14 +57,14 @@ export function letterLost(owner: string, before: readonly string[]): Claim {
 export function everyLetterArrives(writers: readonly string[]): Claim {
   return {
     ...EVERY_LETTER_IS_POSTED,
-    memory: { looksAt: ['believes'] },
+    memory: { eventKinds: ['believes'] },
     monitor() {
       const posted = new Map<string, number>();
       return {
         see(event) {
           if (stated(event, 'believes')) posted.set(event.node, event.index);
         },
-        kept: () => asData(keysOf(posted)),
+        state: () => asData(keysOf(posted)),
         verdict(run) {
           const witness = inOrder(posted.values());
           const others = writers.filter((writer) => !posted.has(writer));

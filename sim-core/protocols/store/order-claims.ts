@@ -18,7 +18,7 @@ export function programOrder(): Claim {
   return aboutHistory(
     PROGRAM_ORDER,
     inProgramOrder,
-    { looksAt: ['begin', 'end', ...POINT_FACTS] },
+    { eventKinds: ['begin', 'end', ...POINT_FACTS] },
     'those of its node',
   );
 }
@@ -52,7 +52,12 @@ function editOf(call: HistoryOperation): string {
 
 /** Checked from the client's view: it writes one value, then another, and reads the first. */
 export function overtaken(): Claim {
-  return aboutHistory(OVERTAKEN, readsOwnLast, { looksAt: ['begin', 'end'] }, 'those of its node');
+  return aboutHistory(
+    OVERTAKEN,
+    readsOwnLast,
+    { eventKinds: ['begin', 'end'] },
+    'those of its node',
+  );
 }
 
 function readsOwnLast(operations: readonly HistoryOperation[]): Judgement {
@@ -107,7 +112,7 @@ export function everybodyLooks(writes: { readonly [client: string]: number }): C
         if (name === 'update') written.set(node, before + 1);
         return name === 'get' && before === writes[node];
       },
-      kept: () => written,
+      state: () => written,
       fine: () => 'Every client read the entry after its writes.',
       otherwise: (who) => `${who} never read the entry after all its writes.`,
     };

@@ -23,7 +23,7 @@ import { THE_PAIR } from './programs/read-pair.ts';
 export function tornPairAccepted(): Claim {
   return {
     ...TORN_PAIR_ACCEPTED,
-    memory: { looksAt: ['believes'] },
+    memory: { eventKinds: ['believes'] },
     monitor() {
       const history = gatherHistory();
       /** The event at which each client last read each value. */
@@ -43,7 +43,7 @@ export function tornPairAccepted(): Claim {
           const sentence = `${event.node} accepted a ${car} and a ${motorbike} as a pair.`;
           broken ??= violated(sentence, inOrder([...halves, event.index]));
         },
-        kept: () => keptUntil(broken, null),
+        state: () => keptUntil(broken, null),
         verdict() {
           if (broken) return { ...broken, premises: pairs };
           const sentence = `${count(pairs, 'pair')} accepted, none torn.`;
@@ -66,14 +66,14 @@ export function mismatchNoticed(): Claim {
 export function readerGetsAPair(readers: readonly string[]): Claim {
   return {
     ...READER_GETS_A_PAIR,
-    memory: { looksAt: ['believes'] },
+    memory: { eventKinds: ['believes'] },
     monitor() {
       const taken = new Map<string, number>();
       return {
         see(event) {
           if (pairTaken(event)) taken.set(event.node, event.index);
         },
-        kept: () => asData(keysOf(taken)),
+        state: () => asData(keysOf(taken)),
         verdict(run) {
           const witness = inOrder(taken.values());
           const others = readers.filter((reader) => !taken.has(reader));

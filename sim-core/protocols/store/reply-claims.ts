@@ -26,7 +26,7 @@ import {
 export function refusedByOwnPut(words: ClaimWords = TOLD_EXISTS_BY_OWN_PUT): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin', 'end', 'committed', 'executed'] },
+    memory: { eventKinds: ['begin', 'end', 'committed', 'executed'] },
     monitor() {
       const authors = new Authors();
       const history = gatherHistory();
@@ -51,7 +51,7 @@ export function refusedByOwnPut(words: ClaimWords = TOLD_EXISTS_BY_OWN_PUT): Cla
           const sentence = `${node}'s put of ${key} was rejected because of its own earlier put.`;
           broken ??= violated(sentence, [own.event, event.index]);
         },
-        kept: () => {
+        state: () => {
           const keys = new Map(history.operations.map(({ request, key }) => [request, key]));
           return keptUntil(broken, [authors, history, keys, byKey(found, (write) => write?.by)]);
         },
@@ -71,7 +71,7 @@ export function refusedByOwnPut(words: ClaimWords = TOLD_EXISTS_BY_OWN_PUT): Cla
 export function clientKnowsInTheEnd(): Claim {
   return {
     ...CLIENT_KNOWS_IN_THE_END,
-    memory: { looksAt: ['committed', 'believes', 'noticed'] },
+    memory: { eventKinds: ['committed', 'believes', 'noticed'] },
     monitor() {
       const authors = new Authors();
       let conclusions = 0;
@@ -90,7 +90,7 @@ export function clientKnowsInTheEnd(): Claim {
           const sentence = `${event.node} thinks that ${about} is ${thinks}, but it is ${is}.`;
           broken ??= violated(sentence, inOrder([...(author ? [author.event] : []), event.index]));
         },
-        kept: () => keptUntil(broken, authors),
+        state: () => keptUntil(broken, authors),
         verdict() {
           if (broken) return { ...broken, premises: conclusions };
           const sentence = `${count(conclusions, 'client')} drew a correct conclusion.`;
@@ -105,7 +105,7 @@ export function clientKnowsInTheEnd(): Claim {
 export function retryUndoesAnother(): Claim {
   return {
     ...RETRY_UNDOES_ANOTHER,
-    memory: { looksAt: ['begin', 'end', 'committed'] },
+    memory: { eventKinds: ['begin', 'end', 'committed'] },
     monitor() {
       const authors = new Authors();
       const history = gatherHistory();
@@ -129,7 +129,7 @@ export function retryUndoesAnother(): Claim {
           const sentence = `${twice}. The second time it undid ${replaced.by}'s write.`;
           broken ??= violated(sentence, [before.event, replaced.event, index]);
         },
-        kept: () =>
+        state: () =>
           keptUntil(broken, [authors, history.fullState('those of its node'), keysOf(writes)]),
         verdict() {
           if (broken) return { ...broken, premises: retries };
@@ -160,7 +160,7 @@ function firstOf(
 export function noReplyIsNoFailure(): Claim {
   return {
     ...NO_REPLY_IS_NO_FAILURE,
-    memory: { looksAt: ['begin', 'end', 'deliver'], monitor: silencesByRequest },
+    memory: { eventKinds: ['begin', 'end', 'deliver'], monitor: silencesByRequest },
     monitor() {
       const requests = new Requests();
       let silences = 0;
@@ -206,7 +206,7 @@ function silencesByRequest(): Monitor {
       if (answered.get(`${ended.node} ${ended.request}`)) return;
       broken ??= violated('A call that never got a reply has an outcome.', []);
     },
-    kept: () => keptUntil(broken, [history, answered]),
+    state: () => keptUntil(broken, [history, answered]),
     verdict: () => broken ?? holds('No call has an outcome without a reply.', answered.size),
   };
 }

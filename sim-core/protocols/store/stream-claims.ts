@@ -30,7 +30,7 @@ import {
 export function mixedContentAccepted(contents: Readonly<Record<string, string>>): Claim {
   return {
     ...MIXED_CONTENT_ACCEPTED,
-    memory: { looksAt: ['committed', 'believes'] },
+    memory: { eventKinds: ['committed', 'believes'] },
     monitor() {
       const held = new Map(
         Object.entries(contents).map(([key, one]) => [key, new Set<Json>([one])]),
@@ -48,7 +48,7 @@ export function mixedContentAccepted(contents: Readonly<Record<string, string>>)
           const isWhole = held.get(fieldOf(event, 'about'))?.has(valueOf(event));
           if (!isWhole) broken ??= neverHeld(event);
         },
-        kept: () => keptUntil(broken, byKey(held, inAnyOrder)),
+        state: () => keptUntil(broken, byKey(held, inAnyOrder)),
         verdict() {
           const whole = `${count(taken, 'complete read')}, each of a single version.`;
           return broken ?? holds(taken === 0 ? 'No client read a complete entry.' : whole, taken);
@@ -67,7 +67,7 @@ function neverHeld(event: TraceEvent): Judgement {
 /** Violated when a stream gets a conflict after it has already read something. */
 export function mixedContentWouldBeSeen(): Claim {
   return aboutStreams(MIXED_CONTENT_WOULD_BE_SEEN, {
-    looks({ call, changed }) {
+    check({ call, changed }) {
       const far = Number(call.args['offset']);
       if (call.error !== 'conflict' || far === 0) return null;
       const read = `${call.node} had read ${count(far, 'character')} of ${call.key}`;
@@ -81,7 +81,7 @@ export function mixedContentWouldBeSeen(): Claim {
 /** A chunk comes from the version that its stream opened, or the call fails. */
 export function conflictIsReported(): Claim {
   return aboutStreams(CONFLICT_IS_REPORTED, {
-    looks({ call, version }) {
+    check({ call, version }) {
       const token = call.args['token'];
       if (call.outcome !== 'ok' || version === token) return null;
       const stream = `${call.node} was streaming version ${String(token)} of ${call.key}`;
@@ -110,14 +110,14 @@ interface StreamTally {
 }
 
 interface StreamRules {
-  readonly looks: (piece: Piece) => Judgement | null;
+  readonly check: (piece: Piece) => Judgement | null;
   readonly fine: (tally: StreamTally) => Judgement;
 }
 
-function aboutStreams(words: ClaimWords, { looks, fine }: StreamRules): Claim {
+function aboutStreams(words: ClaimWords, { check, fine }: StreamRules): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin', 'end', 'read'] },
+    memory: { eventKinds: ['begin', 'end', 'read'] },
     monitor() {
       const history = gatherHistory();
       const versions = new Map<string, number>();
@@ -133,9 +133,9 @@ function aboutStreams(words: ClaimWords, { looks, fine }: StreamRules): Claim {
           if (call.outcome === 'ok') tally.pieces++;
           if (call.error === 'conflict') tally.conflicts++;
           const version = versions.get(call.request) ?? 0;
-          broken ??= looks({ call, version, changed: changes.get(call.key) ?? -1 });
+          broken ??= check({ call, version, changed: changes.get(call.key) ?? -1 });
         },
-        kept: () => keptUntil(broken, [history, versions]),
+        state: () => keptUntil(broken, [history, versions]),
         verdict: () => broken ?? fine(tally),
       };
     },
@@ -146,7 +146,7 @@ function aboutStreams(words: ClaimWords, { looks, fine }: StreamRules): Claim {
 export function reopenCompletes(): Claim {
   return {
     ...REOPEN_COMPLETES,
-    memory: { looksAt: ['begin', 'believes'] },
+    memory: { eventKinds: ['begin', 'believes'] },
     monitor() {
       const opened: number[] = [];
       let found: Judgement | null = null;
@@ -157,7 +157,7 @@ export function reopenCompletes(): Claim {
           const sentence = `${event.node} reached the end with ${count(opened.length, 'stream')}.`;
           found ??= holds(sentence, opened.length - 1, [event.index]);
         },
-        kept: () => keptUntil(found, Math.min(opened.length, 2)),
+        state: () => keptUntil(found, Math.min(opened.length, 2)),
         verdict(run) {
           if (found) return found;
           const again = opened.slice(1);

@@ -15,7 +15,7 @@ import { EVERY_THREAD_ADDS_ONE, INCREMENT_LOST } from './thread-claim-words.ts';
 export function incrementLost(first: number): Claim {
   return {
     ...INCREMENT_LOST,
-    memory: { looksAt: ['committed'] },
+    memory: { eventKinds: ['committed'] },
     monitor() {
       /** By version. */
       const written = new Map<number, Written>();
@@ -36,7 +36,7 @@ export function incrementLost(first: number): Claim {
           if (!isNext) broken ??= violated(sentence, witness);
           written.set(version, { value, event: event.index });
         },
-        kept: () =>
+        state: () =>
           keptUntil(
             broken,
             byKey(written, ({ value }) => String(value)),
@@ -60,7 +60,7 @@ export function everyThreadAddsOne(threads: number): Claim {
       if (name !== 'get' && outcome === 'ok') added++;
       return added < threads ? null : holds(`${count(added, 'thread')} added one.`, added, [ended]);
     })();
-    return { ...look, kept: () => [look.kept(), added] };
+    return { ...look, state: () => [look.state(), added] };
   };
   return eventually(
     EVERY_THREAD_ADDS_ONE,

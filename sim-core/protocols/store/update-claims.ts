@@ -88,12 +88,12 @@ export interface LossCounts {
 export function aboutLosses(words: ClaimWords, verdict: (tally: LossCounts) => Judgement): Claim {
   return {
     ...words,
-    memory: { looksAt: ['read', 'committed', 'noticed'] },
+    memory: { eventKinds: ['read', 'committed', 'noticed'] },
     monitor() {
       const losses = new Losses();
       return {
         see: (event) => losses.see(event),
-        kept: () => losses.kept(),
+        state: () => losses.state(),
         verdict: () => verdict(losses),
       };
     },
@@ -116,7 +116,7 @@ class Losses implements LossCounts {
     if (isFact(event, 'noticed')) this.notice(event);
   }
 
-  kept(): Json {
+  state(): Json {
     // A write is based on the last read made by a different request.
     const seen = byKey(this.seen, (reads) => {
       const last = reads.at(-1);

@@ -72,7 +72,7 @@ function Small({ picture, microstep, use, onUse }: SmallProps) {
                 <> with guard {rule({ verb: 'when', rule: turn.guard }, turn.guard)}</>
               )}
             </p>
-            <Acts acts={turn.acts} rule={rule} />
+            <Acts acts={turn.actions} rule={rule} />
           </div>
         );
       })}
@@ -113,8 +113,8 @@ interface WaysProps extends Pick<SmallProps, 'picture' | 'microstep'> {
 function Ways({ picture: { root }, microstep: { left, entered }, rule }: WaysProps) {
   const out = left.map((path) => ({ way: 'leaving', path, acts: stateAt(root, path)?.exit }));
   const into = entered.map((path) => {
-    const { entry = [], begins = [] } = stateAt(root, path) ?? {};
-    return { way: 'entering', path, acts: [...entry, ...begins] };
+    const { entry = [], initialActions = [] } = stateAt(root, path) ?? {};
+    return { way: 'entering', path, acts: [...entry, ...initialActions] };
   });
   return [...out, ...into].map(({ way, path, acts = [] }) =>
     acts.length === 0 ? null : (

@@ -14,15 +14,15 @@ export function withTimerNames(picture: ChartPicture, words?: PlainWords): Chart
     acts.map((act) => ({ ...act, about: timerName(act.about, words) }));
   const renameState = (state: StatePicture): StatePicture => ({
     ...state,
-    begins: renameActions(state.begins),
+    initialActions: renameActions(state.initialActions),
     entry: renameActions(state.entry),
     exit: renameActions(state.exit),
     states: state.states.map(renameState),
   });
-  const turns = picture.transitions.map(({ on, acts, ...rest }) => ({
+  const turns = picture.transitions.map(({ on, actions, ...rest }) => ({
     ...rest,
     on: on.kind === 'timer' ? { ...on, name: timerName(on.name, words) } : on,
-    acts: renameActions(acts),
+    actions: renameActions(actions),
   }));
   return { ...picture, root: renameState(picture.root), transitions: turns };
 }
@@ -62,7 +62,7 @@ export function chartText({ root, transitions }: ChartPicture): string {
     const initial = state.initial === null ? '' : `, starts in ${state.initial}`;
     const blocks = state.blocking ? ', blocking' : '';
     lines.push(`${indent}${state.name} (${state.kind}${initial}${blocks})`);
-    for (const what of ['begins', 'entry', 'exit'] as const) {
+    for (const what of ['initialActions', 'entry', 'exit'] as const) {
       if (state[what].length > 0) lines.push(`${indent}  ${what}: ${actsWords(state[what])}`);
     }
     const own = transitions.filter(({ from }) => from === state.path);
@@ -78,7 +78,7 @@ export function turnText(turn: TransitionPicture): string {
   const to =
     turn.to.length === 0 ? '' : `-> ${turn.to.join(', ')}${turn.reenters ? ' (re-enter)' : ''}`;
   const head = [triggerWords(turn), guardWords(turn), to].filter((word) => word !== '').join(' ');
-  return turn.acts.length === 0 ? head : `${head}: ${actsWords(turn.acts)}`;
+  return turn.actions.length === 0 ? head : `${head}: ${actsWords(turn.actions)}`;
 }
 
 /** Finds a state by its path. */

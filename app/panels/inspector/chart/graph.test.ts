@@ -164,7 +164,7 @@ function state(path: string, rest: Partial<StatePicture> = {}): StatePicture {
 }
 
 function turn(from: string, to: string, name: string): TransitionPicture {
-  return { from, to: [to], reenters: false, on: { kind: 'input', name }, guard: null, acts: [] };
+  return { from, to: [to], reenters: false, on: { kind: 'input', name }, guard: null, actions: [] };
 }
 
 const NESTED: ChartPicture = {

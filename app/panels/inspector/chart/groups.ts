@@ -81,11 +81,11 @@ function stays({ from, to, reenters }: TransitionPicture): boolean {
 }
 
 function wayRows(
-  { begins, entry, exit }: StatePicture,
+  { initialActions, entry, exit }: StatePicture,
   detail: ChartDetail,
 ): readonly TransitionLabel[] {
   if (detail === 'afar') return [];
-  const ways = { begins, entry, exit };
+  const ways = { begins: initialActions, entry, exit };
   return Object.entries(ways).flatMap(([way, acts]) =>
     acts.length === 0 ? [] : [{ words: `${way} / ${actsWords(acts)}`, turns: [] }],
   );
@@ -114,5 +114,5 @@ function afarWords(turn: TransitionPicture, among: number): string {
 
 function nearWords(turn: TransitionPicture): string {
   const head = [triggerWords(turn), guardWords(turn)].join(' ').trim();
-  return turn.acts.length === 0 ? head : `${head} / ${actsWords(turn.acts)}`;
+  return turn.actions.length === 0 ? head : `${head} / ${actsWords(turn.actions)}`;
 }

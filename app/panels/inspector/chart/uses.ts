@@ -13,7 +13,7 @@ export function usesIn(
     const taken = numbers.flatMap((number) => transitions[number] ?? []);
     const guards = taken.map(({ guard }) => ({ verb: 'when', rule: guard ?? '' }));
     const entries = entered.flatMap((path) => stateAt(root, path)?.entry ?? []);
-    const acts = [...taken.flatMap((turn) => turn.acts), ...entries];
+    const acts = [...taken.flatMap((turn) => turn.actions), ...entries];
     const done = acts.map(({ does, rule }) => ({ verb: does, rule }));
     return [...guards, ...done].filter(({ rule }) => rule !== '');
   });

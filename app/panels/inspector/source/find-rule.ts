@@ -104,14 +104,14 @@ function wordsOf({ part, root, transitions }: ChartPicture): readonly string[] {
   const words = new Set([part]);
   const visit = (state: StatePicture): void => {
     if (state.path !== '') words.add(state.name);
-    for (const act of [...state.begins, ...state.entry, ...state.exit]) words.add(act.rule);
+    for (const act of [...state.initialActions, ...state.entry, ...state.exit]) words.add(act.rule);
     for (const child of state.states) visit(child);
   };
   visit(root);
   // Inputs are omitted, because a machine may generate similar ones from a list.
-  for (const { guard, acts } of transitions) {
+  for (const { guard, actions } of transitions) {
     words.add(guard ?? '');
-    for (const act of acts) words.add(act.rule);
+    for (const act of actions) words.add(act.rule);
   }
   words.delete('');
   return [...words];

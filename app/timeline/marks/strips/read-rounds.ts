@@ -14,7 +14,7 @@ import { boxPath, type LegendEntry } from '../../sheet/legend-entry.ts';
 import { stripAt, stripUnder, writeStrips, type Strip } from './strip.ts';
 
 export interface ReadRoundMark extends Strip {
-  readonly isAnswered: boolean;
+  readonly isAcknowledged: boolean;
 }
 
 interface ReadRounds {
@@ -28,19 +28,19 @@ export const readRounds = {
   layOut(drawing: Drawing): readonly ReadRoundMark[] {
     const { rounds, intervals } = readRoundsOf(drawing.traceIndex);
     return intervals.longest({ ...drawing.plot.visible, minLength: 0 }, MOST).flatMap((number) => {
-      const { round, isAnswered, ...stretch } = rounds[number]!;
+      const { round, isAcknowledged, ...stretch } = rounds[number]!;
       const name = `round ${round}`;
-      const isGivenUp = !isAnswered && stretch.until < drawing.traceIndex.trace.ends;
+      const isGivenUp = !isAcknowledged && stretch.until < drawing.traceIndex.trace.ends;
       const names = isGivenUp ? [`${name}: no majority`, name] : [name];
       const strip = stripUnder(drawing, stretch, names);
-      return strip ? { ...strip, isAnswered } : [];
+      return strip ? { ...strip, isAcknowledged } : [];
     });
   },
 
   paint(brush: Brush, { readRounds: marks }: ReadRounds, palette: Palette): void {
     for (const mark of marks) {
-      fillBox(brush, mark, mark.isAnswered ? palette.accent : palette.paper, 2);
-      const dash = mark.isAnswered ? [] : [3, 2];
+      fillBox(brush, mark, mark.isAcknowledged ? palette.accent : palette.paper, 2);
+      const dash = mark.isAcknowledged ? [] : [3, 2];
       strokeBox(brush, mark, { color: palette.accent, width: 1.4, dash }, 2);
     }
   },
@@ -53,12 +53,13 @@ export const readRounds = {
   legend: [entry(true), entry(false)],
 };
 
-function entry(isAnswered: boolean): LegendEntry<ReadRounds> {
-  const look = isAnswered ? ({ fill: 'accent' } as const) : { dash: '3 2' };
-  const isSuch = (round: { readonly isAnswered: boolean }) => round.isAnswered === isAnswered;
+function entry(isAcknowledged: boolean): LegendEntry<ReadRounds> {
+  const look = isAcknowledged ? ({ fill: 'accent' } as const) : { dash: '3 2' };
+  const isSuch = (round: { readonly isAcknowledged: boolean }) =>
+    round.isAcknowledged === isAcknowledged;
   return {
-    kind: isAnswered ? 'round' : 'unanswered',
-    label: `read round: ${isAnswered ? 'a' : 'no'} majority replies`,
+    kind: isAcknowledged ? 'round' : 'unanswered',
+    label: `read round: ${isAcknowledged ? 'a' : 'no'} majority replies`,
     swatch: [{ path: boxPath(1, 4, [24, 6], 2), color: 'accent', ...look }],
     isPresent: (scene) => scene.readRounds.some(isSuch),
     findEvents: (survey) =>

@@ -12,7 +12,7 @@ import type { Lock } from '../lock.ts';
 /** A thread's call to the lock, which is named `it`. */
 export interface Step {
   readonly thread: string;
-  readonly asked: PartCall;
+  readonly call: PartCall;
 }
 
 export interface Reached {
@@ -34,8 +34,8 @@ const APART = 100;
 export function reachedBy(kind: LockKind, steps: readonly Step[]): readonly Reached[] {
   const names = [...new Set(steps.map(({ thread }) => thread))];
   const threads = names.map((name) => {
-    const acts = steps.flatMap(({ thread, asked }, place) =>
-      thread === name ? [[APART * (place + 1), asked] as const] : [],
+    const acts = steps.flatMap(({ thread, call }, place) =>
+      thread === name ? [[APART * (place + 1), call] as const] : [],
     );
     return { ...acting(acts), name, thread: name };
   });

@@ -109,7 +109,7 @@ class Names {
     return this.real[Number(/^s(\d+)$/.exec(said)?.[1] ?? 0) - 1] ?? said;
   }
 
-  said(session: string): string {
+  toShortName(session: string): string {
     const place = this.real.indexOf(session);
     return place < 0 ? session : `s${place + 1}`;
   }
@@ -214,14 +214,16 @@ class Telling {
     }
     const answers = own.some(({ type }) => type === 'reply' || type === 'forward');
     const sends = answers ? this.sentIn(own) : {};
-    return { returns: this.said(value), ...sends, ...this.leftIn(last) };
+    return { returns: this.toShortName(value), ...sends, ...this.leftIn(last) };
   }
 
   /** Replaces session IDs with their short names, and messages with their IDs. */
-  private said(value: unknown): unknown {
-    if (Array.isArray(value)) return value.map((one) => this.said(one));
+  private toShortName(value: unknown): unknown {
+    if (Array.isArray(value)) return value.map((one) => this.toShortName(one));
     if (value === null) return null;
-    return typeof value === 'string' ? this.names.said(value) : (value as Message).message_id;
+    return typeof value === 'string'
+      ? this.names.toShortName(value)
+      : (value as Message).message_id;
   }
 
   private sentIn(events: readonly TraceEvent[]): object {
@@ -234,7 +236,7 @@ class Telling {
         const { body } = data as unknown as { readonly body: Message };
         const { source: from, destination: to, session_id, tag, payload } = body;
         const { session_type: type, session_stage: stage } = body;
-        const session = this.names.said(session_id);
+        const session = this.names.toShortName(session_id);
         return { from, to, session, tag, payload, ...(type ? { type, stage } : {}) };
       }),
     };
@@ -248,7 +250,7 @@ class Telling {
   private leftIn(last: Seen | undefined): object {
     const { proxy = null, queue = [] } = last ?? {};
     const cache = Object.entries(proxy?.cache ?? {}).map(([session, messages]) => [
-      this.names.said(session),
+      this.names.toShortName(session),
       messages.map(({ message_id }) => message_id),
     ]);
     const unread = [...(proxy?.unicast ? [proxy.unicast] : []), ...queue];

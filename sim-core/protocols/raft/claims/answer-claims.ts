@@ -17,7 +17,7 @@ import { entryWords, fieldOf, isFact } from './stated.ts';
 export function answeredForAnotherCommand(): Claim {
   return {
     ...ANSWERED_FOR_ANOTHER_COMMAND,
-    memory: { looksAt: ['appended', 'executed', 'end'] },
+    memory: { eventKinds: ['appended', 'executed', 'end'] },
     monitor: () => new AnsweredForAnotherCommand(),
   };
 }
@@ -36,7 +36,7 @@ class AnsweredForAnotherCommand implements Monitor {
     if (event.kind === 'end' && event.why === 'ok') this.answer(event);
   }
 
-  kept(): Json {
+  state(): Json {
     return keptUntil(this.broken, [keysOf(this.entries), this.executed]);
   }
 

@@ -39,7 +39,7 @@ export function safety(): readonly Claim[] {
 }
 
 export function electionSafety(words: ClaimWords = ELECTION_SAFETY): Claim {
-  return { ...words, memory: { looksAt: ['leads'] }, monitor: () => new ElectionSafety() };
+  return { ...words, memory: { eventKinds: ['leads'] }, monitor: () => new ElectionSafety() };
 }
 
 class ElectionSafety implements Monitor {
@@ -60,7 +60,7 @@ class ElectionSafety implements Monitor {
     }
   }
 
-  kept(): Json {
+  state(): Json {
     return keptUntil(
       this.broken,
       byKey(this.winners, ({ node }) => node),
@@ -80,7 +80,7 @@ class ElectionSafety implements Monitor {
 export function leaderAppendOnly(): Claim {
   return {
     ...LEADER_APPEND_ONLY,
-    memory: { looksAt: [...LOG_FACTS, 'leads', 'resigns', 'crash'] },
+    memory: { eventKinds: [...LOG_FACTS, 'leads', 'resigns', 'crash'] },
     monitor: () => new LeaderAppendOnly(),
   };
 }
@@ -107,7 +107,7 @@ class LeaderAppendOnly implements Monitor {
     this.broken ??= violated(`${sentence} ${lost.index}.`, [leader.event, event.index]);
   }
 
-  kept(): Json {
+  state(): Json {
     return keptUntil(this.broken, [this.logs, keysOf(this.leaders)]);
   }
 
@@ -124,7 +124,7 @@ class LeaderAppendOnly implements Monitor {
 }
 
 export function logMatching(): Claim {
-  return { ...LOG_MATCHING, memory: { looksAt: LOG_FACTS }, monitor: () => new LogMatching() };
+  return { ...LOG_MATCHING, memory: { eventKinds: LOG_FACTS }, monitor: () => new LogMatching() };
 }
 
 /**
@@ -154,7 +154,7 @@ class LogMatching implements Monitor {
     if (first.log !== log) this.broken ??= differ(event, first);
   }
 
-  kept(): Json {
+  state(): Json {
     return keptUntil(this.broken, this.logs);
   }
 
@@ -178,7 +178,7 @@ function differ(event: TraceEvent, first: { log: Branch; node: NodeId; event: nu
 export function leaderCompleteness(): Claim {
   return {
     ...LEADER_COMPLETENESS,
-    memory: { looksAt: [...LOG_FACTS, ...COMMIT_EVENTS] },
+    memory: { eventKinds: [...LOG_FACTS, ...COMMIT_EVENTS] },
     monitor: () => new LeaderCompleteness(),
   };
 }
@@ -214,7 +214,7 @@ class LeaderCompleteness implements Monitor {
     }
   }
 
-  kept(): Json {
+  state(): Json {
     const wins = inAnyOrder(this.wins.map(({ term, log }) => [term, keptOf(log)]));
     return keptUntil(this.broken, [this.logs, this.commits, wins]);
   }
@@ -253,7 +253,7 @@ function isIn(log: Branch, { index, text }: CommittedEntry): boolean {
 export function stateMachineSafety(): Claim {
   return {
     ...STATE_MACHINE_SAFETY,
-    memory: { looksAt: ['applied'] },
+    memory: { eventKinds: ['applied'] },
     monitor: () => new StateMachineSafety(),
   };
 }
@@ -281,7 +281,7 @@ class StateMachineSafety implements Monitor {
     this.broken ??= violated(sentence, [first.event, event.index]);
   }
 
-  kept(): Json {
+  state(): Json {
     return keptUntil(
       this.broken,
       byKey(this.first, ({ text }) => text),

@@ -45,7 +45,7 @@ class Wall {
     return this.started >= 0 && this.healed < 0;
   }
 
-  kept(): Json {
+  state(): Json {
     return [this.started >= 0, this.healed >= 0];
   }
 }
@@ -54,7 +54,7 @@ class Wall {
 export function committedWhileWalledOff(leader: NodeId): Claim {
   return {
     ...COMMITTED_WHILE_WALLED_OFF,
-    memory: { looksAt: [...WALLS, 'appended', 'applied'] },
+    memory: { eventKinds: [...WALLS, 'appended', 'applied'] },
     monitor() {
       const wall = new Wall();
       const accepted = new Map<string, number>();
@@ -69,7 +69,7 @@ export function committedWhileWalledOff(leader: NodeId): Claim {
           const sentence = `${event.node} applied ${entryWords(event)} during the partition.`;
           broken ??= violated(sentence, [wall.started, from, event.index], accepted.size);
         },
-        kept: () => keptUntil(broken, [wall, keysOf(accepted)]),
+        state: () => keptUntil(broken, [wall, keysOf(accepted)]),
         verdict: () => broken ?? holds(acceptedWords(leader, accepted.size), accepted.size),
       };
     },
@@ -92,13 +92,13 @@ function isAccepted(event: TraceEvent, leader: NodeId): boolean {
 export function itIsForgotten(leader: NodeId): Claim {
   return {
     ...IT_IS_FORGOTTEN,
-    memory: { looksAt: [...WALLS, ...LOG_FACTS, 'applied'] },
+    memory: { eventKinds: [...WALLS, ...LOG_FACTS, 'applied'] },
     monitor: () => new ItIsForgotten(leader),
   };
 }
 
 class ItIsForgotten implements Monitor {
-  private readonly wall = new Wall();
+  private readonly partition = new Wall();
   private readonly logs = new Logs();
   /** Entries accepted during the partition, with the events that appended and deleted them. */
   private readonly accepted = new Map<string, { readonly event: number; deleted: number }>();
@@ -107,13 +107,13 @@ class ItIsForgotten implements Monitor {
   constructor(private readonly leader: NodeId) {}
 
   see(event: TraceEvent): void {
-    this.wall.see(event);
+    this.partition.see(event);
     if (event.kind !== 'fact') return;
     const removed = this.logs.see(event);
     if (event.node === this.leader) {
       for (const { text } of removed) this.delete(text, event.index);
     }
-    if (this.wall.isActive && isAccepted(event, this.leader)) {
+    if (this.partition.isActive && isAccepted(event, this.leader)) {
       this.accepted.set(event.text, { event: event.index, deleted: -1 });
     }
     if (event.type === 'applied' && this.accepted.has(event.text)) {
@@ -122,10 +122,10 @@ class ItIsForgotten implements Monitor {
     }
   }
 
-  kept(): Json {
+  state(): Json {
     if (this.applied) return 'violated';
     const accepted = byKey(this.accepted, ({ deleted }) => deleted >= 0);
-    return asData([this.wall, this.logs, accepted]);
+    return asData([this.partition, this.logs, accepted]);
   }
 
   verdict(run: RunEnd): Judgement {
@@ -156,12 +156,12 @@ class ItIsForgotten implements Monitor {
 export function itsClientWasNotToldOk(client: NodeId): Claim {
   return {
     ...ITS_CLIENT_WAS_NOT_TOLD_OK,
-    memory: { looksAt: [...WALLS, 'begin', 'end', 'noticed'] },
+    memory: { eventKinds: [...WALLS, 'begin', 'end', 'noticed'] },
     monitor() {
       const behind = new Behind(client);
       return {
         see: (event) => behind.see(event),
-        kept: () => behind.kept(),
+        state: () => behind.state(),
         verdict() {
           const { calls, ok } = behind;
           if (ok) return violated(`${client} got an ack during the partition.`, ok, calls);
@@ -176,21 +176,22 @@ export function itsClientWasNotToldOk(client: NodeId): Claim {
 export function itsClientIsToldNothing(client: NodeId): Claim {
   return {
     ...ITS_CLIENT_IS_TOLD_NOTHING,
-    memory: { looksAt: [...WALLS, 'begin', 'end', 'noticed'], isAboutTheEnd: true },
+    memory: { eventKinds: [...WALLS, 'begin', 'end', 'noticed'], isAboutTheEnd: true },
     monitor() {
       const behind = new Behind(client);
       return {
         see: (event) => behind.see(event),
-        kept: () => behind.kept(),
+        state: () => behind.state(),
         verdict() {
-          const { calls, told, begun, until } = behind;
+          const { calls, replied, begun, until } = behind;
           const nothing = `${client} sent a command and waited for the rest of the partition.`;
-          if (calls > 0 && !told) return violated(nothing, [begun, until].filter(isEvent), calls);
+          if (calls > 0 && !replied)
+            return violated(nothing, [begun, until].filter(isEvent), calls);
           const sentence = `${client} got a reply before the partition healed.`;
           return holds(
-            told ? sentence : `${client} sent nothing during the partition.`,
+            replied ? sentence : `${client} sent nothing during the partition.`,
             calls,
-            told,
+            replied,
           );
         },
       };
@@ -209,33 +210,33 @@ class Behind {
   begun = -1;
   /** Witnesses: a call with its ack, and a call with any reply. */
   ok: readonly number[] | null = null;
-  told: readonly number[] | undefined;
-  private readonly wall = new Wall();
+  replied: readonly number[] | undefined;
+  private readonly partition = new Wall();
   private readonly open = new Map<string, number>();
 
   constructor(private readonly client: NodeId) {}
 
   get until(): number {
-    return this.wall.healed;
+    return this.partition.healed;
   }
 
   see(event: TraceEvent): void {
-    this.wall.see(event);
-    if (!this.wall.isActive || event.node !== this.client) return;
+    this.partition.see(event);
+    if (!this.partition.isActive || event.node !== this.client) return;
     if (event.kind === 'begin') this.begin(event);
-    if (this.calls > 0 && isFact(event, 'noticed')) this.told ??= [this.begun, event.index];
+    if (this.calls > 0 && isFact(event, 'noticed')) this.replied ??= [this.begun, event.index];
     const begun = event.kind === 'end' ? this.open.get(event.request) : undefined;
     if (begun === undefined || event.why === 'info') return;
-    this.told ??= [begun, event.index];
+    this.replied ??= [begun, event.index];
     if (event.why === 'ok') this.ok ??= [begun, event.index];
   }
 
-  kept(): Json {
+  state(): Json {
     return asData([
-      this.wall,
+      this.partition,
       this.calls > 0,
       this.ok !== null,
-      this.told !== undefined,
+      this.replied !== undefined,
       keysOf(this.open),
     ]);
   }
@@ -255,7 +256,7 @@ export function appliedTwice(): Claim {
 export function refusedByOwnLock(): Claim {
   return {
     ...REFUSED_BY_OWN_LOCK,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const history = gatherHistory();
       let asked = 0;
@@ -267,7 +268,7 @@ export function refusedByOwnLock(): Claim {
           asked++;
           if (isOwnRefusal(operation)) broken ??= refusedWords(operation);
         },
-        kept: () => keptUntil(broken, history),
+        state: () => keptUntil(broken, history),
         verdict() {
           if (broken) return { ...broken, premises: asked };
           const sentence =

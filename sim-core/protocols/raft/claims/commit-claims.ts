@@ -41,7 +41,7 @@ function commits(event: TraceEvent): Judgement | null {
 export function stillAnswers(): Claim {
   return {
     ...STILL_ANSWERS,
-    memory: { looksAt: ['crash', 'begin', 'end'] },
+    memory: { eventKinds: ['crash', 'begin', 'end'] },
     monitor: () => new StillAnswers(),
   };
 }
@@ -65,7 +65,7 @@ class StillAnswers implements Monitor {
     this.found ??= holds(sentence, 1, [this.lastCrash.event, index]);
   }
 
-  kept(): Json {
+  state(): Json {
     return asData([this.clients, this.sent, this.lastCrash !== null, this.found !== null]);
   }
 
@@ -93,7 +93,7 @@ class StillAnswers implements Monitor {
 export function committedEntryOverwritten(): Claim {
   return {
     ...COMMITTED_ENTRY_OVERWRITTEN,
-    memory: { looksAt: [...LOG_FACTS, ...COMMIT_EVENTS] },
+    memory: { eventKinds: [...LOG_FACTS, ...COMMIT_EVENTS] },
     monitor: () => new CommittedEntryOverwritten(),
   };
 }
@@ -117,7 +117,7 @@ class CommittedEntryOverwritten implements Monitor {
     if (event.type === 'appended') this.compare(event);
   }
 
-  kept(): Json {
+  state(): Json {
     return keptUntil(this.broken, [this.logs, this.commits, this.cut]);
   }
 
@@ -143,7 +143,7 @@ class CommittedEntryOverwritten implements Monitor {
 export function committedEntryLost(): Claim {
   return {
     ...COMMITTED_ENTRY_LOST,
-    memory: { looksAt: [...LOG_FACTS, ...COMMIT_EVENTS, 'executed', 'end'] },
+    memory: { eventKinds: [...LOG_FACTS, ...COMMIT_EVENTS, 'executed', 'end'] },
     monitor: () => new CommittedEntryLost(),
   };
 }
@@ -168,10 +168,10 @@ class CommittedEntryLost implements Monitor {
     this.commits.see(event);
     if (event.type === 'applied') this.applied.set(event.node, event.text);
     if (event.type === 'executed') this.recordExecution(event);
-    if (event.type === 'leads') this.ask(event);
+    if (event.type === 'leads') this.checkLeader(event);
   }
 
-  kept(): Json {
+  state(): Json {
     const { logs, commits, applied, entries, answered } = this;
     return keptUntil(this.broken, [logs, commits, applied, entries, keysOf(answered)]);
   }
@@ -191,7 +191,7 @@ class CommittedEntryLost implements Monitor {
     this.entries.set(request, entries.add(entry));
   }
 
-  private ask(event: TraceEvent): void {
+  private checkLeader(event: TraceEvent): void {
     const term = numberOf(event, 'term');
     const log = new Set(entriesOf(this.logs.of(event.node)).map(({ text }) => text));
     for (const [request, told] of this.answered) {

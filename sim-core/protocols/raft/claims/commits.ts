@@ -60,7 +60,7 @@ export class Commits {
     return this.byText.get(text);
   }
 
-  kept(): Json {
+  state(): Json {
     const commits = byKey(this.byText, ({ committedIn }) => committedIn);
     return asData([commits, this.led, this.newest]);
   }

@@ -32,7 +32,7 @@ import { fieldOf, isFact, numberOf } from './stated.ts';
 export function healthyLeaderDeposed(disturber: NodeId): Claim {
   return {
     ...HEALTHY_LEADER_DEPOSED,
-    memory: { looksAt: ['stands', 'leads', 'resigns', 'crash'] },
+    memory: { eventKinds: ['stands', 'leads', 'resigns', 'crash'] },
     monitor: () => new HealthyLeaderDeposed(disturber),
   };
 }
@@ -65,7 +65,7 @@ class HealthyLeaderDeposed implements Monitor {
     if (event.type === 'resigns' && node === this.leader?.node) this.resign(this.leader, index);
   }
 
-  kept(): Json {
+  state(): Json {
     const { broken, leader, stood } = this;
     return keptUntil(broken, [leader?.node, leader?.term, byKey(stood, ({ term }) => term)]);
   }
@@ -212,7 +212,7 @@ class LeadsForEver implements Monitor {
 export function commitsWithBrokenConnections(): Claim {
   return {
     ...COMMITS_WITH_BROKEN_CONNECTIONS,
-    memory: { looksAt: ['partition', 'begin', 'executed'] },
+    memory: { eventKinds: ['partition', 'begin', 'executed'] },
     monitor: () => new Commits(),
   };
 }
@@ -240,7 +240,7 @@ class Commits implements Monitor {
     );
   }
 
-  kept(): Json {
+  state(): Json {
     return keptUntil(this.found, [this.broke !== null, keysOf(this.sent)]);
   }
 

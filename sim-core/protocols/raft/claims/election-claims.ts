@@ -36,7 +36,7 @@ export function oneLeader(): Claim {
 export function noLeader(): Claim {
   return {
     ...NO_LEADER,
-    memory: { looksAt: ['leads'] },
+    memory: { eventKinds: ['leads'] },
     monitor() {
       let broken: Judgement | null = null;
       const terms = new Set<number>();
@@ -45,7 +45,7 @@ export function noLeader(): Claim {
           if (isFact(event, 'stands')) terms.add(numberOf(event, 'term'));
           if (isFact(event, 'leads')) broken ??= violated(winWords(event), [event.index]);
         },
-        kept: () => keptUntil(broken, null),
+        state: () => keptUntil(broken, null),
         verdict: () =>
           broken ?? holds(`No server won any of ${count(terms.size, 'term')}.`, terms.size),
       };
@@ -60,7 +60,7 @@ function winWords(event: TraceEvent): string {
 export function electionsAreHeld(): Claim {
   return {
     ...ELECTIONS_ARE_HELD,
-    memory: { looksAt: ['stands'] },
+    memory: { eventKinds: ['stands'] },
     monitor() {
       const held = new Map<number, number>();
       return {
@@ -69,7 +69,7 @@ export function electionsAreHeld(): Claim {
           const term = numberOf(event, 'term');
           if (!held.has(term)) held.set(term, event.index);
         },
-        kept: () => held.size > 0,
+        state: () => held.size > 0,
         verdict(run) {
           const sentence = `There were candidates in ${count(held.size, 'term')}.`;
           if (held.size === 0) return notYet(sentence, run);
@@ -83,7 +83,7 @@ export function electionsAreHeld(): Claim {
 export function splitVote(): Claim {
   return {
     ...SPLIT_VOTE,
-    memory: { looksAt: ['stands', 'leads'], isAboutTheEnd: true },
+    memory: { eventKinds: ['stands', 'leads'], isAboutTheEnd: true },
     monitor: () => new SplitVote(),
   };
 }
@@ -104,7 +104,7 @@ class SplitVote implements Monitor {
     if (event.type === 'stands') this.stood.set(term, [...this.candidates(term), event.index]);
   }
 
-  kept(): Json {
+  state(): Json {
     return asData([byKey(this.stood, ({ length }) => length > 1), this.won]);
   }
 

@@ -26,8 +26,8 @@ export function executedTwice(): Claim {
   return firstBreach(EXECUTED_TWICE, fine, () => {
     const first = new Map<string, TraceEvent>();
     return {
-      looksAt: ['executed'],
-      kept: () => keysOf(first),
+      eventKinds: ['executed'],
+      state: () => keysOf(first),
       see(event) {
         const step = stepIn(event);
         if (step === null) return null;
@@ -51,8 +51,8 @@ export function executedTwice(): Claim {
       const carriedOut = commandsOf(machine);
       const first = new Map<string, { readonly client: string; readonly event: number }>();
       return {
-        looksAt: ['applied'],
-        kept: () => [carriedOut.kept(), keysOf(first)],
+        eventKinds: ['applied'],
+        state: () => [carriedOut.state(), keysOf(first)],
         see(event) {
           const done = carriedOut.see(event);
           if (!done || !isRecorded(done)) return null;
@@ -73,7 +73,7 @@ export function executedTwice(): Claim {
 ): Claim {
   return {
     ...NO_JOB_IS_LOST,
-    memory: { looksAt: ['applied'] },
+    memory: { eventKinds: ['applied'] },
     monitor() {
       const carriedOut = commandsOf(machine);
       const added = new Map<string, number>();
@@ -84,7 +84,7 @@ export function executedTwice(): Claim {
           if (done?.command.op === 'add') added.set(done.job, event.index);
           if (done && isRecorded(done)) results.set(done.job, event.index);
         },
-        kept: () => asData([carriedOut.kept(), keysOf(added), keysOf(results)]),
+        state: () => asData([carriedOut.state(), keysOf(added), keysOf(results)]),
         verdict(run) {
           const missing = [...added.keys()].filter((job) => !results.has(job));
           if (added.size === 0) return notYet('No job was submitted.', run);
@@ -150,8 +150,8 @@ function commandsOf(machine: StateMachine): Look<CarriedOut | null> {
   let last = 0;
   const known = new Map<string, number>();
   return {
-    looksAt: ['applied'],
-    kept: () => [state, last, known],
+    eventKinds: ['applied'],
+    state: () => [state, last, known],
     see(event) {
       const applied = stated(event, 'applied');
       // Every server applies every entry, so only the first to do so counts.

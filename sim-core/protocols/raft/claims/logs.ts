@@ -55,7 +55,7 @@ export class Logs {
     return isFact(event, 'appended') ? this.put(event) : NOTHING;
   }
 
-  kept(): Json {
+  state(): Json {
     const ends = byKey(this.ends, (end) => (end.index > 0 ? keptOf(end) : undefined));
     return asData([ends, byKey(this.known, keptOf)]);
   }

@@ -25,7 +25,7 @@ import { entryWords, fieldOf, isCommand } from './stated.ts';
 export function committedOnBothSides(): Claim {
   return {
     ...COMMITTED_ON_BOTH_SIDES,
-    memory: { looksAt: ['partition', 'heal', ...COMMIT_EVENTS] },
+    memory: { eventKinds: ['partition', 'heal', ...COMMIT_EVENTS] },
     monitor: () => new CommittedOnBothSides(),
   };
 }
@@ -33,23 +33,24 @@ export function committedOnBothSides(): Claim {
 /** The first server to apply an entry has committed it. Later applications are not new commits. */
 class CommittedOnBothSides implements Monitor {
   private readonly commits = new Commits();
-  private wall: StandingWall | null = null;
+  private partition: StandingWall | null = null;
   /** Commands that were appended during a partition. */
   private readonly taken = new Set<string>();
   private broken: Judgement | null = null;
 
   see(event: TraceEvent): void {
-    if (event.kind === 'partition') this.wall = { started: event.index, sides: sidesOf(event) };
-    if (event.kind === 'heal') this.wall = null;
+    if (event.kind === 'partition')
+      this.partition = { started: event.index, sides: sidesOf(event) };
+    if (event.kind === 'heal') this.partition = null;
     if (event.kind !== 'fact' && event.kind !== 'crash') return;
     const isCommitted = this.commits.see(event) !== null;
-    if (!this.wall || !isOfClient(event)) return;
+    if (!this.partition || !isOfClient(event)) return;
     if (event.type === 'appended') this.taken.add(event.text);
-    if (isCommitted) this.commit(event, this.wall);
+    if (isCommitted) this.commit(event, this.partition);
   }
 
-  kept(): Json {
-    const sides = this.wall?.sides.map(({ nodes, first }) => [new Set(nodes), first !== null]);
+  state(): Json {
+    const sides = this.partition?.sides.map(({ nodes, first }) => [new Set(nodes), first !== null]);
     return keptUntil(this.broken, [this.commits, sides]);
   }
 
@@ -92,7 +93,7 @@ function isOfClient(event: TraceEvent): boolean {
 export function nothingCommitsMeanwhile(): Claim {
   return {
     ...NOTHING_COMMITS_MEANWHILE,
-    memory: { looksAt: ['begin', ...LOG_FACTS, ...COMMIT_EVENTS] },
+    memory: { eventKinds: ['begin', ...LOG_FACTS, ...COMMIT_EVENTS] },
     monitor: () => new NothingCommitsMeanwhile(),
   };
 }
@@ -126,7 +127,7 @@ class NothingCommitsMeanwhile implements Monitor {
     if (commit) this.commit(event, commit.index);
   }
 
-  kept(): Json {
+  state(): Json {
     const { commits, logs, newServer, lacked, committed, crash, without } = this;
     const entries = [keysOf(this.taken), this.open];
     const since = [newServer, lacked, committed, crash !== null, without > 0];

@@ -12,7 +12,10 @@ import { READ_OLDER_THAN_ACKNOWLEDGED } from './claim-words.ts';
  */
 export function readOlderThanAcknowledged(): Claim {
   const { monitor } = aboutHistory(READ_OLDER_THAN_ACKNOWLEDGED, judgeAttempts);
-  return aboutHistory(READ_OLDER_THAN_ACKNOWLEDGED, judge, { looksAt: ['begin', 'end'], monitor });
+  return aboutHistory(READ_OLDER_THAN_ACKNOWLEDGED, judge, {
+    eventKinds: ['begin', 'end'],
+    monitor,
+  });
 }
 
 /**

@@ -18,7 +18,7 @@ import { fieldOf, isFact, numberOf } from './stated.ts';
 export function sameLogOtherState(): Claim {
   return {
     ...SAME_LOG_OTHER_STATE,
-    memory: { looksAt: [...LOG_FACTS, 'became'] },
+    memory: { eventKinds: [...LOG_FACTS, 'became'] },
     monitor: () => new SameLogOtherState(),
   };
 }
@@ -55,7 +55,7 @@ class SameLogOtherState implements Monitor {
     if (first.state !== said.state) this.broken ??= differ(place, first, said);
   }
 
-  kept(): Json {
+  state(): Json {
     const said = [...this.first].map(([log, { state }]) => [keptOf(log), state]);
     return keptUntil(this.broken, [this.logs, inAnyOrder(said)]);
   }

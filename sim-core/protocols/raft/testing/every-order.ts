@@ -42,7 +42,7 @@ interface World {
   readonly seen: Numbered<Seen>;
   /** Bit set of the configured moves that have been made. */
   readonly made: number;
-  readonly underway: readonly Numbered<Move>[];
+  readonly inFlight: readonly Numbered<Move>[];
   readonly last: { readonly world: World; readonly move: Move } | null;
 }
 
@@ -68,21 +68,21 @@ function beginning(moves: Moves, { servers, before }: Configuration): World {
     servers: servers.map(({ name }) => moves.start(name, null)),
     seen: moves.nothingSeen,
     made: 0,
-    underway: [],
+    inFlight: [],
     last: null,
   };
   for (const [first, heard] of before) {
     const post = [moves.number(first)];
     for (const move of post) {
-      world = after(moves, { ...world, underway: [] }, move);
-      post.push(...world.underway.filter(({ to }) => heard.includes(to)));
+      world = after(moves, { ...world, inFlight: [] }, move);
+      post.push(...world.inFlight.filter(({ to }) => heard.includes(to)));
     }
   }
-  return { ...world, underway: [], last: null };
+  return { ...world, inFlight: [], last: null };
 }
 
 function following(moves: Moves, world: World, own: readonly Numbered<Move>[]): World[] {
-  const delivered = world.underway.filter((move) => changes(moves, world, move));
+  const delivered = world.inFlight.filter((move) => changes(moves, world, move));
   const made = own.flatMap((move, place) => {
     const bit = 1 << place;
     return world.made & bit ? [] : [{ ...after(moves, world, move), made: world.made | bit }];
@@ -97,7 +97,7 @@ function after(moves: Moves, world: World, move: Numbered<Move>): World {
     servers: world.servers.map((one) => (one.name === move.to ? server : one)),
     seen: see(world.seen),
     made: world.made,
-    underway: [...world.underway, ...sent.filter((one) => !world.underway.includes(one))],
+    inFlight: [...world.inFlight, ...sent.filter((one) => !world.inFlight.includes(one))],
     last: { world, move },
   };
 }
@@ -109,13 +109,13 @@ function changes(moves: Moves, world: World, move: Numbered<Move>): boolean {
 }
 
 function withFreeAnswers(moves: Moves, world: World): World {
-  const underway = [...world.underway];
+  const underway = [...world.inFlight];
   for (const move of underway) {
     if (changes(moves, world, move)) continue;
     const { sent } = moves.make(receiverOf(world, move), move);
     for (const one of sent) if (!underway.includes(one)) underway.push(one);
   }
-  return { ...world, underway };
+  return { ...world, inFlight: underway };
 }
 
 function receiverOf({ servers }: World, { to }: Move): Numbered<ServerState> {
@@ -159,6 +159,6 @@ function keyOf({ servers, seen }: World): string {
  * Returns a bit set of everything that can still happen: the remaining moves, and the messages in
  * the higher bits.
  */
-function openIn({ made, underway }: World): bigint {
-  return underway.reduce((bits, { id }) => bits | (1n << BigInt(32 + id)), BigInt(~made >>> 0));
+function openIn({ made, inFlight }: World): bigint {
+  return inFlight.reduce((bits, { id }) => bits | (1n << BigInt(32 + id)), BigInt(~made >>> 0));
 }

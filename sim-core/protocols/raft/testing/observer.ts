@@ -25,7 +25,7 @@ export type Seen = {
   /** The index at which each request was executed, or null if it has not been yet. */
   readonly commands: { readonly [request: string]: number | null };
   /** The last command index that a client has learned of, through an ack or a read. */
-  readonly told: number;
+  readonly ackedIndex: number;
   /** The last index known to a client when each query was first sent. */
   readonly queries: { readonly [request: string]: number };
   /** Description of the first violation. */
@@ -37,7 +37,7 @@ export const NOTHING_SEEN: Seen = {
   committed: [],
   states: {},
   commands: {},
-  told: 0,
+  ackedIndex: 0,
   queries: {},
   broken: null,
 };
@@ -87,10 +87,12 @@ function serverOf(chart: ChartState): Server {
 }
 
 function asked(seen: Seen, { type, request = '' }: Input): Seen {
-  const { commands, queries, told } = seen;
+  const { commands, queries, ackedIndex } = seen;
   if (request in commands || request in queries) return seen;
   if (type === 'ClientRequest') return { ...seen, commands: { ...commands, [request]: null } };
-  return type === 'ClientQuery' ? { ...seen, queries: { ...queries, [request]: told } } : seen;
+  return type === 'ClientQuery'
+    ? { ...seen, queries: { ...queries, [request]: ackedIndex } }
+    : seen;
 }
 
 function onlyAppends({ before, after }: Step): boolean {
@@ -146,7 +148,7 @@ function answered(seen: Seen, { self, lastApplied }: Server, { input }: Post): S
 }
 
 function toldOf(seen: Seen, index: number): Seen {
-  return index <= seen.told ? seen : { ...seen, told: index };
+  return index <= seen.ackedIndex ? seen : { ...seen, ackedIndex: index };
 }
 
 function lacking({ committed }: Seen, leader: Server): readonly string[] {

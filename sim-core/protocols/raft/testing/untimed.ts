@@ -72,7 +72,7 @@ interface Node {
 interface World {
   readonly nodes: readonly Node[];
   readonly stepper: Stepper;
-  readonly underway: Post[];
+  readonly inFlight: Post[];
   /** Number of sequence numbers that clients have used. */
   requests: number;
   readonly options: Partial<RaftOptions>;
@@ -98,7 +98,7 @@ function newWorld(how: Omit<Untimed, 'seed' | 'steps'>): World {
   return {
     nodes,
     stepper: how.stepper ?? standardStepper(),
-    underway: [],
+    inFlight: [],
     requests: 0,
     options: how.options,
     session: null,
@@ -185,11 +185,11 @@ interface How {
 
 /** Delivers a random message in flight. The message may be lost, or kept to be delivered again. */
 function deliver(world: World, { loss, duplication }: Frequencies, { draw, cut }: How): void {
-  const { underway } = world;
-  if (underway.length === 0) return;
-  const place = draw(underway.length);
-  const { to, input } = underway[place]!;
-  if (duplication <= draw(100)) underway.splice(place, 1);
+  const { inFlight } = world;
+  if (inFlight.length === 0) return;
+  const place = draw(inFlight.length);
+  const { to, input } = inFlight[place]!;
+  if (duplication <= draw(100)) inFlight.splice(place, 1);
   const node = world.nodes.find(({ name }) => name === to);
   if (node && loss <= draw(100)) take(world, node, input, cut);
 }
@@ -284,6 +284,6 @@ function carryOut(world: World, node: Node, input: Input, effects: readonly Effe
 /** Sends a message. The oldest is dropped if too many are in flight. */
 function post(world: World, message: Post): void {
   if (message.to === 'C1') return hear(world, message.input);
-  world.underway.push(message);
-  if (world.underway.length > MESSAGES) world.underway.shift();
+  world.inFlight.push(message);
+  if (world.inFlight.length > MESSAGES) world.inFlight.shift();
 }

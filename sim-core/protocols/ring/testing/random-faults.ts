@@ -19,7 +19,7 @@ export interface RandomRun {
   readonly worldOptions: More;
   /** Nodes that crashed and never restart. */
   readonly dead: readonly string[];
-  readonly words: string;
+  readonly description: string;
 }
 
 export function randomRun(seed: number): RandomRun {
@@ -51,14 +51,16 @@ export function randomRun(seed: number): RandomRun {
       interventions: faults.flatMap(({ interventions = [] }) => interventions),
     },
     dead: faults.flatMap(({ dead = [] }) => dead),
-    words: [change, ordered ? 'ordered' : 'unordered', ...faults.map(({ words }) => words)].join(
-      '; ',
-    ),
+    description: [
+      change,
+      ordered ? 'ordered' : 'unordered',
+      ...faults.map(({ description }) => description),
+    ].join('; '),
   };
 }
 
 interface Drawn {
-  readonly words: string;
+  readonly description: string;
   readonly script?: readonly ScriptedFault[];
   readonly interventions?: readonly Intervention[];
   readonly dead?: readonly string[];
@@ -86,14 +88,14 @@ function faultOf(
       return messageFault(draw, ordered);
     case 'death':
       return {
-        words: `${node} crashes at ${when}`,
+        description: `${node} crashes at ${when}`,
         dead: [node],
         script: [at(ms(when), crash(node))],
       };
     case 'outage': {
       const back = when + 1 + draw.number('back', 3000);
       return {
-        words: `${node} is down from ${when} to ${back}`,
+        description: `${node} is down from ${when} to ${back}`,
         script: [at(ms(when), crash(node)), at(ms(back), restart(node))],
       };
     }
@@ -103,7 +105,7 @@ function faultOf(
       const others = all.filter((one) => !some.includes(one));
       const falls = when + 1 + draw.number('falls', 4000);
       return {
-        words: `a partition from ${when} to ${falls}: ${some.join(' ')} | ${others.join(' ')}`,
+        description: `a partition from ${when} to ${falls}: ${some.join(' ')} | ${others.join(' ')}`,
         script: [at(ms(when), partition(some, others)), at(ms(falls), heal())],
       };
     }
@@ -125,9 +127,9 @@ function messageFault(draw: Draw, ordered: boolean): Drawn {
   const kind = draw.one('what', kinds);
   if (kind === 'delay') {
     return {
-      words: `delay ${words} by ${by}`,
+      description: `delay ${words} by ${by}`,
       interventions: [{ do: 'delay', by: ms(by), ...name }],
     };
   }
-  return { words: `${kind} ${words}`, interventions: [{ do: kind, ...name }] };
+  return { description: `${kind} ${words}`, interventions: [{ do: kind, ...name }] };
 }
