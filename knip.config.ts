@@ -31,7 +31,7 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
   ],
   // A type, or a function that its own file calls, may be exported for a test.
   ...(production ? { exclude: ['types'], ignoreExportsUsedInFile: true } : {}),
-  compilers: { css: importsOfStylesheet },
+  compilers: { css: extractCssImports },
   // `scripts/command.ts` starts oxlint by name.
   ignoreDependencies: ['oxlint'],
   // The compiler appends `/jsx-runtime` to this `jsxImportSource`, which knip cannot see.
@@ -40,7 +40,7 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
 });
 
 /** Knip reads only JavaScript: this turns `@import`, `composes` and font URLs into imports. */
-function importsOfStylesheet(css: string): string {
+function extractCssImports(css: string): string {
   const references = css.matchAll(/(?:@import |\bfrom |\burl\()('[.@][^']+')/g);
   return [...references].map(([, specifier]) => `import ${specifier};`).join('\n');
 }

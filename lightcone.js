@@ -6,10 +6,10 @@
  */
 import { existsSync, fstatSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { toldAtOnce } from './cli/help.js';
+import { getHelpText } from './cli/help.js';
 
 /** Exit code for an internal error. No command uses it for a result. */
-const BROKEN = 70;
+const INTERNAL_ERROR = 70;
 
 /** The package has only the build, and no sources. */
 const SOURCE = new URL('cli/main.ts', import.meta.url);
@@ -26,23 +26,23 @@ See ${fileURLToPath(new URL('docs/install.md', import.meta.url))}`;
 handleWriteErrors();
 
 const args = process.argv.slice(2);
-const told = toldAtOnce(args);
-if (told !== null) process.stdout.write(`${told}\n`);
+const helpText = getHelpText(args);
+if (helpText !== null) process.stdout.write(`${helpText}\n`);
 else if (existsSync(SOURCE) && (await needsSources())) {
-  if (await readsTypeScript()) await import(SOURCE.href);
-  else breakOff(isDependency() ? NOT_BUILT : NO_PACKAGES);
+  if (await registerLoader()) await import(SOURCE.href);
+  else fail(isDependency() ? NOT_BUILT : NO_PACKAGES);
 } else if (existsSync(BUILT)) await import(BUILT.href);
-else breakOff(NOT_BUILT);
+else fail(NOT_BUILT);
 
 /** A closed pipe, as in `lightcone list | head -1`, is not an error. A full disk is. */
 function handleWriteErrors() {
   process.stdout.on('error', (/** @type {NodeJS.ErrnoException} */ { code, message }) => {
     if (code === 'EPIPE') process.exit();
     const text = `Lightcone could not write to standard output (${message}).\n`;
-    process.stderr.write(text, () => process.exit(BROKEN));
+    process.stderr.write(text, () => process.exit(INTERNAL_ERROR));
   });
   process.stderr.on('error', (/** @type {NodeJS.ErrnoException} */ { code }) => {
-    if (code !== 'EPIPE') process.exitCode = BROKEN;
+    if (code !== 'EPIPE') process.exitCode = INTERNAL_ERROR;
     process.exit();
   });
   if (process.stdout.isTTY || !fstatSync(process.stdout.fd).isFile()) return;
@@ -64,9 +64,9 @@ function isDependency() {
 }
 
 /** @param {string} message */
-function breakOff(message) {
+function fail(message) {
   process.stderr.write(`${message}\n`);
-  process.exitCode = BROKEN;
+  process.exitCode = INTERNAL_ERROR;
 }
 
 /**
@@ -80,7 +80,7 @@ async function needsSources() {
   return !isFresh(fileURLToPath(new URL('.', import.meta.url)), LIBRARY);
 }
 
-async function readsTypeScript() {
+async function registerLoader() {
   try {
     const { register } = await import('tsx/esm/api');
     register();

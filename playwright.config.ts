@@ -5,7 +5,7 @@ import { BROWSER_ARGS } from './scripts/browser.ts';
 /** An uncommon port. If it is in use, Playwright reports an error and stops. */
 const PORT = Number(process.env['LIGHTCONE_PORT'] ?? 41_730);
 const ADDRESS = `http://127.0.0.1:${PORT}/`;
-const AT = `--host 127.0.0.1 --port ${PORT}`;
+const HOST_ARGS = `--host 127.0.0.1 --port ${PORT}`;
 
 /** Set by `npm test`. If unset, Playwright uses its bundled browser. */
 const executablePath = process.env['LIGHTCONE_BROWSER'];
@@ -49,7 +49,7 @@ export default defineConfig({
   expect: { timeout: 3 * MINUTE },
   reporter: [['list']],
   webServer: {
-    command: `node scripts/prepare.js && npx vite preview ${AT} --strictPort`,
+    command: `node scripts/prepare.js && npx vite preview ${HOST_ARGS} --strictPort`,
     url: ADDRESS,
     reuseExistingServer: false,
     timeout: 15 * MINUTE,

@@ -1,38 +1,42 @@
 /** Tidy checks. Each rule is tested on an example, and applied to the whole repository. */
 import { describe, expect, it } from 'vitest';
-import { arrows, ARROWS } from './scripts/tidy/arrows.ts';
-import { bans, BANS } from './scripts/tidy/bans.ts';
-import { documents } from './scripts/tidy/documents.ts';
-import { inWords, type TidyRule } from './scripts/tidy/finding.ts';
-import { names } from './scripts/tidy/names.ts';
-import { PAGE, reach } from './scripts/tidy/reach.ts';
-import { repository } from './scripts/tidy/repository.ts';
-import { sizes } from './scripts/tidy/sizes.ts';
-import { crowded, circles, upward } from './scripts/tidy/folders.ts';
+import { checkImports, IMPORT_TABLE } from './scripts/tidy/import-rules.ts';
+import { checkBans, BANS } from './scripts/tidy/bans.ts';
+import { checkDocuments } from './scripts/tidy/documents.ts';
+import { formatFinding, type TidyRule } from './scripts/tidy/finding.ts';
+import { checkNames } from './scripts/tidy/names.ts';
+import { PAGE, checkPageImports } from './scripts/tidy/page-imports.ts';
+import { readRepository } from './scripts/tidy/repository.ts';
+import { checkLineLengths } from './scripts/tidy/sizes.ts';
+import { checkFolderSizes, checkCycles, checkLayerOrder } from './scripts/tidy/folders.ts';
 
-const files = repository();
+const files = readRepository();
 
 describe('this repository', () => {
   it.each([
-    ['follows the import table', arrows],
-    ['contains no banned patterns', bans],
-    ['has specific file names and header comments', names],
-    ['has no overlong lines', sizes],
+    ['follows the import table', checkImports],
+    ['contains no banned patterns', checkBans],
+    ['has specific file names and header comments', checkNames],
+    ['has no overlong lines', checkLineLengths],
   ])('%s', (_, rule) => {
-    expect(findingsIn(rule)).toEqual([]);
+    expect(applyRule(rule)).toEqual([]);
   });
 
   it('loads no state machine with the page', () => {
-    expect(reach(files).map(inWords)).toEqual([]);
+    expect(checkPageImports(files).map(formatFinding)).toEqual([]);
   });
 
   it('has layered page folders, with no cycles and not too many files', () => {
-    const findings = [crowded(files), circles(files), upward(ARROWS)].flat();
-    expect(findings.map(inWords)).toEqual([]);
+    const findings = [
+      checkFolderSizes(files),
+      checkCycles(files),
+      checkLayerOrder(IMPORT_TABLE),
+    ].flat();
+    expect(findings.map(formatFinding)).toEqual([]);
   });
 
   it('has documents that name only existing files and commands', () => {
-    expect(documents(files).map(inWords)).toEqual([]);
+    expect(checkDocuments(files).map(formatFinding)).toEqual([]);
   });
 
   it('is actually scanned by these rules', () => {
@@ -64,7 +68,7 @@ describe('the import table', () => {
     ['e2e/a.ts', '../sim-core/run/run.ts'],
     ['attic/a.ts', './b.ts'],
   ])('rejects an import from %s of %s', (path, specifier) => {
-    expect(arrows(path, `import { a } from '${specifier}';`)).toHaveLength(1);
+    expect(checkImports(path, `import { a } from '${specifier}';`)).toHaveLength(1);
   });
 
   it.each([
@@ -75,7 +79,7 @@ describe('the import table', () => {
     ['app/worker/worker.ts', './messages.ts'],
     ['sim-core/base/a.test.ts', '../kernel/world.ts'],
   ])('allows an import from %s of %s', (path, specifier) => {
-    expect(arrows(path, `import { a } from '${specifier}';`)).toEqual([]);
+    expect(checkImports(path, `import { a } from '${specifier}';`)).toEqual([]);
   });
 
   it.each([
@@ -92,30 +96,32 @@ describe('the import table', () => {
     `import world from '../kernel/world.json' with { type: 'json' };`,
     `const a = <p>don't</p>;\nimport { run } from '../kernel/world.ts';`,
   ])('finds an import in any syntax: %s', (source) => {
-    expect(arrows('sim-core/base/a.tsx', source)).toHaveLength(1);
+    expect(checkImports('sim-core/base/a.tsx', source)).toHaveLength(1);
   });
 
   it('reports a syntax error, because it would hide imports', () => {
-    expect(() => arrows('sim-core/base/a.ts', 'import {')).toThrow('sim-core/base/a.ts: ');
+    expect(() => checkImports('sim-core/base/a.ts', 'import {')).toThrow('sim-core/base/a.ts: ');
   });
 
   it('ignores imports in comments and strings', () => {
     const source = `// import '../kernel/world.ts'\nconst a = "import '../kernel/world.ts'";`;
-    expect(arrows('sim-core/base/a.ts', source)).toEqual([]);
+    expect(checkImports('sim-core/base/a.ts', source)).toEqual([]);
   });
 
   it('applies to type imports too', () => {
     const rows = '../../sim-core/explore/check.ts';
-    expect(arrows('app/gallery/a.ts', `import type { CheckRow } from '${rows}';`)).toHaveLength(1);
-    expect(arrows('app/gallery/a.ts', `import { check } from '${rows}';`)).toHaveLength(1);
+    expect(
+      checkImports('app/gallery/a.ts', `import type { CheckRow } from '${rows}';`),
+    ).toHaveLength(1);
+    expect(checkImports('app/gallery/a.ts', `import { check } from '${rows}';`)).toHaveLength(1);
   });
 });
 
 describe('a page folder is reported', () => {
   it('when it has too many files', () => {
     const many = Array.from({ length: 41 }, (_, n) => ({ path: `app/a/${n}.ts`, source: '' }));
-    expect(crowded(many).map(inWords)).toEqual(['app/a: 41 files; the limit is 40']);
-    expect(crowded(many.slice(1))).toEqual([]);
+    expect(checkFolderSizes(many).map(formatFinding)).toEqual(['app/a: 41 files; the limit is 40']);
+    expect(checkFolderSizes(many.slice(1))).toEqual([]);
   });
 
   it('when it is in an import cycle, even an indirect or type-only one', () => {
@@ -124,15 +130,15 @@ describe('a page folder is reported', () => {
       { path: 'app/b/b.ts', source: `import { c } from '../c/c.ts';` },
       { path: 'app/c/c.ts', source: `import { a } from '../a/a.ts';` },
     ];
-    expect(circles(files).map(inWords)).toEqual([
+    expect(checkCycles(files).map(formatFinding)).toEqual([
       'app/a: import cycle: app/a -> app/b -> app/c -> app/a',
     ]);
-    expect(circles(files.slice(1))).toEqual([]);
+    expect(checkCycles(files.slice(1))).toEqual([]);
   });
 
   it('when its row allows an import from a higher layer', () => {
     const rows = { 'app/a': ['app/b', 'react'], 'app/b': ['app/a'] };
-    expect(upward(rows).map(inWords)).toEqual(['app/a: app/b is in a higher layer']);
+    expect(checkLayerOrder(rows).map(formatFinding)).toEqual(['app/a: app/b is in a higher layer']);
   });
 });
 
@@ -140,11 +146,11 @@ describe('the page import check', () => {
   const main = { path: PAGE, source: `import { a } from './a.ts';` };
 
   it('reports a state machine that is imported indirectly', () => {
-    const chart = `import { b } from '../sim-core/kernel/stepper.ts';`;
+    const importer = `import { b } from '../sim-core/kernel/stepper.ts';`;
     const stepper = `import { createActor } from 'xstate';`;
-    const found = reach([
+    const found = checkPageImports([
       main,
-      { path: 'app/a.ts', source: chart },
+      { path: 'app/a.ts', source: importer },
       { path: 'sim-core/kernel/stepper.ts', source: stepper },
     ]);
     expect(found.map(({ sentence }) => sentence)).toEqual([
@@ -154,13 +160,15 @@ describe('the page import check', () => {
 
   it('ignores type imports', () => {
     const types = `import type { b } from '../sim-core/protocols/store/index.ts';`;
-    expect(reach([main, { path: 'app/a.ts', source: types }])).toEqual([]);
+    expect(checkPageImports([main, { path: 'app/a.ts', source: types }])).toEqual([]);
   });
 });
 
 describe('a ban catches its example', () => {
   it.each(BANS.map((ban) => [ban.example[1], ban] as const))('%s', (_, ban) => {
-    const caught = bans(...ban.example).filter(({ sentence }) => sentence.endsWith(ban.sentence));
+    const caught = checkBans(...ban.example).filter(({ sentence }) =>
+      sentence.endsWith(ban.sentence),
+    );
     expect(caught).toHaveLength(1);
   });
 
@@ -176,7 +184,7 @@ describe('a ban catches its example', () => {
     ['scenarios/a.ts', 'const a = Promise.resolve();'],
     ['sim-core/run/a.test.ts', 'setTimeout(done, 10);'],
   ])('in %s, in any syntax: %s', (path, source) => {
-    expect(bans(path, source)).toHaveLength(1);
+    expect(checkBans(path, source)).toHaveLength(1);
   });
 
   it.each([
@@ -188,11 +196,11 @@ describe('a ban catches its example', () => {
     ['app/a.tsx', "const a = <p>the console, don't ask</p>;"],
     ['cli/a.ts', "console.log('printing is what a terminal is for');"],
   ])('and nothing else: in %s, %s', (path, source) => {
-    expect(bans(path, source)).toEqual([]);
+    expect(checkBans(path, source)).toEqual([]);
   });
 
   it('and reports the line', () => {
-    expect(bans('sim-core/base/a.ts', '\n\nconst a = 2 ** b;')[0]?.line).toBe(3);
+    expect(checkBans('sim-core/base/a.ts', '\n\nconst a = 2 ** b;')[0]?.line).toBe(3);
   });
 });
 
@@ -203,45 +211,47 @@ describe('the name and line length rules', () => {
     ['app/gallery/index.ts', '/** A barrel. */'],
     ['app/gallery/cards.ts', "import { a } from './a.ts';"],
   ])('%s', (path, source) => {
-    expect(names(path, source)).toHaveLength(1);
+    expect(checkNames(path, source)).toHaveLength(1);
   });
 
   it.each(['sim-core/protocols/store/index.ts', 'package/index.ts'])(
     'allow the entry point %s',
-    (door) => {
-      expect(names(door, '/** The entry point. */')).toEqual([]);
+    (entryPoint) => {
+      expect(checkNames(entryPoint, '/** The entry point. */')).toEqual([]);
     },
   );
 
   it('report a line of 101 characters, but not one of 100', () => {
-    expect(sizes('app/a.ts', `${'a'.repeat(100)}\n${'b'.repeat(101)}`)).toHaveLength(1);
+    expect(checkLineLengths('app/a.ts', `${'a'.repeat(100)}\n${'b'.repeat(101)}`)).toHaveLength(1);
   });
 
   it('allow long paragraphs in a lesson, but not long code', () => {
     const paragraph = `  text: ['${'word '.repeat(40)}'],`;
     const code = `  text: [${'word, '.repeat(40)}],`;
     const source = `const lesson = {\n${paragraph}\n${code}\n};`;
-    expect(sizes('scenarios/store/a/lesson.ts', source).map(({ line }) => line)).toEqual([3]);
+    expect(checkLineLengths('scenarios/store/a/lesson.ts', source).map(({ line }) => line)).toEqual(
+      [3],
+    );
   });
 });
 
 describe('a document is reported if it names', () => {
-  const told = (source: string) =>
-    documents([
+  const check = (source: string) =>
+    checkDocuments([
       { path: 'package.json', source: '{ "scripts": { "bench": "tsx scripts/bench.ts" } }' },
       { path: 'app/main.tsx', source: '' },
       { path: 'README.md', source },
     ]).map(({ sentence }) => sentence);
 
   it('a missing file', () => {
-    expect(told('See `app/main.tsx` and `app/gone.ts`.')).toEqual(['app/gone.ts: no such file']);
+    expect(check('See `app/main.tsx` and `app/gone.ts`.')).toEqual(['app/gone.ts: no such file']);
   });
 
   it('a missing command', () => {
-    expect(told('`npm run bench`, `npm run -s dance`')).toEqual(['dance: no such command']);
+    expect(check('`npm run bench`, `npm run -s dance`')).toEqual(['dance: no such command']);
   });
 });
 
-function findingsIn(rule: TidyRule): readonly string[] {
-  return files.flatMap(({ path, source }) => rule(path, source)).map(inWords);
+function applyRule(rule: TidyRule): readonly string[] {
+  return files.flatMap(({ path, source }) => rule(path, source)).map(formatFinding);
 }

@@ -11,10 +11,10 @@ export default defineConfig({
   base: './',
   plugins: [
     react({ jsxImportSource: '#jsx' }),
-    cardsWrittenOut(),
-    licensesOfTheFonts(),
-    looserPolicyWhileServing(),
-    wholeAddressOfTheCard(),
+    inlineCards(),
+    emitFontLicenses(),
+    relaxDevPolicy(),
+    absoluteCardUrl(),
   ],
   worker: { format: 'es', rolldownOptions: { output: { keepNames: true } } },
   // Scan for dependencies at start-up, including the worker's. Finding one later reloads the page.
@@ -25,7 +25,7 @@ export default defineConfig({
     license: { fileName: 'licenses.md' },
     // The content security policy forbids data URLs.
     assetsInlineLimit: 0,
-    // `e2e/weight.test.ts` limits the size of the first load.
+    // `e2e/bundle-size.test.ts` limits the size of the first load.
     chunkSizeWarningLimit: 1000,
     rolldownOptions: {
       // Plugin timings are not a useful warning for someone who only starts the app.
@@ -34,11 +34,11 @@ export default defineConfig({
         // A chunk absorbs its modules' dependencies, so shared chunks must come first.
         codeSplitting: {
           groups: [
-            { name: rulesIn, priority: 20 },
-            ...['start', 'cards', 'page', 'gallery', 'lab'].map((name, place) => ({
+            { name: getRulesChunk, priority: 20 },
+            ...['start', 'cards', 'page', 'gallery', 'lab'].map((name, route) => ({
               name: (id: string, graph: Rolldown.ChunkingContext) =>
-                fileOf(id, graph) === name ? name : null,
-              priority: 10 - place,
+                getChunkName(id, graph) === name ? name : null,
+              priority: 10 - route,
             })),
           ],
         },
@@ -48,7 +48,7 @@ export default defineConfig({
 });
 
 /** Entry modules, by chunk name. */
-const PLACES = {
+const ENTRY_MODULES = {
   page: /\/app\/main\.tsx$/,
   gallery: /\/app\/gallery\/Gallery\.tsx$/,
   lab: /\/app\/lab\/Lab\.tsx$/,
@@ -60,32 +60,32 @@ const PLACES = {
  * every new import, and many small files are larger in total than one big file. The cards grow with
  * the number of lessons, so they get their own chunk.
  */
-function fileOf(id: string, graph: Rolldown.ChunkingContext): string | null {
+function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | null {
   if (id.endsWith('/scenarios/cards.ts')) return 'cards';
-  if (isFirst(id, graph)) return 'start';
-  if (LATER.test(id)) return null;
-  if (OF_THE_LAB.test(id)) return 'lab';
-  const [place, another] = Object.entries(PLACES)
-    .filter(([, begin]) => isNeededBy(begin, id, graph))
+  if (isStartModule(id, graph)) return 'start';
+  if (LAZY_MODULES.test(id)) return null;
+  if (LAB_MODULES.test(id)) return 'lab';
+  const [route, another] = Object.entries(ENTRY_MODULES)
+    .filter(([, entry]) => isNeededBy(entry, id, graph))
     .map(([name]) => name);
-  return another === undefined ? (place ?? null) : 'page';
+  return another === undefined ? (route ?? null) : 'page';
 }
 
 /** Puts each protocol's raw source text, which users can read in the page, into one chunk. */
-function rulesIn(id: string): string | null {
+function getRulesChunk(id: string): string | null {
   const [, protocol] = /\/protocols\/([\w-]+)\/.*\?raw$/.exec(id) ?? [];
   return protocol === undefined ? null : `rules-${protocol}`;
 }
 
 /** True for modules of the start script, which must not depend on another chunk. */
-function isFirst(id: string, graph: Rolldown.ChunkingContext): boolean {
+function isStartModule(id: string, graph: Rolldown.ChunkingContext): boolean {
   return id.includes('vite/preload-helper') || isNeededBy(/\/app\/start\.ts$/, id, graph);
 }
 
-function isNeededBy(begin: RegExp, id: string, graph: Rolldown.ChunkingContext): boolean {
+function isNeededBy(entry: RegExp, id: string, graph: Rolldown.ChunkingContext): boolean {
   const seen = new Set<string>();
   const leadsTo = (module: string): boolean => {
-    if (begin.test(module)) return true;
+    if (entry.test(module)) return true;
     if (seen.has(module)) return false;
     seen.add(module);
     return graph.getModuleInfo(module)?.importers.some(leadsTo) ?? false;
@@ -97,23 +97,23 @@ function isNeededBy(begin: RegExp, id: string, graph: Rolldown.ChunkingContext):
  * Modules that only the lab uses, and (`LAZY_MODULES`) that only its lazy chunks use. They would
  * appear to be needed everywhere, because radix-ui exports all its components from one file.
  */
-const OF_THE_LAB = /@floating-ui\/|@radix-ui\/react-(?:popover|popper|radio-group|arrow)\//;
-const LATER = /@radix-ui\/react-(?:menu|dropdown-menu|tabs|slider)\//;
+const LAB_MODULES = /@floating-ui\/|@radix-ui\/react-(?:popover|popper|radio-group|arrow)\//;
+const LAZY_MODULES = /@radix-ui\/react-(?:menu|dropdown-menu|tabs|slider)\//;
 
 /** Inlines the lists of lessons and challenges as data, without the modules that compute them. */
-function cardsWrittenOut(): Plugin {
+function inlineCards(): Plugin {
   return {
     name: 'lightcone:cards',
     apply: 'build',
     load: (id) => {
-      if (id.endsWith('/scenarios/challenges/all.ts')) return writtenOut(challenges);
-      return id.endsWith('/scenarios/cards.ts') ? writtenOut(cards) : null;
+      if (id.endsWith('/scenarios/challenges/all.ts')) return serializeLists(challenges);
+      return id.endsWith('/scenarios/cards.ts') ? serializeLists(cards) : null;
     },
   };
 }
 
 /** JavaScript engines parse JSON faster than an object literal. */
-function writtenOut(lists: Readonly<Record<string, unknown>>): string {
+function serializeLists(lists: Readonly<Record<string, unknown>>): string {
   return Object.entries(lists)
     .map(
       ([name, list]) =>
@@ -125,7 +125,7 @@ function writtenOut(lists: Readonly<Record<string, unknown>>): string {
 /**
  * Emits the fonts' licences, which must ship with them. The bundler collects only those of scripts.
  */
-function licensesOfTheFonts(): Plugin {
+function emitFontLicenses(): Plugin {
   return {
     name: 'lightcone:fonts',
     apply: 'build',
@@ -141,7 +141,7 @@ function licensesOfTheFonts(): Plugin {
 /**
  * Relaxes the content security policy for hot reloading, which injects code and uses a WebSocket.
  */
-function looserPolicyWhileServing(): Plugin {
+function relaxDevPolicy(): Plugin {
   return {
     name: 'lightcone:policy',
     apply: 'serve',
@@ -157,7 +157,7 @@ function looserPolicyWhileServing(): Plugin {
  * Makes the social card's URL absolute, as link previews require. Only the publisher knows the URL:
  * `LIGHTCONE_ADDRESS=https://example.org/lightcone/ npm run build`.
  */
-function wholeAddressOfTheCard(): Plugin {
+function absoluteCardUrl(): Plugin {
   const address = process.env['LIGHTCONE_ADDRESS'];
   return {
     name: 'lightcone:card',

@@ -12,7 +12,7 @@ const HANG_MILLISECONDS = 60 * 60_000;
 
 export default defineConfig({
   test: {
-    setupFiles: ['scripts/test/luck.ts', 'scripts/test/poison.ts'],
+    setupFiles: ['scripts/test/seed.ts', 'scripts/test/nondeterminism-guard.ts'],
     // Use all cores. The default leaves one idle, which is half of a two-core machine.
     maxWorkers: '100%',
     testTimeout: HANG_MILLISECONDS,

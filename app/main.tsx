@@ -2,13 +2,13 @@
 import { useEffect } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './App.tsx';
-import { BrokenBoundary } from './Broken.tsx';
+import { RootErrorBoundary } from './ErrorPage.tsx';
 import { startAutomation } from './automation/automation.ts';
 import { startPageState } from './automation/page-state.ts';
-import { startFailures } from './failures/ours.ts';
-import { wait } from './page/loads.ts';
+import { watchUncaughtErrors } from './failures/uncaught.ts';
+import { trackPending } from './page/loads.ts';
 import { startStorage } from './page/storage.ts';
-import { startPlaying } from './lab/playing.ts';
+import { startPlayback } from './lab/playback.ts';
 import { startAsking } from './session/asking.ts';
 import { startAddress } from './session/address.ts';
 import { startTitle } from './session/title.ts';
@@ -16,14 +16,14 @@ import { startTheme } from './controls/theme.ts';
 
 startStorage();
 startTheme();
-startPlaying();
+startPlayback();
 startAsking();
 startAutomation();
 startTitle();
-startFailures();
+watchUncaughtErrors();
 startAddress();
 /** The page is not idle until it has rendered. */
-const isShown = wait();
+const markRendered = trackPending();
 // Must come after the URL listener, because the page is idle only once the URL is written.
 startPageState();
 
@@ -36,16 +36,16 @@ function show(): void {
   if (!root) return;
   createRoot(root).render(
     <>
-      <BrokenBoundary>
+      <RootErrorBoundary>
         <App />
-      </BrokenBoundary>
-      <Last />
+      </RootErrorBoundary>
+      <RenderedMarker />
     </>,
   );
 }
 
 /** Its effect runs after the effects of all earlier components. */
-function Last() {
-  useEffect(isShown, []);
+function RenderedMarker() {
+  useEffect(markRendered, []);
   return null;
 }

@@ -4,11 +4,11 @@
  * lab. None of this code grows with the number of lessons. The lesson cards do, and are a separate
  * file with its own size limit.
  */
-import { begin } from './worker/begin.ts';
+import { startWorker } from './worker/start-worker.ts';
 import './style/tokens.css';
 import './style/base.css';
 
-const PLACES = {
+const ROUTES = {
   lab: () => import('./lab/Lab.tsx'),
   gallery: () => import('./gallery/Gallery.tsx'),
 } as const;
@@ -16,9 +16,9 @@ const PLACES = {
 /** True if the URL names a run: `#/raft/election?seed=7`. */
 const isLink = /^#\/[\w-]+\/[\w-]+/.test(location.hash);
 
-begin(isLink ? location.hash.replace('#/explore/', '#/') : '');
+startWorker(isLink ? location.hash.replace('#/explore/', '#/') : '');
 // Preloads the route before the router has started.
-void PLACES[isLink ? 'lab' : 'gallery']();
+void ROUTES[isLink ? 'lab' : 'gallery']();
 // A bare lesson link starts with its question.
-if (isLink && /^[^?]*$|[?&]ask\b/.test(location.hash)) void import('./ask/Asked.tsx');
+if (isLink && /^[^?]*$|[?&]ask\b/.test(location.hash)) void import('./ask/PredictionView.tsx');
 void import('./main.tsx');

@@ -2,10 +2,10 @@
 import { parseArgs } from 'node:util';
 import { suggest } from '../sim-core/base/nearest.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
-import { ok, wrong, type Result } from '../sim-core/base/result.ts';
+import { ok, err, type Result } from '../sim-core/base/result.ts';
 
 /** The options that a command accepts, without their dashes. */
-export interface Options {
+export interface OptionSpec {
   /** Options without a value: `--json`. */
   readonly switches: readonly string[];
   /** Options with one value: `--seed 7`. */
@@ -22,24 +22,24 @@ export interface Arguments {
   readonly lists: ReadonlyMap<string, readonly string[]>;
 }
 
-export function readArguments(args: readonly string[], options: Options): Result<Arguments> {
+export function readArguments(args: readonly string[], options: OptionSpec): Result<Arguments> {
   const switches = new Set<string>();
   const values = new Map<string, string>();
   const lists = new Map<string, readonly string[]>();
   const names: string[] = [];
-  for (const token of tokensOf(args, options)) {
+  for (const token of tokenise(args, options)) {
     if (token.kind === 'option-terminator') continue;
     if (token.kind === 'positional') {
       names.push(token.value);
       continue;
     }
-    const problem = problemWith(token, options);
-    if (problem !== null) return wrong(problem);
+    const problem = validateOption(token, options);
+    if (problem !== null) return err(problem);
     if (options.lists?.includes(token.name)) {
       lists.set(token.name, [...(lists.get(token.name) ?? []), token.value ?? '']);
       continue;
     }
-    if (values.has(token.name)) return wrong(`${token.rawName} is given twice.`);
+    if (values.has(token.name)) return err(`${token.rawName} is given twice.`);
     if (token.value === undefined) switches.add(token.name);
     else values.set(token.name, token.value);
   }
@@ -47,21 +47,21 @@ export function readArguments(args: readonly string[], options: Options): Result
 }
 
 /** Parses an integer. Returns other text unchanged, so that an error message can quote it. */
-export function asNumber(text: string | undefined): string | number | undefined {
+export function parseNumber(text: string | undefined): string | number | undefined {
   return text !== undefined && /^-?\d{1,16}$/.test(text) ? Number(text) : text;
 }
 
 /** Reads an option's value as an integer from 1 to `max`, or returns the default. */
-export function countOf(
+export function readCount(
   { values }: Arguments,
   option: string,
-  most: number,
-  usual: number,
+  max: number,
+  fallback: number,
 ): Result<number> {
-  const count = values.has(option) ? asNumber(values.get(option)) : usual;
-  return typeof count === 'number' && count >= 1 && count <= most
+  const count = values.has(option) ? parseNumber(values.get(option)) : fallback;
+  return typeof count === 'number' && count >= 1 && count <= max
     ? ok(count)
-    : wrong(`--${option} should be a whole number from 1 to ${most}, not ${quoted(count)}.`);
+    : err(`--${option} should be a whole number from 1 to ${max}, not ${quoted(count)}.`);
 }
 
 interface OptionToken {
@@ -70,7 +70,7 @@ interface OptionToken {
   readonly value?: string | undefined;
 }
 
-function tokensOf(args: readonly string[], { switches, values, lists = [] }: Options) {
+function tokenise(args: readonly string[], { switches, values, lists = [] }: OptionSpec) {
   const types = [
     ...switches.map((name) => [name, { type: 'boolean' as const }] as const),
     ...[...values, ...lists].map((name) => [name, { type: 'string' as const }] as const),
@@ -80,14 +80,14 @@ function tokensOf(args: readonly string[], { switches, values, lists = [] }: Opt
   return parseArgs({ args: [...args], options, strict: false, tokens: true }).tokens;
 }
 
-function problemWith({ name, rawName, value }: OptionToken, options: Options): string | null {
-  const followed = [...options.values, ...(options.lists ?? [])];
+function validateOption({ name, rawName, value }: OptionToken, options: OptionSpec): string | null {
+  const withValue = [...options.values, ...(options.lists ?? [])];
   if (options.switches.includes(name)) {
     return value === undefined ? null : `${rawName} takes no value.`;
   }
-  if (followed.includes(name)) {
+  if (withValue.includes(name)) {
     return value === undefined ? `${rawName} needs a value.` : null;
   }
-  const known = [...options.switches, ...followed].map((option) => `--${option}`);
+  const known = [...options.switches, ...withValue].map((option) => `--${option}`);
   return `Unknown option ${rawName}. ${suggest(rawName, known)}`;
 }

@@ -2,15 +2,15 @@
 import { parentPort } from 'node:worker_threads';
 import { assert } from '../sim-core/base/assert.ts';
 import { tallyRuns, type Tally } from '../sim-core/explore/tally.ts';
-import type { Job } from './cores.ts';
+import type { Job } from './worker-pool.ts';
 import { guardFamily } from './family-guard.ts';
-import { familyFolder, scenariosLike } from './library.ts';
+import { getFamilyFolder, scenariosLike } from './library.ts';
 
 const port = parentPort;
 assert(port !== null, 'a worker has a parent port');
 
 port.on('message', (job: Job) => {
-  const tally = familyFolder() === undefined ? runJob(job) : guardFamily(() => runJob(job));
+  const tally = getFamilyFolder() === undefined ? runJob(job) : guardFamily(() => runJob(job));
   void tally.then((done) => port.postMessage(done));
 });
 

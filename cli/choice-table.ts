@@ -2,13 +2,13 @@
  * A lesson's outcome table as text. Each row is a choice of the parameter, each column is a
  * variant, and each cell is the rate at which the claim was violated.
  */
-import { percent } from '../sim-core/explore/expectations.ts';
+import { formatRate } from '../sim-core/explore/expectations.ts';
 import type { CheckRow } from '../sim-core/run/check-row.ts';
 import type { Lesson } from '../sim-core/run/lesson.ts';
-import { indented, table, type Terminal } from './terminal.ts';
+import { indent, formatTable, type Terminal } from './terminal.ts';
 
 /** Returns '' if the lesson has no outcome table. `rows` may include other lessons. */
-export function choiceTable(
+export function formatChoiceTable(
   { id, outcomes }: Lesson,
   rows: readonly CheckRow[],
   { ink, width }: Terminal,
@@ -17,16 +17,16 @@ export function choiceTable(
   const choices = columns[0]?.choices ?? [];
   if (!outcomes || choices.length === 0) return '';
   const head = [`--${outcomes.parameter}`, ...columns.map(({ variant }) => variant)];
-  const lines = choices.map(({ value, choice }, place) => [
+  const lines = choices.map(({ value, choice }, index) => [
     String(value),
-    ...columns.map((column) => shareOf(column.choices?.[place])),
+    ...columns.map((column) => formatRowRate(column.choices?.[index])),
     // The name goes last because it may wrap.
     choice,
   ]);
   const cells = [[...head.map(ink.soft), ''], ...lines];
-  return `${id}: ${outcomes.title}\n${indented(table(cells, width - 2), 2)}`;
+  return `${id}: ${outcomes.title}\n${indent(formatTable(cells, width - 2), 2)}`;
 }
 
-function shareOf(row: Pick<CheckRow, 'violated' | 'runs'> | undefined): string {
-  return row && row.violated > 0 ? percent(row.violated, row.runs) : '0%';
+function formatRowRate(row: Pick<CheckRow, 'violated' | 'runs'> | undefined): string {
+  return row && row.violated > 0 ? formatRate(row.violated, row.runs) : '0%';
 }

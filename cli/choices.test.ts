@@ -1,9 +1,9 @@
 /** Choice parameters in the terminal: the input is a number, and the output shows its name. */
 import { expect, it } from 'vitest';
 import { withChoices as scenario } from '../scenarios/testing/with-choices.ts';
-import { lessonRows, lotsOf } from '../sim-core/explore/lesson-rows.ts';
+import { lessonRows, listBatches } from '../sim-core/explore/lesson-rows.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
-import { choiceTable } from './choice-table.ts';
+import { formatChoiceTable } from './choice-table.ts';
 import { list } from './list.ts';
 import { run } from './run.ts';
 
@@ -15,8 +15,8 @@ it('list shows the name of each choice', () => {
   const { out } = list([], [lesson], terminal);
   expect(out).toContain('--think   Each starts within: 0 to 1000 ms, default 60');
   expect(out).toContain('--start   The clients start: 0 (together), 1 (as usual), 2 (far apart)\n');
-  const [told] = JSON.parse(list(['--json'], [lesson], terminal).out);
-  expect(told.parameters).toEqual([
+  const [listed] = JSON.parse(list(['--json'], [lesson], terminal).out);
+  expect(listed.parameters).toEqual([
     { name: 'think', unit: 'ms', least: 0, most: 1000, usual: 60 },
     {
       name: 'start',
@@ -41,11 +41,11 @@ it('a choice is a number in flags and links, and a name in the output', () => {
 });
 
 it('check prints an outcome table only for a lesson that has one', () => {
-  const tallied = lotsOf(lesson, ['get-and-update', 'compare-and-swap']).map((lot) => {
+  const tallied = listBatches(lesson, ['get-and-update', 'compare-and-swap']).map((lot) => {
     return { ...lot, tally: tallyRuns(scenario, lot, { first: 1, last: 8 }) };
   });
   const rows = lessonRows(lesson, tallied);
-  expect(choiceTable(lesson, rows, terminal).split('\n')).toEqual([
+  expect(formatChoiceTable(lesson, rows, terminal).split('\n')).toEqual([
     'store/counter: How often an update is lost',
     '  --start  get-and-update  compare-and-swap',
     expect.stringMatching(/^ {2}0 {8}\d+% +0% +together$/),
@@ -53,5 +53,5 @@ it('check prints an outcome table only for a lesson that has one', () => {
     expect.stringMatching(/^ {2}2 {8}\d+% +0% +far apart$/),
   ]);
   const { outcomes: _, ...plain } = lesson;
-  expect(choiceTable(plain, rows, terminal)).toBe('');
+  expect(formatChoiceTable(plain, rows, terminal)).toBe('');
 });

@@ -1,127 +1,133 @@
 /** The class table: a symbol for each answer, followed by the answers worth discussing. */
-import { count } from '../sim-core/base/numbers-in-words.ts';
+import { count } from '../sim-core/base/format.ts';
 import { printable } from '../sim-core/base/quoted.ts';
-import type { Marked } from '../sim-core/teaching/mark.ts';
+import type { MarkedAnswer } from '../sim-core/teaching/mark.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
-import type { Asked, GradedStudent, Misconception } from './class.ts';
+import type { GradedQuestion, GradedStudent, Misconception } from './class.ts';
 import { isSimilarName } from './grade/owner.ts';
-import { indented, table, type Ink, type Terminal } from './terminal.ts';
+import { indent, formatTable, type Ink, type Terminal } from './terminal.ts';
 
-export interface Class {
+export interface GradedClass {
   readonly title: string | null;
-  readonly asked: readonly Asked[];
+  readonly asked: readonly GradedQuestion[];
   readonly students: readonly GradedStudent[];
   readonly commonest: readonly Misconception[];
 }
 
-export function classTable(graded: Class, terminal: Terminal): string {
+export function formatClassTable(graded: GradedClass, terminal: Terminal): string {
   const { title, students, asked } = graded;
   const head = `${count(students.length, 'student')}, ${count(asked.length, 'question')}`;
   return [
     title === null ? head : `${printable(title)}: ${head}`,
-    ...marksOf(graded, terminal),
-    SIGNS.map(([mark, sign]) => `${terminal.ink[INKS[mark]](sign)} ${mark}`).join('   '),
+    ...formatMarks(graded, terminal),
+    SYMBOLS.map(([mark, sign]) => `${terminal.ink[INKS[mark]](sign)} ${mark}`).join('   '),
     ...listOtherEngines(graded, terminal),
-    questionsOf(graded, terminal),
-    ...commonestOf(graded, terminal),
-    ...textsOf(graded, terminal),
+    formatQuestions(graded, terminal),
+    ...formatMisconceptions(graded, terminal),
+    ...formatFreeText(graded, terminal),
   ].join('\n\n');
 }
 
 /** Counts right answers and possible points, excluding answers that a person has to mark. */
-export function sumOf({ marks }: GradedStudent) {
+export function computeScore({ marks }: GradedStudent) {
   const right = marks.filter((marked) => marked?.mark === 'right').length;
   return { right, of: marks.filter((marked) => marked?.mark !== 'unread').length };
 }
 
-const SIGNS = [
+const SYMBOLS = [
   ['right', '✓'],
   ['wrong', '✕'],
   ['not marked', '?'],
   ['not answered', '·'],
 ] as const;
 
-type Sign = (typeof SIGNS)[number][0];
+type MarkLabel = (typeof SYMBOLS)[number][0];
 
-const INKS: Readonly<Record<Sign, keyof Ink>> = {
+const INKS: Readonly<Record<MarkLabel, keyof Ink>> = {
   right: 'good',
   wrong: 'bad',
   'not marked': 'unsure',
   'not answered': 'soft',
 };
 
-function signOf(marked: Marked | null): Sign {
+function labelMark(marked: MarkedAnswer | null): MarkLabel {
   if (marked === null) return 'not answered';
   return marked.mark === 'unread' ? 'not marked' : marked.mark;
 }
 
-const LONGEST_NAME = 28;
+const MAX_NAME_LENGTH = 28;
 
 /** Formats the marks in blocks of as many columns as fit. Each block repeats the names. */
-function marksOf({ asked, students }: Class, { ink, width }: Terminal): readonly string[] {
+function formatMarks(
+  { asked, students }: GradedClass,
+  { ink, width }: Terminal,
+): readonly string[] {
   const names = labelStudents(students);
   const sums = students.map((student) => {
-    const { right, of } = sumOf(student);
+    const { right, of } = computeScore(student);
     return `${right} of ${of}`;
   });
   const cell = String(asked.length).length + 1;
-  const left = Math.max(...names.map(lengthOf)) + Math.max(...sums.map(lengthOf)) + 6;
+  const left = Math.max(...names.map(countCharacters)) + Math.max(...sums.map(countCharacters)) + 6;
   const fit = Math.max(5, Math.floor((width - left) / cell));
   const starts = Array.from({ length: Math.ceil(asked.length / fit) }, (_, block) => block * fit);
   return starts.map((start) => {
     const shown = asked.slice(start, start + fit);
-    const numbers = shown.map((_, place) => String(start + place + 1).padStart(cell));
-    const rows = students.map(({ marks }, place) => {
-      const signs = marks.slice(start, start + fit).map((marked) => {
-        const sign = signOf(marked);
-        const written = SIGNS.find(([one]) => one === sign)?.[1] ?? '';
+    const numbers = shown.map((_, index) => String(start + index + 1).padStart(cell));
+    const rows = students.map(({ marks }, index) => {
+      const symbols = marks.slice(start, start + fit).map((marked) => {
+        const sign = labelMark(marked);
+        const written = SYMBOLS.find(([one]) => one === sign)?.[1] ?? '';
         return ink[INKS[sign]](written.padStart(cell));
       });
-      return [names[place] ?? '', sums[place] ?? '', signs.join('')];
+      return [names[index] ?? '', sums[index] ?? '', symbols.join('')];
     });
-    // `table` wraps its last column at spaces, so the marks use non-breaking spaces.
+    // `formatTable` wraps its last column at spaces, so the marks use non-breaking spaces.
     const heads = ['', 'right', ink.soft(numbers.join(''))];
-    return table([heads, ...rows].map(asCells), Infinity).replaceAll(HARD, ' ');
+    return formatTable([heads, ...rows].map(protectSpaces), Infinity).replaceAll(
+      NO_BREAK_SPACE,
+      ' ',
+    );
   });
 }
 
-const HARD = '\u00a0';
+const NO_BREAK_SPACE = '\u00a0';
 
-function asCells(row: readonly string[]): readonly string[] {
-  return row.map((cell, place) => (place === 2 ? cell.replaceAll(' ', HARD) : cell));
+function protectSpaces(row: readonly string[]): readonly string[] {
+  return row.map((cell, index) => (index === 2 ? cell.replaceAll(' ', NO_BREAK_SPACE) : cell));
 }
 
-function questionsOf({ asked, students }: Class, { ink, width }: Terminal): string {
-  const rows = asked.map(({ id, variant, title }, place) => {
-    const marks = students.map((student) => student.marks[place] ?? null);
+function formatQuestions({ asked, students }: GradedClass, { ink, width }: Terminal): string {
+  const rows = asked.map(({ id, variant, title }, index) => {
+    const marks = students.map((student) => student.marks[index] ?? null);
     const answered = marks.filter((marked) => marked !== null);
     const judged = answered.filter(({ mark }) => mark !== 'unread');
     const right = judged.filter(({ mark }) => mark === 'right').length;
     const named = variant === null ? title : `${title} (${variant})`;
     const none = answered.length === 0 ? 'not answered' : count(answered.length, 'answer');
-    const share = judged.length === 0 ? none : `${right} of ${judged.length} right`;
-    return [String(place + 1).padStart(3), share, ink.soft(printable(id)), printable(named)];
+    const score = judged.length === 0 ? none : `${right} of ${judged.length} right`;
+    return [String(index + 1).padStart(3), score, ink.soft(printable(id)), printable(named)];
   });
-  return table(rows, width);
+  return formatTable(rows, width);
 }
 
-function commonestOf({ commonest }: Class, { width }: Terminal): readonly string[] {
+function formatMisconceptions({ commonest }: GradedClass, { width }: Terminal): readonly string[] {
   if (commonest.length === 0) return [];
   const rows = commonest.map(({ marked, students, sure }) => {
     const who = `${count(students, 'student')}${sure > 0 ? `, ${sure} sure` : ''}`;
     const instead = marked.right === '' ? '' : `, instead of “${marked.right}”`;
     const words = `“${marked.said}”${instead}: ${marked.ask}`;
-    return [who, printable(plain(words)), marked.link ?? ''];
+    return [who, printable(stripMarkup(words)), marked.link ?? ''];
   });
-  const told = rows.map(([who = '', words = '', link = '']) => {
-    const row = table([[who, words]], width - 2);
-    return link === '' ? row : `${row}\n${indented(link, who.length + 2)}`;
+  const formatted = rows.map(([who = '', words = '', link = '']) => {
+    const row = formatTable([[who, words]], width - 2);
+    return link === '' ? row : `${row}\n${indent(link, who.length + 2)}`;
   });
-  return [`Most common wrong answers:\n${indented(told.join('\n'), 2)}`];
+  return [`Most common wrong answers:\n${indent(formatted.join('\n'), 2)}`];
 }
 
 /** Formats the free-text answers to each question. */
-function textsOf({ asked, students }: Class, { width }: Terminal): readonly string[] {
+function formatFreeText({ asked, students }: GradedClass, { width }: Terminal): readonly string[] {
   const names = labelStudents(students);
   return asked.flatMap((_, place) => {
     const texts = students.flatMap((student, index) => {
@@ -133,28 +139,29 @@ function textsOf({ asked, students }: Class, { width }: Terminal): readonly stri
     if (!first) return [];
     const model = first.right === '' ? [] : [['', `Model answer: ${first.right}`]];
     const rows = [...model, ...texts.map(({ marked, name }) => [name, marked.said])];
-    const told = table(
+    const formatted = formatTable(
       rows.map((row) => row.map((cell) => printable(cell.replaceAll(/\s+/g, ' ')))),
       width - 2,
     );
     return [
-      `Free-text answers to question ${place + 1}: ${printable(first.ask)}\n${indented(told, 2)}`,
+      `Free-text answers to question ${place + 1}: ` +
+        `${printable(first.ask)}\n${indent(formatted, 2)}`,
     ];
   });
 }
 
 /** Removes the markup for identifiers and values. */
-function plain(text: string): string {
+function stripMarkup(text: string): string {
   return text.replaceAll(/[`*]/g, '');
 }
 
-function listOtherEngines({ students }: Class, { width }: Terminal): readonly string[] {
+function listOtherEngines({ students }: GradedClass, { width }: Terminal): readonly string[] {
   const rows = students
     .filter(({ otherEngines }) => otherEngines.length > 0)
     .map(({ called, otherEngines }) => [called, `engine ${otherEngines.join(', ')}`]);
   if (rows.length === 0) return [];
   const title = `Answered with another engine, and marked with engine ${ENGINE_FORMAT}:`;
-  return [`${title}\n${indented(table(rows, width - 2), 2)}`];
+  return [`${title}\n${indent(formatTable(rows, width - 2), 2)}`];
 }
 
 /**
@@ -162,21 +169,21 @@ function listOtherEngines({ students }: Class, { width }: Terminal): readonly st
  * it has nothing in common with the listed one.
  */
 function labelStudents(students: readonly GradedStudent[]): readonly string[] {
-  const short = students.map(({ called }) => shortened(called));
+  const short = students.map(({ called }) => shorten(called));
   return students.map(({ called, typedName }, index) => {
     const label = short[index]!;
     const name = short.indexOf(label) === short.lastIndexOf(label) ? label : called;
     const isOther = typedName !== null && !isSimilarName(called, typedName);
-    return isOther && !called.startsWith(typedName) ? `${name} [${shortened(typedName)}]` : name;
+    return isOther && !called.startsWith(typedName) ? `${name} [${shorten(typedName)}]` : name;
   });
 }
 
-function shortened(name: string): string {
+function shorten(name: string): string {
   const letters = [...name];
-  if (letters.length <= LONGEST_NAME) return name;
-  return `${letters.slice(0, LONGEST_NAME - 1).join('')}…`;
+  if (letters.length <= MAX_NAME_LENGTH) return name;
+  return `${letters.slice(0, MAX_NAME_LENGTH - 1).join('')}…`;
 }
 
-function lengthOf(text: string): number {
+function countCharacters(text: string): number {
   return [...text].length;
 }

@@ -3,15 +3,15 @@ import { canonical } from '../sim-core/base/json.ts';
 import { compareNames } from '../sim-core/base/names.ts';
 import type { Result } from '../sim-core/base/result.ts';
 import type { Lesson } from '../sim-core/run/lesson.ts';
-import type { GivenAnswer } from '../sim-core/teaching/answer.ts';
+import type { StudentAnswer } from '../sim-core/teaching/answer.ts';
 import type { ChallengeCard } from '../sim-core/teaching/challenge.ts';
-import type { Marked } from '../sim-core/teaching/mark.ts';
+import type { MarkedAnswer } from '../sim-core/teaching/mark.ts';
 import { fullName, type Pack, type Step } from '../sim-core/teaching/pack.ts';
-import { answerToStep } from '../sim-core/teaching/step-meant.ts';
+import { findStepAnswer } from '../sim-core/teaching/match-step.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import { describeOwner, nameKey } from './grade/owner.ts';
-import { groupByStudent, sortByTime, type Group } from './grade/students.ts';
-import type { Submission } from './handed-in.ts';
+import { groupByStudent, sortByTime, type SubmissionGroup } from './grade/students.ts';
+import type { Submission } from './submissions.ts';
 
 /** The lessons and challenges that a course can use. */
 export interface Catalogue {
@@ -20,14 +20,14 @@ export interface Catalogue {
 }
 
 /** One question, which is a column of the class table. */
-export interface Asked {
+export interface GradedQuestion {
   /** The id of a lesson, a challenge, or a pack's own question. */
   readonly id: string;
   /** The lesson's variant. Null accepts any variant and prefers the first. */
   readonly variant: string | null;
   readonly title: string;
   /** Finds a student's answer to this question. */
-  readonly findAnswer: (answers: readonly GivenAnswer[]) => GivenAnswer | null;
+  readonly findAnswer: (answers: readonly StudentAnswer[]) => StudentAnswer | null;
 }
 
 export interface Student {
@@ -41,19 +41,19 @@ export interface Student {
   readonly files: readonly string[];
   /** Engine versions, other than the current one, that produced any of the counted answers. */
   readonly otherEngines: readonly number[];
-  readonly submissions: Group;
-  readonly answers: readonly GivenAnswer[];
+  readonly submissions: SubmissionGroup;
+  readonly answers: readonly StudentAnswer[];
 }
 
 export interface GradedStudent extends Student {
   /** One mark per question; null if the student did not answer. */
-  readonly marks: readonly (Marked | null)[];
+  readonly marks: readonly (MarkedAnswer | null)[];
 }
 
 /** A wrong answer and the number of students who gave it. */
 export interface Misconception {
-  readonly asked: Asked;
-  readonly marked: Marked;
+  readonly asked: GradedQuestion;
+  readonly marked: MarkedAnswer;
   readonly students: number;
   /** Number of those students who said that they were sure. */
   readonly sure: number;
@@ -63,8 +63,8 @@ export interface Misconception {
  * A student may use two devices, or submit once a week. If two submissions answer the same
  * question, the newer one counts.
  */
-export function studentsOf(handed: readonly Submission[]): readonly Student[] {
-  const students = groupByStudent(handed)
+export function listStudents(allSubmissions: readonly Submission[]): readonly Student[] {
+  const students = groupByStudent(allSubmissions)
     .toSorted((a, b) => a[0]!.order - b[0]!.order)
     .map(mergeSubmissions);
   const byName = new Map<string, readonly Student[]>();
@@ -73,7 +73,7 @@ export function studentsOf(handed: readonly Submission[]): readonly Student[] {
     byName.set(key, [...(byName.get(key) ?? []), student]);
   }
   // Students with equal names get the first detail that differs between all of them.
-  return students.toSorted(byNames).map((student) => {
+  return students.toSorted(compareStudents).map((student) => {
     const namesakes = byName.get(nameKey(student.called))!;
     if (namesakes.length === 1) return student;
     const details: readonly ((one: Student) => string | null | undefined)[] = [
@@ -94,14 +94,14 @@ export function studentsOf(handed: readonly Submission[]): readonly Student[] {
   });
 }
 
-function mergeSubmissions(group: Group): Student {
+function mergeSubmissions(group: SubmissionGroup): Student {
   const submissions = sortByTime(group);
-  const newest = new Map<string, { readonly answer: GivenAnswer; readonly engine: number }>();
+  const newest = new Map<string, { readonly answer: StudentAnswer; readonly engine: number }>();
   for (const { answers, engine = ENGINE_FORMAT } of submissions) {
     for (const answer of answers) {
       // Deleting first moves the newest answer to the end of the map.
-      newest.delete(toRun(answer));
-      newest.set(toRun(answer), { answer, engine });
+      newest.delete(toRunKey(answer));
+      newest.set(toRunKey(answer), { answer, engine });
     }
   }
   const first = (read: (one: Submission) => string | undefined) => {
@@ -125,7 +125,7 @@ function mergeSubmissions(group: Group): Student {
 }
 
 /** Sorts like a class list: 9 before 10, and students without a name last. */
-function byNames(a: Student, b: Student): number {
+function compareStudents(a: Student, b: Student): number {
   if (a.name === null || b.name === null) return Number(a.name === null) - Number(b.name === null);
   return a.called.localeCompare(b.called, 'en', { numeric: true, sensitivity: 'base' });
 }
@@ -133,43 +133,54 @@ function byNames(a: Student, b: Student): number {
 /**
  * Lists a pack's questions in order. Without a pack, lists the answered ones in catalogue order.
  */
-export function askedOf(
+export function listQuestions(
   pack: Pack | null,
   students: readonly Student[],
   catalogue: Catalogue,
-): readonly Asked[] {
-  return pack ? askedIn(pack, students, catalogue) : answeredBy(students, catalogue);
+): readonly GradedQuestion[] {
+  return pack
+    ? listPackQuestions(pack, students, catalogue)
+    : listAnsweredQuestions(students, catalogue);
 }
 
 /** Omits the sections of a course that no student has started, such as future weeks. */
-function askedIn(pack: Pack, students: readonly Student[], catalogue: Catalogue): readonly Asked[] {
+function listPackQuestions(
+  pack: Pack,
+  students: readonly Student[],
+  catalogue: Catalogue,
+): readonly GradedQuestion[] {
   let part = 0;
   const all = pack.steps.flatMap((step) => {
     if ('heading' in step) part++;
-    const asked = askedBy(pack, step, catalogue);
+    const asked = toQuestion(pack, step, catalogue);
     return asked ? [{ asked, part }] : [];
   });
-  const isAnswered = (asked: Asked) => students.some(({ answers }) => asked.findAnswer(answers));
+  const isAnswered = (asked: GradedQuestion) =>
+    students.some(({ answers }) => asked.findAnswer(answers));
   const begun = new Set(all.filter(({ asked }) => isAnswered(asked)).map((one) => one.part));
   return all.filter((one) => begun.has(one.part)).map(({ asked }) => asked);
 }
 
-function askedBy(pack: Pack, step: Step, { lessons, challenges }: Catalogue): Asked | null {
-  if ('question' in step) return askedOnce(fullName(pack, step), step.ask);
+function toQuestion(
+  pack: Pack,
+  step: Step,
+  { lessons, challenges }: Catalogue,
+): GradedQuestion | null {
+  if ('question' in step) return createQuestion(fullName(pack, step), step.ask);
   if ('challenge' in step) {
     const { challenge: id } = step;
-    return askedOnce(id, challenges.find((one) => one.id === id)?.title ?? id);
+    return createQuestion(id, challenges.find((one) => one.id === id)?.title ?? id);
   }
   const lesson = 'lesson' in step && lessons.find(({ id }) => id === step.lesson);
   // A lesson that does not exist yet has no answers.
   if (!lesson) return null;
   const isAlone = pack.steps.every((one) => one === step || !isAbout(one, lesson));
-  const luck = isAlone || step.seed === undefined ? '' : `, seed ${step.seed}`;
+  const seedSuffix = isAlone || step.seed === undefined ? '' : `, seed ${step.seed}`;
   return {
     id: lesson.id,
     variant: step.variant ?? null,
-    title: `${lesson.title}${luck}`,
-    findAnswer: (answers) => answerToStep(step, pack.steps, lesson, answers),
+    title: `${lesson.title}${seedSuffix}`,
+    findAnswer: (answers) => findStepAnswer(step, pack.steps, lesson, answers),
   };
 }
 
@@ -177,68 +188,75 @@ function isAbout(step: Step, { id }: Lesson): boolean {
   return 'lesson' in step && step.lesson === id;
 }
 
-function askedOnce(id: string, title: string): Asked {
-  const answerIn: Asked['findAnswer'] = (answers) =>
-    answers.find((one) => idOf(one) === id) ?? null;
-  return { id, variant: null, title, findAnswer: answerIn };
+function createQuestion(id: string, title: string): GradedQuestion {
+  const findAnswer: GradedQuestion['findAnswer'] = (answers) =>
+    answers.find((one) => getQuestionId(one) === id) ?? null;
+  return { id, variant: null, title, findAnswer };
 }
 
-function answeredBy(
+function listAnsweredQuestions(
   students: readonly Student[],
   { lessons, challenges }: Catalogue,
-): readonly Asked[] {
+): readonly GradedQuestion[] {
   const titles = new Map([...lessons, ...challenges].map(({ id, title }) => [id, title]));
-  const answered = new Map<string, Asked>();
+  const answered = new Map<string, GradedQuestion>();
   for (const answer of students.flatMap(({ answers }) => answers)) {
-    const id = idOf(answer);
+    const id = getQuestionId(answer);
     const variant = 'lesson' in answer ? answer.variant : null;
-    const what = toWhat(answer);
-    answered.set(what, {
+    const key = toQuestionKey(answer);
+    answered.set(key, {
       id,
       variant,
       title: titles.get(id) ?? id,
-      findAnswer: (answers) => answers.findLast((one) => toWhat(one) === what) ?? null,
+      findAnswer: (answers) => answers.findLast((one) => toQuestionKey(one) === key) ?? null,
     });
   }
   const order = lessons.flatMap(({ id, variants }) => variants.map((one) => `${id} ${one.id}`));
-  const places = new Map(order.map((one, place) => [one, place]));
-  const placeOf = (one: string) => places.get(one) ?? order.length;
+  const positions = new Map(order.map((one, index) => [one, index]));
+  const findPosition = (one: string) => positions.get(one) ?? order.length;
   return [...answered]
-    .toSorted(([a], [b]) => placeOf(a) - placeOf(b) || compareNames(a, b))
+    .toSorted(([a], [b]) => findPosition(a) - findPosition(b) || compareNames(a, b))
     .map(([, asked]) => asked);
 }
 
-export type Mark = (answer: GivenAnswer) => Promise<Result<Marked>>;
+export type MarkAnswer = (answer: StudentAnswer) => Promise<Result<MarkedAnswer>>;
 
 /** @param warn receives the reason why an answer cannot be marked */
 export async function gradeStudent(
   student: Student,
-  asked: readonly Asked[],
-  mark: Mark,
-  complain: (sentence: string) => void,
+  asked: readonly GradedQuestion[],
+  mark: MarkAnswer,
+  warn: (message: string) => void,
 ): Promise<GradedStudent> {
-  const marks: (Marked | null)[] = [];
+  const marks: (MarkedAnswer | null)[] = [];
   for (const one of asked) {
     const answer = one.findAnswer(student.answers);
     const marked = answer ? await mark(answer) : null;
-    if (marked?.ok === false) complain(`${one.id} cannot be marked: ${marked.error}`);
+    if (marked?.ok === false) warn(`${one.id} cannot be marked: ${marked.error}`);
     marks.push(marked?.ok === false ? NOT_MARKED : (marked?.value ?? null));
   }
   return { ...student, marks };
 }
 
-const NOT_MARKED: Marked = { mark: 'unread', ask: '', said: '', right: '', key: '', link: null };
+const NOT_MARKED: MarkedAnswer = {
+  mark: 'unread',
+  ask: '',
+  said: '',
+  right: '',
+  key: '',
+  link: null,
+};
 
-export function commonest(
+export function findMisconceptions(
   students: readonly GradedStudent[],
-  asked: readonly Asked[],
+  asked: readonly GradedQuestion[],
 ): readonly Misconception[] {
   const found = new Map<string, Misconception>();
   for (const { marks, answers } of students) {
-    for (const [place, marked] of marks.entries()) {
-      const one = asked[place];
+    for (const [index, marked] of marks.entries()) {
+      const one = asked[index];
       if (!one || marked?.mark !== 'wrong') continue;
-      const key = `${place} ${marked.key}`;
+      const key = `${index} ${marked.key}`;
       const before = found.get(key) ?? { asked: one, marked, students: 0, sure: 0 };
       const answer = one.findAnswer(answers);
       const isSure = answer !== null && 'sure' in answer && answer.sure === 'sure';
@@ -248,23 +266,23 @@ export function commonest(
   }
   return [...found.values()]
     .toSorted((a, b) => b.students - a.students || b.sure - a.sure)
-    .slice(0, MOST_COMMON);
+    .slice(0, MAX_MISCONCEPTIONS);
 }
 
-const MOST_COMMON = 3;
+const MAX_MISCONCEPTIONS = 3;
 
-function idOf(answer: GivenAnswer): string {
+function getQuestionId(answer: StudentAnswer): string {
   if ('lesson' in answer) return answer.lesson;
   return 'challenge' in answer ? answer.challenge : answer.question;
 }
 
 /** Identifies one run of a lesson, because a course may ask about several. */
-function toRun(answer: GivenAnswer): string {
-  if (!('lesson' in answer)) return idOf(answer);
+function toRunKey(answer: StudentAnswer): string {
+  if (!('lesson' in answer)) return getQuestionId(answer);
   const { lesson, variant, seed, parameters } = answer;
   return canonical({ lesson, variant, seed, parameters });
 }
 
-function toWhat(answer: GivenAnswer): string {
-  return 'lesson' in answer ? `${answer.lesson} ${answer.variant}` : idOf(answer);
+function toQuestionKey(answer: StudentAnswer): string {
+  return 'lesson' in answer ? `${answer.lesson} ${answer.variant}` : getQuestionId(answer);
 }

@@ -7,12 +7,12 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
-import { parameterCard } from '../sim-core/run/lesson.ts';
+import { toParameterCard } from '../sim-core/run/lesson.ts';
 import { writeLink } from '../sim-core/run/link.ts';
 import type { Intervention } from '../sim-core/run/spec.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 
-interface Said {
+interface ProcessOutput {
   readonly exit: number | string;
   readonly out: string;
   readonly error: string;
@@ -37,7 +37,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Runs the command from a directory outside the project. */
-function lightcone(...args: string[]): Promise<Said> {
+function lightcone(...args: string[]): Promise<ProcessOutput> {
   return new Promise((resolve) => {
     execFile(process.execPath, [script, ...args], { cwd: tmpdir() }, (failure, out, error) => {
       resolve({ exit: failure?.code ?? 0, out, error });
@@ -46,7 +46,7 @@ function lightcone(...args: string[]): Promise<Said> {
 }
 
 /** Runs the command with `input` on standard input. */
-function fed(input: string, ...args: string[]): Promise<Said> {
+function pipeInto(input: string, ...args: string[]): Promise<ProcessOutput> {
   return new Promise((resolve) => {
     const child = execFile(process.execPath, [script, ...args], (failure, out, error) => {
       resolve({ exit: failure?.code ?? 0, out, error });
@@ -55,7 +55,7 @@ function fed(input: string, ...args: string[]): Promise<Said> {
   });
 }
 
-async function refused(...args: string[]): Promise<string> {
+async function expectRejection(...args: string[]): Promise<string> {
   const { exit, out, error } = await lightcone(...args);
   expect({ exit, out }).toEqual({ exit: 2, out: '' });
   expect(error).toMatch(/^[^\n]*[.?]\n$/);
@@ -84,7 +84,7 @@ describe.concurrent('lightcone', () => {
       source: `${source.document}, ${source.where}`,
       variants: variants.map((variant) => variant.id),
       seed,
-      parameters: parameters.map(parameterCard),
+      parameters: parameters.map(toParameterCard),
     }));
     expect(JSON.parse(out)).toEqual(entries);
   });
@@ -264,8 +264,8 @@ describe.concurrent('lightcone', () => {
     const { out: history } = await lightcone(...swap);
     const judge = ['judge', '--json', '-'];
     const [free, none] = await Promise.all([
-      fed(history, ...judge),
-      fed(history, ...judge, '--initial', '{"car": null}'),
+      pipeInto(history, ...judge),
+      pipeInto(history, ...judge, '--initial', '{"car": null}'),
     ]);
     expect([free.exit, none.exit]).toEqual([0, 1]);
     expect(JSON.parse(free.out)).toMatchObject([{ file: '-', verdict: 'linearizable' }]);
@@ -301,6 +301,6 @@ describe.concurrent('lightcone', () => {
     ['model', ['judge', '--model', 'regster', '-'], 'Did you mean register?'],
     ['node', ['replay', linkWith({ ...drop, to: 'S9' })], 'unknown node “S9”. Did you mean A,'],
   ])('an invalid %s is rejected with an error message', async (_, args, sentence) => {
-    expect(await refused(...args)).toContain(sentence);
+    expect(await expectRejection(...args)).toContain(sentence);
   });
 });

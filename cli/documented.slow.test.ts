@@ -14,13 +14,13 @@ import { SCENARIOS } from '../scenarios/all.ts';
 import { replayLink } from './replay.ts';
 
 /** Commands that this test skips, and why. */
-const ELSEWHERE: Readonly<Record<string, string>> = {
-  'npm ci && npm start': 'e2e/anywhere.test.ts runs it',
+const SKIPPED: Readonly<Record<string, string>> = {
+  'npm ci && npm start': 'e2e/hosting.test.ts runs it',
   'npm ci && npm test': 'it runs the test suite itself',
 };
 
 /** Commands that are documented to exit with 1. All others exit with 0. */
-const FINDS_OTHERWISE = [
+const EXIT_WITH_1 = [
   'node lightcone diff "#/store/counter?seed=7" "#/store/counter?seed=8"',
   'node lightcone judge history.json docs/stale-read.json',
   'node lightcone explore raft/forgotten-vote',
@@ -41,11 +41,11 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const docs = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
 const pages = ['README.md', ...docs.map((name) => `docs/${name}`)].map((name) => {
   const text = readFileSync(join(root, name), 'utf8');
-  return { name, text, commands: blocks(text, 'sh').flatMap((block) => block.split('\n')) };
+  return { name, text, commands: findBlocks(text, 'sh').flatMap((block) => block.split('\n')) };
 });
 
 describe.each(pages.filter(({ commands }) => commands.length > 0))('$name', (page) => {
-  const typed = page.commands.filter((command) => !(command in ELSEWHERE));
+  const typed = page.commands.filter((command) => !(command in SKIPPED));
 
   test('has commands that mean the same in bash, PowerShell and cmd', () => {
     // Rejects non-portable quotes, comments, command chaining, variables and a bare --.
@@ -56,10 +56,8 @@ describe.each(pages.filter(({ commands }) => commands.length > 0))('$name', (pag
   test('has commands that exit as documented', async () => {
     writeExamples(page.text);
     const exits: (readonly [command: string, exit: number])[] = [];
-    for (const command of typed) exits.push([command, await exitOf(command)]);
-    expect(exits).toEqual(
-      typed.map((command) => [command, FINDS_OTHERWISE.includes(command) ? 1 : 0]),
-    );
+    for (const command of typed) exits.push([command, await runCommand(command)]);
+    expect(exits).toEqual(typed.map((command) => [command, EXIT_WITH_1.includes(command) ? 1 : 0]));
   });
 });
 
@@ -77,13 +75,13 @@ test('every documented link replays', () => {
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal = { ink, width: 100, progress: () => undefined };
 
-function blocks(text: string, language: string): string[] {
+function findBlocks(text: string, language: string): string[] {
   const found = text.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)\\n\`\`\``, 'gms'));
   return [...found].map(([, block = '']) => block);
 }
 
 function writeExamples(text: string): void {
-  for (const example of blocks(text, 'json')) {
+  for (const example of findBlocks(text, 'json')) {
     const names = {
       'lightcone-run': ['lightcone-run.json'],
       'lightcone-history': HISTORIES,
@@ -102,7 +100,7 @@ function writeExamples(text: string): void {
 const HISTORIES = ['history.json', 'one.json', 'two.json'];
 
 /** Runs the command in the system's shell. */
-async function exitOf(command: string): Promise<number> {
+async function runCommand(command: string): Promise<number> {
   const path = `${folder}${delimiter}${process.env['PATH']}`;
   const env = { ...process.env, PATH: path };
   const child = spawn(command, { cwd: folder, env, shell: true, stdio: 'ignore' });

@@ -13,7 +13,7 @@ const asJson = (line: string) => JSON.parse(typed(`${line} --json`).out);
 const BOTH_PUT = 'store/put-versus-update --variant both-put --claim silent-conflict';
 
 /** The lessons without their minimal models. */
-const WITHOUT = SCENARIOS.map(({ smallest: _, ...scenario }) => scenario);
+const WITHOUT_MODELS = SCENARIOS.map(({ smallest: _, ...scenario }) => scenario);
 
 describe('each result states its coverage', () => {
   test('model checking reports the state count and the budgets', () => {
@@ -47,7 +47,7 @@ describe('each result states its coverage', () => {
   });
 
   test('a search that runs out of memory reports its depth and gives advice', () => {
-    const { out, exit } = typed('raft/election --depth 99 --memory 2', WITHOUT);
+    const { out, exit } = typed('raft/election --depth 99 --memory 2', WITHOUT_MODELS);
     expect(out).toMatch(/in all runs of up to \d+ steps.*memory limit of 2 MB[^]*--seeds/);
     expect(out).not.toContain('model-checked');
     expect(exit).toBe(2);
@@ -56,7 +56,7 @@ describe('each result states its coverage', () => {
 
 test.each([
   ['store/put-versus-update --claim silent-conflict', SCENARIOS],
-  ['store/put-versus-update --claim silent-conflict --depth 8', WITHOUT],
+  ['store/put-versus-update --claim silent-conflict --depth 8', WITHOUT_MODELS],
   ['raft/forgotten-vote --claim two-leaders-in-a-term', SCENARIOS],
 ])('%s: eight steps, with a link that violates the claim', (line, scenarios) => {
   const { out, exit } = typed(`${line} --json`, scenarios);
@@ -102,5 +102,7 @@ test.each([
 });
 
 test('a lesson without a minimal model suggests --depth and --seeds', () => {
-  expect(typed('store/counter', WITHOUT).errors[0]).toMatch(/no minimal model.*--depth.*--seeds/);
+  expect(typed('store/counter', WITHOUT_MODELS).errors[0]).toMatch(
+    /no minimal model.*--depth.*--seeds/,
+  );
 });

@@ -4,16 +4,16 @@ import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { canonical } from '../sim-core/base/json.ts';
 import { ms } from '../sim-core/base/time.ts';
-import { gatherHistory, type HistoryOperation } from '../sim-core/checkers/history.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../sim-core/checkers/history.ts';
 import { judgeHistory } from '../sim-core/checkers/linearizable.ts';
 import { entryStore } from '../sim-core/checkers/models/entry-store.ts';
-import { anyModel } from '../sim-core/checkers/models/all.ts';
+import { toAnyModel } from '../sim-core/checkers/models/all.ts';
 import { parseHistory } from '../sim-core/exchange/history-file.ts';
 import { reviewHistory } from '../sim-core/exchange/history-warnings.ts';
 import type { Variant } from '../sim-core/run/lesson.ts';
 import type { Intervention, RunSpec } from '../sim-core/run/spec.ts';
 import type { NodeSpec } from '../sim-core/kernel/part.ts';
-import { builtOf, run as runScenario } from '../sim-core/run/run.ts';
+import { buildCluster, run as runScenario } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import { writeLink } from '../sim-core/run/link.ts';
 import { replayLink } from './replay.ts';
@@ -23,7 +23,7 @@ import type { Terminal } from './terminal.ts';
 const STORES = SCENARIOS.filter(({ lesson }) => lesson.id.startsWith('store/'));
 
 /** Generates a drop or a duplicate of a request or reply between a client and a server. */
-function hand(nodes: readonly NodeSpec[]): fc.Arbitrary<Intervention> {
+function arbitraryEdit(nodes: readonly NodeSpec[]): fc.Arbitrary<Intervention> {
   const named = (clients: boolean) =>
     nodes.filter(({ group }) => (group === 'clients') === clients).map(({ name }) => name);
   return fc
@@ -41,12 +41,12 @@ function hand(nodes: readonly NodeSpec[]): fc.Arbitrary<Intervention> {
 }
 
 test("an exported store history gets the verdict of the run's own claim", () => {
-  for (const ofVariant of specs(STORES))
+  for (const ofVariant of arbitrarySpecs(STORES))
     fc.assert(
       fc.property(ofVariant, ({ scenario, spec }) => {
         const { verdicts } = runScenario(scenario, spec);
         const own = verdicts.find(({ claim }) => claim === 'store-is-linearizable');
-        const parsed = parseHistory(exported(spec));
+        const parsed = parseHistory(exportHistory(spec));
         expect(parsed).toMatchObject({ ok: true });
         if (!parsed.ok) return;
         const { model, initial, operations } = parsed.value;
@@ -72,7 +72,7 @@ test('a run with a late duplicate is not linearizable after export either', () =
       { do: 'delay', by: ms(10), ...copied, copy: 1 },
     ],
   };
-  const parsed = parseHistory(exported(spec));
+  const parsed = parseHistory(exportHistory(spec));
   expect(parsed.ok && judgeHistory(parsed.value.model, parsed.value.operations).sentence).toBe(
     'B got roadster after its own update of sedan had returned, but car holds sedan ' +
       'in every valid order up to that point.',
@@ -81,14 +81,14 @@ test('a run with a late duplicate is not linearizable after export either', () =
 
 test('exporting a history preserves every operation', () => {
   // Each handle of a client is exported as a separate process with its own numbering.
-  for (const ofVariant of specs(STORES, hasOneHandle))
+  for (const ofVariant of arbitrarySpecs(STORES, hasOneHandle))
     fc.assert(
       fc.property(ofVariant, ({ scenario, spec }) => {
-        const history = gatherHistory();
+        const history = createHistoryRecorder();
         runScenario(scenario, spec, { recorder: { event: (event) => void history.see(event) } });
-        const parsed = parseHistory(exported(spec), { model: anyModel(entryStore) });
-        expect(parsed.ok && parsed.value.operations.map(told)).toEqual(
-          history.operations.map(told),
+        const parsed = parseHistory(exportHistory(spec), { model: toAnyModel(entryStore) });
+        expect(parsed.ok && parsed.value.operations.map(serialise)).toEqual(
+          history.operations.map(serialise),
         );
         expect(
           parsed.ok && parsed.value.operations.map(({ args }) => 'alias' in args),
@@ -100,9 +100,9 @@ test('exporting a history preserves every operation', () => {
 
 test('a history that no model supports is rejected, naming the operation', () => {
   const spec = { scenario: 'raft/duplicate-command', variant: 'session', parameters: {}, seed: 1 };
-  const text = exported({ ...spec, interventions: [] });
+  const text = exportHistory({ ...spec, interventions: [] });
   expect(text).toContain('"operation":"acquire"');
-  expect(parseHistory(text, { model: anyModel(entryStore) })).toEqual({
+  expect(parseHistory(text, { model: toAnyModel(entryStore) })).toEqual({
     ok: false,
     error: expect.stringMatching(
       /^Event 0, on line 5: the model entry-store has no operation “acquire”\. It has put, get, /,
@@ -125,13 +125,22 @@ test('run and replay print the same history', () => {
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 100, progress: () => undefined };
 
-function exported(spec: RunSpec): string {
+function exportHistory(spec: RunSpec): string {
   const link = writeLink({ spec, view: {} });
   return replayLink([link, '--history'], SCENARIOS, terminal).out;
 }
 
 /** Serialises an operation without its event indexes, which differ in a file. */
-function told({ node, process, name, key, args, outcome, value, error }: HistoryOperation): string {
+function serialise({
+  node,
+  process,
+  name,
+  key,
+  args,
+  outcome,
+  value,
+  error,
+}: HistoryOperation): string {
   const { alias: _alias, ...others } = args;
   return canonical({ node, process, name, key, args: others, outcome, value, error });
 }
@@ -141,28 +150,31 @@ function told({ node, process, name, key, args, outcome, value, error }: History
  * no model supports. Messages are dropped and duplicated, so that some calls fail.
  */
 /** Returns a run spec generator for each variant. */
-function specs(
+function arbitrarySpecs(
   scenarios: readonly Scenario[],
-  isMeant: (nodes: readonly NodeSpec[]) => boolean = () => true,
+  isSelected: (nodes: readonly NodeSpec[]) => boolean = () => true,
 ) {
   const built = scenarios.flatMap((scenario) =>
-    scenario.lesson.variants.filter(isHeldAgainstOne).map(({ id }) => {
+    scenario.lesson.variants.filter(checksLinearizability).map(({ id }) => {
       const spec = { ...PLAIN, scenario: scenario.lesson.id, variant: id };
-      const { nodes } = builtOf(scenario, spec);
+      const { nodes } = buildCluster(scenario, spec);
       return { scenario, spec, nodes };
     }),
   );
   return built
-    .filter(({ nodes }) => isMeant(nodes))
+    .filter(({ nodes }) => isSelected(nodes))
     .map(({ scenario, spec, nodes }) =>
       fc
-        .record({ seed: fc.nat(100_000), interventions: fc.array(hand(nodes), { maxLength: 3 }) })
+        .record({
+          seed: fc.nat(100_000),
+          interventions: fc.array(arbitraryEdit(nodes), { maxLength: 3 }),
+        })
         .map((drawn) => ({ scenario, spec: { ...spec, ...drawn } })),
     );
 }
 
-function isHeldAgainstOne({ expect: asked }: Variant): boolean {
-  return 'store-is-linearizable' in asked;
+function checksLinearizability({ expect: expectations }: Variant): boolean {
+  return 'store-is-linearizable' in expectations;
 }
 
 function hasOneHandle(nodes: readonly NodeSpec[]): boolean {

@@ -7,7 +7,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { findSourceMap } from 'node:module';
 import { isAbsolute, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { familyFolder } from './library.ts';
+import { getFamilyFolder } from './library.ts';
 import { interceptNondeterminism, type NondeterministicCall } from './nondeterminism.ts';
 
 /** The `name` of the error, whose message is for the family's author. */
@@ -41,10 +41,10 @@ export async function guardFamily<Value>(work: () => Promise<Value>): Promise<Va
 
 function forbidInFamily({ name, reads, stack }: NondeterministicCall): void {
   const caller = stack.find((site) => {
-    const file = fileOf(site);
+    const file = getFile(site);
     return file !== null && (LOADER.test(file) || !isInPackage(file));
   });
-  const file = caller ? fileOf(caller) : null;
+  const file = caller ? getFile(caller) : null;
   if (!caller || file === null || LOADER.test(file) || isInTool(file, 'cli', 'lib')) return;
   // The caller is the engine if the forbidden function itself was passed as a rule.
   const where = isInTool(file, 'sim-core') ? '' : ` at ${locate(caller, file)}`;
@@ -54,7 +54,7 @@ function forbidInFamily({ name, reads, stack }: NondeterministicCall): void {
 }
 
 /** Null for built-in functions and Node's own modules. */
-function fileOf(site: NodeJS.CallSite): string | null {
+function getFile(site: NodeJS.CallSite): string | null {
   const name = site.getFileName() ?? '';
   const file = name.startsWith('file:') ? fileURLToPath(name) : name;
   return isAbsolute(file) ? file : null;
@@ -62,7 +62,7 @@ function fileOf(site: NodeJS.CallSite): string | null {
 
 /** The family and Lightcone may themselves be installed as packages. */
 function isInPackage(file: string): boolean {
-  const folder = familyFolder();
+  const folder = getFamilyFolder();
   const homes = folder !== undefined && existsSync(folder) ? [ROOT, realpathSync(folder)] : [ROOT];
   const hasModules = (path: string): boolean => path.split(sep).includes('node_modules');
   const isOwn = (home: string): boolean =>

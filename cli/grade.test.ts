@@ -5,18 +5,26 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
 import { CHALLENGES } from '../scenarios/challenges/all.ts';
-import { gradeAnything } from '../scenarios/challenges/load.ts';
-import { scenariosAround } from '../scenarios/load.ts';
+import { gradeSubmission } from '../scenarios/challenges/load.ts';
+import { loadScenariosFor } from '../scenarios/load.ts';
 import { writeLink } from '../sim-core/run/link.ts';
-import type { GivenAnswer } from '../sim-core/teaching/answer.ts';
-import { linkOfAnswers, writeAnswers, type HandedIn } from '../sim-core/teaching/handed-in.ts';
+import type { StudentAnswer } from '../sim-core/teaching/answer.ts';
+import {
+  writeAnswersLink,
+  writeAnswers,
+  type StudentAnswers,
+} from '../sim-core/teaching/submission.ts';
 import { writePack, type Pack } from '../sim-core/teaching/pack.ts';
 import { grade } from './grade.ts';
 
 const LESSON = 'store/put-versus-update';
 /** B writes before A reads, so A's value is overwritten. */
 const GONE = { lesson: LESSON, variant: 'both-update', seed: 19, parameters: {} };
-const said = (choice: number, sure: 'sure' | 'guess' = 'guess') => ({ ...GONE, choice, sure });
+const answerWith = (choice: number, sure: 'sure' | 'guess' = 'guess') => ({
+  ...GONE,
+  choice,
+  sure,
+});
 
 const PACK: Pack = {
   id: 'mine',
@@ -33,13 +41,13 @@ const PACK: Pack = {
 
 describe('a class', () => {
   test('has a mark per answer, a score, and common wrong answers with links', async () => {
-    const folder = folderOf({
-      ada: { name: 'Ada', answers: [said(1)] },
-      bob: { name: 'Bob', answers: [said(0, 'sure')] },
-      cleo: { name: 'Cleo', answers: [said(0)] },
-      dan: { name: 'Dan', answers: [said(2)] },
+    const folder = writeClass({
+      ada: { name: 'Ada', answers: [answerWith(1)] },
+      bob: { name: 'Bob', answers: [answerWith(0, 'sure')] },
+      cleo: { name: 'Cleo', answers: [answerWith(0)] },
+      dan: { name: 'Dan', answers: [answerWith(2)] },
     });
-    const { out, errors, exit } = await graded(join(folder, '*.json'));
+    const { out, errors, exit } = await runGrade(join(folder, '*.json'));
     expect({ errors, exit }).toEqual({ errors: [], exit: 0 });
     expect(out).toMatch(/^4 students, 1 question\n/);
     expect(out).toMatch(/^Ada {3}1 of 1 {3}✓$/m);
@@ -52,11 +60,11 @@ describe('a class', () => {
   });
 
   test('is marked by replay, so the right answer depends on the seed', async () => {
-    const folder = folderOf({
-      ada: { name: 'Ada', answers: [{ ...said(0), seed: await seedWhere(0) }] },
-      bob: { name: 'Bob', answers: [{ ...said(0), seed: await seedWhere(1) }] },
+    const folder = writeClass({
+      ada: { name: 'Ada', answers: [{ ...answerWith(0), seed: await findSeed(0) }] },
+      bob: { name: 'Bob', answers: [{ ...answerWith(0), seed: await findSeed(1) }] },
     });
-    const { out } = await graded('--json', join(folder, '*.json'));
+    const { out } = await runGrade('--json', join(folder, '*.json'));
     const { students } = JSON.parse(out);
     expect(students).toMatchObject([
       { name: 'Ada', right: 1, of: 1, marks: ['right'] },
@@ -66,20 +74,20 @@ describe('a class', () => {
 
   test('with a pack includes its questions and free-text answers', async () => {
     const own = { question: 'mine/who', choice: 0, text: 'B' };
-    const folder = folderOf({
+    const folder = writeClass({
       ada: { name: 'Ada', answers: [own, { question: 'mine/why', text: 'It was\nlost.' }] },
       bob: { name: 'Bob', answers: [{ question: 'mine/who', choice: 0, text: 'A' }] },
     });
     const pack = join(folder, 'pack.txt');
     writeFileSync(pack, writePack(PACK, 'with solutions'));
-    const { out, exit } = await graded('--pack', pack, join(folder, '*.json'));
+    const { out, exit } = await runGrade('--pack', pack, join(folder, '*.json'));
     expect(exit).toBe(0);
     expect(out).toMatch(/^Databases: 2 students, 3 questions\n/);
     expect(out).toMatch(/^Ada {2}1 of 2 {3}· ✓ \?$/m);
     expect(out).toMatch(/^Bob {2}0 of 3 {3}· ✕ ·$/m);
     expect(out).toMatch(/Model answer: The answer was lost\.\n.*Ada {2}It was lost\./);
     writeFileSync(join(folder, 'pack.json'), writePack(PACK, 'with solutions'));
-    expect((await graded(join(folder, '*.json'))).out).toBe(out);
+    expect((await runGrade(join(folder, '*.json'))).out).toBe(out);
   });
 });
 
@@ -95,12 +103,12 @@ test('an attempt at a challenge is replayed, whatever the student claims', async
     };
     return { challenge: 'make/lost-booking', link: writeLink({ spec, view: {} }), hints: 1 };
   };
-  const folder = folderOf({
+  const folder = writeClass({
     ada: { name: 'Ada', answers: [attempt('B', 'update')] },
     bob: { name: 'Bob', answers: [attempt('A', 'get')] },
     cleo: { name: 'Cleo', answers: [{ challenge: 'make/no-such', tiles: [] }] },
   });
-  const { out, errors } = await graded('--json', join(folder, '*.json'));
+  const { out, errors } = await runGrade('--json', join(folder, '*.json'));
   const { students, commonest } = JSON.parse(out);
   expect(students.map(({ marks }: { marks: unknown }) => marks)).toEqual([
     ['right', null],
@@ -113,28 +121,28 @@ test('an attempt at a challenge is replayed, whatever the student claims', async
 
 test('a solved challenge is graded the same if its file states points', async () => {
   const solved = { challenge: 'predict/one-more-server', guesses: { four: 'no', six: 'no' } };
-  const folder = folderOf({ ada: { name: 'Ada', answers: [{ ...solved, points: 6 }] } });
+  const folder = writeClass({ ada: { name: 'Ada', answers: [{ ...solved, points: 6 }] } });
   const file = join(folder, 'ada.json');
-  const first = await graded('--json', file);
+  const first = await runGrade('--json', file);
   expect(first.errors).toEqual([]);
   expect(JSON.parse(first.out).students).toMatchObject([{ marks: ['right'] }]);
   const text = readFileSync(file, 'utf8');
   writeFileSync(file, text.replace('"challenge"', '"points": 6, "challenge"'));
-  expect(await graded('--json', file)).toEqual(first);
+  expect(await runGrade('--json', file)).toEqual(first);
 });
 
 test('a course that repeats a lesson has a column for each run', async () => {
-  const other = await seedWhere(0);
+  const other = await findSeed(0);
   const steps = [
     { lesson: LESSON, seed: GONE.seed },
     { lesson: LESSON, seed: other },
   ];
-  const folder = folderOf({
-    ada: { name: 'Ada', answers: [said(1), { ...said(0), seed: other }] },
-    bob: { name: 'Bob', answers: [{ ...said(1), seed: other }] },
+  const folder = writeClass({
+    ada: { name: 'Ada', answers: [answerWith(1), { ...answerWith(0), seed: other }] },
+    bob: { name: 'Bob', answers: [{ ...answerWith(1), seed: other }] },
   });
   writeFileSync(join(folder, 'pack.json'), writePack({ ...PACK, steps }, 'without'));
-  const { out } = await graded('--json', join(folder, '*.json'));
+  const { out } = await runGrade('--json', join(folder, '*.json'));
   const { questions, students } = JSON.parse(out);
   const titles = questions.map(({ title }: { title: string }) => title);
   expect(titles).toEqual(['Put versus update, seed 19', `Put versus update, seed ${other}`]);
@@ -146,69 +154,72 @@ test('a course that repeats a lesson has a column for each run', async () => {
 
 describe('a submission', () => {
   test('that is unreadable is reported, and the others are graded', async () => {
-    const folder = folderOf({ ada: { name: 'Ada', answers: [said(1)] } });
+    const folder = writeClass({ ada: { name: 'Ada', answers: [answerWith(1)] } });
     writeFileSync(join(folder, 'bob.json'), '{"format": "lightcone-answers", "version": 7}');
-    const { out, errors, exit } = await graded(join(folder, '*.json'));
+    const { out, errors, exit } = await runGrade(join(folder, '*.json'));
     expect(out).toContain('1 student,');
     expect(errors).toEqual([
       expect.stringMatching(/bob\.json: .* created by a newer version of Lightcone/),
     ]);
     expect(exit).toBe(1);
-    expect(await graded(join(folder, 'bob.json'))).toMatchObject({ out: '', exit: 2 });
+    expect(await runGrade(join(folder, 'bob.json'))).toMatchObject({ out: '', exit: 2 });
   });
 
   test('without a name is labelled with its file name and listed last', async () => {
-    const folder = folderOf({ 'a 17': { answers: [said(1)] }, b: { name: '9', answers: [] } });
-    const { students } = JSON.parse((await graded('--json', join(folder, '*'))).out);
+    const folder = writeClass({
+      'a 17': { answers: [answerWith(1)] },
+      b: { name: '9', answers: [] },
+    });
+    const { students } = JSON.parse((await runGrade('--json', join(folder, '*'))).out);
     expect(students).toMatchObject([{ name: '9' }, { name: null, called: '(a 17)' }]);
   });
 
   test('repeated by one student counts once, with the newer answer', async () => {
-    const folder = folderOf({
-      a: { name: 'Ada ', saved: '2027-03-02T10:00:00Z', answers: [said(1)] },
-      b: { name: 'ada', saved: '2027-03-01T10:00:00Z', answers: [said(0)] },
+    const folder = writeClass({
+      a: { name: 'Ada ', saved: '2027-03-02T10:00:00Z', answers: [answerWith(1)] },
+      b: { name: 'ada', saved: '2027-03-01T10:00:00Z', answers: [answerWith(0)] },
     });
-    const { out, errors } = await graded('--json', join(folder, '*.json'));
+    const { out, errors } = await runGrade('--json', join(folder, '*.json'));
     expect(JSON.parse(out).students).toMatchObject([{ marks: ['right'], right: 1 }]);
     expect(errors).toEqual([expect.stringMatching(/is the name in .*b\.json and .*a\.json/)]);
   });
 
   test("may be a link, alone or in a course platform's table", async () => {
     const link = (name: string) =>
-      `https://example.org/lightcone/${linkOfAnswers({ name, answers: [said(1)] })}`;
-    const one = await graded('--json', link('Ada'));
+      `https://example.org/lightcone/${writeAnswersLink({ name, answers: [answerWith(1)] })}`;
+    const one = await runGrade('--json', link('Ada'));
     expect(JSON.parse(one.out).students).toMatchObject([{ name: 'Ada', right: 1 }]);
-    const folder = folderOf({});
+    const folder = writeClass({});
     writeFileSync(join(folder, 'a.csv'), `who;link\n1;"${link('Bob')}"\n2;${link('Cleo')}\n`);
-    const { out } = await graded('--json', join(folder, 'a.csv'));
+    const { out } = await runGrade('--json', join(folder, 'a.csv'));
     expect(JSON.parse(out).students).toMatchObject([{ name: 'Bob' }, { name: 'Cleo' }]);
   });
 
   test('may be in a folder for each student', async () => {
-    const folder = folderOf({});
+    const folder = writeClass({});
     for (const name of ['Ada_1', 'Bob_2']) {
       mkdirSync(join(folder, name));
-      writeFileSync(join(folder, name, 'a.json'), writeAnswers({ name, answers: [said(1)] }));
+      writeFileSync(join(folder, name, 'a.json'), writeAnswers({ name, answers: [answerWith(1)] }));
     }
-    const { out } = await graded('--json', join(folder, '*', '*.json'));
+    const { out } = await runGrade('--json', join(folder, '*', '*.json'));
     expect(JSON.parse(out).students).toMatchObject([{ name: 'Ada_1' }, { name: 'Bob_2' }]);
   });
 
   test('cannot move the terminal’s cursor', async () => {
-    const folder = folderOf({ a: { name: '\u001b[2J\nA', answers: [said(1)] } });
-    expect((await graded(join(folder, 'a.json'))).out).not.toContain('\u001b');
+    const folder = writeClass({ a: { name: '\u001b[2J\nA', answers: [answerWith(1)] } });
+    expect((await runGrade(join(folder, 'a.json'))).out).not.toContain('\u001b');
   });
 });
 
 describe('the report', () => {
   test('as CSV has one row per student, and no text that a spreadsheet evaluates', async () => {
-    const folder = folderOf({
-      a: { name: '=1+1', answers: [said(1)] },
-      b: { name: 'Roe, "Zoë"', answers: [said(0)] },
+    const folder = writeClass({
+      a: { name: '=1+1', answers: [answerWith(1)] },
+      b: { name: 'Roe, "Zoë"', answers: [answerWith(0)] },
       c: { name: '-5', answers: [] },
     });
     writeFileSync(join(folder, 'd.json'), '');
-    const { out, errors, exit } = await graded('--csv', folder);
+    const { out, errors, exit } = await runGrade('--csv', folder);
     expect(`${out}\n`.replaceAll(join(folder, '/'), '').split('\r\n')).toEqual([
       '\ufeffName,ID,Email,Right,Out of,1. Put versus update (both-update),' +
         'Typed name,Other engine,Source',
@@ -222,9 +233,9 @@ describe('the report', () => {
   });
 
   test('names a row without a link, on standard error and in JSON', async () => {
-    const file = join(folderOf({}), 'class.csv');
-    writeFileSync(file, `Name,Link\nAda,${linkOfAnswers({ answers: [said(1)] })}\nBob,\n`);
-    const { out, errors, exit } = await graded('--json', file);
+    const file = join(writeClass({}), 'class.csv');
+    writeFileSync(file, `Name,Link\nAda,${writeAnswersLink({ answers: [answerWith(1)] })}\nBob,\n`);
+    const { out, errors, exit } = await runGrade('--json', file);
     expect(errors).toEqual([`In ${file}, line 3 (Bob): There is no submission link.`]);
     expect(JSON.parse(out)).toMatchObject({
       students: [{ name: 'Ada', right: 1 }],
@@ -236,23 +247,23 @@ describe('the report', () => {
   test('never shortens two names to the same text', async () => {
     const [a, b] = ['Maria de los Angeles Fernandez Ruiz', 'Maria de los Angeles Fernandez Soto'];
     const c = 'Wolfgang Amadeus Theophilus Mozart';
-    const answers = [said(1)];
-    const { out } = await graded(
-      folderOf({ a: { name: a, answers }, b: { name: b, answers }, c: { name: c, answers } }),
+    const answers = [answerWith(1)];
+    const { out } = await runGrade(
+      writeClass({ a: { name: a, answers }, b: { name: b, answers }, c: { name: c, answers } }),
     );
     const names = out.match(/^.*?(?= +1 of 1 +✓)/gm);
     expect(names).toEqual([a, b, 'Wolfgang Amadeus Theophilus…']);
   });
 
   test('lists answers that were made with another engine', async () => {
-    const folder = folderOf({ bob: { name: 'Bob', answers: [said(1)] } });
-    const old = writeAnswers({ name: 'Ada', answers: [said(1)] });
+    const folder = writeClass({ bob: { name: 'Bob', answers: [answerWith(1)] } });
+    const old = writeAnswers({ name: 'Ada', answers: [answerWith(1)] });
     writeFileSync(join(folder, 'ada.json'), old.replace(/"engine": \d+/, '"engine": 1'));
-    const { out, errors, exit } = await graded(folder);
+    const { out, errors, exit } = await runGrade(folder);
     expect(out).toMatch(/another engine.*\n {2}Ada {2}engine 1\n\n/);
     expect(errors).toEqual([expect.stringMatching(/^Ada answered with engine 1/)]);
     expect(exit).toBe(0);
-    const { students } = JSON.parse((await graded('--json', folder)).out);
+    const { students } = JSON.parse((await runGrade('--json', folder)).out);
     expect(students).toMatchObject([{ otherEngines: [1] }, { otherEngines: [] }]);
   });
 });
@@ -264,7 +275,7 @@ test.each([
   [['--pack', 'nowhere', 'a.json'], /In nowhere: The file does not exist/],
   [['--packs', 'a'], /Did you mean --pack, /],
 ])('%j is rejected with an error message', async (args, sentence) => {
-  const { out, errors, exit } = await graded(...args);
+  const { out, errors, exit } = await runGrade(...args);
   expect({ out, exit }).toEqual({ out: '', exit: 2 });
   expect(errors).toEqual([expect.stringMatching(sentence)]);
 });
@@ -272,7 +283,7 @@ test.each([
 const root = mkdtempSync(join(tmpdir(), 'lightcone-grade-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-function folderOf(files: Readonly<Record<string, HandedIn>>): string {
+function writeClass(files: Readonly<Record<string, StudentAnswers>>): string {
   const folder = mkdtempSync(join(root, 'class-'));
   for (const [name, handed] of Object.entries(files)) {
     writeFileSync(join(folder, `${name}.json`), writeAnswers(handed));
@@ -280,18 +291,18 @@ function folderOf(files: Readonly<Record<string, HandedIn>>): string {
   return folder;
 }
 
-function graded(...args: readonly string[]) {
+function runGrade(...args: readonly string[]) {
   const ink = { good: String, bad: String, unsure: String, soft: String };
   const terminal = { ink, width: 100, progress: () => undefined };
   const catalogue = { lessons: CATALOGUE, challenges: CHALLENGES };
-  return grade(args, { ...catalogue, load: scenariosAround, grade: gradeAnything }, terminal);
+  return grade(args, { ...catalogue, load: loadScenariosFor, grade: gradeSubmission }, terminal);
 }
 
 /** Finds the first seed for which this choice is right. */
-async function seedWhere(choice: number): Promise<number> {
+async function findSeed(choice: number): Promise<number> {
   for (let seed = 1; seed < 100; seed++) {
-    const answers: readonly GivenAnswer[] = [{ ...said(choice), seed }];
-    const { out } = await graded('--json', linkOfAnswers({ answers }));
+    const answers: readonly StudentAnswer[] = [{ ...answerWith(choice), seed }];
+    const { out } = await runGrade('--json', writeAnswersLink({ answers }));
     if (JSON.parse(out).students[0].marks[0] === 'right') return seed;
   }
   return -1;

@@ -4,83 +4,93 @@
  */
 import { COURSES } from '../scenarios/courses/all.ts';
 import { printable } from '../sim-core/base/quoted.ts';
-import { ok, wrong, type Result } from '../sim-core/base/result.ts';
+import { ok, err, type Result } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
-import type { GivenAnswer } from '../sim-core/teaching/answer.ts';
-import type { Graded } from '../sim-core/teaching/challenge.ts';
-import { lessonMarker, markAttempt, markOwn } from '../sim-core/teaching/mark.ts';
+import type { StudentAnswer } from '../sim-core/teaching/answer.ts';
+import type { AttemptResult } from '../sim-core/teaching/challenge.ts';
+import { createLessonMarker, markAttempt, markCustom } from '../sim-core/teaching/mark.ts';
 import { fullName, type Pack } from '../sim-core/teaching/pack.ts';
 import { readPack } from '../sim-core/teaching/read-pack.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
-import { answer, json, refusal, type Answer } from './answer.ts';
+import { commandResult, toJson, inputError, type CommandResult } from './command-result.ts';
 import { readArguments } from './arguments.ts';
-import { classTable, sumOf, type Class } from './class-table.ts';
+import { formatClassTable, computeScore, type GradedClass } from './class-table.ts';
 import {
-  askedOf,
-  commonest,
+  listQuestions,
+  findMisconceptions,
   gradeStudent,
-  studentsOf,
+  listStudents,
   type Catalogue,
   type GradedStudent,
-  type Mark,
+  type MarkAnswer,
   type Student,
 } from './class.ts';
 import { writeGradebook } from './grade/gradebook.ts';
 import { readText } from './grade/read-file.ts';
 import { describeUnreadable, listWarnings } from './grade/warnings.ts';
-import { gather, type Gathered, type Unreadable } from './handed-in.ts';
+import {
+  collectSubmissions,
+  type CollectedSubmissions,
+  type UnreadableEntry,
+} from './submissions.ts';
 import type { Terminal } from './terminal.ts';
 
 /** The catalogue, with loaders. A lesson is loaded only if a student has answered it. */
-export interface Library extends Catalogue {
+export interface GradingLibrary extends Catalogue {
   load(lesson: string): Promise<readonly Scenario[]>;
   /** @param attempt a submitted attempt at a challenge */
-  grade(attempt: unknown): Promise<Result<Graded>>;
+  grade(attempt: unknown): Promise<Result<AttemptResult>>;
 }
 
 export async function grade(
   args: readonly string[],
-  library: Library,
+  library: GradingLibrary,
   terminal: Terminal,
-): Promise<Answer> {
+): Promise<CommandResult> {
   const read = readArguments(args, { switches: ['json', 'csv'], values: ['pack'] });
-  if (!read.ok) return refusal(read.error);
+  if (!read.ok) return inputError(read.error);
   const { names, switches, values } = read.value;
-  if (names.length === 0) return refusal('Name the files or links to grade, such as *.json.');
-  if (switches.has('json') && switches.has('csv')) return refusal('Choose either --json or --csv.');
-  const gathered = gather(names);
-  const pack = packFor(values.get('pack'), gathered);
-  if (!pack.ok) return refusal(pack.error);
+  if (names.length === 0) return inputError('Name the files or links to grade, such as *.json.');
+  if (switches.has('json') && switches.has('csv'))
+    return inputError('Choose either --json or --csv.');
+  const gathered = collectSubmissions(names);
+  const pack = choosePack(values.get('pack'), gathered);
+  if (!pack.ok) return inputError(pack.error);
   const { unreadable, notices, handed } = gathered;
   const broken = unreadable.map(describeUnreadable).map(printable);
   if (handed.length === 0) {
     const none = broken.length > 0 ? broken : ['There are no answers in these files.'];
     return { out: '', errors: none, exit: 2 };
   }
-  const students = studentsOf(handed);
-  const complaints = new Set<string>();
-  const mark = markerFor(pack.value, await scenariosFor(students, library), library);
-  const asked = askedOf(pack.value, students, library);
+  const students = listStudents(handed);
+  const warnings = new Set<string>();
+  const mark = createMarker(pack.value, await loadAnsweredScenarios(students, library), library);
+  const asked = listQuestions(pack.value, students, library);
   const graded: GradedStudent[] = [];
   for (const student of students) {
     terminal.progress(`${graded.length} of ${students.length} students`);
-    graded.push(await gradeStudent(student, asked, mark, (told) => complaints.add(told)));
+    graded.push(await gradeStudent(student, asked, mark, (warning) => warnings.add(warning)));
   }
   terminal.progress('');
   const title = pack.value?.title ?? null;
-  const whole = { title, asked, students: graded, commonest: commonest(graded, asked) };
+  const whole = { title, asked, students: graded, commonest: findMisconceptions(graded, asked) };
   const write = (): string => {
     if (switches.has('csv')) return writeGradebook(whole);
-    return switches.has('json') ? json(asJson(whole, unreadable)) : classTable(whole, terminal);
+    return switches.has('json')
+      ? toJson(toJsonReport(whole, unreadable))
+      : formatClassTable(whole, terminal);
   };
-  const errors = [...broken, ...listWarnings(graded), ...notices, ...complaints];
-  return { ...answer(write(), broken.length > 0 ? 1 : 0), errors: errors.map(printable) };
+  const errors = [...broken, ...listWarnings(graded), ...notices, ...warnings];
+  return { ...commandResult(write(), broken.length > 0 ? 1 : 0), errors: errors.map(printable) };
 }
 
 /**
  * Picks the named pack, or else a pack among the files, or else the course that all answers name.
  */
-function packFor(named: string | undefined, { packs, handed }: Gathered): Result<Pack | null> {
+function choosePack(
+  named: string | undefined,
+  { packs, handed }: CollectedSubmissions,
+): Result<Pack | null> {
   if (named === undefined) {
     const solved = packs.find(({ solutions }) => solutions) ?? packs[0];
     const theirs = new Set(handed.map(({ pack }) => pack));
@@ -91,12 +101,12 @@ function packFor(named: string | undefined, { packs, handed }: Gathered): Result
   const course = COURSES.find(({ id }) => id === named);
   if (!text.ok && course) return ok(course);
   const read = text.ok ? readPack(text.value) : text;
-  return read.ok ? ok(read.value.pack) : wrong(`In ${printable(named)}: ${read.error}`);
+  return read.ok ? ok(read.value.pack) : err(`In ${printable(named)}: ${read.error}`);
 }
 
-async function scenariosFor(
+async function loadAnsweredScenarios(
   students: readonly Student[],
-  { lessons, load }: Library,
+  { lessons, load }: GradingLibrary,
 ): Promise<ReadonlyMap<string, Scenario>> {
   const answers = students.flatMap((student) => student.answers);
   const named = new Set(answers.flatMap((one) => ('lesson' in one ? [one.lesson] : [])));
@@ -109,35 +119,38 @@ async function scenariosFor(
   return scenarios;
 }
 
-function markerFor(
+function createMarker(
   pack: Pack | null,
   scenarios: ReadonlyMap<string, Scenario>,
-  library: Library,
-): Mark {
-  const markLesson = lessonMarker();
-  return async (given: GivenAnswer) => {
+  library: GradingLibrary,
+): MarkAnswer {
+  const markLesson = createLessonMarker();
+  return async (given: StudentAnswer) => {
     if ('lesson' in given) {
       const scenario = scenarios.get(given.lesson);
       return scenario
         ? markLesson(scenario, given)
-        : wrong('The lesson does not exist in this version of Lightcone.');
+        : err('The lesson does not exist in this version of Lightcone.');
     }
     if ('challenge' in given) {
       const { hints: _, ...attempt } = given;
       const card = library.challenges.find(({ id }) => id === given.challenge);
-      if (!card) return wrong('The challenge does not exist in this version of Lightcone.');
+      if (!card) return err('The challenge does not exist in this version of Lightcone.');
       const graded = await library.grade(attempt);
       return graded.ok ? ok(markAttempt(card, given, graded.value)) : graded;
     }
     for (const step of pack?.steps ?? []) {
       if (!pack || !('question' in step) || fullName(pack, step) !== given.question) continue;
-      return ok(markOwn(step, pack.solutions?.[step.question], given));
+      return ok(markCustom(step, pack.solutions?.[step.question], given));
     }
-    return wrong('The question belongs to a course pack. Name the pack with --pack.');
+    return err('The question belongs to a course pack. Name the pack with --pack.');
   };
 }
 
-function asJson({ title, asked, students, commonest }: Class, unreadable: readonly Unreadable[]) {
+function toJsonReport(
+  { title, asked, students, commonest }: GradedClass,
+  unreadable: readonly UnreadableEntry[],
+) {
   return {
     title,
     engine: ENGINE_FORMAT,
@@ -149,7 +162,7 @@ function asJson({ title, asked, students, commonest }: Class, unreadable: readon
       email: student.email,
       files: student.files,
       otherEngines: student.otherEngines,
-      ...sumOf(student),
+      ...computeScore(student),
       marks: student.marks.map((marked) => marked?.mark ?? null),
       said: student.marks.map((marked) => marked?.said ?? null),
     })),

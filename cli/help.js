@@ -119,7 +119,7 @@ shards that do not belong together.`,
   serve: '0 when stopped; 2 for invalid input, or if the page has not been built.',
 };
 
-const WHOLE = `Lightcone: a deterministic simulator for distributed systems.
+const OVERVIEW = `Lightcone: a deterministic simulator for distributed systems.
 ${Object.values(ABOUT)
   .join('\n')
   .replace(/^(?=.)/gm, '  ')}
@@ -150,10 +150,10 @@ export const COMMANDS = /** @type {readonly Command[]} */ (Object.keys(ABOUT));
  * @param {readonly string[]} args
  * @returns {string | null}
  */
-export function toldAtOnce([command, ...args]) {
-  if (command === '--version') return version();
-  if (command === undefined || isHelp(command)) return helpOn(args[0]);
-  return args.some(isHelp) ? helpOn(command) : null;
+export function getHelpText([command, ...args]) {
+  if (command === '--version') return readVersion();
+  if (command === undefined || isHelp(command)) return describeCommand(args[0]);
+  return args.some(isHelp) ? describeCommand(command) : null;
 }
 
 /** @param {string} word */
@@ -162,14 +162,14 @@ function isHelp(word) {
 }
 
 /** @param {string | undefined} word */
-function helpOn(word) {
+function describeCommand(word) {
   const command = COMMANDS.find((one) => one === word);
-  if (command === undefined) return WHOLE;
+  if (command === undefined) return OVERVIEW;
   return `${ABOUT[command].trimStart()}\n\nExit status: ${EXITS[command]}`;
 }
 
 /** @returns {string} */
-function version() {
+function readVersion() {
   const manifest = readFileSync(new URL('../package.json', import.meta.url), 'utf8');
   return JSON.parse(manifest).version;
 }

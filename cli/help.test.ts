@@ -5,35 +5,35 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { USUAL_BUDGET } from '../sim-core/checkers/search/problem.ts';
-import { COMMANDS, toldAtOnce } from './help.js';
+import { DEFAULT_BUDGET } from '../sim-core/checkers/search/problem.ts';
+import { COMMANDS, getHelpText } from './help.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
 test('every form of help lists every command', () => {
-  const whole = toldAtOnce([]);
+  const whole = getHelpText([]);
   for (const command of COMMANDS) expect(whole).toContain(`\n  lightcone ${command} `);
   for (const line of ['help', '--help', '-h', 'help nothing', 'nothing --help']) {
-    expect(toldAtOnce(line.split(' '))).toBe(whole);
+    expect(getHelpText(line.split(' '))).toBe(whole);
   }
 });
 
 test.each(COMMANDS)('help on %s describes only that command', (command) => {
-  const told = toldAtOnce(['help', command]) ?? '';
-  expect(told).toMatch(new RegExp(`^lightcone ${command} `));
-  expect(told).toMatch(/\n\nExit status: 0/);
-  expect(told.match(/^lightcone /gm)).toHaveLength(1);
-  expect(toldAtOnce([command, '--help'])).toBe(told);
-  expect(toldAtOnce([command, 'store/counter', '-h'])).toBe(told);
+  const text = getHelpText(['help', command]) ?? '';
+  expect(text).toMatch(new RegExp(`^lightcone ${command} `));
+  expect(text).toMatch(/\n\nExit status: 0/);
+  expect(text.match(/^lightcone /gm)).toHaveLength(1);
+  expect(getHelpText([command, '--help'])).toBe(text);
+  expect(getHelpText([command, 'store/counter', '-h'])).toBe(text);
 });
 
 test('a command without a help flag prints no help', () => {
-  expect(toldAtOnce(['run', 'store/counter'])).toBe(null);
-  expect(toldAtOnce(['chek'])).toBe(null);
+  expect(getHelpText(['run', 'store/counter'])).toBe(null);
+  expect(getHelpText(['chek'])).toBe(null);
 });
 
 test('help states the actual default budget', () => {
-  expect(toldAtOnce(['help', 'judge'])).toContain(`(default ${USUAL_BUDGET})`);
+  expect(getHelpText(['help', 'judge'])).toContain(`(default ${DEFAULT_BUDGET})`);
 });
 
 test('--version prints the package version', () => {
@@ -49,7 +49,7 @@ test('help needs neither packages nor any other source file', ({ onTestFinished 
     cpSync(join(root, path), join(folder, path));
   }
   const { status, stdout } = node(join(folder, 'lightcone.js'), 'help');
-  expect([status, stdout]).toEqual([0, `${toldAtOnce([])}\n`]);
+  expect([status, stdout]).toEqual([0, `${getHelpText([])}\n`]);
 });
 
 function node(...args: readonly string[]) {

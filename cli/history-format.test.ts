@@ -5,8 +5,8 @@ import { canonical, type Json } from '../sim-core/base/json.ts';
 import { checkLinearizability } from '../sim-core/checkers/linearizability.ts';
 import { judgeHistory } from '../sim-core/checkers/linearizable.ts';
 import { MODELS } from '../sim-core/checkers/models/all.ts';
-import { LONGEST_HISTORY, MOST_EVENTS, parseHistory } from '../sim-core/exchange/history-file.ts';
-import { DEEPEST } from '../sim-core/base/json-text.ts';
+import { MAX_HISTORY_BYTES, MAX_EVENTS, parseHistory } from '../sim-core/exchange/history-file.ts';
+import { MAX_DEPTH } from '../sim-core/base/json-text.ts';
 
 const page = readFileSync(new URL('../docs/history-format.md', import.meta.url), 'utf8');
 
@@ -45,35 +45,35 @@ test('the table of operations matches the models', () => {
       },
     ),
   );
-  expect(tableUnder('operation')).toBe(rows.join('\n'));
+  expect(findTable('operation')).toBe(rows.join('\n'));
 });
 
 test('the table of states matches the models, and its examples are valid', () => {
   const states = MODELS.map((model) => {
-    const row = tableUnder('initial value').split('\n');
+    const row = findTable('initial value').split('\n');
     const [, , example = ''] =
       row.find((one) => one.startsWith(code(model.name)))?.split(' | ') ?? [];
     const state = JSON.parse(example.replaceAll('`', '')) as Json;
     expect([model.name, model.holds(state)]).toEqual([model.name, true]);
     return [code(model.name), code(canonical(model.initial)), example, model.source].join(' | ');
   });
-  expect(tableUnder('initial value')).toBe(states.join('\n'));
+  expect(findTable('initial value')).toBe(states.join('\n'));
 });
 
 test('the documented limits match the code', () => {
-  expect(page).toContain(`nested deeper than ${DEEPEST}`);
-  expect(page).toContain(`more than ${MOST_EVENTS / 1000},000 events`);
-  expect(page).toContain(`files of more than ${LONGEST_HISTORY / 1024 / 1024} MiB`);
+  expect(page).toContain(`nested deeper than ${MAX_DEPTH}`);
+  expect(page).toContain(`more than ${MAX_EVENTS / 1000},000 events`);
+  expect(page).toContain(`files of more than ${MAX_HISTORY_BYTES / 1024 / 1024} MiB`);
 });
 
 /** Returns the rows of the table whose second column has this heading, without padding. */
-function tableUnder(heading: string): string {
+function findTable(heading: string): string {
   const tables = page.split('\n\n').filter((paragraph) => paragraph.startsWith('|'));
-  const rows = tables.map((table) => table.split('\n').map(cellsOf));
+  const rows = tables.map((table) => table.split('\n').map(trimCells));
   return (rows.find(([head]) => head?.split(' | ')[1] === heading) ?? []).slice(2).join('\n');
 }
 
-function cellsOf(row: string): string {
+function trimCells(row: string): string {
   const cells = row.split('|').slice(1, -1);
   return cells.map((cell) => cell.trim()).join(' | ');
 }

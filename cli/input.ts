@@ -1,25 +1,25 @@
 /** Reading text from a file or standard input, with a size limit. */
 import { createReadStream, readFileSync, statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { encodingOf, NO_TEXT } from '../sim-core/base/encoding.ts';
-import { ok, wrong, type Result } from '../sim-core/base/result.ts';
-import { LONGEST_HISTORY, TOO_LONG } from '../sim-core/exchange/history-file.ts';
+import { detectBomEncoding, NOT_TEXT_ERROR } from '../sim-core/base/encoding.ts';
+import { ok, err, type Result } from '../sim-core/base/result.ts';
+import { MAX_HISTORY_BYTES, HISTORY_TOO_LARGE } from '../sim-core/exchange/history-file.ts';
 
 /** A stream of chunks. */
-export type Input = AsyncIterable<Uint8Array | string>;
+export type InputStream = AsyncIterable<Uint8Array | string>;
 
 /** The file name that means standard input. */
 export const STANDARD_INPUT = '-';
 
-export async function readInput(file: string, standard: Input): Promise<Result<string>> {
+export async function readInput(file: string, standard: InputStream): Promise<Result<string>> {
   if (file === STANDARD_INPUT) return readText(standard);
   try {
-    const about = await stat(file);
-    if (about.isDirectory()) return wrong('This is a folder, not a file.');
-    if (LONGEST_HISTORY < about.size) return wrong(TOO_LONG);
+    const stats = await stat(file);
+    if (stats.isDirectory()) return err('This is a folder, not a file.');
+    if (MAX_HISTORY_BYTES < stats.size) return err(HISTORY_TOO_LARGE);
     return await readText(createReadStream(file));
   } catch (error) {
-    return wrong(whyUnread(error));
+    return err(describeReadError(error));
   }
 }
 
@@ -41,42 +41,42 @@ export function isFolder(name: string): boolean {
 }
 
 /** Reads a small text file synchronously. */
-export function readSmall(file: string, most: number): Result<string> {
+export function readSmallFile(file: string, max: number): Result<string> {
   // UTF-16 takes two bytes per character.
-  const bytes = readBytes(file, 2 * most + 2, `The file is larger than ${most} bytes.`);
-  return bytes.ok ? decoded(bytes.value) : bytes;
+  const bytes = readBytes(file, 2 * max + 2, `The file is larger than ${max} bytes.`);
+  return bytes.ok ? decode(bytes.value) : bytes;
 }
 
 /** @param tooLarge the error for a file of more than `max` bytes */
-export function readBytes(file: string, most: number, tooLarge: string): Result<Buffer> {
+export function readBytes(file: string, max: number, tooLarge: string): Result<Buffer> {
   try {
-    return statSync(file).size <= most ? ok(readFileSync(file)) : wrong(tooLarge);
+    return statSync(file).size <= max ? ok(readFileSync(file)) : err(tooLarge);
   } catch (error) {
-    return wrong(whyUnread(error));
+    return err(describeReadError(error));
   }
 }
 
 /** A pipe has no known size, so reading stops at the limit. */
-async function readText(input: Input): Promise<Result<string>> {
-  const pieces: Buffer[] = [];
+async function readText(input: InputStream): Promise<Result<string>> {
+  const chunks: Buffer[] = [];
   let length = 0;
-  for await (const piece of input) {
-    pieces.push(Buffer.from(piece));
-    length += piece.length;
-    if (LONGEST_HISTORY < length) return wrong(TOO_LONG);
+  for await (const chunk of input) {
+    chunks.push(Buffer.from(chunk));
+    length += chunk.length;
+    if (MAX_HISTORY_BYTES < length) return err(HISTORY_TOO_LARGE);
   }
-  return decoded(Buffer.concat(pieces));
+  return decode(Buffer.concat(chunks));
 }
 
-function decoded(bytes: Buffer): Result<string> {
+function decode(bytes: Buffer): Result<string> {
   try {
-    return ok(new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes));
+    return ok(new TextDecoder(detectBomEncoding(bytes), { fatal: true }).decode(bytes));
   } catch {
-    return wrong(NO_TEXT);
+    return err(NOT_TEXT_ERROR);
   }
 }
 
-function whyUnread(error: unknown): string {
+function describeReadError(error: unknown): string {
   const { code = '' } = error as NodeJS.ErrnoException;
   const known: Readonly<Record<string, string>> = {
     ENOENT: 'The file does not exist.',

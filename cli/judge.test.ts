@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Json } from '../sim-core/base/json.ts';
-import { LONGEST_HISTORY } from '../sim-core/exchange/history-file.ts';
+import { MAX_HISTORY_BYTES } from '../sim-core/exchange/history-file.ts';
 import { judge } from './judge.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -31,7 +31,11 @@ const NAMELESS = GOOD.replace('"model":"register",', '');
 
 describe('the report', () => {
   test('has a JSON row per file', async () => {
-    const { out, errors, exit } = await judged('--json', file('good', GOOD), file('stale', STALE));
+    const { out, errors, exit } = await runJudge(
+      '--json',
+      file('good', GOOD),
+      file('stale', STALE),
+    );
     expect({ errors, exit }).toEqual({ errors: [], exit: 1 });
     expect(JSON.parse(out)).toEqual([
       {
@@ -57,37 +61,37 @@ describe('the report', () => {
   });
 
   test('has a text row per file', async () => {
-    const { out, exit } = await judged(file('good', GOOD));
+    const { out, exit } = await runJudge(file('good', GOOD));
     expect(exit).toBe(0);
     expect(out).toMatch(/^\S+good {2}✓ linearizable {2}2 operations {2}12\.3 ms {2}[A-Z]/);
   });
 
   test('accepts standard input and an empty history', async () => {
-    const { out, exit } = await judgedFrom(history([]), '-', '--json');
+    const { out, exit } = await runJudgeWithInput(history([]), '-', '--json');
     expect(exit).toBe(0);
     expect(JSON.parse(out)).toMatchObject([{ file: '-', verdict: 'linearizable', operations: 0 }]);
   });
 
   test('accepts UTF-16, which PowerShell 5 writes with >', async () => {
-    const { out } = await judged('--json', file('wide', Buffer.from(`\ufeff${GOOD}`, 'utf16le')));
+    const { out } = await runJudge('--json', file('wide', Buffer.from(`\ufeff${GOOD}`, 'utf16le')));
     expect(JSON.parse(out)).toMatchObject([{ verdict: 'linearizable', operations: 2 }]);
   });
 
   test('quotes a string that looks like a number', async () => {
-    const { out } = await judged(
+    const { out } = await runJudge(
       file('text', GOOD.replace('"type":"ok","value":1', '"type":"ok","value":"1"')),
     );
     expect(out).toContain('B read "1", but the register holds 1');
   });
 
   test('suggests a larger budget if the verdict is unknown', async () => {
-    const { out } = await judged('--json', '--budget', '1000', file('hard', HARD));
+    const { out } = await runJudge('--json', '--budget', '1000', file('hard', HARD));
     expect(out).toMatch(/What could help: more steps, .* a shorter history\. Try --budget 10000\./);
   });
 
   test('lists an ignored field once, on standard error', async () => {
     const noted = GOOD.replaceAll('"process"', '"note":"late","process"');
-    const { out, errors, exit } = await judged('--json', file('noted', noted));
+    const { out, errors, exit } = await runJudge('--json', file('noted', noted));
     expect(JSON.parse(out)).toMatchObject([{ verdict: 'linearizable' }]);
     expect({ errors, exit }).toEqual({
       errors: [
@@ -100,7 +104,7 @@ describe('the report', () => {
   });
 
   test('cannot move the terminal’s cursor', async () => {
-    const { out } = await judged(file('cursor', STALE.replaceAll('"B"', '"\\u001b[2J\\n"')));
+    const { out } = await runJudge(file('cursor', STALE.replaceAll('"B"', '"\\u001b[2J\\n"')));
     expect(out).not.toContain('\u001b');
     expect(out).toContain('\ufffd[2J\ufffd');
   });
@@ -119,10 +123,10 @@ describe('a warning', () => {
   ])(
     'replaces the green tick, and fails only with --strict: %s',
     async (name, text, mark, warning) => {
-      const { out, errors, exit } = await judged(file(name, text));
+      const { out, errors, exit } = await runJudge(file(name, text));
       expect(out).toContain(`! linearizable ${mark}`);
       expect({ errors, exit }).toEqual({ errors: [expect.stringMatching(warning)], exit: 0 });
-      const strict = await judged('--strict', '--json', file(name, text));
+      const strict = await runJudge('--strict', '--json', file(name, text));
       expect(strict.exit).toBe(2);
       expect(JSON.parse(strict.out)).toMatchObject([
         {
@@ -135,20 +139,20 @@ describe('a warning', () => {
   );
 
   test('leaves the other exit codes of --strict as they are', async () => {
-    expect((await judged('--strict', file('good', GOOD))).exit).toBe(0);
-    expect((await judged('--strict', file('typo', typo), file('stale', STALE))).exit).toBe(1);
+    expect((await runJudge('--strict', file('good', GOOD))).exit).toBe(0);
+    expect((await runJudge('--strict', file('typo', typo), file('stale', STALE))).exit).toBe(1);
   });
 });
 
 describe('a wildcard', () => {
   test('is expanded', async () => {
     const files = [file('a.json', GOOD), file('b.json', STALE)];
-    const { out } = await judged('--json', join(folder, '*.json'));
+    const { out } = await runJudge('--json', join(folder, '*.json'));
     expect(JSON.parse(out)).toMatchObject(files.map((name) => ({ file: name })));
   });
 
   test('that matches nothing is an error', async () => {
-    expect(await judged(file('good', GOOD), join(folder, '*.edn'))).toMatchObject({
+    expect(await runJudge(file('good', GOOD), join(folder, '*.edn'))).toMatchObject({
       errors: [expect.stringMatching(/^No file matches .*\*\.edn\.$/)],
       exit: 2,
     });
@@ -157,21 +161,21 @@ describe('a wildcard', () => {
 
 describe('the model', () => {
   test('from --model overrides the one in the file', async () => {
-    const nameless = await judged('--model', 'register', file('nameless', NAMELESS));
+    const nameless = await runJudge('--model', 'register', file('nameless', NAMELESS));
     expect(nameless.exit).toBe(0);
-    const { errors } = await judged('--model', 'set', file('good', GOOD));
+    const { errors } = await runJudge('--model', 'set', file('good', GOOD));
     expect(errors).toEqual([expect.stringMatching(/the model set has no operation “write”/)]);
   });
 
   test('is not guessed', async () => {
-    const { errors } = await judged(file('nameless', NAMELESS));
+    const { errors } = await runJudge(file('nameless', NAMELESS));
     expect(errors[0]).toMatch(/nameless: The history names no model, and none was given/);
   });
 
   test('starts from the state in --initial', async () => {
-    const { exit } = await judged('--initial', '{"": 7}', file('seven', history(readOf(7))));
+    const { exit } = await runJudge('--initial', '{"": 7}', file('seven', history(readOf(7))));
     expect(exit).toBe(0);
-    expect((await judged(file('seven', history(readOf(7))))).exit).toBe(1);
+    expect((await runJudge(file('seven', history(readOf(7))))).exit).toBe(1);
   });
 });
 
@@ -180,7 +184,7 @@ describe('the command', () => {
     const [good, stale, hard] = [file('good', GOOD), file('stale', STALE), file('hard', HARD)];
     const few = ['--budget', '1'];
     const exits = [[good], [good, stale], [good, hard], [hard, stale]].map(
-      async (files) => (await judged(...few, ...files)).exit,
+      async (files) => (await runJudge(...few, ...files)).exit,
     );
     expect(await Promise.all(exits)).toEqual([0, 1, 2, 1]);
   });
@@ -204,12 +208,12 @@ describe('an unreadable input is rejected before any history is checked:', () =>
     ['an invalid event', ['wrong'], /^In \S*wrong: Event 0, on line 1: “A” has no operation/],
   ])('%s', async (_, names, sentence) => {
     file('good', GOOD);
-    file('long', ' '.repeat(LONGEST_HISTORY + 1));
+    file('long', ' '.repeat(MAX_HISTORY_BYTES + 1));
     file('bytes', Buffer.from([0x22, 0xff, 0x22]));
     file('cut', GOOD.slice(0, 29));
     file('wrong', history([{ ...A, type: 'ok' }]));
     const files = ['good', ...names].map((name) => join(folder, name));
-    expect(await judged(...files)).toEqual({
+    expect(await runJudge(...files)).toEqual({
       out: '',
       errors: [expect.stringMatching(sentence)],
       exit: 2,
@@ -244,11 +248,11 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 200, progress: () => undefined };
 
-function judged(...args: string[]) {
-  return judgedFrom('', ...args);
+function runJudge(...args: string[]) {
+  return runJudgeWithInput('', ...args);
 }
 
-function judgedFrom(input: string, ...args: string[]) {
+function runJudgeWithInput(input: string, ...args: string[]) {
   return judge(args, pieces(input), terminal, clock());
 }
 

@@ -2,12 +2,12 @@
  * `lightcone judge files…`: checks histories for linearizability against a model. All files are
  * parsed first, so one invalid file means that no history is checked.
  */
-import { ok, wrong, type Result } from '../sim-core/base/result.ts';
+import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { printable } from '../sim-core/base/quoted.ts';
 import type { Judgement } from '../sim-core/checkers/claim.ts';
 import { judgeHistory } from '../sim-core/checkers/linearizable.ts';
-import { USUAL_BUDGET } from '../sim-core/checkers/search/problem.ts';
-import { count } from '../sim-core/base/numbers-in-words.ts';
+import { DEFAULT_BUDGET } from '../sim-core/checkers/search/problem.ts';
+import { count } from '../sim-core/base/format.ts';
 import {
   findModel,
   parseHistory,
@@ -16,16 +16,16 @@ import {
   type HistoryOptions,
 } from '../sim-core/exchange/history-file.ts';
 import { reviewHistory } from '../sim-core/exchange/history-warnings.ts';
-import { json, refusal, type Answer, type Exit } from './answer.ts';
-import { countOf, readArguments, type Arguments } from './arguments.ts';
-import { readInput, STANDARD_INPUT, type Input } from './input.ts';
-import { table, type Ink, type Terminal } from './terminal.ts';
-import { filesMeant } from './wildcard.ts';
+import { toJson, inputError, type CommandResult, type ExitCode } from './command-result.ts';
+import { readCount, readArguments, type Arguments } from './arguments.ts';
+import { readInput, STANDARD_INPUT, type InputStream } from './input.ts';
+import { formatTable, type Ink, type Terminal } from './terminal.ts';
+import { matchFiles } from './wildcard.ts';
 
-const MOST_STEPS = 1_000_000_000;
+const MAX_STEPS = 1_000_000_000;
 
 /** The result for one file, exactly as `--json` prints it. */
-interface Row {
+interface HistoryReport {
   readonly file: string;
   readonly verdict: 'linearizable' | 'not linearizable' | 'unknown';
   readonly operations: number;
@@ -39,55 +39,59 @@ interface Row {
 /** @param clock returns milliseconds since an arbitrary origin */
 export async function judge(
   args: readonly string[],
-  standard: Input,
+  standard: InputStream,
   terminal: Terminal,
   clock: () => number,
-): Promise<Answer> {
+): Promise<CommandResult> {
   const read = readArguments(args, {
     switches: ['json', 'strict'],
     values: ['model', 'initial', 'budget'],
   });
-  if (!read.ok) return refusal(read.error);
+  if (!read.ok) return inputError(read.error);
   const { names, switches } = read.value;
-  const budget = countOf(read.value, 'budget', MOST_STEPS, USUAL_BUDGET);
-  if (!budget.ok) return refusal(budget.error);
-  const besides = besidesOf(read.value);
-  if (!besides.ok) return refusal(besides.error);
-  const missing = problemWithNames(names);
-  if (missing !== null) return refusal(missing);
+  const budget = readCount(read.value, 'budget', MAX_STEPS, DEFAULT_BUDGET);
+  if (!budget.ok) return inputError(budget.error);
+  const overrides = readOverrides(read.value);
+  if (!overrides.ok) return inputError(overrides.error);
+  const missing = validateNames(names);
+  if (missing !== null) return inputError(missing);
   const files = expandWildcards(names);
-  if (!files.ok) return refusal(files.error);
-  const histories = await readAll(files.value, standard, besides.value);
-  if (!histories.ok) return refusal(histories.error);
+  if (!files.ok) return inputError(files.error);
+  const histories = await readAll(files.value, standard, overrides.value);
+  if (!histories.ok) return inputError(histories.error);
   const rows = histories.value.map(({ file, history }, done) => {
     terminal.progress(`${done} of ${files.value.length} histories`);
-    return rowOf(file, history, { budget: budget.value, clock });
+    return checkHistory(file, history, { budget: budget.value, clock });
   });
   terminal.progress('');
-  const out = switches.has('json') ? json(rows) : asText(rows, terminal);
+  const out = switches.has('json') ? toJson(rows) : formatText(rows, terminal);
   const ignored = histories.value.flatMap(({ file, history }) =>
-    history.notices.map((notice) => `In ${placeOf(file)}: ${notice}`),
+    history.notices.map((notice) => `In ${describeSource(file)}: ${notice}`),
   );
   const warned = rows.flatMap(({ file, warnings }) =>
-    warnings.map((warning) => `Warning for ${placeOf(file)}: ${warning}`),
+    warnings.map((warning) => `Warning for ${describeSource(file)}: ${warning}`),
   );
-  return { out, errors: [...ignored, ...warned], exit: exitOf(rows, switches.has('strict')) };
+  return {
+    out,
+    errors: [...ignored, ...warned],
+    exit: chooseExitCode(rows, switches.has('strict')),
+  };
 }
 
-function besidesOf({ values }: Arguments): Result<HistoryOptions> {
+function readOverrides({ values }: Arguments): Result<HistoryOptions> {
   const named = values.get('model');
   const model = named === undefined ? null : findModel(named);
   if (model && !model.ok) return model;
   const written = values.get('initial');
   const initial = written === undefined ? null : parseInitial(written);
-  if (initial && !initial.ok) return wrong(`In --initial: ${initial.error}`);
+  if (initial && !initial.ok) return err(`In --initial: ${initial.error}`);
   return ok({
     ...(model ? { model: model.value } : {}),
     ...(initial ? { initial: initial.value } : {}),
   });
 }
 
-function problemWithNames(names: readonly string[]): string | null {
+function validateNames(names: readonly string[]): string | null {
   if (names.length === 0) return 'Name the history files to check, or - for standard input.';
   return names.filter((name) => name === STANDARD_INPUT).length > 1
     ? '- is given twice, but standard input can be read only once.'
@@ -96,49 +100,53 @@ function problemWithNames(names: readonly string[]): string | null {
 
 /** Windows shells pass `*.json` on unexpanded. */
 function expandWildcards(names: readonly string[]): Result<readonly string[]> {
-  const matches = names.map((name) => filesMeant(name));
+  const matches = names.map((name) => matchFiles(name));
   const unmatched = names.find((_, index) => matches[index]?.length === 0);
   return unmatched === undefined
     ? ok(matches.flat())
-    : wrong(`No file matches ${printable(unmatched)}.`);
+    : err(`No file matches ${printable(unmatched)}.`);
 }
 
-interface Read {
+interface NamedHistory {
   readonly file: string;
   readonly history: HistoryFile;
 }
 
 async function readAll(
   files: readonly string[],
-  standard: Input,
-  besides: HistoryOptions,
-): Promise<Result<readonly Read[]>> {
-  const histories: Read[] = [];
+  standard: InputStream,
+  overrides: HistoryOptions,
+): Promise<Result<readonly NamedHistory[]>> {
+  const histories: NamedHistory[] = [];
   for (const file of files) {
     const text = await readInput(file, standard);
-    const history = text.ok ? parseHistory(text.value, besides) : text;
-    if (!history.ok) return wrong(`In ${placeOf(file)}: ${history.error}`);
+    const history = text.ok ? parseHistory(text.value, overrides) : text;
+    if (!history.ok) return err(`In ${describeSource(file)}: ${history.error}`);
     histories.push({ file, history: history.value });
   }
   return ok(histories);
 }
 
-function placeOf(file: string): string {
+function describeSource(file: string): string {
   return file === STANDARD_INPUT ? 'standard input' : printable(file);
 }
 
-interface Means {
+interface JudgeSettings {
   readonly budget: number;
   readonly clock: () => number;
 }
 
-function rowOf(file: string, history: HistoryFile, { budget, clock }: Means): Row {
+function checkHistory(
+  file: string,
+  history: HistoryFile,
+  { budget, clock }: JudgeSettings,
+): HistoryReport {
   const { model, initial, operations } = history;
   const began = clock();
   const judged = judgeHistory(model, operations, { initial, budget });
   const { outcome, mayNeed = Infinity } = judged;
   // Rounds the suggested budget to one significant digit, such as 200000000.
-  const more = Math.min(MOST_STEPS, Number(mayNeed.toPrecision(1)));
+  const more = Math.min(MAX_STEPS, Number(mayNeed.toPrecision(1)));
   const isWorthIt = mayNeed !== Infinity && budget < more;
   const sentence = `${judged.sentence}${isWorthIt ? ` Try --budget ${more}.` : ''}`;
   const milliseconds = Math.round((clock() - began) * 10) / 10;
@@ -147,37 +155,37 @@ function rowOf(file: string, history: HistoryFile, { budget, clock }: Means): Ro
   return { file, verdict, operations: operations.length, milliseconds, sentence, ...review };
 }
 
-const VERDICTS: Readonly<Record<Judgement['outcome'], Row['verdict']>> = {
+const VERDICTS: Readonly<Record<Judgement['outcome'], HistoryReport['verdict']>> = {
   holds: 'linearizable',
   violated: 'not linearizable',
   unknown: 'unknown',
 };
 
 /** A violation takes precedence over an unknown result. */
-function exitOf(rows: readonly Row[], isStrict: boolean): Exit {
+function chooseExitCode(rows: readonly HistoryReport[], isStrict: boolean): ExitCode {
   if (rows.some(({ verdict }) => verdict === 'not linearizable')) return 1;
   if (isStrict && rows.some(({ warnings }) => warnings.length > 0)) return 2;
   return rows.some(({ verdict }) => verdict === 'unknown') ? 2 : 0;
 }
 
 /** Names and values are untrusted, so control characters are replaced. */
-function asText(rows: readonly Row[], { ink, width }: Terminal): string {
+function formatText(rows: readonly HistoryReport[], { ink, width }: Terminal): string {
   const cells = rows.map((row) => [
     printable(row.file),
-    marked(row, ink),
+    formatVerdict(row, ink),
     count(row.operations, 'operation'),
     `${row.milliseconds} ms`,
     printable(row.sentence),
   ]);
-  return table(cells, width);
+  return formatTable(cells, width);
 }
 
 /** Only a linearizable history without warnings gets the green tick. */
-function marked({ verdict, exercised, warnings }: Row, ink: Ink): string {
+function formatVerdict({ verdict, exercised, warnings }: HistoryReport, ink: Ink): string {
   if (verdict === 'linearizable' && warnings.length > 0) {
     return ink.unsure(`! ${verdict} (${exercised ? 'see warning' : 'not exercised'})`);
   }
   const marks = { linearizable: ink.good, 'not linearizable': ink.bad, unknown: ink.unsure };
-  const signs = { linearizable: '✓', 'not linearizable': '✕', unknown: '?' };
-  return marks[verdict](`${signs[verdict]} ${verdict}`);
+  const symbols = { linearizable: '✓', 'not linearizable': '✕', unknown: '?' };
+  return marks[verdict](`${symbols[verdict]} ${verdict}`);
 }

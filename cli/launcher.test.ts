@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { toldAtOnce } from './help.js';
+import { getHelpText } from './help.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-launcher-'));
@@ -17,7 +17,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 test('output to a file is complete, and follows what the file already holds', () => {
   const result = runShell('{ echo first; "$0" lightcone.js help; } > "$1"');
   expect(result).toMatchObject({ status: 0, stderr: '' });
-  expect(readFileSync(output, 'utf8')).toBe(`first\n${toldAtOnce([])}\n`);
+  expect(readFileSync(output, 'utf8')).toBe(`first\n${getHelpText([])}\n`);
 });
 
 // A file size limit behaves like a full disk: the write stops short, then fails.

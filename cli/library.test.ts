@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { takeFamily } from './library.ts';
+import { extractFamily } from './library.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-family-'));
 afterAll(() => {
@@ -19,6 +19,6 @@ test.each([
   const own = mkdtempSync(join(folder, name.replaceAll(' ', '-')));
   if (source !== null) writeFileSync(join(own, 'scenarios.js'), source);
   writeFileSync(join(own, 'package.json'), '{ "type": "module" }');
-  const taken = await takeFamily(['list', '--family', own]);
+  const taken = await extractFamily(['list', '--family', own]);
   expect(taken).toEqual({ ok: false, error: expect.stringMatching(sentence) });
 });

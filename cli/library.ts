@@ -6,65 +6,65 @@ import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { FAMILIES } from '../scenarios/families.ts';
-import { everyScenario, scenariosAround } from '../scenarios/load.ts';
+import { loadAllScenarios, loadScenariosFor } from '../scenarios/load.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
-import { ok, wrong, type Result } from '../sim-core/base/result.ts';
-import { mistakesIn } from '../sim-core/run/check-family.ts';
+import { ok, err, type Result } from '../sim-core/base/result.ts';
+import { validateFamily } from '../sim-core/run/validate-family.ts';
 import type { Lesson } from '../sim-core/run/lesson.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 
 const FOLDER = 'LIGHTCONE_FAMILY';
 
 /** Removes `--family <path>` from the arguments and registers that family. */
-export async function takeFamily(args: readonly string[]): Promise<Result<readonly string[]>> {
-  const place = args.findIndex((arg) => /^--family(?:=|$)/.test(arg));
-  if (place < 0) return ok(args);
-  const [, written] = (args[place] ?? '').split('=');
-  const path = written ?? args[place + 1];
-  if (!path) return wrong('--family needs the folder of a family.');
+export async function extractFamily(args: readonly string[]): Promise<Result<readonly string[]>> {
+  const index = args.findIndex((arg) => /^--family(?:=|$)/.test(arg));
+  if (index < 0) return ok(args);
+  const [, written] = (args[index] ?? '').split('=');
+  const path = written ?? args[index + 1];
+  if (!path) return err('--family needs the folder of a family.');
   const family = resolve(path);
   // The path may name the manifest or its folder.
   const folder = /\.[jt]s$/.test(family) ? dirname(family) : family;
-  if (scenariosIn(folder) === null) {
-    return wrong(`There is no family in ${quoted(path)}: scenarios.ts is missing.`);
+  if (findScenariosFile(folder) === null) {
+    return err(`There is no family in ${quoted(path)}: scenarios.ts is missing.`);
   }
   process.env[FOLDER] = folder;
-  const mistake = await mistakeThere();
-  if (mistake !== null) return wrong(mistake);
-  return ok([...args.slice(0, place), ...args.slice(place + (written === undefined ? 2 : 1))]);
+  const problem = await validateOutsideFamily();
+  if (problem !== null) return err(problem);
+  return ok([...args.slice(0, index), ...args.slice(index + (written === undefined ? 2 : 1))]);
 }
 
-export async function knownLessons(): Promise<readonly Lesson[]> {
-  const foreign = (await foreignScenarios()).map(({ lesson }) => lesson);
-  return [...FAMILIES.flatMap(({ lessons }) => lessons), ...foreign];
+export async function loadKnownLessons(): Promise<readonly Lesson[]> {
+  const outside = (await loadOutsideScenarios()).map(({ lesson }) => lesson);
+  return [...FAMILIES.flatMap(({ lessons }) => lessons), ...outside];
 }
 
 /** Loads the scenarios of the family that has this id, or all scenarios if no family has it. */
 export async function scenariosLike(id: string): Promise<readonly Scenario[]> {
-  const foreign = await foreignScenarios();
-  if (foreign.some(({ lesson }) => lesson.id === id)) return foreign;
-  return [...(await scenariosAround(id)), ...foreign];
+  const outside = await loadOutsideScenarios();
+  if (outside.some(({ lesson }) => lesson.id === id)) return outside;
+  return [...(await loadScenariosFor(id)), ...outside];
 }
 
 export async function allScenarios(): Promise<readonly Scenario[]> {
-  return [...(await everyScenario()), ...(await foreignScenarios())];
+  return [...(await loadAllScenarios()), ...(await loadOutsideScenarios())];
 }
 
 /** The folder of the outside family, if the command has one. */
-export function familyFolder(): string | undefined {
+export function getFamilyFolder(): string | undefined {
   return process.env[FOLDER];
 }
 
 /** Returns the file that defines an outside scenario, or null for a built-in one. */
-export function foreignFileOf({ family }: Scenario): string | null {
+export function findOutsideFile({ family }: Scenario): string | null {
   const folder = process.env[FOLDER];
   const isBuiltIn = FAMILIES.some(({ id }) => id === family?.id);
-  return folder === undefined || isBuiltIn ? null : scenariosIn(folder);
+  return folder === undefined || isBuiltIn ? null : findScenariosFile(folder);
 }
 
-async function foreignScenarios(): Promise<readonly Scenario[]> {
+async function loadOutsideScenarios(): Promise<readonly Scenario[]> {
   const folder = process.env[FOLDER];
-  const path = folder === undefined ? null : scenariosIn(folder);
+  const path = folder === undefined ? null : findScenariosFile(folder);
   if (path === null) return [];
   const loaded = (await import(pathToFileURL(path).href)) as {
     readonly SCENARIOS?: readonly Scenario[];
@@ -72,22 +72,22 @@ async function foreignScenarios(): Promise<readonly Scenario[]> {
   return loaded.SCENARIOS ?? [];
 }
 
-function scenariosIn(folder: string): string | null {
+function findScenariosFile(folder: string): string | null {
   const paths = ['scenarios.ts', 'scenarios.js'].map((name) => join(folder, name));
   return paths.find(existsSync) ?? null;
 }
 
 /** A load error in an outside family is invalid input, not an internal error. */
-async function mistakeThere(): Promise<string | null> {
+async function validateOutsideFamily(): Promise<string | null> {
   try {
-    return mistakesOf(await foreignScenarios())[0] ?? null;
+    return listProblems(await loadOutsideScenarios())[0] ?? null;
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     return `The family cannot be loaded: ${why.replace(/^Broken invariant: /, '')}`;
   }
 }
 
-function mistakesOf(scenarios: readonly Scenario[]): readonly string[] {
+function listProblems(scenarios: readonly Scenario[]): readonly string[] {
   const family = scenarios[0]?.family;
-  return family ? mistakesIn(family, scenarios, FAMILIES) : ['The family has no scenarios.'];
+  return family ? validateFamily(family, scenarios, FAMILIES) : ['The family has no scenarios.'];
 }

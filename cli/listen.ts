@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import { isIP, isIPv6, type AddressInfo } from 'node:net';
 import { quoted } from '../sim-core/base/quoted.ts';
-import { ok, wrong, type Result } from '../sim-core/base/result.ts';
+import { ok, err, type Result } from '../sim-core/base/result.ts';
 
 export interface Listener {
   /** `http://localhost:4173/` */
@@ -43,8 +43,7 @@ export async function listen(
     try {
       const servers = await bindAll(handler, addresses.value, next);
       const bound = servers.map(readAddress);
-      if (bound[0] === undefined)
-        return wrong(`${quoted(host)} is not an address of this machine.`);
+      if (bound[0] === undefined) return err(`${quoted(host)} is not an address of this machine.`);
       const isWildcard = WILDCARDS.includes(bound[0].address);
       const shown = isWildcard ? 'localhost' : isIPv6(name) ? `[${name}]` : name;
       return ok({
@@ -55,10 +54,10 @@ export async function listen(
       });
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      if (code !== 'EADDRINUSE') return wrong(`Port ${next} cannot be used here (${code}).`);
+      if (code !== 'EADDRINUSE') return err(`Port ${next} cannot be used here (${code}).`);
     }
   }
-  return wrong(`No port from ${port} on is free.`);
+  return err(`No port from ${port} on is free.`);
 }
 
 async function resolveHost(name: string): Promise<Result<readonly string[]>> {
@@ -68,14 +67,14 @@ async function resolveHost(name: string): Promise<Result<readonly string[]>> {
   if (isIP(name) !== 0) return ok([name]);
   // This also rejects an empty name, which Node would take to mean every address.
   if (!/^[\w.-]+$/.test(name)) {
-    return wrong(`The host should be a name or an IP address without a port, not ${quoted(name)}.`);
+    return err(`The host should be a name or an IP address without a port, not ${quoted(name)}.`);
   }
   try {
     const found = await lookup(name, { all: true });
     return ok([...new Set(found.map(({ address }) => address))]);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    return wrong(`The host ${quoted(name)} was not found (${code}).`);
+    return err(`The host ${quoted(name)} was not found (${code}).`);
   }
 }
 

@@ -6,73 +6,80 @@ import { quoted } from '../sim-core/base/quoted.ts';
 import { suggest } from '../sim-core/base/nearest.ts';
 import { ok, type Result } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
-import { refusal, type Answer } from './answer.ts';
-import { coresGranted } from './cores-granted.ts';
+import { inputError, type CommandResult } from './command-result.ts';
+import { countAvailableCores } from './available-cores.ts';
 import { COMMANDS } from './help.js';
 import { openTerminal } from './terminal.ts';
 
 /** Exit code for an internal error. No command uses it for a result. */
-const BROKEN = 70;
+const INTERNAL_ERROR = 70;
 
 try {
-  const { out, errors, exit } = await answerDeterministically(process.argv.slice(2));
+  const { out, errors, exit } = await runGuarded(process.argv.slice(2));
   process.exitCode = exit;
   if (out !== '') process.stdout.write(`${out}\n`);
-  for (const sentence of errors) process.stderr.write(`${sentence}\n`);
+  for (const message of errors) process.stderr.write(`${message}\n`);
 } catch (error) {
-  process.exitCode = BROKEN;
-  const what = error instanceof Error ? error.message : String(error);
-  process.stderr.write(`Lightcone had an internal error. ${what}`);
+  process.exitCode = INTERNAL_ERROR;
+  const reason = error instanceof Error ? error.message : String(error);
+  process.stderr.write(`Lightcone had an internal error. ${reason}`);
 }
 
 /** An outside family that reads a clock or a random number, or that throws, is invalid input. */
-async function answerDeterministically(args: readonly string[]): Promise<Answer> {
-  if (!namesFamily(args) && !('LIGHTCONE_FAMILY' in process.env)) return answerTo(args);
+async function runGuarded(args: readonly string[]): Promise<CommandResult> {
+  if (!hasFamilyFlag(args) && !('LIGHTCONE_FAMILY' in process.env)) return dispatch(args);
   const { guardFamily, NONDETERMINISM } = await import('./family-guard.ts');
   try {
-    return await guardFamily(() => answerTo(args));
+    return await guardFamily(() => dispatch(args));
   } catch (error) {
     // A worker's error is a copy, so its class is lost.
-    if (error instanceof Error && error.name === NONDETERMINISM) return refusal(error.message);
+    if (error instanceof Error && error.name === NONDETERMINISM) return inputError(error.message);
     const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
     const cause = details.replace(/^Error: Broken invariant: /, '');
-    return refusal(`The family could not be run, most likely because of a mistake in it: ${cause}`);
+    return inputError(
+      `The family could not be run, most likely because of a mistake in it: ${cause}`,
+    );
   }
 }
 
-function namesFamily(args: readonly string[]): boolean {
+function hasFamilyFlag(args: readonly string[]): boolean {
   return args.some((arg) => arg.startsWith('--family'));
 }
 
-async function answerTo([command = '', ...typed]: readonly string[]): Promise<Answer> {
+async function dispatch([command = '', ...typed]: readonly string[]): Promise<CommandResult> {
   const taken = await withoutFamily(typed);
-  if (!taken.ok) return refusal(taken.error);
+  if (!taken.ok) return inputError(taken.error);
   const args = taken.value;
   const terminal = openTerminal(process.stdout, process.stderr, process.env);
   switch (command) {
     case 'list':
-      return (await import('./list.ts')).list(args, await lessons(), terminal);
+      return (await import('./list.ts')).list(args, await loadLessons(), terminal);
     case 'run':
-      return among(args, async (scenarios) =>
+      return withScenarios(args, async (scenarios) =>
         (await import('./run.ts')).run(args, scenarios, terminal),
       );
     case 'check':
-      return (await import('./check.ts')).check(args, await lessons(), terminal, coresGranted());
+      return (await import('./check.ts')).check(
+        args,
+        await loadLessons(),
+        terminal,
+        countAvailableCores(),
+      );
     case 'replay':
-      return among(args, async (scenarios) => {
+      return withScenarios(args, async (scenarios) => {
         return (await import('./replay.ts')).replayLink(args, scenarios, terminal);
       });
     case 'shrink':
-      return among(args, async (scenarios) => {
-        const { foreignFileOf } = await import('./library.ts');
-        return (await import('./shrink.ts')).shrink(args, scenarios, terminal, foreignFileOf);
+      return withScenarios(args, async (scenarios) => {
+        const { findOutsideFile } = await import('./library.ts');
+        return (await import('./shrink.ts')).shrink(args, scenarios, terminal, findOutsideFile);
       });
     case 'diff':
-      return among(args, async (scenarios) =>
+      return withScenarios(args, async (scenarios) =>
         (await import('./diff.ts')).diffLinks(args, scenarios),
       );
     case 'explore':
-      return among(args, async (scenarios) => {
+      return withScenarios(args, async (scenarios) => {
         return (await import('./explore.ts')).explore(args, scenarios, terminal);
       });
     case 'judge': {
@@ -82,48 +89,52 @@ async function answerTo([command = '', ...typed]: readonly string[]): Promise<An
     case 'grade': {
       const { scenariosLike } = await import('./library.ts');
       const { CHALLENGES: challenges } = await import('../scenarios/challenges/all.ts');
-      const { gradeAnything } = await import('../scenarios/challenges/load.ts');
-      const catalogue = { lessons: await lessons(), challenges };
-      const library = { ...catalogue, load: scenariosLike, grade: gradeAnything };
+      const { gradeSubmission } = await import('../scenarios/challenges/load.ts');
+      const catalogue = { lessons: await loadLessons(), challenges };
+      const library = { ...catalogue, load: scenariosLike, grade: gradeSubmission };
       return (await import('./grade.ts')).grade(args, library, terminal);
     }
     case 'merge': {
       const { scenariosLike: load } = await import('./library.ts');
-      return (await import('./merge.ts')).merge(args, { lessons: await lessons(), load }, terminal);
+      return (await import('./merge.ts')).merge(
+        args,
+        { lessons: await loadLessons(), load },
+        terminal,
+      );
     }
     case 'serve':
       return (await import('./serve.ts')).serve(args);
     default:
-      return refusal(unknownCommand(command));
+      return inputError(describeUnknownCommand(command));
   }
 }
 
-async function lessons() {
-  return (await import('./library.ts')).knownLessons();
+async function loadLessons() {
+  return (await import('./library.ts')).loadKnownLessons();
 }
 
 /** Loads the lesson library only with `--family`, so that `judge` and `serve` start quickly. */
 async function withoutFamily(args: readonly string[]): Promise<Result<readonly string[]>> {
-  if (!namesFamily(args)) return ok(args);
-  return (await import('./library.ts')).takeFamily(args);
+  if (!hasFamilyFlag(args)) return ok(args);
+  return (await import('./library.ts')).extractFamily(args);
 }
 
 /**
  * Runs a command with only the named family loaded. If the command rejects its input, it runs again
  * with all scenarios, so that the error message can suggest any name.
  */
-async function among(
+async function withScenarios(
   args: readonly string[],
-  answer: (scenarios: readonly Scenario[]) => Promise<Answer>,
-): Promise<Answer> {
+  answer: (scenarios: readonly Scenario[]) => Promise<CommandResult>,
+): Promise<CommandResult> {
   const { allScenarios, scenariosLike } = await import('./library.ts');
   const [named] = args.flatMap((arg) => /(?<![\w./])[a-z][\w-]*\/[\w-]+/.exec(arg) ?? []);
   const first = named === undefined ? null : await answer(await scenariosLike(named));
-  const isRefusal = first === null || (first.exit === 2 && first.out === '');
-  return isRefusal ? answer(await allScenarios()) : first;
+  const isRejected = first === null || (first.exit === 2 && first.out === '');
+  return isRejected ? answer(await allScenarios()) : first;
 }
 
-function unknownCommand(command: string): string {
+function describeUnknownCommand(command: string): string {
   const hint = suggest(command, [...COMMANDS, 'help']);
   return `Unknown command ${quoted(command)}. ${hint} Run “lightcone help” to see all.`;
 }

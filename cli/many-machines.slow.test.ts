@@ -27,17 +27,17 @@ const SCHEDULERS = [
   {
     name: 'the matrix',
     shards: (/ shard: \[(.*)\]/.exec(workflow)?.[1] ?? '').split(', ').map((shard): Launch => {
-      return { command: commandIn(workflow, 'check').replaceAll('${{ matrix.shard }}', shard) };
+      return { command: findCommand(workflow, 'check').replaceAll('${{ matrix.shard }}', shard) };
     }),
-    merge: commandIn(workflow, 'merge'),
+    merge: findCommand(workflow, 'merge'),
     output: 'shards',
   },
   {
     name: 'the Indexed Job',
     shards: Array.from({ length: Number(/completions: (\d+)/.exec(job)?.[1]) }, (_, n): Launch => {
-      return { command: commandIn(job, 'check'), env: { JOB_COMPLETION_INDEX: String(n) } };
+      return { command: findCommand(job, 'check'), env: { JOB_COMPLETION_INDEX: String(n) } };
     }),
-    merge: commandIn(mergeJob, 'merge'),
+    merge: findCommand(mergeJob, 'merge'),
     output: 'shards/ROUND',
   },
 ];
@@ -64,24 +64,24 @@ describe.each(SCHEDULERS)('$name', ({ shards: all, merge, output }) => {
 
   test('gives the result of a single machine, even if a shard is killed', async () => {
     rmSync(join(folder, 'shards'), { recursive: true, force: true });
-    expect(await said({ command: merge })).toEqual({
+    expect(await runToEnd({ command: merge })).toEqual({
       exit: 2,
       out: '',
       error: expect.stringMatching(/There is no shard to merge\.\n$/),
     });
     const [first, victim, ...others] = shards as [Launch, Launch, ...Launch[]];
-    await killAtWork(victim);
-    const spared = await Promise.all([first, ...others].map(said));
-    expect(spared.map(({ exit }) => exit)).toEqual(spared.map(() => 0));
+    await killWhileRunning(victim);
+    const survivors = await Promise.all([first, ...others].map(runToEnd));
+    expect(survivors.map(({ exit }) => exit)).toEqual(survivors.map(() => 0));
     expect(readdirSync(join(folder, output))).toHaveLength(shards.length - 1);
     const error = `Shard 2 of ${shards.length} is missing.\n`;
-    expect(await said({ command: merge })).toEqual({ exit: 2, out: '', error });
+    expect(await runToEnd({ command: merge })).toEqual({ exit: 2, out: '', error });
 
-    expect((await said(victim)).exit).toBe(0);
-    for (const manner of ['', ' --json']) {
-      const alone = await said({ command: first.command.replace(/ --shard .*/, manner) });
+    expect((await runToEnd(victim)).exit).toBe(0);
+    for (const format of ['', ' --json']) {
+      const alone = await runToEnd({ command: first.command.replace(/ --shard .*/, format) });
       expect(alone.out).toContain('store/counter');
-      expect(await said({ command: merge + manner })).toEqual(alone);
+      expect(await runToEnd({ command: merge + format })).toEqual(alone);
     }
   });
 });
@@ -149,19 +149,19 @@ test('a round ends when its Job fails, and does not repeat the previous result',
     writeFileSync(join(folder, name), content, { mode: 0o755 });
   }
   const PATH = `${join(folder, 'bin')}${delimiter}${process.env['PATH']}`;
-  expect(await said({ command: './round.sh', env: { PATH, HEALTHY_PODS: '2' } })).toEqual({
+  expect(await runToEnd({ command: './round.sh', env: { PATH, HEALTHY_PODS: '2' } })).toEqual({
     exit: 0,
     out: expect.stringMatching(/All \d+ expectations are met\.\n$/),
     error: '',
   });
-  expect(await said({ command: './round.sh', env: { PATH, HEALTHY_PODS: '1' } })).toEqual({
+  expect(await runToEnd({ command: './round.sh', env: { PATH, HEALTHY_PODS: '1' } })).toEqual({
     exit: 1,
     out: 'Shard 2 of 2 is missing.\n',
     error: '',
   });
 });
 
-function commandIn(yaml: string, name: string): string {
+function findCommand(yaml: string, name: string): string {
   return new RegExp(`node lightcone ${name} .*`).exec(yaml)?.[0] ?? '';
 }
 
@@ -174,7 +174,7 @@ function launch({ command, env }: Launch) {
   return spawn('sh', ['-c', `exec ${command}`], { cwd: folder, env: { ...process.env, ...env } });
 }
 
-async function said(one: Launch) {
+async function runToEnd(one: Launch) {
   const child = launch(one);
   const [out, error, [exit]] = await Promise.all([
     text(child.stdout),
@@ -185,7 +185,7 @@ async function said(one: Launch) {
 }
 
 /** Kills a shard once it has created its output folder, which it does before its first run. */
-async function killAtWork(one: Launch): Promise<void> {
+async function killWhileRunning(one: Launch): Promise<void> {
   const watcher = watch(folder);
   const child = launch(one);
   await once(watcher, 'change');

@@ -7,10 +7,10 @@ import { CATALOGUE } from '../scenarios/catalogue.ts';
 import { SCENARIOS } from '../scenarios/rpc/scenarios.ts';
 import { SCENARIOS as OF_STORE } from '../scenarios/store/scenarios.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
-import { sumOf, writtenTally } from '../sim-core/explore/written-tally.ts';
+import { sumTallies, serializeTally } from '../sim-core/explore/serialized-tally.ts';
 import { explore } from './explore.ts';
 import { merge } from './merge.ts';
-import { shardAnswer, shardingOf, type Work } from './shard-file.ts';
+import { writeShard, parseSharding, type ShardWork } from './shard-file.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-merge-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -18,12 +18,12 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal = { ink, width: 100, progress: () => undefined };
 
-const WORK: Work = {
+const WORK: ShardWork = {
   command: 'soak',
   asked: { seed: 1, stages: [{ name: 'runs', size: 4, sentence: '{runs} runs – well.' }] },
   found: { counts: [{ runs: 2 }], wrong: null },
 };
-const WELL = { out: 'seed 1\n4 runs – well.', errors: [], exit: 0 };
+const PASSED = { out: 'seed 1\n4 runs – well.', errors: [], exit: 0 };
 const [ONE, TWO] = [shard(1, 2), shard(2, 2)];
 
 describe('merge accepts shards', () => {
@@ -34,12 +34,12 @@ describe('merge accepts shards', () => {
     ['written by PowerShell', [ONE, Buffer.from(`\ufeff${TWO}\r\n`, 'utf16le')]],
     ['that were pretty-printed', [ONE, JSON.stringify(JSON.parse(TWO), null, 2)]],
   ])('%s', async (_, files) => {
-    expect(await merged(files)).toEqual(WELL);
+    expect(await runMerge(files)).toEqual(PASSED);
   });
 
   test('among other files, which it reports', async () => {
     const errors = ['Skipped a.json. The file is not a shard.'];
-    expect(await merged(['{ "name": "mine" }', ONE, TWO])).toEqual({ ...WELL, errors });
+    expect(await runMerge(['{ "name": "mine" }', ONE, TWO])).toEqual({ ...PASSED, errors });
   });
 });
 
@@ -60,7 +60,7 @@ describe('merge rejects', () => {
       [ONE, TWO, shard(1, 2, { found: { counts: [], wrong: null } })],
     ],
   ])('%s', async (sentence, files) => {
-    expect(await merged(files)).toEqual({ out: '', errors: [sentence], exit: 2 });
+    expect(await runMerge(files)).toEqual({ out: '', errors: [sentence], exit: 2 });
   });
 
   test.each([
@@ -76,12 +76,12 @@ describe('merge rejects', () => {
     ],
   ])('%s', async (sentence, file) => {
     const errors = [expect.stringContaining(sentence), 'Shard 2 of 2 is missing.'];
-    expect(await merged([ONE, file])).toEqual({ out: '', errors, exit: 2 });
+    expect(await runMerge([ONE, file])).toEqual({ out: '', errors, exit: 2 });
   });
 
   test('no files', async () => {
     const errors = ['No file matches *.json.', 'There is no shard to merge.'];
-    expect(await merged([])).toEqual({ out: '', errors, exit: 2 });
+    expect(await runMerge([])).toEqual({ out: '', errors, exit: 2 });
   });
 
   test.each([
@@ -92,7 +92,7 @@ describe('merge rejects', () => {
     ['store/counter', 'The lessons have changed since these shards were made.'],
   ])('a check of an unknown variant of %s', async (scenario, sentence) => {
     const asked = { lessons: [{ scenario, variant: 'gone', parameters: {} }], seeds: 1 };
-    expect((await merged([shard(1, 1, { command: 'check', asked })])).errors).toEqual([sentence]);
+    expect((await runMerge([shard(1, 1, { command: 'check', asked })])).errors).toEqual([sentence]);
   });
 });
 
@@ -107,8 +107,8 @@ describe("a sharded depth-bounded search gives a single machine's result", () =>
   ])('%s', async (line, exit) => {
     const shards = [1, 2, 3].map((part) => typed(`${line} --shard ${part}/3`).out);
     expect(new Set(shards.map((one) => JSON.parse(one).found.names.join())).size).toBe(3);
-    expect(await merged(shards)).toEqual({ ...typed(line), exit });
-    expect(await merged(shards, '--json')).toEqual(typed(`${line} --json`));
+    expect(await runMerge(shards)).toEqual({ ...typed(line), exit });
+    expect(await runMerge(shards, '--json')).toEqual(typed(`${line} --json`));
   });
 
   test('other searches cannot be sharded', () => {
@@ -121,18 +121,18 @@ describe("a sharded depth-bounded search gives a single machine's result", () =>
 describe('--shard', () => {
   test.each(['0/8', '9/8', '3', '3/', '-1/8', '1.5/8', '1/10001', ''])('rejects “%s”', (typed) => {
     const error = expect.stringContaining('--shard should be i/n');
-    expect(typedAs({ shard: typed })).toEqual({ ok: false, error });
+    expect(parseFlags({ shard: typed })).toEqual({ ok: false, error });
   });
 
   test('rejects an unwritable output file before doing any work', () => {
     const error = expect.stringContaining('cannot be written');
-    expect(typedAs({ shard: '1/2', out: folder })).toEqual({ ok: false, error });
-    expect(typedAs({ out: 'a.json' })).toEqual({ ok: false, error: '--out needs --shard.' });
+    expect(parseFlags({ shard: '1/2', out: folder })).toEqual({ ok: false, error });
+    expect(parseFlags({ out: 'a.json' })).toEqual({ ok: false, error: '--out needs --shard.' });
   });
 
   test('writes the file that it would print, and leaves no other', () => {
     const out = join(mkdtempSync(join(folder, 'out-')), '1.json');
-    shardAnswer({ shard: { part: 1, of: 2 }, out }, WORK);
+    writeShard({ shard: { part: 1, of: 2 }, out }, WORK);
     expect(readFileSync(out, 'ascii')).toBe(`${ONE}\n`);
     expect(readdirSync(join(out, '..'))).toEqual(['1.json']);
   });
@@ -142,25 +142,25 @@ test('tallies add up in any order, with measurements in seed order', () => {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.pairs)!;
   const lot = { variant: scenario.lesson.variants[0]!.id, parameters: {} };
   const tally = (first: number, last: number) =>
-    writtenTally(tallyRuns(scenario, lot, { first, last }));
-  const sum = writtenTally(sumOf([tally(3, 3), tally(1, 2)]));
+    serializeTally(tallyRuns(scenario, lot, { first, last }));
+  const sum = serializeTally(sumTallies([tally(3, 3), tally(1, 2)]));
   expect(JSON.stringify(sum)).toBe(JSON.stringify(tally(1, 3)));
   expect(Object.values(sum.measured)[0]).toHaveLength(3);
 });
 
-function shard(part: number, of: number, work: Partial<Work> = {}): string {
-  return shardAnswer({ shard: { part, of }, out: null }, { ...WORK, ...work }).out;
+function shard(part: number, of: number, work: Partial<ShardWork> = {}): string {
+  return writeShard({ shard: { part, of }, out: null }, { ...WORK, ...work }).out;
 }
 
-function typedAs(options: Readonly<Record<string, string>>) {
-  return shardingOf({ values: new Map(Object.entries(options)) });
+function parseFlags(options: Readonly<Record<string, string>>) {
+  return parseSharding({ values: new Map(Object.entries(options)) });
 }
 
 /** Merges the files as a.json, b.json and so on, and strips their folder from error messages. */
-async function merged(files: readonly (string | Buffer)[], ...more: string[]) {
+async function runMerge(files: readonly (string | Buffer)[], ...more: string[]) {
   const own = mkdtempSync(join(folder, 'shards-'));
   files.forEach((file, n) => writeFileSync(join(own, `${'abc'[n]}.json`), file));
   const library = { lessons: CATALOGUE, load: async () => OF_STORE };
-  const told = await merge([join(own, '*.json'), ...more], library, terminal);
-  return { ...told, errors: told.errors.map((one) => one.replaceAll(join(own, '/'), '')) };
+  const result = await merge([join(own, '*.json'), ...more], library, terminal);
+  return { ...result, errors: result.errors.map((one) => one.replaceAll(join(own, '/'), '')) };
 }

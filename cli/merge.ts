@@ -1,31 +1,31 @@
 /** `lightcone merge files…`: combines the shards of one command into a single result. */
 import { unreachable } from '../sim-core/base/assert.ts';
 import { printable } from '../sim-core/base/quoted.ts';
-import { ok, wrong, type Result } from '../sim-core/base/result.ts';
+import { ok, err, type Result } from '../sim-core/base/result.ts';
 import type { Lesson } from '../sim-core/run/lesson.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
-import { refusal, type Answer } from './answer.ts';
+import { inputError, type CommandResult } from './command-result.ts';
 import { readArguments } from './arguments.ts';
-import { mergedCheck, type CheckWork } from './check.ts';
+import { mergeCheck, type CheckWork } from './check.ts';
 import type { ExploreWork } from './explore.ts';
-import { readSmall } from './input.ts';
-import { readShardFile, type ShardFile, type Work } from './shard-file.ts';
-import { soakAnswer, type SoakWork } from './soak-answer.ts';
+import { readSmallFile } from './input.ts';
+import { readShardFile, type ShardFile, type ShardWork } from './shard-file.ts';
+import { reportSoak, type SoakWork } from './soak-result.ts';
 import type { Terminal } from './terminal.ts';
-import { filesMeant } from './wildcard.ts';
+import { matchFiles } from './wildcard.ts';
 
-const LARGEST_SHARD = 250_000_000;
-const MOST_NAMED = 20;
+const MAX_SHARD_BYTES = 250_000_000;
+const MAX_LISTED = 20;
 
 /**
  * State machines are loaded only for a search, whose counterexamples are replayed for the output.
  */
-export interface Library {
+export interface MergeLibrary {
   readonly lessons: readonly Lesson[];
   load(lesson: string): Promise<readonly Scenario[]>;
 }
 
-interface Read extends ShardFile {
+interface NamedShard extends ShardFile {
   readonly file: string;
 }
 
@@ -35,62 +35,64 @@ interface Read extends ShardFile {
  */
 export async function merge(
   args: readonly string[],
-  library: Library,
+  library: MergeLibrary,
   terminal: Terminal,
-): Promise<Answer> {
+): Promise<CommandResult> {
   const read = readArguments(args, { switches: ['json'], values: [] });
-  if (!read.ok) return refusal(read.error);
+  if (!read.ok) return inputError(read.error);
   const { names, switches } = read.value;
-  if (names.length === 0) return refusal('Name the shard files to merge, such as *.json.');
-  const { shards, leftOut } = gather(names);
-  const whole = wholeOf(shards);
-  const told = whole.ok
-    ? await answerOf(whole.value, switches.has('json'), library, terminal)
-    : refusal(whole.error);
-  return { ...told, errors: [...leftOut, ...told.errors].map(printable) };
+  if (names.length === 0) return inputError('Name the shard files to merge, such as *.json.');
+  const { shards, leftOut } = readShards(names);
+  const whole = combineShards(shards);
+  const result = whole.ok
+    ? await mergeResults(whole.value, switches.has('json'), library, terminal)
+    : inputError(whole.error);
+  return { ...result, errors: [...leftOut, ...result.errors].map(printable) };
 }
 
-function gather(names: readonly string[]) {
-  const shards: Read[] = [];
-  const leftOut: string[] = [];
+function readShards(names: readonly string[]) {
+  const shards: NamedShard[] = [];
+  const skipped: string[] = [];
   for (const name of names) {
-    const files = filesMeant(name);
-    if (files.length === 0) leftOut.push(`No file matches ${name}.`);
+    const files = matchFiles(name);
+    if (files.length === 0) skipped.push(`No file matches ${name}.`);
     for (const file of files) {
-      const text = readSmall(file, LARGEST_SHARD);
+      const text = readSmallFile(file, MAX_SHARD_BYTES);
       const read = text.ok ? readShardFile(text.value) : text;
       if (read.ok) shards.push({ ...read.value, file });
-      else leftOut.push(`Skipped ${file}. ${read.error}`);
+      else skipped.push(`Skipped ${file}. ${read.error}`);
     }
   }
-  return { shards, leftOut };
+  return { shards, leftOut: skipped };
 }
 
 /** Returns the shards' results in order, or an error if they are not one complete set. */
-function wholeOf(shards: readonly Read[]): Result<Work<object, readonly unknown[]>> {
+function combineShards(
+  shards: readonly NamedShard[],
+): Result<ShardWork<object, readonly unknown[]>> {
   const [first] = shards;
-  if (first === undefined) return wrong('There is no shard to merge.');
-  const byPart = new Map<number, Read>();
+  if (first === undefined) return err('There is no shard to merge.');
+  const byPart = new Map<number, NamedShard>();
   for (const one of shards) {
-    const difference = differenceOf(first, one);
+    const difference = findMismatch(first, one);
     if (difference !== null) {
-      return wrong(`${first.file} and ${one.file} do not belong together: ${difference}.`);
+      return err(`${first.file} and ${one.file} do not belong together: ${difference}.`);
     }
     const twin = byPart.get(one.shard.part) ?? one;
     if (twin.sha256 !== one.sha256) {
       const both = `${twin.file} and ${one.file} are both shard ${one.shard.part}`;
-      return wrong(`${both}, but their results differ.`);
+      return err(`${both}, but their results differ.`);
     }
     byPart.set(one.shard.part, twin);
   }
-  const parts = Array.from({ length: first.shard.of }, (_, place) => place + 1);
+  const parts = Array.from({ length: first.shard.of }, (_, index) => index + 1);
   const missing = parts.filter((part) => !byPart.has(part));
-  if (missing.length > 0) return wrong(missingWords(missing, parts.length));
+  if (missing.length > 0) return err(describeMissing(missing, parts.length));
   const found = parts.map((part) => byPart.get(part)?.found);
   return ok({ command: first.command, asked: first.asked, found });
 }
 
-function differenceOf(one: ShardFile, other: ShardFile): string | null {
+function findMismatch(one: ShardFile, other: ShardFile): string | null {
   if (one.command !== other.command) {
     return `one is from ${one.command}, the other from ${other.command}`;
   }
@@ -100,38 +102,38 @@ function differenceOf(one: ShardFile, other: ShardFile): string | null {
       return `their requests differ in ${field}`;
     }
   }
-  const isCutAlike = one.shard.of === other.shard.of;
-  return isCutAlike
+  const hasSameCount = one.shard.of === other.shard.of;
+  return hasSameCount
     ? null
     : `one is from a set of ${one.shard.of} shards, the other from a set of ${other.shard.of}`;
 }
 
-function missingWords(missing: readonly number[], of: number): string {
+function describeMissing(missing: readonly number[], of: number): string {
   if (missing.length === 1) return `Shard ${missing[0]} of ${of} is missing.`;
-  const more = missing.length - MOST_NAMED;
-  const named = [...missing.slice(0, MOST_NAMED), ...(more > 0 ? [`${more} more`] : [])];
+  const more = missing.length - MAX_LISTED;
+  const named = [...missing.slice(0, MAX_LISTED), ...(more > 0 ? [`${more} more`] : [])];
   return `Shards ${named.slice(0, -1).join(', ')} and ${named.at(-1)} of ${of} are missing.`;
 }
 
 /** The casts are safe because each file's checksum shows that its command wrote it. */
-async function answerOf(
-  { command, asked, found }: Work<object, readonly unknown[]>,
+async function mergeResults(
+  { command, asked, found }: ShardWork<object, readonly unknown[]>,
   isJson: boolean,
-  library: Library,
+  library: MergeLibrary,
   terminal: Terminal,
-): Promise<Answer> {
+): Promise<CommandResult> {
   switch (command) {
     case 'check': {
       const work = { asked: asked as CheckWork['asked'], found: found as CheckWork['found'][] };
-      return mergedCheck(work, isJson, library.lessons, terminal);
+      return mergeCheck(work, isJson, library.lessons, terminal);
     }
     case 'explore': {
       const work = { asked: asked as ExploreWork['asked'], found: found as ExploreWork['found'][] };
-      const { mergedExplore } = await import('./explore.ts');
-      return mergedExplore(work, isJson, await library.load(work.asked.id), terminal);
+      const { mergeExplore } = await import('./explore.ts');
+      return mergeExplore(work, isJson, await library.load(work.asked.id), terminal);
     }
     case 'soak':
-      return soakAnswer(asked as SoakWork['asked'], found as SoakWork['found'][], isJson);
+      return reportSoak(asked as SoakWork['asked'], found as SoakWork['found'][], isJson);
     default:
       return unreachable(command);
   }

@@ -26,11 +26,11 @@ for (const name of [
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test('the files of the build are served, and nothing else', async () => {
-  const server = await opened(0);
+  const server = await startServer(0);
   const html = { status: 200, type: 'text/html; charset=utf-8', text: '<h1>Lightcone</h1>' };
-  expect(await answerTo(server, '/')).toEqual(html);
-  expect(await answerTo(server, '/index.html?now')).toEqual(html);
-  expect(await answerTo(server, '/assets/page.js')).toEqual({
+  expect(await request(server, '/')).toEqual(html);
+  expect(await request(server, '/index.html?now')).toEqual(html);
+  expect(await request(server, '/assets/page.js')).toEqual({
     status: 200,
     type: 'text/javascript; charset=utf-8',
     text: 'export {};',
@@ -48,7 +48,7 @@ test('the files of the build are served, and nothing else', async () => {
     '//secret.txt',
     '/nowhere',
   ]) {
-    expect({ path, ...(await answerTo(server, path)) }).toMatchObject({ path, status: 404 });
+    expect({ path, ...(await request(server, path)) }).toMatchObject({ path, status: 404 });
   }
   await server.close();
 });
@@ -61,20 +61,20 @@ test.each([
   ['/100%2525.json', '100%25.json'],
   ['/a+b%23c.json', 'a+b#c.json'],
 ])('the path %s is decoded', async (path, text) => {
-  const server = await opened(0);
-  expect(await answerTo(server, path)).toEqual({ status: 200, type: 'application/json', text });
+  const server = await startServer(0);
+  expect(await request(server, path)).toEqual({ status: 200, type: 'application/json', text });
   await server.close();
 });
 
 test.each(['/%', '/100%.json', '/%FCbung.json'])('the path %s is malformed', async (path) => {
-  const server = await opened(0);
-  expect(await answerTo(server, path)).toMatchObject({ status: 400 });
-  expect(await answerTo(server, '/')).toMatchObject({ status: 200 });
+  const server = await startServer(0);
+  expect(await request(server, path)).toMatchObject({ status: 400 });
+  expect(await request(server, '/')).toMatchObject({ status: 200 });
   await server.close();
 });
 
 test('a link whose # was written as %23 leads to its run', async () => {
-  const server = await opened(0);
+  const server = await startServer(0);
   const response = await fetch(`${server.address}%23/store/counter%3Fseed=7`, {
     redirect: 'manual',
   });
@@ -98,29 +98,29 @@ test.each([
 });
 
 test('the next free port is used if the requested one is taken', async () => {
-  const one = await opened(0);
+  const one = await startServer(0);
   const port = Number(new URL(one.address).port);
-  const other = await opened(port);
+  const other = await startServer(port);
   expect(Number(new URL(other.address).port)).toBeGreaterThan(port);
   await Promise.all([one.close(), other.close()]);
 });
 
 test('a missing build is reported with an error message', async () => {
-  const refused = await servePage(0, join(build, 'assets'));
-  expect(refused).toEqual({ ok: false, error: expect.stringMatching(/^The page has not been/) });
+  const result = await servePage(0, join(build, 'assets'));
+  expect(result).toEqual({ ok: false, error: expect.stringMatching(/^The page has not been/) });
 });
 
-async function opened(port: number): Promise<PageServer> {
+async function startServer(port: number): Promise<PageServer> {
   const server = await servePage(port, build);
   if (!server.ok) throw new Error(server.error);
   return server.value;
 }
 
 /** `fetch` would normalise the path. */
-async function answerTo({ address }: PageServer, path: string) {
+async function request({ address }: PageServer, path: string) {
   const { hostname, port } = new URL(address);
-  const asked = once(get({ hostname, port, path }), 'response');
-  const [response] = (await asked) as [IncomingMessage];
+  const pending = once(get({ hostname, port, path }), 'response');
+  const [response] = (await pending) as [IncomingMessage];
   const pieces: string[] = [];
   for await (const piece of response) pieces.push(String(piece));
   const { statusCode: status, headers } = response;

@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
 import { extname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { wrong, type Result } from '../sim-core/base/result.ts';
+import { err, type Result } from '../sim-core/base/result.ts';
 import { listen, type Listener } from './listen.ts';
 
 export type PageServer = Listener;
@@ -21,7 +21,7 @@ export async function servePage(
   folder = PAGE,
   host = 'localhost',
 ): Promise<Result<PageServer>> {
-  if ((await contentOf('index.html', folder)) === null) return wrong(NOT_BUILT);
+  if ((await readBuildFile('index.html', folder)) === null) return err(NOT_BUILT);
   return listen(({ url = '/' }, response) => void respond(url, response, folder), host, port);
 }
 
@@ -31,11 +31,11 @@ async function respond(url: string, response: ServerResponse, folder: string): P
     // The browser must not use a cached file after the page is rebuilt.
     response.writeHead(status, { 'content-type': type, 'cache-control': 'no-cache' }).end(body);
   };
-  const run = afterSign(url);
+  const run = findEncodedFragment(url);
   if (run !== null) return void response.writeHead(302, { location: `/#${run}` }).end();
   const name = decodeFileName(url);
   if (name === null) return send(400, '.txt', 'The path has a malformed percent escape.\n');
-  const content = await contentOf(name, folder);
+  const content = await readBuildFile(name, folder);
   if (content === null) return send(404, '.txt', 'File not found.');
   send(200, extname(name), content);
 }
@@ -51,7 +51,7 @@ function decodeFileName(url: string): string | null {
 }
 
 /** Recovers the fragment of a link whose # was encoded as %23, as some chat apps do. */
-function afterSign(url: string): string | null {
+function findEncodedFragment(url: string): string | null {
   return /^\/%(?:25)*23((?:\/|%).*)$/i.exec(url)?.[1] ?? null;
 }
 
@@ -60,7 +60,7 @@ const NOT_BUILT = 'The page has not been built. Run “npm run build” in Light
 /**
  * Returns null for a file outside the build. The name is looked up in a listing, never followed.
  */
-async function contentOf(name: string, folder: string): Promise<Buffer | null> {
+async function readBuildFile(name: string, folder: string): Promise<Buffer | null> {
   try {
     const listed = await readdir(folder, { recursive: true });
     const files = listed.map((one) => one.replaceAll(sep, '/'));

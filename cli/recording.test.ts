@@ -1,7 +1,7 @@
 /** The `--recording` output format. */
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
-import { opened } from '../sim-core/testing/recording-file.ts';
+import { openRecording } from '../sim-core/testing/recording-file.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
 import { transcript } from '../sim-core/trace/transcript.ts';
 import { replayLink } from './replay.ts';
@@ -10,12 +10,12 @@ import type { Terminal } from './terminal.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 100, progress: () => undefined };
-const asked = ['store/counter', '--variant', 'get-and-update', '--seed', '7'];
+const args = ['store/counter', '--variant', 'get-and-update', '--seed', '7'];
 
 test("a recording has the run's events, and its verdicts with their claims", () => {
-  const recording = opened(run([...asked, '--recording'], SCENARIOS, terminal).out);
+  const recording = openRecording(run([...args, '--recording'], SCENARIOS, terminal).out);
   const lines = transcript(openTrace(recording.trace));
-  expect(lines).toBe(run([...asked, '--transcript'], SCENARIOS, terminal).out);
+  expect(lines).toBe(run([...args, '--transcript'], SCENARIOS, terminal).out);
   expect(recording.title).toBe('A counter: get + update');
   expect(recording.verdicts[0]).toMatchObject({
     claim: 'update-lost',
@@ -26,6 +26,6 @@ test("a recording has the run's events, and its verdicts with their claims", () 
 
 test('run and replay print the same recording', () => {
   const link = '#/store/counter?variant=get-and-update&seed=7';
-  const printed = run([...asked, '--recording'], SCENARIOS, terminal);
+  const printed = run([...args, '--recording'], SCENARIOS, terminal);
   expect(replayLink([link, '--recording'], SCENARIOS, terminal)).toEqual(printed);
 });

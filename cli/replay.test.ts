@@ -15,26 +15,26 @@ const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 200, progress: () => undefined };
 
 const LINK = '#/store/counter?seed=7';
-const MADE = replayed(LINK);
+const ORIGINAL = replay(LINK);
 const RUN = {
   format: 'lightcone-run',
   version: 1,
   spec: { scenario: 'store/counter', seed: 7 },
-  fingerprint: fingerprintIn(MADE.out),
+  fingerprint: findFingerprint(ORIGINAL.out),
 };
 const TEXT = JSON.stringify(RUN, null, 2);
 
 test('a link and its file are the same run', () => {
-  expect(MADE).toMatchObject({ errors: [], exit: 0 });
+  expect(ORIGINAL).toMatchObject({ errors: [], exit: 0 });
   expect(RUN.fingerprint).toMatch(/^[0-9a-f]{16}$/);
-  const { out, errors, exit } = replayed(file('run.json', TEXT));
-  expect({ errors, exit, same: fingerprintIn(out) }).toEqual({
+  const { out, errors, exit } = replay(file('run.json', TEXT));
+  expect({ errors, exit, same: findFingerprint(out) }).toEqual({
     errors: [],
     exit: 0,
     same: RUN.fingerprint,
   });
   const other = TEXT.replace(RUN.fingerprint, '0123456789abcdef');
-  expect(replayed(file('other.json', other)).exit).toBe(1);
+  expect(replay(file('other.json', other)).exit).toBe(1);
 });
 
 test.each<readonly [string, () => string]>([
@@ -45,12 +45,12 @@ test.each<readonly [string, () => string]>([
   ['in UTF-16 without a byte order mark', () => file('bare.json', Buffer.from(TEXT, 'utf16le'))],
   ['as inline JSON', () => TEXT],
 ])('a run file is accepted %s', (_, named) => {
-  const { out, exit } = replayed(named());
-  expect([fingerprintIn(out), exit]).toEqual([RUN.fingerprint, 0]);
+  const { out, exit } = replay(named());
+  expect([findFingerprint(out), exit]).toEqual([RUN.fingerprint, 0]);
 });
 
 test('an ignored field is reported', () => {
-  const { errors, exit } = replayed(file('noted.json', JSON.stringify({ ...RUN, note: 'monday' })));
+  const { errors, exit } = replay(file('noted.json', JSON.stringify({ ...RUN, note: 'monday' })));
   expect({ errors, exit }).toEqual({
     errors: ['A run has no field “note”. It is ignored.'],
     exit: 0,
@@ -67,15 +67,15 @@ test.each([
     /^In .*: This file is not a run: .* the page to view it\.$/,
   ],
 ])('%j is rejected with the reason', (text, sentence) => {
-  const { errors, exit } = replayed(file('broken.json', text));
+  const { errors, exit } = replay(file('broken.json', text));
   expect({ errors, exit }).toEqual({ errors: [expect.stringMatching(sentence)], exit: 2 });
 });
 
-function replayed(named: string) {
+function replay(named: string) {
   return replayLink([named, '--json'], SCENARIOS, terminal);
 }
 
-function fingerprintIn(out: string): string {
+function findFingerprint(out: string): string {
   return /"fingerprint": "(\w+)"/.exec(out)?.[1] ?? '';
 }
 

@@ -4,7 +4,7 @@ import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import { list } from './list.ts';
 import { run } from './run.ts';
-import { aligned, indented, openTerminal, type Terminal } from './terminal.ts';
+import { alignRows, indent, openTerminal, type Terminal } from './terminal.ts';
 
 type Stream = Parameters<typeof openTerminal>[0];
 
@@ -41,14 +41,14 @@ test('list shows every lesson with its variants and source', () => {
 });
 
 test('colour is used only in a terminal that has not disabled it', () => {
-  const tell = (where: Terminal) => run(['store/counter'], [counter], where).out;
-  expect(tell(terminal(true))).toContain('\u001b[31m✕ happened\u001b[');
+  const print = (where: Terminal) => run(['store/counter'], [counter], where).out;
+  expect(print(terminal(true))).toContain('\u001b[31m✕ happened\u001b[');
   for (const where of [
     plain,
     terminal(true, { NO_COLOR: '1' }),
     terminal(true, { TERM: 'dumb' }),
   ]) {
-    expect(tell(where)).not.toContain('\u001b');
+    expect(print(where)).not.toContain('\u001b');
   }
 });
 
@@ -57,12 +57,12 @@ test('columns align by visible width, and the last one wraps', () => {
     ['\u001b[31m✕\u001b[39m', 'a', 'one two three four five six seven eight nine ten'],
     ['✓', 'long', ''],
   ];
-  expect(aligned(rows, 50)).toEqual([
+  expect(alignRows(rows, 50)).toEqual([
     '\u001b[31m✕\u001b[39m  a     one two three four five six seven eight\n         nine ten',
     '✓  long',
   ]);
 });
 
 test('indenting leaves empty lines empty', () => {
-  expect(indented('a\n\nb', 2)).toBe('  a\n\n  b');
+  expect(indent('a\n\nb', 2)).toBe('  a\n\n  b');
 });

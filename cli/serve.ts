@@ -1,22 +1,22 @@
 /** `lightcone serve`: serves the page until Ctrl+C. */
 import { once } from 'node:events';
-import { answer, refusal, type Answer } from './answer.ts';
-import { countOf, readArguments } from './arguments.ts';
+import { commandResult, inputError, type CommandResult } from './command-result.ts';
+import { readCount, readArguments } from './arguments.ts';
 import { HIGHEST_PORT } from './listen.ts';
 import { servePage, type PageServer } from './page-server.ts';
 
 /** A fixed default port keeps bookmarks working. */
-const USUAL_PORT = 4173;
+const DEFAULT_PORT = 4173;
 
-export async function serve(args: readonly string[]): Promise<Answer> {
+export async function serve(args: readonly string[]): Promise<CommandResult> {
   const read = readArguments(args, { switches: [], values: ['port', 'host'] });
-  if (!read.ok) return refusal(read.error);
+  if (!read.ok) return inputError(read.error);
   if (read.value.names.length > 0)
-    return refusal('“serve” takes only options, and no other arguments.');
-  const port = countOf(read.value, 'port', HIGHEST_PORT, USUAL_PORT);
-  if (!port.ok) return refusal(port.error);
+    return inputError('“serve” takes only options, and no other arguments.');
+  const port = readCount(read.value, 'port', HIGHEST_PORT, DEFAULT_PORT);
+  if (!port.ok) return inputError(port.error);
   const server = await servePage(port.value, undefined, read.value.values.get('host'));
-  if (!server.ok) return refusal(server.error);
+  if (!server.ok) return inputError(server.error);
   const interrupted = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
   process.stdout.write(`Lightcone is at ${server.value.address} until you press Ctrl+C.\n`);
   for (const warning of listWarnings(server.value, port.value)) {
@@ -24,7 +24,7 @@ export async function serve(args: readonly string[]): Promise<Answer> {
   }
   await interrupted;
   await server.value.close();
-  return answer('');
+  return commandResult('');
 }
 
 export function listWarnings(

@@ -8,9 +8,9 @@ import { statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import manifest from '../package.json' with { type: 'json' };
 import { quoted } from '../sim-core/base/quoted.ts';
-import { ok, wrong, type Result } from '../sim-core/base/result.ts';
+import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
-import { answer, refusal, type Answer } from './answer.ts';
+import { commandResult, inputError, type CommandResult } from './command-result.ts';
 import type { Arguments } from './arguments.ts';
 
 /** `part` counts from 1. */
@@ -26,13 +26,13 @@ export interface Sharding {
 }
 
 /** Plain data. `asked` holds every input that determines the result, and is equal in all shards. */
-export interface Work<Asked = object, Found = unknown> {
+export interface ShardWork<Request = object, Findings = unknown> {
   readonly command: 'check' | 'explore' | 'soak';
-  readonly asked: Asked;
-  readonly found: Found;
+  readonly asked: Request;
+  readonly found: Findings;
 }
 
-export interface ShardFile extends Work {
+export interface ShardFile extends ShardWork {
   readonly shard: Shard;
   /** Checksum of all other fields. */
   readonly sha256: string;
@@ -43,11 +43,11 @@ export const SHARD_OPTIONS = ['shard', 'out'] as const;
 
 export const LESSONS_CHANGED = 'The lessons have changed since these shards were made.';
 
-export function unknownWords(lesson: string): string {
+export function describeUnknownLesson(lesson: string): string {
   return `The shards are for the unknown lesson ${lesson}. Name its family with --family.`;
 }
 
-const MOST_SHARDS = 10_000;
+const MAX_SHARDS = 10_000;
 
 const STAMP = {
   format: 'lightcone-shard',
@@ -57,54 +57,60 @@ const STAMP = {
 };
 
 /** Returns null without `--shard`. Rejects an unwritable output file before any work starts. */
-export function shardingOf({ values }: Pick<Arguments, 'values'>): Result<Sharding | null> {
+export function parseSharding({ values }: Pick<Arguments, 'values'>): Result<Sharding | null> {
   const [typed, out = null] = [values.get('shard'), values.get('out')];
-  if (typed === undefined) return out === null ? ok(null) : wrong('--out needs --shard.');
+  if (typed === undefined) return out === null ? ok(null) : err('--out needs --shard.');
   const [, part = 0, of = 0] = (/^(\d+)\/(\d+)$/.exec(typed) ?? []).map(Number);
-  if (part < 1 || of < part || MOST_SHARDS < of) {
-    const form = `i/n, such as 3/8, with i from 1 to n and n at most ${MOST_SHARDS}`;
-    return wrong(`--shard should be ${form}, not ${quoted(typed)}.`);
+  if (part < 1 || of < part || MAX_SHARDS < of) {
+    const form = `i/n, such as 3/8, with i from 1 to n and n at most ${MAX_SHARDS}`;
+    return err(`--shard should be ${form}, not ${quoted(typed)}.`);
   }
-  const trouble = out === null ? null : troubleWriting(out, () => makeRoomFor(out));
-  return trouble === null ? ok({ shard: { part, of }, out }) : wrong(trouble);
+  const error = out === null ? null : tryWriting(out, () => prepareOutput(out));
+  return error === null ? ok({ shard: { part, of }, out }) : err(error);
 }
 
 /**
  * True if the work item at this zero-based index belongs to the shard. Assignment is round-robin.
  */
-export function isOwn({ part, of }: Shard, place: number): boolean {
-  return place % of === part - 1;
+export function isInShard({ part, of }: Shard, index: number): boolean {
+  return index % of === part - 1;
 }
 
 /**
  * Exits with 0 for any result. Only the merge has the verdict, and a scheduler would keep retrying
  * a shard that fails.
  */
-export function shardAnswer({ shard, out }: Sharding, { command, asked, found }: Work): Answer {
+export function writeShard(
+  { shard, out }: Sharding,
+  { command, asked, found }: ShardWork,
+): CommandResult {
   const content = { ...STAMP, command, shard, asked, found };
-  const text = inAscii(JSON.stringify({ ...content, sha256: sha256Of(content) }));
-  if (out === null) return answer(text);
-  const trouble = troubleWriting(out, () => writeWhole(out, `${text}\n`));
-  if (trouble !== null) return refusal(trouble);
-  return answer(`Wrote shard ${shard.part} of ${shard.of} to ${out}.`);
+  const text = escapeNonAscii(JSON.stringify({ ...content, sha256: computeChecksum(content) }));
+  if (out === null) return commandResult(text);
+  const error = tryWriting(out, () => writeAtomically(out, `${text}\n`));
+  if (error !== null) return inputError(error);
+  return commandResult(`Wrote shard ${shard.part} of ${shard.of} to ${out}.`);
 }
 
 /** Accepts only an unmodified file that this exact version wrote. Never throws. */
 export function readShardFile(text: string): Result<ShardFile> {
   // `npm run` prints a banner on standard output.
   const bare = text.replace(/^(?:\s*> .*\n)*/, '').trim();
-  const read = objectIn(bare);
+  const read = parseObject(bare);
   if (read === null) {
     const beginning = `{"format":"${STAMP.format}"`;
     const isOurs = beginning.startsWith(bare.slice(0, beginning.length));
-    return wrong(isOurs ? 'The file is truncated.' : NO_SHARD);
+    return err(isOurs ? 'The file is truncated.' : NO_SHARD);
   }
   const { sha256, ...content } = read;
-  if (content['format'] !== STAMP.format) return wrong(NO_SHARD);
-  if (versionWords(content) !== versionWords(STAMP)) {
-    return wrong(`The file is from ${versionWords(content)}, but this is ${versionWords(STAMP)}.`);
+  if (content['format'] !== STAMP.format) return err(NO_SHARD);
+  if (describeVersion(content) !== describeVersion(STAMP)) {
+    return err(
+      `The file is from ${describeVersion(content)}, but this is ${describeVersion(STAMP)}.`,
+    );
   }
-  if (sha256 !== sha256Of(content)) return wrong('The file was modified after it was written.');
+  if (sha256 !== computeChecksum(content))
+    return err('The file was modified after it was written.');
   return ok(read as unknown as ShardFile);
 }
 
@@ -112,7 +118,7 @@ const NO_SHARD = 'The file is not a shard.';
 
 type Fields = { readonly [field: string]: unknown };
 
-function objectIn(text: string): Fields | null {
+function parseObject(text: string): Fields | null {
   try {
     const value: unknown = JSON.parse(text);
     return typeof value === 'object' ? (value as Fields | null) : null;
@@ -121,31 +127,31 @@ function objectIn(text: string): Fields | null {
   }
 }
 
-function versionWords({ lightcone, engine, version }: Fields): string {
+function describeVersion({ lightcone, engine, version }: Fields): string {
   const [release, ...formats] = [lightcone, engine, version].map((one) => JSON.stringify(one));
   return `Lightcone ${release?.replaceAll('"', '')} (engine ${formats[0]}, file ${formats[1]})`;
 }
 
-function sha256Of(content: object): string {
+function computeChecksum(content: object): string {
   return createHash('sha256').update(JSON.stringify(content)).digest('hex');
 }
 
 /** PowerShell's `>` decodes output with the machine's code page, so the file is pure ASCII. */
-function inAscii(json: string): string {
+function escapeNonAscii(json: string): string {
   const escaped = (one: string) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return json.replace(/[^ -~]/g, escaped);
 }
 
-function makeRoomFor(file: string): void {
+function prepareOutput(file: string): void {
   mkdirSync(dirname(file), { recursive: true });
   accessSync(dirname(file), constants.W_OK);
   // The final rename would replace anything at that path, even a device.
-  const there = statSync(file, { throwIfNoEntry: false });
-  if (file === '' || (there && !there.isFile())) throw new Error('it is not a file');
+  const existing = statSync(file, { throwIfNoEntry: false });
+  if (file === '' || (existing && !existing.isFile())) throw new Error('it is not a file');
 }
 
 /** Writes atomically, by renaming a temporary file, so a killed process leaves no partial file. */
-function writeWhole(file: string, text: string): void {
+function writeAtomically(file: string, text: string): void {
   const unfinished = `${file}.${randomUUID()}.unfinished`;
   try {
     writeFileSync(unfinished, text, { flush: true });
@@ -155,7 +161,7 @@ function writeWhole(file: string, text: string): void {
   }
 }
 
-function troubleWriting(file: string, write: () => void): string | null {
+function tryWriting(file: string, write: () => void): string | null {
   try {
     write();
     return null;

@@ -15,12 +15,12 @@ const terminal: Terminal = { ink, width: 200, progress: (line) => void progress.
 
 const LINK = '#/store/put-versus-update';
 
-function shrunk(...args: string[]) {
+function runShrink(...args: string[]) {
   return shrink(args, SCENARIOS, terminal);
 }
 
 test('prints numbered steps and a link that replays', () => {
-  const { out, exit } = shrunk(LINK, '--seeds', '2');
+  const { out, exit } = runShrink(LINK, '--seeds', '2');
   expect(exit).toBe(0);
   expect(out.match(/^ +\d\. /gm)).toHaveLength(8);
   expect(out).toMatch(/ 8\. \* .* ms +[AB]’s get returns (?:roadster|sedan)\n/);
@@ -34,14 +34,14 @@ test('prints numbered steps and a link that replays', () => {
 });
 
 test('--json has the same result, and --states 0 skips the search', () => {
-  const told = JSON.parse(shrunk(LINK, '--seeds', '1', '--states', '0', '--json').out);
-  expect(told).toMatchObject({
+  const report = JSON.parse(runShrink(LINK, '--seeds', '1', '--states', '0', '--json').out);
+  expect(report).toMatchObject({
     claim: 'silent-conflict',
     seedsTried: 1,
     verdict: { outcome: 'violated' },
     shorter: { isProven: false, sentence: 'No shorter run was searched for.' },
   });
-  expect(told.steps).toHaveLength(8);
+  expect(report.steps).toHaveLength(8);
 });
 
 test.each([
@@ -52,17 +52,21 @@ test.each([
   [[LINK, '--json', '--test'], 2, 'Choose one of'],
   [[], 2, 'Name a link'],
 ])('%j prints an error message', (args, exit, sentence) => {
-  expect(shrunk(...args)).toEqual({ out: '', exit, errors: [expect.stringContaining(sentence)] });
+  expect(runShrink(...args)).toEqual({
+    out: '',
+    exit,
+    errors: [expect.stringContaining(sentence)],
+  });
 });
 
 describe('the generated test', () => {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-kept-'));
   afterAll(() => rmSync(folder, { recursive: true }));
-  const text = shrunk(LINK, '--seeds', '1', '--states', '0', '--test').out;
+  const text = runShrink(LINK, '--seeds', '1', '--states', '0', '--test').out;
   let files = 0;
 
   /** Runs the file against these sources, with a one-line test runner. */
-  async function executed(source: string): Promise<void> {
+  async function execute(source: string): Promise<void> {
     const library = JSON.stringify(join(import.meta.dirname, '../package/index.ts'));
     const runner = 'export let done; const test = (_, body) => { done = body; };';
     const path = join(folder, `kept-${files++}.mjs`);
@@ -74,34 +78,34 @@ describe('the generated test', () => {
   const withOptions = (source: string, options: string): string =>
     source.replace('\n  });', `\n  }, ${options});`);
 
-  test('passes', () => executed(text));
+  test('passes', () => execute(text));
 
   test('passes in the fixed variant only after its advice is followed', async () => {
     const variant = /as in the variant ('[\w-]+')/.exec(text)![1]!;
     const fixed = text.replace("'both-update'", variant);
-    await expect(executed(fixed)).rejects.toThrow(/silent-conflict: holds\..*matched nothing/);
+    await expect(execute(fixed)).rejects.toThrow(/silent-conflict: holds\..*matched nothing/);
     const inverted = fixed.replace('isViolated, true', 'isViolated, false');
-    const message = await executed(inverted).catch((error: Error) => error.message);
+    const message = await execute(inverted).catch((error: Error) => error.message);
     const option = /\{ mayMiss: .*?\] \}/.exec(message ?? '')![0];
     const accepted = withOptions(inverted, option);
-    await expect(executed(accepted)).rejects.toThrow('not exercised');
-    await executed(accepted.replace('steps: [', 'goesOn: true, steps: ['));
+    await expect(execute(accepted)).rejects.toThrow('not exercised');
+    await execute(accepted.replace('steps: [', 'goesOn: true, steps: ['));
   });
 
   test('fails if a step no longer fits, even while the claim is violated', async () => {
     const extra = "steps: [{ take: 'A>server:gone#0~0' },";
     const once = text.replace('steps: [', extra);
-    await expect(executed(once)).rejects.toThrow('{ mayMiss: ["A>server:gone#0~0"] }');
+    await expect(execute(once)).rejects.toThrow('{ mayMiss: ["A>server:gone#0~0"] }');
     const accepted = withOptions(once, "{ mayMiss: ['A>server:gone#0~0'] }");
-    await executed(accepted);
-    await expect(executed(accepted.replace('steps: [', extra))).rejects.toThrow('no longer fit');
+    await execute(accepted);
+    await expect(execute(accepted.replace('steps: [', extra))).rejects.toThrow('no longer fit');
   });
 
   test('fails if the claim was not exercised', async () => {
     const empty = text
       .replace(/^ +\{ take: .*\n/gm, '')
       .replace('isViolated, true', 'isViolated, false');
-    await expect(executed(empty)).rejects.toThrow(/not exercised.*goesOn: true/);
+    await expect(execute(empty)).rejects.toThrow(/not exercised.*goesOn: true/);
   });
 
   test('is inconclusive if an intervention does not apply', async () => {
@@ -118,7 +122,7 @@ describe('the generated test', () => {
   });
 
   test('still passes if messages and timers are numbered differently', () =>
-    executed(text.replace(/#\d~/g, '#7~').replace(/ 0' /g, " 3' ")));
+    execute(text.replace(/#\d~/g, '#7~').replace(/ 0' /g, " 3' ")));
 
   test('is rejected if the claim no longer exists', async () => {
     await expect(follow('silent', LINK)).rejects.toBeInstanceOf(InputError);
@@ -129,7 +133,7 @@ describe('the generated test', () => {
     const args = [LINK, '--seeds', '1', '--states', '0', '--test'];
     const { out } = shrink(args, SCENARIOS, terminal, () => file);
     expect(out).toContain("import { SCENARIOS } from './scenarios/store/scenarios.ts';");
-    await executed(out.replace("'./scenarios/store/scenarios.ts'", JSON.stringify(file)));
+    await execute(out.replace("'./scenarios/store/scenarios.ts'", JSON.stringify(file)));
     await expect(follow('silent-conflict', LINK, { among: [] })).rejects.toThrow('Unknown lesson');
   });
 });

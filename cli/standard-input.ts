@@ -1,11 +1,11 @@
 /** Standard input as a short text, for the commands that take a link or a run file. */
 import { readSync } from 'node:fs';
-import { encodingOf, NO_TEXT } from '../sim-core/base/encoding.ts';
-import { ok, wrong, type Result } from '../sim-core/base/result.ts';
-import { LARGEST_RUN_FILE } from '../sim-core/run/run-file.ts';
+import { detectBomEncoding, NOT_TEXT_ERROR } from '../sim-core/base/encoding.ts';
+import { ok, err, type Result } from '../sim-core/base/result.ts';
+import { MAX_RUN_FILE_SIZE } from '../sim-core/run/run-file.ts';
 
 /** A character takes at most three bytes, and so does a byte order mark. */
-const MOST_BYTES = 3 * LARGEST_RUN_FILE + 3;
+const MAX_BYTES = 3 * MAX_RUN_FILE_SIZE + 3;
 const RETRY_MS = 10;
 
 let cached: Result<string> | null = null;
@@ -17,26 +17,25 @@ export function readStandardInput(): Result<string> {
 }
 
 function read(): Result<string> {
-  const buffer = Buffer.alloc(MOST_BYTES + 1);
+  const buffer = Buffer.alloc(MAX_BYTES + 1);
   let length = 0;
   for (;;) {
-    const count = readPiece(buffer, length);
+    const count = readChunk(buffer, length);
     if (!count.ok) return count;
     if (count.value === 0) break;
     length += count.value;
-    if (length > MOST_BYTES)
-      return wrong(`The input has more than ${LARGEST_RUN_FILE} characters.`);
+    if (length > MAX_BYTES) return err(`The input has more than ${MAX_RUN_FILE_SIZE} characters.`);
   }
   const bytes = buffer.subarray(0, length);
   try {
-    return ok(new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes));
+    return ok(new TextDecoder(detectBomEncoding(bytes), { fatal: true }).decode(bytes));
   } catch {
-    return wrong(NO_TEXT);
+    return err(NOT_TEXT_ERROR);
   }
 }
 
 /** Returns the number of bytes read, and 0 at the end. */
-function readPiece(buffer: Buffer, offset: number): Result<number> {
+function readChunk(buffer: Buffer, offset: number): Result<number> {
   for (;;) {
     try {
       return ok(readSync(0, buffer, offset, buffer.length - offset, null));
@@ -44,7 +43,7 @@ function readPiece(buffer: Buffer, offset: number): Result<number> {
       const { code } = error as NodeJS.ErrnoException;
       // Windows reports the end of a pipe as an error.
       if (code === 'EOF') return ok(0);
-      if (code !== 'EAGAIN') return wrong(`The input cannot be read (${code}).`);
+      if (code !== 'EAGAIN') return err(`The input cannot be read (${code}).`);
       // A non-blocking pipe has no data yet.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RETRY_MS);
     }

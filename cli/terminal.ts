@@ -18,7 +18,7 @@ export interface Terminal {
 }
 
 const PIPED_WIDTH = 100;
-const NARROWEST = 60;
+const MIN_WIDTH = 60;
 
 export function openTerminal(
   out: WriteStream,
@@ -28,7 +28,7 @@ export function openTerminal(
   const coloured = out.isTTY && !environment['NO_COLOR'] && environment['TERM'] !== 'dumb';
   return {
     ink: coloured ? COLOURS : PLAIN,
-    width: Math.max(NARROWEST, out.isTTY ? out.columns : PIPED_WIDTH),
+    width: Math.max(MIN_WIDTH, out.isTTY ? out.columns : PIPED_WIDTH),
     progress(line) {
       if (error.isTTY) error.write(`\r\u001b[K${line}`);
     },
@@ -36,24 +36,24 @@ export function openTerminal(
 }
 
 /** Aligns columns and returns one string per row. The last column wraps with a hanging indent. */
-export function aligned(rows: readonly (readonly string[])[], width: number): string[] {
+export function alignRows(rows: readonly (readonly string[])[], width: number): string[] {
   const columns = Math.max(0, ...rows.map((row) => row.length - 1));
   const widths = Array.from({ length: columns }, (_, column) =>
-    Math.max(...rows.map((row) => visible(row[column] ?? ''))),
+    Math.max(...rows.map((row) => visibleLength(row[column] ?? ''))),
   );
   const left = widths.reduce((sum, one) => sum + one + GAP.length, 0);
   return rows.map((row) => {
-    const cells = widths.map((one, column) => padded(row[column] ?? '', one) + GAP);
-    const text = wrapped(row[columns] ?? '', Math.max(NARROWEST / 2, width - left));
+    const cells = widths.map((one, column) => pad(row[column] ?? '', one) + GAP);
+    const text = wrap(row[columns] ?? '', Math.max(MIN_WIDTH / 2, width - left));
     return `${cells.join('')}${text.join(`\n${' '.repeat(left)}`)}`.trimEnd();
   });
 }
 
-export function table(rows: readonly (readonly string[])[], width: number): string {
-  return aligned(rows, width).join('\n');
+export function formatTable(rows: readonly (readonly string[])[], width: number): string {
+  return alignRows(rows, width).join('\n');
 }
 
-export function indented(text: string, by: number): string {
+export function indent(text: string, by: number): string {
   return text.replace(/^(?=.)/gm, ' '.repeat(by));
 }
 
@@ -66,7 +66,7 @@ function paint(code: number): (text: string) => string {
 const COLOURS: Ink = { good: paint(32), bad: paint(31), unsure: paint(33), soft: paint(2) };
 const PLAIN: Ink = { good: String, bad: String, unsure: String, soft: String };
 
-function wrapped(text: string, width: number): string[] {
+function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
   let line = '';
   for (const word of text.split(' ')) {
@@ -78,11 +78,11 @@ function wrapped(text: string, width: number): string[] {
   return [...lines, line];
 }
 
-function padded(text: string, width: number): string {
-  return text + ' '.repeat(width - visible(text));
+function pad(text: string, width: number): string {
+  return text + ' '.repeat(width - visibleLength(text));
 }
 
 /** Length without colour codes. */
-function visible(text: string): number {
+function visibleLength(text: string): number {
   return [...stripVTControlCharacters(text)].length;
 }

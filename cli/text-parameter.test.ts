@@ -2,7 +2,7 @@
 import { expect, it, test } from 'vitest';
 import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
 import { randomSpec } from '../scripts/soak/random-spec.ts';
-import { pickWith } from '../scripts/soak/pick.ts';
+import { createPicker } from '../scripts/soak/pick.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import { diffLinks } from './diff.ts';
 import { replayLink } from './replay.ts';
@@ -31,21 +31,23 @@ const scenario: Scenario = {
 };
 const { id } = scenario.lesson;
 
-function made(...args: readonly string[]) {
+function runWith(...args: readonly string[]) {
   const { out, errors, exit } = run([id, '--json', ...args], [scenario], terminal);
   expect({ errors, exit }).toEqual({ errors: [], exit: 0 });
   return JSON.parse(out) as { readonly link: string; readonly fingerprint: string };
 }
 
 it('the value is everything after the first =, verbatim', () => {
-  expect(made('--param', 'who=a=b: 60%').link).toContain('&who=t.a_3Db_3A-60_25&fp=');
-  expect(made('--param', 'who=7', '--param', 'think=10').link).toContain('&think=10&who=t.7&fp=');
-  expect(made('--who', '7').link).toBe(made('--param=who=7').link);
-  expect(made('--param', 'who=')).toEqual(made());
+  expect(runWith('--param', 'who=a=b: 60%').link).toContain('&who=t.a_3Db_3A-60_25&fp=');
+  expect(runWith('--param', 'who=7', '--param', 'think=10').link).toContain(
+    '&think=10&who=t.7&fp=',
+  );
+  expect(runWith('--who', '7').link).toBe(runWith('--param=who=7').link);
+  expect(runWith('--param', 'who=')).toEqual(runWith());
 });
 
 it('a run replays from its link, and differs from the run without the text', () => {
-  const [one, other] = [made('--who', 'Zoë 🙂'), made()];
+  const [one, other] = [runWith('--who', 'Zoë 🙂'), runWith()];
   expect(replayLink([one.link], [scenario], terminal)).toMatchObject({ errors: [], exit: 0 });
   expect(diffLinks([one.link, one.link], [scenario]).exit).toBe(0);
   expect(diffLinks([one.link, other.link], [scenario]).exit).toBe(1);
@@ -65,7 +67,7 @@ test.each([
 
 it('random runs leave a text parameter unchanged', () => {
   const specs = Array.from({ length: 40 }, (_, seed) =>
-    randomSpec(scenario, pickWith(seed, 'texts')),
+    randomSpec(scenario, createPicker(seed, 'texts')),
   );
   expect(specs.filter(({ parameters }) => 'think' in parameters).length).toBeGreaterThan(5);
   expect(specs.filter(({ parameters }) => 'who' in parameters)).toEqual([]);

@@ -8,12 +8,12 @@ import { compareNames } from '../sim-core/base/names.ts';
 import { isFile } from './input.ts';
 
 /** Returns the matching files in name order. A name without wildcards is returned unchecked. */
-export function filesMeant(written: string): readonly string[] {
+export function matchFiles(written: string): readonly string[] {
   return expand(written, isFile);
 }
 
 /** Like `matchFiles`, but folders match too. */
-export function pathsMeant(written: string): readonly string[] {
+export function matchPaths(written: string): readonly string[] {
   return expand(written, existsSync);
 }
 
@@ -21,25 +21,25 @@ function expand(written: string, isWanted: (path: string) => boolean): readonly 
   if (!/[*?]/.test(written) || existsSync(written)) return [written];
   const { root } = parse(written);
   const names = written.slice(root.length).split(sep === '\\' ? /[\\/]+/ : /\/+/);
-  return matching(root, names).filter(isWanted);
+  return walk(root, names).filter(isWanted);
 }
 
-function matching(folder: string, [name, ...deeper]: readonly string[]): readonly string[] {
+function walk(folder: string, [name, ...deeper]: readonly string[]): readonly string[] {
   if (name === undefined) return [folder];
-  if (!/[*?]/.test(name)) return matching(join(folder, name), deeper);
-  const pattern = patternOf(name);
-  return namesIn(folder === '' ? '.' : folder)
+  if (!/[*?]/.test(name)) return walk(join(folder, name), deeper);
+  const pattern = toRegExp(name);
+  return listFolder(folder === '' ? '.' : folder)
     .filter((one) => pattern.test(one) && (one.startsWith('.') ? name.startsWith('.') : true))
     .toSorted(compareNames)
-    .flatMap((one) => matching(join(folder, one), deeper));
+    .flatMap((one) => walk(join(folder, one), deeper));
 }
 
-function patternOf(name: string): RegExp {
+function toRegExp(name: string): RegExp {
   const escaped = name.replace(/[\\^$.+()[\]{}|]/g, String.raw`\$&`);
   return new RegExp(`^${escaped.replaceAll('*', '.*').replaceAll('?', '.')}$`, 'isu');
 }
 
-function namesIn(folder: string): readonly string[] {
+function listFolder(folder: string): readonly string[] {
   try {
     return readdirSync(folder);
   } catch {

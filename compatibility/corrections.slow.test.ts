@@ -46,13 +46,16 @@ describe('a corrected run', () => {
     const run = '#/raft/forgotten-vote?variant=in-memory&down=3';
     const seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];
     const failing = seeds.filter((seed) => violated(`${run}&seed=${seed}`).length > 0);
-    const spared = seeds.find((seed) => seed > failing[0] && !failing.includes(seed));
-    const { exit, correction } = replay(`${run}&seed=${spared}&${OLD}`);
+    const passing = seeds.find((seed) => seed > failing[0] && !failing.includes(seed));
+    const { exit, correction } = replay(`${run}&seed=${passing}&${OLD}`);
     expect(exit).toBe(1);
     expect(correction).toMatchObject({
       causes: [expect.stringContaining('always crashes after it grants a vote')],
       showsBug: false,
-      offer: { variant: 'in-memory', seed: failing.includes(spared + 1) ? spared + 1 : spared - 1 },
+      offer: {
+        variant: 'in-memory',
+        seed: failing.includes(passing + 1) ? passing + 1 : passing - 1,
+      },
     });
     expect(correction.offer.link).toContain('down=3');
     expect(replay(correction.offer.link).same).toBe(true);
@@ -136,9 +139,9 @@ describe('an edit of a released link', () => {
   test('is skipped if it contradicts the corrected script, and the others stay', () => {
     const stale = [fault('crash', 25), fault('restart', 30)];
     const valid = [fault('crash', 1), fault('restart', 2)];
-    const made = replay(edited('kvs/replacement-updates', 'appended', [...stale, ...valid]));
-    expect(made.skipped.map(({ intervention }) => intervention)).toEqual(stale);
-    expect(made.fingerprint).toBe(
+    const result = replay(edited('kvs/replacement-updates', 'appended', [...stale, ...valid]));
+    expect(result.skipped.map(({ intervention }) => intervention)).toEqual(stale);
+    expect(result.fingerprint).toBe(
       replay(edited('kvs/replacement-updates', 'appended', valid)).fingerprint,
     );
   });

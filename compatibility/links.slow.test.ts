@@ -5,7 +5,7 @@ import { SCENARIOS } from '../scenarios/all.ts';
 import { findCauses } from '../sim-core/run/explain-correction.ts';
 import { parseLink } from '../sim-core/run/link.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
-import { runBuilt } from '../sim-core/run/run.ts';
+import { runCluster } from '../sim-core/run/run.ts';
 
 const LINKS = ['09a683c', '45537a2'].flatMap((release) => {
   const file = new URL(`testdata/links-${release}.json`, import.meta.url);
@@ -26,7 +26,7 @@ test.each(LINKS.map((one) => [one.name, one]))(
     const { value: prepared, error } = prepareRun(SCENARIOS, parsed.value.spec);
     expect(error).toBeUndefined();
     expect(prepared.skipped).toHaveLength(skipped);
-    const result = runBuilt(prepared.built, prepared.spec);
+    const result = runCluster(prepared.built, prepared.spec);
     const outcomes = result.verdicts.map(({ claim, outcome }) => [claim, outcome]);
     expect(result.fingerprint).toBe(fingerprint);
     expect(Object.fromEntries(outcomes)).toEqual(verdicts);

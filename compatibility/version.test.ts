@@ -5,10 +5,10 @@ import { expect, test } from 'vitest';
 import { ROOT } from '../scripts/command.ts';
 import { VERSION as HISTORY } from '../sim-core/exchange/history-file.ts';
 import { VERSION as RECORDING } from '../sim-core/exchange/recording/recording.ts';
-import { packInterventions } from '../sim-core/run/packed.ts';
+import { packInterventions } from '../sim-core/run/pack-interventions.ts';
 import { RUN_VERSION } from '../sim-core/run/write-run-file.ts';
-import { ANSWERS_VERSION } from '../sim-core/teaching/handed-in.ts';
-import { packText } from '../sim-core/teaching/in-link.ts';
+import { ANSWERS_VERSION } from '../sim-core/teaching/submission.ts';
+import { packText } from '../sim-core/teaching/packed-text.ts';
 import { PACK_VERSION } from '../sim-core/teaching/pack.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 

@@ -1,7 +1,7 @@
 /** Wrappers for the parts of the automation API, `window.lightcone`, that these tests use. */
 import type { Page } from '@playwright/test';
 
-export interface Made {
+export interface RunSummary {
   readonly fingerprint: string;
   readonly events: number;
 }
@@ -17,7 +17,7 @@ export interface PageState {
   readonly problem: string | null;
 }
 
-export interface Entry {
+export interface CatalogueEntry {
   readonly id: string;
   readonly variants: readonly { readonly id: string }[];
 }
@@ -25,38 +25,38 @@ export interface Entry {
 /**
  * The documented interface. Tests see the page from outside, so they do not use the app's own type.
  */
-interface Automated {
+interface AutomationWindow {
   readonly lightcone: {
-    catalogue(): readonly Entry[];
-    run(spec: object): Promise<Made>;
+    catalogue(): readonly CatalogueEntry[];
+    run(spec: object): Promise<RunSummary>;
     check(scenario: string, options: { readonly seeds: number }): Promise<readonly object[]>;
     open(link: string): Promise<void>;
     state(): PageState;
   };
 }
 
-export function stateOf(page: Page): Promise<PageState> {
-  return page.evaluate(() => (window as unknown as Automated).lightcone.state());
+export function getState(page: Page): Promise<PageState> {
+  return page.evaluate(() => (window as unknown as AutomationWindow).lightcone.state());
 }
 
-export function catalogueOf(page: Page): Promise<readonly Entry[]> {
-  return page.evaluate(() => (window as unknown as Automated).lightcone.catalogue());
+export function getCatalogue(page: Page): Promise<readonly CatalogueEntry[]> {
+  return page.evaluate(() => (window as unknown as AutomationWindow).lightcone.catalogue());
 }
 
 export function openLink(page: Page, link: string): Promise<void> {
-  return page.evaluate((to) => (window as unknown as Automated).lightcone.open(to), link);
+  return page.evaluate((to) => (window as unknown as AutomationWindow).lightcone.open(to), link);
 }
 
 /** Executes runs in the page, one after another, without showing them. */
-export function runInPage(page: Page, specs: readonly object[]): Promise<readonly Made[]> {
-  return page.evaluate(async (asked) => {
-    const { lightcone } = window as unknown as Automated;
-    const made: Made[] = [];
-    for (const spec of asked) {
+export function runInPage(page: Page, specs: readonly object[]): Promise<readonly RunSummary[]> {
+  return page.evaluate(async (requested) => {
+    const { lightcone } = window as unknown as AutomationWindow;
+    const summaries: RunSummary[] = [];
+    for (const spec of requested) {
       const { fingerprint, events } = await lightcone.run(spec);
-      made.push({ fingerprint, events });
+      summaries.push({ fingerprint, events });
     }
-    return made;
+    return summaries;
   }, specs);
 }
 
@@ -66,7 +66,7 @@ export function checkInPage(
   seeds: number,
 ): Promise<readonly object[]> {
   return page.evaluate(
-    ([id, count]) => (window as unknown as Automated).lightcone.check(id, { seeds: count }),
+    ([id, count]) => (window as unknown as AutomationWindow).lightcone.check(id, { seeds: count }),
     [scenario, seeds] as const,
   );
 }

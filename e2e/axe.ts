@@ -3,7 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 
 /** Returns each violation as its rule and the elements that break it. */
-export async function findingsOf(page: Page, within = 'html'): Promise<readonly string[]> {
+export async function findAxeViolations(page: Page, within = 'html'): Promise<readonly string[]> {
   // AxeBuilder evaluates the whole library twice per scan, unless it is given another source.
   const loaded = await Promise.all(page.frames().map((one) => one.evaluate(() => 'axe' in window)));
   const source = loaded.every(Boolean) ? { axeSource: 'undefined' } : {};

@@ -4,7 +4,7 @@
  */
 import { expect } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
-import { fingerprintOf, open, test } from './visitor.ts';
+import { getFingerprint, open, test } from './page-actions.ts';
 
 const GOOD = '#/store/put-versus-update?variant=both-put&seed=5';
 const BAD: readonly (readonly [what: string, hash: string, sentence: RegExp])[] = [
@@ -27,18 +27,18 @@ const BAD: readonly (readonly [what: string, hash: string, sentence: RegExp])[] 
   ['a decompression bomb', `#/store/counter?x=${bomb()}`, /exceed the size limit/],
   [
     'an unknown node',
-    `#/store/counter?x=${packed([dropFrom('nobody')])}`,
+    `#/store/counter?x=${packEdits([dropFrom('nobody')])}`,
     /the unknown node “nobody”/,
   ],
   ['nonsense', '#/%00/../<script>?=&&==', /has an invalid field name “”\./],
 ];
 
 test('every invalid link shows an error and a link to the gallery', async ({ page }) => {
-  for (const [what, hash, sentence] of BAD) {
+  for (const [what, hash, message] of BAD) {
     await test.step(what, async () => {
       await open(page, hash);
       const alert = page.getByRole('alert');
-      await expect(alert).toContainText(sentence);
+      await expect(alert).toContainText(message);
       await alert.getByRole('link', { name: 'See all lessons' }).click();
       await expect(page.getByRole('heading', { level: 1 })).toHaveText(/What do you want/);
       await expect(alert).toBeHidden();
@@ -48,17 +48,17 @@ test('every invalid link shows an error and a link to the gallery', async ({ pag
 
 test('an invalid link typed over a run keeps that run open', async ({ page }) => {
   await open(page, GOOD);
-  const before = await fingerprintOf(page);
-  for (const [what, hash, sentence] of BAD) {
+  const before = await getFingerprint(page);
+  for (const [what, hash, message] of BAD) {
     await test.step(what, async () => {
       await page.evaluate((typed) => void (location.hash = typed), hash);
       const alert = page.getByRole('alert');
-      await expect(alert).toContainText(sentence);
-      expect(await fingerprintOf(page)).toBe(before);
+      await expect(alert).toContainText(message);
+      expect(await getFingerprint(page)).toBe(before);
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('Put versus update');
       await alert.getByRole('button', { name: 'Dismiss' }).click();
       await expect(alert).toBeHidden();
-      expect(await fingerprintOf(page)).toBe(before);
+      expect(await getFingerprint(page)).toBe(before);
     });
   }
 });
@@ -74,41 +74,41 @@ test('an invalid link keeps the gallery open', { tag: '@smoke' }, async ({ page 
 });
 
 test('an edit that matches no message is reported, and the run is shown', async ({ page }) => {
-  await open(page, `#/store/counter?x=${packed([['drop', 'A', 'server', 'get', 77, 0]])}`);
+  await open(page, `#/store/counter?x=${packEdits([['drop', 'A', 'server', 'get', 77, 0]])}`);
   await expect(
     page.getByRole('status').filter({ hasText: /get 78 from A to server/ }),
   ).toBeVisible();
-  await fingerprintOf(page);
+  await getFingerprint(page);
 });
 
 test('a run that exceeds its limits is cut off with a notice, and is shown', async ({ page }) => {
   const tenHours = ['delay', 'A', 'server', 'put', 0, 0, 36_000_000_000];
-  await open(page, `#/store/put-versus-update?variant=both-put&x=${packed([tenHours])}`);
-  const sentence = /cut off after 120.*3600 s of simulated/;
+  await open(page, `#/store/put-versus-update?variant=both-put&x=${packEdits([tenHours])}`);
+  const message = /cut off after 120.*3600 s of simulated/;
   // Screen readers get the same text, so select the banner by its button.
-  const banner = { hasText: sentence, has: page.getByRole('button', { name: 'Dismiss' }) };
-  const said = page.getByRole('status').filter(banner);
-  await expect(said).toBeVisible();
-  await fingerprintOf(page);
+  const banner = { hasText: message, has: page.getByRole('button', { name: 'Dismiss' }) };
+  const notice = page.getByRole('status').filter(banner);
+  await expect(notice).toBeVisible();
+  await getFingerprint(page);
 });
 
 test('an event that is not in the run is reported, and the run is shown', async ({ page }) => {
   await open(page, '#/store/counter?at=99999');
   await expect(page.getByRole('status').filter({ hasText: /event 99999/ })).toBeVisible();
-  await fingerprintOf(page);
+  await getFingerprint(page);
 });
 
 test('typing an invalid seed shows an error and keeps the run', async ({ page }) => {
   await open(page, GOOD);
-  const before = await fingerprintOf(page);
+  const before = await getFingerprint(page);
   await page.getByRole('textbox', { name: 'seed' }).fill('-3');
   await page.getByRole('textbox', { name: 'seed' }).press('Enter');
   await expect(page.getByRole('alert')).toContainText('not “-3”');
-  expect(await fingerprintOf(page)).toBe(before);
+  expect(await getFingerprint(page)).toBe(before);
 });
 
 /** Encodes interventions as a link does, as a deflated list of lists. */
-function packed(rows: readonly unknown[]): string {
+function packEdits(rows: readonly unknown[]): string {
   return `1.${deflateRawSync(JSON.stringify(rows)).toString('base64url')}`;
 }
 

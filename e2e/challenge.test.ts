@@ -1,6 +1,6 @@
 /** Lesson challenges. The story and the verdict both report that a challenge is solved, and why. */
 import { expect } from '@playwright/test';
-import { atRest, open, test, verdict } from './visitor.ts';
+import { waitForIdle, open, test, verdict } from './page-actions.ts';
 
 test('an edit solves a challenge, and undo reverts that', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-put&seed=1&tab=events');
@@ -12,14 +12,14 @@ test('an edit solves a challenge, and undo reverts that', { tag: '@smoke' }, asy
     .getByRole('row', { name: /B sent put/ })
     .click();
   await page.keyboard.press('Delete');
-  await atRest(page);
+  await waitForIdle(page);
   await expect(story).toContainText('Solved. A client never got a reply.');
   await expect(story).not.toContainText('something that the lesson says never happens');
   await expect(verdict(page, /^Verdict: .* Solved\. A client never got a reply/)).toContainText(
     'Solved',
   );
   await page.keyboard.press('Control+z');
-  await atRest(page);
+  await waitForIdle(page);
   await expect(story).not.toContainText('Solved');
 });
 
@@ -28,7 +28,7 @@ test('a challenge solved by changing a parameter is reported as solved', async (
   const story = page.getByRole('complementary', { name: 'Story' });
   for (let seeds = 0; seeds < 30 && !(await story.textContent())?.includes('Solved'); seeds++) {
     await page.keyboard.press('r');
-    await atRest(page);
+    await waitForIdle(page);
   }
   await expect(story).toContainText('Solved. A notified B that one pair was complete');
 });

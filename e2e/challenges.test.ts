@@ -3,7 +3,7 @@
  * points.
  */
 import { expect } from '@playwright/test';
-import { atRest, open, test } from './visitor.ts';
+import { waitForIdle, open, test } from './page-actions.ts';
 
 test('one edit breaks a run, and the edit is graded immediately', async ({ page }) => {
   await open(page, '#/challenges?play=make/lost-booking');
@@ -15,14 +15,14 @@ test('one edit breaks a run, and the edit is graded immediately', async ({ page 
   const events = page.getByRole('grid', { name: 'Events' });
   await events.getByRole('row', { name: /A sent get/ }).click();
   await page.keyboard.press('Delete');
-  await atRest(page);
+  await waitForIdle(page);
   await expect(strip).toContainText('Not yet.');
   await strip.getByRole('button', { name: 'Show a hint' }).click();
   await page.keyboard.press('Control+z');
   await page.getByRole('combobox', { name: 'Search events' }).fill('B sent update');
   await events.getByRole('row', { name: /B sent update/ }).click();
   await page.keyboard.press('Delete');
-  await atRest(page);
+  await waitForIdle(page);
   await expect(strip).toContainText('Solved: 5 points.');
   await open(page, '#/challenges');
   const card = page.getByRole('listitem').filter({ hasText: 'The lost booking' });
@@ -32,17 +32,17 @@ test('one edit breaks a run, and the edit is graded immediately', async ({ page 
 test('steps can be put in order, and a run shows why an order is wrong', async ({ page }) => {
   await open(page, '#/challenges?play=order/where-the-lock-goes');
   const steps = page.getByRole('region', { name: 'Steps to choose from' });
-  const lay = (name: RegExp) => steps.getByRole('button', { name }).click();
-  await lay(/^get the counter/);
-  await lay(/^update the counter/);
+  const addStep = (name: RegExp) => steps.getByRole('button', { name }).click();
+  await addStep(/^get the counter/);
+  await addStep(/^update the counter/);
   await page.getByRole('button', { name: 'Run it' }).click();
   const outcome = page.getByRole('region', { name: 'What came of it' });
   await expect(outcome).toContainText('Not yet.');
   await expect(outcome.getByRole('img', { name: /^Space-time diagram/ })).toBeVisible();
-  await lay(/^put the lock/);
+  await addStep(/^put the lock/);
   await page.getByRole('button', { name: /^Earlier: put the lock/ }).click();
   await page.getByRole('button', { name: /^Earlier: put the lock/ }).click();
-  await lay(/^remove the lock/);
+  await addStep(/^remove the lock/);
   await page.getByRole('button', { name: 'Run it' }).click();
   await expect(outcome).toContainText('Solved: 6 points.');
 });
@@ -54,7 +54,7 @@ test('a rule is fixed, and a prediction counts once', { tag: '@smoke' }, async (
   await expect(page.getByRole('region', { name: 'What came of it' })).toContainText('Solved');
   await open(page, '#/challenges?play=predict/one-more-server');
   const outcome = page.getByRole('region', { name: 'What came of it' });
-  for (const [answer, words] of [
+  for (const [answer, text] of [
     ['Yes, A still gets replies', 'Not yet.'],
     ['No, A gets no more replies', 'Only the first prediction earns points.'],
   ] as const) {
@@ -62,6 +62,6 @@ test('a rule is fixed, and a prediction counts once', { tag: '@smoke' }, async (
       await choice.check();
     }
     await page.getByRole('button', { name: 'See what happens' }).click();
-    await expect(outcome).toContainText(words);
+    await expect(outcome).toContainText(text);
   }
 });

@@ -3,9 +3,9 @@
  * them.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { stateOf } from './automation.ts';
-import { findingsOf } from './axe.ts';
-import { atRest, currentRow, fingerprintOf, open, test } from './visitor.ts';
+import { getState } from './automation.ts';
+import { findAxeViolations } from './axe.ts';
+import { waitForIdle, currentRow, getFingerprint, open, test } from './page-actions.ts';
 
 const PUT = '#/store/put-versus-update?variant=both-put&seed=7';
 const PAIR = `${PUT}&with-variant=compare-and-swap`;
@@ -15,8 +15,8 @@ test('a user compares two variants and finds where they diverge', async ({ page 
   await compareWith(page, 'compare-and-swap');
   await expect(half(page, 'Above').getByRole('heading', { name: 'both put' })).toBeVisible();
   await expect(half(page, 'Below').getByRole('img', { name: /^Space-time/ })).toBeVisible();
-  await expect(found(page)).toContainText(/\d+ events only above, \d+ only below/);
-  await expect(found(page)).toContainText('Above: 16.803 ms, B calls put');
+  await expect(comparisonStatus(page)).toContainText(/\d+ events only above, \d+ only below/);
+  await expect(comparisonStatus(page)).toContainText('Above: 16.803 ms, B calls put');
   // The two diagrams take the space of the tables until a table is opened.
   await expect(page.getByRole('grid', { name: 'Events' })).toBeHidden();
   await page.getByRole('tab', { name: 'Events' }).click();
@@ -32,14 +32,14 @@ test('a user compares two variants and finds where they diverge', async ({ page 
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Stop comparing' }).click();
   await expect(half(page, 'Above')).toBeHidden();
-  expect((await stateOf(page)).link).not.toContain('with-');
+  expect((await getState(page)).link).not.toContain('with-');
 });
 
 test('Back returns from a comparison to the run, not to the previous page', async ({ page }) => {
   await open(page, PUT);
   await compareWith(page, 'compare-and-swap');
   await page.goBack();
-  await atRest(page);
+  await waitForIdle(page);
   await expect(half(page, 'Above')).toBeHidden();
   await expect(page.getByRole('heading', { name: 'Put versus update' })).toBeVisible();
   await page.goForward();
@@ -51,19 +51,19 @@ test('a link to a comparison restores the view of both runs', async ({ page }) =
   await half(page, 'Below').getByRole('button', { name: 'Inspect' }).click();
   await page.getByRole('switch', { name: 'Unlink scrolling' }).check();
   await page.keyboard.press('w');
-  await atRest(page);
-  const fit = (place: 'Above' | 'Below') => {
-    return half(page, place).getByRole('button', { name: 'Fit the whole run' });
+  await waitForIdle(page);
+  const fit = (position: 'Above' | 'Below') => {
+    return half(page, position).getByRole('button', { name: 'Fit the whole run' });
   };
   await expect(fit('Below')).toBeVisible();
   await expect(fit('Above')).toBeHidden();
   await half(page, 'Above').getByRole('button', { name: 'Inspect' }).click();
-  await atRest(page);
-  const [link, print] = [page.url(), await fingerprintOf(page)];
+  await waitForIdle(page);
+  const [link, fingerprint] = [page.url(), await getFingerprint(page)];
   await page.reload();
-  await atRest(page);
+  await waitForIdle(page);
   expect(page.url()).toBe(link);
-  expect(await fingerprintOf(page)).toBe(print);
+  expect(await getFingerprint(page)).toBe(fingerprint);
   await expect(page.getByRole('switch', { name: 'Unlink scrolling' })).toBeChecked();
   await expect(fit('Below')).toBeVisible();
   await expect(fit('Above')).toBeHidden();
@@ -73,14 +73,14 @@ test('a link to a comparison restores the view of both runs', async ({ page }) =
 test('a run can be compared with itself without an edit', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-update&seed=7&selected=15&at=15');
   await page.keyboard.press('Delete');
-  await atRest(page);
+  await waitForIdle(page);
   await compareWith(page, /^“Reset the connection at update 1/);
   await expect(half(page, 'Above')).toContainText('1 change');
-  await expect(found(page)).toContainText(/Above: .*update from \w+ to server was lost/);
-  await expect(found(page)).toContainText('server received update');
+  await expect(comparisonStatus(page)).toContainText(/Above: .*update from \w+ to server was lost/);
+  await expect(comparisonStatus(page)).toContainText('server received update');
   // After the undo, the two runs are identical.
   await page.keyboard.press('Control+z');
-  await expect(found(page)).toContainText('The two runs have identical events.');
+  await expect(comparisonStatus(page)).toContainText('The two runs have identical events.');
   await expect(page.getByRole('button', { name: 'First difference' })).toBeHidden();
 });
 
@@ -107,8 +107,8 @@ test.describe('by touch', () => {
 
   test('two runs are compared on a phone, and play in sync', async ({ page }) => {
     await open(page, `${PAIR}&time=0`);
-    for (const place of ['Above', 'Below'] as const) {
-      const box = await half(page, place).boundingBox();
+    for (const position of ['Above', 'Below'] as const) {
+      const box = await half(page, position).boundingBox();
       expect(box!.height).toBeGreaterThanOrEqual(220);
     }
     await half(page, 'Below').getByRole('button', { name: 'Inspect' }).tap();
@@ -117,7 +117,7 @@ test.describe('by touch', () => {
     await page.getByRole('button', { name: 'Play', exact: true }).tap();
     await expect(page.getByRole('button', { name: 'Play again' })).toBeVisible();
     // Playback continues until both runs end. The lower run takes longer.
-    expect((await stateOf(page)).at).toBeGreaterThan(73_000);
+    expect((await getState(page)).at).toBeGreaterThan(73_000);
   });
 });
 
@@ -128,30 +128,30 @@ test.describe('in the dark theme', () => {
     await open(page, PAIR);
     await page.getByRole('button', { name: /^Verdicts:/ }).click();
     await expect(page.getByRole('dialog')).toBeVisible();
-    await atRest(page);
-    expect(await findingsOf(page)).toEqual([]);
+    await waitForIdle(page);
+    expect(await findAxeViolations(page)).toEqual([]);
   });
 });
 
 test('an embedded comparison shows both runs', async ({ page }) => {
   await open(page, `${PAIR}&embed`);
-  for (const place of ['Above', 'Below'] as const) {
-    await expect(half(page, place).getByRole('img', { name: /^Space-time/ })).toBeVisible();
+  for (const position of ['Above', 'Below'] as const) {
+    await expect(half(page, position).getByRole('img', { name: /^Space-time/ })).toBeVisible();
   }
-  const way = page.getByRole('link', { name: /^Open in Lightcone/ });
-  await expect(way).toHaveAttribute('href', /with-variant=compare-and-swap/);
+  const labLink = page.getByRole('link', { name: /^Open in Lightcone/ });
+  await expect(labLink).toHaveAttribute('href', /with-variant=compare-and-swap/);
 });
 
 async function compareWith(page: Page, name: string | RegExp): Promise<void> {
   await page.getByRole('button', { name: 'Compare', exact: true }).click();
   await page.getByRole('dialog', { name: 'Compare with' }).getByRole('button', { name }).click();
-  await atRest(page);
+  await waitForIdle(page);
 }
 
-function half(page: Page, place: 'Above' | 'Below'): Locator {
-  return page.getByRole('region', { name: new RegExp(`^${place}: `) });
+function half(page: Page, position: 'Above' | 'Below'): Locator {
+  return page.getByRole('region', { name: new RegExp(`^${position}: `) });
 }
 
-function found(page: Page): Locator {
+function comparisonStatus(page: Page): Locator {
   return page.getByRole('region', { name: 'Comparison' }).getByRole('status');
 }

@@ -3,43 +3,43 @@
  * condition that names the senders.
  */
 import { expect, type Page } from '@playwright/test';
-import { atRest, fingerprintOf, inspector, open, test, verdict } from './visitor.ts';
+import { waitForIdle, getFingerprint, inspector, open, test, verdict } from './page-actions.ts';
 
 /** The first batch of this run has three updates, all from the fast worker. */
 const UNEVEN = '#/proxy/fast-worker?seed=3';
-const EACH = 'worker_1:update:1 AND worker_2:update:1 AND worker_3:update:1';
+const ONE_PER_WORKER = 'worker_1:update:1 AND worker_2:update:1 AND worker_3:update:1';
 
 test('a user types a condition that counts no worker twice', async ({ page }) => {
   await open(page, UNEVEN);
   await expect(table(page).getByRole('heading', { level: 2 })).toHaveText(
     'Three updates, all from worker_1',
   );
-  await answer(page).getByRole('button', { name: 'message 3', exact: true }).click();
+  await status(page).getByRole('button', { name: 'message 3', exact: true }).click();
   const unit = table(page).getByRole('group', { name: '*:update:3' });
   await expect(unit.getByRole('button')).toHaveText(['worker_1', 'worker_1', 'worker_1']);
 
   const condition = table(page).getByRole('textbox', { name: 'Condition' });
   await expect(condition).toHaveValue('*:update:3');
   await condition.fill('worker:update:3');
-  await expect(answer(page)).toContainText('“worker” is not a type of peer');
-  await expect(answer(page)).toContainText('MARO accepts it but fails on the first message');
-  await condition.fill(EACH);
-  await expect(answer(page)).toContainText(
+  await expect(status(page)).toContainText('“worker” is not a type of peer');
+  await expect(status(page)).toContainText('MARO accepts it but fails on the first message');
+  await condition.fill(ONE_PER_WORKER);
+  await expect(status(page)).toContainText(
     'On its own, it would have fired at message 5, with worker_1',
   );
   await condition.press('Enter');
-  await atRest(page);
+  await waitForIdle(page);
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
   await expectEvenBatches(page);
 
-  const fingerprint = await fingerprintOf(page);
+  const fingerprint = await getFingerprint(page);
   expect(new URL(page.url()).hash).toContain('condition=');
   await page.reload();
-  expect(await fingerprintOf(page)).toBe(fingerprint);
-  await expect(condition).toHaveValue(EACH);
+  expect(await getFingerprint(page)).toBe(fingerprint);
+  await expect(condition).toHaveValue(ONE_PER_WORKER);
   await table(page).getByRole('button', { name: 'Reset', exact: true }).click();
   await expect(condition).toHaveValue('*:update:3');
-  await atRest(page);
+  await waitForIdle(page);
   expect(page.url()).not.toContain('condition=');
 });
 
@@ -53,7 +53,7 @@ test('a message in the table links to its delivery', { tag: '@smoke' }, async ({
 /** Checks the batch at each message that fires the handler. */
 async function expectEvenBatches(page: Page): Promise<void> {
   for (const message of [5, 7, 9]) {
-    await answer(page)
+    await status(page)
       .getByRole('button', { name: `message ${message}`, exact: true })
       .click();
     for (const worker of ['worker_1', 'worker_2', 'worker_3']) {
@@ -70,6 +70,6 @@ function table(page: Page) {
   return page.getByRole('region', { name: 'Conditions' });
 }
 
-function answer(page: Page) {
+function status(page: Page) {
   return table(page).getByRole('status');
 }

@@ -1,14 +1,14 @@
 /** Measured contrast of selected controls under the pointer, in both themes. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { openLink } from './automation.ts';
-import { atRest, open, test } from './visitor.ts';
+import { waitForIdle, open, test } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?variant=both-update&seed=1';
 
 /**
  * Routes that together show every kind of selected control, each with the buttons to click first.
  */
-const PLACES: Readonly<Record<string, readonly [hash: string, ...push: readonly string[]]>> = {
+const ROUTES: Readonly<Record<string, readonly [hash: string, ...push: readonly string[]]>> = {
   'the gallery': ['#/?theme=waiting'],
   'a run and its events': [`${LAB}&at=20&tab=events`, 'Drop a message'],
   'lanes that can be hidden': [`${LAB}&lanes=0p-1-2`, 'Lanes'],
@@ -19,14 +19,14 @@ const PLACES: Readonly<Record<string, readonly [hash: string, ...push: readonly 
   'the share dialog': [LAB, 'Share'],
 };
 
-const CHOSEN = [
+const SELECTED = [
   ...['aria-pressed', 'aria-checked', 'aria-selected'].map((name) => `[${name}="true"]`),
   ...['on', 'checked', 'active'].map((state) => `[data-state="${state}"]:is(button, [role])`),
   '[aria-current]',
 ].join();
 
 /** WCAG 2.2, 1.4.3 and 1.4.11. */
-const LEAST = { text: 4.5, sign: 3 } as const;
+const MIN_CONTRAST = { text: 4.5, sign: 3 } as const;
 
 for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`the ${colorScheme} theme`, () => {
@@ -34,13 +34,13 @@ for (const colorScheme of ['light', 'dark'] as const) {
 
     test('keeps selected controls readable on hover', async ({ page }) => {
       await open(page);
-      for (const [name, [hash, ...push]] of Object.entries(PLACES)) {
+      for (const [name, [hash, ...buttons]] of Object.entries(ROUTES)) {
         await test.step(name, async () => {
           await openLink(page, hash);
-          for (const button of push) {
+          for (const button of buttons) {
             await page.getByRole('button', { name: button }).first().click();
           }
-          await atRest(page);
+          await waitForIdle(page);
           await expectReadable(page);
         });
       }
@@ -49,16 +49,17 @@ for (const colorScheme of ['light', 'dark'] as const) {
 }
 
 async function expectReadable(page: Page): Promise<void> {
-  const chosen = await visible(page);
-  expect(chosen.length).toBeGreaterThan(0);
-  for (const one of chosen) {
-    const before = await one.evaluate(groundOf);
+  const selected = await findSelectedControls(page);
+  expect(selected.length).toBeGreaterThan(0);
+  for (const one of selected) {
+    const before = await one.evaluate(getBackground);
     await one.hover({ force: true });
-    const under = await one.evaluate(groundOf);
+    const hovered = await one.evaluate(getBackground);
     // A control's own background is what marks it as selected.
-    if (before !== NO_GROUND) expect.soft(under, 'the control still looks selected').toBe(before);
-    for (const { what, ratio, kind } of await one.evaluate(contrastsIn)) {
-      expect.soft(ratio, what).toBeGreaterThanOrEqual(LEAST[kind]);
+    if (before !== TRANSPARENT)
+      expect.soft(hovered, 'the control still looks selected').toBe(before);
+    for (const { what, ratio, kind } of await one.evaluate(measureContrasts)) {
+      expect.soft(ratio, what).toBeGreaterThanOrEqual(MIN_CONTRAST[kind]);
     }
   }
 }
@@ -67,27 +68,27 @@ async function expectReadable(page: Page): Promise<void> {
  * Returns one visible selected control per style. Controls that differ only in their text are
  * measured once.
  */
-async function visible(page: Page): Promise<readonly Locator[]> {
-  const looks = new Set<string>();
+async function findSelectedControls(page: Page): Promise<readonly Locator[]> {
+  const styles = new Set<string>();
   const found: Locator[] = [];
-  for (const one of await page.locator(CHOSEN).all()) {
-    const look = await one.evaluate((element) => {
+  for (const one of await page.locator(SELECTED).all()) {
+    const style = await one.evaluate((element) => {
       element.scrollIntoView({ block: 'nearest' });
       const { x, y, width, height } = element.getBoundingClientRect();
       const there = document.elementFromPoint(x + width / 2, y + height / 2);
-      const isSeen = there !== null && element.contains(there);
-      return isSeen ? `${element.parentElement?.className} ${element.className}` : '';
+      const isVisible = there !== null && element.contains(there);
+      return isVisible ? `${element.parentElement?.className} ${element.className}` : '';
     });
-    if (look === '' || looks.has(look)) continue;
-    looks.add(look);
+    if (style === '' || styles.has(style)) continue;
+    styles.add(style);
     found.push(one);
   }
   return found;
 }
 
-const NO_GROUND = 'rgba(0, 0, 0, 0)';
+const TRANSPARENT = 'rgba(0, 0, 0, 0)';
 
-function groundOf(element: Element): string {
+function getBackground(element: Element): string {
   return getComputedStyle(element).backgroundColor;
 }
 
@@ -100,38 +101,38 @@ interface Contrast {
 /**
  * Runs in the page. Measures each text and icon in an element against everything painted behind it.
  */
-function contrastsIn(element: Element): Contrast[] {
-  const brush = document.createElement('canvas').getContext('2d', { willReadFrequently: true })!;
+function measureContrasts(element: Element): Contrast[] {
+  const context = document.createElement('canvas').getContext('2d', { willReadFrequently: true })!;
   const parts = [element, ...element.querySelectorAll('*')].filter((part) => {
-    const words = [...part.childNodes].some((node) => {
+    const text = [...part.childNodes].some((node) => {
       return node.nodeType === Node.TEXT_NODE && node.textContent?.trim() !== '';
     });
-    return (words || part instanceof SVGSVGElement) && part.getBoundingClientRect().width > 1;
+    return (text || part instanceof SVGSVGElement) && part.getBoundingClientRect().width > 1;
   });
   return parts.map((part) => {
     const behind: string[] = [];
     for (let at: Element | null = part; at; at = at.parentElement) {
       behind.unshift(getComputedStyle(at).backgroundColor);
     }
-    const ground = luminance(['white', ...behind]);
-    const ink = luminance(['white', ...behind, getComputedStyle(part).color]);
-    const [low, high] = [Math.min(ground, ink), Math.max(ground, ink)];
-    const words = part.textContent?.trim().slice(0, 40) ?? '';
-    const isSign = part instanceof SVGSVGElement;
+    const background = luminance(['white', ...behind]);
+    const foreground = luminance(['white', ...behind, getComputedStyle(part).color]);
+    const [low, high] = [Math.min(background, foreground), Math.max(background, foreground)];
+    const text = part.textContent?.trim().slice(0, 40) ?? '';
+    const isIcon = part instanceof SVGSVGElement;
     const ratio = Math.round(((high + 0.05) / (low + 0.05)) * 100) / 100;
-    const what = `${words || part.tagName} in “${element.textContent?.trim().slice(0, 40)}”`;
-    return { what, ratio, kind: isSign ? 'sign' : 'text' };
+    const what = `${text || part.tagName} in “${element.textContent?.trim().slice(0, 40)}”`;
+    return { what, ratio, kind: isIcon ? 'sign' : 'text' };
   });
 
   /** Returns the luminance of colours painted over one another. */
   function luminance(colours: readonly string[]): number {
     for (const colour of colours) {
-      brush.fillStyle = colour;
-      brush.fillRect(0, 0, 1, 1);
+      context.fillStyle = colour;
+      context.fillRect(0, 0, 1, 1);
     }
-    const [r = 0, g = 0, b = 0] = [...brush.getImageData(0, 0, 1, 1).data].map((part) => {
-      const share = part / 255;
-      return share <= 0.03928 ? share / 12.92 : ((share + 0.055) / 1.055) ** 2.4;
+    const [r = 0, g = 0, b = 0] = [...context.getImageData(0, 0, 1, 1).data].map((part) => {
+      const fraction = part / 255;
+      return fraction <= 0.03928 ? fraction / 12.92 : ((fraction + 0.055) / 1.055) ** 2.4;
     });
     return 0.2126 * r + 0.7152 * g + 0.0722 * b;
   }

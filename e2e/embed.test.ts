@@ -1,6 +1,6 @@
 /** Embedded runs. Checks the size and behaviour that docs/embedding.md promises. */
 import { expect, test as anyTest, type FrameLocator, type Page } from '@playwright/test';
-import { pauseClock, test } from './visitor.ts';
+import { pauseClock, test } from './page-actions.ts';
 
 const RUN = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-conflict&embed';
 
@@ -14,12 +14,12 @@ test('an embed fills its frame at every size, and hides what does not fit', asyn
       },
       [width, height],
     );
-    const frame = await framed(page);
-    await expect.poll(() => overflowOf(frame)).toEqual([0, 0]);
+    const frame = await waitForFrame(page);
+    await expect.poll(() => getOverflow(frame)).toEqual([0, 0]);
     await expect(frame.getByRole('img', { name: /^Space-time/ })).toBeInViewport();
     await expect(frame.getByRole('button', { name: /^(Play|Play again)$/ })).toBeInViewport();
-    const out = frame.getByRole('link', { name: 'Open in Lightcone' });
-    await expect(out).toBeInViewport({ ratio: 1 });
+    const labLink = frame.getByRole('link', { name: 'Open in Lightcone' });
+    await expect(labLink).toBeInViewport({ ratio: 1 });
     await expect(frame.getByRole('list', { name: 'Legend' })).toBeVisible({
       visible: height >= 420,
     });
@@ -38,10 +38,10 @@ const SIZES = [
 
 test('an embed keeps the theme set by its host page', { tag: '@smoke' }, async ({ page }) => {
   await embed(page, `${RUN}&theme=dark`);
-  const frame = await framed(page);
+  const frame = await waitForFrame(page);
   await expect(frame.locator('html[data-theme=dark]')).toBeAttached();
   await frame.getByRole('button', { name: 'Step back' }).click();
-  await expect.poll(() => hashOf(frame)).toMatch(/&embed&theme=dark&/);
+  await expect.poll(() => getHash(frame)).toMatch(/&embed&theme=dark&/);
 });
 
 for (const sandbox of [null, 'allow-scripts allow-same-origin']) {
@@ -50,7 +50,7 @@ for (const sandbox of [null, 'allow-scripts allow-same-origin']) {
   // The browser logs errors for whatever a sandbox forbids, so console errors are not checked.
   anyTest(`an embed never navigates or messages its host, ${where}`, async ({ page, context }) => {
     await embed(page, RUN, sandbox);
-    const frame = await framed(page);
+    const frame = await waitForFrame(page);
     const before = page.url();
     context.on('page', (opened) => void opened.close());
     for (const link of await frame.getByRole('link').all()) {
@@ -64,7 +64,7 @@ for (const sandbox of [null, 'allow-scripts allow-same-origin']) {
     }
     for (const hash of HOSTILE) {
       await frame.locator('body').evaluate((_body, next) => (location.hash = next), hash);
-      await framed(page);
+      await waitForFrame(page);
       const hrefs = await frame
         .getByRole('link')
         .evaluateAll((links) => links.map((link) => String(link.getAttribute('href'))));
@@ -88,8 +88,8 @@ const HOSTILE = [
 test('the wheel scrolls the host page, and zooms the diagram with Ctrl', async ({ page }) => {
   await page.clock.install();
   await embed(page, RUN);
-  const frame = await framed(page);
-  const before = await hashOf(frame);
+  const frame = await waitForFrame(page);
+  const before = await getHash(frame);
   const box = await frame.getByRole('img', { name: /^Space-time/ }).boundingBox();
   await page.mouse.move((box?.x ?? 0) + 400, (box?.y ?? 0) + 80);
   await pauseClock(page);
@@ -99,14 +99,14 @@ test('the wheel scrolls the host page, and zooms the diagram with Ctrl', async (
   await expect(hint).toBeVisible();
   await page.clock.resume();
   await expect(hint).toBeHidden();
-  expect(await hashOf(frame)).toBe(before);
+  expect(await getHash(frame)).toBe(before);
   await page.mouse.wheel(0, -100);
   await expect.poll(() => page.evaluate(() => scrollY)).toBe(0);
   await expect(hint).toBeHidden();
   await page.keyboard.down('Control');
   await page.mouse.wheel(0, -100);
   await page.keyboard.up('Control');
-  await expect.poll(() => hashOf(frame)).toMatch(/&from=\d+&until=\d+/);
+  await expect.poll(() => getHash(frame)).toMatch(/&from=\d+&until=\d+/);
 });
 
 anyTest('a sandbox that is too strict shows the missing flag', async ({ page }) => {
@@ -119,7 +119,7 @@ anyTest('a file can be saved in the tab that a sandboxed frame opens', async ({ 
   const flags = 'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox';
   await embed(page, RUN, flags);
   const opened = page.waitForEvent('popup');
-  await (await framed(page)).getByRole('link', { name: 'Open in Lightcone' }).click();
+  await (await waitForFrame(page)).getByRole('link', { name: 'Open in Lightcone' }).click();
   const lab = await opened;
   await lab.getByRole('button', { name: 'Share' }).click();
   await lab.getByRole('tab', { name: 'File' }).click();
@@ -130,7 +130,7 @@ anyTest('a file can be saved in the tab that a sandboxed frame opens', async ({ 
 
 test('Tab moves through an embed and out of it', async ({ page }) => {
   await embed(page, RUN);
-  await framed(page);
+  await waitForFrame(page);
   await page.getByRole('button', { name: 'Before' }).focus();
   const after = page.getByRole('button', { name: 'After' });
   const isReached = () => after.evaluate((button) => button === document.activeElement);
@@ -157,19 +157,19 @@ async function embed(page: Page, hash: string, sandbox: string | null = null): P
   await page.goto('./course.html');
 }
 
-async function framed(page: Page): Promise<FrameLocator> {
+async function waitForFrame(page: Page): Promise<FrameLocator> {
   const frame = page.frameLocator('iframe');
   await expect(frame.locator('body[data-idle]')).toBeAttached();
   return frame;
 }
 
 /** Returns the horizontal and vertical overflow of the frame's content. */
-function overflowOf(frame: FrameLocator): Promise<readonly [number, number]> {
+function getOverflow(frame: FrameLocator): Promise<readonly [number, number]> {
   return frame.locator('html').evaluate(({ scrollWidth, scrollHeight }) => {
     return [scrollWidth - innerWidth, scrollHeight - innerHeight] as const;
   });
 }
 
-function hashOf(frame: FrameLocator): Promise<string> {
+function getHash(frame: FrameLocator): Promise<string> {
   return frame.locator('html').evaluate(() => location.hash);
 }

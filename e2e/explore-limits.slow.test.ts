@@ -3,68 +3,72 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
-import { findingsOf } from './axe.ts';
-import { atRest, test, verdict } from './visitor.ts';
+import { findAxeViolations } from './axe.ts';
+import { waitForIdle, test, verdict } from './page-actions.ts';
 
 const FAILS = 'store/put-versus-update?variant=both-update&seed=1';
 
 test('a search that is stopped or runs out of memory does not say “never”', async ({ page }) => {
   await explore(page, 'raft/forgotten-vote?variant=on-the-disk&seed=1');
-  const all = section(page, 'All states');
-  await all.getByRole('spinbutton', { name: 'Other timeouts' }).fill('');
-  await all.getByRole('button', { name: 'Run the model checker' }).click();
+  const checker = section(page, 'All states');
+  await checker.getByRole('spinbutton', { name: 'Other timeouts' }).fill('');
+  await checker.getByRole('button', { name: 'Run the model checker' }).click();
   await expect(
-    all.getByRole('heading', { name: /^Not found up to depth \d+, so far/ }),
+    checker.getByRole('heading', { name: /^Not found up to depth \d+, so far/ }),
   ).toBeVisible();
-  await expect(all.getByRole('progressbar')).toHaveAccessibleName(/states, .* states per second\./);
-  await all.getByRole('button', { name: 'Stop' }).press('Enter');
-  await expect(all.getByText(/^The search was stopped after [\d,]+ states/)).toBeVisible();
-  await expect(all.getByRole('heading', { name: /^Not found up to depth \d+$/ })).toBeVisible();
-  await expect(all.getByRole('button', { name: 'Run the model checker' })).toBeFocused();
+  await expect(checker.getByRole('progressbar')).toHaveAccessibleName(
+    /states, .* states per second\./,
+  );
+  await checker.getByRole('button', { name: 'Stop' }).press('Enter');
+  await expect(checker.getByText(/^The search was stopped after [\d,]+ states/)).toBeVisible();
+  await expect(checker.getByRole('heading', { name: /^Not found up to depth \d+$/ })).toBeVisible();
+  await expect(checker.getByRole('button', { name: 'Run the model checker' })).toBeFocused();
 
-  await all.getByRole('spinbutton', { name: 'Memory in MB' }).fill('2');
+  await checker.getByRole('spinbutton', { name: 'Memory in MB' }).fill('2');
   await page.keyboard.press('Enter');
   const full =
     /^The search used up its 2 MB of memory after [\d,]+ states.* most distinct values is /;
-  await expect(all.getByText(full)).toBeVisible();
-  await expect(all.getByRole('img', { name: /^A cut-off shape/ })).toBeVisible();
-  await expect(all.getByText(/model-checked, [\d,]+ states/)).toHaveCount(0);
-  expect(await findingsOf(page, 'section[aria-label="All states"]')).toEqual([]);
+  await expect(checker.getByText(full)).toBeVisible();
+  await expect(checker.getByRole('img', { name: /^A cut-off shape/ })).toBeVisible();
+  await expect(checker.getByText(/model-checked, [\d,]+ states/)).toHaveCount(0);
+  expect(await findAxeViolations(page, 'section[aria-label="All states"]')).toEqual([]);
 
-  await all.getByRole('button', { name: 'Sample seeds' }).click();
+  await checker.getByRole('button', { name: 'Sample seeds' }).click();
   await expect(
-    all.getByRole('heading', { name: /^Never happened \(sampled, [\d,]+ seeds\)/ }),
+    checker.getByRole('heading', { name: /^Never happened \(sampled, [\d,]+ seeds\)/ }),
   ).toBeVisible();
   // The page states a confidence only from 30 runs on.
-  const caveat = all.getByRole('figure').getByText(/It may still be possible\./);
+  const caveat = checker.getByRole('figure').getByText(/It may still be possible\./);
   await expect(caveat).toBeVisible();
-  await all.getByRole('button', { name: 'Stop' }).click();
-  await expect(all.getByRole('img', { name: /^Threads/ })).toBeVisible();
+  await checker.getByRole('button', { name: 'Stop' }).click();
+  await expect(checker.getByRole('img', { name: /^Threads/ })).toBeVisible();
   await expect(caveat).toBeVisible();
 });
 
 test('a result is not shown for another claim, or kept when budgets change', async ({ page }) => {
   await explore(page, 'raft/leader-in-the-minority?claim=committed-while-walled-off');
-  const all = section(page, 'All states');
-  await all.getByRole('button', { name: 'Run the model checker' }).click();
+  const checker = section(page, 'All states');
+  await checker.getByRole('button', { name: 'Run the model checker' }).click();
   await expect(
-    all.getByText(/^always holds \(model-checked, [\d,]+ states\)$/).first(),
+    checker.getByText(/^always holds \(model-checked, [\d,]+ states\)$/).first(),
   ).toBeVisible();
-  await expect(all.getByRole('heading', { level: 3 })).toHaveText('Not checked');
-  await expect(all.getByRole('figure')).toContainText('This claim depends on the fault script');
-  await all.getByRole('spinbutton', { name: 'Crashes' }).fill('1');
-  await expect(all.getByRole('heading', { level: 3 })).toHaveCount(0);
+  await expect(checker.getByRole('heading', { level: 3 })).toHaveText('Not checked');
+  await expect(checker.getByRole('figure')).toContainText('This claim depends on the fault script');
+  await checker.getByRole('spinbutton', { name: 'Crashes' }).fill('1');
+  await expect(checker.getByRole('heading', { level: 3 })).toHaveCount(0);
 });
 
 test('a model-checked violation has a minimal counterexample that opens', async ({ page }) => {
   await explore(page, FAILS);
-  const all = section(page, 'All states');
-  await all.getByRole('button', { name: 'Run the model checker' }).click();
-  await expect(all.getByRole('heading', { name: /^Happens in \d+ steps$/ })).toBeVisible();
-  await expect(all.getByText(/No shorter run exists within these budgets: no crash/)).toBeVisible();
-  expect(await findingsOf(page, 'section[aria-label="All states"]')).toEqual([]);
-  await all.getByRole('link', { name: 'Open as a run' }).click();
-  await atRest(page);
+  const checker = section(page, 'All states');
+  await checker.getByRole('button', { name: 'Run the model checker' }).click();
+  await expect(checker.getByRole('heading', { name: /^Happens in \d+ steps$/ })).toBeVisible();
+  await expect(
+    checker.getByText(/No shorter run exists within these budgets: no crash/),
+  ).toBeVisible();
+  expect(await findAxeViolations(page, 'section[aria-label="All states"]')).toEqual([]);
+  await checker.getByRole('link', { name: 'Open as a run' }).click();
+  await waitForIdle(page);
   await expect(verdict(page, 'A silent conflict occurred')).toBeVisible();
 });
 
@@ -72,7 +76,7 @@ test('a counterexample is proven minimal, and can be saved as a test', async ({ 
   await explore(page, FAILS);
   const shortest = section(page, 'The shortest run');
   await expect(shortest.getByText(/No shorter run exists within/)).toBeVisible();
-  expect(await findingsOf(page, 'section[aria-label="The shortest run"]')).toEqual([]);
+  expect(await findAxeViolations(page, 'section[aria-label="The shortest run"]')).toEqual([]);
   await shortest.getByRole('button', { name: 'Save as a test' }).click();
   const text = await page.getByRole('textbox', { name: 'Test' }).inputValue();
   expect(text).toContain("await follow('silent-conflict'");
@@ -97,21 +101,21 @@ test('coverage is shown as a curve, a table and a fraction of the state space', 
   await coverage.evaluate(stopAfterThousandRuns);
   await coverage.getByRole('button', { name: /^Count the states/ }).click();
   await expect(coverage.getByRole('rowheader', { name: /^1,000$/ })).toBeVisible();
-  const seen = /^\d,\d{3} runs covered \d\d% of the minimal model’s 94 states/;
-  await expect(coverage.getByRole('heading')).toHaveText(seen);
+  const heading = /^\d,\d{3} runs covered \d\d% of the minimal model’s 94 states/;
+  await expect(coverage.getByRole('heading')).toHaveText(heading);
   await expect(coverage.getByRole('img', { name: /^Plot of new states/ })).toBeVisible();
   await expect(coverage.getByRole('progressbar')).toHaveCount(0);
-  expect(await findingsOf(page, 'section[aria-label="Coverage"]')).toEqual([]);
+  expect(await findAxeViolations(page, 'section[aria-label="Coverage"]')).toEqual([]);
 });
 
 test('leaving the page ends a search', async ({ page }) => {
   await explore(page, 'raft/forgotten-vote?variant=on-the-disk&seed=1');
-  const all = section(page, 'All states');
-  await all.getByRole('spinbutton', { name: 'Other timeouts' }).fill('');
-  await all.getByRole('button', { name: 'Run the model checker' }).click();
-  await expect(all.getByRole('progressbar')).toBeVisible();
+  const checker = section(page, 'All states');
+  await checker.getByRole('spinbutton', { name: 'Other timeouts' }).fill('');
+  await checker.getByRole('button', { name: 'Run the model checker' }).click();
+  await expect(checker.getByRole('progressbar')).toBeVisible();
   await page.getByRole('link', { name: 'Back to the run' }).click();
-  await atRest(page);
+  await waitForIdle(page);
   await expect.poll(() => page.workers().length).toBeLessThanOrEqual(1);
 });
 

@@ -1,7 +1,7 @@
 /** Explore. Covers reordered messages, the probability along a run, and outcomes over seeds. */
 import { expect, type Page } from '@playwright/test';
-import { findingsOf } from './axe.ts';
-import { atRest, open, test, verdict } from './visitor.ts';
+import { findAxeViolations } from './axe.ts';
+import { waitForIdle, open, test, verdict } from './page-actions.ts';
 
 const RUN = 'store/put-versus-update?variant=both-update&seed=1';
 
@@ -16,7 +16,7 @@ test('a race that decides the verdict opens as a comparison', async ({ page }) =
   await expect(orders.getByText('racing deliveries')).toBeVisible();
   await expect(orders.getByText('Not a pure swap')).toHaveCount(2);
   await orders.getByRole('link').first().press('Enter');
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page.getByRole('region', { name: /^Above: / })).toBeVisible();
   await expect(page.getByRole('region', { name: /^Below: / })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Verdicts: 1 differs' })).toBeVisible();
@@ -31,7 +31,7 @@ test('the probability is shown, and each of 10,000 dots opens a run', async ({ p
   const title = /^A silent conflict occurred: happened in 8,\d{3} of 10,000 runs/;
   await expect(seeds.getByRole('heading')).toHaveText(title);
   for (const name of ['Other orders', 'Other seeds']) {
-    expect(await findingsOf(page, `section[aria-label="${name}"]`)).toEqual([]);
+    expect(await findAxeViolations(page, `section[aria-label="${name}"]`)).toEqual([]);
   }
   const dot = seeds.getByRole('link');
   await dot.press('End');

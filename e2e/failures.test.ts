@@ -3,14 +3,14 @@
  * rest of the page keeps working. Errors from other scripts in the window are not reported.
  */
 import { expect, type Page, type Route } from '@playwright/test';
-import { stateOf } from './automation.ts';
-import { atRest, inspector, open, pauseClock, test } from './visitor.ts';
+import { getState } from './automation.ts';
+import { waitForIdle, inspector, open, pauseClock, test } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 
 test('a failing panel keeps the run', { tag: '@smoke' }, async ({ page, browserErrors }) => {
   await page.route(/Topology-.*\.js$/, (route) =>
-    answer(route, 'export default function Topology() { throw new Error("no such node"); }'),
+    fulfilScript(route, 'export default function Topology() { throw new Error("no such node"); }'),
   );
   await open(page, LAB);
   await page.getByRole('radio', { name: 'Topology' }).click();
@@ -21,7 +21,7 @@ test('a failing panel keeps the run', { tag: '@smoke' }, async ({ page, browserE
   await page.getByRole('radio', { name: 'Timeline' }).click();
   await expect(diagram(page)).toBeVisible();
   await expect(alert).toHaveCount(0);
-  forgive(browserErrors);
+  clearErrors(browserErrors);
 });
 
 test('the page keeps working if the statechart layout fails to load', async ({
@@ -35,7 +35,7 @@ test('the page keeps working if the statechart layout fails to load', async ({
   await page.unroute(/elk-worker.*\.js$/);
   await inspector(page).getByRole('button', { name: 'Reload the page' }).click();
   await expect(inspector(page).getByRole('img', { name: /^State machine of/ })).toBeVisible();
-  forgive(browserErrors);
+  clearErrors(browserErrors);
 });
 
 test('a menu, list or comparison that fails to load breaks nothing else', async ({
@@ -44,21 +44,21 @@ test('a menu, list or comparison that fails to load breaks nothing else', async 
 }) => {
   const lost = /(?:LaneMenu|LanesList|EditMenu|Compare)-.*\.js$/;
   await page.route(lost, (route) => route.abort());
-  const ways: readonly (() => Promise<void>)[] = [
+  const actions: readonly (() => Promise<void>)[] = [
     () => page.getByRole('list', { name: 'Nodes' }).getByRole('button').first().click(),
     () => page.getByRole('button', { name: 'Lanes', exact: true }).click(),
     () => inspector(page).getByRole('button', { name: 'More …' }).click(),
     () => page.evaluate(() => void (location.hash += '&with-variant=both-put')),
   ];
-  for (const way of ways) {
+  for (const action of actions) {
     await page.goto('about:blank');
     await open(page, LAB);
-    await way();
+    await action();
     await expect(page.getByRole('alert')).toContainText('failed to load');
     await expect(diagram(page)).toBeVisible();
     await expect(page.getByRole('button', { name: 'Compare', exact: true })).toBeInViewport();
   }
-  forgive(browserErrors);
+  clearErrors(browserErrors);
 });
 
 test('a link shows an error if the worker fails to load', async ({ page, browserErrors }) => {
@@ -68,7 +68,7 @@ test('a link shows an error if the worker fails to load', async ({ page, browser
   await page.unroute(/worker-.*\.js$/);
   await page.getByRole('button', { name: 'Reload this link' }).click();
   await expect(diagram(page)).toBeVisible();
-  forgive(browserErrors);
+  clearErrors(browserErrors);
 });
 
 test('uncaught errors are shown if they come from the app, and ignored otherwise', async ({
@@ -82,7 +82,7 @@ test('uncaught errors are shown if they come from the app, and ignored otherwise
     reportError(fake);
     void Promise.reject(fake);
   });
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page.getByRole('alert')).toHaveCount(0);
   await page.evaluate(
     (home) => {
@@ -96,7 +96,7 @@ test('uncaught errors are shown if they come from the app, and ignored otherwise
   await expect(diagram(page)).toBeVisible();
   await page.getByRole('alert').getByRole('button', { name: 'Dismiss' }).click();
   await expect(page.getByRole('alert')).toHaveCount(0);
-  forgive(browserErrors);
+  clearErrors(browserErrors);
 });
 
 test('synthetic clicks from extensions cause no errors', async ({ page }) => {
@@ -112,7 +112,7 @@ test('synthetic clicks from extensions cause no errors', async ({ page }) => {
   await page.getByRole('radio', { name: 'Topology' }).click();
   const topology = page.getByRole('region', { name: 'Topology' });
   await pressWithoutPointer(topology.getByRole('button', { name: /^server/ }).first());
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
@@ -157,7 +157,7 @@ test('a canvas is redrawn after the browser clears it', async ({ page }) => {
   await expect.poll(drawn).toBe(before);
 });
 
-for (const [browser, refusal] of [
+for (const [browser, limit] of [
   ['Safari, which throws', { after: 100, throws: true }],
   // Chromium's real limit is 200, which would only make the test slower.
   ['Chromium, which fails silently', { after: 100, throws: false }],
@@ -165,7 +165,7 @@ for (const [browser, refusal] of [
   test(`holding a key ends at the right URL in ${browser}`, async ({ page }) => {
     // Use a fake clock, so that the key repeats at the same rate on a slow machine.
     await page.clock.install({ time: 0 });
-    await page.addInitScript(limitHistory, refusal);
+    await page.addInitScript(limitHistory, limit);
     await open(page, '#/kvs/watch-chaining?at=0&all');
     await pauseClock(page);
     for (let step = 0; step < 110; step++) {
@@ -174,9 +174,9 @@ for (const [browser, refusal] of [
     }
     await page.keyboard.up('ArrowRight');
     await page.clock.resume();
-    await atRest(page);
+    await waitForIdle(page);
     await expect(diagram(page)).toBeVisible();
-    const { link } = await stateOf(page);
+    const { link } = await getState(page);
     await expect.poll(() => page.url()).toBe(link);
   });
 }
@@ -192,11 +192,11 @@ test('a URL update that the browser rejects is retried', async ({ page }) => {
     addEventListener('allow', () => (history.replaceState = replace));
   });
   await page.keyboard.press('ArrowRight');
-  await atRest(page);
+  await waitForIdle(page);
   expect(page.url()).toContain('at=3');
   await page.evaluate(() => dispatchEvent(new Event('allow')));
   await expect.poll(() => page.url()).not.toContain('at=3&');
-  expect(page.url()).toBe((await stateOf(page)).link);
+  expect(page.url()).toBe((await getState(page)).link);
 });
 
 /** Imitates the browsers' limit on history updates within ten seconds. */
@@ -216,7 +216,7 @@ function limitHistory({ after, throws }: { readonly after: number; readonly thro
   }
 }
 
-function answer(route: Route, body: string): Promise<void> {
+function fulfilScript(route: Route, body: string): Promise<void> {
   return route.fulfill({ contentType: 'text/javascript', body });
 }
 
@@ -225,6 +225,6 @@ function diagram(page: Page) {
 }
 
 /** Clears the errors that the browser is expected to log for a failed component. */
-function forgive(browserErrors: readonly string[]): void {
+function clearErrors(browserErrors: readonly string[]): void {
   (browserErrors as string[]).length = 0;
 }

@@ -4,29 +4,29 @@
  */
 import { deflateRawSync } from 'node:zlib';
 import { expect } from '@playwright/test';
-import { fingerprintOf, inspector, open, test } from './visitor.ts';
+import { getFingerprint, inspector, open, test } from './page-actions.ts';
 
 const CRASH = { do: 'fault', at: 30_000, fault: { type: 'crash', node: 'server' } };
 const RESTART = { do: 'fault', at: 60_000, fault: { type: 'restart', node: 'server' } };
 
 test('a crash and a restart are shown, and one is removed', { tag: '@smoke' }, async ({ page }) => {
   await open(page, linkWith(CRASH, RESTART));
-  const before = await fingerprintOf(page);
+  const before = await getFingerprint(page);
   const legend = page.getByRole('list', { name: 'Legend' });
   await expect(legend.getByText('crash', { exact: true })).toBeVisible();
   await expect(legend.getByText('restart', { exact: true })).toBeVisible();
   await page.getByRole('combobox', { name: 'Search events' }).fill('server crashes');
   await page.getByRole('row', { name: /server crashes/ }).click();
   await expect(inspector(page)).toContainText('The node is down');
-  const done = page.getByRole('region', { name: 'Your interventions' });
-  await expect(done.getByRole('listitem')).toHaveText([
+  const edits = page.getByRole('region', { name: 'Your interventions' });
+  await expect(edits.getByRole('listitem')).toHaveText([
     'server crashes at 30 ms',
     'server restarts at 60 ms',
   ]);
-  await done.getByRole('button', { name: 'Remove: server restarts at 60 ms' }).click();
-  await expect(done.getByRole('listitem')).toHaveText(['server crashes at 30 ms']);
+  await edits.getByRole('button', { name: 'Remove: server restarts at 60 ms' }).click();
+  await expect(edits.getByRole('listitem')).toHaveText(['server crashes at 30 ms']);
   await expect(legend.getByText('restart', { exact: true })).toBeHidden();
-  expect(await fingerprintOf(page)).not.toBe(before);
+  expect(await getFingerprint(page)).not.toBe(before);
 });
 
 test('selecting a network fault does not dim the whole diagram', async ({ page }) => {

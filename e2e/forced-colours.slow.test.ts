@@ -3,7 +3,7 @@
  * controls and playback progress must stay visible.
  */
 import { expect, type Locator } from '@playwright/test';
-import { open, test } from './visitor.ts';
+import { open, test } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?variant=both-update&seed=1&at=40&selected=40&tab=events';
 
@@ -14,26 +14,26 @@ for (const colorScheme of ['light', 'dark'] as const) {
     test('selected controls look different from unselected ones', async ({ page }) => {
       await open(page, LAB);
       const radio = (name: string) => page.getByRole('radio', { name, exact: true });
-      await expectApart(radio('both update'), radio('both put'));
-      await expectApart(radio('Timeline'), radio('Topology'));
+      await expectDistinct(radio('both update'), radio('both put'));
+      await expectDistinct(radio('Timeline'), radio('Topology'));
       const tab = (name: string) => page.getByRole('tab', { name });
-      await expectApart(tab('Events'), tab('State'));
+      await expectDistinct(tab('Events'), tab('State'));
       const rows = page.getByRole('grid', { name: 'Events' }).getByRole('row');
-      await expectApart(rows.and(page.locator('[aria-selected="true"]')), rows.nth(1));
+      await expectDistinct(rows.and(page.locator('[aria-selected="true"]')), rows.nth(1));
       await page.getByRole('button', { name: 'Drop a message' }).click();
       const tool = (name: string) => page.getByRole('button', { name });
-      await expectApart(tool('Drop a message'), tool('Crash a node'));
+      await expectDistinct(tool('Drop a message'), tool('Crash a node'));
       await open(page, '#/?theme=waiting');
-      await expectApart(radio('Waiting'), radio('Conflicts'));
+      await expectDistinct(radio('Waiting'), radio('Conflicts'));
     });
 
     test('the slider, the play button and the focus ring are visible', async ({ page }) => {
       await open(page, LAB);
       const slider = page.getByRole('slider', { name: 'Time' });
       const bar = page.getByRole('group', { name: 'Playback' });
-      const ground = await groundOf(page.locator('body'));
-      expect(await groundOf(slider)).not.toBe(ground);
-      expect(await groundOf(bar.getByRole('button', { name: /^Play/ }))).not.toBe(ground);
+      const background = await getBackground(page.locator('body'));
+      expect(await getBackground(slider)).not.toBe(background);
+      expect(await getBackground(bar.getByRole('button', { name: /^Play/ }))).not.toBe(background);
       const edge = page.getByRole('separator', { name: 'Width of the story' });
       for (const control of [slider, edge]) {
         await control.focus();
@@ -44,10 +44,10 @@ for (const colorScheme of ['light', 'dark'] as const) {
   });
 }
 
-async function expectApart(chosen: Locator, other: Locator): Promise<void> {
-  expect(await groundOf(chosen)).not.toBe(await groundOf(other));
+async function expectDistinct(selected: Locator, other: Locator): Promise<void> {
+  expect(await getBackground(selected)).not.toBe(await getBackground(other));
 }
 
-function groundOf(what: Locator): Promise<string> {
-  return what.evaluate((element) => getComputedStyle(element).backgroundColor);
+function getBackground(element: Locator): Promise<string> {
+  return element.evaluate((element) => getComputedStyle(element).backgroundColor);
 }

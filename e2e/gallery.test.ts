@@ -1,6 +1,6 @@
 /** Gallery search and filters, and their persistence in the URL. */
 import { expect, type Page } from '@playwright/test';
-import { atRest, open, test } from './visitor.ts';
+import { waitForIdle, open, test } from './page-actions.ts';
 
 test('a search that matches a claim but not the card shows that claim', async ({ page }) => {
   // Play the lesson first. Claims of unplayed lessons are hidden, because they reveal the ending.
@@ -73,7 +73,7 @@ function cards(page: Page) {
 }
 
 async function expectLock(page: Page): Promise<void> {
-  await atRest(page);
+  await waitForIdle(page);
   await expect(search(page)).toHaveValue('lock');
   await expect(page.getByRole('radio', { name: 'Consensus' })).toBeChecked();
   await expect(cards(page)).toHaveText(['A lock and a lost reply']);

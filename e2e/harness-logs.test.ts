@@ -1,6 +1,6 @@
 /** Importing logs in the formats that test harnesses write. */
 import { expect, type Page } from '@playwright/test';
-import { test } from './visitor.ts';
+import { test } from './page-actions.ts';
 
 const LOG = [
   '{"at":1714644000123456789,"kind":"send","node":"default/client",' +

@@ -3,37 +3,37 @@
  * and causes.
  */
 import { expect, type Page } from '@playwright/test';
-import { findingsOf } from './axe.ts';
-import { atRest, inspector, open, test } from './visitor.ts';
+import { findAxeViolations } from './axe.ts';
+import { waitForIdle, inspector, open, test } from './page-actions.ts';
 
 /** A sends its update and waits. */
 const SENT = '#/store/put-versus-update?variant=both-update&seed=1&selected=36';
 
 test('a user follows a message through the statecharts of both ends', async ({ page }) => {
   await open(page, SENT);
-  await expect(chart(page, 'A’s store: in waiting')).toBeVisible();
-  await expect(ran(page)).toContainText('took invoke in idle → waiting');
+  await expect(statechart(page, 'A’s store: in waiting')).toBeVisible();
+  await expect(executed(page)).toContainText('took invoke in idle → waiting');
   await page.keyboard.press(']');
-  await expect(chart(page, 'server’s store: in serving')).toBeVisible();
-  await expect(ran(page)).toContainText('took update in serving');
-  const lit = page.locator('text[data-ran]', { hasText: 'update' });
-  await expect(lit.first()).toBeVisible();
+  await expect(statechart(page, 'server’s store: in serving')).toBeVisible();
+  await expect(executed(page)).toContainText('took update in serving');
+  const highlighted = page.locator('text[data-ran]', { hasText: 'update' });
+  await expect(highlighted.first()).toBeVisible();
   await inspector(page).getByRole('button', { name: '50.422 ms' }).first().click();
-  await expect(chart(page, 'A’s store: in waiting')).toBeVisible();
+  await expect(statechart(page, 'A’s store: in waiting')).toBeVisible();
   await page.keyboard.press('Shift+ArrowRight');
   await expect(inspector(page)).toContainText('A received reply');
   await inspector(page).getByRole('tab', { name: 'store' }).click();
-  await expect(chart(page, 'A’s store: in idle')).toBeVisible();
-  await expect(ran(page)).toContainText('took reply in waiting → idle with guard isAwaited');
+  await expect(statechart(page, 'A’s store: in idle')).toBeVisible();
+  await expect(executed(page)).toContainText('took reply in waiting → idle with guard isAwaited');
 });
 
 test('the executed rule and the changed state are shown', { tag: '@smoke' }, async ({ page }) => {
   await open(page, SENT);
-  await ran(page).getByRole('button', { name: 'begin(operation)' }).click();
+  await executed(page).getByRole('button', { name: 'begin(operation)' }).click();
   const source = page.getByRole('figure', { name: 'Source of operation' });
   await expect(source).toContainText('store/client.machine.ts:');
   await expect(source).toContainText('function operation(library: ClientContext');
-  await ran(page).getByRole('button', { name: 'update(startRequest)' }).click();
+  await executed(page).getByRole('button', { name: 'update(startRequest)' }).click();
   const other = page.getByRole('figure', { name: 'Source of startRequest' });
   await expect(other).toContainText('return { request, sent: sent + 1');
   const tree = inspector(page).getByRole('tree', { name: 'Context of store' });
@@ -67,7 +67,7 @@ test('a user follows causes step by step, goes back, and collapses them', async 
   await page.keyboard.press('ArrowLeft');
   await expect(fold).toHaveAttribute('aria-expanded', 'false');
   await expect(why.getByRole('listitem')).toHaveCount(0);
-  await expectNoFindings(page);
+  await expectNoAxeViolations(page);
 });
 
 test('every field of a long message is visible, with log entries described in words', async ({
@@ -87,14 +87,14 @@ test('a large statechart opens in a dialog, and keys pan and zoom it', async ({ 
   await open(page, '#/raft/election?seed=1&selected=60');
   await page.getByRole('button', { name: 'Enlarge' }).click();
   const dialog = page.getByRole('dialog', { name: 'State machine of raft' });
-  const picture = dialog.getByRole('img', { name: /^State machine of S\d’s raft/ });
-  await expect(picture).toContainText('RequestVote [canVoteFor] / update(vote)');
-  const before = await picture.getAttribute('viewBox');
+  const drawing = dialog.getByRole('img', { name: /^State machine of S\d’s raft/ });
+  await expect(drawing).toContainText('RequestVote [canVoteFor] / update(vote)');
+  const before = await drawing.getAttribute('viewBox');
   await dialog.getByRole('group', { name: 'Pan and zoom the state machine' }).press('ArrowDown');
   await dialog.getByRole('group', { name: 'Pan and zoom the state machine' }).press('-');
-  expect(await picture.getAttribute('viewBox')).not.toBe(before);
+  expect(await drawing.getAttribute('viewBox')).not.toBe(before);
   await dialog.getByRole('button', { name: 'Zoom to fit' }).click();
-  await expectNoFindings(page);
+  await expectNoAxeViolations(page);
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
 });
@@ -109,23 +109,23 @@ test.describe('by touch, on a phone, in the dark theme', () => {
     await expect(sheet.getByRole('img', { name: /^State machine of A’s store/ })).toBeVisible();
     await sheet.getByRole('button', { name: 'update(startRequest)' }).tap();
     await expect(sheet.getByRole('figure', { name: 'Source of startRequest' })).toBeVisible();
-    const beyond = await sheet.evaluate(
+    const overflow = await sheet.evaluate(
       ({ scrollWidth, clientWidth }) => scrollWidth - clientWidth,
     );
-    expect(beyond).toBeLessThanOrEqual(0);
-    await expectNoFindings(page);
+    expect(overflow).toBeLessThanOrEqual(0);
+    await expectNoAxeViolations(page);
   });
 });
 
-function chart(page: Page, words: string) {
-  return inspector(page).getByRole('img', { name: `State machine of ${words}` });
+function statechart(page: Page, label: string) {
+  return inspector(page).getByRole('img', { name: `State machine of ${label}` });
 }
 
-function ran(page: Page) {
+function executed(page: Page) {
   return inspector(page).getByRole('group', { name: 'Transitions taken' });
 }
 
-async function expectNoFindings(page: Page): Promise<void> {
-  await atRest(page);
-  expect(await findingsOf(page)).toEqual([]);
+async function expectNoAxeViolations(page: Page): Promise<void> {
+  await waitForIdle(page);
+  expect(await findAxeViolations(page)).toEqual([]);
 }

@@ -1,6 +1,14 @@
 /** Keyboard-only use of the whole app. */
 import { expect, type Page } from '@playwright/test';
-import { atRest, currentRow, fingerprintOf, inspector, open, test, verdict } from './visitor.ts';
+import {
+  waitForIdle,
+  currentRow,
+  getFingerprint,
+  inspector,
+  open,
+  test,
+  verdict,
+} from './page-actions.ts';
 
 test('by keyboard alone: find a race, inspect it, change it, share it', async ({ page }) => {
   await open(page);
@@ -12,11 +20,11 @@ test('by keyboard alone: find a race, inspect it, change it, share it', async ({
   await page.keyboard.press('2');
   await tabTo(page, 'sure');
   await page.keyboard.press('Enter');
-  await atRest(page);
+  await waitForIdle(page);
   await tabTo(page, 'Open your run');
   await page.keyboard.press('Enter');
   await expect(verdict(page, 'silent conflict')).toBeVisible();
-  const first = await fingerprintOf(page);
+  const first = await getFingerprint(page);
 
   await press(page, 'Control+k');
   await page.keyboard.type('table events');
@@ -46,7 +54,7 @@ test('by keyboard alone: find a race, inspect it, change it, share it', async ({
   await expect(page.getByRole('radio', { name: 'A put, B update' })).toBeChecked();
   await press(page, 'r');
   await expect(page.getByRole('textbox', { name: 'seed' })).not.toHaveValue('1');
-  expect(await fingerprintOf(page)).not.toBe(first);
+  expect(await getFingerprint(page)).not.toBe(first);
 
   await tabTo(page, 'Share');
   await page.keyboard.press('Enter');
@@ -61,7 +69,7 @@ test('by keyboard alone: find a race, inspect it, change it, share it', async ({
 
 test('by keyboard alone: drop a message', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1&tab=events');
-  const before = await fingerprintOf(page);
+  const before = await getFingerprint(page);
   await press(page, 'End');
   await press(page, 'ArrowLeft');
   await expect(currentRow(page)).toContainText('A received reply');
@@ -69,7 +77,7 @@ test('by keyboard alone: drop a message', { tag: '@smoke' }, async ({ page }) =>
   await expect(currentRow(page)).toContainText('server sent reply');
   await press(page, 'Delete');
   await expect(page.getByRole('region', { name: 'Your interventions' })).toBeVisible();
-  expect(await fingerprintOf(page)).not.toBe(before);
+  expect(await getFingerprint(page)).not.toBe(before);
 });
 
 test('by keyboard alone: navigate the table of events', async ({ page }) => {
@@ -105,20 +113,20 @@ test('three key presses count three times, however long a run takes', async ({ p
       document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'r', bubbles: true }));
     }
   });
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page.getByRole('textbox', { name: 'seed' })).toHaveValue('4');
 });
 
 test('shortcuts work on a Russian keyboard, and with AltGr on a German one', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1&tab=events');
-  await send(page, { key: 'м', code: 'KeyV' });
+  await dispatchKey(page, { key: 'м', code: 'KeyV' });
   await expect(page.getByRole('radio', { name: 'A put, B update' })).toBeChecked();
   await press(page, 'End');
   await press(page, 'ArrowLeft');
   await expect(currentRow(page)).toContainText('A received reply');
-  await send(page, { key: '[', code: 'Digit8', ctrlKey: true, altKey: true });
+  await dispatchKey(page, { key: '[', code: 'Digit8', ctrlKey: true, altKey: true });
   await expect(currentRow(page)).toContainText('server sent reply');
-  await send(page, { key: '?', code: 'Digit7', shiftKey: true });
+  await dispatchKey(page, { key: '?', code: 'Digit7', shiftKey: true });
   await expect(help(page)).toContainText('Cyrillic');
 });
 
@@ -132,17 +140,17 @@ test('by keyboard alone: fit the selection, then the whole run', async ({ page }
 
 test('shortcuts are listed in the help, and do nothing in a text field', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1&tab=events');
-  const before = await fingerprintOf(page);
+  const before = await getFingerprint(page);
   await press(page, '?');
   await expect(help(page)).toContainText('play or pause');
   await press(page, 'Escape');
   await page.getByRole('combobox', { name: 'Search events' }).focus();
   await page.keyboard.type('v r . x');
-  expect(await fingerprintOf(page)).toBe(before);
+  expect(await getFingerprint(page)).toBe(before);
   await expect(page.getByRole('combobox', { name: 'Search events' })).toHaveValue('v r . x');
 });
 
-interface Sent {
+interface KeyInit {
   readonly key: string;
   readonly code: string;
   readonly shiftKey?: boolean;
@@ -151,16 +159,16 @@ interface Sent {
 }
 
 /** Dispatches a key that Playwright's keyboard layout does not have. */
-async function send(page: Page, sent: Sent): Promise<void> {
+async function dispatchKey(page: Page, key: KeyInit): Promise<void> {
   await page.evaluate((init) => {
     document.body.dispatchEvent(new KeyboardEvent('keydown', { ...init, bubbles: true }));
-  }, sent);
-  await atRest(page);
+  }, key);
+  await waitForIdle(page);
 }
 
 async function press(page: Page, key: string): Promise<void> {
   await page.keyboard.press(key);
-  await atRest(page);
+  await waitForIdle(page);
 }
 
 /** Presses Tab until the named element has the focus. */
@@ -168,8 +176,8 @@ async function tabTo(page: Page, name: string): Promise<void> {
   for (let presses = 0; presses < 60; presses++) {
     await page.keyboard.press('Tab');
     const focused = page.locator(':focus');
-    const words = `${await focused.getAttribute('aria-label')}|${await focused.textContent()}`;
-    if (words.split('|').includes(name)) return;
+    const labels = `${await focused.getAttribute('aria-label')}|${await focused.textContent()}`;
+    if (labels.split('|').includes(name)) return;
   }
   throw new Error(`Tab never reaches ${name}.`);
 }

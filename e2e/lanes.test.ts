@@ -1,43 +1,43 @@
 /** Arranging the diagram's lanes, and switching its axis. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { atRest, open, test } from './visitor.ts';
+import { waitForIdle, open, test } from './page-actions.ts';
 
 const RACE = '#/raft/replication?seed=1';
 
 test('lane headers hide, collapse and pin lanes, by mouse and by keyboard', async ({ page }) => {
   await open(page, RACE);
-  await expect(heads(page)).toHaveText(['A', 'S1', 'S2', 'S3', 'S4', 'S5']);
-  await head(page, 'S2').click();
+  await expect(laneHeaders(page)).toHaveText(['A', 'S1', 'S2', 'S3', 'S4', 'S5']);
+  await laneHeader(page, 'S2').click();
   await page.getByRole('menuitem', { name: 'Hide' }).click();
-  await expect(heads(page)).toHaveText(['A', 'S1', 'S3', 'S4', 'S5']);
+  await expect(laneHeaders(page)).toHaveText(['A', 'S1', 'S3', 'S4', 'S5']);
   await expect(page).toHaveURL(/lanes=0-1-2h-3-4-5/);
 
-  await head(page, 'S5').focus();
+  await laneHeader(page, 'S5').focus();
   await page.keyboard.press('Enter');
   await page.getByRole('menuitem', { name: 'Pin to the top' }).press('Enter');
-  await expect(heads(page)).toHaveText(['S5', 'A', 'S1', 'S3', 'S4']);
-  await expect(head(page, 'S5 pinned')).toBeFocused();
+  await expect(laneHeaders(page)).toHaveText(['S5', 'A', 'S1', 'S3', 'S4']);
+  await expect(laneHeader(page, 'S5 pinned')).toBeFocused();
 
-  await head(page, 'S1').focus();
+  await laneHeader(page, 'S1').focus();
   await page.keyboard.press('Alt+ArrowDown');
   await page.keyboard.press('Alt+ArrowDown');
-  await expect(heads(page)).toHaveText(['S5', 'A', 'S3', 'S4', 'S1']);
-  await expect(head(page, 'S1')).toBeFocused();
+  await expect(laneHeaders(page)).toHaveText(['S5', 'A', 'S3', 'S4', 'S1']);
+  await expect(laneHeader(page, 'S1')).toBeFocused();
 
   await page.getByRole('button', { name: '1 lane hidden: show it' }).click();
-  await expect(heads(page)).toHaveCount(6);
+  await expect(laneHeaders(page)).toHaveCount(6);
 });
 
 test('a user drags a lane to another position', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
-  await drag(page, head(page, 'S4'), head(page, 'S1'));
-  await expect(heads(page)).toHaveText(['A', 'S4', 'S1', 'S2', 'S3', 'S5']);
+  await drag(page, laneHeader(page, 'S4'), laneHeader(page, 'S1'));
+  await expect(laneHeaders(page)).toHaveText(['A', 'S4', 'S1', 'S2', 'S3', 'S5']);
   await expect(page.getByRole('menu')).toHaveCount(0);
 });
 
 test('the lane list shows every lane, and resets the arrangement', async ({ page }) => {
   await open(page, `${RACE}&lanes=0-1h-2h-3-4-5`);
-  await expect(heads(page)).toHaveText(['A', 'S3', 'S4', 'S5']);
+  await expect(laneHeaders(page)).toHaveText(['A', 'S3', 'S4', 'S5']);
   await page.getByRole('button', { name: 'Lanes', exact: true }).click();
   const list = page.getByRole('dialog', { name: 'Lanes' });
   await expect(list.getByRole('button', { name: 'Hide S1' })).toHaveAttribute(
@@ -47,9 +47,9 @@ test('the lane list shows every lane, and resets the arrangement', async ({ page
   await list.getByRole('button', { name: 'Hide S1' }).click();
   await list.getByRole('button', { name: 'Fold S3' }).click();
   await list.getByRole('button', { name: 'Move up S5' }).click();
-  await expect(heads(page)).toHaveText(['A', 'S1', 'S3', 'S5', 'S4']);
+  await expect(laneHeaders(page)).toHaveText(['A', 'S1', 'S3', 'S5', 'S4']);
   await list.getByRole('button', { name: 'Reset' }).click();
-  await expect(heads(page)).toHaveText(['A', 'S1', 'S2', 'S3', 'S4', 'S5']);
+  await expect(laneHeaders(page)).toHaveText(['A', 'S1', 'S2', 'S3', 'S4', 'S5']);
   await expect(page).not.toHaveURL(/lanes=/);
 });
 
@@ -64,16 +64,16 @@ test('stepping and zooming work on every axis', async ({ page }) => {
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('f');
     await page.keyboard.press('f');
-    await atRest(page);
+    await waitForIdle(page);
   }
   await expect(page).not.toHaveURL(/axis=/);
 });
 
-function heads(page: Page): Locator {
+function laneHeaders(page: Page): Locator {
   return page.getByRole('list', { name: 'Nodes' }).getByRole('button');
 }
 
-function head(page: Page, name: string): Locator {
+function laneHeader(page: Page, name: string): Locator {
   return page.getByRole('list', { name: 'Nodes' }).getByRole('button', { name, exact: true });
 }
 

@@ -1,13 +1,13 @@
 /** The majorities panel, in a run that removes two servers at once. */
 import { expect } from '@playwright/test';
-import { atRest, open, test, verdict } from './visitor.ts';
+import { waitForIdle, open, test, verdict } from './page-actions.ts';
 
 test('stepping through the presented story shows the two majorities', async ({ page }) => {
   await open(page, '#/raft/membership?show&present&time=0');
   const title = page.getByRole('region', { name: 'Majorities' }).getByRole('heading');
   for (let step = 0; step < 9; step++) {
     await page.getByRole('button', { name: 'Next step' }).click();
-    await atRest(page);
+    await waitForIdle(page);
   }
   await expect(page.getByRole('status').last()).toContainText('both sides commit');
   await expect(title).toHaveText('Two majorities share no server');
@@ -26,9 +26,9 @@ test('removing two servers at once gives two majorities', async ({ page }) => {
   await expect(panel).toContainText('S1 leads term 3. Members: S1, S3, S4.');
   await expect(panel).toContainText('S2 leads term 2. Members: S2, S3, S4.');
 
-  for (const cure of ['fixed', 'joint consensus']) {
-    await page.getByRole('radio', { name: cure }).click();
-    await atRest(page);
+  for (const fix of ['fixed', 'joint consensus']) {
+    await page.getByRole('radio', { name: fix }).click();
+    await waitForIdle(page);
     await expect(verdict(page, /^Verdict: every (?:exercised )?claim holds/)).toBeVisible();
     await expect(panel.getByRole('button', { name: /two majorities/ })).toHaveCount(0);
   }

@@ -6,7 +6,7 @@
 import { expect } from '@playwright/test';
 import { fileURLToPath } from 'node:url';
 import { createServer, type ViteDevServer } from 'vite';
-import { test } from './visitor.ts';
+import { test } from './page-actions.ts';
 
 /**
  * Chromium may anti-alias text and lines slightly differently on another machine. The smallest
@@ -30,7 +30,7 @@ test.afterAll(() => server.close());
 
 test('every mark matches its snapshot, in both themes', async ({ page }) => {
   for (const theme of ['light', 'dark']) {
-    await page.goto(new URL(`scripts/marks/page.html?${theme}`, addressOf(server)).href);
+    await page.goto(new URL(`scripts/marks/page.html?${theme}`, getUrl(server)).href);
     await expect(page.locator('body[data-drawn]')).toBeAttached();
     const drawn = await page.getByRole('img').evaluateAll((all) =>
       all.flatMap((one) => {
@@ -38,13 +38,13 @@ test('every mark matches its snapshot, in both themes', async ({ page }) => {
       }),
     );
     expect(drawn.length).toBeGreaterThanOrEqual(24);
-    for (const [name = '', address = ''] of drawn) {
-      const picture = Buffer.from(address.slice(address.indexOf(',') + 1), 'base64');
-      expect.soft(picture).toMatchSnapshot([theme, `${name}.png`], TOLERANCE);
+    for (const [name = '', dataUrl = ''] of drawn) {
+      const image = Buffer.from(dataUrl.slice(dataUrl.indexOf(',') + 1), 'base64');
+      expect.soft(image).toMatchSnapshot([theme, `${name}.png`], TOLERANCE);
     }
   }
 });
 
-function addressOf({ resolvedUrls }: ViteDevServer): string {
+function getUrl({ resolvedUrls }: ViteDevServer): string {
   return resolvedUrls?.local[0] ?? '';
 }

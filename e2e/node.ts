@@ -17,8 +17,8 @@ async function runNode<Output>(args: readonly string[]): Promise<Output> {
   const child = spawn(process.execPath, args, {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
-  let said = '';
-  child.stdout.setEncoding('utf8').on('data', (piece: string) => (said += piece));
+  let output = '';
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
   await once(child, 'close');
-  return JSON.parse(said) as Output;
+  return JSON.parse(output) as Output;
 }

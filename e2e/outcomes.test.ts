@@ -2,7 +2,7 @@
  * A lesson's outcome table. It shows a rate for each choice and variant, and each rate opens a run.
  */
 import { expect } from '@playwright/test';
-import { atRest, open, test } from './visitor.ts';
+import { waitForIdle, open, test } from './page-actions.ts';
 
 const LESSON = 'raft/disruptive-server';
 
@@ -12,22 +12,22 @@ test('the table fills on request, and opens runs', { tag: '@smoke' }, async ({ p
   await story.getByRole('button', { name: /^Run all \d+$/ }).click();
   await expect(story.getByRole('button', { name: 'Stop', exact: true })).toBeVisible();
   await expect(story.getByRole('button', { name: /^Run all/ })).toBeVisible();
-  const told = (await story.getByText(/ \(out of 50 runs\):$/).textContent()) ?? '';
-  const number = story.getByRole('button', { name: /^[1-9]\d*% ?, \d+ of 50 runs$/ }).last();
-  await number.click();
-  await atRest(page);
-  await expect(number).toHaveAttribute('aria-current', 'true');
+  const caption = (await story.getByText(/ \(out of 50 runs\):$/).textContent()) ?? '';
+  const cell = story.getByRole('button', { name: /^[1-9]\d*% ?, \d+ of 50 runs$/ }).last();
+  await cell.click();
+  await waitForIdle(page);
+  await expect(cell).toHaveAttribute('aria-current', 'true');
   await expect(story.locator('button[aria-current="true"]')).toHaveCount(1);
   const ended = story.getByRole('list', { name: 'How it ended' });
-  await expect(ended).toContainText(told.split(' (out of')[0] ?? '');
+  await expect(ended).toContainText(caption.split(' (out of')[0] ?? '');
 
   // The table follows when the same choice is made in the parameters.
   await page.getByRole('button', { name: 'Parameters' }).click();
   const choices = page.getByRole('dialog', { name: 'Parameters' }).getByRole('combobox');
   await choices.selectOption({ index: 0 });
   await page.keyboard.press('Escape');
-  await atRest(page);
-  await expect(number).not.toHaveAttribute('aria-current');
+  await waitForIdle(page);
+  await expect(cell).not.toHaveAttribute('aria-current');
   await expect(story.locator('tbody').first().locator('[aria-current="true"]')).toHaveCount(1);
 });
 

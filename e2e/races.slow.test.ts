@@ -1,6 +1,14 @@
 /** Well-known races, from viewing one to sharing it. */
 import { expect, type Page } from '@playwright/test';
-import { atRest, fingerprintOf, inspector, open, shareLink, test, verdict } from './visitor.ts';
+import {
+  waitForIdle,
+  getFingerprint,
+  inspector,
+  open,
+  getShareLink,
+  test,
+  verdict,
+} from './page-actions.ts';
 
 interface Race {
   readonly lesson: string;
@@ -42,27 +50,27 @@ for (const { lesson, struck, cure, spared } of RACES) {
     const why = inspector(page).getByRole('region', { name: 'Why?' });
     await why.getByRole('listitem').first().getByRole('button').click();
     await expect(why).toContainText('1 step back from');
-    const race = await shared(page);
+    const race = await shareRun(page);
     await choose(page, cure);
     await expect(verdict(page, spared)).toBeVisible();
-    const cured = await shared(page);
-    expect(cured.fingerprint).not.toBe(race.fingerprint);
+    const fixedRun = await shareRun(page);
+    expect(fixedRun.fingerprint).not.toBe(race.fingerprint);
     const friend = await context.newPage();
     for (const [{ link, fingerprint }, ending] of [
       [race, struck],
-      [cured, spared],
+      [fixedRun, spared],
     ] as const) {
       await friend.goto('about:blank');
       await friend.goto(link);
-      expect(await fingerprintOf(friend)).toBe(fingerprint);
+      expect(await getFingerprint(friend)).toBe(fingerprint);
       await expect(verdict(friend, ending)).toBeVisible();
     }
   });
 }
 
-async function shared(page: Page) {
-  const fingerprint = await fingerprintOf(page);
-  return { fingerprint, link: await shareLink(page) };
+async function shareRun(page: Page) {
+  const fingerprint = await getFingerprint(page);
+  return { fingerprint, link: await getShareLink(page) };
 }
 
 /** Variants are radio buttons, or a select if there are too many. */
@@ -71,5 +79,5 @@ async function choose(page: Page, variant: string): Promise<void> {
   const list = await all.evaluate((element) => element instanceof HTMLSelectElement);
   if (list) await all.selectOption({ label: variant });
   else await all.getByRole('radio', { name: variant }).click();
-  await atRest(page);
+  await waitForIdle(page);
 }

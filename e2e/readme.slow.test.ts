@@ -3,12 +3,12 @@ import { expect, type Page } from '@playwright/test';
 import { exec } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { atRest, fingerprintOf, open, test } from './visitor.ts';
+import { waitForIdle, getFingerprint, open, test } from './page-actions.ts';
 
 const lessons = readFileSync('docs/lessons.md', 'utf8');
 
 test('the three-line test passes in an ordinary project', async ({ browser, baseURL }) => {
-  const [example = ''] = blocksOf('ts', readFileSync('docs/api.md', 'utf8'));
+  const [example = ''] = findCodeBlocks('ts', readFileSync('docs/api.md', 'utf8'));
   expect(example.split('\n')).toHaveLength(3);
   const page = await browser.newPage({ baseURL: baseURL ?? '', reducedMotion: 'reduce' });
   const run = new Function('page', 'expect', `return (async () => { ${example} })();`);
@@ -17,24 +17,24 @@ test('the three-line test passes in an ordinary project', async ({ browser, base
 });
 
 test('the links in docs/lessons.md open as described', async ({ page }) => {
-  const links = blocksOf('').filter((text) => text.startsWith('#/'));
-  const [doubled = '', explored = '', shared = '', ...more] = links;
+  const links = findCodeBlocks('').filter((text) => text.startsWith('#/'));
+  const [duplicated = '', explored = '', shared = '', ...more] = links;
   expect(more).toEqual([]);
 
   await page.goto(`/${explored}`);
   const shortest = { name: /^The failing run has 1,\d{3} events\. Eight steps are enough/ };
   await expect(page.getByRole('heading', shortest)).toBeVisible();
 
-  await open(page, doubled);
+  await open(page, duplicated);
   await page.getByRole('tab', { name: 'Verdicts' }).click();
   await page.getByRole('row', { name: /store is linearizable/ }).click();
-  const said = 'B got roadster after its own update of sedan had returned';
-  expect(lessons).toContain(said);
-  await expect(page.getByRole('complementary', { name: 'Story' })).toContainText(said);
+  const text = 'B got roadster after its own update of sedan had returned';
+  expect(lessons).toContain(text);
+  await expect(page.getByRole('complementary', { name: 'Story' })).toContainText(text);
 
   await open(page, shared);
   await expect(page.getByRole('textbox', { name: 'seed' })).toHaveValue('19');
-  await atRest(page);
+  await waitForIdle(page);
   expect(new URL(page.url()).hash).toContain('at=40');
 });
 
@@ -43,7 +43,7 @@ test('the copied terminal command reproduces the run', async ({ page }) => {
     page,
     '#/store/put-versus-update?variant=both-update&seed=2&find=node%3DA%20%24%28B%29',
   );
-  const fingerprint = await fingerprintOf(page);
+  const fingerprint = await getFingerprint(page);
   await page.getByRole('button', { name: 'Share' }).click();
   const command = await page.getByRole('textbox', { name: 'Terminal' }).inputValue();
   const { stdout } = await promisify(exec)(command);
@@ -51,7 +51,7 @@ test('the copied terminal command reproduces the run', async ({ page }) => {
 });
 
 /** Returns the fenced code blocks in this language. */
-function blocksOf(language: string, markdown = lessons): string[] {
+function findCodeBlocks(language: string, markdown = lessons): string[] {
   const fenced = markdown.matchAll(/^```(\w*)\n(.*?)\n```$/gms);
-  return [...fenced].filter(([, said]) => said === language).map(([, , text = '']) => text);
+  return [...fenced].filter(([, text]) => text === language).map(([, , text = '']) => text);
 }

@@ -1,7 +1,7 @@
 /** Imported recordings. Viewing works, and features that need a run spec are absent. */
 import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { test } from './visitor.ts';
+import { test } from './page-actions.ts';
 
 const FILE = 'docs/recording-etcd.json';
 

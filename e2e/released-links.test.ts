@@ -3,7 +3,7 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { atRest, fingerprintOf, open, shareLink, test } from './visitor.ts';
+import { waitForIdle, getFingerprint, open, getShareLink, test } from './page-actions.ts';
 
 const FIGURE_8 = '#/raft/figure-8?variant=counts-old-terms&seed=181&fp=b4d90289c18a4a5d&v=2';
 
@@ -28,7 +28,7 @@ for (const link of [FIGURE_8, '#/raft/figure-8?seed=181']) {
     await page.goBack();
     await expect(offer).toBeVisible({ timeout: 30_000 });
     await expect(page.getByText('replayed exactly')).toHaveCount(0);
-    expect(await shareLink(page)).toContain(`fp=${await fingerprintOf(page)}`);
+    expect(await getShareLink(page)).toContain(`fp=${await getFingerprint(page)}`);
   });
 }
 
@@ -83,7 +83,7 @@ test('a link opens without the edits that no longer apply', async ({ page }) => 
     await open(page, link);
     await expect(page.getByText(/no longer applies to this lesson/).first()).toBeVisible();
     await expect(page.getByRole('alert')).toContainText('This lesson was corrected');
-    expect(await fingerprintOf(page)).toBe(fingerprint);
+    expect(await getFingerprint(page)).toBe(fingerprint);
     await reload(page);
     await expect(page.getByText(/no longer applies to this lesson/).first()).toBeVisible();
   }
@@ -99,14 +99,14 @@ test('a run file with numbers as text opens, and ignored fields are reported', a
     buffer: Buffer.from(JSON.stringify(file)),
   });
   await expect(page.getByText(/A run has no field/)).toBeVisible();
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page).toHaveURL(/seed=7&think=80/);
 });
 
 async function reload(page: Page): Promise<void> {
-  await atRest(page);
+  await waitForIdle(page);
   await page.reload();
-  await atRest(page);
+  await waitForIdle(page);
 }
 
 async function openCourse(page: Page, fields: object): Promise<void> {

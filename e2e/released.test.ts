@@ -1,7 +1,7 @@
 /** Compatibility with the browser storage and the files that an earlier release wrote. */
 import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { fingerprintOf, open, test, verdict } from './visitor.ts';
+import { getFingerprint, open, test, verdict } from './page-actions.ts';
 
 const DATA = 'compatibility/testdata';
 
@@ -44,7 +44,7 @@ test('the stored theme, panels, course and "Show me" choice are used', async ({ 
 test('a released run file replays exactly', async ({ page }) => {
   await openFile(page, 'run.json');
   await expect(page.getByText('replayed exactly')).toBeVisible();
-  expect(await fingerprintOf(page)).toBe('0abd66f80efbd1f5');
+  expect(await getFingerprint(page)).toBe('0abd66f80efbd1f5');
 });
 
 test('a released recording opens with all its events and its verdict', async ({ page }) => {

@@ -1,6 +1,6 @@
 /** The ring family's main case, in which a member crashes while the ring is resized. */
 import { expect, type Page } from '@playwright/test';
-import { atRest, fingerprintOf, open, shareLink, test, verdict } from './visitor.ts';
+import { waitForIdle, getFingerprint, open, getShareLink, test, verdict } from './page-actions.ts';
 
 test('a user crashes a member in phase 1, in the original ring and in the fixed one', async ({
   page,
@@ -9,39 +9,39 @@ test('a user crashes a member in phase 1, in the original ring and in the fixed 
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
 
   // Start the resize earlier than the operator does in this run.
-  await command(page, 'Master resize fire');
-  await expect(done(page).getByRole('listitem')).toHaveText([/^Master’s resize fires at \d+/]);
-  await command(page, 'crash A');
-  await expect(done(page).getByRole('listitem').nth(1)).toHaveText(/^A crashes at \d+/);
+  await runCommand(page, 'Master resize fire');
+  await expect(edits(page).getByRole('listitem')).toHaveText([/^Master’s resize fires at \d+/]);
+  await runCommand(page, 'crash A');
+  await expect(edits(page).getByRole('listitem').nth(1)).toHaveText(/^A crashes at \d+/);
   await page.keyboard.press('End');
   const ring = page.getByRole('region', { name: 'Ring' });
   await expect(ring.getByRole('heading')).toHaveText('B, C and D are blocked by A, which is down');
   await expect(ring.getByRole('button', { name: 'Master phase 1' })).toBeVisible();
-  const stuck = { link: await shareLink(page), fingerprint: await fingerprintOf(page) };
+  const stuck = { link: await getShareLink(page), fingerprint: await getFingerprint(page) };
 
   await page.getByRole('combobox', { name: 'variant' }).selectOption({ label: 'repaired' });
-  await atRest(page);
+  await waitForIdle(page);
   await page.keyboard.press('End');
   await expect(ring.getByRole('heading')).toHaveText('All 24 jobs are done, each once');
-  const repaired = { link: await shareLink(page), fingerprint: await fingerprintOf(page) };
+  const repaired = { link: await getShareLink(page), fingerprint: await getFingerprint(page) };
 
   for (const { link, fingerprint } of [stuck, repaired]) {
     await page.goto(link);
-    expect(await fingerprintOf(page)).toBe(fingerprint);
+    expect(await getFingerprint(page)).toBe(fingerprint);
   }
 });
 
-async function command(page: Page, words: string): Promise<void> {
+async function runCommand(page: Page, query: string): Promise<void> {
   await page.keyboard.press('Control+k');
   // Type without waiting. Keys pressed before the palette opens must not be lost or act as
   // shortcuts.
-  await page.keyboard.type(words);
+  await page.keyboard.type(query);
   const search = page.getByRole('dialog', { name: 'Commands' }).getByRole('combobox');
-  await expect(search).toHaveValue(words);
+  await expect(search).toHaveValue(query);
   await search.press('Enter');
-  await atRest(page);
+  await waitForIdle(page);
 }
 
-function done(page: Page) {
+function edits(page: Page) {
   return page.getByRole('region', { name: 'Your interventions' });
 }

@@ -5,12 +5,12 @@
 import { expect, test as plain, type Page } from '@playwright/test';
 import { readdirSync, readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
-import { atRest, open, test } from './visitor.ts';
+import { waitForIdle, open, test } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 
 /** Routes to check. */
-const PLACES: readonly string[] = [
+const ROUTES: readonly string[] = [
   '',
   `${LAB}&selected=68&cone&claim=silent-conflict`,
   ...['state', 'operations', 'verdicts'].map((tab) => `${LAB}&tab=${tab}`),
@@ -31,13 +31,13 @@ const POLICY =
 test('no route violates the policy or has an inline style or script', async ({ page }) => {
   await listenForViolations(page);
   await open(page);
-  for (const place of PLACES) {
-    await test.step(place, async () => {
-      await follow(page, place);
+  for (const route of ROUTES) {
+    await test.step(route, async () => {
+      await navigate(page, route);
       await expectClean(page);
     });
   }
-  await follow(page, LAB);
+  await navigate(page, LAB);
   for (const name of OVERLAYS) {
     await page.getByRole('button', { name, exact: true }).click();
     await expect(page.getByRole('dialog')).toBeVisible();
@@ -67,16 +67,16 @@ plain('the policy is strict, and the browser enforces it', { tag: '@smoke' }, as
   });
   await expect(page.locator('body')).toBeVisible();
   await expect(page.locator('body')).not.toHaveAttribute('data-injected');
-  expect(await violationsIn(page)).toEqual(
+  expect(await getViolations(page)).toEqual(
     expect.arrayContaining(['script-src-elem', 'style-src-elem']),
   );
 });
 
 test('nothing in the build evaluates text', () => {
-  const found = scripts().flatMap(([file, text]) =>
+  const calls = readScripts().flatMap(([file, text]) =>
     [...text.matchAll(/(?<![.\w])(?:eval|Function)\([^)]*\)/g)].map(([call]) => `${file}: ${call}`),
   );
-  expect(found).toEqual([]);
+  expect(calls).toEqual([]);
   expect(readFileSync('dist/index.html', 'utf8')).not.toMatch(
     /<script(?![^>]* src=)|<style|style=/,
   );
@@ -99,13 +99,13 @@ test('input from a link is treated as text', async ({ page }) => {
     `${LAB}&seed=${encodeURIComponent(HOSTILE)}`,
     `${LAB}&claim=${encodeURIComponent(name)}`,
     `${LAB}&find=${encodeURIComponent(HOSTILE.slice(0, 200))}`,
-    `${LAB}&x=${packed([['drop', name, 'server', 'get', 0, 0]])}`,
-    `${LAB}&x=${packed([['drop', 'A', 'server', name, 0, 0]])}`,
+    `${LAB}&x=${packEdits([['drop', name, 'server', 'get', 0, 0]])}`,
+    `${LAB}&x=${packEdits([['drop', 'A', 'server', name, 0, 0]])}`,
   ];
   await open(page);
   for (const link of links) {
     await test.step(decodeURIComponent(link).slice(0, 60), async () => {
-      await follow(page, link);
+      await navigate(page, link);
       await expectHarmless(page);
     });
   }
@@ -116,7 +116,7 @@ test('typed input is treated as text', async ({ page }) => {
   await page.getByRole('searchbox', { name: 'Search lessons' }).fill(HOSTILE);
   await expect(page.getByText(/^No lesson matches/)).toBeVisible();
   await expectHarmless(page);
-  await follow(page, LAB);
+  await navigate(page, LAB);
   await page.getByRole('textbox', { name: 'seed' }).fill(HOSTILE);
   await page.getByRole('textbox', { name: 'seed' }).press('Enter');
   await expect(page.getByRole('alert')).toContainText('The seed must be a whole number');
@@ -149,71 +149,73 @@ test('a scenario’s node names and stored values are treated as text', async ({
   // A name with an angle bracket is rejected before the run starts.
   const node = value.replaceAll(/[<>]/g, '&');
   await page.route(/assets\/.*\.js$/, async (route) => {
-    const answer = await route.fetch();
-    const script = await answer.text();
+    const response = await route.fetch();
+    const script = await response.text();
     const body = script
       .replaceAll('`server`', `\`${node}\``)
       .replaceAll('`roadster`', `\`${value}\``);
-    await route.fulfill({ response: answer, body });
+    await route.fulfill({ response, body });
   });
   await open(page, '#/store/put-versus-update?variant=both-update&seed=1&selected=45');
   await expect(page.getByRole('list', { name: 'Nodes' })).toContainText('&img src=x');
   for (const tab of ['store', 'events', 'state', 'operations', 'verdicts']) {
-    await follow(page, `#/store/put-versus-update?variant=both-update&seed=1&tab=${tab}`);
+    await navigate(page, `#/store/put-versus-update?variant=both-update&seed=1&tab=${tab}`);
     await expectHarmless(page);
   }
-  await follow(page, '#/store/put-versus-update?variant=both-update&seed=1&show=topology');
+  await navigate(page, '#/store/put-versus-update?variant=both-update&seed=1&show=topology');
   await expectHarmless(page);
 });
 
 /** Changes the route without reloading the page. */
-async function follow(page: Page, hash: string): Promise<void> {
+async function navigate(page: Page, hash: string): Promise<void> {
   await page.evaluate((to) => void (location.hash = to), hash);
-  await atRest(page);
+  await waitForIdle(page);
 }
 
 async function expectHarmless(page: Page): Promise<void> {
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page.locator('[data-hostile], img')).toHaveCount(0);
   // Bidi control characters are made visible and do not change the text direction.
   await expect(page.getByText(/[\u202a-\u202e\u2066-\u2069]/)).toHaveCount(0);
   for (const width of [390, 1440]) {
     await page.setViewportSize({ width, height: 844 });
-    const beyond = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-    expect(beyond).toBeLessThanOrEqual(0);
+    const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+    expect(overflow).toBeLessThanOrEqual(0);
   }
 }
 
 async function expectClean(page: Page): Promise<void> {
-  await atRest(page);
-  expect(await violationsIn(page)).toEqual([]);
+  await waitForIdle(page);
+  expect(await getViolations(page)).toEqual([]);
   const inPage = page.locator('style, script:not([src]), [onclick], object, embed, base');
   await expect(inPage).toHaveCount(0);
 }
 
-interface Watched {
+interface ViolationWindow {
   violations?: string[];
 }
 
 async function listenForViolations(page: Page): Promise<void> {
   await page.addInitScript(() => {
-    const seen: string[] = ((window as Watched).violations = []);
+    const seen: string[] = ((window as ViolationWindow).violations = []);
     document.addEventListener('securitypolicyviolation', ({ violatedDirective }) =>
       seen.push(violatedDirective),
     );
   });
 }
 
-function violationsIn(page: Page): Promise<readonly string[]> {
-  return page.evaluate(() => (window as Watched).violations ?? ['no listener was installed']);
+function getViolations(page: Page): Promise<readonly string[]> {
+  return page.evaluate(
+    () => (window as ViolationWindow).violations ?? ['no listener was installed'],
+  );
 }
 
-function scripts(): readonly (readonly [file: string, text: string])[] {
+function readScripts(): readonly (readonly [file: string, text: string])[] {
   const files = readdirSync('dist/assets').filter((file) => file.endsWith('.js'));
   return files.map((file) => [file, readFileSync(`dist/assets/${file}`, 'utf8')]);
 }
 
 /** Encodes interventions as a link does, as a deflated list of lists. */
-function packed(rows: readonly unknown[]): string {
+function packEdits(rows: readonly unknown[]): string {
   return `1.${deflateRawSync(JSON.stringify(rows)).toString('base64url')}`;
 }

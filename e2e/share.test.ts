@@ -1,27 +1,27 @@
 /** Sharing a run as an image, an embed or a file, and opening that file again. */
 import { expect, type Download, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
-import { findingsOf } from './axe.ts';
-import { atRest, fingerprintOf, open, test } from './visitor.ts';
+import { findAxeViolations } from './axe.ts';
+import { waitForIdle, getFingerprint, open, test } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-conflict';
 
 test('a user exports the diagram as SVG and as PNG', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
-  const dialog = await share(page, 'Image');
+  const dialog = await openShareTab(page, 'Image');
   await expect(dialog.getByRole('img', { name: /^Diagram of Put versus update/ })).toBeVisible();
-  const svg = await contentOf(page, 'Download SVG');
+  const svg = await downloadFile(page, 'Download SVG');
   expect(svg.name).toBe('store-put-versus-update-both-update-1.svg');
   expect(svg.text).toContain('>server</text>');
   expect(svg.text).not.toMatch(/<script|<style|style=|href/);
-  expect(await rootOf(page, svg.text)).toBe('svg');
+  expect(await getRootName(page, svg.text)).toBe('svg');
   await dialog.getByRole('radiogroup', { name: 'Theme' }).getByText('Dark').click();
   await dialog.getByRole('checkbox', { name: 'Title' }).uncheck();
-  const dark = await contentOf(page, 'Download SVG');
+  const dark = await downloadFile(page, 'Download SVG');
   expect(dark.text).toContain('fill="#101317"');
   expect(dark.text).not.toContain('fingerprint');
   await dialog.getByRole('radiogroup', { name: 'PNG size' }).getByText('3×').click();
-  const png = await contentOf(page, 'Download PNG');
+  const png = await downloadFile(page, 'Download PNG');
   expect(png.bytes.subarray(1, 4).toString()).toBe('PNG');
   // A PNG stores its width at byte offset 16.
   expect(png.bytes.readUInt32BE(16)).toBe(3 * 1280);
@@ -30,10 +30,10 @@ test('a user exports the diagram as SVG and as PNG', { tag: '@smoke' }, async ({
 
 test('an image in the other theme uses none of this theme’s colours', async ({ page }) => {
   await open(page, '#/raft/election?seed=3');
-  const dialog = await share(page, 'Image');
-  const light = await contentOf(page, 'Download SVG');
+  const dialog = await openShareTab(page, 'Image');
+  const light = await downloadFile(page, 'Download SVG');
   await dialog.getByRole('radiogroup', { name: 'Theme' }).getByText('Dark').click();
-  const dark = await contentOf(page, 'Download SVG');
+  const dark = await downloadFile(page, 'Download SVG');
   const colours = new Set(light.text.match(/#[0-9a-f]{6}/g));
   expect(colours.size).toBeGreaterThan(10);
   expect(dark.text.match(/#[0-9a-f]{6}/g)?.filter((colour) => colours.has(colour))).toEqual([]);
@@ -41,7 +41,7 @@ test('an image in the other theme uses none of this theme’s colours', async ({
 
 test('a user configures an embed and previews it', async ({ page }) => {
   await open(page, RACE);
-  const dialog = await share(page, 'Embed');
+  const dialog = await openShareTab(page, 'Embed');
   const snippet = dialog.getByRole('textbox', { name: 'Embed' });
   await dialog.getByRole('radiogroup', { name: 'Size' }).getByText('Small').click();
   await dialog.getByRole('radiogroup', { name: 'Theme' }).getByText('Dark').click();
@@ -54,11 +54,11 @@ test('a user configures an embed and previews it', async ({ page }) => {
 
 test('the image and the embed of a comparison include both runs', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-put&seed=7&with-variant=both-update');
-  const dialog = await share(page, 'Image');
+  const dialog = await openShareTab(page, 'Image');
   await expect(
     dialog.getByRole('img', { name: /both put, and below it .*both update/ }),
   ).toBeVisible();
-  const { text } = await contentOf(page, 'Download SVG');
+  const { text } = await downloadFile(page, 'Download SVG');
   for (const title of ['both put', 'both update']) expect(text).toContain(`: ${title}</text>`);
   await dialog.getByRole('tab', { name: 'Embed' }).click();
   const frame = page.frameLocator('iframe[title="Preview"]');
@@ -70,9 +70,9 @@ test('the image and the embed of a comparison include both runs', async ({ page 
 
 test('a saved run file opens again, by button and by drag and drop', async ({ page }) => {
   await open(page, `${RACE}&at=30`);
-  const made = await fingerprintOf(page);
-  await share(page, 'File');
-  const file = await contentOf(page, 'Download lightcone-run.json');
+  const fingerprint = await getFingerprint(page);
+  await openShareTab(page, 'File');
+  const file = await downloadFile(page, 'Download lightcone-run.json');
   expect(file.name).toBe('lightcone-run.json');
 
   await open(page, '#/');
@@ -80,23 +80,23 @@ test('a saved run file opens again, by button and by drag and drop', async ({ pa
   await page.getByRole('button', { name: 'Open a file' }).click();
   await (await chooser).setFiles({ name: 'run.json', mimeType: '', buffer: file.bytes });
   await expect(page.getByText('replayed exactly')).toBeVisible();
-  expect(await fingerprintOf(page)).toBe(made);
+  expect(await getFingerprint(page)).toBe(fingerprint);
 
   await drop(page, '{"format":"lightcone-run","version":9}');
   await expect(page.getByRole('alert')).toContainText('created by a newer version of Lightcone');
   await drop(page, file.text.replace('"seed": 1', '"seed": 2').replace(/"fingerprint".*\n/, ''));
   await expect(page.getByRole('textbox', { name: 'seed' })).toHaveValue('2');
   await expect(page.getByRole('alert')).toBeHidden();
-  await atRest(page);
+  await waitForIdle(page);
 });
 
 test('UTF-16 files and percent-encoded links open', async ({ page }) => {
   const run = { format: 'lightcone-run', version: 1, spec: { scenario: 'store/counter', seed: 3 } };
   await open(page, '#/');
-  const wide = Buffer.from(`\ufeff${JSON.stringify(run)}`, 'utf16le');
+  const utf16 = Buffer.from(`\ufeff${JSON.stringify(run)}`, 'utf16le');
   const chooser = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: 'Open a file' }).click();
-  await (await chooser).setFiles({ name: 'run.json', mimeType: '', buffer: wide });
+  await (await chooser).setFiles({ name: 'run.json', mimeType: '', buffer: utf16 });
   const seed = page.getByRole('textbox', { name: 'seed' });
   await expect(seed).toHaveValue('3');
 
@@ -108,31 +108,31 @@ test('UTF-16 files and percent-encoded links open', async ({ page }) => {
 
 test('the share tabs and the event search pass axe', async ({ page }) => {
   await open(page, RACE);
-  const dialog = await share(page, 'Image');
-  for (const way of ['Image', 'File']) {
-    await dialog.getByRole('tab', { name: way }).click();
-    await expectNoFindings(page);
+  const dialog = await openShareTab(page, 'Image');
+  for (const tab of ['Image', 'File']) {
+    await dialog.getByRole('tab', { name: tab }).click();
+    await expectNoAxeViolations(page);
   }
   await dialog.getByRole('button', { name: 'Close' }).click();
   await page.getByRole('tab', { name: 'Events' }).click();
   await page.getByRole('combobox', { name: 'Search events' }).fill('node=nobody kind=');
   await expect(page.getByRole('listbox')).toBeVisible();
-  await expectNoFindings(page);
+  await expectNoAxeViolations(page);
 });
 
-async function expectNoFindings(page: Page): Promise<void> {
-  await atRest(page);
-  expect(await findingsOf(page)).toEqual([]);
+async function expectNoAxeViolations(page: Page): Promise<void> {
+  await waitForIdle(page);
+  expect(await findAxeViolations(page)).toEqual([]);
 }
 
-async function share(page: Page, way: string) {
+async function openShareTab(page: Page, tab: string) {
   await page.getByRole('button', { name: 'Share' }).click();
   const dialog = page.getByRole('dialog', { name: 'Share this run' });
-  await dialog.getByRole('tab', { name: way }).click();
+  await dialog.getByRole('tab', { name: tab }).click();
   return dialog;
 }
 
-async function contentOf(page: Page, button: string) {
+async function downloadFile(page: Page, button: string) {
   const downloaded = page.waitForEvent('download');
   await page.getByRole('button', { name: button, exact: true }).click();
   const download: Download = await downloaded;
@@ -141,7 +141,7 @@ async function contentOf(page: Page, button: string) {
 }
 
 /** Returns the name of the root element as the browser parses it, or `parsererror`. */
-function rootOf(page: Page, text: string): Promise<string> {
+function getRootName(page: Page, text: string): Promise<string> {
   return page.evaluate((svg) => {
     const { documentElement } = new DOMParser().parseFromString(svg, 'image/svg+xml');
     return documentElement.nodeName;

@@ -1,7 +1,7 @@
 /** Links that contain an explicit list of steps, opened in the lab. */
 import { expect } from '@playwright/test';
-import { findingsOf } from './axe.ts';
-import { atRest, fingerprintOf, open, test } from './visitor.ts';
+import { findAxeViolations } from './axe.ts';
+import { waitForIdle, getFingerprint, open, test } from './page-actions.ts';
 
 /** An earlier output of `lightcone shrink "#/raft/forgotten-vote"`. */
 const STEPS =
@@ -12,7 +12,7 @@ const ORDINARY = '#/raft/forgotten-vote?variant=in-memory&seed=6';
 
 test('the story lists the link’s steps, and they can be removed', async ({ page }) => {
   await open(page, ORDINARY);
-  const ordinary = await fingerprintOf(page);
+  const ordinary = await getFingerprint(page);
   await expect(page.getByRole('group', { name: 'Tools' })).toBeVisible();
 
   await open(page, `${ORDINARY}&x=${STEPS}`);
@@ -22,9 +22,9 @@ test('the story lists the link’s steps, and they can be removed', async ({ pag
     'are both leader in term 1',
   );
   await expect(page.getByRole('group', { name: /^Tools|^Actions on/ })).toHaveCount(0);
-  expect(await findingsOf(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Remove: Follow 8 steps, then stop' }).click();
-  await atRest(page);
-  await expect.poll(() => fingerprintOf(page)).toBe(ordinary);
+  await waitForIdle(page);
+  await expect.poll(() => getFingerprint(page)).toBe(ordinary);
 });

@@ -4,8 +4,8 @@
  */
 import { expect, type BrowserContext, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
-import { findingsOf } from './axe.ts';
-import { atRest, open, test } from './visitor.ts';
+import { findAxeViolations } from './axe.ts';
+import { waitForIdle, open, test } from './page-actions.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -50,7 +50,7 @@ test('two tabs edit one draft, and each undoes only its own edits', async ({ con
   await second.getByRole('button', { name: 'Copy and edit' }).click();
   await first.getByRole('button', { name: 'Open Untitled course' }).click();
   await expect(second.getByRole('button', { name: 'Remove A heading' })).toBeVisible();
-  expect(await findingsOf(second)).toEqual([]);
+  expect(await findAxeViolations(second)).toEqual([]);
 });
 
 test('tabs share the theme, the name and the packs, but not their course', async ({ context }) => {
@@ -106,7 +106,7 @@ test('full storage is reported wherever work is done, until there is room', asyn
   await page.getByRole('radio').first().check();
   await expect(page.getByRole('listitem').getByRole('alert')).toBeVisible();
   await expect(page.getByText(/stored (only )?on this device/)).toBeHidden();
-  expect(await findingsOf(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
 
   await page.evaluate(() => localStorage.clear());
   await expect(page.getByRole('alert')).toHaveCount(0);
@@ -129,9 +129,9 @@ for (const failure of ['throws', 'is null']) {
     await answerLesson(page);
     await expect(page.getByRole('alert')).toContainText('storage is blocked');
     await open(page, '#/teach');
-    const handIn = page.getByRole('region', { name: 'Hand in' });
-    await expect(handIn).toContainText('storage is blocked');
-    await expect(handIn).not.toContainText(/stored (only )?on this device/);
+    const submission = page.getByRole('region', { name: 'Hand in' });
+    await expect(submission).toContainText('storage is blocked');
+    await expect(submission).not.toContainText(/stored (only )?on this device/);
     expect(await download(page, 'Save as a file')).toContain('store/put-versus-update');
   });
 }
@@ -155,7 +155,7 @@ test('a saved file restores answers, points and name, but only on request', asyn
   expect(await readStorage(page)).toMatchObject({ 'lightcone.answers': '{"answers":[]}' });
   await restore.dblclick();
   await expect(page.getByText('2 new answers restored.')).toBeVisible();
-  expect(await findingsOf(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await open(page, '#/challenges');
   await expect(page.getByRole('banner')).toContainText('6 points');
   await open(page, COURSE);
@@ -224,7 +224,7 @@ async function answerChallenge(page: Page): Promise<void> {
   await expect(choices).toHaveCount(2);
   for (const choice of await choices.all()) await choice.check();
   await page.getByRole('button', { name: 'See what happens' }).click();
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page.getByText('Solved: 6 points.')).toBeVisible();
 }
 

@@ -1,6 +1,6 @@
 /** State panels beside the timeline. They follow the playhead and link back to the events. */
 import { expect, type Page } from '@playwright/test';
-import { atRest, inspector, open, test } from './visitor.ts';
+import { waitForIdle, inspector, open, test } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
 /** The server is down when C sends its request. */
@@ -29,7 +29,7 @@ test('the store panel works by keyboard, and the link stores the open table', as
   await page.getByRole('tab', { name: 'Store' }).focus();
   await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
-  await atRest(page);
+  await waitForIdle(page);
   expect(page.url()).toContain('&tab=events');
   await open(page, '#/raft/election?tab=store');
   await expect(page.getByText('The link names the unknown table “store”')).toBeVisible();

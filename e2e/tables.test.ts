@@ -1,6 +1,6 @@
 /** The tables. Covers searching, selecting and copying rows, and expanding truncated text. */
 import { expect, type Page } from '@playwright/test';
-import { atRest, currentRow, open, test } from './visitor.ts';
+import { waitForIdle, currentRow, open, test } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
 const EVENTS = `${RACE}&tab=events`;
@@ -17,7 +17,7 @@ test.describe('with a clipboard', () => {
     await expect(field).toHaveValue('node=server kind=deliver ');
     await expect(page.getByText('4 of 38')).toBeVisible();
     await expect(events(page).getByRole('row')).toHaveCount(5);
-    await atRest(page);
+    await waitForIdle(page);
     expect(new URL(page.url()).hash).toContain('find=node%3Dserver%20kind%3Ddeliver');
 
     await events(page)
@@ -30,7 +30,7 @@ test.describe('with a clipboard', () => {
       .click({ modifiers: ['Shift'] });
     await page.getByRole('button', { name: 'Copy 3 rows' }).click();
     await expect(page.getByText('Copied 3 rows.')).toBeVisible();
-    const [head, ...rows] = (await clipboardOf(page)).split('\n');
+    const [head, ...rows] = (await readClipboard(page)).split('\n');
     expect(head).toBe('Time\tWhere\tWhat\tEvent');
     expect(rows).toHaveLength(3);
     expect(rows[0]).toMatch(/^[\d.]+ ms\tserver\tserver received update .*\t\d+$/);
@@ -53,7 +53,7 @@ test.describe('with a clipboard', () => {
     await page.getByRole('tab', { name: /Events/ }).click();
     await page.getByRole('button', { name: 'Copy 3 rows' }).click();
     await expect(page.getByText('Copied 3 rows.')).toBeVisible();
-    const rows = (await clipboardOf(page)).split('\n').slice(1);
+    const rows = (await readClipboard(page)).split('\n').slice(1);
     expect(rows.map((row) => row.split('\t')[1])).toEqual(["'=1+1", '"""open"', '-5']);
   });
 
@@ -76,7 +76,7 @@ test.describe('with a clipboard', () => {
     await page.keyboard.press('Shift+ArrowDown');
     await page.keyboard.press('Control+c');
     await expect(page.getByText('Copied 2 rows.')).toBeVisible();
-    expect(await clipboardOf(page)).toMatch(/^Time\tWhere\tWhat\tEvent\n.*\n.*$/);
+    expect(await readClipboard(page)).toMatch(/^Time\tWhere\tWhat\tEvent\n.*\n.*$/);
     await page.keyboard.press('Control+a');
     await page.keyboard.press('Control+c');
     await expect(page.getByText('Copied 8 rows.')).toBeVisible();
@@ -120,8 +120,8 @@ test('the tables show node states, and sort calls by time', { tag: '@smoke' }, a
     'aria-sort',
     'ascending',
   );
-  const took = await calls.locator('[role=gridcell]:nth-child(2)').allTextContents();
-  const numbers = took.map((words) => Number.parseFloat(words));
+  const durations = await calls.locator('[role=gridcell]:nth-child(2)').allTextContents();
+  const numbers = durations.map((text) => Number.parseFloat(text));
   expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
 });
 
@@ -135,7 +135,7 @@ test.describe('on a phone', () => {
       .first();
     const before = (await row.boundingBox())?.height ?? 0;
     await row.tap();
-    await atRest(page);
+    await waitForIdle(page);
     const cell = row.getByRole('gridcell').last();
     const fits = await cell.evaluate((one) => one.scrollWidth <= one.clientWidth);
     expect(fits).toBe(true);
@@ -145,7 +145,7 @@ test.describe('on a phone', () => {
   for (const tab of ['state', 'operations', 'verdicts']) {
     test(`cell text stays within its row: ${tab}`, async ({ page }) => {
       await open(page, `#/raft/figure-8?tab=${tab}`);
-      const beyond = await page
+      const overflowing = await page
         .locator('[role=row][aria-selected] > [role=gridcell]')
         .evaluateAll((cells) =>
           cells.filter((cell) => {
@@ -153,7 +153,7 @@ test.describe('on a phone', () => {
             return cell.getBoundingClientRect().bottom > row.bottom + 1;
           }),
         );
-      expect(beyond).toHaveLength(0);
+      expect(overflowing).toHaveLength(0);
     });
   }
 });
@@ -162,6 +162,6 @@ function events(page: Page) {
   return page.getByRole('grid', { name: 'Events' });
 }
 
-function clipboardOf(page: Page): Promise<string> {
+function readClipboard(page: Page): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText());
 }

@@ -1,9 +1,9 @@
 /** Courses. A teacher creates one, and a student opens it, answers it and submits the answers. */
 import { expect, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
-import { findingsOf } from './axe.ts';
+import { findAxeViolations } from './axe.ts';
 import { runCli } from './node.ts';
-import { atRest, open, test, verdict } from './visitor.ts';
+import { waitForIdle, open, test, verdict } from './page-actions.ts';
 
 test('a course leads from lesson to lesson', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/teach');
@@ -14,7 +14,7 @@ test('a course leads from lesson to lesson', { tag: '@smoke' }, async ({ page })
   await expect(page.getByRole('heading', { name: 'Make a course' })).toBeInViewport();
   await page.goBack();
   await page.getByRole('link', { name: 'Start', exact: true }).click();
-  await atRest(page);
+  await waitForIdle(page);
   expect(page.url()).toContain('#/store/client-order');
 });
 
@@ -29,20 +29,20 @@ test('a teacher creates a course, and a student answers and submits it', async (
   await page.getByLabel('Choice 1', { exact: true }).fill('A');
   await page.getByLabel('Choice 2', { exact: true }).fill('neither');
   await page.getByRole('radio', { name: 'Choice 2 is correct' }).check();
-  const mine = await savedBy(page, 'Save with solutions');
-  const theirs = await savedBy(page, 'Save for students');
-  expect(theirs.text).not.toContain('solutions');
+  const teacherCopy = await saveFile(page, 'Save with solutions');
+  const studentCopy = await saveFile(page, 'Save for students');
+  expect(studentCopy.text).not.toContain('solutions');
 
   await open(page, '#/');
-  await drop(page, theirs.text);
+  await drop(page, studentCopy.text);
   await expect(page.getByRole('heading', { name: 'Databases <b>2027</b>' })).toBeVisible();
   await page.getByRole('radio', { name: 'neither' }).check();
   await expect(page.getByText('1 of 2 answered')).toBeVisible();
   await page.getByLabel(/^Your name or number/).fill('Ada');
-  const answers = await savedBy(page, 'Save as a file');
+  const answers = await saveFile(page, 'Save as a file');
   expect(answers.name).toBe('Ada.json');
-  const asked = ['grade', '--pack', mine.path, answers.path];
-  const { students } = await runCli<{ students: unknown }>(...asked);
+  const args = ['grade', '--pack', teacherCopy.path, answers.path];
+  const { students } = await runCli<{ students: unknown }>(...args);
   expect(students).toMatchObject([{ name: 'Ada', marks: [null, 'right'] }]);
 
   await page.getByRole('button', { name: 'Delete all my answers' }).click();
@@ -55,10 +55,10 @@ test('a solved challenge is submitted and graded', async ({ page }) => {
   await open(page, '#/challenges?play=predict/one-more-server');
   for (const no of await page.getByRole('radio', { name: /^No/ }).all()) await no.check();
   await page.getByRole('button', { name: 'See what happens' }).click();
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page.getByText('6 points', { exact: true })).toBeVisible();
   await open(page, '#/teach');
-  const { path } = await savedBy(page, 'Save as a file');
+  const { path } = await saveFile(page, 'Save as a file');
   const graded = await runCli<{ students: unknown }>('grade', path);
   expect(graded.students).toMatchObject([{ marks: ['right'] }]);
 });
@@ -129,17 +129,17 @@ test('a pack loads from the page’s own host, and an invalid one changes nothin
 });
 
 test('the course list, a course and the course maker pass axe', async ({ page }) => {
-  for (const place of ['#/teach', '#/teach?course=ninety-minutes', '#/teach?make']) {
-    await open(page, place);
-    if (place.endsWith('make')) {
+  for (const route of ['#/teach', '#/teach?course=ninety-minutes', '#/teach?make']) {
+    await open(page, route);
+    if (route.endsWith('make')) {
       await page.getByRole('button', { name: 'Add lesson' }).click();
       await page.getByRole('button', { name: 'Add a multiple-choice question' }).click();
     }
-    expect(await findingsOf(page), place).toEqual([]);
+    expect(await findAxeViolations(page), route).toEqual([]);
   }
 });
 
-async function savedBy(page: Page, button: string) {
+async function saveFile(page: Page, button: string) {
   const downloaded = page.waitForEvent('download');
   await page.getByRole('button', { name: button, exact: true }).click();
   const download = await downloaded;

@@ -1,8 +1,8 @@
 /** The topology view and the log table, by pointer, touch and keyboard. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { stateOf } from './automation.ts';
-import { findingsOf } from './axe.ts';
-import { atRest, inspector, open, test } from './visitor.ts';
+import { getState } from './automation.ts';
+import { findAxeViolations } from './axe.ts';
+import { waitForIdle, inspector, open, test } from './page-actions.ts';
 
 /** The leader has just sent the client's second write to the others. */
 const LOGS = '#/raft/replication?variant=after-one&seed=7&show=topology&at=340';
@@ -15,14 +15,14 @@ test('stepping moves a message and updates the logs, and a reload keeps the view
   await expect(table.getByRole('cell', { name: /write 1 ?, committed/ })).toHaveCount(5);
   await expect(table.getByRole('cell', { name: /write 2/ })).toHaveCount(1);
   const sent = message(page).nth(1);
-  const before = await placeOf(sent);
-  await stepUntil(page, async () => (await placeOf(sent)).x !== before.x);
+  const before = await getCentre(sent);
+  await stepUntil(page, async () => (await getCentre(sent)).x !== before.x);
   await stepUntil(page, () => table.getByRole('cell', { name: /write 2.*changed/ }).isVisible());
   await page.reload();
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page.getByRole('region', { name: 'Topology' })).toBeVisible();
   await expect(table.getByRole('cell', { name: /write 2.*changed/ })).toBeVisible();
-  await expectNoFindings(page);
+  await expectNoAxeViolations(page);
 });
 
 test.describe('in the dark theme', () => {
@@ -30,14 +30,14 @@ test.describe('in the dark theme', () => {
 
   test('a ring layout and its logs pass axe', async ({ page }) => {
     await open(page, LOGS);
-    await expectNoFindings(page);
+    await expectNoAxeViolations(page);
   });
 });
 
 test('the mouse selects nodes and messages, and drags nodes', async ({ page }) => {
   await open(page, LOGS);
   const server = node(page, 'S2');
-  const before = await placeOf(server);
+  const before = await getCentre(server);
   await server.click();
   await expect(inspector(page)).toContainText('S2');
   await expect(server).toHaveAttribute('aria-pressed', 'true');
@@ -45,8 +45,8 @@ test('the mouse selects nodes and messages, and drags nodes', async ({ page }) =
   await page.mouse.down();
   await page.mouse.move(before.x - 80, before.y + 60, { steps: 4 });
   await page.mouse.up();
-  expect(Math.round((await placeOf(server)).x - before.x)).toBe(-80);
-  const { x, y } = await placeOf(message(page).first());
+  expect(Math.round((await getCentre(server)).x - before.x)).toBe(-80);
+  const { x, y } = await getCentre(message(page).first());
   await page.mouse.click(x, y);
   await expect(inspector(page)).toContainText('sent');
   await page.getByRole('radio', { name: 'Columns' }).click();
@@ -56,23 +56,23 @@ test('the mouse selects nodes and messages, and drags nodes', async ({ page }) =
 test('the topology works by keyboard', async ({ page }) => {
   await open(page, LOGS);
   const server = node(page, 'S1');
-  const { x, y } = await placeOf(server);
+  const { x, y } = await getCentre(server);
   await server.focus();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Shift+ArrowDown');
-  const moved = await placeOf(server);
+  const moved = await getCentre(server);
   expect([moved.x - x, moved.y - y].map((by) => Math.round(by / 4) * 4)).toEqual([12, 48]);
   await page.keyboard.press('Enter');
   await expect(inspector(page)).toContainText('S1');
   const first = message(page).first();
   await first.focus();
-  const words = (await first.getAttribute('aria-label')) ?? '';
-  expect(words).toMatch(/sent \w+.* \d+% of the way/);
-  const at = (await stateOf(page)).at;
+  const label = (await first.getAttribute('aria-label')) ?? '';
+  expect(label).toMatch(/sent \w+.* \d+% of the way/);
+  const at = (await getState(page)).at;
   await page.keyboard.press('Enter');
-  await atRest(page);
-  expect((await stateOf(page)).selected).not.toBeNull();
-  expect((await stateOf(page)).at).toBe(at);
+  await waitForIdle(page);
+  expect((await getState(page)).selected).not.toBeNull();
+  expect((await getState(page)).at).toBe(at);
   await page.keyboard.press('Shift+F10');
   await expect(page.getByRole('menu')).toBeVisible();
   await page.keyboard.press('Escape');
@@ -85,11 +85,11 @@ test.describe('on a phone', () => {
     await open(page, LOGS);
     await node(page, 'S3').tap();
     await expect(node(page, 'S3')).toHaveAttribute('aria-pressed', 'true');
-    expect((await stateOf(page)).selected).not.toBeNull();
-    await expectNoFindings(page);
+    expect((await getState(page)).selected).not.toBeNull();
+    await expectNoAxeViolations(page);
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(overflow).toBeLessThanOrEqual(0);
-    await touchLong(page, node(page, 'S3'));
+    await longPress(page, node(page, 'S3'));
     await expect(page.getByRole('menu')).toContainText('Crash');
   });
 });
@@ -98,7 +98,9 @@ test('two clients and a server are laid out in columns', { tag: '@smoke' }, asyn
   await open(page, '#/store/put-versus-update?seed=7&show=topology&at=30');
   await expect(page.getByRole('radio', { name: 'Columns' })).toBeChecked();
   await expect(page.getByRole('table', { name: 'Logs of the servers' })).toBeHidden();
-  expect((await placeOf(node(page, 'A'))).x).toBeLessThan((await placeOf(node(page, 'server'))).x);
+  expect((await getCentre(node(page, 'A'))).x).toBeLessThan(
+    (await getCentre(node(page, 'server'))).x,
+  );
 });
 
 test('a log that is too long for its table shows its end, in whole columns', async ({ page }) => {
@@ -106,7 +108,7 @@ test('a log that is too long for its table shows its end, in whole columns', asy
   const table = page.getByRole('table', { name: 'Logs of the servers' });
   await expect(table.getByRole('columnheader', { name: '5', exact: true })).toBeInViewport();
   await expect(table.getByRole('columnheader', { name: '6', exact: true })).toBeInViewport();
-  expect(await hiddenOfFirst(table)).toBeLessThan(1);
+  expect(await getHiddenWidth(table)).toBeLessThan(1);
 });
 
 function node(page: Page, name: string): Locator {
@@ -119,7 +121,7 @@ function message(page: Page): Locator {
 }
 
 /** Returns how many pixels of the first visible column are hidden behind the row headers. */
-async function hiddenOfFirst(table: Locator): Promise<number> {
+async function getHiddenWidth(table: Locator): Promise<number> {
   return table.evaluate((element) => {
     const [names, ...heads] = [...element.querySelectorAll('thead th')];
     const edge = names!.getBoundingClientRect().right;
@@ -130,30 +132,30 @@ async function hiddenOfFirst(table: Locator): Promise<number> {
 }
 
 /** Returns the element's centre, rounded to whole pixels. */
-async function placeOf(thing: Locator): Promise<{ readonly x: number; readonly y: number }> {
-  const box = await thing.boundingBox();
+async function getCentre(element: Locator): Promise<{ readonly x: number; readonly y: number }> {
+  const box = await element.boundingBox();
   if (!box) throw new Error('the element is not on the page');
   return { x: Math.round(box.x + box.width / 2), y: Math.round(box.y + box.height / 2) };
 }
 
-async function stepUntil(page: Page, isThere: () => Promise<boolean>): Promise<void> {
-  for (let step = 0; step < 60 && !(await isThere()); step++) {
+async function stepUntil(page: Page, isReached: () => Promise<boolean>): Promise<void> {
+  for (let step = 0; step < 60 && !(await isReached()); step++) {
     await page.keyboard.press('ArrowRight');
-    await atRest(page);
+    await waitForIdle(page);
   }
-  expect(await isThere()).toBe(true);
+  expect(await isReached()).toBe(true);
 }
 
 /** Sends a long press through CDP, because Playwright has only taps. */
-async function touchLong(page: Page, thing: Locator): Promise<void> {
-  const { x, y } = await placeOf(thing);
+async function longPress(page: Page, element: Locator): Promise<void> {
+  const { x, y } = await getCentre(element);
   const session = await page.context().newCDPSession(page);
   await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
   await expect(page.getByRole('menu')).toBeVisible();
   await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
 }
 
-async function expectNoFindings(page: Page): Promise<void> {
-  await atRest(page);
-  expect(await findingsOf(page)).toEqual([]);
+async function expectNoAxeViolations(page: Page): Promise<void> {
+  await waitForIdle(page);
+  expect(await findAxeViolations(page)).toEqual([]);
 }

@@ -4,7 +4,7 @@
  * without a translator.
  */
 import { expect, type Page } from '@playwright/test';
-import { atRest, open, test, verdict } from './visitor.ts';
+import { waitForIdle, open, test, verdict } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?variant=both-update&seed=19';
 
@@ -15,20 +15,20 @@ test('a translated lab shows the same text as an untranslated one', async ({ pag
   await open(plain, LAB);
   const pages = [page, plain];
   await expect(page.locator('font').first()).toBeAttached();
-  for (const [what, act] of Object.entries(ACTS)) {
+  for (const [what, act] of Object.entries(ACTIONS)) {
     await test.step(what, async () => {
       for (const each of pages) {
         await act(each);
-        await atRest(each);
+        await waitForIdle(each);
       }
-      const [translated, said] = await Promise.all(pages.map(wordsOf));
-      expect(translated, what).toBe(said);
+      const [translated, original] = await Promise.all(pages.map(getPageText));
+      expect(translated, what).toBe(original);
     });
   }
 });
 
 /** Actions that change, remove and insert text. */
-const ACTS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
+const ACTIONS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'stepping back': (page) => page.keyboard.press('ArrowLeft'),
   'stepping back again': (page) => page.keyboard.press('ArrowLeft'),
   'the next verdict': (page) => page.keyboard.press('.'),
@@ -48,7 +48,7 @@ const ACTS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
 };
 
 /** Returns the page's visible text, without the translator's markup. */
-function wordsOf(page: Page): Promise<string> {
+function getPageText(page: Page): Promise<string> {
   return page.locator('body').innerText();
 }
 

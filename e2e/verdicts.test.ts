@@ -4,9 +4,9 @@
  */
 import { deflateRawSync } from 'node:zlib';
 import { expect, type Page } from '@playwright/test';
-import { stateOf } from './automation.ts';
+import { getState } from './automation.ts';
 import { runCli } from './node.ts';
-import { atRest, inspector, open, test } from './visitor.ts';
+import { waitForIdle, inspector, open, test } from './page-actions.ts';
 
 /**
  * A's update is executed twice, the second time after B's. B then reads the value that it had
@@ -17,8 +17,8 @@ const LATE_COPY = [
   { do: 'delay', by: 10_000, from: 'A', to: 'server', type: 'update', n: 0, copy: 1 },
 ];
 const RUN = '#/store/put-versus-update?variant=both-update&seed=2';
-const packed = deflateRawSync(JSON.stringify(LATE_COPY)).toString('base64url');
-const VIOLATED = `${RUN}&x=2.${packed}`;
+const encoded = deflateRawSync(JSON.stringify(LATE_COPY)).toString('base64url');
+const VIOLATED = `${RUN}&x=2.${encoded}`;
 const CLAIM = 'store-is-linearizable';
 
 const SECOND = "2 B's update of sedan — car holds sedan";
@@ -31,9 +31,9 @@ const STEPS = [
 test('the next-verdict key shows the witness', async ({ page }) => {
   await open(page, VIOLATED);
   await press(page, '.');
-  await expect(orderOf(page)).toBeHidden();
+  await expect(callOrder(page)).toBeHidden();
   await press(page, '.');
-  await expect(orderOf(page).getByRole('listitem')).toHaveText(STEPS);
+  await expect(callOrder(page).getByRole('listitem')).toHaveText(STEPS);
   await expect(legend(page, 'call order')).toBeVisible();
   await expect(legend(page, 'cannot come next')).toBeVisible();
   await press(page, 'Escape');
@@ -50,7 +50,7 @@ test('a request executed twice is drawn as one thread before it is selected', as
 
 test('each step of the order links to its call, also by keyboard', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}`);
-  const second = orderOf(page).getByRole('button', { name: SECOND });
+  const second = callOrder(page).getByRole('button', { name: SECOND });
   await second.focus();
   await press(page, 'Enter');
   await expect(second).toHaveAttribute('aria-current', 'true');
@@ -60,28 +60,28 @@ test('each step of the order links to its call, also by keyboard', async ({ page
 
 test('the red ✕ is drawn only while its verdict is selected', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}`);
-  const reds = await redsOf(page);
+  const reds = await countRedPixels(page);
   await open(page, `${VIOLATED}&claim=both-clients-read-back`);
-  expect(reds - (await redsOf(page))).toBeGreaterThan(100);
+  expect(reds - (await countRedPixels(page))).toBeGreaterThan(100);
 });
 
 test('the table of verdicts matches the CLI', async ({ page }) => {
   await open(page, `${VIOLATED}&tab=verdicts`);
-  const { link } = await stateOf(page);
-  const there = await runCli<{ readonly verdicts: readonly Judged[] }>('replay', link);
-  const said = there.verdicts.find(({ claim }) => claim === CLAIM);
-  expect(said?.outcome).toBe('violated');
+  const { link } = await getState(page);
+  const fromCli = await runCli<{ readonly verdicts: readonly CliVerdict[] }>('replay', link);
+  const reported = fromCli.verdicts.find(({ claim }) => claim === CLAIM);
+  expect(reported?.outcome).toBe('violated');
   const row = page.getByRole('row', { name: /violated the store is linearizable/ });
   await expect(row).toContainText('violated');
-  await expect(row).toContainText(said?.sentence ?? 'a verdict from the CLI');
+  await expect(row).toContainText(reported?.sentence ?? 'a verdict from the CLI');
   await row.click();
-  await expect(orderOf(page).getByRole('listitem')).toHaveText(STEPS);
+  await expect(callOrder(page).getByRole('listitem')).toHaveText(STEPS);
 });
 
 test('a claim that holds shows a valid order of the calls', { tag: '@smoke' }, async ({ page }) => {
   await open(page, `${RUN}&claim=${CLAIM}`);
-  await expect(orderOf(page)).toContainText('An order that explains every response');
-  await expect(orderOf(page).getByRole('listitem')).toHaveCount(4);
+  await expect(callOrder(page)).toContainText('An order that explains every response');
+  await expect(callOrder(page).getByRole('listitem')).toHaveCount(4);
   await expect(legend(page, 'call order')).toBeVisible();
   await expect(legend(page, 'cannot come next')).toBeHidden();
 });
@@ -91,30 +91,30 @@ test('a user’s edits break linearizability', async ({ page }) => {
   await page.getByRole('combobox', { name: 'Search events' }).fill('A sent update');
   await page.getByRole('row', { name: /A sent update/ }).click();
   await inspector(page).getByRole('button', { name: 'Duplicate' }).click();
-  await atRest(page);
+  await waitForIdle(page);
   await page.getByRole('combobox', { name: 'Search events' }).fill('a duplicate update');
   await page.getByRole('row', { name: /server received a duplicate update/ }).click();
   await inspector(page).getByRole('button', { name: 'Delay by 10 ms' }).click();
-  await atRest(page);
+  await waitForIdle(page);
   await page.getByRole('tab', { name: 'Verdicts' }).click();
   await page.getByRole('row', { name: /violated the store is linearizable/ }).click();
-  await expect(orderOf(page).getByRole('listitem')).toHaveText(STEPS);
+  await expect(callOrder(page).getByRole('listitem')).toHaveText(STEPS);
 });
 
 test('a verdict stays open while the run changes', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}`);
-  const judged = inspector(page).getByRole('region', { name: 'Verdict' });
-  const said = page.getByRole('status').filter({ hasText: 'The store is not linearizable' });
-  await expect(said).toContainText('car holds sedan in every valid order');
+  const verdictPanel = inspector(page).getByRole('region', { name: 'Verdict' });
+  const reported = page.getByRole('status').filter({ hasText: 'The store is not linearizable' });
+  await expect(reported).toContainText('car holds sedan in every valid order');
   await page.getByRole('button', { name: 'Clear', exact: true }).click();
-  await atRest(page);
-  await expect(judged).toContainText('store is linearizable');
-  await expect(judged).not.toContainText('violated');
-  const done = page.getByRole('status').filter({ hasText: /^Removed: / });
-  await expect(done).toContainText('Now holds: the store is linearizable.');
+  await waitForIdle(page);
+  await expect(verdictPanel).toContainText('store is linearizable');
+  await expect(verdictPanel).not.toContainText('violated');
+  const undoNotice = page.getByRole('status').filter({ hasText: /^Removed: / });
+  await expect(undoNotice).toContainText('Now holds: the store is linearizable.');
   await expect(legend(page, 'cannot come next')).toBeHidden();
   await press(page, 'v');
-  await expect(judged).toContainText('store is linearizable');
+  await expect(verdictPanel).toContainText('store is linearizable');
   await expect(page).toHaveURL(new RegExp(`variant=a-put-b-update.*claim=${CLAIM}`));
 });
 
@@ -128,17 +128,17 @@ test('the story reports the claims that an edit violated', async ({ page }) => {
     /^server executed A#1 twice:/,
     /^each client reads its own writes, in order:/,
   ]);
-  const broke = 'You edited this run, and it shows something that the lesson says never happens:';
-  await expect(story).toContainText(`${broke} The store is not linearizable,`);
+  const warning = 'You edited this run, and it shows something that the lesson says never happens:';
+  await expect(story).toContainText(`${warning} The store is not linearizable,`);
   await page.getByRole('button', { name: 'Clear', exact: true }).click();
-  await expect(story).not.toContainText(broke);
+  await expect(story).not.toContainText(warning);
 });
 
 test('a verdict without a witness event clears the selected event', async ({ page }) => {
   await open(page, `${RUN}&selected=45&tab=verdicts`);
   await expect(inspector(page)).toContainText('Selected event');
   await page.getByRole('row', { name: /holds each call is executed exactly once/ }).click();
-  await atRest(page);
+  await waitForIdle(page);
   await expect(inspector(page)).not.toContainText('Selected event');
   await inspector(page).getByRole('button', { name: 'Clear selection' }).click();
   await expect(inspector(page).getByRole('region', { name: 'Verdict' })).toBeHidden();
@@ -163,27 +163,27 @@ test('on a phone, a verdict’s text is below its claim', async ({ page }) => {
   expect(head!.height).toBeLessThan(20);
 });
 
-interface Judged {
+interface CliVerdict {
   readonly claim: string;
   readonly outcome: string;
   readonly sentence: string;
 }
 
-function orderOf(page: Page) {
+function callOrder(page: Page) {
   return inspector(page).getByRole('group', { name: 'Order of operations' });
 }
 
-function legend(page: Page, words: string) {
-  return page.getByRole('list', { name: 'Legend' }).getByText(words, { exact: true });
+function legend(page: Page, label: string) {
+  return page.getByRole('list', { name: 'Legend' }).getByText(label, { exact: true });
 }
 
 async function press(page: Page, key: string): Promise<void> {
   await page.keyboard.press(key);
-  await atRest(page);
+  await waitForIdle(page);
 }
 
 /** Counts the diagram's pixels that have the error colour. */
-function redsOf(page: Page): Promise<number> {
+function countRedPixels(page: Page): Promise<number> {
   return page.evaluate(() => {
     const layers = [...document.querySelectorAll<HTMLCanvasElement>('[role="img"] canvas')];
     const [width, height] = [layers.map((one) => one.width), layers.map((one) => one.height)];
@@ -191,8 +191,8 @@ function redsOf(page: Page): Promise<number> {
     const context = copy.getContext('2d')!;
     for (const layer of layers) context.drawImage(layer, 0, 0);
     const { data } = context.getImageData(0, 0, copy.width, copy.height);
-    const written = getComputedStyle(document.body).getPropertyValue('--bad').trim();
-    const bad = [1, 3, 5].map((from) => Number.parseInt(written.slice(from, from + 2), 16));
+    const hex = getComputedStyle(document.body).getPropertyValue('--bad').trim();
+    const bad = [1, 3, 5].map((from) => Number.parseInt(hex.slice(from, from + 2), 16));
     let red = 0;
     for (let i = 0; i < data.length; i += 4) {
       if (data[i] === bad[0] && data[i + 1] === bad[1] && data[i + 2] === bad[2]) red++;

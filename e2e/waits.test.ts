@@ -1,6 +1,6 @@
 /** The wait-for graph. Covers a deadlocked pool, an expired lease and two blocking sends. */
 import { expect, type Page } from '@playwright/test';
-import { atRest, open, test, verdict } from './visitor.ts';
+import { waitForIdle, open, test, verdict } from './page-actions.ts';
 
 const POOL = '#/queries/pool-deadlock?variant=any-order&seed=1&tab=waits&at=0';
 const LEASE = '#/locks/lease?variant=lease&seed=2&tab=events';
@@ -23,7 +23,7 @@ test('a user sees a pool deadlock, adds a thread, and runs dependencies first', 
   await expect(threads.getByRole('listitem')).toHaveText(['Q1 (waiting)', 'Q2 (waiting)']);
 
   await page.getByRole('radio', { name: 'one more thread and query' }).click();
-  await atRest(page);
+  await waitForIdle(page);
   await page.keyboard.press('End');
   await expect(verdict(page, 'deadlock')).toBeVisible();
   await expect(threads.getByRole('listitem')).toHaveText([
@@ -35,7 +35,7 @@ test('a user sees a pool deadlock, adds a thread, and runs dependencies first', 
   await expect(finding(page)).toHaveText(/^D, Q\d, Q\d and Q\d wait in a cycle$/);
 
   await page.getByRole('radio', { name: 'dependencies first' }).click();
-  await atRest(page);
+  await waitForIdle(page);
   await page.keyboard.press('End');
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
   await expect(finding(page)).toHaveText('Nothing is blocked');
@@ -51,7 +51,7 @@ test('a paused holder overwrites a newer value, and a fencing token prevents it'
   await expect(story).toContainText('A wrote after B, which got the lock later.');
 
   await page.getByRole('radio', { name: 'the file checks reads too' }).click();
-  await atRest(page);
+  await waitForIdle(page);
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
   await page.keyboard.press('End');
   await page.getByRole('tab', { name: 'Operations' }).click();
@@ -70,7 +70,7 @@ test('two blocking sends wait for each other', { tag: '@smoke' }, async ({ page 
   ]);
 
   await page.getByRole('radio', { name: 'isend, then serve one' }).click();
-  await atRest(page);
+  await waitForIdle(page);
   await page.keyboard.press('End');
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
   await expect(finding(page)).toHaveText('Nothing is blocked');

@@ -9,21 +9,23 @@ import type { RunResult } from '../sim-core/run/run.ts';
 import { parseSpec } from '../sim-core/run/schema.ts';
 import { flagVerdict } from '../sim-core/run/verdict-flags.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
-import { valueOf } from './input-error.ts';
+import { unwrap } from './input-error.ts';
 import type { Run, RunSpec } from './runs.ts';
 
 /** Treats a spec as a link without a fingerprint. */
-export function linkOf(what: RunSpec | string): ParsedLink {
-  if (typeof what === 'string') return valueOf(parseLink(what));
-  return { spec: valueOf(parseSpec(given(what))), view: {} };
+export function toLink(input: RunSpec | string): ParsedLink {
+  if (typeof input === 'string') return unwrap(parseLink(input));
+  return { spec: unwrap(parseSpec(omitUndefined(input))), view: {} };
 }
 
 /** Drops fields that are `undefined`, which most callers use to mean omitted. */
-export function given(what: object): object {
-  return Object.fromEntries(Object.entries({ ...what }).filter(([, value]) => value !== undefined));
+export function omitUndefined(input: object): object {
+  return Object.fromEntries(
+    Object.entries({ ...input }).filter(([, value]) => value !== undefined),
+  );
 }
 
-export function runOf(asked: ParsedLink, result: RunResult, lesson: Lesson): Run {
+export function toRun(request: ParsedLink, result: RunResult, lesson: Lesson): Run {
   const { spec, events, ends, fingerprint, verdicts, measured, notApplied } = result;
   return {
     scenario: spec.scenario,
@@ -38,7 +40,7 @@ export function runOf(asked: ParsedLink, result: RunResult, lesson: Lesson): Run
     }),
     measured,
     link: writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT }),
-    same: compareReplay(asked, fingerprint).same,
+    same: compareReplay(request, fingerprint).same,
     notApplied,
   };
 }

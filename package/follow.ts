@@ -3,12 +3,16 @@ import { suggest } from '../sim-core/base/nearest.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
 import type { Intervention, Step } from '../sim-core/kernel/interventions.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
-import { runBuilt } from '../sim-core/run/run.ts';
+import { runCluster } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
-import { stepsOf, stepsRun } from '../sim-core/run/steps.ts';
-import { describeIntervention, describeStep, notAppliedWords } from '../sim-core/run/words.ts';
-import { linkOf, runOf } from './convert.ts';
-import { InputError, valueOf } from './input-error.ts';
+import { findSteps, withSteps } from '../sim-core/run/steps.ts';
+import {
+  describeIntervention,
+  describeStep,
+  describeNotApplied,
+} from '../sim-core/run/describe-fault.ts';
+import { toLink, toRun } from './convert.ts';
+import { InputError, unwrap } from './input-error.ts';
 import { loadScenarios } from './load.ts';
 import type { Run, RunSpec } from './runs.ts';
 
@@ -43,23 +47,23 @@ export interface Followed {
 
 export async function followSteps(
   claim: string,
-  what: RunSpec | string,
+  input: RunSpec | string,
   { among, mayMiss = [] }: FollowOptions,
 ): Promise<Followed> {
   if (!Array.isArray(mayMiss) || mayMiss.some((name) => typeof name !== 'string')) {
     throw new InputError('mayMiss should be a list of step names.');
   }
-  const asked = linkOf(what).spec;
+  const request = toLink(input).spec;
   // The Scenario type is private. A family's author gets scenarios from `scenariosOf`.
   const scenarios =
-    (among as readonly Scenario[] | undefined) ?? (await loadScenarios(asked.scenario));
-  const { built, spec, scenario, skipped } = valueOf(prepareRun(scenarios, asked));
-  const { followed, notApplied } = runBuilt(built, spec, { fuzzySteps: true });
-  const own = stepsOf(spec);
+    (among as readonly Scenario[] | undefined) ?? (await loadScenarios(request.scenario));
+  const { built, spec, scenario, skipped } = unwrap(prepareRun(scenarios, request));
+  const { followed, notApplied } = runCluster(built, spec, { fuzzySteps: true });
+  const own = findSteps(spec);
   const found = followed?.taken.flatMap((one) => one?.step ?? []) ?? [];
-  const exact = own ? stepsRun(spec, found, own) : spec;
-  const result = runBuilt(built, exact);
-  const run = runOf({ spec: exact, view: {} }, result, scenario.lesson);
+  const exact = own ? withSteps(spec, found, own) : spec;
+  const result = runCluster(built, exact);
+  const run = toRun({ spec: exact, view: {} }, result, scenario.lesson);
   const verdict = result.verdicts.find((one) => one.claim === claim);
   if (!verdict) {
     const names = built.claims.map(({ name }) => name);
@@ -68,12 +72,14 @@ export async function followSteps(
   const isViolated = verdict.outcome === 'violated';
   // An unknown verdict is not evidence either.
   const isExercised = isViolated || (verdict.outcome === 'holds' && verdict.premises > 0);
-  const missedNames = [...skipped.map((one) => one.intervention), ...notApplied].flatMap(nameParts);
+  const missedNames = [...skipped.map((one) => one.intervention), ...notApplied].flatMap(
+    listStepNames,
+  );
   const doFit = areAllListed(missedNames, mayMiss);
   const sentences = [
     `${claim}: ${verdict.outcome}.`,
     verdict.sentence,
-    ...notApplied.map(notAppliedWords),
+    ...notApplied.map(describeNotApplied),
     ...(doFit ? [] : [adviseOnMissed(missedNames)]),
     ...(isExercised ? [] : [own && !own.goesOn ? `${UNEXERCISED} ${GO_ON}` : UNEXERCISED]),
     `The run: ${run.link}`,
@@ -83,7 +89,7 @@ export async function followSteps(
     isExercised,
     isConclusive: isExercised && doFit,
     sentence: sentences.join(' '),
-    missed: stepsOf({ interventions: notApplied })?.steps ?? [],
+    missed: findSteps({ interventions: notApplied })?.steps ?? [],
     run,
   };
 }
@@ -91,7 +97,7 @@ export async function followSteps(
 const UNEXERCISED = 'The claim was not exercised, so this run says nothing about it.';
 const GO_ON = 'To let the run continue after its last step, add goesOn: true beside the steps.';
 
-function nameParts(intervention: Intervention): string[] {
+function listStepNames(intervention: Intervention): string[] {
   if (intervention.do === 'steps') return intervention.steps.map(describeStep);
   return [describeIntervention(intervention)];
 }

@@ -21,27 +21,27 @@ test('run returns what the CLI prints with --json', async () => {
 });
 
 test('a link gives the same run, and reports whether it matches', async () => {
-  const made = await run({ scenario, parameters: { think: 10 } });
-  expect(await run(`https://example.org/lab/${made.link}`)).toEqual({ ...made, same: true });
-  expect((await run(made.link.replace(/fp=\w{4}/, 'fp=0000'))).same).toBe(false);
+  const result = await run({ scenario, parameters: { think: 10 } });
+  expect(await run(`https://example.org/lab/${result.link}`)).toEqual({ ...result, same: true });
+  expect((await run(result.link.replace(/fp=\w{4}/, 'fp=0000'))).same).toBe(false);
 });
 
 test('an intervention is applied, or is listed in notApplied', async () => {
   const drop = { do: 'drop', from: 'A', to: 'server', type: 'get', n: 0, copy: 0 } as const;
   const late = { ...drop, n: 99 };
-  const { run: made, events } = await trace({ scenario, interventions: [drop, late] });
-  expect(made.notApplied).toEqual([late]);
+  const { run: result, events } = await trace({ scenario, interventions: [drop, late] });
+  expect(result.notApplied).toEqual([late]);
   expect(events.filter(({ kind, why }) => kind === 'lose' && why === 'you')).toHaveLength(1);
 });
 
 test('a trace has every event, the state after each step, and a history', async () => {
-  const { run: made, nodes, events, history } = await trace({ scenario, seed: 7 });
-  expect(events).toHaveLength(made.events);
+  const { run: result, nodes, events, history } = await trace({ scenario, seed: 7 });
+  expect(events).toHaveLength(result.events);
   expect(nodes.map(({ name }) => name)).toEqual(['A', 'server', 'B']);
   const states = events.map(({ kind, state }) => [kind === 'step', state !== null]);
   expect(states.filter(([isStep, hasState]) => isStep !== hasState)).toEqual([]);
   expect(structuredClone(events)).toEqual(events);
-  const claimed = made.verdicts.find(({ claim }) => claim === 'store-is-linearizable');
+  const claimed = result.verdicts.find(({ claim }) => claim === 'store-is-linearizable');
   expect(judge(history).sentence).toBe(claimed?.sentence);
 });
 
@@ -55,7 +55,7 @@ test('checking one variant gives the same rows as checking all', async () => {
 
 describe("invalid input throws the CLI's error message", () => {
   const invoke = { process: 'A', type: 'invoke', operation: 'wrte' } as const;
-  const refusals: readonly (readonly [sentence: string, ask: () => unknown])[] = [
+  const rejections: readonly (readonly [sentence: string, ask: () => unknown])[] = [
     ['Unknown lesson “store/countr”. Did you mean store/counter,', () => run('store/countr')],
     ['“think” (', () => run({ scenario, parameters: { think: 100_000 } })],
     [
@@ -67,9 +67,9 @@ describe("invalid input throws the CLI's error message", () => {
     ['Event 0: the model register has', () => judge({ model: 'register', events: [invoke] })],
     ['Line 1, column 2: ', () => judge('{')],
   ];
-  test.each(refusals)('%s', async (sentence, ask) => {
-    const refused = await (async () => ask())().catch((error: unknown) => error);
-    expect(refused).toBeInstanceOf(InputError);
-    expect((refused as InputError).message).toContain(sentence);
+  test.each(rejections)('%s', async (sentence, ask) => {
+    const thrown = await (async () => ask())().catch((error: unknown) => error);
+    expect(thrown).toBeInstanceOf(InputError);
+    expect((thrown as InputError).message).toContain(sentence);
   });
 });

@@ -7,15 +7,15 @@ export class InputError extends Error {
   override readonly name = 'InputError';
 }
 
-export function valueOf<T>(result: Result<T>): T {
+export function unwrap<T>(result: Result<T>): T {
   if (!result.ok) throw new InputError(result.error);
   return result.value;
 }
 
 /** Returns `count` if it is an integer from 1 to `max`, and throws otherwise. */
-export function countOf(option: string, count: number, most: number): number {
-  if (Number.isInteger(count) && count >= 1 && count <= most) return count;
+export function validateCount(option: string, count: number, max: number): number {
+  if (Number.isInteger(count) && count >= 1 && count <= max) return count;
   throw new InputError(
-    `${option} should be a whole number from 1 to ${most}, not ${quoted(count)}.`,
+    `${option} should be a whole number from 1 to ${max}, not ${quoted(count)}.`,
   );
 }

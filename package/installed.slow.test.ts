@@ -15,18 +15,18 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-installed-'));
 
 /** The library example in docs/api.md. */
-const example = partOf('docs/api.md', /^```js\n(.*?)^```$/ms);
+const example = extract('docs/api.md', /^```js\n(.*?)^```$/ms);
 
 /** The stored fingerprint of this lesson's first seed. */
-const fingerprint = partOf(
+const fingerprint = extract(
   'scenarios/store/fingerprints.txt',
   /^store\/counter get-and-update +\w+ +(\w+)/m,
 );
 
 beforeAll(async () => {
   await Promise.all([
-    packed().then((file) => install('file', file)),
-    committed().then((url) => install('git', url)),
+    pack().then((file) => install('file', file)),
+    commitTree().then((url) => install('git', url)),
   ]);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -34,8 +34,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 describe.concurrent.each([
   ['a packed file', 'file'],
   ['a git URL', 'git'],
-])('installed from %s', (_, way) => {
-  const home = join(folder, way);
+])('installed from %s', (_, source) => {
+  const home = join(folder, source);
   const here = join(home, 'node_modules/lightcone');
   const command = join(home, 'node_modules/.bin/lightcone');
 
@@ -53,8 +53,8 @@ describe.concurrent.each([
       'zod',
     ]);
     const { exports } = JSON.parse(readFileSync(join(here, 'package.json'), 'utf8')) as Manifest;
-    const files = Object.values(exports).flatMap((door) => {
-      return typeof door === 'string' ? [door] : Object.values(door);
+    const files = Object.values(exports).flatMap((entry) => {
+      return typeof entry === 'string' ? [entry] : Object.values(entry);
     });
     expect(files.filter((file) => !existsSync(join(here, file)))).toEqual([]);
   });
@@ -65,13 +65,13 @@ describe.concurrent.each([
   });
 
   test('its command runs a lesson, checks one, and judges a history', async () => {
-    const made = await ended(command, ['run', 'store/counter', '--seed', '1', '--json']);
-    expect(JSON.parse(made.out)).toMatchObject({ fingerprint });
-    const checked = await ended(command, ['check', 'store/counter', '--seeds', '5']);
+    const result = await runProgram(command, ['run', 'store/counter', '--seed', '1', '--json']);
+    expect(JSON.parse(result.out)).toMatchObject({ fingerprint });
+    const checked = await runProgram(command, ['check', 'store/counter', '--seeds', '5']);
     expect(checked).toMatchObject({ exit: 0, error: '' });
     expect(checked.out).toMatch(/\nAll \d+ expectations are met\.\n$/);
-    const history = partOf('docs/install.md', /^npx lightcone judge (\S+)$/m);
-    const judged = await ended(command, ['judge', history], home);
+    const history = extract('docs/install.md', /^npx lightcone judge (\S+)$/m);
+    const judged = await runProgram(command, ['judge', history], home);
     expect(judged).toMatchObject({ exit: 1, error: '' });
   });
 
@@ -97,16 +97,16 @@ describe.concurrent.each([
   });
 
   test('the documented library example runs and type-checks', async () => {
-    const says = 'console.log(link, events.length, rows.every(({ ok }) => ok), verdict);';
-    writeFileSync(join(home, 'example.mjs'), `${example}${says}`);
-    const { out, error } = await ended(process.execPath, [join(home, 'example.mjs')]);
+    const print = 'console.log(link, events.length, rows.every(({ ok }) => ok), verdict);';
+    writeFileSync(join(home, 'example.mjs'), `${example}${print}`);
+    const { out, error } = await runProgram(process.execPath, [join(home, 'example.mjs')]);
     expect(error).toBe('');
     expect(out).toMatch(/^#\/store\/counter\?\S+ \d+ true not linearizable\n$/);
 
     writeFileSync(join(home, 'example.mts'), example);
     writeFileSync(join(home, 'tsconfig.json'), JSON.stringify({ compilerOptions: STRICT }));
     const { program, args } = tool('tsc', '-p', home);
-    expect(await ended(program, args)).toEqual({ exit: 0, out: '', error: '' });
+    expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
   });
 });
 
@@ -127,20 +127,20 @@ const STRICT = {
   noEmit: true,
 };
 
-function partOf(file: string, pattern: RegExp): string {
+function extract(file: string, pattern: RegExp): string {
   return pattern.exec(readFileSync(join(root, file), 'utf8'))?.[1] ?? '';
 }
 
-async function packed(): Promise<string> {
-  await done('npm', ['pack', '--pack-destination', folder], root);
+async function pack(): Promise<string> {
+  await runOrThrow('npm', ['pack', '--pack-destination', folder], root);
   return join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? '');
 }
 
 /** Commits the current working tree to a temporary repository. */
-async function committed(): Promise<string> {
+async function commitTree(): Promise<string> {
   const repository = join(folder, 'repository');
   const git = (...args: readonly string[]) =>
-    done('git', [`--git-dir=${repository}`, `--work-tree=${root}`, ...args], root);
+    runOrThrow('git', [`--git-dir=${repository}`, `--work-tree=${root}`, ...args], root);
   await git('init', '--quiet');
   await git('add', '--all');
   const author = ['-c', 'user.name=test', '-c', 'user.email=test@localhost'];
@@ -154,18 +154,22 @@ async function install(way: string, source: string): Promise<void> {
   writeFileSync(join(home, 'package.json'), '{}');
   // The opt-in that docs/install.md gives for npm 12.
   if (way === 'git') writeFileSync(join(home, '.npmrc'), 'allow-git=root\n');
-  await done('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', source], home);
+  await runOrThrow('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', source], home);
 }
 
 /** On Windows, npm and installed commands are shell scripts. */
 const shell = process.platform === 'win32';
 
-async function done(program: string, args: readonly string[], cwd: string): Promise<void> {
-  const { exit, out, error } = await ended(program, args, cwd);
+async function runOrThrow(program: string, args: readonly string[], cwd: string): Promise<void> {
+  const { exit, out, error } = await runProgram(program, args, cwd);
   if (exit !== 0) throw new Error(`${program} ${args[0]} failed.\n${out}${error}`);
 }
 
-function ended(program: string, args: readonly string[], cwd = folder): Promise<Ended> {
+function runProgram(
+  program: string,
+  args: readonly string[],
+  cwd = folder,
+): Promise<ProcessOutput> {
   return new Promise((resolve) => {
     execFile(program, args, { cwd, shell }, (failure, out, error) => {
       resolve({ exit: failure?.code ?? 0, out, error });
@@ -173,7 +177,7 @@ function ended(program: string, args: readonly string[], cwd = folder): Promise<
   });
 }
 
-interface Ended {
+interface ProcessOutput {
   readonly exit: number | string;
   readonly out: string;
   readonly error: string;

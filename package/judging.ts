@@ -1,8 +1,8 @@
 /** Library API for checking histories against a model. */
 import type { Json } from '../sim-core/base/json.ts';
-import { wrong, type Result } from '../sim-core/base/result.ts';
+import { err, type Result } from '../sim-core/base/result.ts';
 import { judgeHistory as judgeOperations } from '../sim-core/checkers/linearizable.ts';
-import { USUAL_BUDGET } from '../sim-core/checkers/search/problem.ts';
+import { DEFAULT_BUDGET } from '../sim-core/checkers/search/problem.ts';
 import {
   findModel,
   FORMAT,
@@ -12,7 +12,7 @@ import {
   type HistoryFile,
 } from '../sim-core/exchange/history-file.ts';
 import { reviewHistory } from '../sim-core/exchange/history-warnings.ts';
-import { countOf, valueOf } from './input-error.ts';
+import { validateCount, unwrap } from './input-error.ts';
 
 /** `docs/history-format.md` describes every field, and lists the models. */
 export interface History {
@@ -73,11 +73,11 @@ export interface Judgement {
   readonly notices?: readonly string[];
 }
 
-const MOST_STEPS = 1_000_000_000;
+const MAX_STEPS = 1_000_000_000;
 
 export function judgeHistory(history: History | string, options: JudgeOptions): Judgement {
-  const budget = countOf('budget', options.budget ?? USUAL_BUDGET, MOST_STEPS);
-  const file = valueOf(readHistory(history, besides(options)));
+  const budget = validateCount('budget', options.budget ?? DEFAULT_BUDGET, MAX_STEPS);
+  const file = unwrap(readHistory(history, toOverrides(options)));
   const { model, initial, operations, notices } = file;
   const judged = judgeOperations(model, operations, { initial, budget });
   const { outcome, sentence, witness } = judged;
@@ -102,7 +102,7 @@ function readHistory(history: History | string, more: HistoryOptions): Result<Hi
   if (typeof history === 'string') return parseHistory(history, more);
   const text = JSON.stringify({ format: FORMAT, version: VERSION, ...history }, quoteBigInt);
   const read = parseHistory(text, more);
-  return read.ok ? read : wrong(read.error.replace(/, on line \d+:/, ':'));
+  return read.ok ? read : err(read.error.replace(/, on line \d+:/, ':'));
 }
 
 /** `process.hrtime.bigint()` gives times that `JSON.stringify` rejects. */
@@ -110,9 +110,9 @@ function quoteBigInt(field: string, value: unknown): unknown {
   return field === 'time' && typeof value === 'bigint' ? String(value) : value;
 }
 
-function besides({ model, initial }: JudgeOptions): HistoryOptions {
+function toOverrides({ model, initial }: JudgeOptions): HistoryOptions {
   return {
-    ...(model === undefined ? {} : { model: valueOf(findModel(model)) }),
+    ...(model === undefined ? {} : { model: unwrap(findModel(model)) }),
     ...(initial === undefined ? {} : { initial }),
   };
 }

@@ -1,6 +1,6 @@
 /** Public metadata of a lesson. The page offers the same fields to scripts. */
 import type { Claim } from '../sim-core/checkers/claim.ts';
-import { parameterCard } from '../sim-core/run/lesson.ts';
+import { toParameterCard } from '../sim-core/run/lesson.ts';
 import type { LessonCard, ParameterCard, Variant } from '../sim-core/run/lesson.ts';
 import { loadLessons } from './load.ts';
 
@@ -23,7 +23,7 @@ export async function listLessons(): Promise<readonly Lesson[]> {
     source,
     seed,
     variants: variants.map((variant) => ({ id: variant.id, title: variant.title })),
-    parameters: parameters.map(parameterCard),
+    parameters: parameters.map(toParameterCard),
     claims: claims.map(({ name, kind, sentence }) => ({ name, kind, sentence })),
   }));
 }

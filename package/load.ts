@@ -8,5 +8,5 @@ export async function loadLessons(): Promise<readonly Lesson[]> {
 
 /** Loads the scenarios of this id's family, or all scenarios if there is no such family. */
 export async function loadScenarios(id: string): Promise<readonly Scenario[]> {
-  return (await import('../scenarios/load.ts')).scenariosAround(id);
+  return (await import('../scenarios/load.ts')).loadScenariosFor(id);
 }

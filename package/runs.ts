@@ -1,24 +1,24 @@
 /** Library API for single runs, traces and checks over many seeds. */
 import { assert } from '../sim-core/base/assert.ts';
 import type { Judgement } from '../sim-core/checkers/claim.ts';
-import type { Measured } from '../sim-core/checkers/measure.ts';
+import type { Measurement } from '../sim-core/checkers/measure.ts';
 import { writeHistory } from '../sim-core/exchange/write-history.ts';
-import { lessonRows, lotsOf } from '../sim-core/explore/lesson-rows.ts';
+import { lessonRows, listBatches } from '../sim-core/explore/lesson-rows.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
 import type { Intervention } from '../sim-core/kernel/interventions.ts';
 import type { CheckRow } from '../sim-core/run/check-row.ts';
 import { findCauses } from '../sim-core/run/explain-correction.ts';
-import { CHECKED_SEEDS, withFootings } from '../sim-core/run/footings.ts';
+import { DEFAULT_CHECK_SEEDS, withCoverage } from '../sim-core/run/claim-coverage.ts';
 import { findScenario, prepareRun } from '../sim-core/run/prepare.ts';
 import { resolveSpec } from '../sim-core/run/resolve.ts';
-import { runBuilt, type RunResult } from '../sim-core/run/run.ts';
+import { runCluster, type RunResult } from '../sim-core/run/run.ts';
 import { parseSpec } from '../sim-core/run/schema.ts';
 import type { VerdictFlags } from '../sim-core/run/verdict-flags.ts';
 import type { TraceEvent as RecordedEvent } from '../sim-core/trace/event.ts';
 import type { NodeSnapshot } from '../sim-core/trace/states.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
-import { given, linkOf, runOf } from './convert.ts';
-import { countOf, valueOf } from './input-error.ts';
+import { omitUndefined, toLink, toRun } from './convert.ts';
+import { validateCount, unwrap } from './input-error.ts';
 import type { History } from './judging.ts';
 import { loadScenarios } from './load.ts';
 
@@ -49,7 +49,7 @@ export interface Run {
   readonly fingerprint: string;
   readonly verdicts: readonly Verdict[];
   /** Measurements, for lessons about cost. */
-  readonly measured: readonly Measured[];
+  readonly measured: readonly Measurement[];
   /** A fragment that opens the run when appended to the page's URL. */
   readonly link: string;
   /** True if the run matches the link's fingerprint; null if no fingerprint was given. */
@@ -91,14 +91,14 @@ export interface CheckOptions {
   readonly seeds?: number | undefined;
 }
 
-const MOST_SEEDS = 1_000_000;
+const MAX_SEEDS = 1_000_000;
 
-export async function makeRun(what: RunSpec | string): Promise<Run> {
-  return (await execute(what, false)).run;
+export async function makeRun(input: RunSpec | string): Promise<Run> {
+  return (await execute(input, false)).run;
 }
 
-export async function traceRun(what: RunSpec | string): Promise<Trace> {
-  const { run, result } = await execute(what, true);
+export async function traceRun(input: RunSpec | string): Promise<Trace> {
+  const { run, result } = await execute(input, true);
   assert(result.trace !== null, 'the run was recorded, because its trace is needed');
   const trace = openTrace(result.trace);
   const events = Array.from({ length: trace.length }, (_, index) => trace.event(index));
@@ -116,30 +116,30 @@ export async function traceRun(what: RunSpec | string): Promise<Trace> {
 
 export async function checkLesson(
   id: string,
-  { variant, seeds = CHECKED_SEEDS }: CheckOptions,
+  { variant, seeds = DEFAULT_CHECK_SEEDS }: CheckOptions,
 ): Promise<readonly CheckRow[]> {
-  const asked = valueOf(parseSpec(given({ scenario: id, variant })));
-  const runs = countOf('seeds', seeds, MOST_SEEDS);
-  const scenario = valueOf(findScenario(asked.scenario, await loadScenarios(asked.scenario)));
+  const request = unwrap(parseSpec(omitUndefined({ scenario: id, variant })));
+  const runs = validateCount('seeds', seeds, MAX_SEEDS);
+  const scenario = unwrap(findScenario(request.scenario, await loadScenarios(request.scenario)));
   const { lesson } = scenario;
-  const spec = valueOf(resolveSpec(asked, lesson));
+  const spec = unwrap(resolveSpec(request, lesson));
   const variants = variant === undefined ? lesson.variants.map((one) => one.id) : [spec.variant];
-  const lots = lotsOf(lesson, variants).map((lot) => {
-    return { ...lot, tally: tallyRuns(scenario, lot, { first: 1, last: runs }) };
+  const batches = listBatches(lesson, variants).map((batch) => {
+    return { ...batch, tally: tallyRuns(scenario, batch, { first: 1, last: runs }) };
   });
-  return withFootings(lessonRows(lesson, lots), scenario);
+  return withCoverage(lessonRows(lesson, batches), scenario);
 }
 
 async function execute(
-  what: RunSpec | string,
+  input: RunSpec | string,
   record: boolean,
 ): Promise<{ readonly run: Run; readonly result: RunResult }> {
-  const asked = linkOf(what);
-  const prepared = valueOf(prepareRun(await loadScenarios(asked.spec.scenario), asked.spec));
-  const result = runBuilt(prepared.built, prepared.spec, { record });
-  const run = runOf(asked, result, prepared.scenario.lesson);
+  const request = toLink(input);
+  const prepared = unwrap(prepareRun(await loadScenarios(request.spec.scenario), request.spec));
+  const result = runCluster(prepared.built, prepared.spec, { record });
+  const run = toRun(request, result, prepared.scenario.lesson);
   const skipped = prepared.skipped.map(({ intervention }) => intervention);
-  const causes = run.same === false ? findCauses(asked, prepared) : null;
+  const causes = run.same === false ? findCauses(request, prepared) : null;
   const corrections = causes?.corrections.map(({ sentence }) => sentence);
   const notApplied = [...skipped, ...run.notApplied];
   return { result, run: { ...run, notApplied, ...(corrections && { corrections }) } };

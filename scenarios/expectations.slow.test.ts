@@ -26,16 +26,16 @@ describe('the catalogue', () => {
 
 it('every parameter survives a round trip through a link', () => {
   for (const { id, variants, parameters } of CATALOGUE) {
-    const turned = Object.fromEntries(parameters.map((one) => [one.name, turnsOf(one)[0]!]));
+    const values = Object.fromEntries(parameters.map((one) => [one.name, sampleValues(one)[0]!]));
     const spec = {
       scenario: id,
       variant: variants[0]?.id ?? '',
-      parameters: turned,
+      parameters: values,
       seed: 1,
       interventions: [],
     };
-    const said = parseLink(writeLink({ spec, view: {} }));
-    expect(said.ok && said.value.spec.parameters).toEqual(turned);
+    const parsed = parseLink(writeLink({ spec, view: {} }));
+    expect(parsed.ok && parsed.value.spec.parameters).toEqual(values);
   }
 });
 
@@ -43,7 +43,7 @@ it('every parameter value runs, and every violation has a witness', () => {
   for (const scenario of SCENARIOS) {
     const { id, variants, parameters } = scenario.lesson;
     for (const parameter of parameters) {
-      for (const value of turnsOf(parameter)) {
+      for (const value of sampleValues(parameter)) {
         for (const variant of variants) {
           const parameters = { [parameter.name]: value };
           const spec = { scenario: id, variant: variant.id, parameters };
@@ -60,7 +60,7 @@ it('every parameter value runs, and every violation has a witness', () => {
 });
 
 /** Returns values that a user might give a parameter, including invalid text. */
-function turnsOf(parameter: Parameter): readonly (number | string)[] {
+function sampleValues(parameter: Parameter): readonly (number | string)[] {
   if (parameter.unit === 'text') return ['7', '', ' (a:b, 60%'.slice(0, parameter.most)];
   const { least, most } = parameter;
   // Include an odd number, which cannot be halved exactly.
@@ -70,9 +70,9 @@ function turnsOf(parameter: Parameter): readonly (number | string)[] {
 describe('a story', () => {
   it('refers only to violations of claims that its variant checks', () => {
     for (const { variants } of CATALOGUE) {
-      for (const { id, expect: asked, story } of variants) {
+      for (const { id, expect: expected, story } of variants) {
         const named = story.flatMap(({ when }) => ('violated' in when ? [when.violated] : []));
-        expect(Object.keys(asked), id).toEqual(expect.arrayContaining(named));
+        expect(Object.keys(expected), id).toEqual(expect.arrayContaining(named));
       }
     }
   });
@@ -88,9 +88,9 @@ describe('a story', () => {
           { scenario: scenario.lesson.id, variant: id, parameters: {}, seed, interventions: [] },
           { recorder: { event: story.see } },
         );
-        const told = story.found(verdicts).some((event) => event >= 0);
+        const isReported = story.found(verdicts).some((event) => event >= 0);
         const silent = verdicts.find(({ claim }) => claim === 'silent-conflict');
-        expect(told, `${id}, seed ${seed}`).toBe(silent?.outcome === 'violated');
+        expect(isReported, `${id}, seed ${seed}`).toBe(silent?.outcome === 'violated');
       }
     }
   });

@@ -1,6 +1,6 @@
 /** Family manifests: the generated lists are current, and validation reports each mistake. */
 import { describe, expect, it } from 'vitest';
-import { mistakesIn } from '../sim-core/run/check-family.ts';
+import { validateFamily } from '../sim-core/run/validate-family.ts';
 import type { Family } from '../sim-core/run/family.ts';
 import type { Lesson } from '../sim-core/run/lesson.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
@@ -11,7 +11,7 @@ import { SCENARIOS } from './all.ts';
 import { THEMES } from './cards.ts';
 import { CATALOGUE } from './catalogue.ts';
 import { FAMILIES } from './families.ts';
-import { everyScenario, scenariosAround } from './load.ts';
+import { loadAllScenarios, loadScenariosFor } from './load.ts';
 
 it('the generated lists are up to date (`npm run update`)', async () => {
   expect(findStale(await generateLessonLists())).toEqual([]);
@@ -34,12 +34,12 @@ it('every lesson has a theme that the gallery knows', () => {
 });
 
 it('loading a scenario loads its family, or all families if it is unknown', async () => {
-  const around = await scenariosAround('raft/figure-8');
-  expect(new Set(around.map(({ family }) => family?.id))).toEqual(new Set(['raft']));
-  expect(await scenariosAround('raft/figure-9')).toEqual(SCENARIOS);
-  expect(await scenariosAround('')).toEqual(SCENARIOS);
-  expect(await scenariosAround('toString/x')).toEqual(SCENARIOS);
-  expect(await everyScenario()).toEqual(SCENARIOS);
+  const loaded = await loadScenariosFor('raft/figure-8');
+  expect(new Set(loaded.map(({ family }) => family?.id))).toEqual(new Set(['raft']));
+  expect(await loadScenariosFor('raft/figure-9')).toEqual(SCENARIOS);
+  expect(await loadScenariosFor('')).toEqual(SCENARIOS);
+  expect(await loadScenariosFor('toString/x')).toEqual(SCENARIOS);
+  expect(await loadAllScenarios()).toEqual(SCENARIOS);
 });
 
 describe('validation reports a mistake and its file for', () => {
@@ -48,35 +48,35 @@ describe('validation reports a mistake and its file for', () => {
   const [first, ...others] = raft.lessons;
   const [variant, ...variants] = first!.variants;
 
-  const told = (change: Partial<Family>, own: readonly Scenario[] = scenarios) =>
-    mistakesIn({ ...raft, ...change }, own);
-  const toldOf = (change: Partial<Lesson>) => {
-    return told({ lessons: [{ ...first!, ...change }, ...others] });
+  const validate = (change: Partial<Family>, own: readonly Scenario[] = scenarios) =>
+    validateFamily({ ...raft, ...change }, own);
+  const validateLesson = (change: Partial<Lesson>) => {
+    return validate({ lessons: [{ ...first!, ...change }, ...others] });
   };
 
   it('a lesson without a scenario, and a scenario without a lesson', () => {
-    expect(told({}, scenarios.slice(1))).toEqual([
+    expect(validate({}, scenarios.slice(1))).toEqual([
       'scenarios/raft/family.ts: lesson “raft/election” has no scenario in ' +
         'scenarios/raft/scenarios.ts.',
     ]);
-    expect(told({ lessons: others })).toEqual([
+    expect(validate({ lessons: others })).toEqual([
       'scenarios/raft/family.ts: lesson “raft/election” has a scenario but is not listed.',
     ]);
   });
 
   it('duplicate lesson ids, within a family or across families', () => {
     const twice = 'scenarios/raft/family.ts: duplicate lesson “raft/election”.';
-    expect(told({ lessons: [...raft.lessons, first!] })).toEqual([twice]);
-    expect(mistakesIn(raft, scenarios, [{ ...raft, lessons: [first!] }])).toEqual([twice]);
+    expect(validate({ lessons: [...raft.lessons, first!] })).toEqual([twice]);
+    expect(validateFamily(raft, scenarios, [{ ...raft, lessons: [first!] }])).toEqual([twice]);
   });
 
   it('an invalid text parameter', () => {
     const text = { name: 'who', title: 'Who', unit: 'text', most: 20, usual: '' } as const;
-    expect(toldOf({ parameters: [text, { ...text, usual: 'a'.repeat(20) }] })).toEqual([]);
-    expect(toldOf({ parameters: [{ ...text, most: 201 }] })).toEqual([
+    expect(validateLesson({ parameters: [text, { ...text, usual: 'a'.repeat(20) }] })).toEqual([]);
+    expect(validateLesson({ parameters: [{ ...text, most: 201 }] })).toEqual([
       'scenarios/raft/election/lesson.ts: the text parameter “who” can have at most 200 characters',
     ]);
-    expect(toldOf({ parameters: [{ ...text, usual: 'a\n' }] })).toEqual([
+    expect(validateLesson({ parameters: [{ ...text, usual: 'a\n' }] })).toEqual([
       expect.stringMatching(/the text parameter “who” .*line breaks/),
     ]);
   });
@@ -86,30 +86,32 @@ describe('validation reports a mistake and its file for', () => {
     const choices = ['by sea', 'by air', 'by land'];
     const outcomes = { parameter: 'way', claim: 'split-vote', title: 'How often' };
     const lesson = 'scenarios/raft/election/lesson.ts';
-    expect(toldOf({ parameters: [{ ...way, choices }], outcomes })).toEqual([]);
-    expect(toldOf({ parameters: [way] })).toEqual([`${lesson}: “way” has no choices`]);
-    expect(toldOf({ parameters: [{ ...way, unit: 'ms', choices }] })).toEqual([
+    expect(validateLesson({ parameters: [{ ...way, choices }], outcomes })).toEqual([]);
+    expect(validateLesson({ parameters: [way] })).toEqual([`${lesson}: “way” has no choices`]);
+    expect(validateLesson({ parameters: [{ ...way, unit: 'ms', choices }] })).toEqual([
       `${lesson}: “way” has choices, but its unit is not “choice”`,
     ]);
-    expect(toldOf({ parameters: [{ ...way, choices: ['by sea', 'by air', 'by sea'] }] })).toEqual([
-      `${lesson}: “way” has 3 values, but its choices have 2 distinct names`,
-    ]);
-    const strange = { ...outcomes, parameter: 'ways', claim: 'one-leader' };
-    expect(toldOf({ parameters: [{ ...way, choices }], outcomes: strange })).toEqual([
+    expect(
+      validateLesson({ parameters: [{ ...way, choices: ['by sea', 'by air', 'by sea'] }] }),
+    ).toEqual([`${lesson}: “way” has 3 values, but its choices have 2 distinct names`]);
+    const invalid = { ...outcomes, parameter: 'ways', claim: 'one-leader' };
+    expect(validateLesson({ parameters: [{ ...way, choices }], outcomes: invalid })).toEqual([
       `${lesson}: the outcome table names the unknown choice parameter “ways”. Did you mean way?`,
       expect.stringMatching(/variant “equal” has no expectation for .* claim “one-leader”\. /),
     ]);
   });
 
   it('an unknown claim, wherever it is named', () => {
-    const strange = { ...variant!, expect: { ...variant!.expect, 'one-king': { is: 'holds' } } };
-    expect(toldOf({ variants: [strange as typeof variant & object, ...variants] })).toEqual([
-      expect.stringMatching(
-        /^scenarios\/raft\/election\/lesson\.ts: variant “[\w-]+” expects .* claim “one-king”\./,
-      ),
-    ]);
+    const invalid = { ...variant!, expect: { ...variant!.expect, 'one-king': { is: 'holds' } } };
+    expect(validateLesson({ variants: [invalid as typeof variant & object, ...variants] })).toEqual(
+      [
+        expect.stringMatching(
+          /^scenarios\/raft\/election\/lesson\.ts: variant “[\w-]+” expects .* claim “one-king”\./,
+        ),
+      ],
+    );
     const goal = { variant: 'thre', by: 'seed', keeps: ['peace'], why: '' } as const;
-    expect(toldOf({ goal })).toEqual([
+    expect(validateLesson({ goal })).toEqual([
       expect.stringContaining('the goal names the unknown variant “thre”. Did you mean three'),
       expect.stringContaining('the goal keeps the unknown claim “peace”. Did you mean '),
     ]);
@@ -117,14 +119,14 @@ describe('validation reports a mistake and its file for', () => {
 
   it('a table that names an unknown part', () => {
     const keeps = [{ shape: 'rows', part: 'rafd', field: 'log', title: 'Logs' }] as const;
-    expect(told({ guide: { keeps } })).toEqual([
+    expect(validate({ guide: { keeps } })).toEqual([
       'scenarios/raft/family.ts: a table in the guide names the unknown part “rafd”. Did you ' +
         'mean raft, work or master?',
     ]);
   });
 
   it('a source that is not among the family’s documents', () => {
-    expect(toldOf({ source: { document: 'hearsay', where: '' } })).toEqual([
+    expect(validateLesson({ source: { document: 'hearsay', where: '' } })).toEqual([
       'scenarios/raft/election/lesson.ts: the source “hearsay” is not one of the family’s ' +
         'documents',
     ]);

@@ -1,7 +1,7 @@
 /** Lesson goals. Each is solvable, detects its solution, and is unsolved before the first edit. */
 import { describe, expect, it } from 'vitest';
 import { needsIntervention, watchGoal } from '../sim-core/run/goal.ts';
-import { builtOf, runBuilt } from '../sim-core/run/run.ts';
+import { buildCluster, runCluster } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import type { RunSpec } from '../sim-core/run/spec.ts';
 import { SCENARIOS } from './all.ts';
@@ -10,46 +10,53 @@ import { drop } from './vocabulary.ts';
 /** Maximum number of seeds to try for a solution. */
 const SEEDS = 60;
 
-const asked = SCENARIOS.filter(({ lesson }) => lesson.goal !== null);
+const withGoals = SCENARIOS.filter(({ lesson }) => lesson.goal !== null);
 
-describe.each(asked.map((scenario) => [scenario.lesson.id, scenario] as const))('%s', (_, of) => {
-  const { goal, variants, parameters, seed } = of.lesson;
-  const { variant = '', by = 'seed', shows = [], keeps = [] } = goal ?? {};
+describe.each(withGoals.map((scenario) => [scenario.lesson.id, scenario] as const))(
+  '%s',
+  (_, scenario) => {
+    const { goal, variants, parameters, seed } = scenario.lesson;
+    const { variant = '', by = 'seed', shows = [], keeps = [] } = goal ?? {};
 
-  it('names an existing variant, claims and parameters', () => {
-    const expected = Object.keys(variants.find((one) => one.id === variant)?.expect ?? {});
-    const violated = shows.flatMap((when) => ('violated' in when ? when.violated : []));
-    expect(expected).toEqual(expect.arrayContaining([...violated, ...keeps]));
-    expect(violated.length + keeps.length + shows.length).toBeGreaterThan(0);
-    for (const [name, range] of Object.entries(typeof by === 'object' ? by : {})) {
-      const { least = NaN, most = NaN } = parameters.find((one) => one.name === name) ?? {};
-      for (const end of range) expect(end >= least && end <= most, `${name}: ${end}`).toBe(true);
-    }
-  });
+    it('names an existing variant, claims and parameters', () => {
+      const expected = Object.keys(variants.find((one) => one.id === variant)?.expect ?? {});
+      const violated = shows.flatMap((when) => ('violated' in when ? when.violated : []));
+      expect(expected).toEqual(expect.arrayContaining([...violated, ...keeps]));
+      expect(violated.length + keeps.length + shows.length).toBeGreaterThan(0);
+      for (const [name, range] of Object.entries(typeof by === 'object' ? by : {})) {
+        const { least = NaN, most = NaN } = parameters.find((one) => one.name === name) ?? {};
+        for (const end of range) expect(end >= least && end <= most, `${name}: ${end}`).toBe(true);
+      }
+    });
 
-  it('is not solved by the default run', () => {
-    for (const first of variants) expect(isSolved(of, { variant: first.id, seed })).toBe(false);
-  });
+    it('is not solved by the default run', () => {
+      for (const first of variants)
+        expect(isSolved(scenario, { variant: first.id, seed })).toBe(false);
+    });
 
-  it('can be solved', () => {
-    if (by === 'hand' || by === 'text') {
-      const { seed: lucky, ...how } = of.solution!;
-      const change = 'texts' in how ? { parameters: how.texts } : { interventions: [how.change] };
-      expect(isSolved(of, { variant, seed: lucky, ...change })).toBe(true);
-      return;
-    }
-    const turned = Object.entries(by === 'seed' ? {} : by).map(([name, [end]]) => [name, end]);
-    const spec = { variant, parameters: Object.fromEntries(turned) as Record<string, number> };
-    const seeds = Array.from({ length: SEEDS }, (_, place) => place + 1);
-    expect(seeds.some((one) => isSolved(of, { ...spec, seed: one }))).toBe(true);
-  });
-});
+    it('can be solved', () => {
+      if (by === 'hand' || by === 'text') {
+        const { seed: solutionSeed, ...solution } = scenario.solution!;
+        const change =
+          'texts' in solution
+            ? { parameters: solution.texts }
+            : { interventions: [solution.change] };
+        expect(isSolved(scenario, { variant, seed: solutionSeed, ...change })).toBe(true);
+        return;
+      }
+      const values = Object.entries(by === 'seed' ? {} : by).map(([name, [end]]) => [name, end]);
+      const spec = { variant, parameters: Object.fromEntries(values) as Record<string, number> };
+      const seeds = Array.from({ length: SEEDS }, (_, index) => index + 1);
+      expect(seeds.some((one) => isSolved(scenario, { ...spec, seed: one }))).toBe(true);
+    });
+  },
+);
 
 it('an edit that has no effect does not solve a goal', () => {
   const figure8 = SCENARIOS.find(({ lesson }) => lesson.id === 'raft/figure-8')!;
-  const inVain = { ...drop('S2', 'S3', 'RequestVoteReply'), n: 99 };
+  const noEffect = { ...drop('S2', 'S3', 'RequestVoteReply'), n: 99 };
   const variant = 'counts-old-terms';
-  expect(isSolved(figure8, { variant, seed: 1, interventions: [inVain] })).toBe(false);
+  expect(isSolved(figure8, { variant, seed: 1, interventions: [noEffect] })).toBe(false);
 });
 
 function isSolved(scenario: Scenario, change: Partial<RunSpec>): boolean {
@@ -58,7 +65,7 @@ function isSolved(scenario: Scenario, change: Partial<RunSpec>): boolean {
   const spec: RunSpec = { ...none, ...change };
   const watch = watchGoal(scenario.lesson, spec);
   if (!watch) return false;
-  const built = builtOf(scenario, spec);
-  const { verdicts } = runBuilt(built, spec, { recorder: { event: watch.see } });
+  const built = buildCluster(scenario, spec);
+  const { verdicts } = runCluster(built, spec, { recorder: { event: watch.see } });
   return watch.isReached(verdicts) && needsIntervention(scenario.lesson, built, spec);
 }

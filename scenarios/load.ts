@@ -9,14 +9,14 @@ import { LOADERS } from './loaders.ts';
  * Loads the family that contains a scenario. If the id is unknown, loads every family that can be
  * loaded, so that the error message can suggest names.
  */
-export async function scenariosAround(id: string): Promise<readonly Scenario[]> {
+export async function loadScenariosFor(id: string): Promise<readonly Scenario[]> {
   const family = id.slice(0, Math.max(0, id.indexOf('/')));
   const load = Object.entries(LOADERS).find(([name]) => name === family)?.[1];
   const { SCENARIOS = [] } = (await load?.()) ?? {};
-  return SCENARIOS.some(({ lesson }) => lesson.id === id) ? SCENARIOS : allThatLoad();
+  return SCENARIOS.some(({ lesson }) => lesson.id === id) ? SCENARIOS : loadAvailable();
 }
 
-async function allThatLoad(): Promise<readonly Scenario[]> {
+async function loadAvailable(): Promise<readonly Scenario[]> {
   const families = await Promise.allSettled(Object.values(LOADERS).map((load) => load()));
   return families.flatMap((family) =>
     family.status === 'fulfilled' ? family.value.SCENARIOS : [],
@@ -24,7 +24,7 @@ async function allThatLoad(): Promise<readonly Scenario[]> {
 }
 
 /** Loads every scenario, in catalogue order. */
-export async function everyScenario(): Promise<readonly Scenario[]> {
+export async function loadAllScenarios(): Promise<readonly Scenario[]> {
   const families = await Promise.all(Object.values(LOADERS).map((load) => load()));
   return families.flatMap(({ SCENARIOS }) => SCENARIOS);
 }

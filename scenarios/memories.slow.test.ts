@@ -1,20 +1,25 @@
 /** Claim memories, compared with the claims' monitors over seeds, faults and random orders. */
 import { describe, expect, it } from 'vitest';
-import { pickWith, type Pick } from '../scripts/soak/pick.ts';
+import { createPicker, type Picker } from '../scripts/soak/pick.ts';
 import { randomFaults } from '../scripts/soak/random-faults.ts';
-import { hear } from '../scripts/soak/random-spec.ts';
+import { scanRun } from '../scripts/soak/random-spec.ts';
 import type { Claim, Monitor } from '../sim-core/checkers/claim.ts';
-import { NEEDS_TIME, type Memory } from '../sim-core/checkers/memory.ts';
-import { limitsOf } from '../sim-core/explore/limits.ts';
+import { NEEDS_TIME, type ClaimMemory } from '../sim-core/checkers/memory.ts';
+import { getLimits } from '../sim-core/explore/limits.ts';
 import type { SearchReport } from '../sim-core/explore/states/report.ts';
 import { searchAll, searchStates } from '../sim-core/explore/states/search.ts';
-import { choosing } from '../sim-core/kernel/orders.ts';
+import { createScheduler } from '../sim-core/kernel/enumerate-interleavings.ts';
 import type { Variant } from '../sim-core/run/lesson.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
-import { boundOf, builtOf, runBuilt, type RunOptions } from '../sim-core/run/run.ts';
-import type { Built, Scenario } from '../sim-core/run/scenario.ts';
+import {
+  getExceededBound,
+  buildCluster,
+  runCluster,
+  type RunOptions,
+} from '../sim-core/run/run.ts';
+import type { Cluster, Scenario } from '../sim-core/run/scenario.ts';
 import type { RunSpec } from '../sim-core/run/spec.ts';
-import { MemoryTrial } from '../sim-core/testing/memory-laws.ts';
+import { MemoryChecker } from '../sim-core/testing/memory-checker.ts';
 import type { TraceEvent } from '../sim-core/trace/event.ts';
 import { SCENARIOS } from './all.ts';
 
@@ -22,56 +27,56 @@ import { SCENARIOS } from './all.ts';
 const RUNS = 1;
 
 /** Maximum number of seeds to try for a run that violates a claim. */
-const MOST_SEEDS = 400;
+const MAX_SEEDS = 400;
 
 /** Maximum length of a random order. */
-const MOST_STEPS = 200;
+const MAX_STEPS = 200;
 
 /** Maximum number of states to expand. With all events as the memory, the states form a tree. */
-const MOST_STATES = 100;
+const MAX_STATES = 100;
 
 it('every claim declares its memory or that it depends on time', () => {
-  const silent = SCENARIOS.flatMap((scenario) => {
+  const undeclared = SCENARIOS.flatMap((scenario) => {
     const claims = scenario.lesson.variants.flatMap(({ id }) => [
-      ...builtOf(scenario, { variant: id, parameters: {} }).claims,
+      ...buildCluster(scenario, { variant: id, parameters: {} }).claims,
       ...(scenario.smallest?.(id)?.claims ?? []),
     ]);
-    return claims.filter(isSilent).map(({ name }) => `${scenario.lesson.id} ${name}`);
+    return claims.filter(lacksMemory).map(({ name }) => `${scenario.lesson.id} ${name}`);
   });
-  expect([...new Set(silent)]).toEqual([]);
+  expect([...new Set(undeclared)]).toEqual([]);
 });
 
-function isSilent({ memory, monitor }: Claim): boolean {
+function lacksMemory({ memory, monitor }: Claim): boolean {
   if (memory === NEEDS_TIME) return false;
   return memory === undefined || (memory.monitor ?? monitor)().state === undefined;
 }
 
 describe.each(SCENARIOS)('the memories of $lesson.id', (scenario) => {
   it.each(scenario.lesson.variants)('give the same verdicts as their claims: $id', (variant) => {
-    const spec = specOf(scenario, variant);
-    const pick = pickWith(1, `${spec.scenario} ${spec.variant}`);
-    const court = new Court(builtOf(scenario, spec));
+    const spec = createSpec(scenario, variant);
+    const pick = createPicker(1, `${spec.scenario} ${spec.variant}`);
+    const checker = new Court(buildCluster(scenario, spec));
     for (let seed = 1; seed <= RUNS; seed++) {
-      court.try({ ...spec, seed });
-      court.try(struck(scenario, { ...spec, seed }, pick));
+      checker.try({ ...spec, seed });
+      checker.try(withRandomFaults(scenario, { ...spec, seed }, pick));
     }
     for (
       let seed = RUNS + 1;
-      seed <= MOST_SEEDS && court.listUnviolated(variant).length > 0;
+      seed <= MAX_SEEDS && checker.listUnviolated(variant).length > 0;
       seed++
     ) {
-      if (court.violates({ ...spec, seed }, court.listUnviolated(variant)))
-        court.try({ ...spec, seed });
+      if (checker.violates({ ...spec, seed }, checker.listUnviolated(variant)))
+        checker.try({ ...spec, seed });
     }
-    expect(court.listUnviolated(variant)).toEqual([]);
+    expect(checker.listUnviolated(variant)).toEqual([]);
 
     const smallest = scenario.smallest?.(variant.id);
     if (!smallest) return;
     const small = new Court(smallest);
-    const limits = { ...limitsOf(smallest), eager: () => false };
+    const limits = { ...getLimits(smallest), eager: () => false };
     for (let run = 0; run < 3 * RUNS; run++) {
       let steps = 0;
-      const order = choosing((of) => (steps++ < MOST_STEPS ? pick.below(of) : null), limits);
+      const order = createScheduler((of) => (steps++ < MAX_STEPS ? pick.below(of) : null), limits);
       small.try(spec, { order });
     }
   });
@@ -87,17 +92,19 @@ describe.each(SEARCHED)('a search of $lesson.id', (scenario) => {
   it.each(configs)('finds the same with the memory as with all events: $id', ({ config }) => {
     for (const claim of config.claims) {
       if (typeof claim.memory !== 'object') continue;
-      const byEvents = searchStates({ ...config, claims: [keepingNothing(claim, claim.memory)] });
-      byEvents.advance(MOST_STATES);
+      const byEvents = searchStates({ ...config, claims: [withEventMemory(claim, claim.memory)] });
+      byEvents.advance(MAX_STATES);
       const { depth } = byEvents.report();
-      const byKept = searchAll({ ...config, claims: [claim] }, { depth });
-      expect(shortestIn(byKept, depth), claim.name).toBe(shortestIn(byEvents.report(), depth));
+      const byMemory = searchAll({ ...config, claims: [claim] }, { depth });
+      expect(getCounterexampleLength(byMemory, depth), claim.name).toBe(
+        getCounterexampleLength(byEvents.report(), depth),
+      );
     }
   });
 });
 
 /** Returns the claim with its memory replaced by the list of events that it observes. */
-function keepingNothing(claim: Claim, memory: Memory): Claim {
+function withEventMemory(claim: Claim, memory: ClaimMemory): Claim {
   const monitor = (): Monitor => {
     const own = memory.monitor?.() ?? claim.monitor();
     return { see: (event) => own.see(event), verdict: (run) => own.verdict(run) };
@@ -106,29 +113,32 @@ function keepingNothing(claim: Claim, memory: Memory): Claim {
 }
 
 /** Returns the length of the minimal counterexample, or null if there is none within `depth`. */
-function shortestIn({ findings: [found] }: SearchReport, depth: number): number | null {
+function getCounterexampleLength(
+  { findings: [found] }: SearchReport,
+  depth: number,
+): number | null {
   return found?.outcome === 'violated' && found.steps.length <= depth ? found.steps.length : null;
 }
 
-function specOf({ lesson }: Scenario, { id }: Variant): RunSpec {
+function createSpec({ lesson }: Scenario, { id }: Variant): RunSpec {
   return { scenario: lesson.id, variant: id, parameters: {}, seed: 1, interventions: [] };
 }
 
 /** Adds random faults to a spec, unless they conflict. */
-function struck(scenario: Scenario, spec: RunSpec, pick: Pick): RunSpec {
-  const heard = hear(scenario, spec);
-  const odd = { ...spec, interventions: heard ? randomFaults(heard, pick) : [] };
-  return prepareRun([scenario], odd).ok ? odd : spec;
+function withRandomFaults(scenario: Scenario, spec: RunSpec, pick: Picker): RunSpec {
+  const contents = scanRun(scenario, spec);
+  const faulty = { ...spec, interventions: contents ? randomFaults(contents, pick) : [] };
+  return prepareRun([scenario], faulty).ok ? faulty : spec;
 }
 
 /** Compares memory and monitor for each claim of a cluster that has a memory. */
 class Court {
-  private readonly trials = new Map<string, MemoryTrial>();
+  private readonly trials = new Map<string, MemoryChecker>();
 
-  constructor(private readonly built: Built) {
+  constructor(private readonly built: Cluster) {
     for (const claim of built.claims) {
       const { name, memory = NEEDS_TIME } = claim;
-      if (memory !== NEEDS_TIME) this.trials.set(name, new MemoryTrial(claim, memory));
+      if (memory !== NEEDS_TIME) this.trials.set(name, new MemoryChecker(claim, memory));
     }
   }
 
@@ -136,16 +146,16 @@ class Court {
     const events: TraceEvent[] = [];
     const recorder = { event: (event: TraceEvent) => void events.push(event) };
     const unjudged = { ...this.built, claims: [] };
-    const result = runBuilt(unjudged, spec, { ...options, recorder, skipFingerprint: true });
+    const result = runCluster(unjudged, spec, { ...options, recorder, skipFingerprint: true });
     const problems = [...this.trials].flatMap(([claim, trial]) => {
-      const problem = trial.findProblem(events, boundOf(result) !== null);
+      const problem = trial.findProblem(events, getExceededBound(result) !== null);
       return problem === null ? [] : [`${claim}: ${problem}`];
     });
     expect(problems, JSON.stringify(spec)).toEqual([]);
   }
 
   violates(spec: RunSpec, claims: readonly string[]): boolean {
-    const { verdicts } = runBuilt(this.built, spec, { skipFingerprint: true });
+    const { verdicts } = runCluster(this.built, spec, { skipFingerprint: true });
     return verdicts.some(({ claim, outcome }) => outcome === 'violated' && claims.includes(claim));
   }
 

@@ -4,11 +4,11 @@
  */
 import { expect, it } from 'vitest';
 import {
-  hasFewOrders,
+  canEnumerate,
   isSafe,
-  problemsIn,
-  tryEveryOrder,
-} from '../sim-core/explore/every-order.ts';
+  findMismatches,
+  checkInterleavings,
+} from '../sim-core/explore/check-interleavings.ts';
 import { countOrders, countPaths } from '../sim-core/testing/paths.ts';
 import { SCENARIOS } from './all.ts';
 
@@ -16,7 +16,7 @@ const MAX_ORDERS = 20_000;
 
 const VARIANTS = SCENARIOS.flatMap((scenario) =>
   scenario.lesson.variants
-    .filter(({ id }) => hasFewOrders(scenario, id))
+    .filter(({ id }) => canEnumerate(scenario, id))
     .map(({ id }) => [scenario.lesson.id, id, scenario] as const),
 );
 
@@ -29,8 +29,8 @@ it.each(VARIANTS)('%s, %s', (_, variant, scenario) => {
     return;
   }
   if (isSafe(scenario.lesson, variant)) {
-    const tried = tryEveryOrder(scenario, variant, MAX_ORDERS);
-    expect(problemsIn(scenario.lesson, variant, tried)).toEqual([]);
+    const tried = checkInterleavings(scenario, variant, MAX_ORDERS);
+    expect(findMismatches(scenario.lesson, variant, tried)).toEqual([]);
     // These are the same runs, unless the model has calls between threads to reorder as well.
     if (tried.orders === paths.runs) return expect(tried.violated).toMatchObject(paths.violated);
   }

@@ -1,25 +1,29 @@
 /** Lesson questions. In every run exactly one choice is correct, and the run determines which. */
 import { describe, expect, it } from 'vitest';
-import { questionOf, seedPlayer } from '../sim-core/explore/often.ts';
-import { askedSpec, poseQuestion, type PosedQuestion } from '../sim-core/run/question.ts';
+import { findQuestion, createSeedPlayer } from '../sim-core/explore/outcome-rates.ts';
+import {
+  withQuestionParameters,
+  poseQuestion,
+  type PosedQuestion,
+} from '../sim-core/run/question.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import { SCENARIOS } from './all.ts';
 import { FAMILIES } from './families.ts';
 
 const SEEDS = 200;
 /** Minimum percentage of runs that reach the event at which the question is asked. */
-const MOST_RUNS = 80;
+const MIN_PERCENT_ASKED = 80;
 /** If the answer depends on the seed, no choice may be correct more often than this. */
-const TOO_EASY = 0.85;
+const MAX_CORRECT_RATE = 0.85;
 /** Higher limits for rare races. Making them more frequent would leave too few usable runs. */
-const RARELY_LOST: Readonly<Record<string, number>> = { 'ring/job-under-lock': 0.86 };
+const RARE_RACE_RATES: Readonly<Record<string, number>> = { 'ring/job-under-lock': 0.86 };
 
 /** Maximum lengths in characters, so that the text can be read from the back of a classroom. */
-const LONGEST = { text: 190, choice: 70, because: 70, happened: 90, label: 48 } as const;
+const MAX_LENGTH = { text: 190, choice: 70, because: 70, happened: 90, label: 48 } as const;
 
 describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   const { question, lesson } = scenario;
-  const posed = questionOf(scenario, firstRun(scenario))!;
+  const posed = findQuestion(scenario, createDefaultSpec(scenario))!;
 
   it('asks its question before the answer is visible', () => {
     expect(posed, 'the default run reaches the question').not.toBeNull();
@@ -30,32 +34,32 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     expect(new Set(choices.map((choice) => choice.text)).size).toBe(choices.length);
     expect(answer.shows).toBeGreaterThanOrEqual(stop);
     expect(answer.decides ?? stop).toBeGreaterThanOrEqual(stop);
-    const said = [answer.happened, answer.because, ...choices.map(({ because }) => because)];
-    expect(said.filter((words) => words === '')).toEqual([]);
-    expect(said.join(' ')).not.toMatch(/undefined|null|NaN|\[object/);
+    const texts = [answer.happened, answer.because, ...choices.map(({ because }) => because)];
+    expect(texts.filter((words) => words === '')).toEqual([]);
+    expect(texts.join(' ')).not.toMatch(/undefined|null|NaN|\[object/);
   });
 
   it('keeps its texts short', () => {
     const { choices, answer } = posed;
-    expect(posed.text.length).toBeLessThanOrEqual(LONGEST.text);
-    expect(answer.happened.length).toBeLessThanOrEqual(LONGEST.happened);
-    expect((answer.label ?? '').length).toBeLessThanOrEqual(LONGEST.label);
+    expect(posed.text.length).toBeLessThanOrEqual(MAX_LENGTH.text);
+    expect(answer.happened.length).toBeLessThanOrEqual(MAX_LENGTH.happened);
+    expect((answer.label ?? '').length).toBeLessThanOrEqual(MAX_LENGTH.label);
     for (const { text, because } of choices) {
-      expect(text.length, text).toBeLessThanOrEqual(LONGEST.choice);
-      expect(because.length, because).toBeLessThanOrEqual(LONGEST.because);
+      expect(text.length, text).toBeLessThanOrEqual(MAX_LENGTH.choice);
+      expect(because.length, because).toBeLessThanOrEqual(MAX_LENGTH.because);
     }
   });
 
   it('has one correct choice per run, which is hidden and varies by seed', () => {
-    const found = askedIn(scenario, SEEDS);
-    expect(found.length).toBeGreaterThanOrEqual((SEEDS * MOST_RUNS) / 100);
+    const found = collectOutcomes(scenario, SEEDS);
+    expect(found.length).toBeGreaterThanOrEqual((SEEDS * MIN_PERCENT_ASKED) / 100);
     expect(found.filter((run) => run.isGivenAway).map(({ seed }) => seed)).toEqual([]);
     // If all runs end alike, the question is about a rule and no outcome rate is shown.
     if (!posed.often) return;
     const times = posed.choices.map((_, choice) => {
       return found.filter(({ right }) => right === choice).length / found.length;
     });
-    expect(Math.max(...times)).toBeLessThan(RARELY_LOST[lesson.id] ?? TOO_EASY);
+    expect(Math.max(...times)).toBeLessThan(RARE_RACE_RATES[lesson.id] ?? MAX_CORRECT_RATE);
     expect(posed.often.counts.every((choice) => posed.choices[choice])).toBe(true);
     const counted = posed.often.counts.reduce((sum, choice) => sum + (times[choice] ?? 0), 0);
     expect(counted).toBeGreaterThan(0.02);
@@ -68,7 +72,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     expect(known).toEqual(expect.arrayContaining([...asked]));
     expect(asked).toContain(known[0]);
     for (const variant of asked.slice(1)) {
-      const other = questionOf(scenario, { ...firstRun(scenario), variant });
+      const other = findQuestion(scenario, { ...createDefaultSpec(scenario), variant });
       expect(other, variant).not.toBeNull();
       expect(other && isGivenAway(other), variant).toBe(false);
     }
@@ -77,8 +81,8 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   it('has a different answer after its suggested edit', () => {
     const change = question?.next?.change;
     if (!change) return;
-    const spec = firstRun(scenario);
-    const changed = questionOf(scenario, { ...spec, interventions: [change] })?.answer.right;
+    const spec = createDefaultSpec(scenario);
+    const changed = findQuestion(scenario, { ...spec, interventions: [change] })?.answer.right;
     expect(changed).toBeDefined();
     expect(changed).not.toBe(posed.answer.right);
   });
@@ -86,15 +90,15 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
 
 it.each(FAMILIES)('$title asks a different question in each lesson', ({ id }) => {
   const asked = SCENARIOS.filter(({ lesson }) => lesson.id.startsWith(`${id}/`)).map(
-    (scenario) => questionOf(scenario, firstRun(scenario))?.text ?? scenario.lesson.id,
+    (scenario) => findQuestion(scenario, createDefaultSpec(scenario))?.text ?? scenario.lesson.id,
   );
   expect(new Set(asked).size).toBe(asked.length);
 });
 
-function firstRun({ lesson, question }: Scenario) {
+function createDefaultSpec({ lesson, question }: Scenario) {
   const variant = lesson.variants[0]?.id ?? '';
   const plain = { scenario: lesson.id, variant, parameters: {}, interventions: [] };
-  return askedSpec(question, { ...plain, seed: lesson.seed });
+  return withQuestionParameters(question, { ...plain, seed: lesson.seed });
 }
 
 interface Outcome {
@@ -104,10 +108,10 @@ interface Outcome {
 }
 
 /** Returns the outcomes of the first variant's runs that reach the question. */
-function askedIn(scenario: Scenario, seeds: number): readonly Outcome[] {
+function collectOutcomes(scenario: Scenario, seeds: number): readonly Outcome[] {
   const { question } = scenario;
-  const play = seedPlayer(scenario, firstRun(scenario));
-  return Array.from({ length: seeds }, (_, place) => place + 1).flatMap((seed) => {
+  const play = createSeedPlayer(scenario, createDefaultSpec(scenario));
+  return Array.from({ length: seeds }, (_, index) => index + 1).flatMap((seed) => {
     const run = play(seed);
     const posed = question && run ? poseQuestion(question, run) : null;
     return posed ? [{ seed, right: posed.answer.right, isGivenAway: isGivenAway(posed) }] : [];

@@ -1,7 +1,7 @@
 /** Seed tests. Checks the stated rates, measures and fingerprints of every variant. */
 import { describe, expect, it } from 'vitest';
 import { computeFingerprints, readFingerprints } from '../scripts/engines/golden.ts';
-import { conflictOf } from '../sim-core/checkers/claim.ts';
+import { classifyConflict } from '../sim-core/checkers/claim.ts';
 import { checkRows } from '../sim-core/explore/check.ts';
 import { pairRows } from '../sim-core/explore/pairs.ts';
 import { tallyRuns, type Tally } from '../sim-core/explore/tally.ts';
@@ -17,7 +17,7 @@ const STORED = readFingerprints();
 
 describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   const tallies = new Map<string, Tally>();
-  const tallyOf = (variant: string): Tally => {
+  const getTally = (variant: string): Tally => {
     if (!tallies.has(variant)) tallies.set(variant, runSeeds(scenario, variant));
     return tallies.get(variant)!;
   };
@@ -28,16 +28,16 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   });
 
   it.each(scenario.lesson.variants)('meets its expectations over many seeds: $id', ({ id }) => {
-    const rows = checkRows(scenario.lesson, id, tallyOf(id));
+    const rows = checkRows(scenario.lesson, id, getTally(id));
     expect(rows.length).toBeGreaterThan(2);
     expect(rows.filter(({ ok }) => !ok)).toEqual([]);
   });
 
   it('takes its declared measures and compares its variants by them', () => {
     const { measures = [], pairs = [], variants } = scenario.lesson;
-    const taken = variants.map(({ id }) => Object.keys(tallyOf(id).measured));
+    const taken = variants.map(({ id }) => Object.keys(getTally(id).measured));
     expect(taken).toEqual(variants.map(() => measures.map(({ name }) => name)));
-    const rows = pairRows(scenario.lesson, (variant) => tallyOf(variant));
+    const rows = pairRows(scenario.lesson, (variant) => getTally(variant));
     expect(rows).toHaveLength(pairs.length);
     expect(rows.filter(({ ok }) => !ok)).toEqual([]);
   });
@@ -52,11 +52,11 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
       interventions: [],
     };
     const { verdicts } = run(scenario, spec);
-    const conflict = conflictOf(scenario.lesson.claims, verdicts);
-    const struck = verdicts.some(({ claim, outcome }) => {
+    const conflict = classifyConflict(scenario.lesson.claims, verdicts);
+    const isViolated = verdicts.some(({ claim, outcome }) => {
       return outcome === 'violated' && first?.expect[claim]?.is !== 'holds';
     });
-    expect(scenario.lesson.theme === 'conflicts' ? conflict === 'silent' : struck).toBe(true);
+    expect(scenario.lesson.theme === 'conflicts' ? conflict === 'silent' : isViolated).toBe(true);
   });
 });
 

@@ -1,10 +1,10 @@
 /** Model checking, compared with real runs of every lesson. */
 import { describe, expect, it } from 'vitest';
-import { coverageOf } from '../sim-core/explore/states/coverage.ts';
+import { measureCoverage } from '../sim-core/explore/states/coverage.ts';
 import { searchAll } from '../sim-core/explore/states/search.ts';
-import { builtOf, run } from '../sim-core/run/run.ts';
-import { stepsRun } from '../sim-core/run/steps.ts';
-import { countOrders, countPaths, walksBesideRuns } from '../sim-core/testing/paths.ts';
+import { buildCluster, run } from '../sim-core/run/run.ts';
+import { withSteps } from '../sim-core/run/steps.ts';
+import { countOrders, countPaths, compareWalksWithRuns } from '../sim-core/testing/paths.ts';
 import { SCENARIOS } from './all.ts';
 
 const scenario = (id: string) => SCENARIOS.find(({ lesson }) => lesson.id === id)!;
@@ -24,7 +24,7 @@ describe('state paths and interleavings agree in number and in violations', () =
   it('924 interleavings of two clients reach 94 states', () => {
     const config = scenario('store/put-versus-update').smallest!('both-update')!;
     expect(countPaths(config).runs).toBe(924);
-    const coverage = coverageOf(scenario('store/put-versus-update'), {
+    const coverage = measureCoverage(scenario('store/put-versus-update'), {
       variant: 'both-update',
       parameters: {},
     });
@@ -47,7 +47,7 @@ describe('the counterexamples of a minimal model', () => {
       // Each minimal counterexample must violate its claim on the real kernel with time. It must
       // also do so with fuzzy step matching, which saved tests use.
       for (const isLoose of [false, true]) {
-        const spec = stepsRun(plain, steps, { smallest: true });
+        const spec = withSteps(plain, steps, { smallest: true });
         const { verdicts, notApplied } = run(one, spec, { fuzzySteps: isLoose });
         expect(notApplied).toEqual([]);
         expect(verdicts.find((its) => its.claim === claim)).toMatchObject({
@@ -62,9 +62,9 @@ describe('the counterexamples of a minimal model', () => {
 
 describe('a random walk with faults ends in the same state as a real run', () => {
   it.each(SCENARIOS)('$lesson.id', (one) => {
-    const built = builtOf(one, { variant: one.lesson.variants[0]!.id, parameters: {} });
+    const built = buildCluster(one, { variant: one.lesson.variants[0]!.id, parameters: {} });
     const config = { ...built, disabled: [], budgets: { crashes: 2, losses: 1, duplicates: 1 } };
-    for (const { searched, real } of walksBesideRuns(config, 8, 80)) {
+    for (const { searched, real } of compareWalksWithRuns(config, 8, 80)) {
       expect(searched).toEqual(real);
     }
   });

@@ -3,7 +3,7 @@
  * be equal over random steps of each state machine. `npm run soak` takes 100 times as many.
  */
 import { describe, expect, it } from 'vitest';
-import { learnedCharts } from '../sim-core/testing/learned.ts';
+import { learnMachines } from '../sim-core/testing/learned.ts';
 import { walk } from '../sim-core/testing/walk.ts';
 import { SCENARIOS } from './all.ts';
 
@@ -17,7 +17,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     SEEDS.map((seed) => ({ scenario: id, variant, parameters: {}, seed, interventions: [] })),
   );
 
-  it.each(learnedCharts(scenario, specs))('$name', ({ walkers }) => {
+  it.each(learnMachines(scenario, specs))('$name', ({ walkers }) => {
     // The steps are divided among the variants.
     const steps = Math.ceil(STEPS / walkers.length);
     for (const walker of walkers) {

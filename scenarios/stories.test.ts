@@ -10,19 +10,19 @@ import { SCENARIOS } from './all.ts';
 type Change = Partial<Pick<RunSpec, 'parameters' | 'interventions'>>;
 
 /** Returns the story of a run, in event order. */
-function storyOf(id: string, variant: string, seed: number, change: Change = {}): string {
+function getStory(id: string, variant: string, seed: number, change: Change = {}): string {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id)!;
   const { story } = scenario.lesson.variants.find((one) => one.id === variant)!;
   const watch = watchStory(story);
   const spec = { scenario: id, variant, seed, parameters: {}, interventions: [], ...change };
   const { verdicts } = run(scenario, spec, { recorder: { event: watch.see } });
   const events = watch.found(verdicts);
-  const told = story.map(({ text }, beat) => ({ text, event: events[beat]! }));
-  const inOrder = told.filter(({ event }) => event >= 0).sort((a, b) => a.event - b.event);
+  const beats = story.map(({ text }, beat) => ({ text, event: events[beat]! }));
+  const inOrder = beats.filter(({ event }) => event >= 0).sort((a, b) => a.event - b.event);
   return inOrder.map(({ text }) => text).join('\n');
 }
 
-function crashOf(node: string, at: number): Change {
+function crashAt(node: string, at: number): Change {
   const fault = { type: 'crash', node, unsynced: 'lost' } as const;
   const crash: Intervention = { do: 'fault', at: ms(at), fault };
   return { interventions: [crash] };
@@ -52,7 +52,7 @@ describe('a story says', () => {
       'an ack after all',
     ],
   ])('%s, %s, seed %i, %o: %s', (id, variant, seed, change: Change, words) => {
-    expect(storyOf(id, variant, seed, change)).toContain(words);
+    expect(getStory(id, variant, seed, change)).toContain(words);
   });
 });
 
@@ -60,11 +60,11 @@ describe('a story does not say', () => {
   it.each([
     ['store/one-copy', 'two-copies', 1, {}, 'there are two copies again'],
     ['store/aba', 'value-only', 6, {}, 'A reads *roadster* and starts'],
-    ['raft/replication', 'after-one', 3, crashOf('A', 330), 'The leader crashes'],
-    ['raft/leader-in-the-minority', 'keeps-on', 1, crashOf('A', 420), 'S1 appends'],
+    ['raft/replication', 'after-one', 3, crashAt('A', 330), 'The leader crashes'],
+    ['raft/leader-in-the-minority', 'keeps-on', 1, crashAt('A', 420), 'S1 appends'],
     ['raft/leader-in-the-minority', 'keeps-on', 26, { parameters: { wall: 250 } }, 'they elect'],
   ])('%s, %s, seed %i, %o: %s', (id, variant, seed, change: Change, words) => {
-    expect(storyOf(id, variant, seed, change)).not.toContain(words);
-    expect(storyOf(id, variant, seed, change)).not.toBe('');
+    expect(getStory(id, variant, seed, change)).not.toContain(words);
+    expect(getStory(id, variant, seed, change)).not.toBe('');
   });
 });

@@ -1,7 +1,7 @@
 /** Gallery themes, in display order. */
-import type { ThemeWords } from '../sim-core/run/lesson.ts';
+import type { ThemeInfo } from '../sim-core/run/lesson.ts';
 
-export const THEMES: readonly ThemeWords[] = [
+export const THEMES: readonly ThemeInfo[] = [
   { theme: 'conflicts', title: 'Conflicts', about: 'Two clients write the same key.' },
   { theme: 'notification', title: 'Notification', about: 'Watches and missed updates.' },
   { theme: 'waiting', title: 'Waiting', about: 'Blocking and deadlock.' },

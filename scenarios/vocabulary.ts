@@ -6,10 +6,10 @@ import { assert } from '../sim-core/base/assert.ts';
 import type { Expectation, Lesson } from '../sim-core/run/lesson.ts';
 import { ms } from '../sim-core/base/time.ts';
 import type { Network } from '../sim-core/network/rules.ts';
-import type { Built, Smallest } from '../sim-core/run/scenario.ts';
+import type { Cluster, MinimalModel } from '../sim-core/run/scenario.ts';
 
 export type { Beat, Lesson, Variant } from '../sim-core/run/lesson.ts';
-export type { Answer, Asked, HowOften, Question } from '../sim-core/run/question.ts';
+export type { Answer, QuestionPrompt, RateQuestion, Question } from '../sim-core/run/question.ts';
 
 /** The claim is never violated. */
 export const holds: Expectation = { is: 'holds' };
@@ -33,21 +33,21 @@ export function within(low: number, high: number): Range {
 }
 
 /** Ordered, lossless connections with a latency of 1 to 10 ms. */
-export const calmConnections: Network = {
+export const reliableNetwork: Network = {
   links: 'ordered',
   rules: [{ type: 'latency', latency: { shape: 'uniform', low: ms(1), high: ms(10) } }],
 };
 
 /** Selects the claims that a variant checks, in the lesson's order. Throws if one is missing. */
-export function claimsOf(lesson: Lesson, variant: string, claims: readonly Claim[]): Claim[] {
+export function selectClaims(lesson: Lesson, variant: string, claims: readonly Claim[]): Claim[] {
   const chosen = lesson.variants.find(({ id }) => id === variant);
   assert(chosen !== undefined, `${lesson.id} has a variant ${variant}`);
-  const asked = lesson.claims.filter(({ name }) => chosen.expect[name]);
+  const expected = lesson.claims.filter(({ name }) => chosen.expect[name]);
   assert(
-    asked.length === Object.keys(chosen.expect).length,
+    expected.length === Object.keys(chosen.expect).length,
     `${variant} expects only known claims`,
   );
-  return asked.map(({ name }) => {
+  return expected.map(({ name }) => {
     const claim = claims.find((one) => one.name === name);
     assert(claim !== undefined, `${lesson.id} implements the claim ${name}`);
     return claim;
@@ -79,20 +79,23 @@ export function prose(strings: TemplateStringsArray, ...names: readonly string[]
 }
 
 /** Returns the safety claims. Liveness needs more steps than a minimal model's budgets allow. */
-export function neversOf(claims: readonly Claim[], ...but: readonly string[]): Claim[] {
+export function getSafetyClaims(claims: readonly Claim[], ...but: readonly string[]): Claim[] {
   return claims.filter(({ kind, name }) => kind !== 'eventually' && !but.includes(name));
 }
 
-type Limits = Partial<Omit<Smallest, 'claims'>> & {
+type ModelOptions = Partial<Omit<MinimalModel, 'claims'>> & {
   /** Claims to omit from the model. */
   readonly but?: readonly string[];
 };
 
 /** Builds a minimal model with few enough states to check, but too many interleavings to run. */
-export function inStates(built: Built, { but = [], ...limits }: Limits = {}): Smallest {
+export function minimalModel(
+  built: Cluster,
+  { but = [], ...limits }: ModelOptions = {},
+): MinimalModel {
   return {
     ...built,
-    claims: neversOf(built.claims, ...but),
+    claims: getSafetyClaims(built.claims, ...but),
     onlyStates: true,
     disabled: [],
     ...limits,

@@ -7,7 +7,7 @@
  *     news { connection, envelope: ['news'], body: 4 }    news 4
  *     ready { connection, envelope: [''], body: '' }      ready
  */
-import type { Guide, PlainWords } from '../sim-core/trace/guide.ts';
+import type { Guide, DisplayNames } from '../sim-core/trace/guide.ts';
 
 /** Treats the sockets' own messages as background traffic, and shows their queues as a table. */
 export const SOCKETS = {
@@ -23,7 +23,7 @@ export const SOCKETS = {
   ],
 } as const satisfies Guide;
 
-export const ZEROMQ_WORDS: PlainWords = {
+export const ZEROMQ_WORDS: DisplayNames = {
   messages: {
     'zmtp.ready': 'connect',
     'zmtp.error': 'refusal',

@@ -3,7 +3,7 @@
  * `--json` those lines go to stderr, and stdout gets one object with all figures.
  */
 import { readArguments } from '../cli/arguments.ts';
-import { rounded } from './bench/figure.ts';
+import { roundFigure } from './bench/figure.ts';
 import { SECTIONS } from './bench/sections.ts';
 
 const NAME_WIDTH = 64;
@@ -28,7 +28,7 @@ async function runSections(names: readonly string[], asJson: boolean): Promise<v
     const started = performance.now();
     for await (const figures of measure()) {
       for (const [name, value] of Object.entries(figures)) {
-        all[name] = rounded(value);
+        all[name] = roundFigure(value);
         progress.write(`${name.padEnd(NAME_WIDTH)}  ${all[name].toLocaleString('en-GB')}\n`);
       }
     }

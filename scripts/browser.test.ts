@@ -7,7 +7,7 @@ const OWN = '/cache/ms-playwright/chromium/chrome';
 
 describe('finding a browser', () => {
   it("prefers Playwright's own to the system's", async () => {
-    const machine = machineWith([OWN, '/usr/bin/chromium']);
+    const machine = createMachine([OWN, '/usr/bin/chromium']);
     expect(await findBrowser(machine)).toEqual({
       path: OWN,
       sentence: `Browser tests use Playwright's own Chromium 149 at ${OWN}.`,
@@ -16,18 +16,18 @@ describe('finding a browser', () => {
   });
 
   it("finds the system's anywhere on the PATH", async () => {
-    const { path, sentence } = await findBrowser(machineWith(['/opt/bin/chromium']));
+    const { path, sentence } = await findBrowser(createMachine(['/opt/bin/chromium']));
     expect(path).toBe('/opt/bin/chromium');
     expect(sentence).toBe("Browser tests use the system's Chromium 149 at /opt/bin/chromium.");
   });
 
   it('prefers the headless shell', async () => {
     const shell = '/opt/bin/chromium-headless-shell';
-    expect((await findBrowser(machineWith(['/usr/bin/chromium', shell]))).path).toBe(shell);
+    expect((await findBrowser(createMachine(['/usr/bin/chromium', shell]))).path).toBe(shell);
   });
 
   it('skips a browser that cannot report its version', async () => {
-    const machine = machineWith(['/usr/bin/chromium', '/opt/bin/chromium-browser']);
+    const machine = createMachine(['/usr/bin/chromium', '/opt/bin/chromium-browser']);
     machine.broken.add('/usr/bin/chromium');
     expect((await findBrowser(machine)).path).toBe('/opt/bin/chromium-browser');
   });
@@ -35,9 +35,9 @@ describe('finding a browser', () => {
 
 describe('installing a browser', () => {
   it('uses Playwright, with system libraries when running as root', async () => {
-    const machine = machineWith([]);
-    machine.onRun = (said) => {
-      if (said.includes('install --with-deps chromium')) machine.put(OWN);
+    const machine = createMachine([]);
+    machine.onRun = (command) => {
+      if (command.includes('install --with-deps chromium')) machine.put(OWN);
     };
     const { sentence } = await findBrowser(machine);
     expect(sentence).toBe(`Browser tests use a freshly installed Chromium 149 at ${OWN}.`);
@@ -46,10 +46,10 @@ describe('installing a browser', () => {
   it.each(['chromium-headless-shell', 'chromium'])(
     'falls back to apt if it has %s',
     async (name) => {
-      const machine = machineWith([]);
+      const machine = createMachine([]);
       const install = `apt-get install --yes --no-install-recommends ${name}`;
-      machine.onRun = (said) => {
-        if (said === install) machine.put(`/usr/bin/${name}`);
+      machine.onRun = (command) => {
+        if (command === install) machine.put(`/usr/bin/${name}`);
       };
       expect((await findBrowser(machine)).path).toBe(`/usr/bin/${name}`);
       expect(machine.asked).toContain('apt-get update');
@@ -57,7 +57,7 @@ describe('installing a browser', () => {
   );
 
   it('never uses apt without root', async () => {
-    const machine = machineWith([], { isRoot: false });
+    const machine = createMachine([], { isRoot: false });
     const { path, sentence } = await findBrowser(machine);
     expect(path).toBeNull();
     expect(sentence).toMatch(/none was found, and none could be installed\.$/);
@@ -67,19 +67,19 @@ describe('installing a browser', () => {
 
 describe('the standard paths', () => {
   it('are application folders on macOS', () => {
-    const places = systemPlaces({ platform: 'darwin', env: { HOME: '/me' } });
-    expect(places[0]).toBe('/Applications/Google Chrome.app/Contents/MacOS/Google Chrome');
-    expect(places).toContain('/Applications/Chromium.app/Contents/MacOS/Chromium');
+    const paths = systemPlaces({ platform: 'darwin', env: { HOME: '/me' } });
+    expect(paths[0]).toBe('/Applications/Google Chrome.app/Contents/MacOS/Google Chrome');
+    expect(paths).toContain('/Applications/Chromium.app/Contents/MacOS/Chromium');
   });
 
   it('are program folders on Windows', () => {
-    const places = systemPlaces({ platform: 'win32', env: { PROGRAMFILES: 'C:\\Program Files' } });
-    expect(places[0]).toBe('C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe');
+    const paths = systemPlaces({ platform: 'win32', env: { PROGRAMFILES: 'C:\\Program Files' } });
+    expect(paths[0]).toBe('C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe');
   });
 });
 
 /** Creates a fake Linux machine on which each of these files is a working browser. */
-function machineWith(files: readonly string[], { isRoot = true } = {}): FakeMachine {
+function createMachine(files: readonly string[], { isRoot = true } = {}): FakeMachine {
   const present = new Set(files);
   const broken = new Set<string>();
   const asked: string[] = [];
@@ -90,9 +90,9 @@ function machineWith(files: readonly string[], { isRoot = true } = {}): FakeMach
     own: OWN,
     exists: (path) => present.has(path),
     async run({ program, args }: ToolCommand) {
-      const said = [program, ...args].join(' ');
-      asked.push(said);
-      this.onRun(said);
+      const command = [program, ...args].join(' ');
+      asked.push(command);
+      this.onRun(command);
       const works = present.has(program) && !broken.has(program);
       return works ? { code: 0, output: 'Chromium 149.0.7779.0\n' } : { code: 1, output: '' };
     },
@@ -108,5 +108,5 @@ interface FakeMachine extends Machine {
   readonly broken: Set<string>;
   put(path: string): void;
   /** Simulates the side effects of a command. */
-  onRun(said: string): void;
+  onRun(command: string): void;
 }

@@ -38,10 +38,10 @@ export const BROWSER_ARGS = [
 
 export async function findBrowser(machine: Machine = thisMachine()): Promise<Browser> {
   return (
-    (await ownBrowser(machine, "Playwright's own")) ??
-    (await systemBrowser(machine, "the system's")) ??
-    (await installedByPlaywright(machine)) ??
-    (await installedByApt(machine)) ?? {
+    (await findPlaywrightBrowser(machine, "Playwright's own")) ??
+    (await findSystemBrowser(machine, "the system's")) ??
+    (await installWithPlaywright(machine)) ??
+    (await installWithApt(machine)) ?? {
       path: null,
       sentence:
         'Browser tests need Chrome or Chromium: none was found, and none could be installed.',
@@ -81,26 +81,26 @@ const ON_PATH = [
 /** Debian has both packages. Some derived distributions have only the second. */
 const PACKAGES = ['chromium-headless-shell', 'chromium'];
 
-async function ownBrowser(machine: Machine, whose: string): Promise<Browser | null> {
-  return machine.exists(machine.own) ? usable(machine, machine.own, whose) : null;
+async function findPlaywrightBrowser(machine: Machine, origin: string): Promise<Browser | null> {
+  return machine.exists(machine.own) ? probeBrowser(machine, machine.own, origin) : null;
 }
 
-async function systemBrowser(machine: Machine, whose: string): Promise<Browser | null> {
-  for (const place of systemPlaces(machine)) {
-    const browser = machine.exists(place) ? await usable(machine, place, whose) : null;
+async function findSystemBrowser(machine: Machine, origin: string): Promise<Browser | null> {
+  for (const path of systemPlaces(machine)) {
+    const browser = machine.exists(path) ? await probeBrowser(machine, path, origin) : null;
     if (browser) return browser;
   }
   return null;
 }
 
-async function installedByPlaywright(machine: Machine): Promise<Browser | null> {
+async function installWithPlaywright(machine: Machine): Promise<Browser | null> {
   const withLibraries = machine.platform === 'linux' && machine.isRoot ? ['--with-deps'] : [];
   const install = tool('playwright', 'install', ...withLibraries, 'chromium');
   await machine.run({ ...install, limitSeconds: 120 });
-  return ownBrowser(machine, 'a freshly installed');
+  return findPlaywrightBrowser(machine, 'a freshly installed');
 }
 
-async function installedByApt(machine: Machine): Promise<Browser | null> {
+async function installWithApt(machine: Machine): Promise<Browser | null> {
   if (machine.platform !== 'linux' || !machine.isRoot) return null;
   const env = { DEBIAN_FRONTEND: 'noninteractive' };
   const aptGet = (...args: string[]) =>
@@ -108,29 +108,34 @@ async function installedByApt(machine: Machine): Promise<Browser | null> {
   await aptGet('update');
   for (const name of PACKAGES) {
     await aptGet('install', '--yes', '--no-install-recommends', name);
-    const browser = await systemBrowser(machine, 'a freshly installed');
+    const browser = await findSystemBrowser(machine, 'a freshly installed');
     if (browser) return browser;
   }
   return null;
 }
 
 /** Accepts a browser only if it reports its version, because some systems install only a stub. */
-async function usable(machine: Machine, path: string, whose: string): Promise<Browser | null> {
+async function probeBrowser(
+  machine: Machine,
+  path: string,
+  origin: string,
+): Promise<Browser | null> {
   // On Windows, `--version` would open a window.
-  if (machine.platform === 'win32') return { path, sentence: sentenceOf(whose, 'browser', path) };
+  if (machine.platform === 'win32')
+    return { path, sentence: describeBrowser(origin, 'browser', path) };
   const { code, output } = await machine.run({
     program: path,
     args: ['--version'],
     limitSeconds: 30,
   });
-  const said = /(Chrome|Chromium)\b\D*?(\d+)\./.exec(output);
-  return code === 0 && said
-    ? { path, sentence: sentenceOf(whose, `${said[1]} ${said[2]}`, path) }
+  const version = /(Chrome|Chromium)\b\D*?(\d+)\./.exec(output);
+  return code === 0 && version
+    ? { path, sentence: describeBrowser(origin, `${version[1]} ${version[2]}`, path) }
     : null;
 }
 
-function sentenceOf(whose: string, what: string, path: string): string {
-  return `Browser tests use ${whose} ${what} at ${path}.`;
+function describeBrowser(origin: string, what: string, path: string): string {
+  return `Browser tests use ${origin} ${what} at ${path}.`;
 }
 
 function thisMachine(): Machine {

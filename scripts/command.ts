@@ -26,7 +26,7 @@ export interface CommandResult {
 
 export const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
-const PATIENCE_SECONDS = 5;
+const GRACE_SECONDS = 5;
 
 export async function runCommand(command: ToolCommand): Promise<CommandResult> {
   const { limitSeconds } = command;
@@ -38,19 +38,19 @@ export async function runCommand(command: ToolCommand): Promise<CommandResult> {
     detached: process.platform !== 'win32',
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  const pieces: string[] = [];
-  child.stdout.setEncoding('utf8').on('data', (piece: string) => pieces.push(piece));
-  child.stderr.setEncoding('utf8').on('data', (piece: string) => pieces.push(piece));
-  const watch = watchOver(child, limitSeconds);
-  const code = await endOf(child).catch((error: unknown) => {
-    pieces.push(`${String(error)}\n`);
+  const chunks: string[] = [];
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => chunks.push(chunk));
+  child.stderr.setEncoding('utf8').on('data', (chunk: string) => chunks.push(chunk));
+  const watch = supervise(child, limitSeconds);
+  const code = await waitForExit(child).catch((error: unknown) => {
+    chunks.push(`${String(error)}\n`);
     return null;
   });
   watch.stop();
   if (watch.interrupted()) process.exit(130);
-  if (watch.late()) pieces.push(`\nKilled after the time limit of ${limitSeconds} seconds.\n`);
+  if (watch.late()) chunks.push(`\nKilled after the time limit of ${limitSeconds} seconds.\n`);
   const seconds = (performance.now() - started) / 1000;
-  return { code, output: pieces.join(''), seconds, late: watch.late() };
+  return { code, output: chunks.join(''), seconds, late: watch.late() };
 }
 
 /**
@@ -74,17 +74,17 @@ const TOOL_PACKAGES: Readonly<Record<string, string>> = {
 };
 
 /** Kills the command and its children on timeout, SIGINT or SIGTERM. */
-function watchOver(child: ChildProcess, limitSeconds: number | undefined) {
+function supervise(child: ChildProcess, limitSeconds: number | undefined) {
   let late = false;
   let interrupted = false;
   const expire = () => {
     late = true;
-    endGroup(child);
+    killGroup(child);
   };
   const limit = limitSeconds === undefined ? undefined : setTimeout(expire, limitSeconds * 1000);
   const interrupt = () => {
     interrupted = true;
-    endGroup(child);
+    killGroup(child);
   };
   process.on('SIGINT', interrupt).on('SIGTERM', interrupt);
   return {
@@ -97,15 +97,15 @@ function watchOver(child: ChildProcess, limitSeconds: number | undefined) {
   };
 }
 
-async function endOf(child: ChildProcess): Promise<number | null> {
+async function waitForExit(child: ChildProcess): Promise<number | null> {
   const [status] = (await once(child, 'close')) as [number | null];
   return status;
 }
 
 /** Sends SIGINT first, so that a test runner can stop its servers, and SIGKILL later. */
-function endGroup(child: ChildProcess): void {
+function killGroup(child: ChildProcess): void {
   signalGroup(child, 'SIGINT');
-  setTimeout(() => signalGroup(child, 'SIGKILL'), PATIENCE_SECONDS * 1000).unref();
+  setTimeout(() => signalGroup(child, 'SIGKILL'), GRACE_SECONDS * 1000).unref();
 }
 
 function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {

@@ -9,13 +9,13 @@
  */
 import { SCENARIOS } from '../scenarios/all.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
-import { differing, partingOf } from './engines/agreement.ts';
-import { bundleProgramme } from './engines/bundle.ts';
+import { findDifferingSpecs, describeDivergence } from './engines/agreement.ts';
+import { bundleProgram } from './engines/bundle.ts';
 import { loadEngine, type Engine, type EngineLauncher } from './engines/engine.ts';
 import { firefox } from './engines/firefox.ts';
 import {
   describeChanges,
-  hashOf,
+  hashRows,
   printFingerprints,
   printHashes,
   readFingerprints,
@@ -23,40 +23,40 @@ import {
 } from './engines/golden.ts';
 import { node } from './engines/node.ts';
 import { systemChromium } from './engines/playwright.ts';
-import { catalogueRuns, SEEDS } from './engines/specs.ts';
+import { listVariantRuns, SEEDS } from './engines/specs.ts';
 import { webkit } from './engines/webkit.ts';
 import { writeFiles } from './update/files.ts';
 
 const families = process.argv.slice(2).filter((word) => word !== '--update');
-const unknown = families.filter((family) => !SCENARIOS.some(isOf(family)));
+const unknown = families.filter((family) => !SCENARIOS.some(isInFamily(family)));
 if (unknown.length > 0) throw new Error(`Unknown family: ${unknown.join(', ')}.`);
 const scenarios = SCENARIOS.filter((scenario) => {
-  return families.length === 0 || families.some((family) => isOf(family)(scenario));
+  return families.length === 0 || families.some((family) => isInFamily(family)(scenario));
 });
 
-const WAYS: readonly EngineLauncher[] = [node, systemChromium, firefox, webkit];
+const LAUNCHERS: readonly EngineLauncher[] = [node, systemChromium, firefox, webkit];
 
 /** Maximum number of divergences to print, because one bug changes many runs. */
-const MOST_PARTINGS = 5;
+const MAX_DIVERGENCES = 5;
 
-const bundle = await bundleProgramme();
+const bundle = await bundleProgram();
 const engines: Engine[] = [];
 try {
-  for (const way of WAYS) await open(way);
+  for (const launcher of LAUNCHERS) await open(launcher);
   process.exitCode = (await compareEngines()) ? 0 : 1;
 } finally {
   for (const engine of engines) await engine.close();
 }
 
 /** Opens an engine, and prints its version or why it is unavailable. */
-async function open(way: EngineLauncher): Promise<void> {
+async function open(launcher: EngineLauncher): Promise<void> {
   try {
-    const opened = await way.open();
-    if (!opened) return say(`${way.name.padEnd(9)} not found on this machine`);
-    engines.push(await loadEngine(way.name, opened.evaluator, bundle));
-    say(`${way.name.padEnd(9)} ${opened.evaluator.version.padEnd(14)} ${opened.where}`);
+    const opened = await launcher.open();
+    if (!opened) return print(`${launcher.name.padEnd(9)} not found on this machine`);
+    engines.push(await loadEngine(launcher.name, opened.evaluator, bundle));
+    print(`${launcher.name.padEnd(9)} ${opened.evaluator.version.padEnd(14)} ${opened.where}`);
   } catch (error) {
-    say(`${way.name.padEnd(9)} is installed but failed to start: ${String(error)}`);
+    print(`${launcher.name.padEnd(9)} is installed but failed to start: ${String(error)}`);
   }
 }
 
@@ -64,50 +64,51 @@ async function open(way: EngineLauncher): Promise<void> {
 async function compareEngines(): Promise<boolean> {
   const [first, ...others] = engines;
   if (!first || others.length === 0) {
-    say('Nothing to compare. This test needs Node and at least one browser.');
+    print('Nothing to compare. This test needs Node and at least one browser.');
     return false;
   }
-  const prints = new Map<string, string>();
-  const partings: string[] = [];
-  const variants = catalogueRuns(scenarios);
-  const row = rowOf(Math.max(...variants.map(nameOf).map(({ length }) => length)));
-  say('', row(`${SEEDS} seeds each`, '', ...engines.map(({ name }) => name)));
+  const hashes = new Map<string, string>();
+  const divergences: string[] = [];
+  const variants = listVariantRuns(scenarios);
+  const row = createRowFormatter(Math.max(...variants.map(formatName).map(({ length }) => length)));
+  print('', row(`${SEEDS} seeds each`, '', ...engines.map(({ name }) => name)));
   for (const { scenario, variant, specs } of variants) {
     const rows = await first.fingerprints(specs);
-    prints.set(nameOf({ scenario, variant }), printHashes(rows));
+    hashes.set(formatName({ scenario, variant }), printHashes(rows));
     const marks: string[] = [];
     for (const other of others) {
-      const [one, ...more] = differing(rows, await other.fingerprints(specs));
+      const [one, ...more] = findDifferingSpecs(rows, await other.fingerprints(specs));
       marks.push(one ? `✕ ${more.length + 1}` : '✓');
-      if (one) partings.push(await partingOf(one, first, other));
+      if (one) divergences.push(await describeDivergence(one, first, other));
     }
-    say(row(nameOf({ scenario, variant }), hashOf(rows), '✓', ...marks));
+    print(row(formatName({ scenario, variant }), hashRows(rows), '✓', ...marks));
   }
-  say('', ...partings.slice(0, MOST_PARTINGS));
-  if (partings.length > MOST_PARTINGS) say(`And ${partings.length - MOST_PARTINGS} more.`);
-  if (partings.length > 0) return false;
+  print('', ...divergences.slice(0, MAX_DIVERGENCES));
+  if (divergences.length > MAX_DIVERGENCES)
+    print(`And ${divergences.length - MAX_DIVERGENCES} more.`);
+  if (divergences.length > 0) return false;
   const names = engines.map(({ name }) => name).join(', ');
-  say(`${prints.size * SEEDS} runs are bit-identical in ${names}.`);
-  return compareWithStored(prints);
+  print(`${hashes.size * SEEDS} runs are bit-identical in ${names}.`);
+  return compareWithStored(hashes);
 }
 
-function compareWithStored(prints: FingerprintTable): boolean {
+function compareWithStored(hashes: FingerprintTable): boolean {
   const stored = readFingerprints();
   const others = [...stored].filter(([name]) => {
     return families.length > 0 && !families.some((family) => name.startsWith(`${family}/`));
   });
-  const current = new Map([...others, ...prints]);
+  const current = new Map([...others, ...hashes]);
   const changes = describeChanges(stored, current);
   if (process.argv.includes('--update')) {
     writeFiles(printFingerprints(current));
-    say(...changes);
+    print(...changes);
     return true;
   }
   if (changes.length === 0) {
-    say('They match the stored fingerprints.');
+    print('They match the stored fingerprints.');
     return true;
   }
-  say(
+  print(
     'They do not match the stored fingerprints. Shared links will report a mismatch too.',
     ...changes,
     'If that is intended, run: npm run update -- <lesson>',
@@ -115,21 +116,21 @@ function compareWithStored(prints: FingerprintTable): boolean {
   return false;
 }
 
-function isOf(family: string): (scenario: Scenario) => boolean {
+function isInFamily(family: string): (scenario: Scenario) => boolean {
   return ({ lesson }) => lesson.id.startsWith(`${family}/`);
 }
 
-function nameOf({ scenario, variant }: { scenario: string; variant: string }): string {
+function formatName({ scenario, variant }: { scenario: string; variant: string }): string {
   return `${scenario} ${variant}`;
 }
 
-function rowOf(width: number) {
+function createRowFormatter(width: number) {
   return (name: string, hash: string, ...marks: readonly string[]): string =>
     [name.padEnd(width), hash.padEnd(16), ...marks.map((mark) => mark.padEnd(8))]
       .join('  ')
       .trimEnd();
 }
 
-function say(...lines: readonly string[]): void {
+function print(...lines: readonly string[]): void {
   for (const line of lines) process.stdout.write(`${line}\n`);
 }

@@ -9,33 +9,33 @@ import { run } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import type { RunSpec } from '../sim-core/run/spec.ts';
 import { SCENARIOS } from '../scenarios/all.ts';
-import { catalogueRuns, type Fingerprinted } from './engines/specs.ts';
-import { pickWith } from './soak/pick.ts';
+import { listVariantRuns, type RunFingerprint } from './engines/specs.ts';
+import { createPicker } from './soak/pick.ts';
 import { randomSpec } from './soak/random-spec.ts';
 
-const ODD_ONES = 50;
+const RANDOM_RUNS = 50;
 
 const [seeds] = process.argv.slice(2).map(Number);
-const runs = seeds === undefined ? oddRuns() : plainRuns(seeds);
+const runs = seeds === undefined ? runRandomSpecs() : runDefaultSpecs(seeds);
 process.stdout.write(JSON.stringify(runs));
 
-function plainRuns(seeds: number): Fingerprinted[] {
+function runDefaultSpecs(seeds: number): RunFingerprint[] {
   return SCENARIOS.flatMap((scenario) =>
-    catalogueRuns([scenario])
+    listVariantRuns([scenario])
       .flatMap(({ specs }) => specs.slice(0, seeds))
-      .map((spec) => made(scenario, spec)),
+      .map((spec) => runSpec(scenario, spec)),
   );
 }
 
-function oddRuns(): Fingerprinted[] {
-  return Array.from({ length: ODD_ONES }, (_, n) => {
-    const pick = pickWith(2012, String(n));
+function runRandomSpecs(): RunFingerprint[] {
+  return Array.from({ length: RANDOM_RUNS }, (_, n) => {
+    const pick = createPicker(2012, String(n));
     const scenario = pick(SCENARIOS);
-    return made(scenario, randomSpec(scenario, pick));
+    return runSpec(scenario, randomSpec(scenario, pick));
   });
 }
 
-function made(scenario: Scenario, spec: RunSpec): Fingerprinted {
+function runSpec(scenario: Scenario, spec: RunSpec): RunFingerprint {
   const { fingerprint, events } = run(scenario, spec);
   return { spec, fingerprint, events };
 }

@@ -6,15 +6,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig, transformWithOxc, type Plugin } from 'vite';
 import { ROOT } from './command.ts';
-import { importsOf } from './tidy/imports.ts';
+import { parseImports } from './tidy/imports.ts';
 
 /** Public entry points, by output file name. */
-const DOORS = { index: 'package/index.ts', playwright: 'package/playwright/fixture.ts' };
+const ENTRY_POINTS = { index: 'package/index.ts', playwright: 'package/playwright/fixture.ts' };
 
 export default defineConfig({
   root: ROOT,
   publicDir: false,
-  plugins: [types()],
+  plugins: [emitDeclarations()],
   build: {
     // Build for Node, so that dependencies are imported instead of bundled.
     ssr: true,
@@ -22,7 +22,7 @@ export default defineConfig({
     minify: false,
     target: 'es2023',
     rolldownOptions: {
-      input: { ...DOORS, command: 'cli/main.ts', 'check-worker': 'cli/check-worker.ts' },
+      input: { ...ENTRY_POINTS, command: 'cli/main.ts', 'check-worker': 'cli/check-worker.ts' },
       // Keep function names, which name the rules. Keep all files in one folder, because some
       // locate others by path.
       output: { keepNames: true, entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
@@ -31,17 +31,17 @@ export default defineConfig({
 });
 
 /** Emits declarations for the entry points and for the files that their types refer to. */
-function types(): Plugin {
+function emitDeclarations(): Plugin {
   return {
     name: 'lightcone:types',
     async generateBundle() {
-      const reached = new Set<string>(Object.values(DOORS));
+      const reached = new Set<string>(Object.values(ENTRY_POINTS));
       for (const path of reached) {
         const source = readFileSync(join(ROOT, path), 'utf8');
         const { declaration = '' } = await transformWithOxc(source, join(ROOT, path), {
           typescript: { declaration: {} },
         });
-        for (const { target, isPackage } of importsOf(path, declaration)) {
+        for (const { target, isPackage } of parseImports(path, declaration)) {
           if (!isPackage) reached.add(target);
         }
         this.emitFile({

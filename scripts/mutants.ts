@@ -7,14 +7,14 @@
  *     npm run mutants -- put       those with one of these words in their names
  */
 import { readMutants } from './mutants/list.ts';
-import { copyForMutants } from './mutants/copy.ts';
+import { createMutantCopy } from './mutants/copy.ts';
 
 const words = process.argv.slice(2);
 const wanted = readMutants().filter(
   ({ name }) => words.length === 0 || words.some((word) => name.includes(word)),
 );
 
-const copy = copyForMutants();
+const copy = createMutantCopy();
 let survived = 0;
 try {
   for (const mutant of wanted) {

@@ -12,7 +12,7 @@ interface Manifest {
 
 type Version = readonly [major: number, minor: number];
 
-const own = manifestIn('.');
+const own = readManifest('.');
 const packages = Object.keys({ ...own.dependencies, ...own.devDependencies });
 
 /** Every minor version from 18.0 to 30.29, including some that do not exist. */
@@ -23,27 +23,27 @@ const versions = Array.from({ length: 13 * 30 }, (_, n): Version => [
 const allowed = versions.filter((version) => runsOn(own, version));
 
 test('version ranges are parsed as npm parses them', () => {
-  const told = (node: string) =>
+  const listMatching = (node: string) =>
     versions.filter((version) => runsOn({ engines: { node } }, version)).map(String);
-  expect(told('^20.28 || >=30.28.0')).toEqual(['20,28', '20,29', '30,28', '30,29']);
+  expect(listMatching('^20.28 || >=30.28.0')).toEqual(['20,28', '20,29', '30,28', '30,29']);
 });
 
 test.each(packages)('%s supports all allowed versions', (name) => {
-  const manifest = manifestIn(join('node_modules', name));
+  const manifest = readManifest(join('node_modules', name));
   expect(allowed.filter((version) => !runsOn(manifest, version)).map(String)).toEqual([]);
 });
 
-function manifestIn(folder: string): Manifest {
+function readManifest(folder: string): Manifest {
   return JSON.parse(readFileSync(join(ROOT, folder, 'package.json'), 'utf8')) as Manifest;
 }
 
 /** Understands only the range syntax that packages use for Node: `^20.19.0 || >=22.12`. */
 function runsOn({ engines }: Manifest, [major, minor]: Version): boolean {
   return (engines?.node ?? '>=0').split('||').some((range) => {
-    const [, sign, least = '', since = '0'] =
+    const [, operator, minMajor = '', minMinor = '0'] =
       /^\s*(\^|>=)\s*(\d+)(?:\.(\d+))?[\d.]*\s*$/.exec(range) ?? [];
-    if (sign === undefined) throw new Error(`This test cannot parse the range ${range}.`);
-    const isLater = major > Number(least) && sign === '>=';
-    return isLater || (major === Number(least) && minor >= Number(since));
+    if (operator === undefined) throw new Error(`This test cannot parse the range ${range}.`);
+    const isLater = major > Number(minMajor) && operator === '>=';
+    return isLater || (major === Number(minMajor) && minor >= Number(minMinor));
   });
 }

@@ -29,7 +29,7 @@ if (stale.length > 0) {
       );
     }
   } catch (error) {
-    process.stderr.write(`Lightcone is not built. ${whyNot(error)}\n`);
+    process.stderr.write(`Lightcone is not built. ${describeFailure(error)}\n`);
     process.exitCode = 1;
   }
 }
@@ -59,7 +59,7 @@ function reportInputs(addInput) {
 }
 
 /** @param {unknown} error */
-function whyNot(error) {
+function describeFailure(error) {
   const isMissing = /** @type {NodeJS.ErrnoException} */ (error).code === 'ERR_MODULE_NOT_FOUND';
   return isMissing
     ? 'Its build tools are missing. Run “npm ci” without --omit=dev to install them.'

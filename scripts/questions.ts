@@ -3,8 +3,8 @@
  * its default run, and how often each choice is correct over 200 seeds of each variant.
  */
 import { LOADERS } from '../scenarios/loaders.ts';
-import { outcomesOf, questionOf } from '../sim-core/explore/often.ts';
-import { askedSpec } from '../sim-core/run/question.ts';
+import { sampleOutcomes, findQuestion } from '../sim-core/explore/outcome-rates.ts';
+import { withQuestionParameters } from '../sim-core/run/question.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 
 const SEEDS = 200;
@@ -18,39 +18,39 @@ const scenarios = (await Promise.all(families.map(([, load]) => load()))).flatMa
 );
 const lines = scenarios
   .filter(({ lesson }) => wanted.some((name) => lesson.id.startsWith(name)))
-  .flatMap(tell);
+  .flatMap(describeQuestion);
 process.stdout.write(`${lines.join('\n')}\n`);
 if (lines.length === 0) process.exitCode = 2;
 
-function tell(scenario: Scenario): readonly string[] {
+function describeQuestion(scenario: Scenario): readonly string[] {
   const { lesson, question } = scenario;
   if (!question) return [`${lesson.id}: no question`];
-  return lesson.variants.flatMap(({ id: variant }, place) => {
+  return lesson.variants.flatMap(({ id: variant }, index) => {
     if (question.variants && !question.variants.includes(variant)) return [];
     const plain = { scenario: lesson.id, variant, parameters: {}, interventions: [] };
-    const spec = askedSpec(question, { ...plain, seed: lesson.seed });
-    const posed = questionOf(scenario, spec);
-    const found = outcomesOf(scenario, spec, { first: 1, last: SEEDS });
-    const shares = posed?.choices.map(({ text }, choice) => {
+    const spec = withQuestionParameters(question, { ...plain, seed: lesson.seed });
+    const posed = findQuestion(scenario, spec);
+    const found = sampleOutcomes(scenario, spec, { first: 1, last: SEEDS });
+    const rates = posed?.choices.map(({ text }, choice) => {
       const times = found.filter(({ right }) => right === choice).length;
-      return `  ${posed.answer.right === choice ? '→' : ' '} ${percent(times)} ${text}`;
+      return `  ${posed.answer.right === choice ? '→' : ' '} ${formatPercent(times)} ${text}`;
     });
     const none = found.filter(({ right }) => right === null).length;
     return [
       '',
-      `${lesson.id}, ${variant}, seed ${lesson.seed}${place === 0 ? ' (the default run)' : ''}`,
-      ...(posed ? [posed.text, ...(shares ?? []), answerWords(posed.answer)] : ['  no question']),
-      ...(none > 0 ? [`    ${percent(none)} of the runs do not reach the question`] : []),
+      `${lesson.id}, ${variant}, seed ${lesson.seed}${index === 0 ? ' (the default run)' : ''}`,
+      ...(posed ? [posed.text, ...(rates ?? []), formatAnswer(posed.answer)] : ['  no question']),
+      ...(none > 0 ? [`    ${formatPercent(none)} of the runs do not reach the question`] : []),
     ];
   });
 }
 
-function answerWords(answer: NonNullable<ReturnType<typeof questionOf>>['answer']): string {
+function formatAnswer(answer: NonNullable<ReturnType<typeof findQuestion>>['answer']): string {
   const { happened, because, label, decides, shows, measure } = answer;
   const events = `decided by event ${decides ?? '–'}, seen at ${shows}, measure ${measure ?? '–'}`;
   return `  ${happened} ${because}\n  [${label ?? 'no label'}] ${events}`;
 }
 
-function percent(times: number): string {
+function formatPercent(times: number): string {
   return `${String((100 * times) / SEEDS).padStart(5)}%`;
 }

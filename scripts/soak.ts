@@ -17,128 +17,154 @@
  * of every model that has a published state count.
  */
 import { spawnSync } from 'node:child_process';
-import { answer, refusal, type Answer } from '../cli/answer.ts';
-import { shardAnswer } from '../cli/shard-file.ts';
-import { addCounts, seedWords, soakAnswer, stageWords, type Counts } from '../cli/soak-answer.ts';
-import { readAsked, type Asked, type StageName } from './soak/asked.ts';
-import { planned, workThrough, type Done, type Stage, type Watcher } from './soak/counted.ts';
+import { commandResult, inputError, type CommandResult } from '../cli/command-result.ts';
+import { writeShard } from '../cli/shard-file.ts';
+import {
+  addCounts,
+  describeSeed,
+  reportSoak,
+  describeStage,
+  type Counts,
+} from '../cli/soak-result.ts';
+import { parseSoakOptions, type SoakOptions, type StageName } from './soak/options.ts';
+import {
+  toPlannedStage,
+  runStages,
+  type TaskResult,
+  type Stage,
+  type ProgressListener,
+} from './soak/tasks.ts';
 import * as stages from './soak/stages.ts';
-import { LEAST_STEPS, SCENARIOS } from './soak/stages.ts';
-import { specsToHear, startWalks } from './soak/walks.ts';
+import { MIN_STEPS, SCENARIOS } from './soak/stages.ts';
+import { listTrainingSpecs, startWalks } from './soak/walks.ts';
 
-const SECONDS_BETWEEN_WORDS = 10;
+const PROGRESS_SECONDS = 10;
 const ONE_MACHINE = { part: 1, of: 1 };
 
-const { out, errors, exit } = await answerTo(process.argv.slice(2));
-if (out !== '') say(out);
-for (const sentence of errors) process.stderr.write(`${sentence}\n`);
+const { out, errors, exit } = await runSoak(process.argv.slice(2));
+if (out !== '') print(out);
+for (const message of errors) process.stderr.write(`${message}\n`);
 process.exitCode = exit;
 
-async function answerTo(args: readonly string[]): Promise<Answer> {
-  const read = readAsked(args, SCENARIOS, Date.now());
-  if (!read.ok) return refusal(read.error);
-  const asked = read.value;
-  if (asked.minutes !== null) return timed(asked, asked.minutes);
-  const { lessons, faultRuns, seed } = asked;
+async function runSoak(args: readonly string[]): Promise<CommandResult> {
+  const read = parseSoakOptions(args, SCENARIOS, Date.now());
+  if (!read.ok) return inputError(read.error);
+  const options = read.value;
+  if (options.minutes !== null) return runTimed(options, options.minutes);
+  const { lessons, faultRuns, seed } = options;
   const all =
     faultRuns > 0
-      ? stages.promisesHold(lessons, faultRuns, seed)
-      : asked.stages.map((name) => stageNamed(name, asked));
-  if (all.length > 0) return counted(all, asked);
-  return answer('No variant of these lessons has a claim that must hold under all faults.', 1);
+      ? stages.faultStages(lessons, faultRuns, seed)
+      : options.stages.map((name) => createStage(name, options));
+  if (all.length > 0) return runCounted(all, options);
+  return commandResult(
+    'No variant of these lessons has a claim that must hold under all faults.',
+    1,
+  );
 }
 
-function stageNamed(name: StageName, { seed, each, runs }: Asked): Stage {
+function createStage(name: StageName, { seed, each, runs }: SoakOptions): Stage {
   return {
-    charts: stages.chartsAreDrawn,
-    states: stages.countsAreMet,
-    seeds: () => stages.expectationsHold(each),
-    orders: stages.ordersHold,
-    walks: () => stages.steppersAgree(seed),
-    runs: () => stages.randomRunsHold(seed, runs),
+    charts: stages.drawingStage,
+    states: stages.stateCountStage,
+    seeds: () => stages.seedStage(each),
+    orders: stages.interleavingStage,
+    walks: () => stages.stepperStage(seed),
+    runs: () => stages.randomRunStage(seed, runs),
   }[name]();
 }
 
-async function counted(all: readonly Stage[], { seed, sharding, isJson }: Asked): Promise<Answer> {
-  const plan = { seed, stages: all.map(planned) };
+async function runCounted(
+  all: readonly Stage[],
+  { seed, sharding, isJson }: SoakOptions,
+): Promise<CommandResult> {
+  const plan = { seed, stages: all.map(toPlannedStage) };
   if (sharding === null && !isJson) {
-    say(seedWords(plan));
-    return aloud(all);
+    print(describeSeed(plan));
+    return runAndPrint(all);
   }
-  const found = await workThrough(all, sharding?.shard ?? ONE_MACHINE, progress());
-  if (sharding === null) return soakAnswer(plan, [found], isJson);
-  return shardAnswer(sharding, { command: 'soak', asked: plan, found });
+  const found = await runStages(all, sharding?.shard ?? ONE_MACHINE, createProgress());
+  if (sharding === null) return reportSoak(plan, [found], isJson);
+  return writeShard(sharding, { command: 'soak', asked: plan, found });
 }
 
 /** Prints each stage's result as soon as it passes. Returns the first failure, if any. */
-async function aloud(all: readonly Stage[]): Promise<Answer> {
-  const onStage = (stage: Stage, counts: Counts) => say(stageWords(stage, counts));
-  const { wrong } = await workThrough(all, ONE_MACHINE, { ...progress(), onStage });
-  return wrong === null ? answer('') : answer(wrong.text, 1);
+async function runAndPrint(all: readonly Stage[]): Promise<CommandResult> {
+  const onStage = (stage: Stage, counts: Counts) => print(describeStage(stage, counts));
+  const { wrong } = await runStages(all, ONE_MACHINE, { ...createProgress(), onStage });
+  return wrong === null ? commandResult('') : commandResult(wrong.text, 1);
 }
 
 /** Prints progress on stderr, because it is not part of the result. */
-function progress(): Watcher {
-  let spoke = performance.now();
+function createProgress(): ProgressListener {
+  let lastPrinted = performance.now();
   return {
-    onTask({ name, tasks }, place) {
-      if (performance.now() - spoke < 1000 * SECONDS_BETWEEN_WORDS) return;
-      spoke = performance.now();
-      process.stderr.write(`${name}: task ${place + 1} of ${tasks.length}\n`);
+    onTask({ name, tasks }, index) {
+      if (performance.now() - lastPrinted < 1000 * PROGRESS_SECONDS) return;
+      lastPrinted = performance.now();
+      process.stderr.write(`${name}: task ${index + 1} of ${tasks.length}\n`);
     },
     onStage: () => undefined,
   };
 }
 
-async function timed(asked: Asked, minutes: number): Promise<Answer> {
-  for (const name of asked.stages.filter((one) => one !== 'walks' && one !== 'runs')) {
-    const said = name === 'seeds' ? checked(asked.each) : await aloud([stageNamed(name, asked)]);
-    if (said.exit !== 0) return said;
+async function runTimed(options: SoakOptions, minutes: number): Promise<CommandResult> {
+  for (const name of options.stages.filter((one) => one !== 'walks' && one !== 'runs')) {
+    const result =
+      name === 'seeds' ? runCheck(options.each) : await runAndPrint([createStage(name, options)]);
+    if (result.exit !== 0) return result;
   }
-  return walksAndRuns(asked.seed, minutes);
+  return runWalksAndRuns(options.seed, minutes);
 }
 
 /** Runs `lightcone check`, which uses all cores and prints its own table. */
-function checked(seeds: number): Answer {
+function runCheck(seeds: number): CommandResult {
   const args = ['--import', 'tsx', 'cli/main.ts', 'check', '--seeds', String(seeds)];
-  return answer('', spawnSync(process.execPath, args, { stdio: 'inherit' }).status === 0 ? 0 : 1);
+  return commandResult(
+    '',
+    spawnSync(process.execPath, args, { stdio: 'inherit' }).status === 0 ? 0 : 1,
+  );
 }
 
 /**
  * Alternates walks and runs until the time is up and every state machine has taken enough steps.
  */
-function walksAndRuns(seed: number, minutes: number): Answer {
+function runWalksAndRuns(seed: number, minutes: number): CommandResult {
   const started = performance.now();
-  const secondsSo = () => (performance.now() - started) / 1000;
-  const heard = new Map(SCENARIOS.map((scenario) => [scenario, specsToHear(scenario, seed)]));
-  const first = stages.tryAll(
-    [...heard].flatMap(([scenario, specs]) => specs.map((spec) => [scenario, spec] as const)),
+  const elapsed = () => (performance.now() - started) / 1000;
+  const specsByScenario = new Map(
+    SCENARIOS.map((scenario) => [scenario, listTrainingSpecs(scenario, seed)]),
   );
-  if ('wrong' in first) return answer(first.wrong, 1);
+  const first = stages.checkRuns(
+    [...specsByScenario].flatMap(([scenario, specs]) =>
+      specs.map((spec) => [scenario, spec] as const),
+    ),
+  );
+  if ('wrong' in first) return commandResult(first.wrong, 1);
   let { counts } = first;
-  const walks = startWalks(heard, seed);
-  say(
+  const walks = startWalks(specsByScenario, seed);
+  print(
     `seed ${seed}, ${minutes} min, ${SCENARIOS.length} scenarios, ${walks.machines} state machines`,
   );
-  const soFar = () =>
+  const formatTotals = () =>
     `${counts['runs']} runs, ${counts['events']} events; ${walks.machines} machines, ` +
     `${walks.minSteps()}+ steps each`;
-  for (let round = 0, spoke = 0; ; round++) {
-    const isLate = secondsSo() >= 60 * minutes;
-    if (isLate && walks.minSteps() >= LEAST_STEPS) break;
-    const parted = walks.minSteps() < LEAST_STEPS ? stages.walkOn(walks) : null;
-    if (parted !== null) return answer(parted, 1);
-    const done: Done = isLate ? { counts: {} } : stages.randomRound(seed, round);
-    if ('wrong' in done) return answer(done.wrong, 1);
+  for (let round = 0, lastPrinted = 0; ; round++) {
+    const isLate = elapsed() >= 60 * minutes;
+    if (isLate && walks.minSteps() >= MIN_STEPS) break;
+    const divergence = walks.minSteps() < MIN_STEPS ? stages.continueWalks(walks) : null;
+    if (divergence !== null) return commandResult(divergence, 1);
+    const done: TaskResult = isLate ? { counts: {} } : stages.runRandomRound(seed, round);
+    if ('wrong' in done) return commandResult(done.wrong, 1);
     counts = addCounts(counts, done.counts);
-    if (secondsSo() - spoke < SECONDS_BETWEEN_WORDS) continue;
-    spoke = secondsSo();
-    say(`${Math.round(spoke).toString().padStart(5)} s  ${soFar()}`);
+    if (elapsed() - lastPrinted < PROGRESS_SECONDS) continue;
+    lastPrinted = elapsed();
+    print(`${Math.round(lastPrinted).toString().padStart(5)} s  ${formatTotals()}`);
   }
-  const seconds = Math.round(secondsSo());
-  return answer(`Passed after ${seconds} s: ${soFar()}, ${walks.steps()} in total.`);
+  const seconds = Math.round(elapsed());
+  return commandResult(`Passed after ${seconds} s: ${formatTotals()}, ${walks.steps()} in total.`);
 }
 
-function say(line: string): void {
+function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }

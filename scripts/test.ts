@@ -9,7 +9,7 @@
  */
 import { selectTiers } from './test/select.ts';
 import { TIERS, type Outcome, type Stage } from './test/stages.ts';
-import { add, inWords, NONE } from './test/tally.ts';
+import { add, formatCounts, NONE } from './test/tally.ts';
 
 const tiers = selectTiers(process.argv.slice(2), TIERS);
 if (!tiers.ok) {
@@ -24,14 +24,14 @@ for (const { name, stages } of tiers.value) {
   for (const stage of stages) {
     process.stdout.write(stage.name.padEnd(22));
     const { tally, sentence, output, elapsed } = await (running.get(stage) ?? timeStage(stage));
-    process.stdout.write(`${inWords(tally)} (${elapsed})\n`);
+    process.stdout.write(`${formatCounts(tally)} (${elapsed})\n`);
     if (sentence) process.stdout.write(`${sentence}\n`);
     if (tally.failed > 0) process.stdout.write(`\n${output.trimEnd()}\n\n`);
     total = add(total, tally);
   }
   process.stdout.write(`The ${name} tier took ${formatElapsed(started)}.\n`);
 }
-process.stdout.write(`${inWords(total)}\n`);
+process.stdout.write(`${formatCounts(total)}\n`);
 process.exitCode = total.failed === 0 ? 0 : 1;
 
 async function timeStage(stage: Stage): Promise<Outcome & { readonly elapsed: string }> {

@@ -1,16 +1,16 @@
 /** Dot plot of runs. Each dot links to its run, and the arrow keys move between dots. */
 import { useRef, useState, type KeyboardEvent } from 'react';
-import type { HowOften } from '../../sim-core/run/question.ts';
+import type { RateQuestion } from '../../sim-core/run/question.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import { writeLink } from '../../sim-core/run/link.ts';
-import { figure, type DotPicture, type RunDot } from './dot-layout.ts';
-import { unmarked } from '../words/unmarked.ts';
+import { formatMeasure, type DotLayout, type RunDot } from './dot-layout.ts';
+import { stripMarkup } from '../words/strip-markup.ts';
 import styles from './often.module.css';
 
-export interface DotsProps extends DotPicture {
+export interface DotsProps extends DotLayout {
   readonly width: number;
   readonly height: number;
-  readonly often: HowOften;
+  readonly often: RateQuestion;
   /** Spec of the run that the user has seen. */
   readonly spec: RunSpec;
   readonly own: boolean;
@@ -18,23 +18,23 @@ export interface DotsProps extends DotPicture {
 
 export function Dots(props: DotsProps) {
   const { dots, radius, ticks, zero, baseline, width, height, often, spec, own } = props;
-  const [here, setHere] = useState(0);
-  const picture = useRef<SVGSVGElement>(null);
-  const walk = (event: KeyboardEvent): void => {
-    const next = placeAfter(event.key, here, dots.length);
+  const [focused, setFocused] = useState(0);
+  const svg = useRef<SVGSVGElement>(null);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const next = nextIndex(event.key, focused, dots.length);
     if (next === null) return;
     event.preventDefault();
-    setHere(next);
-    picture.current?.querySelectorAll('a')[next]?.focus();
+    setFocused(next);
+    svg.current?.querySelectorAll('a')[next]?.focus();
   };
   return (
     <svg
-      ref={picture}
+      ref={svg}
       className={styles['dots']}
       viewBox={`0 0 ${width} ${height}`}
       role="group"
       aria-label={`${dots.length} runs, each a link`}
-      onKeyDown={walk}
+      onKeyDown={onKeyDown}
     >
       {ticks.length > 0 && <path className={styles['axis']} d={`M0 ${baseline}H${width}`} />}
       {zero !== null && <path className={styles['zero']} d={`M${zero} 0V${baseline + 6}`} />}
@@ -43,19 +43,19 @@ export function Dots(props: DotsProps) {
           {text}
         </text>
       ))}
-      {dots.map((dot, place) => (
+      {dots.map((dot, index) => (
         <a
           key={dot.seed}
           href={linkTo(spec, dot.seed)}
           // Open a new tab to keep the results on screen.
           target="_blank"
           rel="noopener"
-          tabIndex={place === Math.min(here, dots.length - 1) ? 0 : -1}
+          tabIndex={index === Math.min(focused, dots.length - 1) ? 0 : -1}
           data-counts={dot.counts || undefined}
-          aria-label={wordsOf(dot, often)}
-          onFocus={() => setHere(place)}
+          aria-label={describeDot(dot, often)}
+          onFocus={() => setFocused(index)}
         >
-          <title>{wordsOf(dot, often)}</title>
+          <title>{describeDot(dot, often)}</title>
           <circle cx={dot.x} cy={dot.y} r={radius - 1} />
           {own && dot.seed === spec.seed && (
             <circle className={styles['own']} cx={dot.x} cy={dot.y} r={radius + 2.5} />
@@ -70,13 +70,13 @@ function linkTo(spec: RunSpec, seed: number): string {
   return writeLink({ spec: { ...spec, seed }, view: { ask: false } });
 }
 
-function wordsOf({ seed, counts, measure }: RunDot, { yes, no, by }: HowOften): string {
-  const when = by && measure !== null ? `, ${figure(measure, by.unit)}` : '';
-  return unmarked(`Seed ${seed}: ${counts ? yes : no}${when}`);
+function describeDot({ seed, counts, measure }: RunDot, { yes, no, by }: RateQuestion): string {
+  const when = by && measure !== null ? `, ${formatMeasure(measure, by.unit)}` : '';
+  return stripMarkup(`Seed ${seed}: ${counts ? yes : no}${when}`);
 }
 
-function placeAfter(key: string, here: number, of: number): number | null {
-  if (key === 'ArrowRight' || key === 'ArrowDown') return Math.min(here + 1, of - 1);
-  if (key === 'ArrowLeft' || key === 'ArrowUp') return Math.max(here - 1, 0);
+function nextIndex(key: string, focused: number, of: number): number | null {
+  if (key === 'ArrowRight' || key === 'ArrowDown') return Math.min(focused + 1, of - 1);
+  if (key === 'ArrowLeft' || key === 'ArrowUp') return Math.max(focused - 1, 0);
   return key === 'Home' ? 0 : key === 'End' ? of - 1 : null;
 }

@@ -1,22 +1,22 @@
 /** Prediction question with two to five choices. Picking a confidence level resumes the run. */
 import { useId } from 'react';
 import { useStore } from 'zustand';
-import { SURENESS } from '../../sim-core/teaching/answer.ts';
+import { CONFIDENCE_LEVELS } from '../../sim-core/teaching/answer.ts';
 import { Prose } from '../panels/story/Prose.tsx';
-import { stepOf } from '../session/next-lesson.ts';
+import { findLessonPosition } from '../session/next-lesson.ts';
 import { hasPredicted, notebook } from '../session/notebook.ts';
-import { showAtOnce } from '../session/asking.ts';
+import { skipQuestion } from '../session/asking.ts';
 import controls from '../style/controls.module.css';
 import styles from './ask.module.css';
 import { EndPresenting } from './EndPresenting.tsx';
-import type { AskedProps } from './Asked.tsx';
-import { choose, chosen, playOn } from './choosing.ts';
+import type { PredictionViewProps } from './PredictionView.tsx';
+import { choose, chosen, submitAnswer } from './choosing.ts';
 
-export function Question({ asking, way }: Pick<AskedProps, 'asking' | 'way'>) {
+export function Question({ asking, way }: Pick<PredictionViewProps, 'asking' | 'way'>) {
   const { question, given, whole } = asking;
   const id = useId();
   const choice = useStore(chosen, (state) => given?.choice ?? state.choice);
-  const { text } = stepOf(whole.lesson.id);
+  const { text } = findLessonPosition(whole.lesson.id);
   const isFirst = whole.lesson.variants[0]?.id === whole.variant.id;
   const run = { ...whole.spec, lesson: whole.spec.scenario };
   const isRepeat = useStore(notebook, (notes) => hasPredicted(notes, run));
@@ -30,13 +30,13 @@ export function Question({ asking, way }: Pick<AskedProps, 'asking' | 'way'>) {
         <Prose text={question.text} />
       </h2>
       <fieldset className={styles['choices']} disabled={given !== null} aria-labelledby={id}>
-        {question.choices.map(({ text, because }, place) => (
-          <label key={text} data-chosen={choice === place || undefined}>
+        {question.choices.map(({ text, because }, index) => (
+          <label key={text} data-chosen={choice === index || undefined}>
             <input
               type="radio"
               name={id}
-              checked={choice === place}
-              onChange={() => choose(place)}
+              checked={choice === index}
+              onChange={() => choose(index)}
             />
             <span>
               <strong>
@@ -46,29 +46,29 @@ export function Question({ asking, way }: Pick<AskedProps, 'asking' | 'way'>) {
                 <Prose text={because} />
               </small>
             </span>
-            <kbd aria-hidden="true">{place + 1}</kbd>
+            <kbd aria-hidden="true">{index + 1}</kbd>
           </label>
         ))}
       </fieldset>
       {given ? (
         <Waiting />
       ) : way === 'large' ? (
-        <PlayOn />
+        <ShowOfHands />
       ) : (
-        <Sure canPlay={choice !== null} isRepeat={isRepeat} />
+        <Confidence canPlay={choice !== null} isRepeat={isRepeat} />
       )}
     </section>
   );
 }
 
-interface SureProps {
+interface ConfidenceProps {
   readonly canPlay: boolean;
   /** The user has answered this question before. */
   readonly isRepeat: boolean;
 }
 
 /** Confidence buttons. Picking one submits the answer, so there is no submit button. */
-function Sure({ canPlay, isRepeat }: SureProps) {
+function Confidence({ canPlay, isRepeat }: ConfidenceProps) {
   return (
     <div className={styles['sure']}>
       <p id="how-sure">
@@ -80,13 +80,13 @@ function Sure({ canPlay, isRepeat }: SureProps) {
         </span>
       </p>
       <div role="group" aria-labelledby="how-sure" className={styles['levels']}>
-        {SURENESS.map((sure) => (
-          <button key={sure} type="button" disabled={!canPlay} onClick={() => playOn(sure)}>
+        {CONFIDENCE_LEVELS.map((sure) => (
+          <button key={sure} type="button" disabled={!canPlay} onClick={() => submitAnswer(sure)}>
             {sure}
           </button>
         ))}
       </div>
-      <button type="button" className={controls['link']} onClick={showAtOnce}>
+      <button type="button" className={controls['link']} onClick={skipQuestion}>
         Show me
       </button>
     </div>
@@ -94,13 +94,17 @@ function Sure({ canPlay, isRepeat }: SureProps) {
 }
 
 /** Presenter controls for an audience that votes by a show of hands. */
-function PlayOn() {
+function ShowOfHands() {
   return (
     <div className={styles['sure']}>
       <p>
         <strong>Show of hands.</strong>
       </p>
-      <button type="button" className={controls['primary']} onClick={() => playOn('think so')}>
+      <button
+        type="button"
+        className={controls['primary']}
+        onClick={() => submitAnswer('think so')}
+      >
         Continue
       </button>
       <EndPresenting />

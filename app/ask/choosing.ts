@@ -1,16 +1,16 @@
 /** Selected choice, before it is submitted as the answer. */
 import { createStore } from 'zustand/vanilla';
 import { beginStory } from '../session/story-steps.ts';
-import type { Sureness } from '../../sim-core/teaching/answer.ts';
-import { wantsNoMotion } from '../page/motion.ts';
+import type { Confidence } from '../../sim-core/teaching/answer.ts';
+import { prefersReducedMotion } from '../page/motion.ts';
 import { current } from '../session/current.ts';
-import { lookInside, predict } from '../session/asking.ts';
+import { openInLab, predict } from '../session/asking.ts';
 
-export interface Chosen {
+export interface ChoiceState {
   readonly choice: number | null;
 }
 
-export const chosen = createStore<Chosen>(() => ({ choice: null }));
+export const chosen = createStore<ChoiceState>(() => ({ choice: null }));
 
 export function choose(choice: number): void {
   const { asking } = current.getState();
@@ -18,13 +18,13 @@ export function choose(choice: number): void {
 }
 
 /** Submits the answer and resumes the run. The choice is null after a show of hands. */
-export function playOn(sure: Sureness): void {
-  predict({ choice: chosen.getState().choice, sure }, wantsNoMotion());
+export function submitAnswer(sure: Confidence): void {
+  predict({ choice: chosen.getState().choice, sure }, prefersReducedMotion());
 }
 
 /** Opens the lesson's story at its first step. */
-export function tellStepByStep(): void {
-  lookInside();
+export function openStory(): void {
+  openInLab();
   beginStory();
 }
 

@@ -1,14 +1,17 @@
 /** Outcome counts, over the runs to which the question applies. */
-import type { SeedOutcome } from '../../sim-core/explore/often.ts';
-import type { HowOften } from '../../sim-core/run/question.ts';
+import type { SeedOutcome } from '../../sim-core/explore/outcome-rates.ts';
+import type { RateQuestion } from '../../sim-core/run/question.ts';
 
-export interface Counted {
+export interface OutcomeCounts {
   readonly yes: number;
   readonly no: number;
 }
 
-export function countOf(found: readonly SeedOutcome[], { counts }: HowOften): Counted {
-  const asked = found.filter(({ right }) => right !== null);
-  const yes = asked.filter(({ right }) => counts.includes(right ?? -1)).length;
-  return { yes, no: asked.length - yes };
+export function countOutcomes(
+  outcomes: readonly SeedOutcome[],
+  { counts }: RateQuestion,
+): OutcomeCounts {
+  const applicable = outcomes.filter(({ right }) => right !== null);
+  const yes = applicable.filter(({ right }) => counts.includes(right ?? -1)).length;
+  return { yes, no: applicable.length - yes };
 }

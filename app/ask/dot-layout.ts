@@ -8,8 +8,8 @@
  */
 import { ticks } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import type { SeedOutcome } from '../../sim-core/explore/often.ts';
-import type { HowOften } from '../../sim-core/run/question.ts';
+import type { SeedOutcome } from '../../sim-core/explore/outcome-rates.ts';
+import type { RateQuestion } from '../../sim-core/run/question.ts';
 
 export interface RunDot {
   readonly seed: number;
@@ -20,7 +20,7 @@ export interface RunDot {
   readonly measure: number | null;
 }
 
-export interface DotPicture {
+export interface DotLayout {
   readonly dots: readonly RunDot[];
   readonly radius: number;
   readonly ticks: readonly { readonly x: number; readonly text: string }[];
@@ -30,80 +30,80 @@ export interface DotPicture {
   readonly baseline: number;
 }
 
-export interface Room {
+export interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-const LARGEST = 13;
-const SMALLEST = 1.6;
+const MAX_RADIUS = 13;
+const MIN_RADIUS = 1.6;
 /** Height of the tick labels below the baseline. */
-const FIGURES = 24;
-const AIR = 1.12;
+const LABEL_HEIGHT = 24;
+const SPACING = 1.12;
 
 export function layOutDots(
   outcomes: readonly SeedOutcome[],
-  { counts, by }: Pick<HowOften, 'counts' | 'by'>,
-  room: Room,
-): DotPicture {
-  const asked = outcomes.filter(({ right }) => right !== null);
-  const runs = asked.map(({ seed, right, measure }) => {
+  { counts, by }: Pick<RateQuestion, 'counts' | 'by'>,
+  room: Size,
+): DotLayout {
+  const applicable = outcomes.filter(({ right }) => right !== null);
+  const runs = applicable.map(({ seed, right, measure }) => {
     return { seed, measure, counts: counts.includes(right ?? -1) };
   });
   const measured = runs.filter(({ measure }) => measure !== null);
-  if (!by || measured.length <= runs.length / 2) return inRows(runs, room);
-  return by.unit === 'times' ? inCells(measured, room) : alongAxis(runs, by.unit, room);
+  if (!by || measured.length <= runs.length / 2) return layOutRows(runs, room);
+  return by.unit === 'times' ? layOutCells(measured, room) : layOutAxis(runs, by.unit, room);
 }
 
 type Run = Omit<RunDot, 'x' | 'y'>;
 
-function inRows(runs: readonly Run[], { width, height }: Room): DotPicture {
+function layOutRows(runs: readonly Run[], { width, height }: Size): DotLayout {
   const sorted = [...runs.filter((run) => run.counts), ...runs.filter((run) => !run.counts)];
-  const radius = largest((size) => {
+  const radius = findRadius((size) => {
     const across = Math.max(1, Math.floor(width / size));
     return Math.ceil(sorted.length / across) * size <= height;
   });
-  const size = 2 * radius * AIR;
+  const size = 2 * radius * SPACING;
   const across = Math.max(1, Math.floor(width / size));
-  const dots = sorted.map((run, place) => ({
+  const dots = sorted.map((run, index) => ({
     ...run,
-    x: ((place % across) + 0.5) * size,
-    y: (Math.floor(place / across) + 0.5) * size,
+    x: ((index % across) + 0.5) * size,
+    y: (Math.floor(index / across) + 0.5) * size,
   }));
   return { dots, radius, ticks: [], zero: null, baseline: height };
 }
 
 /** Gives each count its own cell, with as many dots per row as fit. */
-function inCells(runs: readonly Run[], { width, height }: Room): DotPicture {
+function layOutCells(runs: readonly Run[], { width, height }: Size): DotLayout {
   const values = [...new Set(runs.map(({ measure }) => measure ?? 0))].sort((a, b) => a - b);
   const cells = values.map((value) => runs.filter(({ measure }) => measure === value));
-  const ground = height - FIGURES;
+  const ground = height - LABEL_HEIGHT;
   const cell = width / values.length;
-  const acrossOf = (size: number) => Math.max(1, Math.floor((0.86 * cell) / size));
+  const dotsPerRow = (size: number) => Math.max(1, Math.floor((0.86 * cell) / size));
   const most = Math.max(...cells.map(({ length }) => length));
-  const radius = largest((size) => Math.ceil(most / acrossOf(size)) * size <= ground);
-  const size = 2 * radius * AIR;
-  const across = acrossOf(size);
-  const dots = cells.flatMap((inside, place) => {
+  const radius = findRadius((size) => Math.ceil(most / dotsPerRow(size)) * size <= ground);
+  const size = 2 * radius * SPACING;
+  const across = dotsPerRow(size);
+  const dots = cells.flatMap((inside, index) => {
     const used = Math.min(across, inside.length);
-    const left = (place + 0.5) * cell - (used * size) / 2;
+    const left = (index + 0.5) * cell - (used * size) / 2;
     return inside.map((run, number) => ({
       ...run,
       x: left + ((number % across) + 0.5) * size,
       y: ground - (Math.floor(number / across) + 0.55) * size,
     }));
   });
-  const figures = values.map((value, place) => ({ x: (place + 0.5) * cell, text: String(value) }));
-  return { dots, radius, ticks: figures, zero: null, baseline: ground };
+  const labels = values.map((value, index) => ({ x: (index + 0.5) * cell, text: String(value) }));
+  return { dots, radius, ticks: labels, zero: null, baseline: ground };
 }
 
 /** Stacks dots along an axis. Runs without a measure get a separate column on the left. */
-function alongAxis(runs: readonly Run[], unit: string, { width, height }: Room): DotPicture {
+function layOutAxis(runs: readonly Run[], unit: string, { width, height }: Size): DotLayout {
   const values = runs.flatMap(({ measure }) => measure ?? []);
   const [low, high] = [Math.min(...values), Math.max(...values)];
   const without = runs.length > values.length;
-  const ground = height - FIGURES;
-  const columnsOf = (size: number) => {
+  const ground = height - LABEL_HEIGHT;
+  const computeColumns = (size: number) => {
     const left = without ? 2.5 * size : 0;
     const columns = Math.max(1, Math.floor((width - left) / size) - 1);
     const scale = scaleLinear([low, Math.max(high, low + 1)], [0, columns - 1]);
@@ -116,8 +116,8 @@ function alongAxis(runs: readonly Run[], unit: string, { width, height }: Room):
     };
     return { left, scale, columnOf };
   };
-  const stacksOf = (size: number) => {
-    const { columnOf } = columnsOf(size);
+  const maxStack = (size: number) => {
+    const { columnOf } = computeColumns(size);
     const stacks = new Map<number, number>();
     for (const { measure } of runs) {
       const column = measure === null ? -1 : columnOf(measure);
@@ -125,35 +125,35 @@ function alongAxis(runs: readonly Run[], unit: string, { width, height }: Room):
     }
     return Math.max(1, ...stacks.values());
   };
-  const radius = largest((size) => stacksOf(size) * size <= ground);
-  const size = 2 * radius * AIR;
-  const { left, scale, columnOf } = columnsOf(size);
+  const radius = findRadius((size) => maxStack(size) * size <= ground);
+  const size = 2 * radius * SPACING;
+  const { left, scale, columnOf } = computeColumns(size);
   const heights = new Map<number, number>();
   const xOf = (column: number) => (column < 0 ? size * 0.6 : left + (column + 0.5) * size);
   const order = [...runs].sort((a, b) => (a.measure ?? 0) - (b.measure ?? 0) || a.seed - b.seed);
   const dots = order.map((run) => {
     const column = run.measure === null ? -1 : columnOf(run.measure);
-    const storey = heights.get(column) ?? 0;
-    heights.set(column, storey + 1);
-    return { ...run, x: xOf(column), y: ground - (storey + 0.55) * size };
+    const level = heights.get(column) ?? 0;
+    heights.set(column, level + 1);
+    return { ...run, x: xOf(column), y: ground - (level + 0.55) * size };
   });
   const zero = low < 0 && high >= 0 ? left + Math.ceil(scale(0)) * size : null;
-  const figures = ticks(low, high, Math.max(2, Math.floor(width / 110))).map((value) => {
+  const labels = ticks(low, high, Math.max(2, Math.floor(width / 110))).map((value) => {
     const x = value === 0 && zero !== null ? zero : xOf(scale(value));
-    return { x, text: figure(value, unit) };
+    return { x, text: formatMeasure(value, unit) };
   });
-  return { dots, radius, ticks: figures, zero, baseline: ground };
+  return { dots, radius, ticks: labels, zero, baseline: ground };
 }
 
 /** Returns the largest radius at which the dots fit. */
-function largest(fits: (size: number) => boolean): number {
-  for (let radius = LARGEST; radius > SMALLEST; radius *= 0.94) {
-    if (fits(2 * radius * AIR)) return radius;
+function findRadius(fits: (size: number) => boolean): number {
+  for (let radius = MAX_RADIUS; radius > MIN_RADIUS; radius *= 0.94) {
+    if (fits(2 * radius * SPACING)) return radius;
   }
-  return SMALLEST;
+  return MIN_RADIUS;
 }
 
-export function figure(value: number, unit: string): string {
+export function formatMeasure(value: number, unit: string): string {
   const number = unit === 'ms' ? Math.round(value / 100) / 10 : value;
   const sign = number > 0 ? '+' : number < 0 ? '−' : '';
   return unit === 'ms' ? `${sign}${Math.abs(number)} ms` : String(number);

@@ -5,33 +5,33 @@ import { keyName } from '../page/key-name.ts';
 import { current } from '../session/current.ts';
 import { present, presenting } from '../session/presenting.ts';
 import { step, togglePlay } from '../session/navigate.ts';
-import { choose, playOn, tellStepByStep } from './choosing.ts';
+import { choose, submitAnswer, openStory } from './choosing.ts';
 
 /** Listens until the returned function is called. */
-export function startAskingKeys(): () => void {
+export function listenForPredictionKeys(): () => void {
   const listening = new AbortController();
-  addEventListener('keydown', hear, { signal: listening.signal });
+  addEventListener('keydown', onKeyDown, { signal: listening.signal });
   return () => listening.abort();
 }
 
-function hear(event: KeyboardEvent): void {
+function onKeyDown(event: KeyboardEvent): void {
   const { target } = event;
   if (event.defaultPrevented || document.querySelector('[role="dialog"], [role="menu"]')) return;
-  const isWritten =
+  const isEditing =
     target instanceof HTMLSelectElement ||
     (target instanceof HTMLInputElement && target.type !== 'radio');
   const name = keyName(event);
-  const act = isWritten ? undefined : actOf(name, target);
-  if (!act) return;
+  const action = isEditing ? undefined : findAction(name, target);
+  if (!action) return;
   event.preventDefault();
-  act();
+  action();
 }
 
-function actOf(name: string, target: EventTarget | null): (() => void) | undefined {
+function findAction(name: string, target: EventTarget | null): (() => void) | undefined {
   const number = Number(name);
   if (number >= 1 && number <= 5) return () => choose(number - 1);
   // Outside presentation mode Page Down scrolls, and must not reveal the answer.
-  if (presenting.getState().on && (name === 'n' || name === 'pagedown')) return goOn;
+  if (presenting.getState().on && (name === 'n' || name === 'pagedown')) return advance;
   if (name === 'escape') return () => present(false);
   const isControl = target instanceof Element && target.closest('button, a, input') !== null;
   if (isControl) return undefined;
@@ -42,8 +42,8 @@ function actOf(name: string, target: EventTarget | null): (() => void) | undefin
 }
 
 /** Advances from the question to the outcome, and then to the lesson's story. */
-function goOn(): void {
+function advance(): void {
   const { asking } = current.getState();
-  if (!asking?.given) playOn('think so');
-  else if (asking.isRevealed) tellStepByStep();
+  if (!asking?.given) submitAnswer('think so');
+  else if (asking.isRevealed) openStory();
 }

@@ -1,7 +1,7 @@
 /** Hook that collects the outcomes of many runs as they arrive. */
 import { useEffect, useRef, useState } from 'react';
-import type { SeedOutcome } from '../../sim-core/explore/often.ts';
-import { runSeeds, type Crew, type SeedsWanted } from '../session/crew.ts';
+import type { SeedOutcome } from '../../sim-core/explore/outcome-rates.ts';
+import { runSeeds, type WorkerPool, type SeedJob } from '../session/worker-pool.ts';
 
 export interface Outcomes {
   /** Outcomes received so far for each request, sorted by seed. */
@@ -14,43 +14,47 @@ export interface Outcomes {
   readonly stop: () => void;
 }
 
-const NOTHING = { found: [], isRunning: true, trouble: null } as const;
+const INITIAL = { found: [], isRunning: true, trouble: null } as const;
 
 interface State extends Omit<Outcomes, 'done' | 'of' | 'stop'> {
   /** The request that this state belongs to. */
-  readonly wanted: readonly SeedsWanted[];
+  readonly wanted: readonly SeedJob[];
 }
 
 /** @param wanted a new list cancels the pending runs and starts again */
-export function useOutcomes(wanted: readonly SeedsWanted[]): Outcomes {
-  const [state, setState] = useState<State>({ wanted, ...NOTHING });
-  if (state.wanted !== wanted) setState({ wanted, ...NOTHING });
-  const crew = useRef<Crew>(null);
+export function useOutcomes(wanted: readonly SeedJob[]): Outcomes {
+  const [state, setState] = useState<State>({ wanted, ...INITIAL });
+  if (state.wanted !== wanted) setState({ wanted, ...INITIAL });
+  const pool = useRef<WorkerPool>(null);
   useEffect(() => {
-    const begun = runSeeds('often', wanted, {
-      onResult: (place, { outcomes }) => {
-        setState((before) => ({ ...before, found: withMore(before.found, place, outcomes) }));
+    const started = runSeeds('often', wanted, {
+      onResult: (index, { outcomes }) => {
+        setState((before) => ({ ...before, found: addOutcomes(before.found, index, outcomes) }));
       },
       onDone: (trouble) => setState((before) => ({ ...before, isRunning: false, trouble })),
     });
-    crew.current = begun;
-    return begun.stop;
+    pool.current = started;
+    return started.stop;
   }, [wanted]);
   return {
     ...state,
     done: state.found.reduce((sum, outcomes) => sum + (outcomes?.length ?? 0), 0),
     of: wanted.reduce((sum, { seeds }) => sum + seeds, 0),
     stop: () => {
-      crew.current?.stop();
+      pool.current?.stop();
       setState((before) => ({ ...before, isRunning: false }));
     },
   };
 }
 
-type Found = Outcomes['found'];
+type OutcomeLists = Outcomes['found'];
 
-function withMore(found: Found, place: number, more: readonly SeedOutcome[]): Found {
+function addOutcomes(
+  found: OutcomeLists,
+  index: number,
+  more: readonly SeedOutcome[],
+): OutcomeLists {
   const next = [...found];
-  next[place] = [...(found[place] ?? []), ...more].sort((a, b) => a.seed - b.seed);
+  next[index] = [...(found[index] ?? []), ...more].sort((a, b) => a.seed - b.seed);
   return next;
 }

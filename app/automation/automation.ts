@@ -1,26 +1,26 @@
 /** Automation API (`window.lightcone`). This is the page's only stable interface for scripts. */
 import { CARDS } from '../../scenarios/cards.ts';
 import type { Result } from '../../sim-core/base/result.ts';
-import type { Measured } from '../../sim-core/checkers/measure.ts';
+import type { Measurement } from '../../sim-core/checkers/measure.ts';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import type { CheckRow } from '../../sim-core/run/check-row.ts';
 import { findLesson, resolveSpec } from '../../sim-core/run/resolve.ts';
-import { parseSpec, type LooseSpec } from '../../sim-core/run/schema.ts';
+import { parseSpec, type PartialSpec } from '../../sim-core/run/schema.ts';
 import { flagVerdict, type VerdictFlags } from '../../sim-core/run/verdict-flags.ts';
 import { currentEvent, player } from '../session/player.ts';
-import { askCheck, askRun } from '../session/client.ts';
+import { requestCheck, requestRun } from '../session/client.ts';
 import { current } from '../session/current.ts';
-import type { PageName } from '../session/page-names.ts';
+import type { PageName } from '../session/routes.ts';
 import { follow } from '../session/visit.ts';
-import { addressOf, hashOf } from '../session/link-now.ts';
-import { entryOf, type CatalogueEntry } from './entry.ts';
+import { toFullUrl, buildHash } from '../session/build-link.ts';
+import { toCatalogueEntry, type CatalogueEntry } from './entry.ts';
 import { whenIdle } from './page-state.ts';
-import { hasRecipe } from '../run/open-run.ts';
+import { hasSpec } from '../run/open-run.ts';
 
 interface Lightcone {
   catalogue(): readonly CatalogueEntry[];
   /** Computes a run without showing it. Omitted fields take the lesson's defaults. */
-  run(spec: Partial<LooseSpec> & { readonly scenario: string }): Promise<RunMade>;
+  run(spec: Partial<PartialSpec> & { readonly scenario: string }): Promise<RunSummary>;
   /** Checks a lesson's expectations on seeds 1 to `seeds`. */
   check(scenario: string, options?: CheckOptions): Promise<readonly CheckRow[]>;
   /** Opens a link. Resolves when the page is idle. */
@@ -28,12 +28,12 @@ interface Lightcone {
   state(): PageState;
 }
 
-interface RunMade {
+interface RunSummary {
   readonly fingerprint: string;
   readonly events: number;
   readonly verdicts: readonly (Verdict & VerdictFlags)[];
   /** Measurements of the run, for lessons about cost. */
-  readonly measured: readonly Measured[];
+  readonly measured: readonly Measurement[];
 }
 
 interface CheckOptions {
@@ -61,25 +61,25 @@ declare global {
 }
 
 export function startAutomation(): void {
-  window.lightcone = { catalogue: () => CARDS.map(entryOf), run, check, open, state };
+  window.lightcone = { catalogue: () => CARDS.map(toCatalogueEntry), run, check, open, state };
 }
 
-async function run(asked: Parameters<Lightcone['run']>[0]): Promise<RunMade> {
-  const loose = valueOf(parseSpec(asked));
-  const lesson = valueOf(findLesson(loose.scenario, CARDS));
-  const made = valueOf(await askRun(valueOf(resolveSpec(loose, lesson))).answer);
-  const { fingerprint, trace, measured, spec } = made;
-  const verdicts = made.verdicts.map((one) => ({
-    ...one,
-    ...flagVerdict(one, made.lesson, spec.variant),
+async function run(request: Parameters<Lightcone['run']>[0]): Promise<RunSummary> {
+  const loose = unwrap(parseSpec(request));
+  const lesson = unwrap(findLesson(loose.scenario, CARDS));
+  const result = unwrap(await requestRun(unwrap(resolveSpec(loose, lesson))).answer);
+  const { fingerprint, trace, measured, spec } = result;
+  const verdicts = result.verdicts.map((verdict) => ({
+    ...verdict,
+    ...flagVerdict(verdict, result.lesson, spec.variant),
   }));
   return { fingerprint, events: trace.length, verdicts, measured };
 }
 
 async function check(scenario: string, options: CheckOptions = {}): Promise<readonly CheckRow[]> {
   const { variant, seeds = 200 } = options;
-  const asked = { scenario, seeds, ...(variant === undefined ? {} : { variant }) };
-  return valueOf(await askCheck(asked).answer);
+  const request = { scenario, seeds, ...(variant === undefined ? {} : { variant }) };
+  return unwrap(await requestCheck(request).answer);
 }
 
 function open(link: string): Promise<void> {
@@ -94,15 +94,15 @@ function open(link: string): Promise<void> {
       whenIdle(done);
       return;
     }
-    onHeard(() => whenIdle(done));
+    afterHashChange(() => whenIdle(done));
   });
 }
 
 /** Calls back in the task after the next `hashchange`, when the page has started to navigate. */
-function onHeard(heard: () => void): void {
-  const turn = new MessageChannel();
-  turn.port1.onmessage = heard;
-  addEventListener('hashchange', () => turn.port2.postMessage(null), { once: true });
+function afterHashChange(callback: () => void): void {
+  const channel = new MessageChannel();
+  channel.port1.onmessage = callback;
+  addEventListener('hashchange', () => channel.port2.postMessage(null), { once: true });
 }
 
 function state(): PageState {
@@ -112,8 +112,8 @@ function state(): PageState {
   return {
     place,
     link:
-      shown && hasRecipe(shown) && place === 'lab'
-        ? addressOf(hashOf(shown, now, embed))
+      shown && hasSpec(shown) && place === 'lab'
+        ? toFullUrl(buildHash(shown, now, embed))
         : location.href,
     fingerprint: shown?.fingerprint ?? null,
     event: shown ? currentEvent(now, shown.trace) : null,
@@ -125,7 +125,7 @@ function state(): PageState {
 }
 
 /** Unwraps a result. Throws the error message that a user would see. */
-function valueOf<T>(result: Result<T>): T {
+function unwrap<T>(result: Result<T>): T {
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }

@@ -1,6 +1,6 @@
 /** Catalogue entries of the automation API. They expose only the stable fields of a lesson. */
-import type { ClaimWords } from '../../sim-core/checkers/claim.ts';
-import { parameterCard } from '../../sim-core/run/lesson.ts';
+import type { ClaimInfo } from '../../sim-core/checkers/claim.ts';
+import { toParameterCard } from '../../sim-core/run/lesson.ts';
 import type { LessonCard, ParameterCard, Variant } from '../../sim-core/run/lesson.ts';
 
 export interface CatalogueEntry extends Pick<
@@ -10,10 +10,10 @@ export interface CatalogueEntry extends Pick<
   /** The first variant is the default. */
   readonly variants: readonly Pick<Variant, 'id' | 'title'>[];
   readonly parameters: readonly ParameterCard[];
-  readonly claims: readonly Pick<ClaimWords, 'name' | 'kind' | 'sentence'>[];
+  readonly claims: readonly Pick<ClaimInfo, 'name' | 'kind' | 'sentence'>[];
 }
 
-export function entryOf(lesson: LessonCard): CatalogueEntry {
+export function toCatalogueEntry(lesson: LessonCard): CatalogueEntry {
   const { id, title, theme, seed, source } = lesson;
   return {
     id,
@@ -22,7 +22,7 @@ export function entryOf(lesson: LessonCard): CatalogueEntry {
     source: { document: source.document, where: source.where },
     seed,
     variants: lesson.variants.map((variant) => ({ id: variant.id, title: variant.title })),
-    parameters: lesson.parameters.map(parameterCard),
+    parameters: lesson.parameters.map(toParameterCard),
     claims: lesson.claims.map(({ name, kind, sentence }) => ({ name, kind, sentence })),
   };
 }

@@ -2,31 +2,31 @@
  * Page state for browser automation. The body has `data-idle` while nothing is loading or
  * animating, and `data-fingerprint` while a run is open.
  */
-import { wanted } from '../session/wanted.ts';
-import { drawOnNextFrame, onRest } from '../page/frames.ts';
+import { galleryFilter } from '../session/gallery-filter.ts';
+import { drawOnNextFrame, onFramesIdle } from '../page/frames.ts';
 import { player } from '../session/player.ts';
-import { isAddressHeard } from '../session/address.ts';
-import { onAnswered, pendingAnswers } from '../session/client.ts';
+import { isUrlInSync } from '../session/address.ts';
+import { onRequestsDone, pendingRequests } from '../session/client.ts';
 import { current } from '../session/current.ts';
 import { presenting } from '../session/presenting.ts';
 import { theme } from '../controls/theme.ts';
 import { onLoads, pendingLoads } from '../page/loads.ts';
 
 export function startPageState(): void {
-  current.subscribe(stir);
-  player.subscribe(stir);
-  wanted.subscribe(stir);
-  theme.subscribe(stir);
-  presenting.subscribe(stir);
-  onAnswered(stir);
-  onLoads(stir);
-  onRest(settle);
-  addEventListener('hashchange', stir);
-  document.addEventListener('click', stir, { capture: true });
-  document.addEventListener('keydown', stir, { capture: true });
-  document.fonts.addEventListener('loading', stir);
-  document.fonts.addEventListener('loadingdone', stir);
-  stir();
+  current.subscribe(markBusy);
+  player.subscribe(markBusy);
+  galleryFilter.subscribe(markBusy);
+  theme.subscribe(markBusy);
+  presenting.subscribe(markBusy);
+  onRequestsDone(markBusy);
+  onLoads(markBusy);
+  onFramesIdle(markIdleIfDone);
+  addEventListener('hashchange', markBusy);
+  document.addEventListener('click', markBusy, { capture: true });
+  document.addEventListener('keydown', markBusy, { capture: true });
+  document.fonts.addEventListener('loading', markBusy);
+  document.fonts.addEventListener('loadingdone', markBusy);
+  markBusy();
 }
 
 /** Calls back once the page is idle. */
@@ -35,12 +35,12 @@ export function whenIdle(callback: () => void): void {
     callback();
     return;
   }
-  const watch = new MutationObserver(() => {
+  const observer = new MutationObserver(() => {
     if (!isIdle()) return;
-    watch.disconnect();
+    observer.disconnect();
     callback();
   });
-  watch.observe(document.body, { attributeFilter: ['data-idle'] });
+  observer.observe(document.body, { attributeFilter: ['data-idle'] });
 }
 
 function isIdle(): boolean {
@@ -48,20 +48,20 @@ function isIdle(): boolean {
 }
 
 /** Clears the idle flag. The flag is set again after a frame that leaves no work pending. */
-function stir(): void {
+function markBusy(): void {
   document.body.removeAttribute('data-idle');
   drawOnNextFrame(showFingerprint);
 }
 
 function showFingerprint(): void {
   const { run, place } = current.getState();
-  const print = place === 'lab' ? run?.fingerprint : null;
-  if (print) document.body.dataset['fingerprint'] = print;
+  const fingerprint = place === 'lab' ? run?.fingerprint : null;
+  if (fingerprint) document.body.dataset['fingerprint'] = fingerprint;
   else delete document.body.dataset['fingerprint'];
 }
 
-function settle(): void {
-  const asked = pendingAnswers() + pendingLoads() > 0;
-  const waits = asked || document.fonts.status !== 'loaded';
-  if (!waits && isAddressHeard()) document.body.setAttribute('data-idle', '');
+function markIdleIfDone(): void {
+  const hasRequests = pendingRequests() + pendingLoads() > 0;
+  const isWaiting = hasRequests || document.fonts.status !== 'loaded';
+  if (!isWaiting && isUrlInSync()) document.body.setAttribute('data-idle', '');
 }

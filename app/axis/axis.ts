@@ -12,7 +12,7 @@ export interface TimedRun {
   readonly data: Pick<TraceData, 'at' | 'kind'>;
 }
 
-export interface Pace {
+export interface TimeScale {
   readonly axis: Axis;
   /** End time of the run. */
   readonly ends: number;
@@ -21,11 +21,11 @@ export interface Pace {
   /** Smallest span that a view can show, in axis units. */
   readonly minSpan: number;
   toAxis(at: number): number;
-  at(shown: number): number;
+  at(position: number): number;
   /** Returns an event's axis position. Simultaneous events may have distinct positions. */
   position(event: number): number;
   /** Returns the index of the first event at or after this axis position. */
-  firstEvent(shown: number): number;
+  firstEvent(position: number): number;
 }
 
 export interface Break {

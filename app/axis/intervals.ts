@@ -19,7 +19,7 @@ export interface Intervals {
    * Returns up to `limit` intervals that overlap the window and are at least `minLength` long.
    * Prefers longer intervals, then earlier ones.
    */
-  longest(window: Window, most: number): number[];
+  longest(window: Window, limit: number): number[];
 }
 
 interface Window {
@@ -29,24 +29,24 @@ interface Window {
   readonly minLength?: number;
 }
 
-interface Class {
+interface LengthClass {
   /** Maximum length of an interval in this class. */
   readonly length: number;
   readonly starts: Float64Array;
   readonly members: Uint32Array;
 }
 
-interface Kept {
+interface IntervalData {
   readonly starts: Float64Array;
   readonly ends: Float64Array;
-  readonly classes: readonly Class[];
+  readonly classes: readonly LengthClass[];
 }
 
 /** Indexes intervals given by their starts and ends. An interval's id is its array index. */
-export function intervalsOf(starts: Float64Array, ends: Float64Array): Intervals {
+export function indexIntervals(starts: Float64Array, ends: Float64Array): Intervals {
   const sortedStarts = starts.slice().sort();
   const sortedEnds = ends.slice().sort();
-  const kept = { starts, ends, classes: classesOf(starts, ends) };
+  const data = { starts, ends, classes: groupByLength(starts, ends) };
   let byLength: Uint32Array | null = null;
   const count = (from: number, until: number): number =>
     after(sortedStarts, until) - before(sortedEnds, from);
@@ -54,37 +54,41 @@ export function intervalsOf(starts: Float64Array, ends: Float64Array): Intervals
     starts,
     ends,
     count,
-    longest(window, most) {
+    longest(window, limit) {
       const touching = count(window.from, window.until);
-      if (touching <= most) return allOf(kept, window);
-      if (touching * RARE < starts.length) return pickOf(kept, allOf(kept, window), most);
-      byLength ??= longestFirst(starts, ends);
-      return firstOf(kept, byLength, window, most);
+      if (touching <= limit) return findOverlapping(data, window);
+      if (touching * SPARSE_RATIO < starts.length)
+        return pickLongest(data, findOverlapping(data, window), limit);
+      byLength ??= sortByLength(starts, ends);
+      return scanByLength(data, byLength, window, limit);
     },
   };
 }
 
 /** Returns a subset of the intervals, which keep their original ids. */
-export function subsetOf(
+export function filterIntervals(
   { starts, ends }: Intervals,
-  isOf: (member: number) => boolean,
+  isIncluded: (member: number) => boolean,
 ): Intervals {
-  const members = Uint32Array.from(starts.keys()).filter(isOf);
-  const own = intervalsOf(
+  const members = Uint32Array.from(starts.keys()).filter(isIncluded);
+  const own = indexIntervals(
     Float64Array.from(members, (member) => starts[member] ?? 0),
     Float64Array.from(members, (member) => ends[member] ?? 0),
   );
   return {
     ...own,
-    longest: (window, most) => own.longest(window, most).map((place) => members[place] ?? 0),
+    longest: (window, limit) => own.longest(window, limit).map((index) => members[index] ?? 0),
   };
 }
 
 /** If under 1 in 12 intervals is visible, sorting those beats scanning all by length. */
-const RARE = 12;
+const SPARSE_RATIO = 12;
 
 /** Looks up all intervals that overlap the window. Used when there are few. */
-function allOf({ starts, ends, classes }: Kept, { from, until, minLength = 0 }: Window): number[] {
+function findOverlapping(
+  { starts, ends, classes }: IntervalData,
+  { from, until, minLength = 0 }: Window,
+): number[] {
   const found: number[] = [];
   for (const { length, starts: own, members } of classes) {
     if (length < minLength) continue;
@@ -100,20 +104,25 @@ function allOf({ starts, ends, classes }: Kept, { from, until, minLength = 0 }: 
 }
 
 /** Scans from longest to shortest. This ends early when many intervals overlap the window. */
-function firstOf({ starts, ends }: Kept, order: Uint32Array, window: Window, most: number) {
+function scanByLength(
+  { starts, ends }: IntervalData,
+  order: Uint32Array,
+  window: Window,
+  limit: number,
+) {
   const { from, until, minLength = 0 } = window;
   const found: number[] = [];
   for (const member of order) {
     const [start = 0, end = 0] = [starts[member], ends[member]];
-    if (found.length >= most || end - start < minLength) break;
+    if (found.length >= limit || end - start < minLength) break;
     if (start <= until && end >= from) found.push(member);
   }
   return found;
 }
 
-function pickOf({ starts, ends }: Kept, members: number[], most: number): number[] {
+function pickLongest({ starts, ends }: IntervalData, members: number[], limit: number): number[] {
   const length = (member: number): number => (ends[member] ?? 0) - (starts[member] ?? 0);
-  return members.sort((a, b) => length(b) - length(a) || a - b).slice(0, most);
+  return members.sort((a, b) => length(b) - length(a) || a - b).slice(0, limit);
 }
 
 /**
@@ -121,36 +130,36 @@ function pickOf({ starts, ends }: Kept, members: number[], most: number): number
  * than a comparator does. Lengths are compared to the microsecond, or as precisely as a double
  * allows.
  */
-function longestFirst(starts: Float64Array, ends: Float64Array): Uint32Array {
+function sortByLength(starts: Float64Array, ends: Float64Array): Uint32Array {
   const lengths = ends.map((end, member) => end - (starts[member] ?? 0));
-  const most = lengths.reduce((a, b) => Math.max(a, b), 1);
-  const fine = Math.min(1, FINEST / most);
+  const limit = lengths.reduce((a, b) => Math.max(a, b), 1);
+  const precision = Math.min(1, MAX_LENGTH_KEY / limit);
   const size = Math.max(1, lengths.length);
   const keys = lengths.map((length, member) => {
-    return Math.round((most - length) * fine) * size + member;
+    return Math.round((limit - length) * precision) * size + member;
   });
   return Uint32Array.from(keys.sort(), (key) => key % size);
 }
 
 /** This times two million intervals is still an exact integer in a double. */
-const FINEST = 2 ** 32;
+const MAX_LENGTH_KEY = 2 ** 32;
 
 /** Maximum number of length classes, enough for any length. */
-const CLASSES = 64;
+const MAX_CLASSES = 64;
 
-function classesOf(starts: Float64Array, ends: Float64Array): Class[] {
+function groupByLength(starts: Float64Array, ends: Float64Array): LengthClass[] {
   const numbers = Uint8Array.from(starts, (start, member) => {
-    return Math.min(CLASSES - 1, classOf((ends[member] ?? start) - start));
+    return Math.min(MAX_CLASSES - 1, getLengthClass((ends[member] ?? start) - start));
   });
-  const sizes = new Uint32Array(CLASSES);
+  const sizes = new Uint32Array(MAX_CLASSES);
   for (const number of numbers) sizes[number] = (sizes[number] ?? 0) + 1;
   const members = Array.from(sizes, (size) => new Uint32Array(size));
-  const filled = new Uint32Array(CLASSES);
-  for (const member of byStart(starts)) {
+  const filled = new Uint32Array(MAX_CLASSES);
+  for (const member of sortByStart(starts)) {
     const number = numbers[member] ?? 0;
-    const place = filled[number] ?? 0;
-    members[number]![place] = member;
-    filled[number] = place + 1;
+    const index = filled[number] ?? 0;
+    members[number]![index] = member;
+    filled[number] = index + 1;
   }
   return members.flatMap((own, number) => {
     if (own.length === 0) return [];
@@ -160,7 +169,7 @@ function classesOf(starts: Float64Array, ends: Float64Array): Class[] {
 }
 
 /** Sorts ids by start time. They are usually sorted already. */
-function byStart(starts: Float64Array): Uint32Array {
+function sortByStart(starts: Float64Array): Uint32Array {
   const members = Uint32Array.from(starts, (_start, member) => member);
   if (starts.every((start, member) => member === 0 || (starts[member - 1] ?? 0) <= start)) {
     return members;
@@ -169,7 +178,7 @@ function byStart(starts: Float64Array): Uint32Array {
 }
 
 /** Returns 0 for lengths up to 1, 1 for lengths up to 2, 2 for lengths up to 4, and so on. */
-function classOf(length: number): number {
+function getLengthClass(length: number): number {
   return length <= 1 ? 0 : Math.ceil(Math.log2(length));
 }
 

@@ -5,13 +5,13 @@
  */
 import { bisectRight } from 'd3-array';
 
-export interface Line {
+export interface PiecewiseLine {
   readonly x: Float64Array;
   readonly y: Float64Array;
 }
 
 /** Interpolates y at the given x, and extrapolates beyond the ends. */
-export function along(x: Float64Array, y: Float64Array, value: number): number {
+export function interpolate(x: Float64Array, y: Float64Array, value: number): number {
   const next = bisectRight(x, value, 1, x.length - 1);
   const [x0 = 0, y0 = 0, x1 = 0, y1 = 0] = [x[next - 1], y[next - 1], x[next], y[next]];
   return y0 + ((value - x0) * (y1 - y0)) / (x1 - x0);
@@ -21,11 +21,11 @@ export function along(x: Float64Array, y: Float64Array, value: number): number {
  * Extends the line by its own length on both sides, at its mean slope. The margin around a run is
  * then equally wide on every axis, so a view that includes it survives a change of axis.
  */
-export function withAir({ x, y }: Line): Line {
-  return { x: aired(x), y: aired(y) };
+export function addMargins({ x, y }: PiecewiseLine): PiecewiseLine {
+  return { x: padValues(x), y: padValues(y) };
 }
 
-function aired(values: Float64Array): Float64Array {
+function padValues(values: Float64Array): Float64Array {
   const last = Math.max(1, values.at(-1) ?? 0);
   const all = new Float64Array(values.length + 2);
   all.set([-last]);

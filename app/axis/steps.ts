@@ -1,7 +1,7 @@
 /** Event navigation: in execution order, within a lane, or along a message. */
 import { bisectRight } from 'd3-array';
 import { isInTransit, type EventKind } from '../../sim-core/trace/event.ts';
-import type { Journey } from '../../sim-core/trace/spans.ts';
+import type { MessageSpan } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 
 /** Event kinds that are hidden by default, because neighbouring events imply them. */
@@ -23,7 +23,7 @@ export function isShown(kind: EventKind, all: boolean): boolean {
 }
 
 /** Returns the indices of the visible events, in order. */
-export function shownEvents(trace: Trace, all: boolean): readonly number[] {
+export function listVisibleEvents(trace: Trace, all: boolean): readonly number[] {
   const shown: number[] = [];
   for (let index = 0; index < trace.length; index++) {
     if (isShown(trace.kind(index), all)) shown.push(index);
@@ -34,30 +34,34 @@ export function shownEvents(trace: Trace, all: boolean): readonly number[] {
 export type Direction = 1 | -1;
 
 /** Returns the next or previous visible event, or null at either end of the run. */
-export function neighbour(shown: readonly number[], from: number, by: Direction): number | null {
-  const place = countUpTo(shown, by === 1 ? from : from - 1);
-  return shown[by === 1 ? place : place - 1] ?? null;
+export function findNeighbour(
+  shown: readonly number[],
+  from: number,
+  by: Direction,
+): number | null {
+  const index = countUpTo(shown, by === 1 ? from : from - 1);
+  return shown[by === 1 ? index : index - 1] ?? null;
 }
 
 /** Like `findNeighbour`, but stays on the event's lane. */
-export function neighbourOnLane(
+export function findNeighbourOnLane(
   trace: Trace,
   shown: readonly number[],
   from: number,
   by: Direction,
 ): number | null {
   const lane = trace.lane(from);
-  for (let next = neighbour(shown, from, by); next !== null;) {
+  for (let next = findNeighbour(shown, from, by); next !== null;) {
     if (trace.lane(next) === lane) return next;
-    next = neighbour(shown, next, by);
+    next = findNeighbour(shown, next, by);
   }
   return null;
 }
 
 /** Returns the other end of the message that this event sent or ended, or null. */
-export function alongMessage(
+export function findOtherEnd(
   trace: Trace,
-  journeys: readonly Journey[],
+  messages: readonly MessageSpan[],
   from: number,
   by: Direction,
 ): number | null {
@@ -66,8 +70,8 @@ export function alongMessage(
     const carried = kind === 'deliver' || isInTransit(kind);
     return carried && trace.cause(from) >= 0 ? trace.cause(from) : null;
   }
-  const journey = journeys.find(({ sent, from: set }) => sent === from || set === from);
-  return journey && journey.until >= 0 ? journey.until : null;
+  const message = messages.find(({ sent, from: set }) => sent === from || set === from);
+  return message && message.until >= 0 ? message.until : null;
 }
 
 /** Counts the sorted numbers that are at most `limit`. This is also the insertion index. */

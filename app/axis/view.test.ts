@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { paceWith } from './pace.ts';
+import { createScaleWithBreaks } from './time-scale.ts';
 import { clamp, fit, fitTo, isWhole, pan, reveal, zoom } from './view.ts';
 
-const RUN = paceWith(100_000, []);
+const RUN = createScaleWithBreaks(100_000, []);
 /** A run with an idle minute that starts at 60 ms. */
-const QUIET = paceWith(60_100_000, [{ from: 60_000, until: 60_060_000 }]);
+const QUIET = createScaleWithBreaks(60_100_000, [{ from: 60_000, until: 60_060_000 }]);
 
 it('fits the whole run with a small margin', () => {
   expect(fit(RUN)).toEqual({ from: -2000, until: 102_000 });
@@ -53,13 +53,18 @@ it('zooms in axis units, so an idle minute does not get in the way', () => {
 });
 
 it('stays within the run and non-empty after any sequence of zooms and pans', () => {
-  const pace = fc.constantFrom(RUN, QUIET, paceWith(0, []), paceWith(3, []));
+  const timeScale = fc.constantFrom(
+    RUN,
+    QUIET,
+    createScaleWithBreaks(0, []),
+    createScaleWithBreaks(3, []),
+  );
   const edit = fc.oneof(
     fc.record({ zoom: fc.double({ min: 0.01, max: 100, noNaN: true }), about: fc.nat(100_000) }),
     fc.record({ pan: fc.double({ min: -10, max: 10, noNaN: true }) }),
   );
   fc.assert(
-    fc.property(pace, fc.array(edit, { maxLength: 30 }), (of, edits) => {
+    fc.property(timeScale, fc.array(edit, { maxLength: 30 }), (of, edits) => {
       let view = fit(of);
       for (const one of edits) {
         view = 'pan' in one ? pan(view, one.pan, of) : zoom(view, one.about, one.zoom, of);

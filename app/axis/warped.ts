@@ -5,24 +5,24 @@
 import { EVENT_KINDS } from '../../sim-core/trace/event.ts';
 import { isShown } from './steps.ts';
 import { before } from './intervals.ts';
-import { along, withAir, type Line } from './line.ts';
-import type { Pace, TimedRun } from './axis.ts';
+import { interpolate, addMargins, type PiecewiseLine } from './line.ts';
+import type { TimeScale, TimedRun } from './axis.ts';
 
 /** Number of gaps that fill the plot at maximum zoom. */
-const SHORTEST = 3;
+const MIN_SPAN = 3;
 
-const COUNTS = Uint8Array.from(EVENT_KINDS, (kind) => (isShown(kind, false) ? 1 : 0));
+const IS_VISIBLE = Uint8Array.from(EVENT_KINDS, (kind) => (isShown(kind, false) ? 1 : 0));
 
-export function warpedPace({ data, length, ends }: TimedRun): Pace {
+export function createWarpedScale({ data, length, ends }: TimedRun): TimeScale {
   const times = data.at.subarray(0, length);
-  const { x, y } = withAir(cornersOf(instantsOf(times, data.kind, ends)));
-  const shown = (at: number): number => along(x, y, at);
-  const at = (length: number): number => along(y, x, length);
+  const { x, y } = addMargins(computeBreakpoints(listInstants(times, data.kind, ends)));
+  const shown = (at: number): number => interpolate(x, y, at);
+  const at = (length: number): number => interpolate(y, x, length);
   return {
     axis: 'warped',
     ends,
     breaks: [],
-    minSpan: SHORTEST,
+    minSpan: MIN_SPAN,
     toAxis: shown,
     at,
     position: (event) => shown(times[event] ?? ends),
@@ -31,28 +31,28 @@ export function warpedPace({ data, length, ends }: TimedRun): Pace {
 }
 
 /** Returns the distinct times of visible events, plus the start and end of the run. */
-function instantsOf(times: Uint32Array, kinds: Uint8Array, ends: number): Float64Array {
+function listInstants(times: Uint32Array, kinds: Uint8Array, ends: number): Float64Array {
   const instants = new Float64Array(times.length + 2);
   let last = 0;
   times.forEach((at, event) => {
-    if (COUNTS[kinds[event] ?? 0] === 1 && at > (instants[last] ?? 0)) instants[++last] = at;
+    if (IS_VISIBLE[kinds[event] ?? 0] === 1 && at > (instants[last] ?? 0)) instants[++last] = at;
   });
   if (ends > (instants[last] ?? 0)) instants[++last] = ends;
   return instants.subarray(0, last + 1);
 }
 
 /** A gap has width 1, plus 1 for every doubling of its duration beyond the median. */
-function cornersOf(instants: Float64Array): Line {
-  const usual = usualGap(instants);
+function computeBreakpoints(instants: Float64Array): PiecewiseLine {
+  const median = medianGap(instants);
   const shown = new Float64Array(instants.length);
   for (let i = 1; i < instants.length; i++) {
     const gap = (instants[i] ?? 0) - (instants[i - 1] ?? 0);
-    shown[i] = (shown[i - 1] ?? 0) + 1 + Math.log2(1 + gap / usual);
+    shown[i] = (shown[i - 1] ?? 0) + 1 + Math.log2(1 + gap / median);
   }
   return { x: instants, y: shown };
 }
 
-function usualGap(instants: Float64Array): number {
+function medianGap(instants: Float64Array): number {
   const gaps = instants.subarray(1).map((at, i) => at - (instants[i] ?? 0));
   return gaps.sort()[gaps.length >> 1] ?? 1;
 }

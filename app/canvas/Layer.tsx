@@ -36,10 +36,10 @@ function paintOn(
 ): void {
   const brush = canvas.getContext('2d');
   if (!brush) return;
-  const [across, down] = [Math.round(width * ratio), Math.round(height * ratio)];
+  const [pixelWidth, pixelHeight] = [Math.round(width * ratio), Math.round(height * ratio)];
   // Setting the size clears the canvas, so set it only when it changes.
-  if (canvas.width !== across) canvas.width = across;
-  if (canvas.height !== down) canvas.height = down;
+  if (canvas.width !== pixelWidth) canvas.width = pixelWidth;
+  if (canvas.height !== pixelHeight) canvas.height = pixelHeight;
   brush.setTransform(ratio, 0, 0, ratio, -left * ratio, -top * ratio);
   brush.clearRect(left, top, width, height);
   draw(brush);

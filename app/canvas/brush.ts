@@ -1,6 +1,6 @@
 /** Drawing primitives, and the subset of the canvas context that they use. */
 import type { Box, Polyline, Label } from './geometry.ts';
-import { TYPE_SIZE, type Face } from './room.ts';
+import { FONT_SIZE, type FontFace } from './label-placer.ts';
 
 export type Brush = Pick<
   CanvasRenderingContext2D,
@@ -38,19 +38,19 @@ export interface Pen {
   readonly dash?: readonly number[];
 }
 
-const FONTS: Readonly<Record<Face, string>> = {
-  code: `${TYPE_SIZE}px "JetBrains Mono Variable", monospace`,
-  value: `600 ${TYPE_SIZE + 1}px "JetBrains Mono Variable", monospace`,
-  words: `500 ${TYPE_SIZE}px "Inter Variable", sans-serif`,
+const FONTS: Readonly<Record<FontFace, string>> = {
+  code: `${FONT_SIZE}px "JetBrains Mono Variable", monospace`,
+  value: `600 ${FONT_SIZE + 1}px "JetBrains Mono Variable", monospace`,
+  words: `500 ${FONT_SIZE}px "Inter Variable", sans-serif`,
 };
 
-function trace(brush: Brush, path: Polyline): void {
+function tracePath(brush: Brush, path: Polyline): void {
   brush.beginPath();
   path.forEach(({ x, y }, i) => (i === 0 ? brush.moveTo(x, y) : brush.lineTo(x, y)));
 }
 
 export function strokePath(brush: Brush, path: Polyline, { color, width, dash = [] }: Pen): void {
-  trace(brush, path);
+  tracePath(brush, path);
   brush.strokeStyle = color;
   brush.lineWidth = width;
   brush.setLineDash([...dash]);
@@ -58,14 +58,14 @@ export function strokePath(brush: Brush, path: Polyline, { color, width, dash = 
 }
 
 export function fillPath(brush: Brush, path: Polyline, color: string): void {
-  trace(brush, path);
+  tracePath(brush, path);
   brush.closePath();
   brush.fillStyle = color;
   brush.fill();
 }
 
 export function fillBox(brush: Brush, box: Box, color: string, radius = 0): void {
-  outline(brush, box, radius);
+  traceBox(brush, box, radius);
   brush.fillStyle = color;
   brush.fill();
 }
@@ -76,7 +76,7 @@ export function strokeBox(
   { color, width, dash = [] }: Pen,
   radius = 0,
 ): void {
-  outline(brush, box, radius);
+  traceBox(brush, box, radius);
   brush.strokeStyle = color;
   brush.lineWidth = width;
   brush.setLineDash([...dash]);
@@ -86,7 +86,7 @@ export function strokeBox(
 /**
  * Returns the corner radius of an operation's bar. Narrow bars are square, to avoid a pill shape.
  */
-export function cornerOf({ left, right, top, bottom }: Box): number {
+export function getCornerRadius({ left, right, top, bottom }: Box): number {
   return right - left < 12 ? 0 : Math.min(6, (bottom - top) / 4, (right - left) / 4);
 }
 
@@ -118,26 +118,26 @@ export function hatch(brush: Brush, box: Box, pen: Pen, spacing: number): void {
   brush.stroke();
 }
 
-interface Hand {
-  readonly face: Face;
+interface TextStyle {
+  readonly face: FontFace;
   readonly color: string;
   /** Colour of an outline around the text, for labels that lie over lines. */
   readonly halo?: string;
 }
 
 /** Draws a horizontal or rotated label. Does nothing if the label is null. */
-export function write(brush: Brush, label: Label | null, style: Hand): void {
+export function drawLabel(brush: Brush, label: Label | null, style: TextStyle): void {
   if (!label) return;
   const { x, y, turn } = label;
-  if (turn === 0) return writeAt(brush, label, style);
+  if (turn === 0) return drawText(brush, label, style);
   brush.save();
   brush.translate(x, y);
   brush.rotate(turn);
-  writeAt(brush, { ...label, x: 0, y: 0 }, style);
+  drawText(brush, { ...label, x: 0, y: 0 }, style);
   brush.restore();
 }
 
-function writeAt(brush: Brush, { text, x, y, align }: Label, style: Hand): void {
+function drawText(brush: Brush, { text, x, y, align }: Label, style: TextStyle): void {
   const font = FONTS[style.face];
   // Setting the font costs more than drawing the text.
   if (brush.font !== font) brush.font = font;
@@ -155,7 +155,7 @@ function writeAt(brush: Brush, { text, x, y, align }: Label, style: Hand): void 
   brush.fillText(text, x, y);
 }
 
-function outline(brush: Brush, { left, right, top, bottom }: Box, radius: number): void {
+function traceBox(brush: Brush, { left, right, top, bottom }: Box, radius: number): void {
   brush.beginPath();
   if (radius === 0) brush.rect(left, top, right - left, bottom - top);
   else brush.roundRect(left, top, right - left, bottom - top, radius);

@@ -42,8 +42,8 @@ export function distance(a: Point, b: Point): number {
 }
 
 /** Interpolates linearly from a to b. */
-export function between(a: Point, b: Point, share: number): Point {
-  return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
+export function between(a: Point, b: Point, fraction: number): Point {
+  return { x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction };
 }
 
 /** Returns the point at distance `length` from a towards b, but not beyond b. */
@@ -54,12 +54,12 @@ export function towards(a: Point, b: Point, length: number): Point {
 
 /** Returns the shortest distance from the point to the path. */
 export function distanceTo(path: Polyline, point: Point): number {
-  let least = Infinity;
+  let minDistance = Infinity;
   for (let i = 1; i < path.length; i++) {
     const [a, b] = [path[i - 1], path[i]];
-    if (a && b) least = Math.min(least, distance(point, nearest(a, b, point)));
+    if (a && b) minDistance = Math.min(minDistance, distance(point, nearest(a, b, point)));
   }
-  return least;
+  return minDistance;
 }
 
 function nearest(a: Point, b: Point, point: Point): Point {
@@ -110,7 +110,7 @@ export function crossesBox(path: Polyline, { left, right, top, bottom }: Box): b
 }
 
 /** Returns the longest segment of a path. */
-export function longestPiece(path: Polyline): readonly [Point, Point] | null {
+export function longestSegment(path: Polyline): readonly [Point, Point] | null {
   let best: readonly [Point, Point] | null = null;
   for (let i = 1; i < path.length; i++) {
     const [a, b] = [path[i - 1], path[i]];
@@ -128,6 +128,6 @@ export function overlaps(a: Box, b: Box): boolean {
 }
 
 /** Returns a box of this size centred on the point. */
-export function boxAbout({ x, y }: Point, width: number, height: number): Box {
+export function boxAround({ x, y }: Point, width: number, height: number): Box {
   return { left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 };
 }

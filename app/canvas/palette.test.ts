@@ -14,7 +14,7 @@ const THEMES = [
   ['dark', css.slice(css.indexOf(":root[data-theme='dark']"))],
 ] as const;
 
-const EYES = {
+const VISION_MATRICES = {
   ordinary: [1, 0, 0, 0, 1, 0, 0, 0, 1],
   protan: [
     0.152286, 1.052583, -0.204868, 0.114503, 0.786281, 0.099216, -0.003882, -0.048116, 1.051998,
@@ -28,17 +28,18 @@ const EYES = {
 } as const;
 
 /** A CIELAB distance that is easy to see. About 2 is the just-noticeable difference. */
-const APART = 6;
+const MIN_DISTANCE = 6;
 
 describe.each(THEMES)('term colours of the %s theme', (_name, text) => {
   const terms = [0, 1, 2, 3, 4, 5].map((term) => colour(text, `term-${term}-soft`));
   const lane = colour(text, 'lane');
 
-  it.each(Object.entries(EYES))('are distinguishable with %s vision', (_eye, matrix) => {
+  it.each(Object.entries(VISION_MATRICES))('are distinguishable with %s vision', (_eye, matrix) => {
     for (const tint of [TERM_TINT.faint, TERM_TINT.strong]) {
-      const seen = terms.map((term) => lab(seenBy(matrix, blend(term, lane, tint))));
+      const seen = terms.map((term) => lab(simulateVision(matrix, blend(term, lane, tint))));
       seen.forEach((one, i) => {
-        for (const other of seen.slice(i + 1)) expect(away(one, other)).toBeGreaterThan(APART);
+        for (const other of seen.slice(i + 1))
+          expect(labDistance(one, other)).toBeGreaterThan(MIN_DISTANCE);
       });
     }
   });
@@ -57,17 +58,17 @@ type Triple = readonly [number, number, number];
 
 function colour(text: string, token: string): Triple {
   const [, hex = ''] = new RegExp(`--${token}: #([0-9a-f]{6})`).exec(text) ?? [];
-  return each((i) => parseInt(hex.slice(2 * i, 2 * i + 2), 16) / 255);
+  return mapChannels((i) => parseInt(hex.slice(2 * i, 2 * i + 2), 16) / 255);
 }
 
-function blend(a: Triple, b: Triple, share: number): Triple {
-  return each((i) => (a[i] ?? 0) * share + (b[i] ?? 0) * (1 - share));
+function blend(a: Triple, b: Triple, fraction: number): Triple {
+  return mapChannels((i) => (a[i] ?? 0) * fraction + (b[i] ?? 0) * (1 - fraction));
 }
 
 /** Converts a colour to linear RGB and applies a vision matrix. */
-function seenBy(matrix: readonly number[], colour: Triple): Triple {
+function simulateVision(matrix: readonly number[], colour: Triple): Triple {
   const [r, g, b] = colour.map(linear);
-  return each((row) => {
+  return mapChannels((row) => {
     const [x = 0, y = 0, z = 0] = matrix.slice(3 * row, 3 * row + 3);
     return Math.max(0, Math.min(1, x * (r ?? 0) + y * (g ?? 0) + z * (b ?? 0)));
   });
@@ -93,10 +94,10 @@ function root(value: number): number {
   return value > 0.008856 ? Math.cbrt(value) : 7.787 * value + 16 / 116;
 }
 
-function away(a: Triple, b: Triple): number {
+function labDistance(a: Triple, b: Triple): number {
   return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 }
 
-function each(of: (i: number) => number): Triple {
+function mapChannels(of: (i: number) => number): Triple {
   return [of(0), of(1), of(2)];
 }

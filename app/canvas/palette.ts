@@ -50,8 +50,8 @@ export interface TermColors {
 
 /** Cycles through six colours, as the rest of the page does. */
 export function termColors(term: number, palette: Palette): TermColors {
-  const turn = TERMS[((term % TERMS.length) + TERMS.length) % TERMS.length] ?? 'term0';
-  return { tint: palette[`${turn}Soft`], edge: palette[turn] };
+  const token = TERMS[((term % TERMS.length) + TERMS.length) % TERMS.length] ?? 'term0';
+  return { tint: palette[`${token}Soft`], edge: palette[token] };
 }
 
 const TERMS = ['term0', 'term1', 'term2', 'term3', 'term4', 'term5'] as const;
@@ -103,14 +103,14 @@ export function onPalette(changed: () => void): () => void {
 }
 
 /** Returns the custom property for a colour: `term0Soft` becomes `--term-0-soft`. */
-export function propertyOf(name: string): string {
-  return `--${name.replace(/[A-Z\d]/g, (sign) => `-${sign.toLowerCase()}`)}`;
+export function toCssProperty(name: string): string {
+  return `--${name.replace(/[A-Z\d]/g, (character) => `-${character.toLowerCase()}`)}`;
 }
 
 function readPalette(): Palette {
   const style = getComputedStyle(document.documentElement);
   const entries = Object.entries(TOKENS).map(([name, fallback]) => {
-    return [name, style.getPropertyValue(propertyOf(name)).trim() || fallback];
+    return [name, style.getPropertyValue(toCssProperty(name)).trim() || fallback];
   });
   // The cast is safe because the keys come from TOKENS.
   return Object.fromEntries(entries) as Palette;

@@ -1,14 +1,14 @@
 /** Canvas repainting. Paints on the next frame after a change, or after the context is restored. */
 import { useEffect, type RefObject } from 'react';
-import { useFailing } from '../failures/Section.tsx';
-import { drawOnNextFrame, forgetDrawing } from '../page/frames.ts';
+import { useReportError } from '../failures/Section.tsx';
+import { drawOnNextFrame, cancelDraw } from '../page/frames.ts';
 
 /** @param paint a new function triggers a repaint */
 export function usePainting(
   canvas: RefObject<HTMLCanvasElement | null>,
   paint: (canvas: HTMLCanvasElement) => void,
 ): void {
-  const fail = useFailing();
+  const fail = useReportError();
   useEffect(() => {
     const element = canvas.current;
     if (!element) return;
@@ -25,7 +25,7 @@ export function usePainting(
     element.addEventListener('contextrestored', drawAgain);
     return () => {
       element.removeEventListener('contextrestored', drawAgain);
-      forgetDrawing(draw);
+      cancelDraw(draw);
     };
   }, [canvas, paint, fail]);
 }

@@ -9,7 +9,7 @@ import controls from '../style/controls.module.css';
 import styles from './challenges.module.css';
 import { List } from './List.tsx';
 import { Play } from './Play.tsx';
-import { pointsIn } from './progress.ts';
+import { totalPoints } from './progress.ts';
 
 export interface ChallengesProps {
   /** Query string of the URL, without the `?`. */
@@ -17,9 +17,9 @@ export interface ChallengesProps {
 }
 
 export function Challenges({ query }: ChallengesProps) {
-  const asked = new URLSearchParams(query).get('play');
-  const card = CHALLENGES.find(({ id }) => id === asked);
-  const points = useStore(notebook, pointsIn);
+  const requestedId = new URLSearchParams(query).get('play');
+  const card = CHALLENGES.find(({ id }) => id === requestedId);
+  const points = useStore(notebook, totalPoints);
   return (
     <div className={styles['page']}>
       <header className={styles['top']}>
@@ -31,7 +31,7 @@ export function Challenges({ query }: ChallengesProps) {
         <ThemeSwitch />
       </header>
       <Banners />
-      <main>{card ? <Play key={card.id} card={card} /> : <List missing={asked} />}</main>
+      <main>{card ? <Play key={card.id} card={card} /> : <List missing={requestedId} />}</main>
     </div>
   );
 }

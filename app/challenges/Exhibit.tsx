@@ -1,14 +1,14 @@
 /** Read-only diagram of a run that shows why an attempt is wrong. */
 import { useMemo, useState } from 'react';
-import { argumentOf } from '../run/argument.ts';
+import { computeHighlights } from '../run/highlights.ts';
 import { openRun } from '../run/open-run.ts';
 import { Timeline } from '../timeline/Timeline.tsx';
-import { timedSentence } from '../words/sentences.ts';
+import { describeTimedEvent } from '../words/sentences.ts';
 import type { TimeView } from '../axis/view.ts';
-import type { ShownRun } from '../worker/messages.ts';
+import type { RunPayload } from '../worker/messages.ts';
 import styles from './challenges.module.css';
 
-export function Exhibit({ shown }: { readonly shown: ShownRun }) {
+export function Exhibit({ shown }: { readonly shown: RunPayload }) {
   const run = useMemo(() => openRun(shown), [shown]);
   const { trace, spans, verdicts } = run;
   const [selected, setSelected] = useState<number | null>(null);
@@ -16,10 +16,10 @@ export function Exhibit({ shown }: { readonly shown: ShownRun }) {
   const worst = verdicts.find(({ outcome }) => outcome === 'violated') ?? verdicts[0];
   const [claim, setClaim] = useState(worst?.claim ?? null);
   const argument = useMemo(
-    () => argumentOf(run, { selected, claim, order: 0, cone: true }),
+    () => computeHighlights(run, { selected, claim, order: 0, cone: true }),
     [run, selected, claim],
   );
-  const told = verdicts.find((verdict) => verdict.claim === claim);
+  const openVerdict = verdicts.find((verdict) => verdict.claim === claim);
   return (
     <figure className={styles['exhibit']}>
       <div>
@@ -43,10 +43,10 @@ export function Exhibit({ shown }: { readonly shown: ShownRun }) {
           onArrange={() => undefined}
           onTools={() => undefined}
           describeEdit={() => ''}
-          describe={(event) => timedSentence(trace.event(event))}
+          describe={(event) => describeTimedEvent(trace.event(event))}
         />
       </div>
-      <figcaption>{told?.sentence ?? 'A run with your answer.'}</figcaption>
+      <figcaption>{openVerdict?.sentence ?? 'A run with your answer.'}</figcaption>
     </figure>
   );
 }

@@ -1,6 +1,6 @@
 /** Prediction form, with sliders, single-choice questions and multiple-choice questions. */
 import { useId, useState } from 'react';
-import type { Guess, Option, Play } from '../../sim-core/teaching/challenge.ts';
+import type { Guess, Option, PlayMode } from '../../sim-core/teaching/challenge.ts';
 import { Prose } from '../panels/story/Prose.tsx';
 import controls from '../style/controls.module.css';
 import styles from './challenges.module.css';
@@ -8,36 +8,36 @@ import styles from './challenges.module.css';
 type Value = number | string | readonly string[];
 
 export interface GuessesProps {
-  readonly play: Extract<Play, { by: 'guess' }>;
+  readonly play: Extract<PlayMode, { by: 'guess' }>;
   readonly onTry: (guesses: Readonly<Record<string, Value>>) => void;
 }
 
 export function Guesses({ play: { guesses }, onTry }: GuessesProps) {
-  const [made, setMade] = useState(() => Object.fromEntries(guesses.map(firstOf)));
-  const isWhole = guesses.every(({ id }) => made[id] !== undefined && made[id] !== '');
+  const [values, setValues] = useState(() => Object.fromEntries(guesses.map(initialEntry)));
+  const isComplete = guesses.every(({ id }) => values[id] !== undefined && values[id] !== '');
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        onTry(made);
+        onTry(values);
       }}
     >
       {guesses.map((guess) => (
         <Field
           key={guess.id}
           guess={guess}
-          value={made[guess.id] ?? ''}
-          onGuess={(value) => setMade({ ...made, [guess.id]: value })}
+          value={values[guess.id] ?? ''}
+          onGuess={(value) => setValues({ ...values, [guess.id]: value })}
         />
       ))}
-      <button type="submit" className={controls['primary']} disabled={!isWhole}>
+      <button type="submit" className={controls['primary']} disabled={!isComplete}>
         See what happens
       </button>
     </form>
   );
 }
 
-function firstOf(guess: Guess): readonly [id: string, value: Value] {
+function initialEntry(guess: Guess): readonly [id: string, value: Value] {
   if (guess.of === 'number') {
     return [guess.id, Math.round((guess.least + guess.most) / 2)];
   }

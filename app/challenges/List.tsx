@@ -3,16 +3,19 @@ import { useStore } from 'zustand';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
 import { quoted } from '../../sim-core/base/quoted.ts';
 import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
-import { linkOfChallenge } from '../../sim-core/teaching/pack.ts';
-import { fetched } from '../controls/fetched.tsx';
+import { writeChallengeLink } from '../../sim-core/teaching/pack.ts';
+import { lazyComponent } from '../controls/lazy-component.tsx';
 import { HoldsIcon } from '../controls/icons.tsx';
 import { Prose } from '../panels/story/Prose.tsx';
 import { notebook } from '../session/notebook.ts';
 import styles from './challenges.module.css';
-import { KIND_WORDS, LEVEL_WORDS } from './kinds.ts';
-import { solvedFor } from './progress.ts';
+import { KIND_LABELS, LEVEL_LABELS } from './kinds.ts';
+import { getPoints } from './progress.ts';
 
-const HandIn = fetched(async () => (await import('../teach/HandIn.tsx')).HandIn, null);
+const HandIn = lazyComponent(
+  async () => (await import('../teach/SubmitAnswers.tsx')).SubmitAnswers,
+  null,
+);
 
 const LEVELS = [1, 2, 3, 4] as const;
 
@@ -34,7 +37,7 @@ export function List({ missing }: ListProps) {
       )}
       {LEVELS.map((level) => (
         <section key={level} aria-labelledby={`level-${level}`}>
-          <h2 id={`level-${level}`}>{LEVEL_WORDS[level]}</h2>
+          <h2 id={`level-${level}`}>{LEVEL_LABELS[level]}</h2>
           <ul className={styles['cards']}>
             {CHALLENGES.filter((card) => card.level === level).map((card) => (
               <Card key={card.id} card={card} />
@@ -48,12 +51,12 @@ export function List({ missing }: ListProps) {
 }
 
 function Card({ card }: { readonly card: ChallengeCard }) {
-  const points = useStore(notebook, (notes) => solvedFor(notes, card.id));
+  const points = useStore(notebook, (notes) => getPoints(notes, card.id));
   return (
     <li className={styles['card']} data-solved={points !== null || undefined}>
-      <small>{`${KIND_WORDS[card.kind]} · ${card.minutes} min`}</small>
+      <small>{`${KIND_LABELS[card.kind]} · ${card.minutes} min`}</small>
       <h3>
-        <a href={linkOfChallenge({ challenge: card.id })}>{card.title}</a>
+        <a href={writeChallengeLink({ challenge: card.id })}>{card.title}</a>
       </h3>
       <p>
         <Prose text={card.ask} />

@@ -5,7 +5,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
-import { linkOfChallenge } from '../../sim-core/teaching/pack.ts';
+import { writeChallengeLink } from '../../sim-core/teaching/pack.ts';
 import { HoldsIcon, ViolatedIcon } from '../controls/icons.tsx';
 import { AnswersNotice } from '../panels/notices/AnswersNotice.tsx';
 import { Prose } from '../panels/story/Prose.tsx';
@@ -13,7 +13,7 @@ import { notebook } from '../session/notebook.ts';
 import controls from '../style/controls.module.css';
 import styles from './challenges.module.css';
 import { Exhibit } from './Exhibit.tsx';
-import { nextAfter } from './progress.ts';
+import { findNextUnsolved } from './progress.ts';
 import type { Grading } from './use-grade.ts';
 
 export interface OutcomeProps {
@@ -31,7 +31,7 @@ export function Outcome({ card, grading }: OutcomeProps) {
       <p role="status" data-solved={grade.solved || undefined}>
         {grade.solved ? <HoldsIcon /> : <ViolatedIcon />}
         <span>
-          <strong>{grade.solved ? solvedWords(grade.points, isFirst) : 'Not yet.'}</strong>{' '}
+          <strong>{grade.solved ? describeSolved(grade.points, isFirst) : 'Not yet.'}</strong>{' '}
           <Prose text={grade.sentence} />
         </span>
       </p>
@@ -49,7 +49,7 @@ export function Outcome({ card, grading }: OutcomeProps) {
   );
 }
 
-function solvedWords(points: number, isFirst: boolean): string {
+function describeSolved(points: number, isFirst: boolean): string {
   return isFirst ? `Solved: ${points} points.` : 'Correct. Only the first prediction earns points.';
 }
 
@@ -83,12 +83,12 @@ function Hint({ text, onShow }: HintProps) {
 }
 
 function Next({ card }: Pick<OutcomeProps, 'card'>) {
-  const next = useStore(notebook, (notes) => nextAfter(notes, card.id));
+  const next = useStore(notebook, (notes) => findNextUnsolved(notes, card.id));
   return (
     <p>
       <a
         className={controls['primary']}
-        href={next ? linkOfChallenge({ challenge: next.id }) : '#/challenges'}
+        href={next ? writeChallengeLink({ challenge: next.id }) : '#/challenges'}
       >
         {next ? `Next: ${next.title}` : 'All solved'}
       </a>

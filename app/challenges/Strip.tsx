@@ -2,7 +2,7 @@
 import { useEffect, useEffectEvent } from 'react';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
 import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
-import { toolsInWords } from '../../sim-core/teaching/deeds.ts';
+import { describeTools } from '../../sim-core/teaching/player-actions.ts';
 import { writeLink } from '../../sim-core/run/link.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { Prose } from '../panels/story/Prose.tsx';
@@ -20,19 +20,19 @@ export interface StripProps {
 
 export function Strip({ run, challenge }: StripProps) {
   const card = CHALLENGES.find(({ id }) => id === challenge);
-  return card ? <StripOf key={card.id} run={run} card={card} /> : null;
+  return card ? <Banner key={card.id} run={run} card={card} /> : null;
 }
 
-interface StripOfProps {
+interface BannerProps {
   readonly run: OpenRun;
   readonly card: ChallengeCard;
 }
 
-function StripOf({ run, card }: StripOfProps) {
+function Banner({ run, card }: BannerProps) {
   const grading = useGrade(card);
   const link = writeLink({ spec: run.spec, view: {} });
   const isChanged = run.spec.interventions.length > 0;
-  useTry(isChanged ? link : null, card, grading.submit);
+  useAutoGrade(isChanged ? link : null, card, grading.submit);
   const { play } = card;
   return (
     <section className={styles['strip']} aria-label={`Challenge: ${card.title}`}>
@@ -43,7 +43,7 @@ function StripOf({ run, card }: StripOfProps) {
         </span>{' '}
         {play.by === 'hand' && (
           <>
-            <small>{`You can ${toolsInWords(play.tools)}.`}</small>{' '}
+            <small>{`You can ${describeTools(play.tools)}.`}</small>{' '}
             <a href={`${play.start}&challenge=${card.id}`}>Start over</a>
           </>
         )}
@@ -63,7 +63,7 @@ function StripOf({ run, card }: StripOfProps) {
 }
 
 /** Grades each run once, when it arrives. */
-function useTry(
+function useAutoGrade(
   link: string | null,
   { id }: ChallengeCard,
   tryIt: ReturnType<typeof useGrade>['submit'],

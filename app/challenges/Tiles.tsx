@@ -1,65 +1,65 @@
 /** Form for ordering steps with buttons, the keyboard or drag and drop. */
 import { useState, type DragEvent } from 'react';
-import type { Option, Play } from '../../sim-core/teaching/challenge.ts';
+import type { Option, PlayMode } from '../../sim-core/teaching/challenge.ts';
 import { Prose } from '../panels/story/Prose.tsx';
 import controls from '../style/controls.module.css';
-import { unmarked } from '../words/unmarked.ts';
+import { stripMarkup } from '../words/strip-markup.ts';
 import styles from './challenges.module.css';
 
 export interface TilesProps {
-  readonly play: Extract<Play, { by: 'tiles' }>;
+  readonly play: Extract<PlayMode, { by: 'tiles' }>;
   readonly onTry: (tiles: readonly string[]) => void;
 }
 
 export function Tiles({ play: { tiles }, onTry }: TilesProps) {
-  const [laid, setLaid] = useState<readonly string[]>([]);
-  const left = tiles.filter(({ id }) => !laid.includes(id));
-  const moveTo = (id: string, place: number): void => {
-    const others = laid.filter((one) => one !== id);
-    setLaid([...others.slice(0, place), id, ...others.slice(place)]);
+  const [ordered, setOrdered] = useState<readonly string[]>([]);
+  const unused = tiles.filter(({ id }) => !ordered.includes(id));
+  const moveTo = (id: string, index: number): void => {
+    const others = ordered.filter((one) => one !== id);
+    setOrdered([...others.slice(0, index), id, ...others.slice(index)]);
   };
   return (
     <div className={styles['tiles']}>
       <section aria-label="The order of the steps">
         <h2>In this order</h2>
-        <ol onDragOver={allow} onDrop={(event) => moveTo(dragged(event), laid.length)}>
-          {laid.map((id, place) => {
+        <ol onDragOver={allowDrop} onDrop={(event) => moveTo(readDroppedId(event), ordered.length)}>
+          {ordered.map((id, index) => {
             const tile = tiles.find((one) => one.id === id);
             return (
               tile && (
-                <Laid
+                <OrderedTile
                   key={id}
                   tile={tile}
-                  place={place}
-                  isLast={place === laid.length - 1}
+                  place={index}
+                  isLast={index === ordered.length - 1}
                   onMove={(to) => moveTo(id, to)}
-                  onDropped={(other) => moveTo(other, place)}
-                  onRemove={() => setLaid(laid.filter((one) => one !== id))}
+                  onDropped={(other) => moveTo(other, index)}
+                  onRemove={() => setOrdered(ordered.filter((one) => one !== id))}
                 />
               )
             );
           })}
-          {laid.length === 0 && <li className={styles['none']}>Choose the first step.</li>}
+          {ordered.length === 0 && <li className={styles['none']}>Choose the first step.</li>}
         </ol>
       </section>
       <section aria-label="Steps to choose from">
         <h2>Steps</h2>
         <ul>
-          {left.map(({ id, text }) => (
-            <li key={id} draggable onDragStart={(event) => drag(event, id)}>
-              <button type="button" onClick={() => setLaid([...laid, id])}>
+          {unused.map(({ id, text }) => (
+            <li key={id} draggable onDragStart={(event) => startDrag(event, id)}>
+              <button type="button" onClick={() => setOrdered([...ordered, id])}>
                 <Prose text={text} />
               </button>
             </li>
           ))}
-          {left.length === 0 && <li className={styles['none']}>All steps are used.</li>}
+          {unused.length === 0 && <li className={styles['none']}>All steps are used.</li>}
         </ul>
       </section>
       <button
         type="button"
         className={controls['primary']}
-        disabled={laid.length === 0}
-        onClick={() => onTry(laid)}
+        disabled={ordered.length === 0}
+        onClick={() => onTry(ordered)}
       >
         Run it
       </button>
@@ -67,7 +67,7 @@ export function Tiles({ play: { tiles }, onTry }: TilesProps) {
   );
 }
 
-interface LaidProps {
+interface OrderedTileProps {
   readonly tile: Option;
   readonly place: number;
   readonly isLast: boolean;
@@ -77,17 +77,17 @@ interface LaidProps {
   readonly onRemove: () => void;
 }
 
-function Laid({ tile, place, isLast, onMove, onDropped, onRemove }: LaidProps) {
+function OrderedTile({ tile, place, isLast, onMove, onDropped, onRemove }: OrderedTileProps) {
   const { id, text } = tile;
-  const plain = unmarked(text);
+  const plain = stripMarkup(text);
   return (
     <li
       draggable
-      onDragStart={(event) => drag(event, id)}
-      onDragOver={allow}
+      onDragStart={(event) => startDrag(event, id)}
+      onDragOver={allowDrop}
       onDrop={(event) => {
         event.stopPropagation();
-        onDropped(dragged(event));
+        onDropped(readDroppedId(event));
       }}
     >
       <span>
@@ -116,16 +116,16 @@ function Laid({ tile, place, isLast, onMove, onDropped, onRemove }: LaidProps) {
   );
 }
 
-function drag({ dataTransfer }: DragEvent, id: string): void {
+function startDrag({ dataTransfer }: DragEvent, id: string): void {
   dataTransfer.setData('text/plain', id);
   dataTransfer.effectAllowed = 'move';
 }
 
-function dragged(event: DragEvent): string {
+function readDroppedId(event: DragEvent): string {
   event.preventDefault();
   return event.dataTransfer.getData('text/plain');
 }
 
-function allow(event: DragEvent): void {
+function allowDrop(event: DragEvent): void {
   event.preventDefault();
 }

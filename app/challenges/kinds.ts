@@ -1,14 +1,14 @@
 /** Display names of challenge kinds and levels. */
 import type { ChallengeKind } from '../../sim-core/teaching/challenge.ts';
 
-export const KIND_WORDS: Readonly<Record<ChallengeKind, string>> = {
+export const KIND_LABELS: Readonly<Record<ChallengeKind, string>> = {
   make: 'Make it happen',
   repair: 'Fix it',
   order: 'Order the rules',
   predict: 'Predict it',
 };
 
-export const LEVEL_WORDS = {
+export const LEVEL_LABELS = {
   1: 'To begin with',
   2: 'One step further',
   3: 'Hard',

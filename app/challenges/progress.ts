@@ -4,23 +4,23 @@ import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
 import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
 import type { Notebook } from '../session/notebook.ts';
 
-export function answerTo({ answers }: Notebook, challenge: string): ChallengeAnswer | null {
+export function findAnswer({ answers }: Notebook, challenge: string): ChallengeAnswer | null {
   const found = answers.find((one) => 'challenge' in one && one.challenge === challenge);
   return found && 'challenge' in found ? found : null;
 }
 
 /** Returns the points earned, or null if the challenge is not solved yet. */
-export function solvedFor(notes: Notebook, challenge: string): number | null {
-  return answerTo(notes, challenge)?.points ?? null;
+export function getPoints(notes: Notebook, challenge: string): number | null {
+  return findAnswer(notes, challenge)?.points ?? null;
 }
 
-export function pointsIn(notes: Notebook): number {
-  return CHALLENGES.reduce((sum, { id }) => sum + (solvedFor(notes, id) ?? 0), 0);
+export function totalPoints(notes: Notebook): number {
+  return CHALLENGES.reduce((sum, { id }) => sum + (getPoints(notes, id) ?? 0), 0);
 }
 
 /** Returns the next unsolved challenge in the list, or null if there is none. */
-export function nextAfter(notes: Notebook, id: string): ChallengeCard | null {
-  const place = CHALLENGES.findIndex((card) => card.id === id);
-  const order = [...CHALLENGES.slice(place + 1), ...CHALLENGES.slice(0, Math.max(0, place))];
-  return order.find((card) => solvedFor(notes, card.id) === null) ?? null;
+export function findNextUnsolved(notes: Notebook, id: string): ChallengeCard | null {
+  const index = CHALLENGES.findIndex((card) => card.id === id);
+  const order = [...CHALLENGES.slice(index + 1), ...CHALLENGES.slice(0, Math.max(0, index))];
+  return order.find((card) => getPoints(notes, card.id) === null) ?? null;
 }

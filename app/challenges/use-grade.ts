@@ -1,11 +1,11 @@
 /** Grading hook. Runs and grades an attempt, and stores solved challenges on this device. */
 import { useRef, useState } from 'react';
 import type { Attempt, ChallengeCard } from '../../sim-core/teaching/challenge.ts';
-import { askGrade, type PendingAnswer } from '../session/client.ts';
-import { failToRun } from '../session/current.ts';
+import { requestGrade, type PendingRequest } from '../session/client.ts';
+import { reportRunFailure } from '../session/current.ts';
 import { noteAttempt, notebook } from '../session/notebook.ts';
 import type { Grade } from '../worker/messages.ts';
-import { answerTo } from './progress.ts';
+import { findAnswer } from './progress.ts';
 
 export interface Grading {
   /** Null before the first attempt and while an attempt is running. */
@@ -21,31 +21,31 @@ export interface Grading {
   readonly clear: () => void;
 }
 
-const NOTHING = { grade: null, error: null, isRunning: false } as const;
+const IDLE = { grade: null, error: null, isRunning: false } as const;
 
 export function useGrade({ id }: Pick<ChallengeCard, 'id'>): Grading {
-  const [state, setState] = useState<Pick<Grading, 'grade' | 'error' | 'isRunning'>>(NOTHING);
-  const [hints, setHints] = useState(() => answerTo(notebook.getState(), id)?.hints ?? 0);
+  const [state, setState] = useState<Pick<Grading, 'grade' | 'error' | 'isRunning'>>(IDLE);
+  const [hints, setHints] = useState(() => findAnswer(notebook.getState(), id)?.hints ?? 0);
   const [isFirst, setIsFirst] = useState(true);
-  const asked = useRef<PendingAnswer<Grade>>(null);
+  const pending = useRef<PendingRequest<Grade>>(null);
   const clear = (): void => {
-    asked.current?.stop();
-    setState(NOTHING);
+    pending.current?.stop();
+    setState(IDLE);
   };
   const tryIt = (attempt: Attempt): void => {
-    asked.current?.stop();
+    pending.current?.stop();
     const given = hints > 0 ? { ...attempt, hints } : attempt;
-    const question = askGrade(given);
-    asked.current = question;
-    setState({ ...NOTHING, isRunning: true });
+    const question = requestGrade(given);
+    pending.current = question;
+    setState({ ...IDLE, isRunning: true });
     question.answer
       .then((answer) => {
-        if (!answer.ok) return setState({ ...NOTHING, error: answer.error });
-        setState({ ...NOTHING, grade: answer.value });
+        if (!answer.ok) return setState({ ...IDLE, error: answer.error });
+        setState({ ...IDLE, grade: answer.value });
         const { solved, points } = answer.value;
         setIsFirst(noteAttempt(solved ? { ...given, points } : given));
       })
-      .catch(failToRun);
+      .catch(reportRunFailure);
   };
   return { ...state, isFirst, submit: tryIt, showHint: () => setHints(hints + 1), clear };
 }

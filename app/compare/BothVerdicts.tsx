@@ -1,10 +1,10 @@
 /** Verdicts of both compared runs, claim by claim. */
 import { Popover } from 'radix-ui';
 import type { OpenRun } from '../run/open-run.ts';
-import { outcomeWords, type ToldVerdict } from '../words/tone.ts';
+import { formatOutcome, type DisplayVerdict } from '../words/tone.ts';
 import { showVerdict } from '../session/navigate.ts';
 import { ToneIcon } from '../panels/verdicts/VerdictChip.tsx';
-import { turnToOther } from '../session/beside.ts';
+import { swapRuns } from '../session/comparison.ts';
 import { Popup } from '../controls/Popup.tsx';
 import { verdictRows, type RunPair, type HalfName } from '../session/pair.ts';
 import styles from './compare.module.css';
@@ -14,8 +14,8 @@ export function BothVerdicts({ pair }: { readonly pair: RunPair }) {
   const rows = verdictRows(pair);
   const differ = rows.filter(({ differs }) => differs).length;
   const { upper, lower } = pair;
-  const show = (place: HalfName, verdict: ToldVerdict): void => {
-    if (place !== pair.looked) turnToOther(null);
+  const show = (half: HalfName, verdict: DisplayVerdict): void => {
+    if (half !== pair.looked) swapRuns(null);
     showVerdict(verdict);
   };
   return (
@@ -28,8 +28,8 @@ export function BothVerdicts({ pair }: { readonly pair: RunPair }) {
           <thead>
             <tr>
               <th scope="col">Claim</th>
-              <th scope="col">{titleOf(upper, lower, 'Above')}</th>
-              <th scope="col">{titleOf(lower, upper, 'Below')}</th>
+              <th scope="col">{formatColumnTitle(upper, lower, 'Above')}</th>
+              <th scope="col">{formatColumnTitle(lower, upper, 'Below')}</th>
             </tr>
           </thead>
           <tbody>
@@ -37,10 +37,18 @@ export function BothVerdicts({ pair }: { readonly pair: RunPair }) {
               <tr key={claim} data-differs={differs || undefined}>
                 <th scope="row">{words}</th>
                 <td>
-                  {above ? <Told verdict={above} onShow={() => show('upper', above)} /> : NOT_ASKED}
+                  {above ? (
+                    <VerdictCell verdict={above} onShow={() => show('upper', above)} />
+                  ) : (
+                    NOT_CHECKED
+                  )}
                 </td>
                 <td>
-                  {below ? <Told verdict={below} onShow={() => show('lower', below)} /> : NOT_ASKED}
+                  {below ? (
+                    <VerdictCell verdict={below} onShow={() => show('lower', below)} />
+                  ) : (
+                    NOT_CHECKED
+                  )}
                 </td>
               </tr>
             ))}
@@ -52,25 +60,25 @@ export function BothVerdicts({ pair }: { readonly pair: RunPair }) {
 }
 
 /** Returns a column title: the run's position and how it differs from the other run. */
-function titleOf({ variant, spec }: OpenRun, other: OpenRun, where: string): string {
+function formatColumnTitle({ variant, spec }: OpenRun, other: OpenRun, where: string): string {
   if (variant.id !== other.variant.id) return `${where}: ${variant.title}`;
   return spec.seed === other.spec.seed ? where : `${where}: seed ${spec.seed}`;
 }
 
-const NOT_ASKED = <small>not checked in this variant</small>;
+const NOT_CHECKED = <small>not checked in this variant</small>;
 
-interface ToldProps {
-  readonly verdict: ToldVerdict;
+interface VerdictCellProps {
+  readonly verdict: DisplayVerdict;
   readonly onShow: () => void;
 }
 
 /** Shows the outcome as a button that leads to the witness, and the verdict's sentence. */
-function Told({ verdict, onShow }: ToldProps) {
+function VerdictCell({ verdict, onShow }: VerdictCellProps) {
   const { tone, sentence, didNotHappen } = verdict;
   return (
     <>
       <button type="button" className={styles['told']} data-tone={tone} onClick={onShow}>
-        <ToneIcon tone={tone} /> {(tone === 'holds' && didNotHappen) || outcomeWords(verdict)}
+        <ToneIcon tone={tone} /> {(tone === 'holds' && didNotHappen) || formatOutcome(verdict)}
       </button>
       <small>{sentence}</small>
     </>

@@ -8,18 +8,18 @@ import { player } from '../session/player.ts';
 import { current } from '../session/current.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { CompareBar } from './CompareBar.tsx';
-import { HalfEmpty, Half } from './Half.tsx';
-import { pairOf, type RunPair } from '../session/pair.ts';
+import { PendingHalves, Half } from './Half.tsx';
+import { getRunPair, type RunPair } from '../session/pair.ts';
 import styles from './compare.module.css';
 
 export default function Compare({ run }: { readonly run: OpenRun }) {
   const against = useStore(current, (state) => state.against);
   const under = useStore(player, (state) => state.under);
-  const pair = useMemo(() => pairOf({ run, against }, { under }), [run, against, under]);
+  const pair = useMemo(() => getRunPair({ run, against }, { under }), [run, against, under]);
   return (
     <section className={styles['compare']} aria-label="Comparison">
       {pair ? <CompareBar pair={pair} /> : <div className={styles['bar']} />}
-      {pair ? <Halves pair={pair} /> : <HalfEmpty run={run} />}
+      {pair ? <Halves pair={pair} /> : <PendingHalves run={run} />}
     </section>
   );
 }

@@ -1,33 +1,33 @@
 /** Comparison toolbar: the number of differing events, the first divergence and navigation. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { player, scrollApart } from '../session/player.ts';
-import { stopComparing } from '../session/beside.ts';
+import { player, unlinkScrolling } from '../session/player.ts';
+import { stopComparing } from '../session/comparison.ts';
 import type { Direction } from '../axis/steps.ts';
 import { BackIcon, CloseIcon, ForwardIcon } from '../controls/icons.tsx';
 import { BothVerdicts } from './BothVerdicts.tsx';
 import {
-  countsOf,
-  differencesOf,
+  countDifferences,
+  listDifferences,
   goToDifference,
   stepDifference,
-  type Differing,
+  type RunDifference,
   type RunPair,
   verdictRows,
 } from '../session/pair.ts';
-import { countWords, partingWords } from './words.ts';
+import { describeCounts, describeDivergence } from './words.ts';
 import styles from './compare.module.css';
 import controls from '../style/controls.module.css';
 
 export function CompareBar({ pair }: { readonly pair: RunPair }) {
   const all = useStore(player, (state) => state.all);
-  const differences = useMemo(() => differencesOf(pair, all), [pair, all]);
+  const differences = useMemo(() => listDifferences(pair, all), [pair, all]);
   const differ = differences.length > 0;
   return (
     <div className={styles['bar']}>
       {differ && <Steps pair={pair} differences={differences} />}
       <BothVerdicts pair={pair} />
-      <Apart />
+      <UnlinkScrolling />
       <span className={styles['space']} />
       <button
         type="button"
@@ -39,8 +39,10 @@ export function CompareBar({ pair }: { readonly pair: RunPair }) {
         <CloseIcon />
       </button>
       <p className={styles['found']} role="status">
-        <strong>{differ ? countWords(countsOf(differences)) : sameWords(pair)}</strong>{' '}
-        {partingWords(pair, differences)}
+        <strong>
+          {differ ? describeCounts(countDifferences(differences)) : describeSameEvents(pair)}
+        </strong>{' '}
+        {describeDivergence(pair, differences)}
       </p>
     </div>
   );
@@ -49,18 +51,18 @@ export function CompareBar({ pair }: { readonly pair: RunPair }) {
 /**
  * Describes runs with equal events. Verdicts can still differ, because claims can read node state.
  */
-function sameWords(pair: RunPair): string {
-  const isJudgedOtherwise = verdictRows(pair).some(({ above, below }) => {
+function describeSameEvents(pair: RunPair): string {
+  const verdictsDiffer = verdictRows(pair).some(({ above, below }) => {
     return above && below && above.outcome !== below.outcome;
   });
-  return isJudgedOtherwise
+  return verdictsDiffer
     ? 'Same messages and timers, but the nodes’ states differ. See the verdicts.'
     : 'The two runs have identical events.';
 }
 
 interface StepsProps {
   readonly pair: RunPair;
-  readonly differences: readonly Differing[];
+  readonly differences: readonly RunDifference[];
 }
 
 /** Shows the index of the selected difference, with buttons to step between differences. */
@@ -100,7 +102,7 @@ function Steps({ pair, differences }: StepsProps) {
 }
 
 /** Switch between a shared time window and one per run. */
-function Apart() {
+function UnlinkScrolling() {
   const apart = useStore(player, (state) => state.apart);
   return (
     <label className={styles['apart']}>
@@ -108,7 +110,7 @@ function Apart() {
         type="checkbox"
         role="switch"
         checked={apart}
-        onChange={({ target }) => player.setState(scrollApart(target.checked))}
+        onChange={({ target }) => player.setState(unlinkScrolling(target.checked))}
       />
       Unlink scrolling
     </label>

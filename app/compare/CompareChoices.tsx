@@ -3,13 +3,13 @@ import { useEffect, useRef, useState } from 'react';
 import type { ComponentProps, FormEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { ok, type Result } from '../../sim-core/base/result.ts';
-import { interventionWords } from '../editing/offers/interventions.ts';
-import { Said } from '../controls/Said.tsx';
-import { compareWith, stopComparing, type Beside } from '../session/beside.ts';
+import { formatIntervention } from '../editing/offers/interventions.ts';
+import { SafeText } from '../controls/SafeText.tsx';
+import { compareWith, stopComparing, type ComparedSpec } from '../session/comparison.ts';
 import { current } from '../session/current.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { parseSeed, seedAfter } from '../session/seeds.ts';
-import { besideInLink } from '../session/pasted.ts';
+import { parseComparedLink } from '../session/pasted.ts';
 import styles from './menu.module.css';
 import controls from '../style/controls.module.css';
 
@@ -23,16 +23,16 @@ export function CompareChoices({ run, onChosen }: CompareChoicesProps) {
   const all = useRef<HTMLDivElement>(null);
   // The menu opens before this component loads, so it had nothing to focus.
   useEffect(() => all.current?.querySelector<HTMLElement>('button, input')?.focus(), []);
-  const choose = (beside: Beside): void => {
+  const choose = (beside: ComparedSpec): void => {
     onChosen();
     void compareWith(beside);
   };
   return (
     <div ref={all} className={styles['choices']}>
       <Variants run={run} onChoose={choose} />
-      <Hands run={run} onChoose={choose} />
+      <WithoutEdits run={run} onChoose={choose} />
       <Seed key={run.spec.seed} run={run} onChoose={choose} />
-      <Pasted run={run} onChoose={choose} />
+      <LinkChoice run={run} onChoose={choose} />
       {compares && <Stop onStop={onChosen} />}
     </div>
   );
@@ -40,7 +40,7 @@ export function CompareChoices({ run, onChosen }: CompareChoicesProps) {
 
 interface ChoiceProps {
   readonly run: OpenRun;
-  readonly onChoose: (beside: Beside) => void;
+  readonly onChoose: (beside: ComparedSpec) => void;
 }
 
 function Group({ title, children }: { readonly title: string; readonly children: ReactNode }) {
@@ -72,15 +72,15 @@ function Variants({ run: { lesson, variant }, onChoose }: ChoiceProps) {
 }
 
 /** Offers the same run without all of its edits, or without one of them. */
-function Hands({ run: { spec, links }, onChoose }: ChoiceProps) {
+function WithoutEdits({ run: { spec, links }, onChoose }: ChoiceProps) {
   const { interventions, variant } = spec;
   if (interventions.length === 0) return null;
-  const without = (words: string, left: typeof interventions, key: string) => (
+  const without = (words: string, remaining: typeof interventions, key: string) => (
     <button
       key={key}
       type="button"
       className={controls['button']}
-      onClick={() => onChoose({ variant, interventions: left })}
+      onClick={() => onChoose({ variant, interventions: remaining })}
     >
       {words}
     </button>
@@ -88,29 +88,31 @@ function Hands({ run: { spec, links }, onChoose }: ChoiceProps) {
   return (
     <Group title="The same run, without">
       {interventions.length > 1 && without(`All ${interventions.length} changes`, [], 'all')}
-      {interventions.map((one, place) => {
-        const words = interventionWords(one, links);
-        const left = interventions.filter((other) => other !== one);
-        return without(`“${words}”`, left, `${place} ${words}`);
+      {interventions.map((one, index) => {
+        const words = formatIntervention(one, links);
+        const remaining = interventions.filter((other) => other !== one);
+        return without(`“${words}”`, remaining, `${index} ${words}`);
       })}
     </Group>
   );
 }
 
 function Seed({ run: { spec }, onChoose }: ChoiceProps) {
-  const read = (typed: string): Result<Beside> => {
+  const read = (typed: string): Result<ComparedSpec> => {
     const seed = parseSeed(typed);
     return seed.ok ? ok({ variant: spec.variant, seed: seed.value }) : seed;
   };
   const field = { inputMode: 'numeric', defaultValue: seedAfter(spec.seed) } as const;
-  return <Typed title="Another seed" what="seed" field={field} read={read} onChoose={onChoose} />;
+  return (
+    <TextChoice title="Another seed" what="seed" field={field} read={read} onChoose={onChoose} />
+  );
 }
 
-function Pasted({ run: { spec }, onChoose }: ChoiceProps) {
-  const read = (typed: string) => besideInLink(typed, spec);
+function LinkChoice({ run: { spec }, onChoose }: ChoiceProps) {
+  const read = (typed: string) => parseComparedLink(typed, spec);
   const field = { placeholder: 'paste its link', spellCheck: false };
   return (
-    <Typed
+    <TextChoice
       title="Any run of this lesson"
       what="link"
       field={field}
@@ -120,15 +122,15 @@ function Pasted({ run: { spec }, onChoose }: ChoiceProps) {
   );
 }
 
-interface TypedProps extends Pick<ChoiceProps, 'onChoose'> {
+interface TextChoiceProps extends Pick<ChoiceProps, 'onChoose'> {
   readonly title: string;
   readonly what: 'seed' | 'link';
   readonly field: ComponentProps<'input'>;
-  readonly read: (typed: string) => Result<Beside>;
+  readonly read: (typed: string) => Result<ComparedSpec>;
 }
 
 /** Text field that names the other run. Invalid input shows an error message. */
-function Typed({ title, what, field, read, onChoose }: TypedProps) {
+function TextChoice({ title, what, field, read, onChoose }: TextChoiceProps) {
   const [problem, setProblem] = useState('');
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
@@ -156,7 +158,7 @@ function Typed({ title, what, field, read, onChoose }: TypedProps) {
       </form>
       {problem !== '' && (
         <p role="alert" className={styles['wrong']}>
-          <Said text={problem} />
+          <SafeText text={problem} />
         </p>
       )}
     </Group>

@@ -2,14 +2,14 @@
 import { Popover } from 'radix-ui';
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { fetched } from '../controls/fetched.tsx';
+import { lazyComponent } from '../controls/lazy-component.tsx';
 import { Popup } from '../controls/Popup.tsx';
 import type { OpenRun } from '../run/open-run.ts';
 import { current } from '../session/current.ts';
 import styles from './menu.module.css';
 import controls from '../style/controls.module.css';
 
-const Choices = fetched(async () => (await import('./CompareChoices.tsx')).CompareChoices);
+const Choices = lazyComponent(async () => (await import('./CompareChoices.tsx')).CompareChoices);
 
 export function CompareMenu({ run }: { readonly run: OpenRun }) {
   const [open, setOpen] = useState(false);

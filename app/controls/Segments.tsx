@@ -24,13 +24,18 @@ export function Segments<T extends string>(props: SegmentsProps<T>) {
       orientation="horizontal"
       value={value}
       onValueChange={(chosen) => {
-        const known = values.find((one) => one === chosen);
-        if (known) onChange(known);
+        const match = values.find((option) => option === chosen);
+        if (match) onChange(match);
       }}
     >
-      {values.map((one) => (
-        <RadioGroup.Item key={one} value={one} title={hints?.[one]} onMouseDown={onMouseDown}>
-          {words[one]}
+      {values.map((option) => (
+        <RadioGroup.Item
+          key={option}
+          value={option}
+          title={hints?.[option]}
+          onMouseDown={onMouseDown}
+        >
+          {words[option]}
         </RadioGroup.Item>
       ))}
     </RadioGroup.Root>

@@ -16,7 +16,7 @@ export interface ThemeState {
 const storedTheme = new StoredValue<ColourTheme | null>({
   key: 'lightcone.theme',
   empty: () => null,
-  parse: (text) => themeIn(text) ?? undefined,
+  parse: (text) => parseTheme(text) ?? undefined,
   serialise: (chosen) => chosen ?? '',
 });
 
@@ -26,43 +26,43 @@ export const theme = createStore<ThemeState>(() => ({
   fixed: null,
 }));
 
-function shownTheme({ system, chosen, fixed }: ThemeState): ColourTheme {
+function effectiveTheme({ system, chosen, fixed }: ThemeState): ColourTheme {
   return fixed ?? chosen ?? system;
 }
 
 /** Applies the theme of an embed link. Other links cannot override the user's choice. */
-export function fixTheme(asked: string | undefined) {
-  const fixed = themeIn(asked);
+export function fixTheme(requested: string | undefined) {
+  const fixed = parseTheme(requested);
   return (): Partial<ThemeState> => ({ fixed });
 }
 
 export function useTheme(): ColourTheme {
-  return useStore(theme, shownTheme);
+  return useStore(theme, effectiveTheme);
 }
 
 /** Watches the system setting and the user's choice, and sets `data-theme` for the style sheets. */
 export function startTheme(): void {
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const system = (): ColourTheme => (dark.matches ? 'dark' : 'light');
-  theme.subscribe(show);
+  theme.subscribe(applyTheme);
   theme.setState({ system: system(), chosen: storedTheme.getState() });
   storedTheme.subscribe((chosen) => theme.setState({ chosen }));
   dark.addEventListener('change', () => theme.setState({ system: system() }));
 }
 
 export function switchTheme(): void {
-  const other = shownTheme(theme.getState()) === 'dark' ? 'light' : 'dark';
+  const other = effectiveTheme(theme.getState()) === 'dark' ? 'light' : 'dark';
   storedTheme.update(() => other);
 }
 
-function show(state: ThemeState): void {
-  document.documentElement.dataset['theme'] = shownTheme(state);
+function applyTheme(state: ThemeState): void {
+  document.documentElement.dataset['theme'] = effectiveTheme(state);
   const paper = getComputedStyle(document.documentElement).getPropertyValue('--paper');
   for (const meta of document.querySelectorAll('meta[name="theme-color"]')) {
     meta.setAttribute('content', paper.trim());
   }
 }
 
-function themeIn(text: string | null | undefined): ColourTheme | null {
+function parseTheme(text: string | null | undefined): ColourTheme | null {
   return text === 'dark' || text === 'light' ? text : null;
 }

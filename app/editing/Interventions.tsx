@@ -1,19 +1,19 @@
 /** List of the run's interventions. The user can jump to, change, remove, undo and redo them. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { notAppliedWords } from '../../sim-core/run/words.ts';
+import { describeNotApplied } from '../../sim-core/run/describe-fault.ts';
 import { goTo, player } from '../session/player.ts';
 import { current } from '../session/current.ts';
 import type { Intervention } from '../session/history.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { intervene, redoLast, undo } from '../session/visit.ts';
 import { CloseIcon, SlidersIcon } from '../controls/icons.tsx';
-import { actedAt } from './acted.ts';
-import { interventionWords, withoutIntervention } from './offers/interventions.ts';
-import { Numbers } from './Numbers.tsx';
-import { numbersIn } from './numbers.ts';
-import { Said } from '../controls/Said.tsx';
-import styles from './hand.module.css';
+import { findEffectEvent } from './find-effect.ts';
+import { formatIntervention, withoutIntervention } from './offers/interventions.ts';
+import { NumberFields } from './NumberFields.tsx';
+import { getNumberFields } from './numbers.ts';
+import { SafeText } from '../controls/SafeText.tsx';
+import styles from './edit-actions.module.css';
 import controls from '../style/controls.module.css';
 
 export function Interventions({ run }: { readonly run: OpenRun }) {
@@ -25,8 +25,8 @@ export function Interventions({ run }: { readonly run: OpenRun }) {
       <h3 className={controls['heading']}>Your interventions</h3>
       <ol className={styles['done']}>
         {interventions.map((one, place) => (
-          <Done
-            key={`${place} ${interventionWords(one, run.links)}`}
+          <Row
+            key={`${place} ${formatIntervention(one, run.links)}`}
             run={run}
             intervention={one}
             index={place}
@@ -35,24 +35,29 @@ export function Interventions({ run }: { readonly run: OpenRun }) {
       </ol>
       {interventions.length === 0 && <p className={styles['fine']}>None left.</p>}
       <div className={styles['hand']}>
-        <Turn name="Undo" keys="Ctrl Z" isEnabled={before.length > 0} action={undo} />
-        <Turn name="Redo" keys="Ctrl Shift Z" isEnabled={after.length > 0} action={redoLast} />
+        <HistoryButton name="Undo" keys="Ctrl Z" isEnabled={before.length > 0} action={undo} />
+        <HistoryButton
+          name="Redo"
+          keys="Ctrl Shift Z"
+          isEnabled={after.length > 0}
+          action={redoLast}
+        />
         {interventions.length > 1 && (
-          <Turn name="Remove all" isEnabled action={() => intervene(() => [])} />
+          <HistoryButton name="Remove all" isEnabled action={() => intervene(() => [])} />
         )}
       </div>
     </section>
   );
 }
 
-interface TurnProps {
+interface HistoryButtonProps {
   readonly name: string;
   readonly keys?: string;
   readonly isEnabled: boolean;
   readonly action: () => Promise<void>;
 }
 
-function Turn({ name, keys, isEnabled, action }: TurnProps) {
+function HistoryButton({ name, keys, isEnabled, action }: HistoryButtonProps) {
   return (
     <button
       type="button"
@@ -66,26 +71,26 @@ function Turn({ name, keys, isEnabled, action }: TurnProps) {
   );
 }
 
-interface DoneProps {
+interface RowProps {
   readonly run: OpenRun;
   readonly intervention: Intervention;
   readonly index: number;
 }
 
-function Done({ run, intervention, index }: DoneProps) {
-  const [changing, change] = useState(false);
-  const words = interventionWords(intervention, run.links, run.trace.data.guide?.words);
-  const numbers = numbersIn(intervention);
+function Row({ run, intervention, index }: RowProps) {
+  const [isEditing, setEditing] = useState(false);
+  const words = formatIntervention(intervention, run.links, run.trace.data.guide?.words);
+  const numbers = getNumberFields(intervention);
   return (
     <li>
-      <Words run={run} intervention={intervention} words={words} />
+      <Label run={run} intervention={intervention} words={words} />
       {numbers.length > 0 ? (
         <button
           type="button"
           className={styles['small']}
           aria-label={`Change: ${words}`}
-          aria-expanded={changing}
-          onClick={() => change(!changing)}
+          aria-expanded={isEditing}
+          onClick={() => setEditing(!isEditing)}
         >
           <SlidersIcon />
         </button>
@@ -100,24 +105,24 @@ function Done({ run, intervention, index }: DoneProps) {
       >
         <CloseIcon />
       </button>
-      {changing && <Numbers numbers={numbers} index={index} />}
+      {isEditing && <NumberFields numbers={numbers} index={index} />}
     </li>
   );
 }
 
-interface WordsProps {
+interface LabelProps {
   readonly run: OpenRun;
   readonly intervention: Intervention;
   readonly words: string;
 }
 
 /** Links to the event where the intervention took effect, or notes that it matched nothing. */
-function Words({ run: { trace, notApplied }, intervention, words }: WordsProps) {
-  const event = actedAt(trace, intervention);
-  if (notApplied.includes(notAppliedWords(intervention))) {
+function Label({ run: { trace, notApplied }, intervention, words }: LabelProps) {
+  const event = findEffectEvent(trace, intervention);
+  if (notApplied.includes(describeNotApplied(intervention))) {
     return (
       <span className={`${styles['words']} ${styles['vain']}`}>
-        <Said text={words} /> <em>(matched nothing)</em>
+        <SafeText text={words} /> <em>(matched nothing)</em>
       </span>
     );
   }

@@ -8,6 +8,6 @@ const KEYS: Readonly<Record<string, string>> = {
   partition: 'P',
 };
 
-export function keyOf({ id }: Edit): string | null {
+export function getShortcut({ id }: Edit): string | null {
   return KEYS[id] ?? null;
 }

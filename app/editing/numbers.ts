@@ -4,7 +4,7 @@ import type { Fault } from '../../sim-core/run/spec.ts';
 import type { Intervention } from '../session/history.ts';
 
 /** A numeric field. The user types a time in milliseconds or a rate in parts per million. */
-export interface NumberIn {
+export interface NumberField {
   readonly name: string;
   readonly unit: 'ms' | 'ppm';
   /** In microseconds or parts per million. */
@@ -14,31 +14,39 @@ export interface NumberIn {
   readonly with: (value: number) => Intervention;
 }
 
-/** Largest time that a run spec accepts, in microseconds. Matches `run/bounded.ts`. */
-const MOST: Micros = 36_000_000_000;
-const MOST_DRIFT = 500_000;
+/** Largest time that a run spec accepts, in microseconds. Matches `run/field-schemas.ts`. */
+const MAX_TIME: Micros = 36_000_000_000;
+const MAX_DRIFT = 500_000;
 /** Maximum width of a range, because a random draw has 32 bits. */
-const WIDEST: Micros = 4_294_967_295;
+const MAX_RANGE: Micros = 4_294_967_295;
 
-export function numbersIn(one: Intervention): readonly NumberIn[] {
-  switch (one.do) {
+export function getNumberFields(intervention: Intervention): readonly NumberField[] {
+  switch (intervention.do) {
     case 'delay':
-      return [time('by', one.by, (by) => ({ ...one, by }), 1)];
+      return [timeField('by', intervention.by, (by) => ({ ...intervention, by }), 1)];
     case 'deliver':
     case 'hurry':
-      return [time('at', one.at, (at) => ({ ...one, at }))];
+      return [timeField('at', intervention.at, (at) => ({ ...intervention, at }))];
     case 'loseReplies':
       return [
-        { ...time('from', one.from, (from) => ({ ...one, from })), most: one.until - 1 },
-        time('until', one.until, (until) => ({ ...one, until }), one.from + 1),
+        {
+          ...timeField('from', intervention.from, (from) => ({ ...intervention, from })),
+          most: intervention.until - 1,
+        },
+        timeField(
+          'until',
+          intervention.until,
+          (until) => ({ ...intervention, until }),
+          intervention.from + 1,
+        ),
       ];
     case 'fault':
       return [
-        time('at', one.at, (at) => ({ ...one, at })),
-        ...numbersOfFault(one.fault, (fault) => ({ ...one, fault })),
+        timeField('at', intervention.at, (at) => ({ ...intervention, at })),
+        ...getFaultFields(intervention.fault, (fault) => ({ ...intervention, fault })),
       ];
     case 'swarm':
-      return [time('until', one.until, (until) => ({ ...one, until }), 1)];
+      return [timeField('until', intervention.until, (until) => ({ ...intervention, until }), 1)];
     default:
       return [];
   }
@@ -47,49 +55,52 @@ export function numbersIn(one: Intervention): readonly NumberIn[] {
 /**
  * Converts typed text to the field's stored unit. Returns null if it is invalid or out of range.
  */
-export function parseNumber({ unit, least, most }: NumberIn, typed: string): number | null {
+export function parseNumber({ unit, least, most }: NumberField, typed: string): number | null {
   if (!/^\s*-?\d+(\.\d+)?\s*$/.test(typed)) return null;
   const value = Math.round(Number(typed) * (unit === 'ms' ? 1000 : 1));
   return value >= least && value <= most ? value : null;
 }
 
-export function shownNumber({ unit, value }: NumberIn): string {
+export function formatNumberField({ unit, value }: NumberField): string {
   return String(unit === 'ms' ? value / 1000 : value);
 }
 
-function numbersOfFault(fault: Fault, put: (fault: Fault) => Intervention): readonly NumberIn[] {
+function getFaultFields(
+  fault: Fault,
+  update: (fault: Fault) => Intervention,
+): readonly NumberField[] {
   switch (fault.type) {
     case 'clockStep':
-      return [time('by', fault.by, (by) => put({ ...fault, by }), -MOST)];
+      return [timeField('by', fault.by, (by) => update({ ...fault, by }), -MAX_TIME)];
     case 'clockDrift': {
-      const bounds = { least: -MOST_DRIFT, most: MOST_DRIFT, unit: 'ppm' } as const;
+      const bounds = { least: -MAX_DRIFT, most: MAX_DRIFT, unit: 'ppm' } as const;
       return [
-        { ...bounds, name: 'drift', value: fault.ppm, with: (ppm) => put({ ...fault, ppm }) },
+        { ...bounds, name: 'drift', value: fault.ppm, with: (ppm) => update({ ...fault, ppm }) },
       ];
     }
     case 'slowSync': {
       const { low, high } = fault.range;
-      const range = (low: Micros, high: Micros) => put({ ...fault, range: { low, high } });
+      const range = (low: Micros, high: Micros) => update({ ...fault, range: { low, high } });
       return [
-        { ...time('at least', low, (least) => range(least, high)), most: high },
+        { ...timeField('at least', low, (least) => range(least, high)), most: high },
         {
-          ...time('at most', high, (most) => range(low, most), low),
-          most: low + WIDEST,
+          ...timeField('at most', high, (most) => range(low, most), low),
+          most: low + MAX_RANGE,
         },
       ];
     }
     case 'swizzle':
-      return [time('within', fault.over, (over) => put({ ...fault, over }))];
+      return [timeField('within', fault.over, (over) => update({ ...fault, over }))];
     default:
       return [];
   }
 }
 
-function time(
+function timeField(
   name: string,
   value: Micros,
-  put: (value: Micros) => Intervention,
+  update: (value: Micros) => Intervention,
   least = 0,
-): NumberIn {
-  return { name, unit: 'ms', value, least, most: MOST, with: put };
+): NumberField {
+  return { name, unit: 'ms', value, least, most: MAX_TIME, with: update };
 }

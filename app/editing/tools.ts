@@ -1,9 +1,9 @@
 /** Edit tools. The selected tool applies one edit to whatever the user clicks next. */
 import type { OpenRun } from '../run/open-run.ts';
-import type { Aim } from '../timeline/aim.ts';
+import type { TargetKind } from '../timeline/aim.ts';
 import type { Edit } from './offers/edit.ts';
-import { editAt } from './offers/offers.ts';
-import type { EditTarget } from './offers/place.ts';
+import { findEdit } from './offers/offers.ts';
+import type { EditTarget } from './offers/edit-context.ts';
 
 export type ToolId = 'drop' | 'delay' | 'duplicate' | 'crash' | 'pause' | 'wall';
 
@@ -12,7 +12,7 @@ export interface Tool {
   /** Label, including the kind of target: "Crash a node". */
   readonly name: string;
   /** Kind of target. The diagram highlights such targets under the pointer. */
-  readonly aim: Aim;
+  readonly aim: TargetKind;
   readonly hint: string;
   /** Edit ids. The tool applies the first that the target allows. */
   readonly edits: readonly string[];
@@ -63,7 +63,7 @@ export const TOOLS: readonly Tool[] = [
   },
 ];
 
-export function toolOf(id: ToolId | null): Tool | null {
+export function findTool(id: ToolId | null): Tool | null {
   return TOOLS.find((tool) => tool.id === id) ?? null;
 }
 
@@ -75,7 +75,7 @@ export function toolEdit(
   order?: readonly number[],
 ): Edit | null {
   for (const id of tool.edits) {
-    const found = editAt(run, target, id, order);
+    const found = findEdit(run, target, id, order);
     if (found) return found;
   }
   return null;

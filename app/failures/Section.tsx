@@ -5,10 +5,10 @@
  */
 import type { ReactNode } from 'react';
 import { ErrorBoundary, useErrorBoundary, type FallbackProps } from 'react-error-boundary';
-import { NotFetched, WHY_LOST } from '../page/loads.ts';
+import { FetchError, FETCH_ERROR_HINT } from '../page/loads.ts';
 import styles from './section.module.css';
 import controls from '../style/controls.module.css';
-import { breakDown } from './broken.ts';
+import { reportPageError } from './page-error.ts';
 
 export interface SectionProps {
   /** The section's name as the subject of a sentence, such as “The diagram”. */
@@ -24,14 +24,14 @@ export function Section({ name, about, children }: SectionProps) {
   return (
     <ErrorBoundary
       resetKeys={[about]}
-      fallbackRender={(failure) => <Failed name={name} {...failure} />}
+      fallbackRender={(failure) => <SectionError name={name} {...failure} />}
     >
       {children}
     </ErrorBoundary>
   );
 }
 
-export interface PassingProps {
+export interface OverlayBoundaryProps {
   readonly about?: unknown;
   /** Rendered after an error. */
   readonly instead?: ReactNode;
@@ -43,9 +43,9 @@ export interface PassingProps {
  * Error boundary for menus and other overlays. They have no room for an error message, so the error
  * is shown in the banner above the run.
  */
-export function Passing({ about, instead = null, onFail, children }: PassingProps) {
+export function OverlayBoundary({ about, instead = null, onFail, children }: OverlayBoundaryProps) {
   const fail = (thrown: unknown): void => {
-    breakDown(thrown);
+    reportPageError(thrown);
     onFail?.();
   };
   return (
@@ -56,20 +56,20 @@ export function Passing({ about, instead = null, onFail, children }: PassingProp
 }
 
 /** Returns a function that reports an error from outside rendering to the enclosing section. */
-export function useFailing(): (thrown: unknown) => void {
+export function useReportError(): (thrown: unknown) => void {
   return useErrorBoundary().showBoundary;
 }
 
-interface FailedProps extends FallbackProps {
+interface SectionErrorProps extends FallbackProps {
   readonly name: string;
 }
 
-function Failed({ name, error, resetErrorBoundary }: FailedProps) {
-  const missing = error instanceof NotFetched;
+function SectionError({ name, error, resetErrorBoundary }: SectionErrorProps) {
+  const missing = error instanceof FetchError;
   return (
     <div role="alert" className={styles['failed']}>
       {missing ? (
-        <p>{`${name} failed to load. ${WHY_LOST}`}</p>
+        <p>{`${name} failed to load. ${FETCH_ERROR_HINT}`}</p>
       ) : (
         <>
           <p>{`${name} could not be shown because of a bug in Lightcone. The rest still works.`}</p>

@@ -2,17 +2,17 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { LessonCard } from '../../sim-core/run/lesson.ts';
-import { count as counted } from '../../sim-core/base/numbers-in-words.ts';
-import { wait, NotFetched, WHY_LOST } from '../page/loads.ts';
-import { beginningOf } from '../run/asking.ts';
-import { wantsAllShown } from '../session/asking.ts';
+import { count as counted } from '../../sim-core/base/format.ts';
+import { trackPending, FetchError, FETCH_ERROR_HINT } from '../page/loads.ts';
+import { truncateRun } from '../run/question-state.ts';
+import { isSkippingQuestions } from '../session/asking.ts';
 import { hasPlayed, notebook } from '../session/notebook.ts';
-import { askRun } from '../session/client.ts';
-import { spaced } from '../words/claim-words.ts';
-import { storyStretch } from '../run/stretch.ts';
+import { requestRun } from '../session/client.ts';
+import { formatClaimId } from '../words/claim-words.ts';
+import { findStoryView } from '../run/story-view.ts';
 import { openRun, type OpenRun } from '../run/open-run.ts';
 import { Miniature } from '../timeline/Miniature.tsx';
-import { strikes } from '../run/shares.ts';
+import { describeRaceRate } from '../run/race-rates.ts';
 import styles from './gallery.module.css';
 
 export interface CardProps {
@@ -24,15 +24,15 @@ export interface CardProps {
 export function Card({ lesson, claim }: CardProps) {
   const { id, title, question, source, variants } = lesson;
   const card = useRef<HTMLLIElement>(null);
-  const isKnown = useStore(notebook, (notes) => wantsAllShown() || hasPlayed(notes, id));
+  const isKnown = useStore(notebook, (notes) => isSkippingQuestions() || hasPlayed(notes, id));
   const { run, failure } = useFirstRun(lesson, card, isKnown);
   return (
     <li className={styles['card']} ref={card}>
       <div className={styles['picture']} aria-hidden="true">
         {run ? (
-          <Miniature trace={run.trace} spans={run.spans} view={storyStretch(run, 'physical')} />
+          <Miniature trace={run.trace} spans={run.spans} view={findStoryView(run, 'physical')} />
         ) : (
-          <Waiting />
+          <Placeholder />
         )}
       </div>
       <div className={styles['words']}>
@@ -44,10 +44,10 @@ export function Card({ lesson, claim }: CardProps) {
         <p className={styles['question']}>{question}</p>
         {claim && isKnown && (
           <p className={styles['claim']}>
-            <strong>{spaced(claim.name)}:</strong> {claim.sentence}
+            <strong>{formatClaimId(claim.name)}:</strong> {claim.sentence}
           </p>
         )}
-        {failure && <p className={styles['failed']}>{failureWords(failure)}</p>}
+        {failure && <p className={styles['failed']}>{describeFailure(failure)}</p>}
         {isKnown ? (
           <Variants lesson={lesson} />
         ) : (
@@ -62,7 +62,7 @@ export function Card({ lesson, claim }: CardProps) {
 }
 
 /** Empty lanes, shown until the thumbnail is ready. */
-function Waiting() {
+function Placeholder() {
   return (
     <div className={styles['waiting']}>
       <i />
@@ -74,12 +74,15 @@ function Waiting() {
 
 /** Shows the rate for the default variant, and for a safe variant if there is one. */
 function Variants({ lesson }: { readonly lesson: LessonCard }) {
-  const rates = lesson.variants.map((variant) => ({ variant, rate: strikes(lesson, variant) }));
+  const rates = lesson.variants.map((variant) => ({
+    variant,
+    rate: describeRaceRate(lesson, variant),
+  }));
   const first = rates[0];
-  const spared = rates.find(({ rate }) => rate === 'no run');
+  const safe = rates.find(({ rate }) => rate === 'no run');
   return (
     <dl className={styles['rates']}>
-      {[first, spared === first ? undefined : spared].map(
+      {[first, safe === first ? undefined : safe].map(
         (shown) =>
           shown && (
             <div key={shown.variant.id}>
@@ -97,9 +100,9 @@ function Variants({ lesson }: { readonly lesson: LessonCard }) {
 }
 
 /** A failure affects only this card. */
-function failureWords(failure: Error): string {
-  return failure instanceof NotFetched
-    ? `The preview failed to load. ${WHY_LOST}`
+function describeFailure(failure: Error): string {
+  return failure instanceof FetchError
+    ? `The preview failed to load. ${FETCH_ERROR_HINT}`
     : `The preview run failed: ${failure.message}`;
 }
 
@@ -121,20 +124,20 @@ function useFirstRun(
   useEffect(() => {
     let stop = () => undefined as void;
     // The observer reports asynchronously. The page is not idle until it has.
-    const isTold = wait();
-    const seen = new IntersectionObserver(
+    const release = trackPending();
+    const observer = new IntersectionObserver(
       (entries) => {
-        isTold();
+        release();
         if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-        seen.disconnect();
+        observer.disconnect();
         stop = showFirstRun(lesson, isKnown, setFirst);
       },
       { rootMargin: '200px' },
     );
-    if (card.current) seen.observe(card.current);
+    if (card.current) observer.observe(card.current);
     return () => {
-      seen.disconnect();
-      isTold();
+      observer.disconnect();
+      release();
       stop();
     };
   }, [lesson, card, isKnown]);
@@ -149,17 +152,17 @@ function showFirstRun(
   const { id: scenario, seed } = lesson;
   const variant = lesson.variants[0]?.id ?? '';
   const spec = { scenario, variant, seed, parameters: {}, interventions: [] };
-  const asked = askRun(spec, !isKnown);
+  const request = requestRun(spec, !isKnown);
   // The card works without a thumbnail. The lab reports the error when the run is opened.
-  const draw = (answer: Awaited<typeof asked.answer>) => {
-    if (!answer.ok) return;
-    const run = openRun(answer.value);
-    const { question } = answer.value;
-    show({ ...NOT_YET, run: question ? beginningOf(run, question.stop) : run });
+  const draw = (response: Awaited<typeof request.answer>) => {
+    if (!response.ok) return;
+    const run = openRun(response.value);
+    const { question } = response.value;
+    show({ ...NOT_YET, run: question ? truncateRun(run, question.stop) : run });
   };
   const fail = (thrown: unknown) => {
     show({ ...NOT_YET, failure: thrown instanceof Error ? thrown : new Error(String(thrown)) });
   };
-  asked.answer.then(draw).catch(fail);
-  return asked.stop;
+  request.answer.then(draw).catch(fail);
+  return request.stop;
 }

@@ -3,7 +3,7 @@ import { ToggleGroup } from 'radix-ui';
 import { CARDS } from '../../scenarios/cards.ts';
 import type { Theme } from '../../sim-core/run/lesson.ts';
 import { LensIcon } from '../controls/icons.tsx';
-import { themesOf } from '../session/themes.ts';
+import { listThemes } from '../session/themes.ts';
 import styles from './gallery.module.css';
 import controls from '../style/controls.module.css';
 
@@ -15,7 +15,7 @@ export interface FiltersProps {
 }
 
 export function Filters({ words, theme, onWords, onTheme }: FiltersProps) {
-  const themes = themesOf(CARDS);
+  const themes = listThemes(CARDS);
   return (
     <div className={styles['filters']} role="search">
       <label className={styles['search']}>
@@ -36,15 +36,19 @@ export function Filters({ words, theme, onWords, onTheme }: FiltersProps) {
         className={styles['themes'] ?? ''}
         value={theme ?? 'all'}
         onValueChange={(chosen) =>
-          onTheme(themes.find((one) => one.theme === chosen)?.theme ?? null)
+          onTheme(themes.find((item) => item.theme === chosen)?.theme ?? null)
         }
       >
         <ToggleGroup.Item value="all" className={controls['button'] ?? ''}>
           All themes
         </ToggleGroup.Item>
-        {themes.map((one) => (
-          <ToggleGroup.Item key={one.theme} value={one.theme} className={controls['button'] ?? ''}>
-            {one.title}
+        {themes.map((item) => (
+          <ToggleGroup.Item
+            key={item.theme}
+            value={item.theme}
+            className={controls['button'] ?? ''}
+          >
+            {item.title}
           </ToggleGroup.Item>
         ))}
       </ToggleGroup.Root>

@@ -2,28 +2,28 @@
 import type { KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
 import { CARDS } from '../../scenarios/cards.ts';
-import { count as counted } from '../../sim-core/base/numbers-in-words.ts';
+import { count as counted } from '../../sim-core/base/format.ts';
 import { Banners } from '../panels/notices/Banners.tsx';
 import { keyName } from '../page/key-name.ts';
 import { OpenFile } from '../share/OpenFile.tsx';
 import { Logo } from '../controls/icons.tsx';
 import { ThemeSwitch } from '../controls/ThemeSwitch.tsx';
 import { Card } from './Card.tsx';
-import { Plate } from './Plate.tsx';
+import { HeroFigure } from './HeroFigure.tsx';
 import { Filters } from './Filters.tsx';
-import { Found, useFinding } from './Found.tsx';
-import { shelve, type Shelf } from '../session/themes.ts';
-import { wanted } from '../session/wanted.ts';
+import { SearchResults, useSearch } from './SearchResults.tsx';
+import { groupByTheme, type ThemeGroup } from '../session/themes.ts';
+import { galleryFilter } from '../session/gallery-filter.ts';
 import styles from './gallery.module.css';
 import controls from '../style/controls.module.css';
 
 export function Gallery() {
-  const asked = useStore(wanted);
-  const shelves = shelve(CARDS, asked.theme);
-  const finding = useFinding(asked);
+  const filter = useStore(galleryFilter);
+  const shelves = groupByTheme(CARDS, filter.theme);
+  const finding = useSearch(filter);
   const shown = shelves.reduce((sum, { lessons }) => sum + lessons.length, 0);
   return (
-    <div className={styles['gallery']} onKeyDown={walkCards}>
+    <div className={styles['gallery']} onKeyDown={handleCardKeys}>
       <header className={styles['top']}>
         <span className={styles['brand']}>
           <Logo /> Lightcone
@@ -53,24 +53,24 @@ export function Gallery() {
               </a>
             </p>
           </div>
-          <Plate />
+          <HeroFigure />
         </div>
         <Filters
-          {...asked}
-          onWords={(words) => wanted.setState({ words })}
-          onTheme={(theme) => wanted.setState({ theme })}
+          {...filter}
+          onWords={(words) => galleryFilter.setState({ words })}
+          onTheme={(theme) => galleryFilter.setState({ theme })}
         />
         <p className={controls['hidden']} role="status">
           {counted(finding?.found.length ?? shown, 'lesson')}
         </p>
-        {finding && <Found wanted={asked} finding={finding} />}
-        {!finding && shelves.map((shelf) => <ShelfOf key={shelf.theme} shelf={shelf} />)}
+        {finding && <SearchResults wanted={filter} finding={finding} />}
+        {!finding && shelves.map((shelf) => <ThemeSection key={shelf.theme} shelf={shelf} />)}
       </main>
     </div>
   );
 }
 
-function ShelfOf({ shelf: { theme, title, about, lessons } }: { readonly shelf: Shelf }) {
+function ThemeSection({ shelf: { theme, title, about, lessons } }: { readonly shelf: ThemeGroup }) {
   return (
     <section aria-labelledby={`theme-${theme}`} className={styles['shelf']}>
       <h2 id={`theme-${theme}`}>
@@ -86,30 +86,33 @@ function ShelfOf({ shelf: { theme, title, about, lessons } }: { readonly shelf: 
 }
 
 /** Moves the focus between cards. Left and Right follow the tab order. Up and Down change rows. */
-function walkCards(event: KeyboardEvent<HTMLElement>): void {
+function handleCardKeys(event: KeyboardEvent<HTMLElement>): void {
   if (keyName(event.nativeEvent) === '/' && !(event.target instanceof HTMLInputElement)) {
     event.preventDefault();
     document.getElementById('find-scenario')?.focus();
   }
   const cards = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-card]')];
-  const place = cards.findIndex((card) => card === document.activeElement);
-  if (place < 0 || !event.key.startsWith('Arrow')) return;
+  const index = cards.findIndex((card) => card === document.activeElement);
+  if (index < 0 || !event.key.startsWith('Arrow')) return;
   event.preventDefault();
-  cardAt(cards, place, event.key)?.focus();
+  findNextCard(cards, index, event.key)?.focus();
 }
 
-function cardAt(cards: readonly HTMLElement[], place: number, key: string) {
-  if (key === 'ArrowRight') return cards[place + 1];
-  if (key === 'ArrowLeft') return cards[place - 1];
-  const here = boxOf(cards[place]);
+function findNextCard(cards: readonly HTMLElement[], index: number, key: string) {
+  if (key === 'ArrowRight') return cards[index + 1];
+  if (key === 'ArrowLeft') return cards[index - 1];
+  const here = getCardBox(cards[index]);
   const isDown = key === 'ArrowDown';
-  const beyond = isDown ? cards.slice(place + 1) : cards.slice(0, place).reverse();
-  const next = beyond.find((card) => boxOf(card).top !== here.top);
-  const row = beyond.filter((card) => boxOf(card).top === boxOf(next).top);
-  const away = (card: HTMLElement): number => Math.abs(boxOf(card).left - here.left);
-  return row.toSorted((a, b) => away(a) - away(b))[0];
+  const beyond = isDown ? cards.slice(index + 1) : cards.slice(0, index).reverse();
+  const next = beyond.find((card) => getCardBox(card).top !== here.top);
+  const row = beyond.filter((card) => getCardBox(card).top === getCardBox(next).top);
+  const distance = (card: HTMLElement): number => Math.abs(getCardBox(card).left - here.left);
+  return row.toSorted((a, b) => distance(a) - distance(b))[0];
 }
 
-function boxOf(card: HTMLElement | undefined): { readonly top: number; readonly left: number } {
+function getCardBox(card: HTMLElement | undefined): {
+  readonly top: number;
+  readonly left: number;
+} {
   return card?.closest('li')?.getBoundingClientRect() ?? { top: 0, left: 0 };
 }

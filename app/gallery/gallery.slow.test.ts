@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { CATALOGUE } from '../../scenarios/catalogue.ts';
-import { claimAtStake, shareWords, strikes } from '../run/shares.ts';
+import { findMainClaim, formatRateAsFraction, describeRaceRate } from '../run/race-rates.ts';
 import { search, suggest } from './search.ts';
 import { SYNONYMS } from './synonyms.ts';
-import { shelve } from '../session/themes.ts';
-import { ALL, isGallery, readGallery, writeGallery } from '../session/wanted.ts';
+import { groupByTheme } from '../session/themes.ts';
+import { NO_FILTER, isGallery, readGallery, writeGallery } from '../session/gallery-filter.ts';
 
 const RELEASED = readFileSync('compatibility/testdata/links-09a683c.json', 'utf8');
 
@@ -18,18 +18,18 @@ it.each([
   [0.1, '1 run in 10'],
   [0.02, '1 run in 50'],
   [0.005, '1 run in 200'],
-])('formats %f as “%s”', (share, words) => {
-  expect(shareWords(share)).toBe(words);
+])('formats %f as “%s”', (rate, words) => {
+  expect(formatRateAsFraction(rate)).toBe(words);
 });
 
 describe.each(CATALOGUE)('$id', (lesson) => {
   it('has a variant in which the problem occurs', () => {
-    expect(lesson.variants.some((variant) => claimAtStake(lesson, variant) !== null)).toBe(true);
+    expect(lesson.variants.some((variant) => findMainClaim(lesson, variant) !== null)).toBe(true);
   });
 
   it('states a rate for each variant', () => {
     for (const variant of lesson.variants) {
-      expect(strikes(lesson, variant)).toMatch(/^(no run|every run|\d+ runs? in \d+)$/);
+      expect(describeRaceRate(lesson, variant)).toMatch(/^(no run|every run|\d+ runs? in \d+)$/);
     }
   });
 
@@ -40,9 +40,9 @@ describe.each(CATALOGUE)('$id', (lesson) => {
 });
 
 it('lists every lesson once, and none for an unknown theme', () => {
-  const all = shelve(CATALOGUE, null).flatMap(({ lessons }) => lessons);
+  const all = groupByTheme(CATALOGUE, null).flatMap(({ lessons }) => lessons);
   expect(all).toHaveLength(CATALOGUE.length);
-  expect(shelve(CATALOGUE, 'no such theme')).toEqual([]);
+  expect(groupByTheme(CATALOGUE, 'no such theme')).toEqual([]);
 });
 
 it.each([
@@ -87,7 +87,8 @@ it('suggests queries that have results when nothing matches', () => {
   expect(idsFor('linearisablity')).toEqual([]);
   expect(tries('linearisablity')[0]).toBe('linearisability');
   expect(tries('purple lock')[0]).toBe('lock');
-  for (const one of [...tries('no such word'), ...tries('')]) expect(idsFor(one)).not.toEqual([]);
+  for (const suggestion of [...tries('no such word'), ...tries('')])
+    expect(idsFor(suggestion)).not.toEqual([]);
 });
 
 it.each(SYNONYMS.flatMap(({ phrases }) => phrases))(
@@ -99,8 +100,8 @@ it.each(SYNONYMS.flatMap(({ phrases }) => phrases))(
 
 describe('the gallery URL', () => {
   it.each([
-    ['#/', ALL],
-    ['', ALL],
+    ['#/', NO_FILTER],
+    ['', NO_FILTER],
     ['#/?theme=consensus', { words: '', theme: 'consensus' }],
     [
       '#/?theme=waiting&find=an+%C2%ABodd%C2%BB+%26+%2B',

@@ -105,7 +105,13 @@ export const SYNONYMS: readonly Synonym[] = [
 ];
 
 /** Search terms for every lesson whose outcome depends on the seed. */
-export const RACE = 'race condition data race concurrency bug heisenbug flaky nondeterminism';
+export const RACE_TERMS = 'race condition data race concurrency bug heisenbug flaky nondeterminism';
 
 /** Default suggestions for a search without results. */
-export const TRY = ['lost update', 'stale read', 'split brain', 'lock', 'deadlock'] as const;
+export const DEFAULT_SUGGESTIONS = [
+  'lost update',
+  'stale read',
+  'split brain',
+  'lock',
+  'deadlock',
+] as const;

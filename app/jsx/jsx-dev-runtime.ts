@@ -6,11 +6,11 @@ import { withOwnTexts } from './jsx-runtime.ts';
 export { Fragment } from 'react';
 export type { JSX } from 'react/jsx-runtime';
 
-type Written = Parameters<typeof react.jsxDEV>;
+type JsxDevArgs = Parameters<typeof react.jsxDEV>;
 
-export function jsxDEV(type: ElementType, props: Written[1], ...written: Rest) {
-  return react.jsxDEV(type, withOwnTexts(type, props as object), ...written);
+export function jsxDEV(type: ElementType, props: JsxDevArgs[1], ...rest: Rest) {
+  return react.jsxDEV(type, withOwnTexts(type, props as object), ...rest);
 }
 
 /** The remaining arguments: the key, the static-children flag and the source location. */
-type Rest = Written extends [unknown, unknown, ...infer More] ? More : never;
+type Rest = JsxDevArgs extends [unknown, unknown, ...infer More] ? More : never;

@@ -34,47 +34,47 @@ export function withOwnTexts(type: ElementType, props: Props): Props {
   const { children } = props;
   if (isText(children)) {
     // A fragment's text will have siblings in the parent element.
-    return type === Fragment ? { ...props, children: ownText(type, String(children)) } : props;
+    return type === Fragment ? { ...props, children: wrapText(type, String(children)) } : props;
   }
   if (!Array.isArray(children)) return props;
   const nodes: readonly ReactNode[] = children;
   if (!nodes.some((node) => isText(node) || Array.isArray(node))) return props;
-  if (type !== Fragment && nodes.every((node) => isText(node) || isNothing(node))) {
+  if (type !== Fragment && nodes.every((node) => isText(node) || isEmptyNode(node))) {
     return { ...props, children: nodes.filter(isText).join('') };
   }
-  return { ...props, children: among(type, nodes) };
+  return { ...props, children: wrapChildren(type, nodes) };
 }
 
 /** Joins adjacent texts and wraps them. Other children keep their index, which React relies on. */
-function among(type: ElementType, nodes: readonly ReactNode[]): readonly ReactNode[] {
+function wrapChildren(type: ElementType, nodes: readonly ReactNode[]): readonly ReactNode[] {
   const placed: ReactNode[] = [...nodes];
   let first = -1;
-  nodes.forEach((node, place) => {
+  nodes.forEach((node, index) => {
     if (isText(node)) {
-      if (first < 0) first = place;
-      else placed[place] = null;
-      placed[first] = first === place ? String(node) : `${String(placed[first])}${String(node)}`;
-    } else if (!isNothing(node)) {
+      if (first < 0) first = index;
+      else placed[index] = null;
+      placed[first] = first === index ? String(node) : `${String(placed[first])}${String(node)}`;
+    } else if (!isEmptyNode(node)) {
       first = -1;
-      if (Array.isArray(node)) placed[place] = among(type, node as readonly ReactNode[]);
+      if (Array.isArray(node)) placed[index] = wrapChildren(type, node as readonly ReactNode[]);
     }
   });
-  return placed.map((node, place) => (isText(node) ? ownText(type, String(node), place) : node));
+  return placed.map((node, index) => (isText(node) ? wrapText(type, String(node), index) : node));
 }
 
 /**
  * White space is not wrapped. It is never translated, and a wrapper would add a gap in a flex row.
  */
-function ownText(type: ElementType, text: string, place = 0): ReactNode {
+function wrapText(type: ElementType, text: string, index = 0): ReactNode {
   if (text.trim() === '') return text;
   const element = type === 'text' || type === 'tspan' ? 'tspan' : 'own-text';
-  return createElement(element, { key: `text ${place}` }, text);
+  return createElement(element, { key: `text ${index}` }, text);
 }
 
 function isText(node: ReactNode): node is string | number {
   return typeof node === 'string' || typeof node === 'number';
 }
 
-function isNothing(node: ReactNode): node is null | undefined | boolean {
+function isEmptyNode(node: ReactNode): node is null | undefined | boolean {
   return node === null || node === undefined || typeof node === 'boolean';
 }

@@ -1,39 +1,48 @@
 /** Embedded view of a run: the diagram, playback controls and a link to the full page. */
 import { useEffect, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
-import { Pictures } from '../compare/Pictures.tsx';
+import { Diagrams } from '../compare/Diagrams.tsx';
 import { Section } from '../failures/Section.tsx';
 import { player } from '../session/player.ts';
 import { current } from '../session/current.ts';
-import { toldWith, verdictWords } from '../words/claim-words.ts';
-import { hasRecipe, type OpenRun, type OpenRecording } from '../run/open-run.ts';
-import { addressOf, hashOf } from '../session/link-now.ts';
+import { splitVerdict, describeVerdict } from '../words/claim-words.ts';
+import { hasSpec, type OpenRun, type OpenRecording } from '../run/open-run.ts';
+import { toFullUrl, buildHash } from '../session/build-link.ts';
 import { Announcer } from '../panels/notices/Announcer.tsx';
 import { Banners } from '../panels/notices/Banners.tsx';
 import { startKeys } from './keys/keys.ts';
-import { Picture } from '../picture/Picture.tsx';
-import { fetched } from '../controls/fetched.tsx';
+import { Diagram } from '../picture/Diagram.tsx';
+import { lazyComponent } from '../controls/lazy-component.tsx';
 import { Skeleton } from './Skeleton.tsx';
 import { Transport } from './Transport.tsx';
 import styles from './embed.module.css';
 
-const Asked = fetched(async () => (await import('../ask/Asked.tsx')).Asked, <Skeleton />);
+const QuestionView = lazyComponent(
+  async () => (await import('../ask/PredictionView.tsx')).PredictionView,
+  <Skeleton />,
+);
 
 export function Embed({ run }: { readonly run: OpenRecording }) {
   const asking = useStore(current, (state) => state.asking);
-  if (!asking || !hasRecipe(run)) return <WholeEmbed run={run} />;
+  if (!asking || !hasSpec(run)) return <EmbeddedRun run={run} />;
   const transport = (
     <div className={styles['foot']}>
       <Transport run={run} />
-      <WayOut run={run} />
+      <OpenInLightcone run={run} />
     </div>
   );
   return (
-    <Asked key={run.fingerprint} run={run} asking={asking} transport={transport} way="framed" />
+    <QuestionView
+      key={run.fingerprint}
+      run={run}
+      asking={asking}
+      transport={transport}
+      way="framed"
+    />
   );
 }
 
-function WholeEmbed({ run }: { readonly run: OpenRecording }) {
+function EmbeddedRun({ run }: { readonly run: OpenRecording }) {
   useEffect(startKeys, []);
   return (
     <div className={styles['embed']}>
@@ -44,12 +53,12 @@ function WholeEmbed({ run }: { readonly run: OpenRecording }) {
           <Verdict run={run} />
         </h1>
         <Section name="The diagram" about={run}>
-          {hasRecipe(run) ? <Pictures run={run} /> : <Picture run={run} />}
+          {hasSpec(run) ? <Diagrams run={run} /> : <Diagram run={run} />}
         </Section>
       </main>
       <footer className={styles['foot']}>
         <Transport run={run} />
-        {hasRecipe(run) && <WayOut run={run} />}
+        {hasSpec(run) && <OpenInLightcone run={run} />}
       </footer>
       <Announcer run={run} />
     </div>
@@ -64,35 +73,35 @@ function Verdict({ run }: { readonly run: OpenRecording }) {
   const chosen = run.verdicts.find((verdict) => verdict.claim === claim);
   const worst = run.verdicts[0];
   if (!chosen && worst?.tone === 'holds') return null;
-  const told = chosen ?? worst;
-  if (!told) return null;
-  const [words, rest] = toldWith(verdictWords(told), told);
+  const shown = chosen ?? worst;
+  if (!shown) return null;
+  const [words, rest] = splitVerdict(describeVerdict(shown), shown);
   return (
     <>
-      <span data-tone={told.tone}>{chosen ? words : verdictWords(told)}</span>
+      <span data-tone={shown.tone}>{chosen ? words : describeVerdict(shown)}</span>
       {chosen && <small>{rest}</small>}
     </>
   );
 }
 
 /** Link to the full page. During playback its URL is refreshed on press and on focus. */
-function WayOut({ run }: { readonly run: OpenRun }) {
-  const rests = useStore(player, (state) => !state.playing);
+function OpenInLightcone({ run }: { readonly run: OpenRun }) {
+  const isPaused = useStore(player, (state) => !state.playing);
   const pending = useStore(current, (state) => state.pending !== null);
-  const here = () => addressOf(hashOf(run, player.getState()));
-  const renew = ({ currentTarget }: SyntheticEvent<HTMLAnchorElement>) => {
-    currentTarget.href = here();
+  const currentUrl = () => toFullUrl(buildHash(run, player.getState()));
+  const refreshHref = ({ currentTarget }: SyntheticEvent<HTMLAnchorElement>) => {
+    currentTarget.href = currentUrl();
   };
   return (
     <a
       className={styles['out']}
-      href={here()}
+      href={currentUrl()}
       target="_blank"
       rel="noopener"
-      aria-busy={pending || !rests}
-      onPointerDown={renew}
-      onFocus={renew}
-      onKeyDown={renew}
+      aria-busy={pending || !isPaused}
+      onPointerDown={refreshHref}
+      onFocus={refreshHref}
+      onKeyDown={refreshHref}
     >
       <span>Open in Lightcone</span> <span aria-hidden>↗</span>
     </a>

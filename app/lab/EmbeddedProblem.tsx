@@ -1,7 +1,7 @@
 /** Error screen for an embedded run. */
 import type { PageProblem } from '../session/current.ts';
-import { Said } from '../controls/Said.tsx';
-import { WaysOn } from '../panels/notices/Banners.tsx';
+import { SafeText } from '../controls/SafeText.tsx';
+import { RecoveryLinks } from '../panels/notices/Banners.tsx';
 import styles from './embedded-problem.module.css';
 
 /** Shows the error and links to the full page. An embed never falls back to the gallery. */
@@ -10,10 +10,10 @@ export function EmbeddedProblem({ problem }: { readonly problem: PageProblem }) 
     <main>
       <div className={styles['problem']} role="alert">
         <p>
-          <Said text={problem.sentence} />
+          <SafeText text={problem.sentence} />
         </p>
         <p className={styles['ways']}>
-          <WaysOn problem={problem} framed />
+          <RecoveryLinks problem={problem} framed />
         </p>
       </div>
     </main>

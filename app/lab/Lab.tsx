@@ -1,25 +1,25 @@
 /** Lab page for one run: story, diagram, inspector, playback controls and tables. */
 import { useEffect, type CSSProperties, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { Pictures } from '../compare/Pictures.tsx';
+import { Diagrams } from '../compare/Diagrams.tsx';
 import { Section } from '../failures/Section.tsx';
-import { OverPicture } from './OverPicture.tsx';
+import { DiagramOverlay } from './DiagramOverlay.tsx';
 import { player } from '../session/player.ts';
 import { current } from '../session/current.ts';
-import { hasRecipe, type OpenRecording } from '../run/open-run.ts';
+import { hasSpec, type OpenRecording } from '../run/open-run.ts';
 import { Announcer } from '../panels/notices/Announcer.tsx';
 import { Banners } from '../panels/notices/Banners.tsx';
 import { Drawable } from './Drawable.tsx';
-import { fetched } from '../controls/fetched.tsx';
+import { lazyComponent } from '../controls/lazy-component.tsx';
 import { Transport } from './Transport.tsx';
 import { presenting } from '../session/presenting.ts';
 import { Magnified } from './Magnified.tsx';
-import { Foot } from './Foot.tsx';
+import { Footer } from './Footer.tsx';
 import { Header } from './header/Header.tsx';
-import { Picture } from '../picture/Picture.tsx';
+import { Diagram } from '../picture/Diagram.tsx';
 import { startKeys } from './keys/keys.ts';
 import { PANELS, panels, type Panels } from './keys/panels.ts';
-import { PictureBar } from './PictureBar.tsx';
+import { DiagramToolbar } from './DiagramToolbar.tsx';
 import { Side, SideButton } from './Side.tsx';
 import { Skeleton } from './Skeleton.tsx';
 import { NARROW, PHONE, useMedia } from '../page/use-media.ts';
@@ -28,10 +28,10 @@ import styles from './lab.module.css';
 export function Lab({ run }: { readonly run: OpenRecording }) {
   const asking = useStore(current, (state) => state.asking);
   const large = useStore(presenting, ({ on }) => on);
-  if (!hasRecipe(run)) return <WholeLab run={run} />;
+  if (!hasSpec(run)) return <FullLab run={run} />;
   const transport = <Transport run={run} />;
-  const asked = asking && (
-    <Asked
+  const question = asking && (
+    <QuestionView
       key={run.fingerprint}
       run={run}
       asking={asking}
@@ -39,14 +39,14 @@ export function Lab({ run }: { readonly run: OpenRecording }) {
       way={large ? 'large' : 'whole'}
     />
   );
-  if (!large) return asked ?? <WholeLab run={run} />;
-  return <Magnified>{asked ?? <Presented run={run} />}</Magnified>;
+  if (!large) return question ?? <FullLab run={run} />;
+  return <Magnified>{question ?? <Presented run={run} />}</Magnified>;
 }
 
-function WholeLab({ run }: { readonly run: OpenRecording }) {
+function FullLab({ run }: { readonly run: OpenRecording }) {
   const [narrow, phone] = [useMedia(NARROW), useMedia(PHONE)];
   useEffect(startKeys, []);
-  const story = hasRecipe(run) && (
+  const story = hasSpec(run) && (
     <Section name="The story" about={run}>
       <Story run={run} />
     </Section>
@@ -59,21 +59,21 @@ function WholeLab({ run }: { readonly run: OpenRecording }) {
   const storyButton = story && <SideButton side="story">{story}</SideButton>;
   const inspectorButton = <SideButton side="inspector">{inspector}</SideButton>;
   return (
-    <Room>
+    <PanelLayout>
       <Section name="The header" about={run}>
-        {hasRecipe(run) ? <Header run={run} /> : <RecordingHeader recording={run} />}
+        {hasSpec(run) ? <Header run={run} /> : <RecordingHeader recording={run} />}
       </Section>
       <Busy />
       <div>
         <Banners />
-        <ChallengeOf run={run} />
+        <ChallengeBanner run={run} />
       </div>
       <main className={styles['main']}>
         {story && <Side side="story">{story}</Side>}
         <div className={styles['picture']}>
           {phone && story && <p className={styles['question']}>{run.lesson.question}</p>}
           <Section name="The toolbar" about={run}>
-            <PictureBar
+            <DiagramToolbar
               run={run}
               start={
                 <>
@@ -84,24 +84,24 @@ function WholeLab({ run }: { readonly run: OpenRecording }) {
               end={!narrow && inspectorButton}
             />
           </Section>
-          <OverPicture run={run}>
-            <Shown run={run} />
-          </OverPicture>
+          <DiagramOverlay run={run}>
+            <MainView run={run} />
+          </DiagramOverlay>
         </div>
         <Side side="inspector">{inspector}</Side>
       </main>
-      <Foot run={run} />
+      <Footer run={run} />
       <Section name="The screen reader announcements" about={run}>
         <Announcer run={run} />
       </Section>
-    </Room>
+    </PanelLayout>
   );
 }
 
 /** Shows the goal of the active challenge, if there is one. */
-function ChallengeOf({ run }: { readonly run: OpenRecording }) {
+function ChallengeBanner({ run }: { readonly run: OpenRecording }) {
   const challenge = useStore(current, (state) => state.challenge);
-  if (challenge === null || !hasRecipe(run)) return null;
+  if (challenge === null || !hasSpec(run)) return null;
   return (
     <Section name="The challenge" about={run}>
       <Strip run={run} challenge={challenge} />
@@ -110,16 +110,16 @@ function ChallengeOf({ run }: { readonly run: OpenRecording }) {
 }
 
 /** Passes the user's panel sizes to CSS as custom properties. Other sizes use the CSS defaults. */
-function Room({ children }: { readonly children: ReactNode }) {
+function PanelLayout({ children }: { readonly children: ReactNode }) {
   const sizes = useStore(panels);
   return (
-    <div className={styles['lab']} style={sizesOf(sizes)}>
+    <div className={styles['lab']} style={toSizeProperties(sizes)}>
       {children}
     </div>
   );
 }
 
-function sizesOf(sizes: Panels): CSSProperties {
+function toSizeProperties(sizes: Panels): CSSProperties {
   const chosen = PANELS.flatMap((name) => {
     const { size } = sizes[name];
     return size === null ? [] : [[`--${name}`, `${size}px`]];
@@ -127,26 +127,31 @@ function sizesOf(sizes: Panels): CSSProperties {
   return Object.fromEntries(chosen) as CSSProperties;
 }
 
-const RecordingHeader = fetched(
+const RecordingHeader = lazyComponent(
   async () => (await import('./header/RecordingHeader.tsx')).RecordingHeader,
   null,
 );
-const Asked = fetched(async () => (await import('../ask/Asked.tsx')).Asked, <Skeleton />);
-const Strip = fetched(async () => (await import('../challenges/Strip.tsx')).Strip, null);
-const Presented = fetched(async () => (await import('./Presented.tsx')).Presented);
-const Story = fetched(async () => (await import('../panels/story/Story.tsx')).Story);
-const Inspector = fetched(
+const QuestionView = lazyComponent(
+  async () => (await import('../ask/PredictionView.tsx')).PredictionView,
+  <Skeleton />,
+);
+const Strip = lazyComponent(async () => (await import('../challenges/Strip.tsx')).Strip, null);
+const Presented = lazyComponent(async () => (await import('./Presentation.tsx')).Presentation);
+const Story = lazyComponent(async () => (await import('../panels/story/Story.tsx')).Story);
+const Inspector = lazyComponent(
   async () => (await import('../panels/inspector/Inspector.tsx')).Inspector,
 );
-const Topology = fetched(async () => (await import('../panels/topology/Topology.tsx')).default);
+const Topology = lazyComponent(
+  async () => (await import('../panels/topology/Topology.tsx')).default,
+);
 
-function Shown({ run }: { readonly run: OpenRecording }) {
+function MainView({ run }: { readonly run: OpenRecording }) {
   const show = useStore(player, (state) => state.show);
   if (show === 'timeline') {
     return (
       <Drawable>
         <Section name="The diagram" about={run}>
-          {hasRecipe(run) ? <Pictures run={run} /> : <Picture run={run} />}
+          {hasSpec(run) ? <Diagrams run={run} /> : <Diagram run={run} />}
         </Section>
       </Drawable>
     );
@@ -160,8 +165,8 @@ function Shown({ run }: { readonly run: OpenRecording }) {
 
 /** Progress bar that appears when a run takes longer than a moment. */
 function Busy() {
-  const pending = useStore(current, ({ pending: wish, comparedSpec, against }) => {
-    return wish !== null || (comparedSpec !== null && against === null);
+  const pending = useStore(current, ({ pending: request, comparedSpec, against }) => {
+    return request !== null || (comparedSpec !== null && against === null);
   });
   if (!pending) return <div className={styles['idle']} />;
   return <div role="progressbar" aria-label="Running" className={styles['busy']} />;

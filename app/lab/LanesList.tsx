@@ -3,27 +3,27 @@ import { useStore } from 'zustand';
 import { arrange, player } from '../session/player.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../run/open-run.ts';
-import { firstArrangement, isAsAtFirst, type Arrangement } from '../run/arrangement.ts';
-import { allShown, laneEdits, type LaneEdit } from '../timeline/arranging.ts';
+import { defaultArrangement, isDefaultArrangement, type Arrangement } from '../run/arrangement.ts';
+import { showAllLanes, listLaneEdits, type LaneEdit } from '../timeline/arranging.ts';
 import styles from './lanes-list.module.css';
 import controls from '../style/controls.module.css';
 
 export default function LanesList({ run: { trace } }: { readonly run: OpenRecording }) {
-  const lanes = useStore(player, (state) => state.lanes) ?? firstArrangement(trace);
-  const hidden = lanes.lanes.some((one) => one.hidden);
+  const lanes = useStore(player, (state) => state.lanes) ?? defaultArrangement(trace);
+  const hidden = lanes.lanes.some((lane) => lane.hidden);
   return (
     <>
       <ul className={styles['lanes']}>
-        {lanes.lanes.map(({ lane, hidden: away, pinned, folded, unfolded }) => (
-          <li key={lane} className={styles['lane']} data-hidden={away || undefined}>
+        {lanes.lanes.map(({ lane, hidden: isHidden, pinned, folded, unfolded }) => (
+          <li key={lane} className={styles['lane']} data-hidden={isHidden || undefined}>
             <span className={styles['name']}>{trace.nodes[lane]?.name}</span>
-            {laneEdits(lanes, lane, trace).map((edit) => (
+            {listLaneEdits(lanes, lane, trace).map((edit) => (
               <Edit
                 key={edit.id}
                 edit={edit}
                 trace={trace}
                 name={trace.nodes[lane]?.name ?? ''}
-                pressed={{ fold: folded, unfold: unfolded, pin: pinned, hide: away }}
+                pressed={{ fold: folded, unfold: unfolded, pin: pinned, hide: isHidden }}
               />
             ))}
           </li>
@@ -34,14 +34,14 @@ export default function LanesList({ run: { trace } }: { readonly run: OpenRecord
           type="button"
           className={controls['button']}
           disabled={!hidden}
-          onClick={() => set(allShown(lanes), trace)}
+          onClick={() => set(showAllLanes(lanes), trace)}
         >
           Show all
         </button>
         <button
           type="button"
           className={controls['button']}
-          disabled={isAsAtFirst(lanes, trace)}
+          disabled={isDefaultArrangement(lanes, trace)}
           onClick={() => player.setState(arrange(null))}
         >
           Reset
@@ -80,5 +80,5 @@ function Edit({ edit: { id, label, next }, trace, name, pressed }: EditProps) {
 }
 
 function set(lanes: Arrangement, trace: Trace): void {
-  player.setState(arrange(isAsAtFirst(lanes, trace) ? null : lanes));
+  player.setState(arrange(isDefaultArrangement(lanes, trace) ? null : lanes));
 }

@@ -1,8 +1,8 @@
 /** Buttons beside the playback controls: Explore, the next story step and presentation mode. */
 import type { OpenRecording } from '../run/open-run.ts';
-import { hasRecipe } from '../run/open-run.ts';
+import { hasSpec } from '../run/open-run.ts';
 import { present } from '../session/presenting.ts';
-import { beginStory, stepInStory, stepsOf } from '../session/story-steps.ts';
+import { beginStory, stepInStory, getStorySteps } from '../session/story-steps.ts';
 import { NextStepIcon, ScreenIcon } from '../controls/icons.tsx';
 import { CRAMPED, useMedia } from '../page/use-media.ts';
 import { ExploreButton } from '../panels/verdicts/ExploreButton.tsx';
@@ -10,11 +10,11 @@ import controls from '../style/controls.module.css';
 
 export function LessonButtons({ run }: { readonly run: OpenRecording }) {
   const cramped = useMedia(CRAMPED);
-  if (!hasRecipe(run)) return null;
+  if (!hasSpec(run)) return null;
   return (
     <>
       {!cramped && <ExploreButton />}
-      {stepsOf(run).length > 0 && (
+      {getStorySteps(run).length > 0 && (
         <button
           type="button"
           className={controls['icon']}

@@ -9,11 +9,11 @@ import styles from './presented.module.css';
 /** Screen height divided by the height of the smallest text. */
 const LINES = 45;
 /** The page's smallest font size, in pixels. */
-const SMALLEST = 11;
+const MIN_FONT_SIZE = 11;
 
 export function Magnified({ children }: { readonly children: ReactNode }) {
   const height = useSyncExternalStore(onResize, () => innerHeight);
-  const zoom = Math.max(1, Math.round((100 * height) / (LINES * SMALLEST)) / 100);
+  const zoom = Math.max(1, Math.round((100 * height) / (LINES * MIN_FONT_SIZE)) / 100);
   useLayoutEffect(() => {
     magnify(zoom);
     return () => magnify(1);

@@ -10,7 +10,7 @@ import { NARROW, useMedia } from '../page/use-media.ts';
 import { Window } from '../controls/Window.tsx';
 import styles from './lab.module.css';
 import controls from '../style/controls.module.css';
-import { AfterPicture } from '../controls/AfterPicture.tsx';
+import { AfterDiagram } from '../controls/AfterDiagram.tsx';
 
 type SideName = 'story' | 'inspector';
 
@@ -20,7 +20,7 @@ export interface SideProps {
 }
 
 const TITLES = { story: 'Story', inspector: 'Inspector' } as const;
-const WHERE = { story: 'left', inspector: 'right' } as const;
+const SIDES = { story: 'left', inspector: 'right' } as const;
 
 /** Renders nothing if the panel is collapsed or the screen is narrow. */
 export function Side({ side, children }: SideProps) {
@@ -30,9 +30,9 @@ export function Side({ side, children }: SideProps) {
   const narrow = useMedia(NARROW);
   if (narrow || !open) return null;
   return (
-    <div className={styles[WHERE[side]]} ref={box}>
+    <div className={styles[SIDES[side]]} ref={box}>
       <aside aria-label={TITLES[side]} tabIndex={0}>
-        <AfterPicture>{children}</AfterPicture>
+        <AfterDiagram>{children}</AfterDiagram>
       </aside>
       <Splitter
         panel={side}
@@ -48,7 +48,7 @@ export function Side({ side, children }: SideProps) {
 export function SideButton({ side, children }: SideProps) {
   const open = useStore(panels, (state) => state[side].open ?? true);
   const narrow = useMedia(NARROW);
-  if (narrow) return <Sheet side={side}>{children}</Sheet>;
+  if (narrow) return <SideSheet side={side}>{children}</SideSheet>;
   return (
     <button
       type="button"
@@ -58,26 +58,26 @@ export function SideButton({ side, children }: SideProps) {
       title={`${open ? 'Hide' : 'Show'} the ${side}`}
       onClick={() => openPanel(side, !open)}
     >
-      <SideIcon side={WHERE[side]} open={open} />
+      <SideIcon side={SIDES[side]} open={open} />
     </button>
   );
 }
 
 /** Selector for the controls in a sheet that navigate in the diagram. */
-const LEAVING = 'li button, [data-leaves-story]';
+const NAVIGATING_CONTROLS = 'li button, [data-leaves-story]';
 
 /** The sheet covers the diagram, so it closes when a story link moves the playhead. */
-function Sheet({ side, children }: SideProps) {
+function SideSheet({ side, children }: SideProps) {
   const [open, setOpen] = useState(false);
   const leave = ({ target }: MouseEvent): void => {
-    if (side === 'story' && target instanceof Element && target.closest(LEAVING)) {
+    if (side === 'story' && target instanceof Element && target.closest(NAVIGATING_CONTROLS)) {
       setOpen(false);
     }
   };
   return (
     <Dialog.Root open={open} onOpenChange={setOpen}>
       <Dialog.Trigger className={controls['button'] ?? ''}>{TITLES[side]}</Dialog.Trigger>
-      <Window title={TITLES[side]} side={WHERE[side]}>
+      <Window title={TITLES[side]} side={SIDES[side]}>
         <div onClick={leave}>{children}</div>
       </Window>
     </Dialog.Root>

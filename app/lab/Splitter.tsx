@@ -3,7 +3,7 @@
  * resets it.
  */
 import type { KeyboardEvent, PointerEvent, RefObject } from 'react';
-import { holdPointer } from '../page/hold-pointer.ts';
+import { capturePointer } from '../page/capture-pointer.ts';
 import type { Size } from '../page/use-size.ts';
 import { LIMITS, openPanel, resetSize, resize, type PanelName } from './keys/panels.ts';
 import styles from './splitter.module.css';
@@ -17,28 +17,28 @@ export interface SplitterProps {
 }
 
 /** The axis and direction in which each panel grows. */
-const GROWS = {
+const GROWTH = {
   story: { axis: 'x', by: 1 },
   inspector: { axis: 'x', by: -1 },
   tables: { axis: 'y', by: -1 },
 } as const;
 
 const STEP = 16;
-const STRIDE = 64;
+const LARGE_STEP = 64;
 
 export function Splitter({ panel, label, box, size }: SplitterProps) {
-  const { axis, by } = GROWS[panel];
+  const { axis, by } = GROWTH[panel];
   const { min, max } = LIMITS[panel];
-  const across = axis === 'x';
-  const now = Math.round((across ? size?.width : size?.height) ?? 0);
+  const isHorizontal = axis === 'x';
+  const now = Math.round((isHorizontal ? size?.width : size?.height) ?? 0);
   // Reads the live size, because input events can arrive faster than renders.
   const measured = (): number =>
-    (across ? box.current?.clientWidth : box.current?.clientHeight) ?? now;
-  const pull = (event: PointerEvent<HTMLElement>): void => {
+    (isHorizontal ? box.current?.clientWidth : box.current?.clientHeight) ?? now;
+  const drag = (event: PointerEvent<HTMLElement>): void => {
     const edge = event.currentTarget;
     if (!edge.hasPointerCapture(event.pointerId)) return;
     const { left, top } = edge.getBoundingClientRect();
-    const moved = across ? event.clientX - left : event.clientY - top;
+    const moved = isHorizontal ? event.clientX - left : event.clientY - top;
     const grip = Number(edge.dataset['grip'] ?? 0);
     if (moved !== grip) resize(panel, measured() + by * (moved - grip));
   };
@@ -49,31 +49,31 @@ export function Splitter({ panel, label, box, size }: SplitterProps) {
       className={styles['splitter']}
       data-panel={panel}
       aria-label={label}
-      aria-orientation={across ? 'vertical' : 'horizontal'}
+      aria-orientation={isHorizontal ? 'vertical' : 'horizontal'}
       aria-valuemin={Math.min(min, now)}
       aria-valuemax={Math.max(max, now)}
       aria-valuenow={now}
       title="Drag to resize, double-click to reset"
-      onPointerDown={(event) => takeHold(event, axis)}
-      onPointerMove={pull}
+      onPointerDown={(event) => startDrag(event, axis)}
+      onPointerMove={drag}
       onDoubleClick={() => resetSize(panel)}
-      onKeyDown={(event) => pushBy(event, panel, measured())}
+      onKeyDown={(event) => resizeByKey(event, panel, measured())}
     />
   );
 }
 
 /** Records the grab offset, so that the edge stays under the pointer. */
-function takeHold(event: PointerEvent<HTMLElement>, axis: 'x' | 'y'): void {
+function startDrag(event: PointerEvent<HTMLElement>, axis: 'x' | 'y'): void {
   const edge = event.currentTarget;
   const { left, top } = edge.getBoundingClientRect();
   edge.dataset['grip'] = String(axis === 'x' ? event.clientX - left : event.clientY - top);
-  holdPointer(edge, event.pointerId);
+  capturePointer(edge, event.pointerId);
 }
 
-function pushBy(event: KeyboardEvent, panel: PanelName, size: number): void {
-  const { axis, by } = GROWS[panel];
+function resizeByKey(event: KeyboardEvent, panel: PanelName, size: number): void {
+  const { axis, by } = GROWTH[panel];
   const { min, max } = LIMITS[panel];
-  const step = by * (event.shiftKey ? STRIDE : STEP);
+  const step = by * (event.shiftKey ? LARGE_STEP : STEP);
   const [less, more] = axis === 'x' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
   if (event.key === 'Enter') openPanel(panel, false);
   else if (event.key === 'Home') resize(panel, min);

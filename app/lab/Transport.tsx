@@ -1,7 +1,7 @@
 /** Playback controls: step, play, scrub and speed. */
 import { useStore } from 'zustand';
 import { useSpan } from '../session/span.ts';
-import { isAtEnd, player, playAt, SPEEDS } from '../session/player.ts';
+import { isAtEnd, player, setSpeed, SPEEDS } from '../session/player.ts';
 import type { OpenRecording } from '../run/open-run.ts';
 import {
   BackIcon,
@@ -12,13 +12,13 @@ import {
   ToStartIcon,
 } from '../controls/icons.tsx';
 import { step, toEnd, togglePlay, toStart } from '../session/navigate.ts';
-import { fetched } from '../controls/fetched.tsx';
-import { positionWords } from './position.ts';
+import { lazyComponent } from '../controls/lazy-component.tsx';
+import { formatPosition } from './position.ts';
 import styles from './transport.module.css';
 import controls from '../style/controls.module.css';
 
 /** Loaded lazily, so that it does not delay the diagram. */
-const Scrubber = fetched(
+const Scrubber = lazyComponent(
   async () => (await import('./Scrubber.tsx')).Scrubber,
   <div className={styles['scrubber']} />,
 );
@@ -64,8 +64,8 @@ function Button({ name, keys, icon, onClick }: ButtonProps) {
 function Play({ run }: { readonly run: OpenRecording }) {
   const playing = useStore(player, (state) => state.playing);
   const span = useSpan(run);
-  const over = useStore(player, (state) => isAtEnd(state, span));
-  const name = playing ? 'Pause' : over ? 'Play again' : 'Play';
+  const isFinished = useStore(player, (state) => isAtEnd(state, span));
+  const name = playing ? 'Pause' : isFinished ? 'Play again' : 'Play';
   return (
     <button
       type="button"
@@ -81,8 +81,8 @@ function Play({ run }: { readonly run: OpenRecording }) {
 
 function Position({ run }: { readonly run: OpenRecording }) {
   const { ends } = useSpan(run);
-  const words = useStore(player, ({ at }) => positionWords(at, ends));
-  return <span className={styles['position']}>{words}</span>;
+  const text = useStore(player, ({ at }) => formatPosition(at, ends));
+  return <span className={styles['position']}>{text}</span>;
 }
 
 function Speed() {
@@ -92,13 +92,13 @@ function Speed() {
       className={styles['speed']}
       aria-label="Speed"
       value={speed}
-      onChange={({ target }) => player.setState(playAt(Number(target.value)))}
+      onChange={({ target }) => player.setState(setSpeed(Number(target.value)))}
     >
       {[...new Set([...SPEEDS, speed])]
         .sort((a, b) => a - b)
-        .map((known) => (
-          <option key={known} value={known}>
-            {known}×
+        .map((option) => (
+          <option key={option} value={option}>
+            {option}×
           </option>
         ))}
     </select>

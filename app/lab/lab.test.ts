@@ -1,13 +1,13 @@
 /** Grid row geometry and playhead time formatting. */
 import { expect, it } from 'vitest';
-import { positionWords } from './position.ts';
+import { formatPosition } from './position.ts';
 import {
   bodyHeight,
   ROW,
   rowAfterKey,
-  rowsInSight,
+  visibleRows,
   scrollTo,
-  topOf,
+  rowTop,
 } from '../controls/grid/rows.ts';
 
 it.each([
@@ -16,8 +16,8 @@ it.each([
   [73_823, 60_073_823, '73.8 ms / 60.1 s'],
   [30_000_000, 60_000_000, '30.0 / 60.0 s'],
   [1_200_000, 1_500_000, '1200.0 / 1500.0 ms'],
-])('formats %i of %i µs as “%s”', (at, ends, words) => {
-  expect(positionWords(at, ends)).toBe(words);
+])('formats %i of %i µs as “%s”', (at, ends, text) => {
+  expect(formatPosition(at, ends)).toBe(text);
 });
 
 it.each([
@@ -37,10 +37,10 @@ it('ignores other keys, and all keys in an empty table', () => {
 });
 
 it('renders only the visible rows and a small margin', () => {
-  expect(rowsInSight(0, 200, { count: 100_000, each: ROW })).toEqual({ first: 0, last: 14 });
-  expect(rowsInSight(280, 200, { count: 100_000, each: ROW })).toEqual({ first: 4, last: 24 });
-  expect(rowsInSight(280, 200, { count: 12, each: ROW })).toEqual({ first: 4, last: 12 });
-  expect(rowsInSight(0, 0, { count: 0, each: ROW })).toEqual({ first: 0, last: 0 });
+  expect(visibleRows(0, 200, { count: 100_000, each: ROW })).toEqual({ first: 0, last: 14 });
+  expect(visibleRows(280, 200, { count: 100_000, each: ROW })).toEqual({ first: 4, last: 24 });
+  expect(visibleRows(280, 200, { count: 12, each: ROW })).toEqual({ first: 4, last: 12 });
+  expect(visibleRows(0, 0, { count: 0, each: ROW })).toEqual({ first: 0, last: 0 });
 });
 
 it('scrolls as little as needed to show a row below the header', () => {
@@ -67,15 +67,15 @@ it('scrolls by whole rows when rows are taller than the header', () => {
   const lowest = bodyHeight({ count: 8, each }, 160) + ROW - 160;
   expect(scrollTo(7, 0, 160, { each })).toBe(lowest);
   expect(lowest).toBe(6 * each);
-  expect(rowsInSight(2 * each, 132, { count: 100, each })).toEqual({ first: 0, last: 11 });
+  expect(visibleRows(2 * each, 132, { count: 100, each })).toEqual({ first: 0, last: 11 });
 });
 
 it('makes room for the expanded row and scrolls all of it into view', () => {
   const rows = { count: 100, each: ROW, open: { row: 4, extra: 40 } };
-  expect(topOf(4, rows)).toBe(4 * ROW);
-  expect(topOf(5, rows)).toBe(5 * ROW + 40);
+  expect(rowTop(4, rows)).toBe(4 * ROW);
+  expect(rowTop(5, rows)).toBe(5 * ROW + 40);
   expect(scrollTo(4, 0, 168, rows)).toBe(40);
   expect(scrollTo(9, 0, 168, rows)).toBe(5 * ROW + 40);
-  expect(rowsInSight(7 * ROW, 200, rows).first).toBe(0);
+  expect(visibleRows(7 * ROW, 200, rows).first).toBe(0);
   expect(bodyHeight(rows, 168)).toBe(100 * ROW + 40);
 });

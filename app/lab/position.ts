@@ -13,7 +13,7 @@ const UNITS: readonly Unit[] = [
 ];
 
 /** Returns "40.4 / 60.0 ms", or "73.8 ms / 60.1 s" while the end is far away. */
-export function positionWords(at: number, ends: number): string {
+export function formatPosition(at: number, ends: number): string {
   const whole = unitFor(ends / 3);
   const far = ends > 100 * at && at > 0;
   const here = far ? unitFor(at) : whole;

@@ -6,21 +6,21 @@ export async function copyText(text: string): Promise<boolean> {
     await navigator.clipboard.writeText(text);
     return true;
   } catch {
-    return copyAsKeysDo(text);
+    return copyWithExecCommand(text);
   }
 }
 
 /** Fallback without the Clipboard API: triggers a copy event, as Ctrl+C does. */
-function copyAsKeysDo(text: string): boolean {
-  let taken = false;
-  const give = (event: ClipboardEvent): void => {
+function copyWithExecCommand(text: string): boolean {
+  let isCopied = false;
+  const onCopy = (event: ClipboardEvent): void => {
     event.clipboardData?.setData('text/plain', text);
     event.preventDefault();
     event.stopImmediatePropagation();
-    taken = true;
+    isCopied = true;
   };
-  addEventListener('copy', give, { capture: true });
+  addEventListener('copy', onCopy, { capture: true });
   document.execCommand('copy');
-  removeEventListener('copy', give, { capture: true });
-  return taken;
+  removeEventListener('copy', onCopy, { capture: true });
+  return isCopied;
 }

@@ -1,14 +1,16 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { drawOnNextFrame, forgetDrawing, onEveryFrame, onRest } from './frames.ts';
+import { drawOnNextFrame, cancelDraw, onEveryFrame, onFramesIdle } from './frames.ts';
 
-let asked: FrameRequestCallback[] = [];
+let requests: FrameRequestCallback[] = [];
 
 beforeEach(() => {
-  vi.stubGlobal('requestAnimationFrame', (callback: FrameRequestCallback) => asked.push(callback));
+  vi.stubGlobal('requestAnimationFrame', (callback: FrameRequestCallback) =>
+    requests.push(callback),
+  );
 });
 
 afterEach(() => {
-  while (asked.length > 0) frame(0);
+  while (requests.length > 0) frame(0);
   vi.unstubAllGlobals();
 });
 
@@ -28,12 +30,12 @@ it('advances before drawing, and coalesces repeated draws', () => {
 it('requests one frame at a time, and none when idle', () => {
   const stop = onEveryFrame(() => true);
   drawOnNextFrame(() => {});
-  expect(asked).toHaveLength(1);
+  expect(requests).toHaveLength(1);
   frame(16);
-  expect(asked).toHaveLength(1);
+  expect(requests).toHaveLength(1);
   stop();
   frame(32);
-  expect(asked).toHaveLength(0);
+  expect(requests).toHaveLength(0);
 });
 
 it('draws an animation’s request in this frame, and a draw’s in the next', () => {
@@ -73,27 +75,27 @@ it('reports a failing task and runs the others', () => {
 });
 
 it('calls idle listeners only when all animations have ended', () => {
-  const rested = vi.fn<() => void>();
-  const stop = onRest(rested);
+  const onIdle = vi.fn<() => void>();
+  const stop = onFramesIdle(onIdle);
   let left = 2;
   onEveryFrame(() => --left > 0);
   frame(16);
-  expect(rested).not.toHaveBeenCalled();
+  expect(onIdle).not.toHaveBeenCalled();
   frame(32);
-  expect(rested).toHaveBeenCalledOnce();
+  expect(onIdle).toHaveBeenCalledOnce();
   stop();
 });
 
 it('cancels a scheduled draw', () => {
   const draw = vi.fn<() => void>();
   drawOnNextFrame(draw);
-  forgetDrawing(draw);
+  cancelDraw(draw);
   frame(16);
   expect(draw).not.toHaveBeenCalled();
 });
 
 function frame(now: number): void {
-  const due = asked;
-  asked = [];
+  const due = requests;
+  requests = [];
   for (const callback of due) callback(now);
 }

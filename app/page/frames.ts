@@ -9,54 +9,54 @@ export type Advance = (now: number) => boolean;
 
 export type DrawFrame = () => void;
 
-const moving = new Set<Advance>();
-const resting = new Set<() => void>();
+const animations = new Set<Advance>();
+const idleListeners = new Set<() => void>();
 let drawings = new Set<DrawFrame>();
 let frame = 0;
 
 /** Calls `advance` on every frame until it returns false or the returned function is called. */
 export function onEveryFrame(advance: Advance): () => void {
-  moving.add(advance);
-  ask();
+  animations.add(advance);
+  requestFrame();
   return () => {
-    moving.delete(advance);
+    animations.delete(advance);
   };
 }
 
 /** Draws once on the next frame, after the animations. Repeated requests are coalesced. */
 export function drawOnNextFrame(draw: DrawFrame): void {
   drawings.add(draw);
-  ask();
+  requestFrame();
 }
 
 /** Cancels a scheduled draw. */
-export function forgetDrawing(draw: DrawFrame): void {
+export function cancelDraw(draw: DrawFrame): void {
   drawings.delete(draw);
 }
 
 /** Calls back whenever the loop becomes idle. Returns a function that unsubscribes. */
-export function onRest(callback: () => void): () => void {
-  resting.add(callback);
+export function onFramesIdle(callback: () => void): () => void {
+  idleListeners.add(callback);
   return () => {
-    resting.delete(callback);
+    idleListeners.delete(callback);
   };
 }
 
-function ask(): void {
-  if (frame === 0) frame = requestAnimationFrame(pass);
+function requestFrame(): void {
+  if (frame === 0) frame = requestAnimationFrame(runFrame);
 }
 
 /** `frame` stays non-zero during the pass, so that new requests do not schedule a second frame. */
-function pass(now: number): void {
-  for (const advance of [...moving]) {
-    if (moving.has(advance) && !attempt(() => advance(now))) moving.delete(advance);
+function runFrame(now: number): void {
+  for (const advance of [...animations]) {
+    if (animations.has(advance) && !attempt(() => advance(now))) animations.delete(advance);
   }
   const due = drawings;
   drawings = new Set();
   for (const draw of due) attempt(draw);
   frame = 0;
-  if (moving.size > 0 || drawings.size > 0) return ask();
-  for (const callback of [...resting]) attempt(callback);
+  if (animations.size > 0 || drawings.size > 0) return requestFrame();
+  for (const callback of [...idleListeners]) attempt(callback);
 }
 
 /** Reports an exception as an uncaught error, and lets the other tasks run. */

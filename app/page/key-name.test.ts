@@ -1,8 +1,10 @@
 /** Key events as real keyboards send them: character, position and modifiers. */
 import { expect, it } from 'vitest';
-import { keyName, type Press } from './key-name.ts';
+import { keyName, type KeyPress } from './key-name.ts';
 
-type Held = Partial<Record<'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'isComposing', true>>;
+type Modifiers = Partial<
+  Record<'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'isComposing', true>
+>;
 
 const SHIFT = { shiftKey: true } as const;
 const CTRL = { ctrlKey: true } as const;
@@ -11,10 +13,10 @@ const ALT = { altKey: true } as const;
 /** AltGr on Windows. */
 const CTRL_ALT = { ctrlKey: true, altKey: true } as const;
 
-function named(key: string, code: string, held: Held = {}, altGraph = false): string {
+function named(key: string, code: string, modifiers: Modifiers = {}, altGraph = false): string {
   const none = { shiftKey: false, ctrlKey: false, metaKey: false, altKey: false };
-  const press = { key, code, isComposing: false, ...none, ...held };
-  return keyName({ ...press, getModifierState: () => altGraph } satisfies Press);
+  const press = { key, code, isComposing: false, ...none, ...modifiers };
+  return keyName({ ...press, getModifierState: () => altGraph } satisfies KeyPress);
 }
 
 it.each([
@@ -36,8 +38,8 @@ it.each([
   ['Arabic, two letters at once', 'لا', 'KeyB', {}, 'b'],
   ['Arabic', '؟', 'Slash', SHIFT, '?'],
   ['Korean', 'ㅈ', 'KeyW', {}, 'w'],
-] as const)('%s: %s at %s', (_layout, key, code, held, name) => {
-  expect(named(key, code, held)).toBe(name);
+] as const)('%s: %s at %s', (_layout, key, code, modifiers, name) => {
+  expect(named(key, code, modifiers)).toBe(name);
 });
 
 it.each([
@@ -53,8 +55,8 @@ it.each([
   ['German', '/', 'Digit7', SHIFT, false],
   ['German', '?', 'Minus', SHIFT, false],
   ['Russian', '?', 'Digit7', SHIFT, false],
-] as const)('%s: %s is recognised with any modifiers', (_layout, key, code, held, graph) => {
-  expect(named(key, code, held, graph)).toBe(key);
+] as const)('%s: %s is recognised with any modifiers', (_layout, key, code, modifiers, graph) => {
+  expect(named(key, code, modifiers, graph)).toBe(key);
 });
 
 it.each([
@@ -64,8 +66,8 @@ it.each([
   ['AltGr and E (euro sign)', '€', 'KeyE', CTRL_ALT, true],
   ['AltGr and E on Linux', '€', 'KeyE', {}, true],
   ['a key during IME composition', 'w', 'KeyW', { isComposing: true }, false],
-] as const)('ignores %s', (_what, key, code, held, graph) => {
-  expect(named(key, code, held, graph)).toBe('');
+] as const)('ignores %s', (_what, key, code, modifiers, graph) => {
+  expect(named(key, code, modifiers, graph)).toBe('');
 });
 
 it.each([

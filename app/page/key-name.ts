@@ -4,7 +4,7 @@
  */
 
 /** As in `KeyboardEvent`. */
-export type Press = Pick<
+export type KeyPress = Pick<
   KeyboardEvent,
   'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'isComposing'
 > & { getModifierState(name: string): boolean };
@@ -13,30 +13,30 @@ export type Press = Pick<
  * Returns `KeyboardEvent.key` in lower case. Adds `ctrl+` for Control or Command, and `shift+` for
  * a shifted function key. Returns '' for a browser shortcut or during IME composition.
  */
-export function keyName(press: Press): string {
+export function keyName(press: KeyPress): string {
   const { key, ctrlKey, metaKey, altKey, shiftKey, isComposing } = press;
   if (isComposing) return '';
   // Many layouts need AltGr for "[". Windows reports it as Ctrl+Alt, and a Mac's Option as Alt.
-  if (altKey || press.getModifierState('AltGraph')) return SIGNS.has(key) ? key : '';
+  if (altKey || press.getModifierState('AltGraph')) return SYMBOLS.has(key) ? key : '';
   const ctrl = ctrlKey || metaKey ? 'ctrl+' : '';
-  return `${ctrl}${shiftKey && /^F\d+$/.test(key) ? 'shift+' : ''}${characterOf(press)}`;
+  return `${ctrl}${shiftKey && /^F\d+$/.test(key) ? 'shift+' : ''}${getCharacter(press)}`;
 }
 
 /** Symbols that are identified by the typed character, regardless of modifiers. */
-const SIGNS = new Set(['[', ']', '.', '/', '?']);
+const SYMBOLS = new Set(['[', ']', '.', '/', '?']);
 
-function characterOf({ key, code, shiftKey }: Press): string {
+function getCharacter({ key, code, shiftKey }: KeyPress): string {
   // Named keys have several characters, but so do the ligatures that one Arabic key types.
-  const isKnown = /^[ -~]{2,}$|^[a-z ]$/i.test(key) || SIGNS.has(key);
+  const isKnown = /^[ -~]{2,}$|^[a-z ]$/i.test(key) || SYMBOLS.has(key);
   if (isKnown || /\p{Script=Latin}/u.test(key)) return key.toLowerCase();
   const letter = /^Key([A-Z])$/.exec(code)?.[1];
   if (letter) return letter.toLowerCase();
   // Other ASCII symbols are not mapped by position: a German "-" is where English has "/".
   if (/^[ -~]$/.test(key)) return key;
-  return shiftKey && code === 'Slash' ? '?' : (PLACES[code] ?? key);
+  return shiftKey && code === 'Slash' ? '?' : (SYMBOL_BY_CODE[code] ?? key);
 }
 
-const PLACES: Readonly<Record<string, string>> = {
+const SYMBOL_BY_CODE: Readonly<Record<string, string>> = {
   BracketLeft: '[',
   BracketRight: ']',
   Period: '.',

@@ -4,20 +4,20 @@
  */
 import { useSyncExternalStore } from 'react';
 
-let times = 1;
-const told = new Set<() => void>();
+let factor = 1;
+const listeners = new Set<() => void>();
 
 export function magnify(by: number): void {
-  times = by;
-  for (const callback of told) callback();
+  factor = by;
+  for (const callback of listeners) callback();
 }
 
 export function useMagnified(): number {
   return useSyncExternalStore(
     (changed) => {
-      told.add(changed);
-      return () => told.delete(changed);
+      listeners.add(changed);
+      return () => listeners.delete(changed);
     },
-    () => times,
+    () => factor,
   );
 }

@@ -15,10 +15,10 @@ export function saveJson(name: string, text: string): void {
 }
 
 /** Returns a portable file name, such as `store-put-versus-update-both-put-7.txt`. */
-export function fileName(words: readonly (string | number)[], ending: string): string {
+export function fileName(words: readonly (string | number)[], extension: string): string {
   const name = words
     .join('-')
     .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
     .slice(0, 80);
-  return `${name.replaceAll(/^-|-$/g, '') || 'lightcone'}.${ending}`;
+  return `${name.replaceAll(/^-|-$/g, '') || 'lightcone'}.${extension}`;
 }

@@ -32,14 +32,14 @@ export function useSize(element: RefObject<HTMLElement | null>): Size | null {
  *
  * @param room the height that the legend and the diagram share
  */
-export function useMostHeight(
+export function useMaxHeight(
   element: RefObject<HTMLElement | null>,
   subject: object,
   room: number,
 ): number {
   const { width, height } = useSize(element) ?? { width: 0, height: 0 };
-  const [kept, keep] = useState({ subject, room, width, height });
-  const isOther = kept.subject !== subject || kept.room !== room || kept.width !== width;
-  if (isOther || kept.height < height) keep({ subject, room, width, height });
-  return kept.height;
+  const [peak, setPeak] = useState({ subject, room, width, height });
+  const hasChanged = peak.subject !== subject || peak.room !== room || peak.width !== width;
+  if (hasChanged || peak.height < height) setPeak({ subject, room, width, height });
+  return peak.height;
 }

@@ -1,30 +1,32 @@
 import { describe, expect, it } from 'vitest';
 import {
-  firstArrangement,
-  isAsAtFirst,
+  defaultArrangement,
+  isDefaultArrangement,
   plainArrangement,
   readArrangement,
   writeArrangement,
   type Arrangement,
 } from './arrangement.ts';
 
-const traceOf = (groups: readonly string[], unfolds: readonly string[] = []) => {
+const createTrace = (groups: readonly string[], unfolds: readonly string[] = []) => {
   const nodes = groups.map((group, n) => ({ name: `N${n}`, group, parts: [], threads: [] }));
-  return { nodes, data: { guide: { unfolds } } } as unknown as Parameters<typeof isAsAtFirst>[1];
+  return { nodes, data: { guide: { unfolds } } } as unknown as Parameters<
+    typeof isDefaultArrangement
+  >[1];
 };
-const TRACE = traceOf(['a', 'a', 'a']);
+const TRACE = createTrace(['a', 'a', 'a']);
 
 describe('a lane arrangement', () => {
   it('is plain by default', () => {
-    expect(isAsAtFirst(plainArrangement(3), TRACE)).toBe(true);
+    expect(isDefaultArrangement(plainArrangement(3), TRACE)).toBe(true);
     expect(writeArrangement(plainArrangement(3))).toBe('0-1-2');
   });
 
   it('has a lane per thread for the groups that the guide unfolds', () => {
-    const trace = traceOf(['clients', 'processes'], ['processes']);
-    expect(writeArrangement(firstArrangement(trace))).toBe('0-1u');
-    expect(isAsAtFirst(readArrangement('0-1u', 2), trace)).toBe(true);
-    expect(isAsAtFirst(plainArrangement(2), trace)).toBe(false);
+    const trace = createTrace(['clients', 'processes'], ['processes']);
+    expect(writeArrangement(defaultArrangement(trace))).toBe('0-1u');
+    expect(isDefaultArrangement(readArrangement('0-1u', 2), trace)).toBe(true);
+    expect(isDefaultArrangement(plainArrangement(2), trace)).toBe(false);
   });
 
   it('round-trips through text with its flags', () => {
@@ -33,7 +35,7 @@ describe('a lane arrangement', () => {
     const arrangement: Arrangement = { lanes };
     expect(writeArrangement(arrangement)).toBe('2p-0-1hf');
     expect(readArrangement('2p-0-1hf', 3)).toEqual(arrangement);
-    expect(isAsAtFirst(arrangement, TRACE)).toBe(false);
+    expect(isDefaultArrangement(arrangement, TRACE)).toBe(false);
   });
 
   it('has each lane exactly once, even if the link is invalid', () => {

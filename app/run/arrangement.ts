@@ -32,7 +32,7 @@ const FLAGS = [
  * Returns the default arrangement. Nodes in the groups that the guide unfolds get a lane per
  * thread.
  */
-export function firstArrangement({ nodes, data }: Pick<Trace, 'nodes' | 'data'>): Arrangement {
+export function defaultArrangement({ nodes, data }: Pick<Trace, 'nodes' | 'data'>): Arrangement {
   const unfolds = data.guide?.unfolds ?? [];
   const { lanes } = plainArrangement(nodes.length);
   return {
@@ -51,7 +51,7 @@ export function plainArrangement(nodes: number): Arrangement {
 /** Serialises an arrangement for a link: `2p-0-1h`. */
 export function writeArrangement({ lanes }: Arrangement): string {
   return lanes
-    .map((one) => `${one.lane}${FLAGS.map(([flag, sign]) => (one[flag] ? sign : '')).join('')}`)
+    .map((one) => `${one.lane}${FLAGS.map(([flag, letter]) => (one[flag] ? letter : '')).join('')}`)
     .join('-');
 }
 
@@ -61,7 +61,7 @@ export function readArrangement(text: string, nodes: number): Arrangement {
   for (const written of text.split('-')) {
     const lane = Number.parseInt(written, 10);
     if (!(lane >= 0 && lane < nodes) || named.has(lane)) continue;
-    const flags = FLAGS.map(([flag, sign]) => [flag, written.includes(sign)] as const);
+    const flags = FLAGS.map(([flag, letter]) => [flag, written.includes(letter)] as const);
     named.set(lane, { ...plainLane(lane), ...Object.fromEntries(flags) });
   }
   const others = plainArrangement(nodes).lanes.filter(({ lane }) => !named.has(lane));
@@ -69,11 +69,11 @@ export function readArrangement(text: string, nodes: number): Arrangement {
 }
 
 /** True for the run's default arrangement, which does not need to be stored. */
-export function isAsAtFirst(
+export function isDefaultArrangement(
   arrangement: Arrangement,
   trace: Pick<Trace, 'nodes' | 'data'>,
 ): boolean {
-  return writeArrangement(arrangement) === writeArrangement(firstArrangement(trace));
+  return writeArrangement(arrangement) === writeArrangement(defaultArrangement(trace));
 }
 
 function plainLane(lane: number): ArrangedLane {

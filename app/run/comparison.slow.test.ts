@@ -12,12 +12,12 @@ describe('comparing two runs', () => {
   it('finds no difference between a run and itself', () => {
     fc.assert(
       fc.property(specs(), (spec) => {
-        const { first, differsA, differsB, pairs } = compareRuns(made(spec), made(spec));
+        const { first, differsA, differsB, pairs } = compareRuns(runTrace(spec), runTrace(spec));
         expect(first).toBeNull();
         expect([...differsA, ...differsB].every((one) => one === SAME)).toBe(true);
         expect([...pairs]).toEqual([...pairs.keys()]);
       }),
-      few,
+      FEW_RUNS,
     );
   });
 
@@ -25,37 +25,37 @@ describe('comparing two runs', () => {
     fc.assert(
       fc.property(specs(), specs(), (one, other) => {
         const [a, b] = [
-          made(one),
-          made({ ...other, scenario: one.scenario, variant: one.variant }),
+          runTrace(one),
+          runTrace({ ...other, scenario: one.scenario, variant: one.variant }),
         ];
         const [there, back] = [compareRuns(a, b), compareRuns(b, a)];
         expect(back.differsA).toEqual(there.differsB);
         expect(back.differsB).toEqual(there.differsA);
         expect(back.first).toEqual(there.first && [there.first[1], there.first[0]]);
-        expect(turned(back.pairs, a.length)).toEqual([...there.pairs]);
+        expect(invertPairs(back.pairs, a.length)).toEqual([...there.pairs]);
       }),
-      few,
+      FEW_RUNS,
     );
   });
 
   it('marks the first difference and nothing before it', () => {
     fc.assert(
       fc.property(specs(), fc.nat(99), (spec, seed) => {
-        const [a, b] = [made(spec), made({ ...spec, seed })];
+        const [a, b] = [runTrace(spec), runTrace({ ...spec, seed })];
         const { first, differsA, differsB } = compareRuns(a, b);
         if (!first) return;
-        expect(firstOther(differsA)).toBeGreaterThanOrEqual(first[0]);
-        expect(firstOther(differsB)).toBeGreaterThanOrEqual(first[1]);
+        expect(firstDifferent(differsA)).toBeGreaterThanOrEqual(first[0]);
+        expect(firstDifferent(differsB)).toBeGreaterThanOrEqual(first[1]);
         expect(differsA[first[0]] || differsB[first[1]]).toBeTruthy();
       }),
-      few,
+      FEW_RUNS,
     );
   });
 
   it('pairs events one to one, and only events of the same kind', () => {
     fc.assert(
       fc.property(specs(), fc.nat(99), (spec, seed) => {
-        const [a, b] = [made(spec), made({ ...spec, seed })];
+        const [a, b] = [runTrace(spec), runTrace({ ...spec, seed })];
         const { pairs } = compareRuns(a, b);
         const paired = [...pairs].filter((other) => other >= 0);
         expect(new Set(paired).size).toBe(paired.length);
@@ -63,23 +63,23 @@ describe('comparing two runs', () => {
           if (other >= 0) expect(b.kind(other)).toBe(a.kind(index));
         });
       }),
-      few,
+      FEW_RUNS,
     );
   });
 
   it('confines the effects of a dropped message to its future cone', () => {
     fc.assert(
       fc.property(specs(), fc.nat(), (spec, choice) => {
-        const before = made(spec);
-        const dropped = deliveriesOf(before)[choice % deliveriesOf(before).length]!;
-        const { differsA } = compareRuns(before, made(spec, dropOf(before, dropped)));
+        const before = runTrace(spec);
+        const dropped = findDeliveries(before)[choice % findDeliveries(before).length]!;
+        const { differsA } = compareRuns(before, runTrace(spec, createDrop(before, dropped)));
         const cone = lightCone(before, dropped);
         const changed = [...differsA.keys()].filter((index) => differsA[index] !== SAME);
         const related = changed.map((index) => relation(before, cone, dropped, index));
         expect(differsA[dropped]).toBe(ABSENT);
         expect(related.filter((one) => one !== 'self' && one !== 'future')).toEqual([]);
       }),
-      few,
+      FEW_RUNS,
     );
   });
 });
@@ -88,7 +88,7 @@ describe('a delayed message', () => {
   it('is paired with the original, and so are its effects', () => {
     const [a, b] = [sampleRun().trace, sampleRun({ interventions: [DELAYED] }).trace];
     const { differsA, pairs } = compareRuns(a, b);
-    const put = deliveriesOf(a).find((event) => a.type(event) === 'update')!;
+    const put = findDeliveries(a).find((event) => a.type(event) === 'update')!;
     expect(differsA[put]).toBe(CHANGED);
     expect(b.type(pairs[put]!)).toBe('update');
     expect(b.at(pairs[put]!)).toBe(a.at(put) + DELAYED.by);
@@ -103,16 +103,16 @@ describe('a variant with a different write operation', () => {
     const compared = compareRuns(a.trace, b.trace);
     const [one, other] = compared.first!;
     expect([a.trace.kind(one), a.trace.at(one)]).toEqual(['call', b.trace.at(other)]);
-    const asks = eventsOf(a.trace, (kind, type) => kind === 'send' && type === 'put');
-    expect(asks.map((event) => compared.differsA[event])).toEqual([ABSENT, ABSENT]);
-    expect(silentOnes(a.trace, compared)).toEqual(new Set([SAME]));
+    const puts = findEvents(a.trace, (kind, type) => kind === 'send' && type === 'put');
+    expect(puts.map((event) => compared.differsA[event])).toEqual([ABSENT, ABSENT]);
+    expect(silentStatuses(a.trace, compared)).toEqual(new Set([SAME]));
   });
 });
 
-const few = { numRuns: 15 };
+const FEW_RUNS = { numRuns: 15 };
 
-type Given = NonNullable<Parameters<typeof sampleRun>[0]>;
-type Spec = Required<Pick<Given, 'seed' | 'scenario' | 'variant'>>;
+type RunOverrides = NonNullable<Parameters<typeof sampleRun>[0]>;
+type Spec = Required<Pick<RunOverrides, 'seed' | 'scenario' | 'variant'>>;
 
 const UPDATE = { from: 'B', to: 'server', type: 'update', n: 0, copy: 0 } as const;
 const DELAYED = { do: 'delay', by: ms(3), ...UPDATE } as const;
@@ -127,36 +127,36 @@ function specs(): fc.Arbitrary<Spec> {
   return fc.record({ lesson, seed: fc.nat(99) }).map(({ lesson: one, seed }) => ({ ...one, seed }));
 }
 
-type Interventions = Given['interventions'];
+type Interventions = RunOverrides['interventions'];
 
-function made(spec: Spec, interventions: Interventions = []): Trace {
+function runTrace(spec: Spec, interventions: Interventions = []): Trace {
   return sampleRun({ ...spec, interventions }).trace;
 }
 
-function dropOf(trace: Trace, delivery: number): Interventions {
+function createDrop(trace: Trace, delivery: number): Interventions {
   const { peer, node, type, n, copy } = trace.event(delivery);
   return [{ do: 'drop', from: peer, to: node, type, n, copy }];
 }
 
-function deliveriesOf(trace: Trace): readonly number[] {
-  return eventsOf(trace, (kind) => kind === 'deliver');
+function findDeliveries(trace: Trace): readonly number[] {
+  return findEvents(trace, (kind) => kind === 'deliver');
 }
 
-function eventsOf(
+function findEvents(
   trace: Trace,
-  are: (kind: EventKind, type: string) => boolean,
+  matches: (kind: EventKind, type: string) => boolean,
 ): readonly number[] {
   const events = Array.from({ length: trace.length }, (_, index) => index);
-  return events.filter((index) => are(trace.kind(index), trace.type(index)));
+  return events.filter((index) => matches(trace.kind(index), trace.type(index)));
 }
 
-function firstOther(differs: Uint8Array): number {
+function firstDifferent(differs: Uint8Array): number {
   const found = differs.findIndex((one) => one !== SAME);
   return found < 0 ? Infinity : found;
 }
 
 /** Inverts a pairing. */
-function turned(pairs: Int32Array, length: number): readonly number[] {
+function invertPairs(pairs: Int32Array, length: number): readonly number[] {
   const back = new Array<number>(length).fill(-1);
   pairs.forEach((other, index) => {
     if (other >= 0) back[other] = index;
@@ -164,7 +164,7 @@ function turned(pairs: Int32Array, length: number): readonly number[] {
   return back;
 }
 
-function silentOnes(trace: Trace, { differsA }: Comparison): ReadonlySet<number | undefined> {
-  const silent = eventsOf(trace, isSilent);
+function silentStatuses(trace: Trace, { differsA }: Comparison): ReadonlySet<number | undefined> {
+  const silent = findEvents(trace, isSilent);
   return new Set(silent.map((index) => differsA[index]));
 }

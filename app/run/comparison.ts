@@ -13,7 +13,7 @@
  * An event that a lost message only postpones is therefore the same event at a later time. An event
  * that only the loss causes has no counterpart.
  */
-import type { Narrow } from '../../sim-core/trace/columns.ts';
+import type { NarrowArray } from '../../sim-core/trace/columns.ts';
 import { firstDifference, type Difference } from '../../sim-core/trace/difference.ts';
 import { isInTransit, isSilent, type EventKind } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -46,7 +46,7 @@ export function compareRuns(a: Trace, b: Trace): Comparison {
   const pairs = new Int32Array(a.length).fill(-1);
   pairBefore(a, b, [i, j], pairs);
   if (first) pairAfter(a, b, [i, j], pairs);
-  const differsA = differencesFrom(a, b, i, pairs);
+  const differsA = classifyEvents(a, b, i, pairs);
   const differsB = new Uint8Array(b.length).fill(ABSENT, j);
   pairs.forEach((other, index) => {
     if (other >= 0) differsB[other] = differsA[index] ?? SAME;
@@ -57,31 +57,31 @@ export function compareRuns(a: Trace, b: Trace): Comparison {
   return { first, difference, differsA, differsB, pairs };
 }
 
-type Ends = readonly [a: number, b: number];
+type Divergence = readonly [a: number, b: number];
 
 /** Pairs the events before the divergence. Only silent events can be missing from one run. */
-function pairBefore(a: Trace, b: Trace, [i, j]: Ends, pairs: Int32Array): void {
+function pairBefore(a: Trace, b: Trace, [i, j]: Divergence, pairs: Int32Array): void {
   let [one, other] = [0, 0];
   while (one < i && other < j) {
-    const alike = a.kind(one) === b.kind(other) && a.type(one) === b.type(other);
-    if (alike) pairs[one++] = other++;
+    const matches = a.kind(one) === b.kind(other) && a.type(one) === b.type(other);
+    if (matches) pairs[one++] = other++;
     else if (isSilent(a.kind(one))) one++;
     else other++;
   }
 }
 
-function pairAfter(a: Trace, b: Trace, [i, j]: Ends, pairs: Int32Array): void {
-  const numbers = new Numbers();
+function pairAfter(a: Trace, b: Trace, [i, j]: Divergence, pairs: Int32Array): void {
+  const interner = new Interner();
   const shared = new Map<number, number>();
   for (let index = 0; index < i; index++) {
     const other = pairs[index] ?? -1;
     if (other >= 0) shared.set(other, index);
   }
-  const own = identitiesOf(a, i, numbers, (index) => index);
-  const there = identitiesOf(b, j, numbers, (index) => shared.get(index) ?? -1);
+  const identitiesA = computeIdentities(a, i, interner, (index) => index);
+  const identitiesB = computeIdentities(b, j, interner, (index) => shared.get(index) ?? -1);
   const places = new Map<number, number>();
-  there.forEach((identity, place) => places.set(identity, j + place));
-  own.forEach((identity, place) => {
+  identitiesB.forEach((identity, place) => places.set(identity, j + place));
+  identitiesA.forEach((identity, place) => {
     pairs[i + place] = places.get(identity) ?? -1;
   });
 }
@@ -89,7 +89,7 @@ function pairAfter(a: Trace, b: Trace, [i, j]: Ends, pairs: Int32Array): void {
 /**
  * Interns strings and number pairs as ids that both runs share. Ids stay below 2^26, so pairs fit.
  */
-class Numbers {
+class Interner {
   private readonly texts = new Map<string, number>();
   private readonly couples = new Map<number, number>();
 
@@ -112,35 +112,35 @@ class Numbers {
  * Returns the identity of each event from `start` on, as an id that both runs share. Identities are
  * unique within a run. @param before returns the identity of an earlier event
  */
-function identitiesOf(
+function computeIdentities(
   trace: Trace,
   start: number,
-  numbers: Numbers,
+  interner: Interner,
   before: (index: number) => number,
 ): Int32Array {
   const { data } = trace;
   const [places, types] = [data.places, data.types].map((names) =>
-    Int32Array.from(names, (name) => numbers.text(name)),
+    Int32Array.from(names, (name) => interner.text(name)),
   );
   const found = new Int32Array(trace.length - start);
-  const met = new Map<number, number>();
-  const place = (column: Narrow, index: number): number => places?.[column[index] ?? 0] ?? 0;
+  const counts = new Map<number, number>();
+  const place = (column: NarrowArray, index: number): number => places?.[column[index] ?? 0] ?? 0;
   for (let index = start; index < trace.length; index++) {
-    const origin = originOf(trace, index);
+    const origin = getOrigin(trace, index);
     const from = origin < start ? 2 * before(origin) + 3 : 2 * (found[origin - start] ?? 0);
-    const where = numbers.couple(place(data.place, index), place(data.peer, index));
-    const type = numbers.couple(where, types?.[data.type[index] ?? 0] ?? 0);
-    const what = numbers.couple(type, (data.kind[index] ?? 0) * COPIES + trace.copy(index));
-    const who = numbers.couple(what, whichOf(trace, index, numbers) ?? from);
-    const count = met.get(who) ?? 0;
-    met.set(who, count + 1);
-    found[index - start] = numbers.couple(who, count);
+    const where = interner.couple(place(data.place, index), place(data.peer, index));
+    const type = interner.couple(where, types?.[data.type[index] ?? 0] ?? 0);
+    const what = interner.couple(type, (data.kind[index] ?? 0) * MAX_COPIES + trace.copy(index));
+    const identity = interner.couple(what, getOwnKey(trace, index, interner) ?? from);
+    const count = counts.get(identity) ?? 0;
+    counts.set(identity, count + 1);
+    found[index - start] = interner.couple(identity, count);
   }
   return found;
 }
 
 /** Upper bound on the number of copies of one message. */
-const COPIES = 0x10000;
+const MAX_COPIES = 0x10000;
 
 /** Event kinds that have their own sequence number. */
 const COUNTED: ReadonlySet<EventKind> = new Set<EventKind>([
@@ -150,17 +150,17 @@ const COUNTED: ReadonlySet<EventKind> = new Set<EventKind>([
 /**
  * Returns a key from the event's sequence number or request, or null if its cause identifies it.
  */
-function whichOf(trace: Trace, index: number, numbers: Numbers): number | null {
+function getOwnKey(trace: Trace, index: number, interner: Interner): number | null {
   const kind = trace.kind(index);
   const n = trace.data.n[index] ?? 0;
   if (COUNTED.has(kind)) return n;
   if (kind !== 'send') return null;
   const { request } = trace.event(index);
-  return request === '' ? 2 * n : 2 * numbers.text(request) + 1;
+  return request === '' ? 2 * n : 2 * interner.text(request) + 1;
 }
 
 /** Returns the event's cause, skipping an in-transit event so that a delivery maps to its send. */
-function originOf(trace: Trace, index: number): number {
+function getOrigin(trace: Trace, index: number): number {
   const cause = trace.cause(index);
   return cause >= 0 && isInTransit(trace.kind(cause)) ? trace.cause(cause) : cause;
 }
@@ -168,17 +168,18 @@ function originOf(trace: Trace, index: number): number {
 /**
  * Classifies the events of `a` from the divergence on. An event with a changed cause is CHANGED.
  */
-function differencesFrom(a: Trace, b: Trace, start: number, pairs: Int32Array): Uint8Array {
+function classifyEvents(a: Trace, b: Trace, start: number, pairs: Int32Array): Uint8Array {
   const differs = new Uint8Array(a.length);
-  const itself = new Uint8Array(a.length);
+  const ownStatus = new Uint8Array(a.length);
   for (let index = start; index < a.length; index++) {
     const other = pairs[index] ?? -1;
-    itself[index] = other < 0 ? ABSENT : isSame(a, b, index, other) ? SAME : CHANGED;
+    ownStatus[index] = other < 0 ? ABSENT : isSame(a, b, index, other) ? SAME : CHANGED;
     if (isSilent(a.kind(index))) continue;
     const cause = a.cause(index);
-    const like = cause < 0 ? -1 : (pairs[cause] ?? -1);
-    const isMoved = other >= 0 && (b.cause(other) !== like || (itself[cause] ?? SAME) !== SAME);
-    differs[index] = itself[index] === SAME && isMoved ? CHANGED : (itself[index] ?? SAME);
+    const counterpart = cause < 0 ? -1 : (pairs[cause] ?? -1);
+    const isMoved =
+      other >= 0 && (b.cause(other) !== counterpart || (ownStatus[cause] ?? SAME) !== SAME);
+    differs[index] = ownStatus[index] === SAME && isMoved ? CHANGED : (ownStatus[index] ?? SAME);
   }
   return differs;
 }
@@ -186,6 +187,10 @@ function differencesFrom(a: Trace, b: Trace, start: number, pairs: Int32Array): 
 /** Compares two events that are known to have the same location and type. */
 function isSame(a: Trace, b: Trace, index: number, other: number): boolean {
   if (a.at(index) !== b.at(other) || a.data.n[index] !== b.data.n[other]) return false;
-  const [one, like] = [a.event(index), b.event(other)];
-  return one.why === like.why && one.text === like.text && one.request === like.request;
+  const [one, counterpart] = [a.event(index), b.event(other)];
+  return (
+    one.why === counterpart.why &&
+    one.text === counterpart.text &&
+    one.request === counterpart.request
+  );
 }

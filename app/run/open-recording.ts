@@ -6,16 +6,16 @@ import type {
   Recording as Recorded,
 } from '../../sim-core/exchange/recording/recording.ts';
 import { openMoments } from '../../sim-core/trace/moment.ts';
-import { spansOf } from '../../sim-core/trace/spans.ts';
+import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
-import { gravestFirst, type Tone } from '../words/tone.ts';
+import { sortBySeverity, type Tone } from '../words/tone.ts';
 import type { OpenRecording } from './open-run.ts';
 
 /** @param name the file name, used if the recording has no title */
 export function openRecording(recorded: Recorded, name: string): OpenRecording {
   const { title, links, verdicts, measured } = recorded;
   const trace = openTrace(recorded.trace);
-  const spans = spansOf(trace);
+  const spans = computeSpans(trace);
   return {
     title: title === '' ? name : title,
     links,
@@ -24,7 +24,7 @@ export function openRecording(recorded: Recorded, name: string): OpenRecording {
     measured,
     recorded,
     momentAt: openMoments(trace, spans),
-    verdicts: gravestFirst(verdicts.map((verdict) => ({ ...verdict, tone: toneOf(verdict) }))),
+    verdicts: sortBySeverity(verdicts.map((verdict) => ({ ...verdict, tone: getTone(verdict) }))),
     claims: verdicts.flatMap(({ claim, kind, promise, source = '' }) =>
       promise === undefined ? [] : [{ name: claim, kind, sentence: promise, source }],
     ),
@@ -35,7 +35,7 @@ export function openRecording(recorded: Recorded, name: string): OpenRecording {
   };
 }
 
-function toneOf({ kind, outcome, conflict, hoped, premises }: RecordedVerdict): Tone {
+function getTone({ kind, outcome, conflict, hoped, premises }: RecordedVerdict): Tone {
   if (conflict === 'noticed' || conflict === 'refused') return conflict;
   if (!isExercised({ outcome, premises })) return 'untested';
   switch (outcome) {

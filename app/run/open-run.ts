@@ -7,20 +7,20 @@
  */
 import { assert } from '../../sim-core/base/assert.ts';
 import {
-  conflictOf,
-  type ClaimWords,
+  classifyConflict,
+  type ClaimInfo,
   type ConflictOutcome,
 } from '../../sim-core/checkers/claim.ts';
 import type { Recording as Recorded } from '../../sim-core/exchange/recording/recording.ts';
-import type { Measured } from '../../sim-core/checkers/measure.ts';
+import type { Measurement } from '../../sim-core/checkers/measure.ts';
 import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
 import type { LinkKind, RunSpec } from '../../sim-core/run/spec.ts';
-import { stepsOf } from '../../sim-core/run/steps.ts';
+import { findSteps } from '../../sim-core/run/steps.ts';
 import { openMoments, type MomentAt } from '../../sim-core/trace/moment.ts';
-import { spansOf, type Spans } from '../../sim-core/trace/spans.ts';
+import { computeSpans, type Spans } from '../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../sim-core/trace/trace.ts';
-import type { BeatFound, ShownRun } from '../worker/messages.ts';
-import { tellVerdicts, type ToldVerdict } from '../words/tone.ts';
+import type { LocatedBeat, RunPayload } from '../worker/messages.ts';
+import { annotateVerdicts, type DisplayVerdict } from '../words/tone.ts';
 
 /** Everything needed to display a run, whether it was simulated here or loaded from a file. */
 export interface OpenRecording {
@@ -31,14 +31,14 @@ export interface OpenRecording {
   readonly spans: Spans;
   readonly momentAt: MomentAt;
   /** Most severe first. */
-  readonly verdicts: readonly ToldVerdict[];
-  readonly measured: readonly Measured[];
+  readonly verdicts: readonly DisplayVerdict[];
+  readonly measured: readonly Measurement[];
   /** The statement of each verdict's claim, where one is available. */
-  readonly claims: readonly ClaimWords[];
+  readonly claims: readonly ClaimInfo[];
   /** Outcome of the conflict, or null if there was none. */
   readonly conflict: ConflictOutcome | null;
   /** The lesson's story beats in this run. Empty for an imported recording. */
-  readonly beats: readonly BeatFound[];
+  readonly beats: readonly LocatedBeat[];
   /** Explanation of why the run solves the lesson's challenge, or null if it does not. */
   readonly solved: string | null;
   /** Null for an imported recording. */
@@ -59,31 +59,31 @@ export interface OpenRun extends OpenRecording {
 }
 
 /** True if the recording can be rerun. Features that need a rerun are hidden otherwise. */
-export function hasRecipe(recording: OpenRecording): recording is OpenRun {
+export function hasSpec(recording: OpenRecording): recording is OpenRun {
   return 'spec' in recording;
 }
 
 /** True if the user can edit the run. A list of steps fixes every event, so it allows no edits. */
-export function takesEdits(recording: OpenRecording): recording is OpenRun {
-  return hasRecipe(recording) && stepsOf(recording.spec) === null;
+export function isEditable(recording: OpenRecording): recording is OpenRun {
+  return hasSpec(recording) && findSteps(recording.spec) === null;
 }
 
 /** Returns the parts of a file name for the recording. */
-export function nameOf(recording: OpenRecording): readonly (string | number)[] {
-  if (!hasRecipe(recording)) return [recording.title];
+export function getFileNameParts(recording: OpenRecording): readonly (string | number)[] {
+  if (!hasSpec(recording)) return [recording.title];
   const { scenario, variant, seed } = recording.spec;
   return [scenario, variant, seed];
 }
 
-export function openRun(shown: ShownRun): OpenRun {
+export function openRun(shown: RunPayload): OpenRun {
   const { lesson, spec, fingerprint, links, measured, beats, notApplied } = shown;
   const variant = lesson.variants.find(({ id }) => id === spec.variant);
   assert(variant !== undefined, "the run's variant must exist in its lesson");
   const trace = openTrace(shown.trace);
-  const spans = spansOf(trace);
+  const spans = computeSpans(trace);
   const momentAt = openMoments(trace, spans);
-  const verdicts = tellVerdicts(shown.verdicts, lesson, variant, shown.trace.guide);
-  const conflict = conflictOf(lesson.claims, shown.verdicts);
+  const verdicts = annotateVerdicts(shown.verdicts, lesson, variant, shown.trace.guide);
+  const conflict = classifyConflict(lesson.claims, shown.verdicts);
   return {
     title: `${lesson.title}: ${variant.title}`,
     claims: lesson.claims,

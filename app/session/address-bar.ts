@@ -3,21 +3,21 @@
  * Firefox silently ignore changes after the 200th. A held key would reach these limits in a few
  * seconds.
  */
-export type How = 'push' | 'replace';
+export type HistoryMode = 'push' | 'replace';
 
 /**
  * 'too soon' means that our rate limit applied. 'refused' means that the browser rejected the
  * write.
  */
-export type Outcome = 'written' | 'too soon' | 'refused';
+export type WriteOutcome = 'written' | 'too soon' | 'refused';
 
-export function writeHash(how: How, hash: string): Outcome {
+export function writeHash(mode: HistoryMode, hash: string): WriteOutcome {
   const now = performance.now();
-  written = written.filter((at) => now - at < WITHIN);
-  if (!mayWrite(written, now)) return 'too soon';
+  written = written.filter((at) => now - at < WINDOW);
+  if (!canWrite(written, now)) return 'too soon';
   written.push(now);
   try {
-    if (how === 'push') history.pushState(null, '', hash);
+    if (mode === 'push') history.pushState(null, '', hash);
     else history.replaceState(null, '', hash);
   } catch (thrown) {
     if (!(thrown instanceof DOMException)) throw thrown;
@@ -26,17 +26,17 @@ export function writeHash(how: How, hash: string): Outcome {
 }
 
 /** Length of the rate-limit window, in milliseconds. */
-const WITHIN = 10_000;
+const WINDOW = 10_000;
 /** Number of writes per window that are not delayed. */
-const FREE = 60;
+const BURST = 60;
 /**
  * Minimum interval in milliseconds between further writes. The total stays below 100 per window.
  */
-export const APART = 300;
+export const MIN_WRITE_INTERVAL = 300;
 
 let written: number[] = [];
 
 /** @param times the times of the writes in the last ten seconds, oldest first */
-export function mayWrite(times: readonly number[], now: number): boolean {
-  return times.length < FREE || now - (times.at(-1) ?? 0) >= APART;
+export function canWrite(times: readonly number[], now: number): boolean {
+  return times.length < BURST || now - (times.at(-1) ?? 0) >= MIN_WRITE_INTERVAL;
 }

@@ -3,24 +3,24 @@
  * and Back restore the screen. It is written only when the page is idle. Writes are rate-limited
  * (`address-bar.ts`), and retried if the browser rejects one.
  */
-import { isGallery, readGallery, wanted, writeGallery } from './wanted.ts';
-import { drawOnNextFrame, onRest } from '../page/frames.ts';
+import { isGallery, readGallery, galleryFilter, writeGallery } from './gallery-filter.ts';
+import { drawOnNextFrame, onFramesIdle } from '../page/frames.ts';
 import { presenting } from './presenting.ts';
 import { player } from './player.ts';
-import { addressBarHashOf, exploringHashOf } from './link-now.ts';
-import { APART, writeHash, type How } from './address-bar.ts';
+import { buildAddressBarHash, buildExploreHash } from './build-link.ts';
+import { MIN_WRITE_INTERVAL, writeHash, type HistoryMode } from './address-bar.ts';
 import { current } from './current.ts';
-import { follow, onMoved } from './visit.ts';
-import { hasRecipe } from '../run/open-run.ts';
+import { follow, onNavigated } from './visit.ts';
+import { hasSpec } from '../run/open-run.ts';
 
 /** The last hash that was followed or written. A different hash in the URL is not handled yet. */
-let heard = '';
+let lastHash = '';
 
 /** A write that was delayed by the rate limit or rejected by the browser. */
-let due: Due | null = null;
+let pendingWrite: PendingWrite | null = null;
 
-interface Due {
-  readonly mode: How;
+interface PendingWrite {
+  readonly mode: HistoryMode;
   readonly refused: boolean;
   readonly timer: ReturnType<typeof setTimeout>;
 }
@@ -28,69 +28,73 @@ interface Due {
 /**
  * True if the page and the URL agree, or the browser has rejected the write that would sync them.
  */
-export function isAddressHeard(): boolean {
-  return location.hash === heard && (due === null || due.refused);
+export function isUrlInSync(): boolean {
+  return location.hash === lastHash && (pendingWrite === null || pendingWrite.refused);
 }
 
 export function startAddress(): void {
-  onMoved(() => write('push'));
-  onRest(() => write('replace'));
-  current.subscribe(soon);
+  onNavigated(() => write('push'));
+  onFramesIdle(() => write('replace'));
+  current.subscribe(scheduleWrite);
   // Starting or stopping a comparison adds a history entry.
   current.subscribe((now, before) => {
     if ((now.comparedSpec === null) !== (before.comparedSpec === null)) write('push');
   });
-  player.subscribe(soon);
-  presenting.subscribe(soon);
-  wanted.subscribe(soon);
+  player.subscribe(scheduleWrite);
+  presenting.subscribe(scheduleWrite);
+  galleryFilter.subscribe(scheduleWrite);
   // Our own writes fire no `hashchange`, so this event comes from typing, a link or Back.
-  addEventListener('hashchange', hear);
-  hear();
+  addEventListener('hashchange', followUrl);
+  followUrl();
 }
 
-function hear(): void {
-  heard = location.hash;
-  void follow(heard);
+function followUrl(): void {
+  lastHash = location.hash;
+  void follow(lastHash);
 }
 
-function soon(): void {
-  drawOnNextFrame(nothing);
+function scheduleWrite(): void {
+  drawOnNextFrame(noop);
 }
 
 /** Empty draw task. It forces a frame, after which the idle callbacks run. */
-function nothing(): void {
+function noop(): void {
   return;
 }
 
-function write(how: How): void {
-  const meant = due?.mode === 'push' ? 'push' : how;
-  clearTimeout(due?.timer);
-  due = null;
-  const hash = hashNow();
+function write(mode: HistoryMode): void {
+  const effectiveMode = pendingWrite?.mode === 'push' ? 'push' : mode;
+  clearTimeout(pendingWrite?.timer);
+  pendingWrite = null;
+  const hash = currentHash();
   if (hash === null || hash === location.hash) return;
-  const outcome = writeHash(meant, hash);
-  heard = location.hash;
+  const outcome = writeHash(effectiveMode, hash);
+  lastHash = location.hash;
   if (outcome === 'written') return;
   const refused = outcome === 'refused';
-  due = { mode: meant, refused, timer: setTimeout(soon, refused ? REFUSED : APART) };
+  pendingWrite = {
+    mode: effectiveMode,
+    refused,
+    timer: setTimeout(scheduleWrite, refused ? RETRY_DELAY : MIN_WRITE_INTERVAL),
+  };
 }
 
 /**
  * Returns the hash to write, or null for no change. An invalid URL stays while its error is shown.
  */
-function hashNow(): string | null {
+function currentHash(): string | null {
   const { run, place, problem, pending, embed } = current.getState();
-  if (problem || pending || location.hash !== heard) return null;
+  if (problem || pending || location.hash !== lastHash) return null;
   // An imported recording cannot be represented in the URL.
   if (place === 'lab') {
-    return run && hasRecipe(run) ? addressBarHashOf(run, player.getState(), embed) : null;
+    return run && hasSpec(run) ? buildAddressBarHash(run, player.getState(), embed) : null;
   }
-  if (place === 'explore' && run && hasRecipe(run)) return exploringHashOf(run, player.getState());
-  if (!isGallery(heard)) return null;
-  const asked = writeGallery(wanted.getState());
+  if (place === 'explore' && run && hasSpec(run)) return buildExploreHash(run, player.getState());
+  if (!isGallery(lastHash)) return null;
+  const hash = writeGallery(galleryFilter.getState());
   // Several URLs mean the unfiltered gallery.
-  return asked === writeGallery(readGallery(heard)[0]) ? null : asked;
+  return hash === writeGallery(readGallery(lastHash)[0]) ? null : hash;
 }
 
 /** Delay in milliseconds before retrying a write that the browser rejected. */
-const REFUSED = 1000;
+const RETRY_DELAY = 1000;

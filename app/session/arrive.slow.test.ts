@@ -1,9 +1,14 @@
 /** Initial view state, from a link and from the previous run. */
 import { expect, it } from 'vitest';
 import { currentEvent, START } from './player.ts';
-import { linkOf } from './link-now.ts';
+import { buildLink } from './build-link.ts';
 import { dropAt, sampleRun, SAMPLE } from '../testing/sample-run.ts';
-import { arriveAfterIntervention, arriveByLink, arriveElsewhere, sameEvent } from './arrive.ts';
+import {
+  arriveAfterIntervention,
+  arriveByLink,
+  arriveAfterChange,
+  findMatchingEvent,
+} from './arrive.ts';
 
 const run = sampleRun();
 const { trace, spans } = run;
@@ -25,19 +30,19 @@ it('restores the view that a link was made from', () => {
     tab: 'verdicts',
     speed: 0.5,
   } as const;
-  const arrival = arriveByLink(run, linkOf(run, state).view, false);
+  const arrival = arriveByLink(run, buildLink(run, state).view, false);
   expect(arrival.notices).toEqual([]);
-  expect(linkOf(run, arrival.player)).toEqual(linkOf(run, state));
+  expect(buildLink(run, arrival.player)).toEqual(buildLink(run, state));
 });
 
 it('restores a playhead between events, a hidden cone and the full event table', () => {
   const at = trace.at(20) + 1;
   expect(trace.lastBefore(at)).toBe(trace.lastBefore(at - 1));
   const state = { ...START, at, cone: false, all: true };
-  const { view } = linkOf(run, state);
+  const { view } = buildLink(run, state);
   expect(view).toEqual({ time: at, cone: false, all: true });
   expect(arriveByLink(run, view, false)).toEqual({ player: state, notices: [] });
-  expect(linkOf(run, { ...state, at: at + 0.7 }).view).toEqual(view);
+  expect(buildLink(run, { ...state, at: at + 0.7 }).view).toEqual(view);
   const late = arriveByLink(run, { time: trace.ends + 1 }, false);
   expect(late.player).toMatchObject({ at: trace.ends, playing: false });
   expect(late.notices).toEqual([expect.stringMatching(/^The link points at .* ends at .*\.$/)]);
@@ -45,12 +50,12 @@ it('restores a playhead between events, a hidden cone and the full event table',
 
 it('opens at the event or verdict if the link has no time', () => {
   const { claim, witness } = run.verdicts.find((verdict) => verdict.witness.length > 0)!;
-  for (const still of [true, false]) {
-    const chosen = arriveByLink(run, { selected: 20 }, still).player;
+  for (const reducedMotion of [true, false]) {
+    const chosen = arriveByLink(run, { selected: 20 }, reducedMotion).player;
     expect(chosen).toMatchObject({ at: trace.at(20), stepped: 20, selected: 20, playing: false });
-    const judged = arriveByLink(run, { claim }, still).player;
+    const judged = arriveByLink(run, { claim }, reducedMotion).player;
     expect(judged).toMatchObject({ claim, stepped: witness.at(-1), playing: false });
-    expect(arriveByLink(run, { claim, at: 3, selected: 20 }, still).player.stepped).toBe(3);
+    expect(arriveByLink(run, { claim, at: 3, selected: 20 }, reducedMotion).player.stepped).toBe(3);
   }
 });
 
@@ -73,9 +78,9 @@ it('shows a notice for each link field that does not fit the run', () => {
 it('keeps the time across seeds, and stays at the end', () => {
   const other = sampleRun({ seed: 8 });
   const midway = { ...START, at: 1000, selected: 3 };
-  expect(arriveElsewhere(other, midway, run)).toMatchObject({ at: 1000, selected: null });
+  expect(arriveAfterChange(other, midway, run)).toMatchObject({ at: 1000, selected: null });
   const atEnd = { ...START, at: trace.ends };
-  expect(arriveElsewhere(other, atEnd, run).at).toBe(other.trace.ends);
+  expect(arriveAfterChange(other, atEnd, run).at).toBe(other.trace.ends);
 });
 
 it('keeps the playhead when a message is dropped', () => {
@@ -86,7 +91,7 @@ it('keeps the playhead when a message is dropped', () => {
   expect(dropped.trace.kind(arrived.selected!)).toBe('lose');
   expect(dropped.trace.cause(arrived.selected!)).toBe(sent);
   expect(currentEvent(arrived, dropped.trace)).toBe(arrived.selected);
-  expect(sameEvent(trace, dropped.trace, sent)).toBe(sent);
+  expect(findMatchingEvent(trace, dropped.trace, sent)).toBe(sent);
 });
 
 it('keeps a verdict open across runs with its claim, but not its selection', () => {
@@ -100,9 +105,9 @@ it('keeps a verdict open across runs with its claim, but not its selection', () 
   expect(arriveAfterIntervention(delayed, before, run)).toMatchObject(open);
   expect(arriveAfterIntervention(run, before, run)).toMatchObject(open);
   expect(arriveAfterIntervention(delayed, { ...before, selected: sent }, run).selected).toBe(sent);
-  expect(arriveElsewhere(sampleRun({ seed: 8 }), before, run)).toMatchObject(open);
+  expect(arriveAfterChange(sampleRun({ seed: 8 }), before, run)).toMatchObject(open);
   const strange = { ...before, claim: 'nix' };
-  expect(arriveElsewhere(run, strange, run).claim).toBeNull();
+  expect(arriveAfterChange(run, strange, run).claim).toBeNull();
   expect(arriveAfterIntervention(run, strange, run).claim).toBeNull();
 });
 

@@ -1,16 +1,16 @@
 /** Initial view state for a newly loaded run, taken from the link or from the previous run. */
-import { timeWords, type Micros } from '../../sim-core/base/time.ts';
+import { formatTime, type Micros } from '../../sim-core/base/time.ts';
 import type { LinkView } from '../../sim-core/run/link.ts';
 import type { ComparedRun } from '../../sim-core/run/schema.ts';
 import { isInTransit } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { SHOWS, START, isAtEnd, type Player } from './player.ts';
-import { tabsOf } from './tabs.ts';
+import { VIEW_KINDS, START, isAtEnd, type Player } from './player.ts';
+import { listTabs } from './tabs.ts';
 import { readArrangement } from '../run/arrangement.ts';
-import { paceOf } from '../axis/pace.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
 import { clamp, type TimeView } from '../axis/view.ts';
 import type { OpenRecording } from '../run/open-run.ts';
-import { storyStretch } from '../run/stretch.ts';
+import { findStoryView } from '../run/story-view.ts';
 import { AXES, type Axis } from '../axis/axis.ts';
 
 export interface Arrival {
@@ -19,8 +19,8 @@ export interface Arrival {
   readonly notices: readonly string[];
 }
 
-/** @param still true if the user prefers reduced motion, which disables autoplay */
-export function arriveByLink(run: OpenRecording, view: LinkView, still: boolean): Arrival {
+/** @param reducedMotion true if the user prefers reduced motion, which disables autoplay */
+export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: boolean): Arrival {
   const { trace } = run;
   const notices: string[] = [];
   const event = (number: number | undefined, what: string): number | null => {
@@ -30,46 +30,47 @@ export function arriveByLink(run: OpenRecording, view: LinkView, still: boolean)
   };
   const stepped = event(view.at, 'points at');
   const selected = event(view.selected, 'selects');
-  const claim = claimOf(run, view.claim, notices);
+  const claim = resolveClaim(run, view.claim, notices);
   // A link that names an event or a verdict but no time opens at that event or verdict.
-  const meant = view.at === undefined ? (selected ?? shownBy(run, claim)) : stepped;
+  const target = view.at === undefined ? (selected ?? lastWitnessEvent(run, claim)) : stepped;
   const axis = oneOf(AXES, view.axis, 'names the unknown axis');
-  const looked = windowOf(view, trace, axis) ?? (isPlain(view) ? storyStretch(run, axis) : null);
+  const range =
+    getTimeRange(view, trace, axis) ?? (hasNoTarget(view) ? findStoryView(run, axis) : null);
   const moment: Partial<Player> | null =
-    view.time === undefined ? (meant === null ? null : atEvent(meant)) : atTime(view.time);
+    view.time === undefined ? (target === null ? null : atEvent(target)) : atTime(view.time);
   const player: Player = {
     ...START,
-    ...(moment ?? freshStart(trace, looked, still || view.at !== undefined)),
+    ...(moment ?? freshStart(trace, range, reducedMotion || view.at !== undefined)),
     selected,
     cone: view.cone ?? START.cone,
     all: view.all ?? START.all,
-    view: looked,
+    view: range,
     claim,
     tab:
       view.tab === undefined
         ? START.tab
-        : oneOf(tabsOf(trace), view.tab, 'names the unknown table'),
+        : oneOf(listTabs(trace), view.tab, 'names the unknown table'),
     axis,
-    show: oneOf(SHOWS, view.show, 'names the unknown view'),
+    show: oneOf(VIEW_KINDS, view.show, 'names the unknown view'),
     lanes: view.lanes === undefined ? null : readArrangement(view.lanes, trace.nodes.length),
     find: view.find ?? START.find,
     order: view.claim === undefined ? START.order : (view.order ?? START.order),
     speed: view.speed ?? 1,
-    ...pairOf(view.against, trace, axis),
+    ...comparisonView(view.against, trace, axis),
   };
   return { player, notices };
 
   /** Validates a link field. The first option is the default. */
   function oneOf<T extends string>(
-    known: readonly [T, ...T[]],
-    asked: string | undefined,
+    options: readonly [T, ...T[]],
+    requested: string | undefined,
     what: string,
   ): T {
-    const found = known.find((one) => one === asked);
-    if (asked !== undefined && !found) {
-      notices.push(`The link ${what} “${asked}”. The options are ${known.join(', ')}.`);
+    const found = options.find((one) => one === requested);
+    if (requested !== undefined && !found) {
+      notices.push(`The link ${what} “${requested}”. The options are ${options.join(', ')}.`);
     }
-    return found ?? known[0];
+    return found ?? options[0];
   }
 
   function atEvent(number: number): Partial<Player> {
@@ -80,8 +81,8 @@ export function arriveByLink(run: OpenRecording, view: LinkView, still: boolean)
     const { ends } = trace;
     // In a comparison, the other run may last longer than this one.
     if (time > ends && !view.against) {
-      const over = `this run ends at ${timeWords(ends)}`;
-      notices.push(`The link points at ${timeWords(time)}, but ${over}.`);
+      const over = `this run ends at ${formatTime(ends)}`;
+      notices.push(`The link points at ${formatTime(time)}, but ${over}.`);
     }
     return { stepped: null, at: view.against ? time : Math.min(time, ends), playing: false };
   }
@@ -91,44 +92,52 @@ export function arriveByLink(run: OpenRecording, view: LinkView, still: boolean)
  * Starts playing, or with reduced motion jumps to the end of the visible range. Playback pauses
  * there, because the story does not cover the rest.
  */
-function freshStart({ ends }: Trace, looked: TimeView | null, still: boolean): Partial<Player> {
-  const from = Math.max(0, Math.floor(looked?.from ?? 0));
-  const until = Math.min(Math.ceil(looked?.until ?? ends), ends);
-  if (still) return { at: until };
+function freshStart(
+  { ends }: Trace,
+  range: TimeView | null,
+  reducedMotion: boolean,
+): Partial<Player> {
+  const from = Math.max(0, Math.floor(range?.from ?? 0));
+  const until = Math.min(Math.ceil(range?.until ?? ends), ends);
+  if (reducedMotion) return { at: until };
   return { at: from, playing: true, pauseAt: until < ends ? until : null };
 }
 
 /** Restarts at the story's time range. Plays unless the user prefers reduced motion. */
-export function startOver(run: OpenRecording, axis: Axis, still: boolean): Partial<Player> {
-  const view = storyStretch(run, axis);
-  return { ...freshStart(run.trace, view, false), playing: !still, view, claim: null };
+export function startOver(run: OpenRecording, axis: Axis, reducedMotion: boolean): Partial<Player> {
+  const view = findStoryView(run, axis);
+  return { ...freshStart(run.trace, view, false), playing: !reducedMotion, view, claim: null };
 }
 
 /** Returns the view state of a comparison. */
-function pairOf(against: ComparedRun | undefined, trace: Trace, axis: Axis): Partial<Player> {
+function comparisonView(
+  against: ComparedRun | undefined,
+  trace: Trace,
+  axis: Axis,
+): Partial<Player> {
   if (!against) return {};
   const { apart = false, under = false } = against;
-  return { apart, under, viewThere: apart ? windowOf(against, trace, axis) : null };
+  return { apart, under, viewThere: apart ? getTimeRange(against, trace, axis) : null };
 }
 
-type Window = Pick<LinkView, 'from' | 'until'>;
+type LinkRange = Pick<LinkView, 'from' | 'until'>;
 
-function windowOf({ from, until }: Window, trace: Trace, axis: Axis): TimeView | null {
+function getTimeRange({ from, until }: LinkRange, trace: Trace, axis: Axis): TimeView | null {
   if (from === undefined || until === undefined || until <= from) return null;
-  return clamp({ from, until }, paceOf(trace, axis));
+  return clamp({ from, until }, getTimeScale(trace, axis));
 }
 
 /** True if the link specifies no position, selection, claim or comparison. */
-function isPlain({ at, time, selected, claim, against }: LinkView): boolean {
-  return [at, time, selected, claim, against].every((asked) => asked === undefined);
+function hasNoTarget({ at, time, selected, claim, against }: LinkView): boolean {
+  return [at, time, selected, claim, against].every((requested) => requested === undefined);
 }
 
 /** Returns the last event of a verdict's witness. */
-function shownBy({ verdicts }: OpenRecording, claim: string | null): number | null {
+function lastWitnessEvent({ verdicts }: OpenRecording, claim: string | null): number | null {
   return verdicts.find((verdict) => verdict.claim === claim)?.witness.at(-1) ?? null;
 }
 
-function claimOf({ verdicts }: OpenRecording, claim: string | undefined, notices: string[]) {
+function resolveClaim({ verdicts }: OpenRecording, claim: string | undefined, notices: string[]) {
   if (claim === undefined) return null;
   if (verdicts.some((verdict) => verdict.claim === claim)) return claim;
   notices.push(`The link names the claim “${claim}”, which this variant does not have.`);
@@ -139,26 +148,31 @@ function claimOf({ verdicts }: OpenRecording, claim: string | undefined, notices
  * Returns the view state after a change of seed or variant. Keeps the time and the open verdict, so
  * that the runs can be compared, and clears the selection.
  */
-export function arriveElsewhere(run: OpenRecording, before: Player, left: OpenRecording): Player {
-  const at = isAtEnd(before, left.trace)
+export function arriveAfterChange(
+  run: OpenRecording,
+  before: Player,
+  previous: OpenRecording,
+): Player {
+  const at = isAtEnd(before, previous.trace)
     ? run.trace.ends
     : Math.min(Math.floor(before.at), run.trace.ends);
   const { speed, tab, cone, all, axis, show, find, apart, under } = before;
-  const lanes = run.trace.nodes.length === left.trace.nodes.length ? before.lanes : null;
-  const kept = { speed, tab, cone, all, axis, show, find, lanes, apart, under };
-  return { ...START, ...kept, at, claim: sameClaim(run, before) };
+  const lanes = run.trace.nodes.length === previous.trace.nodes.length ? before.lanes : null;
+  const preserved = { speed, tab, cone, all, axis, show, find, lanes, apart, under };
+  return { ...START, ...preserved, at, claim: sameClaim(run, before) };
 }
 
 /** Returns the view state after an edit. Earlier events are unchanged, so the playhead stays. */
 export function arriveAfterIntervention(
   run: OpenRecording,
   before: Player,
-  left: OpenRecording,
+  previous: OpenRecording,
 ): Player {
   const { trace } = run;
-  const stepped = before.stepped === null ? null : sameEvent(left.trace, trace, before.stepped);
-  const chosen = chosenBy(before, left);
-  const selected = chosen === null ? null : sameEvent(left.trace, trace, chosen);
+  const stepped =
+    before.stepped === null ? null : findMatchingEvent(previous.trace, trace, before.stepped);
+  const chosen = getUserSelection(before, previous);
+  const selected = chosen === null ? null : findMatchingEvent(previous.trace, trace, chosen);
   const claim = sameClaim(run, before);
   const at = stepped === null ? Math.min(Math.floor(before.at), trace.ends) : trace.at(stepped);
   return { ...before, stepped, selected, causes: [], at, playing: false, claim, order: 0 };
@@ -173,7 +187,7 @@ function sameClaim({ verdicts }: OpenRecording, { claim }: Player): string | nul
  * Returns the event that the user selected. Ignores a selection made by opening a verdict, because
  * the new verdict has its own witness.
  */
-function chosenBy({ selected, claim }: Player, { verdicts }: OpenRecording): number | null {
+function getUserSelection({ selected, claim }: Player, { verdicts }: OpenRecording): number | null {
   const open = verdicts.find((verdict) => verdict.claim === claim);
   return selected === open?.witness.at(-1) ? null : selected;
 }
@@ -182,10 +196,10 @@ function chosenBy({ selected, claim }: Player, { verdicts }: OpenRecording): num
  * Maps an event to another run. Returns the same event, the new outcome of the same message, or the
  * event's cause.
  */
-export function sameEvent(left: Trace, now: Trace, event: number): number | null {
-  if (event < now.length && isAlike(left, now, event)) return event;
-  const cause = left.cause(event);
-  if (cause < 0 || cause >= now.length || !isAlike(left, now, cause)) return null;
+export function findMatchingEvent(previous: Trace, now: Trace, event: number): number | null {
+  if (event < now.length && isSameEvent(previous, now, event)) return event;
+  const cause = previous.cause(event);
+  if (cause < 0 || cause >= now.length || !isSameEvent(previous, now, cause)) return null;
   for (let other = cause + 1; other < now.length; other++) {
     const ends = now.kind(other) === 'deliver' || isInTransit(now.kind(other));
     if (ends && now.cause(other) === cause) return other;
@@ -193,11 +207,11 @@ export function sameEvent(left: Trace, now: Trace, event: number): number | null
   return cause;
 }
 
-function isAlike(left: Trace, now: Trace, event: number): boolean {
+function isSameEvent(previous: Trace, now: Trace, event: number): boolean {
   return (
-    left.kind(event) === now.kind(event) &&
-    left.at(event) === now.at(event) &&
-    left.lane(event) === now.lane(event) &&
-    left.type(event) === now.type(event)
+    previous.kind(event) === now.kind(event) &&
+    previous.at(event) === now.at(event) &&
+    previous.lane(event) === now.lane(event) &&
+    previous.type(event) === now.type(event)
   );
 }

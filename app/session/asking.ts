@@ -7,12 +7,12 @@
  * from the run.
  */
 import type { PosedQuestion } from '../../sim-core/run/question.ts';
-import { beginningOf, stretchAsked, stretchTold } from '../run/asking.ts';
-import type { Asking, GivenChoice } from '../run/asking.ts';
+import { truncateRun, viewForQuestion, viewForAnswer } from '../run/question-state.ts';
+import type { QuestionState, GivenChoice } from '../run/question-state.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { arriveByLink } from './arrive.ts';
 import { current } from './current.ts';
-import { noteOften, notePrediction } from './notebook.ts';
+import { noteRateGuess, notePrediction } from './notebook.ts';
 import { player, START, type Player } from './player.ts';
 
 /**
@@ -22,19 +22,19 @@ import { player, START, type Player } from './player.ts';
 export function arriveAsking(
   whole: OpenRun,
   question: PosedQuestion,
-  still: boolean,
-): { readonly asking: Asking; readonly run: OpenRun; readonly player: Player } {
-  const asking: Asking = { question, whole, given: null, isRevealed: false };
-  const run = beginningOf(whole, question.stop);
-  const view = stretchAsked(asking, START.axis);
+  reducedMotion: boolean,
+): { readonly asking: QuestionState; readonly run: OpenRun; readonly player: Player } {
+  const asking: QuestionState = { question, whole, given: null, isRevealed: false };
+  const run = truncateRun(whole, question.stop);
+  const view = viewForQuestion(asking, START.axis);
   const from = Math.max(0, Math.floor(view.from));
   const { ends } = run.trace;
-  const moves = still ? { at: ends } : { at: Math.min(from, ends), playing: true };
+  const moves = reducedMotion ? { at: ends } : { at: Math.min(from, ends), playing: true };
   return { asking, run, player: { ...START, view, ...moves } };
 }
 
 /** Records the user's prediction, and plays the run until the answer is visible. */
-export function predict(given: GivenChoice, still: boolean): void {
+export function predict(given: GivenChoice, reducedMotion: boolean): void {
   const { asking } = current.getState();
   if (!asking || asking.given) return;
   const { whole, question } = asking;
@@ -45,32 +45,33 @@ export function predict(given: GivenChoice, still: boolean): void {
   const recorded = earlier ? { ...given, firstChoice: earlier.choice } : given;
   const until = whole.trace.at(question.answer.shows);
   const at = whole.trace.at(question.stop);
-  const moves = still || until <= at ? { at: until } : { at, playing: true, pauseAt: until };
+  const moves =
+    reducedMotion || until <= at ? { at: until } : { at, playing: true, pauseAt: until };
   // Update the player first, so that its state never refers to a different run than the one shown.
   player.setState(({ view, axis }) => {
-    return { ...START, view: view && stretchTold(asking, view, axis), axis, ...moves };
+    return { ...START, view: view && viewForAnswer(asking, view, axis), axis, ...moves };
   });
-  current.setState({ run: unjudged(whole), asking: { ...asking, given: recorded } });
-  tellWhenSeen();
+  current.setState({ run: withoutVerdicts(whole), asking: { ...asking, given: recorded } });
+  revealWhenReached();
 }
 
 /** Removes the verdicts, which would reveal the outcome during playback. */
-function unjudged(run: OpenRun): OpenRun {
+function withoutVerdicts(run: OpenRun): OpenRun {
   return { ...run, verdicts: [], measured: [], conflict: null, solved: null };
 }
 
 /** Records the user's guess of how many of 100 runs have this outcome. */
-export function guessOften(often: number): void {
+export function guessRate(often: number): void {
   const { asking } = current.getState();
   const { choice = null, sure = 'guess' } = asking?.given ?? {};
   if (!asking || choice === null) return;
   const { scenario: lesson, variant, seed, parameters } = asking.whole.spec;
-  noteOften({ lesson, variant, seed, parameters, choice, sure }, often);
+  noteRateGuess({ lesson, variant, seed, parameters, choice, sure }, often);
 }
 
 /** Skips the question of this lesson and of later ones. */
-export function showAtOnce(): void {
-  remember(true);
+export function skipQuestion(): void {
+  storeSkipping(true);
   const { asking } = current.getState();
   if (!asking) return;
   player.setState(arriveByLink(asking.whole, {}, true).player);
@@ -78,17 +79,17 @@ export function showAtOnce(): void {
 }
 
 /** Opens the full lab at the current position. */
-export function lookInside(): void {
+export function openInLab(): void {
   const { asking } = current.getState();
   if (asking?.given) current.setState({ run: asking.whole, asking: null });
 }
 
 /** Reveals the answer when playback reaches it. */
 export function startAsking(): void {
-  player.subscribe(tellWhenSeen);
+  player.subscribe(revealWhenReached);
 }
 
-function tellWhenSeen(): void {
+function revealWhenReached(): void {
   const { asking } = current.getState();
   if (!asking?.given || asking.isRevealed) return;
   const { at, playing } = player.getState();
@@ -100,7 +101,7 @@ function tellWhenSeen(): void {
 const KEY = 'lightcone.shown';
 
 /** True if the user has chosen to skip questions in this browser session. */
-export function wantsAllShown(): boolean {
+export function isSkippingQuestions(): boolean {
   try {
     return sessionStorage.getItem(KEY) !== null;
   } catch {
@@ -109,14 +110,14 @@ export function wantsAllShown(): boolean {
 }
 
 /** Turns questions back on, for this lesson and later ones. */
-export function askFirstAgain(): void {
-  remember(false);
+export function enableQuestions(): void {
+  storeSkipping(false);
 }
 
 /** If storage is unavailable, the choice applies only to the current lesson. */
-function remember(shown: boolean): void {
+function storeSkipping(isSkipping: boolean): void {
   try {
-    if (shown) sessionStorage.setItem(KEY, '1');
+    if (isSkipping) sessionStorage.setItem(KEY, '1');
     else sessionStorage.removeItem(KEY);
   } catch {
     return;

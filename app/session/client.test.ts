@@ -1,7 +1,7 @@
 /** Worker client, tested with a fake worker. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
-import type { Ask, Tell } from '../worker/messages.ts';
+import type { WorkerRequest, WorkerResponse } from '../worker/messages.ts';
 
 const spec: RunSpec = {
   scenario: 'store/counter',
@@ -28,21 +28,21 @@ afterEach(() => {
 });
 
 it('matches responses to requests in any order', async () => {
-  const { askRun, pendingAnswers } = await import('./client.ts');
-  const first = askRun(spec);
-  const second = askRun(spec);
-  expect(pendingAnswers()).toBe(2);
+  const { requestRun, pendingRequests } = await import('./client.ts');
+  const first = requestRun(spec);
+  const second = requestRun(spec);
+  expect(pendingRequests()).toBe(2);
   workers[0]!.say({ tell: 'wrong', id: 2, error: 'Second.' });
   workers[0]!.say({ tell: 'wrong', id: 1, error: 'First.' });
   expect(await first.answer).toEqual({ ok: false, error: 'First.' });
   expect(await second.answer).toEqual({ ok: false, error: 'Second.' });
-  expect(pendingAnswers()).toBe(0);
+  expect(pendingRequests()).toBe(0);
 });
 
 it('requests a run’s state machines and the transitions of its steps', async () => {
-  const { askCharts, askSteps } = await import('./client.ts');
-  const charts = askCharts(spec);
-  const steps = askSteps(spec, [3, 8]);
+  const { requestMachines, requestSteps } = await import('./client.ts');
+  const charts = requestMachines(spec);
+  const steps = requestSteps(spec, [3, 8]);
   expect(workers[0]!.heard).toEqual([
     { ask: 'charts', id: 1, spec },
     { ask: 'steps', id: 2, spec, events: [3, 8] },
@@ -55,22 +55,22 @@ it('requests a run’s state machines and the transitions of its steps', async (
 });
 
 it('ignores the response to a cancelled request', async () => {
-  const { askRun, onAnswered, pendingAnswers } = await import('./client.ts');
+  const { requestRun, onRequestsDone, pendingRequests } = await import('./client.ts');
   const answered = vi.fn<() => void>();
-  onAnswered(answered);
-  const stale = askRun(spec);
+  onRequestsDone(answered);
+  const stale = requestRun(spec);
   stale.stop();
   expect(workers[0]!.heard.at(-1)).toEqual({ ask: 'stop', id: 1 });
   workers[0]!.say({ tell: 'wrong', id: 1, error: 'Stale.' });
   expect(await Promise.race([stale.answer, Promise.resolve('nothing')])).toBe('nothing');
-  expect(pendingAnswers()).toBe(0);
+  expect(pendingRequests()).toBe(0);
   expect(answered).toHaveBeenCalledTimes(1);
 });
 
 it('replaces a worker that is stuck on a cancelled run, and resends the rest', async () => {
-  const { askCheck, askRun } = await import('./client.ts');
-  const long = askRun(spec);
-  const other = askCheck({ scenario: 'store/counter', seeds: 3 });
+  const { requestCheck, requestRun } = await import('./client.ts');
+  const long = requestRun(spec);
+  const other = requestCheck({ scenario: 'store/counter', seeds: 3 });
   now = 10_000;
   long.stop();
   expect(workers[0]!.terminated).toBe(true);
@@ -80,26 +80,26 @@ it('replaces a worker that is stuck on a cancelled run, and resends the rest', a
 });
 
 it('rejects on an internal error, a worker crash and a load failure', async () => {
-  const { askRun } = await import('./client.ts');
-  const broken = askRun(spec);
+  const { requestRun } = await import('./client.ts');
+  const broken = requestRun(spec);
   workers[0]!.say({ tell: 'broken', id: 1, error: 'Broken invariant: it holds' });
   await expect(broken.answer).rejects.toThrow('it holds');
-  const orphan = askRun(spec);
+  const orphan = requestRun(spec);
   workers[0]!.fail('no memory left');
   await expect(orphan.answer).rejects.toThrow('no memory left');
-  const lost = askRun(spec);
+  const lost = requestRun(spec);
   workers[1]!.fail();
   await expect(lost.answer).rejects.toThrow('could not be fetched');
 });
 
-type Listener = (event: { readonly data?: Tell }) => void;
+type Listener = (event: { readonly data?: WorkerResponse }) => void;
 
 class FakeWorker {
-  readonly heard: Ask[] = [];
+  readonly heard: WorkerRequest[] = [];
   terminated = false;
   private readonly listeners = new Map<
     string,
-    (event: { data?: Tell; message?: string }) => void
+    (event: { data?: WorkerResponse; message?: string }) => void
   >();
 
   constructor() {
@@ -110,7 +110,7 @@ class FakeWorker {
     this.listeners.set(type, listener);
   }
 
-  postMessage(ask: Ask) {
+  postMessage(ask: WorkerRequest) {
     this.heard.push(ask);
   }
 
@@ -118,7 +118,7 @@ class FakeWorker {
     this.terminated = true;
   }
 
-  say(data: Tell) {
+  say(data: WorkerResponse) {
     this.listeners.get('message')?.({ data });
   }
 

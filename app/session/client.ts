@@ -1,22 +1,22 @@
 /** Worker client. Sends requests to the simulation worker and returns promises of the responses. */
 import { unreachable } from '../../sim-core/base/assert.ts';
-import { ok, wrong, type Result } from '../../sim-core/base/result.ts';
+import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { Recording } from '../../sim-core/exchange/recording/recording.ts';
-import type { Chances } from '../../sim-core/explore/chance.ts';
-import type { Races } from '../../sim-core/explore/races.ts';
+import type { ProbabilityCurve } from '../../sim-core/explore/probability.ts';
+import type { RaceReport } from '../../sim-core/explore/races.ts';
 import type { CheckRow } from '../../sim-core/run/check-row.ts';
-import type { NodeChart, StepTaken } from '../../sim-core/run/charts.ts';
+import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import type { ParsedLink } from '../../sim-core/run/link.ts';
-import type { Footings } from '../../sim-core/run/footings.ts';
+import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
-import { NotFetched, failureOf } from '../page/loads.ts';
+import { FetchError, classifyLoadError } from '../page/loads.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
-import type { Ask, Grade, ShownRun, Tell } from '../worker/messages.ts';
-import { isForbidden, nextWorker } from '../worker/begin.ts';
+import type { WorkerRequest, Grade, RunPayload, WorkerResponse } from '../worker/messages.ts';
+import { isWorkerForbidden, nextWorker } from '../worker/start-worker.ts';
 
 /** A pending request. The promise rejects only on an internal error. */
-export interface PendingAnswer<T> {
+export interface PendingRequest<T> {
   readonly answer: Promise<Result<T>>;
   /** Cancels the request. The promise then never settles. */
   stop(): void;
@@ -25,135 +25,139 @@ export interface PendingAnswer<T> {
 export type Progress = (done: number, of: number) => void;
 
 /** @param asks true to include the lesson's question */
-export function askRun(spec: RunSpec, asks = false): PendingAnswer<ShownRun> {
-  return ask<ShownRun>((id) => ({ ask: 'run', id, spec, asks }));
+export function requestRun(spec: RunSpec, withQuestion = false): PendingRequest<RunPayload> {
+  return sendRequest<RunPayload>((id) => ({ ask: 'run', id, spec, asks: withQuestion }));
 }
 
 /** Finds the corrections that changed a link's run. The response is null if none did. */
-export function askCorrection(link: ParsedLink): PendingAnswer<CorrectionReport | null> {
-  return ask<CorrectionReport | null>((id) => ({ ask: 'correction', id, ...link }));
+export function requestCorrection(link: ParsedLink): PendingRequest<CorrectionReport | null> {
+  return sendRequest<CorrectionReport | null>((id) => ({ ask: 'correction', id, ...link }));
 }
 
 /** Parses a recording off the main thread, because a large file takes a second or two. */
-export function askRecording(file: Blob): PendingAnswer<Recording> {
-  return ask<Recording>((id) => ({ ask: 'recording', id, file }));
+export function requestRecording(file: Blob): PendingRequest<Recording> {
+  return sendRequest<Recording>((id) => ({ ask: 'recording', id, file }));
 }
 
 /** Requests the state machines of every node in a run, as data. */
-export function askCharts(spec: RunSpec): PendingAnswer<readonly NodeChart[]> {
-  return ask<readonly NodeChart[]>((id) => ({ ask: 'charts', id, spec }));
+export function requestMachines(spec: RunSpec): PendingRequest<readonly NodeMachine[]> {
+  return sendRequest<readonly NodeMachine[]>((id) => ({ ask: 'charts', id, spec }));
 }
 
 /** Requests the coverage of the safety claims of a run's variant. */
-export function askFootings(spec: RunSpec): PendingAnswer<Footings> {
-  return ask<Footings>((id) => ({ ask: 'footings', id, spec }));
+export function requestCoverage(spec: RunSpec): PendingRequest<CoverageByClaim> {
+  return sendRequest<CoverageByClaim>((id) => ({ ask: 'footings', id, spec }));
 }
 
 /** Requests the transitions that the given steps took. */
-export function askSteps(
+export function requestSteps(
   spec: RunSpec,
   events: readonly number[],
-): PendingAnswer<readonly StepTaken[]> {
-  return ask<readonly StepTaken[]>((id) => ({ ask: 'steps', id, spec, events }));
+): PendingRequest<readonly ExplainedStep[]> {
+  return sendRequest<readonly ExplainedStep[]>((id) => ({ ask: 'steps', id, spec, events }));
 }
 
 /** Grades an attempt at a challenge by running it, which takes up to two seconds. */
-export function askGrade(attempt: ChallengeAnswer): PendingAnswer<Grade> {
-  return ask<Grade>((id) => ({ ask: 'grade', id, attempt }));
+export function requestGrade(attempt: ChallengeAnswer): PendingRequest<Grade> {
+  return sendRequest<Grade>((id) => ({ ask: 'grade', id, attempt }));
 }
 
 /** Finds the pairs of deliveries whose order decides a verdict. */
-export function askRaces(
-  { spec, most }: Pick<Exploring, 'spec' | 'most'>,
-  onSoFar: (races: Races) => void,
-): PendingAnswer<Races> {
-  return ask<Races>((id) => ({ ask: 'races', id, spec, most }), undefined, onSoFar);
+export function requestRaces(
+  { spec, most }: Pick<ExploreRequest, 'spec' | 'most'>,
+  onPartial: (races: RaceReport) => void,
+): PendingRequest<RaceReport> {
+  return sendRequest<RaceReport>((id) => ({ ask: 'races', id, spec, most }), undefined, onPartial);
 }
 
 /** Estimates the probability of a violation at points along a run. */
-export function askChances(
-  asked: Exploring,
-  onSoFar: (chances: Chances) => void,
-): PendingAnswer<Chances> {
-  return ask<Chances>((id) => ({ ask: 'chances', id, ...asked }), undefined, onSoFar);
+export function requestChances(
+  asked: ExploreRequest,
+  onPartial: (chances: ProbabilityCurve) => void,
+): PendingRequest<ProbabilityCurve> {
+  return sendRequest<ProbabilityCurve>(
+    (id) => ({ ask: 'chances', id, ...asked }),
+    undefined,
+    onPartial,
+  );
 }
 
-type Exploring = Omit<Extract<Ask, { ask: 'chances' }>, 'ask' | 'id'>;
+type ExploreRequest = Omit<Extract<WorkerRequest, { ask: 'chances' }>, 'ask' | 'id'>;
 
-export interface CheckAsked {
+export interface CheckRequest {
   readonly scenario: string;
   readonly variant?: string;
   readonly seeds: number;
 }
 
-export function askCheck(
-  check: CheckAsked,
+export function requestCheck(
+  check: CheckRequest,
   onProgress?: Progress,
-): PendingAnswer<readonly CheckRow[]> {
-  return ask<readonly CheckRow[]>((id) => ({ ask: 'check', id, ...check }), onProgress);
+): PendingRequest<readonly CheckRow[]> {
+  return sendRequest<readonly CheckRow[]>((id) => ({ ask: 'check', id, ...check }), onProgress);
 }
 
 /** Returns the number of pending requests. */
-export function pendingAnswers(): number {
-  return waiting.size;
+export function pendingRequests(): number {
+  return pending.size;
 }
 
 /** Calls back when the last pending request completes or is cancelled. */
-export function onAnswered(callback: () => void): void {
-  answered.add(callback);
+export function onRequestsDone(callback: () => void): void {
+  doneListeners.add(callback);
 }
 
 /** Cancelling a request older than this many milliseconds replaces the worker. */
-const PATIENCE = 500;
+const CANCEL_TIMEOUT = 500;
 
-type Answer =
-  | ShownRun
+type ResponseValue =
+  | RunPayload
   | Recording
   | Grade
-  | Footings
+  | CoverageByClaim
   | CorrectionReport
   | null
-  | Races
-  | Chances
+  | RaceReport
+  | ProbabilityCurve
   | readonly CheckRow[]
-  | readonly NodeChart[]
-  | readonly StepTaken[];
+  | readonly NodeMachine[]
+  | readonly ExplainedStep[];
 
-interface Waiting {
-  readonly question: Ask;
+interface PendingEntry {
+  readonly question: WorkerRequest;
   /** Time of the request, from `performance.now()`. */
   readonly since: number;
-  readonly settle: (answer: Result<Answer>) => void;
+  readonly settle: (answer: Result<ResponseValue>) => void;
   readonly fail: (error: Error) => void;
   readonly onProgress: Progress | undefined;
-  readonly onSoFar: ((answer: Answer) => void) | undefined;
+  readonly onSoFar: ((answer: ResponseValue) => void) | undefined;
 }
 
-const waiting = new Map<number, Waiting>();
-const answered = new Set<() => void>();
+const pending = new Map<number, PendingEntry>();
+const doneListeners = new Set<() => void>();
 let worker: Worker | null = null;
 let lastId = 0;
 
-function ask<T extends Answer>(
-  question: (id: number) => Ask,
+function sendRequest<T extends ResponseValue>(
+  question: (id: number) => WorkerRequest,
   onProgress?: Progress,
-  onSoFar?: (answer: T) => void,
-): PendingAnswer<T> {
+  onPartial?: (answer: T) => void,
+): PendingRequest<T> {
   const id = ++lastId;
-  const asking = question(id);
+  const message = question(id);
   const answer = new Promise<Result<T>>((settle, fail) => {
     const since = performance.now();
     // The request determines the response type.
-    const told = { settle, onSoFar } as Pick<Waiting, 'settle' | 'onSoFar'>;
-    waiting.set(id, { question: asking, since, ...told, fail, onProgress });
+    const callbacks = { settle, onSoFar: onPartial } as Pick<PendingEntry, 'settle' | 'onSoFar'>;
+    pending.set(id, { question: message, since, ...callbacks, fail, onProgress });
   });
-  if (isForbidden()) {
-    waiting.get(id)?.settle(wrong(SANDBOXED));
+  if (isWorkerForbidden()) {
+    pending.get(id)?.settle(err(SANDBOXED));
     done(id);
   } else {
-    theWorker().postMessage(asking);
+    getWorker().postMessage(message);
   }
-  return { answer, stop: () => giveUp(id) };
+  return { answer, stop: () => cancel(id) };
 }
 
 const SANDBOXED =
@@ -164,53 +168,55 @@ const SANDBOXED =
  * Cancels a request. A worker in a long run cannot receive messages, so it is replaced and the
  * other requests are sent again.
  */
-function giveUp(id: number): void {
-  const given = waiting.get(id);
-  if (!given) return;
+function cancel(id: number): void {
+  const entry = pending.get(id);
+  if (!entry) return;
   done(id);
-  if (performance.now() - given.since < PATIENCE) {
-    theWorker().postMessage({ ask: 'stop', id } satisfies Ask);
+  if (performance.now() - entry.since < CANCEL_TIMEOUT) {
+    getWorker().postMessage({ ask: 'stop', id } satisfies WorkerRequest);
     return;
   }
   worker?.terminate();
   worker = null;
-  for (const { question } of waiting.values()) theWorker().postMessage(question);
+  for (const { question } of pending.values()) getWorker().postMessage(question);
 }
 
 function done(id: number): void {
-  waiting.delete(id);
-  if (waiting.size === 0) for (const callback of answered) callback();
+  pending.delete(id);
+  if (pending.size === 0) for (const callback of doneListeners) callback();
 }
 
-function theWorker(): Worker {
+function getWorker(): Worker {
   if (worker) return worker;
   worker = nextWorker();
-  worker.addEventListener('message', ({ data }: MessageEvent<Tell>) => hear(data));
-  worker.addEventListener('error', ({ message }) => breakDown(message));
+  worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) =>
+    handleResponse(data),
+  );
+  worker.addEventListener('error', ({ message }) => failAll(message));
   return worker;
 }
 
 /** Handles a response. Responses to cancelled requests are ignored. */
-function hear(said: Tell): void {
-  const who = waiting.get(said.id);
-  if (!who) return;
-  switch (said.tell) {
+function handleResponse(response: WorkerResponse): void {
+  const entry = pending.get(response.id);
+  if (!entry) return;
+  switch (response.tell) {
     case 'progress':
-      who.onProgress?.(said.done, said.of);
+      entry.onProgress?.(response.done, response.of);
       return;
     case 'run':
-      who.settle(ok(said.run));
+      entry.settle(ok(response.run));
       break;
     case 'recording':
-      who.settle(ok(said.recording));
+      entry.settle(ok(response.recording));
       break;
     case 'check':
-      who.settle(ok(said.rows));
+      entry.settle(ok(response.rows));
       break;
     case 'races':
     case 'chances':
-      if (!said.report.isOver) return who.onSoFar?.(said.report);
-      who.settle(ok(said.report));
+      if (!response.report.isOver) return entry.onSoFar?.(response.report);
+      entry.settle(ok(response.report));
       break;
     case 'endings':
     case 'often':
@@ -219,40 +225,40 @@ function hear(said: Tell): void {
       // Only dedicated workers get these requests.
       return;
     case 'grade':
-      who.settle(ok(said.grade));
+      entry.settle(ok(response.grade));
       break;
     case 'charts':
-      who.settle(ok(said.charts));
+      entry.settle(ok(response.charts));
       break;
     case 'footings':
-      who.settle(ok(said.footings));
+      entry.settle(ok(response.footings));
       break;
     case 'steps':
-      who.settle(ok(said.steps));
+      entry.settle(ok(response.steps));
       break;
     case 'correction':
-      who.settle(ok(said.correction));
+      entry.settle(ok(response.correction));
       break;
     case 'wrong':
-      who.settle(wrong(said.error));
+      entry.settle(err(response.error));
       break;
     case 'broken':
-      who.fail(failureOf(said.error));
+      entry.fail(classifyLoadError(response.error));
       break;
     default:
-      unreachable(said);
+      unreachable(response);
   }
-  done(said.id);
+  done(response.id);
 }
 
 /**
  * Fails all pending requests after the worker crashed or failed to load. A load failure has no
  * message. The next request starts a new worker.
  */
-function breakDown(message: string | undefined): void {
+function failAll(message: string | undefined): void {
   worker = null;
-  for (const [id, { fail }] of waiting) {
-    fail(message ? new Error(message) : new NotFetched());
+  for (const [id, { fail }] of pending) {
+    fail(message ? new Error(message) : new FetchError());
     done(id);
   }
 }

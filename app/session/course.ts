@@ -4,25 +4,25 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { CARDS } from '../../scenarios/cards.ts';
-import { asksFirst, parseLink } from '../../sim-core/run/link.ts';
+import { startsWithQuestion, parseLink } from '../../sim-core/run/link.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
-import type { Hidden, Pack, Step } from '../../sim-core/teaching/pack.ts';
-import { linkOfChallenge, linkOfStep } from '../../sim-core/teaching/pack.ts';
-import type { GivenAnswer } from '../../sim-core/teaching/answer.ts';
-import { isOfStep, nearestStep } from '../../sim-core/teaching/step-meant.ts';
-import type { StatedRun, WhichRun } from '../../sim-core/teaching/step-meant.ts';
+import type { HiddenSection, Pack, Step } from '../../sim-core/teaching/pack.ts';
+import { writeChallengeLink, writeStepLink } from '../../sim-core/teaching/pack.ts';
+import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
+import { matchesStep, findNearestStep } from '../../sim-core/teaching/match-step.ts';
+import type { StepRun, RunIdentity } from '../../sim-core/teaching/match-step.ts';
 import { StoredValue } from '../page/storage.ts';
-import { hasRecipe } from '../run/open-run.ts';
-import type { ShownRun } from '../worker/messages.ts';
+import { hasSpec } from '../run/open-run.ts';
+import type { RunPayload } from '../worker/messages.ts';
 import { current } from './current.ts';
 
 /** A course step that has a link. */
-interface Stop {
+interface CourseStop {
   readonly title: string;
   readonly href: string;
   /** The lesson id, or null if the step is not a lesson. */
   readonly lesson: string | null;
-  readonly hide: readonly Hidden[];
+  readonly hide: readonly HiddenSection[];
   /** The teacher's note on the step. */
   readonly text?: string;
 }
@@ -30,7 +30,7 @@ interface Stop {
 export interface Course {
   readonly id: string;
   readonly title: string;
-  readonly stops: readonly Stop[];
+  readonly stops: readonly CourseStop[];
 }
 
 /** The course that was entered last, in any tab. A new tab starts in it. */
@@ -58,7 +58,7 @@ lastCourse.subscribe((last, before) => {
 
 export function enterCourse(pack: Pack): void {
   const { id, title, steps } = pack;
-  const stops = steps.flatMap((step, place) => stopOf(step, placeInCourse(id, place)) ?? []);
+  const stops = steps.flatMap((step, index) => toStop(step, courseStepLink(id, index)) ?? []);
   const open = { id, title, stops };
   lastCourse.update(() => open);
   enteredId = id;
@@ -73,22 +73,22 @@ export function leaveCourse(id = course.getState().open?.id): void {
   course.setState({ open: null });
 }
 
-export interface InCourse {
+export interface CoursePosition {
   /** Position among the course's lessons, from 1. */
   readonly number: number;
   readonly of: number;
   /** Null at the end. */
-  readonly next: Pick<Stop, 'title' | 'href'> | null;
+  readonly next: Pick<CourseStop, 'title' | 'href'> | null;
   /** The teacher's note on the lesson, or ''. */
   readonly text: string;
 }
 
 /** Returns null for a lesson that is not in the open course. */
-export function stepAfter(lesson: string): InCourse | null {
+export function findCoursePosition(lesson: string): CoursePosition | null {
   const stops = course.getState().open?.stops ?? [];
   const { run } = current.getState();
   // If the lesson occurs several times, use the step that matches the open run.
-  const stop = stopFor(lesson, stops, run && hasRecipe(run) ? run.spec : null);
+  const stop = findStop(lesson, stops, run && hasSpec(run) ? run.spec : null);
   if (!stop) return null;
   const lessons = stops.filter((one) => one.lesson !== null);
   // Skip steps with the same link, which would not navigate.
@@ -104,22 +104,22 @@ export function stepAfter(lesson: string): InCourse | null {
 /** True if the open course hides a run's verdicts. */
 export function hidesVerdicts(spec: RunSpec): boolean {
   const stops = course.getState().open?.stops ?? [];
-  return stopFor(spec.scenario, stops, spec)?.hide.includes('verdicts') ?? false;
+  return findStop(spec.scenario, stops, spec)?.hide.includes('verdicts') ?? false;
 }
 
 /**
  * Returns the link of the open course's unanswered step for this lesson, if an answer about this
  * run would count for no step.
  */
-export function findMissedStep(spec: RunSpec, answers: readonly GivenAnswer[]): string | null {
+export function findMissedStep(spec: RunSpec, answers: readonly StudentAnswer[]): string | null {
   const card = CARDS.find(({ id }) => id === spec.scenario);
   const stops = course.getState().open?.stops.filter(({ lesson }) => lesson === card?.id) ?? [];
-  if (!card || stops.some((stop) => isOfStep(spec, statedRunOf(stop), card))) return null;
+  if (!card || stops.some((stop) => matchesStep(spec, parseStopRun(stop), card))) return null;
   const given = answers.flatMap((one) => ('lesson' in one && one.lesson === card.id ? [one] : []));
   const missed = stops.find((stop) => {
     const link = parseLink(stop.href);
-    if (!link.ok || !asksFirst(link.value)) return false;
-    return !given.some((answer) => isOfStep(answer, link.value.spec, card));
+    if (!link.ok || !startsWithQuestion(link.value)) return false;
+    return !given.some((answer) => matchesStep(answer, link.value.spec, card));
   });
   return missed?.href ?? null;
 }
@@ -128,20 +128,20 @@ export function findMissedStep(spec: RunSpec, answers: readonly GivenAnswer[]): 
  * Removes the parts of a run that the open course hides. Removing the claims also hides the
  * verdicts and safe variants everywhere on the page.
  */
-export function asInCourse(shown: ShownRun): ShownRun {
+export function applyCourseHiding(shown: RunPayload): RunPayload {
   const { lesson, spec } = shown;
   const stops = course.getState().open?.stops ?? [];
-  const hide = stopFor(lesson.id, stops, spec)?.hide ?? [];
+  const hide = findStop(lesson.id, stops, spec)?.hide ?? [];
   if (hide.length === 0) return shown;
   // The challenge, the follow-up question and the outcome table would reveal outcomes and claims.
   const question = shown.question && { ...shown.question, next: null };
   const { outcomes: _table, ...plain } = lesson;
-  const once = { ...shown, question, lesson: { ...plain, challenge: '' } };
-  const { footnote: _, ...words } = once.lesson;
+  const base = { ...shown, question, lesson: { ...plain, challenge: '' } };
+  const { footnote: _, ...words } = base.lesson;
   const variants = lesson.variants.map(({ otherwise: __, ...variant }) => variant);
   const silent = hide.includes('text')
-    ? { ...once, beats: UNTOLD.beats, lesson: { ...words, ...UNTOLD.lesson, variants } }
-    : once;
+    ? { ...base, beats: HIDDEN_TEXT.beats, lesson: { ...words, ...HIDDEN_TEXT.lesson, variants } }
+    : base;
   if (!hide.includes('verdicts')) return silent;
   const unclaimed = variants.map((variant) => ({ ...variant, expect: {} }));
   return {
@@ -153,7 +153,7 @@ export function asInCourse(shown: ShownRun): ShownRun {
 }
 
 /** Placeholders for a lesson's hidden explanations. */
-const UNTOLD = {
+const HIDDEN_TEXT = {
   beats: [{ text: 'This course hides the story. Work it out yourself.', event: 0 }],
   lesson: {
     text: ['This course leaves the explanation to you and your teacher.'],
@@ -163,49 +163,54 @@ const UNTOLD = {
 } as const;
 
 /** Returns the link of a step that is not a run: `#/teach?course=databases&step=4`. */
-function placeInCourse(id: string, place: number): string {
-  return `#/teach?course=${id}&step=${place + 1}`;
+function courseStepLink(id: string, index: number): string {
+  return `#/teach?course=${id}&step=${index + 1}`;
 }
 
 /**
  * Finds the step for a run. A course may repeat a lesson with another variant, seed or parameters.
  */
-function stopFor(lesson: string, stops: readonly Stop[], run: WhichRun | null): Stop | undefined {
-  const its = stops.filter((stop) => stop.lesson === lesson);
+function findStop(
+  lesson: string,
+  stops: readonly CourseStop[],
+  run: RunIdentity | null,
+): CourseStop | undefined {
+  const candidates = stops.filter((stop) => stop.lesson === lesson);
   const card = CARDS.find(({ id }) => id === lesson);
-  if (its.length < 2 || !run || !card) return its[0];
-  return its[nearestStep(its.map(statedRunOf), run, card)];
+  if (candidates.length < 2 || !run || !card) return candidates[0];
+  return candidates[findNearestStep(candidates.map(parseStopRun), run, card)];
 }
 
-function statedRunOf({ href }: Stop): StatedRun {
+function parseStopRun({ href }: CourseStop): StepRun {
   const link = parseLink(href);
   return link.ok ? link.value.spec : {};
 }
 
 /** Returns null for a heading, and for a lesson that does not exist yet. */
-function stopOf(step: Step, href: string): Stop | null {
+function toStop(step: Step, href: string): CourseStop | null {
   const plain = { href, lesson: null, hide: [] };
   if ('question' in step) return { ...plain, title: step.ask };
-  if ('challenge' in step) return { ...plain, title: 'A challenge', href: linkOfChallenge(step) };
+  if ('challenge' in step)
+    return { ...plain, title: 'A challenge', href: writeChallengeLink(step) };
   if (!('lesson' in step)) return null;
   const card = CARDS.find(({ id }) => id === step.lesson);
   if (!card) return null;
   const { hide = [], text = '' } = step;
-  return { title: card.title, href: linkOfStep(step), lesson: card.id, hide, text };
+  return { title: card.title, href: writeStepLink(step), lesson: card.id, hide, text };
 }
 
 function parseCourse(text: string): Course | null | undefined {
-  const found = JSON.parse(text) as Partial<Course> | null;
-  if (found === null) return null;
-  const { id, title, stops } = found;
+  const parsed = JSON.parse(text) as Partial<Course> | null;
+  if (parsed === null) return null;
+  const { id, title, stops } = parsed;
   if (typeof id !== 'string' || typeof title !== 'string') return undefined;
   return Array.isArray(stops) && stops.every(isStop) ? { id, title, stops } : undefined;
 }
 
-function isStop(one: unknown): one is Stop {
+function isStop(one: unknown): one is CourseStop {
   if (typeof one !== 'object' || one === null) return false;
-  const { title, href, hide } = one as Partial<Stop>;
+  const { title, href, hide } = one as Partial<CourseStop>;
   // Only links within this page are allowed.
-  const leadsHere = typeof href === 'string' && href.startsWith('#/');
-  return typeof title === 'string' && leadsHere && Array.isArray(hide);
+  const isInternal = typeof href === 'string' && href.startsWith('#/');
+  return typeof title === 'string' && isInternal && Array.isArray(hide);
 }

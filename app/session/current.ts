@@ -4,12 +4,12 @@ import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts'
 import type { Link } from '../../sim-core/run/link.ts';
 import type { Replay } from '../../sim-core/run/replay.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
-import { breakDown } from '../failures/broken.ts';
-import type { Beside } from './beside.ts';
+import { reportPageError } from '../failures/page-error.ts';
+import type { ComparedSpec } from './comparison.ts';
 import { NO_HISTORY, type EditHistory } from './history.ts';
-import type { Asking } from '../run/asking.ts';
+import type { QuestionState } from '../run/question-state.ts';
 import type { OpenRun, OpenRecording } from '../run/open-run.ts';
-import type { AskedPage, PageName } from './page-names.ts';
+import type { PageRoute, PageName } from './routes.ts';
 
 /** An error that prevents showing what was requested, with links to go on from. */
 export interface PageProblem {
@@ -23,7 +23,7 @@ interface ExitLink {
 }
 
 /** A requested run, with the edit history that applies once it has loaded. */
-export interface Wish {
+export interface RunRequest {
   readonly spec: RunSpec;
   readonly history: EditHistory;
 }
@@ -43,13 +43,13 @@ export interface OutdatedLink {
   readonly spec: RunSpec;
 }
 
-export interface Current {
+export interface SessionState {
   readonly place: PageName;
   /** The URL's query string, for routes other than the gallery and runs. */
   readonly query: string;
   readonly run: OpenRecording | null;
   /** The run that is being computed. */
-  readonly pending: Wish | null;
+  readonly pending: RunRequest | null;
   readonly problem: PageProblem | null;
   /** The result of checking the link's fingerprint. Null once the user opens another run. */
   readonly replay: LinkReplay | null;
@@ -67,16 +67,16 @@ export interface Current {
   /** The compared run. Null when not comparing, and while the run is being computed. */
   readonly against: OpenRun | null;
   /** The fields in which the compared run differs from this one. Null when not comparing. */
-  readonly comparedSpec: Beside | null;
+  readonly comparedSpec: ComparedSpec | null;
   /** True in an embed, which shows only the timeline, playback controls and a link. */
   readonly embed: boolean;
   /** State of the lesson's question, before or just after the answer. Null if none is shown. */
-  readonly asking: Asking | null;
+  readonly asking: QuestionState | null;
   /** Id of the active challenge, such as `make/lost-booking`. */
   readonly challenge: string | null;
 }
 
-export const current = createStore<Current>(() => ({
+export const current = createStore<SessionState>(() => ({
   place: 'gallery',
   query: '',
   run: null,
@@ -95,12 +95,12 @@ export const current = createStore<Current>(() => ({
   challenge: null,
 }));
 
-export function enterGallery(): Partial<Current> {
+export function enterGallery(): Partial<SessionState> {
   return enterPage({ place: 'gallery', query: '' });
 }
 
 /** Enters a route without a run. The open run is kept, so that Back can return to it. */
-export function enterPage({ place, query }: AskedPage): Partial<Current> {
+export function enterPage({ place, query }: PageRoute): Partial<SessionState> {
   return {
     place,
     query,
@@ -113,35 +113,35 @@ export function enterPage({ place, query }: AskedPage): Partial<Current> {
   };
 }
 
-export function beginRun(pending: Wish) {
-  return (): Partial<Current> => ({ pending });
+export function beginRun(pending: RunRequest) {
+  return (): Partial<SessionState> => ({ pending });
 }
 
 /** Shows an error. The current route and run stay on the screen. */
-export function meetProblem(problem: PageProblem) {
-  return (): Partial<Current> => ({ problem, pending: null });
+export function showProblem(problem: PageProblem) {
+  return (): Partial<SessionState> => ({ problem, pending: null });
 }
 
-export function dismissProblem(): Partial<Current> {
+export function dismissProblem(): Partial<SessionState> {
   return { problem: null };
 }
 
-export function dismissGhost(): Partial<Current> {
+export function dismissPreviousRun(): Partial<SessionState> {
   return { previousRun: null };
 }
 
 export function addNotices(added: readonly string[] = []) {
-  return (now: Current): Partial<Current> => {
+  return (now: SessionState): Partial<SessionState> => {
     return added.length === 0 ? now : { notices: [...new Set([...added, ...now.notices])] };
   };
 }
 
-export function dismissNotices(): Partial<Current> {
+export function dismissNotices(): Partial<SessionState> {
   return { notices: [] };
 }
 
 /** Reports an internal error in computing a run. The current run stays on the screen. */
-export function failToRun(thrown: unknown): void {
+export function reportRunFailure(thrown: unknown): void {
   current.setState({ pending: null });
-  breakDown(thrown);
+  reportPageError(thrown);
 }

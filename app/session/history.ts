@@ -14,24 +14,24 @@ export interface EditHistory {
 export const NO_HISTORY: EditHistory = { before: [], after: [] };
 
 /** Records an edit and clears the redo stack. */
-export function remember(history: EditHistory, now: Interventions): EditHistory {
+export function pushEdit(history: EditHistory, now: Interventions): EditHistory {
   return { before: [...history.before, now], after: [] };
 }
 
-export interface Turned {
+export interface HistoryStep {
   readonly interventions: Interventions;
   readonly history: EditHistory;
 }
 
 /** Returns the state before the last edit, or null. */
-export function undone({ before, after }: EditHistory, now: Interventions): Turned | null {
+export function undoEdit({ before, after }: EditHistory, now: Interventions): HistoryStep | null {
   const interventions = before.at(-1);
   if (!interventions) return null;
   return { interventions, history: { before: before.slice(0, -1), after: [...after, now] } };
 }
 
 /** Returns the state that was last undone, or null. */
-export function redone({ before, after }: EditHistory, now: Interventions): Turned | null {
+export function redoEdit({ before, after }: EditHistory, now: Interventions): HistoryStep | null {
   const interventions = after.at(-1);
   if (!interventions) return null;
   return { interventions, history: { before: [...before, now], after: after.slice(0, -1) } };

@@ -3,29 +3,29 @@ import type { ComponentProps } from 'react';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { leaveFocus } from '../page/leave-focus.ts';
-import { spanNow } from './span.ts';
+import { currentSpan } from './span.ts';
 import {
   currentEvent,
   goTo,
   inspectedEvent,
-  lookAt,
+  setView,
   player,
   playOrPause,
   showWitness,
 } from './player.ts';
 import {
-  alongMessage,
-  neighbour,
-  neighbourOnLane,
-  shownEvents,
+  findOtherEnd,
+  findNeighbour,
+  findNeighbourOnLane,
+  listVisibleEvents,
   type Direction,
 } from '../axis/steps.ts';
 import { current } from './current.ts';
-import { type OpenRecording, hasRecipe } from '../run/open-run.ts';
+import { type OpenRecording, hasSpec } from '../run/open-run.ts';
 import { isMarked } from '../words/tone.ts';
 import { seedAfter } from './seeds.ts';
 import { vary } from './visit.ts';
-import { paceOf } from '../axis/pace.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
 import { fit, fitTo, isWhole, pan, zoom } from '../axis/view.ts';
 
 /** Opens the next seed. Checks use the same order, so the user counts the same races as they do. */
@@ -35,7 +35,7 @@ export function newSeed(): void {
 
 export function nextVariant(): void {
   withRun((run) => {
-    if (!hasRecipe(run)) return;
+    if (!hasSpec(run)) return;
     const { variants } = run.lesson;
     void vary(({ variant }) => {
       const next = (variants.findIndex(({ id }) => id === variant) + 1) % variants.length;
@@ -45,17 +45,19 @@ export function nextVariant(): void {
 }
 
 export function togglePlay(): void {
-  withRun((run) => player.setState(playOrPause(spanNow(run))));
+  withRun((run) => player.setState(playOrPause(currentSpan(run))));
 }
 
 /** Moves to the next or previous event, optionally on the same lane. */
 export function step(by: Direction, onLane = false): void {
   withRun(({ trace }) => {
     const state = player.getState();
-    const shown = shownEvents(trace, state.all);
+    const shown = listVisibleEvents(trace, state.all);
     const from = currentEvent(state, trace);
     const inspected = inspectedEvent(state, trace);
-    const next = onLane ? neighbourOnLane(trace, shown, inspected, by) : neighbour(shown, from, by);
+    const next = onLane
+      ? findNeighbourOnLane(trace, shown, inspected, by)
+      : findNeighbour(shown, from, by);
     if (next !== null) player.setState(goTo(next, trace));
   });
 }
@@ -70,7 +72,7 @@ export function toEnd(): void {
 
 function toEdge(pick: (shown: readonly number[]) => number | undefined): void {
   withRun(({ trace }) => {
-    const event = pick(shownEvents(trace, player.getState().all));
+    const event = pick(listVisibleEvents(trace, player.getState().all));
     if (event !== undefined) player.setState(goTo(event, trace));
   });
 }
@@ -79,7 +81,7 @@ function toEdge(pick: (shown: readonly number[]) => number | undefined): void {
 export function followMessage(by: Direction): void {
   withRun(({ trace, spans }) => {
     const from = inspectedEvent(player.getState(), trace);
-    const other = alongMessage(trace, spans.messages, from, by);
+    const other = findOtherEnd(trace, spans.messages, from, by);
     if (other !== null) player.setState(goTo(other, trace));
   });
 }
@@ -104,18 +106,18 @@ export function jumpTo(trace: Trace, target: number | (() => number | null)): Ju
 export function zoomBy(factor: number): void {
   withRun(({ trace }) => {
     const { view, at, axis } = player.getState();
-    const pace = paceOf(trace, axis);
-    const next = zoom(view ?? fit(pace), at, factor, pace);
-    player.setState(lookAt(isWhole(next, pace) ? null : next));
+    const scale = getTimeScale(trace, axis);
+    const next = zoom(view ?? fit(scale), at, factor, scale);
+    player.setState(setView(isWhole(next, scale) ? null : next));
   });
 }
 
 /** Pans by a fraction of the visible range. */
-export function panBy(share: number): void {
+export function panBy(fraction: number): void {
   withRun(({ trace }) => {
     const { view, axis } = player.getState();
     if (!view) return;
-    player.setState(lookAt(pan(view, share, paceOf(trace, axis))));
+    player.setState(setView(pan(view, fraction, getTimeScale(trace, axis))));
   });
 }
 
@@ -126,12 +128,12 @@ export function fitSelection(): void {
   withRun(({ trace, spans }) => {
     const { view, selected, axis } = player.getState();
     if (view !== null || selected === null) {
-      player.setState(lookAt(null));
+      player.setState(setView(null));
       return;
     }
-    const ends = ([-1, 1] as const).map((by) => alongMessage(trace, spans.messages, selected, by));
+    const ends = ([-1, 1] as const).map((by) => findOtherEnd(trace, spans.messages, selected, by));
     const times = [selected, ...ends].filter((event) => event !== null).map((it) => trace.at(it));
-    player.setState(lookAt(fitTo(times, paceOf(trace, axis))));
+    player.setState(setView(fitTo(times, getTimeScale(trace, axis))));
   });
 }
 
@@ -143,9 +145,9 @@ export function showVerdict({ claim, witness }: Verdict): void {
 export function nextVerdict(): void {
   withRun(({ verdicts }) => {
     const shown = verdicts.filter(isMarked);
-    const among = shown.length > 0 ? shown : verdicts;
-    const place = among.findIndex(({ claim }) => claim === player.getState().claim);
-    const next = among[(place + 1) % among.length];
+    const candidates = shown.length > 0 ? shown : verdicts;
+    const index = candidates.findIndex(({ claim }) => claim === player.getState().claim);
+    const next = candidates[(index + 1) % candidates.length];
     if (next) showVerdict(next);
   });
 }

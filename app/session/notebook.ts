@@ -1,13 +1,17 @@
 /** The user's answers and name, in browser storage. The first prediction of a question counts. */
-import { fieldsOf, isObject, type Fields } from '../../sim-core/base/fields.ts';
+import { getFields, isObject, type Fields } from '../../sim-core/base/fields.ts';
 import { canonical, type Json } from '../../sim-core/base/json.ts';
-import type { ChallengeAnswer, GivenAnswer, LessonAnswer } from '../../sim-core/teaching/answer.ts';
+import type {
+  ChallengeAnswer,
+  StudentAnswer,
+  LessonAnswer,
+} from '../../sim-core/teaching/answer.ts';
 import { mergeLists, mergeText } from '../page/merge.ts';
 import { StoredValue } from '../page/storage.ts';
 
 export interface Notebook {
   /** One answer per question, newest last. */
-  readonly answers: readonly GivenAnswer[];
+  readonly answers: readonly StudentAnswer[];
   /** Stored answers that this version cannot read. They are written back unchanged. */
   readonly unreadable: readonly unknown[];
   /** The stored object's other fields, which a newer version may have added. */
@@ -37,12 +41,12 @@ export const studentName = new StoredValue<string>({
 });
 
 /** Replaces the answer to the same question. For answers that may be revised. */
-export function note(answer: GivenAnswer): void {
+export function note(answer: StudentAnswer): void {
   updateAnswers((answers) => withAnswer(answers, answer));
 }
 
 /** Stores an answer only if its question has none. Returns the earlier answer, or null. */
-export function notePrediction<Answer extends GivenAnswer>(answer: Answer): Answer | null {
+export function notePrediction<Answer extends StudentAnswer>(answer: Answer): Answer | null {
   let earlier: Answer | null = null;
   updateAnswers((answers) => {
     earlier = findAnswer(answers, answer);
@@ -52,7 +56,7 @@ export function notePrediction<Answer extends GivenAnswer>(answer: Answer): Answ
 }
 
 /** Adds the guessed rate to a lesson's prediction, unless it already has one. */
-export function noteOften(answer: LessonAnswer, often: number): void {
+export function noteRateGuess(answer: LessonAnswer, often: number): void {
   updateAnswers((answers) => {
     const first = findAnswer(answers, answer) ?? answer;
     return first.often === undefined ? withAnswer(answers, { ...first, often }) : answers;
@@ -84,7 +88,7 @@ export function noteText(question: string, before: string, after: string): void 
 }
 
 export function updateAnswers(
-  change: (answers: readonly GivenAnswer[]) => readonly GivenAnswer[],
+  change: (answers: readonly StudentAnswer[]) => readonly StudentAnswer[],
 ): void {
   notebook.update((stored) => {
     const answers = change(stored.answers);
@@ -93,8 +97,8 @@ export function updateAnswers(
 }
 
 /** Finds the answer to the same question as `like`. */
-export function findAnswer<Answer extends GivenAnswer>(
-  answers: readonly GivenAnswer[],
+export function findAnswer<Answer extends StudentAnswer>(
+  answers: readonly StudentAnswer[],
   like: Answer,
 ): Answer | null {
   const key = questionKey(like);
@@ -117,11 +121,11 @@ export function isPrediction({ challenge }: ChallengeAnswer): boolean {
 }
 
 export function mergeAnswers(
-  base: readonly GivenAnswer[],
-  mine: readonly GivenAnswer[],
-  theirs: readonly GivenAnswer[],
-): readonly GivenAnswer[] {
-  return mergeLists<GivenAnswer>(base, mine, theirs, {
+  base: readonly StudentAnswer[],
+  mine: readonly StudentAnswer[],
+  theirs: readonly StudentAnswer[],
+): readonly StudentAnswer[] {
+  return mergeLists<StudentAnswer>(base, mine, theirs, {
     keyOf: questionKey,
     resolve: resolveConflict,
   });
@@ -129,10 +133,10 @@ export function mergeAnswers(
 
 /** The stored prediction stays, the better attempt wins, and free texts are combined. */
 function resolveConflict(
-  base: GivenAnswer | undefined,
-  mine: GivenAnswer,
-  theirs: GivenAnswer,
-): GivenAnswer {
+  base: StudentAnswer | undefined,
+  mine: StudentAnswer,
+  theirs: StudentAnswer,
+): StudentAnswer {
   if ('challenge' in mine && 'challenge' in theirs) {
     return !isPrediction(mine) && (mine.points ?? 0) > (theirs.points ?? 0) ? mine : theirs;
   }
@@ -141,13 +145,16 @@ function resolveConflict(
   return { ...theirs, text: mergeText(before ?? '', mine.text ?? '', theirs.text ?? '') };
 }
 
-function withAnswer(answers: readonly GivenAnswer[], answer: GivenAnswer): readonly GivenAnswer[] {
+function withAnswer(
+  answers: readonly StudentAnswer[],
+  answer: StudentAnswer,
+): readonly StudentAnswer[] {
   const key = questionKey(answer);
   return [...answers.filter((other) => questionKey(other) !== key), answer];
 }
 
 /** Identifies the run, challenge or question that was answered. */
-function questionKey(answer: GivenAnswer | LessonRun): string {
+function questionKey(answer: StudentAnswer | LessonRun): string {
   if ('lesson' in answer) {
     const { lesson, variant, seed, parameters } = answer;
     return canonical({ lesson, variant, seed, parameters });
@@ -156,15 +163,15 @@ function questionKey(answer: GivenAnswer | LessonRun): string {
 }
 
 function parseNotebook(text: string): Notebook | undefined {
-  const { answers, ...otherFields } = fieldsOf(JSON.parse(text) as Json);
+  const { answers, ...otherFields } = getFields(JSON.parse(text) as Json);
   if (!Array.isArray(answers)) return undefined;
   const items: readonly unknown[] = answers;
   const unreadable = items.filter((item) => !isAnswer(item));
   return { answers: items.filter(isAnswer), unreadable, otherFields };
 }
 
-function isAnswer(item: unknown): item is GivenAnswer {
-  const fields = fieldsOf(item as Json);
+function isAnswer(item: unknown): item is StudentAnswer {
+  const fields = getFields(item as Json);
   const has = (name: string, type: string) => typeof fields[name] === type;
   if ('lesson' in fields) {
     const hasTexts = ['lesson', 'variant', 'sure'].every((name) => has(name, 'string'));

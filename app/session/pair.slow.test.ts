@@ -2,22 +2,22 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { CATALOGUE } from '../../scenarios/catalogue.ts';
 import { player, START } from './player.ts';
-import { besideOf, specBeside, turnToOther } from './beside.ts';
+import { diffSpecs, resolveComparedSpec, swapRuns } from './comparison.ts';
 import { current } from './current.ts';
 import { SAMPLE, sampleRun } from '../testing/sample-run.ts';
-import { besideInLink } from './pasted.ts';
+import { parseComparedLink } from './pasted.ts';
 import {
-  countsOf,
-  differencesOf,
+  countDifferences,
+  listDifferences,
   goToDifference,
-  likeOf,
+  findCounterpart,
   nextDifference,
-  pairOf,
+  getRunPair,
   stepDifference,
   verdictRows,
   type RunPair,
 } from './pair.ts';
-import { countWords, runWords } from '../compare/words.ts';
+import { describeCounts, describeRun } from '../compare/words.ts';
 
 const PUT = sampleRun({ variant: 'both-put' });
 const SWAP = sampleRun({ variant: 'compare-and-swap' });
@@ -29,16 +29,16 @@ afterEach(() => {
 
 describe('the differences between two runs', () => {
   it('are in time order and cover only shown events', () => {
-    const times = differencesOf(pair(), false).map(({ at }) => at);
+    const times = listDifferences(pair(), false).map(({ at }) => at);
     expect(times).toEqual([...times].sort((a, b) => a - b));
-    const { above, below, changed } = countsOf(differencesOf(pair(), false));
+    const { above, below, changed } = countDifferences(listDifferences(pair(), false));
     expect(above + below + changed).toBe(times.length);
     expect(Math.min(above, below)).toBeGreaterThan(0);
   });
 
   it('are each visited in turn, in either run', () => {
     show();
-    const all = differencesOf(pair(), false);
+    const all = listDifferences(pair(), false);
     const visited: string[] = [];
     for (const _one of all) {
       stepDifference(1);
@@ -55,7 +55,7 @@ describe('the differences between two runs', () => {
   });
 
   it('are searched from the playhead', () => {
-    const all = differencesOf(pair(), false);
+    const all = listDifferences(pair(), false);
     const later = all.find(({ at }) => at > all[0]!.at)!;
     const here = { selected: null, at: later.at - 1 };
     expect(nextDifference(all, pair(), here, 1)).toEqual(later);
@@ -63,8 +63,8 @@ describe('the differences between two runs', () => {
   });
 
   it('are empty for identical runs', () => {
-    const same = pairOf({ run: PUT, against: sampleRun({ variant: 'both-put' }) }, START)!;
-    expect(differencesOf(same, true)).toEqual([]);
+    const same = getRunPair({ run: PUT, against: sampleRun({ variant: 'both-put' }) }, START)!;
+    expect(listDifferences(same, true)).toEqual([]);
     expect(same.comparison.difference).toBeNull();
   });
 });
@@ -72,11 +72,11 @@ describe('the differences between two runs', () => {
 describe('swapping the active run', () => {
   it('keeps both diagrams in position', () => {
     show();
-    turnToOther(null);
+    swapRuns(null);
     expect(current.getState().run).toBe(SWAP);
     expect(now()).toMatchObject({ upper: PUT, lower: SWAP, looked: 'lower' });
     expect(current.getState().comparedSpec).toEqual({ variant: 'both-put' });
-    turnToOther(null);
+    swapRuns(null);
     expect(now()).toMatchObject({ upper: PUT, lower: SWAP, looked: 'upper' });
   });
 
@@ -87,13 +87,13 @@ describe('swapping the active run', () => {
       { from: 5, until: 7 },
     ];
     player.setState({ apart: true, view: here, viewThere: there });
-    turnToOther(null);
+    swapRuns(null);
     expect(player.getState()).toMatchObject({ view: there, viewThere: here });
   });
 
   it('happens for a difference that is only in the other run', () => {
     show();
-    const there = differencesOf(pair(), false).find(({ upper }) => upper < 0)!;
+    const there = listDifferences(pair(), false).find(({ upper }) => upper < 0)!;
     goToDifference(now(), there);
     expect(now().looked).toBe('lower');
     expect(player.getState().selected).toBe(there.lower);
@@ -104,44 +104,44 @@ describe('an event', () => {
   it('is the counterpart of its own counterpart', () => {
     const { comparison } = pair();
     const [one, other] = [...comparison.pairs.entries()].findLast(([, like]) => like >= 0)!;
-    expect(likeOf(pair(), 'upper', one)).toBe(other);
-    expect(likeOf(pair(), 'lower', other)).toBe(one);
-    expect(likeOf(pair(), 'upper', differencesOf(pair(), false)[0]!.upper)).toBeNull();
+    expect(findCounterpart(pair(), 'upper', one)).toBe(other);
+    expect(findCounterpart(pair(), 'lower', other)).toBe(one);
+    expect(findCounterpart(pair(), 'upper', listDifferences(pair(), false)[0]!.upper)).toBeNull();
   });
 });
 
 describe('the compared spec', () => {
   it('has only the fields needed to rebuild the run', () => {
     const other = { ...SAMPLE, variant: 'both-put', seed: 9 };
-    expect(besideOf(SAMPLE, other)).toEqual({ variant: 'both-put', seed: 9 });
-    expect(specBeside(SAMPLE, besideOf(SAMPLE, other))).toEqual(other);
-    expect(besideOf(other, { ...other, seed: 7 })).toEqual({ variant: 'both-put', seed: 7 });
+    expect(diffSpecs(SAMPLE, other)).toEqual({ variant: 'both-put', seed: 9 });
+    expect(resolveComparedSpec(SAMPLE, diffSpecs(SAMPLE, other))).toEqual(other);
+    expect(diffSpecs(other, { ...other, seed: 7 })).toEqual({ variant: 'both-put', seed: 7 });
   });
 
   it('is read from a link to the same lesson, and other links are rejected', () => {
     const link = 'https://example.org/#/store/put-versus-update?variant=both-put&seed=3';
-    expect(besideInLink(link, SAMPLE)).toEqual({
+    expect(parseComparedLink(link, SAMPLE)).toEqual({
       ok: true,
       value: { variant: 'both-put', seed: 3 },
     });
-    expect(besideInLink(`#/${CATALOGUE[1]!.id}`, SAMPLE)).toMatchObject({
+    expect(parseComparedLink(`#/${CATALOGUE[1]!.id}`, SAMPLE)).toMatchObject({
       error: expect.stringMatching(/Only runs of the same lesson can be compared/) as string,
     });
-    expect(besideInLink('#/store/put-versus-update?think=61', SAMPLE).ok).toBe(false);
-    expect(besideInLink('nonsense', SAMPLE).ok).toBe(false);
+    expect(parseComparedLink('#/store/put-versus-update?think=61', SAMPLE).ok).toBe(false);
+    expect(parseComparedLink('nonsense', SAMPLE).ok).toBe(false);
   });
 });
 
 describe('labels', () => {
   it('name a run by its variant, seed and number of edits', () => {
-    expect(runWords(PUT)).toBe(`${PUT.variant.title}, seed 7`);
+    expect(describeRun(PUT)).toBe(`${PUT.variant.title}, seed 7`);
   });
 
   it('count events by the run that they occur in', () => {
-    expect(countWords({ above: 12, below: 0, changed: 3 })).toBe(
+    expect(describeCounts({ above: 12, below: 0, changed: 3 })).toBe(
       '12 events only above, 3 changed.',
     );
-    expect(countWords({ above: 0, below: 1, changed: 0 })).toBe('1 event only below.');
+    expect(describeCounts({ above: 0, below: 1, changed: 0 })).toBe('1 event only below.');
   });
 
   it('list verdicts by claim, with differences first', () => {
@@ -155,18 +155,18 @@ describe('labels', () => {
 });
 
 function pair(): RunPair {
-  return pairOf({ run: PUT, against: SWAP }, START)!;
+  return getRunPair({ run: PUT, against: SWAP }, START)!;
 }
 
 function show(): void {
   player.setState(START);
-  const beside = besideOf(PUT.spec, SWAP.spec);
+  const beside = diffSpecs(PUT.spec, SWAP.spec);
   current.setState({ place: 'lab', run: PUT, against: SWAP, comparedSpec: beside });
 }
 
 /** The pair that is on the screen. */
 function now(): RunPair {
-  return pairOf(current.getState(), player.getState())!;
+  return getRunPair(current.getState(), player.getState())!;
 }
 
 function isAt(one: { readonly upper: number; readonly lower: number }): boolean {

@@ -5,13 +5,13 @@
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { goTo, player, type Player } from './player.ts';
 import { isShown, type Direction } from '../axis/steps.ts';
-import { turnToOther } from './beside.ts';
+import { swapRuns } from './comparison.ts';
 import { ABSENT, compareRuns, SAME, type Comparison } from '../run/comparison.ts';
-import { nameWords } from '../words/claim-words.ts';
-import { current, type Current } from './current.ts';
-import { once } from '../page/once.ts';
-import { type OpenRun, hasRecipe } from '../run/open-run.ts';
-import type { ToldVerdict } from '../words/tone.ts';
+import { formatClaimName } from '../words/claim-words.ts';
+import { current, type SessionState } from './current.ts';
+import { memoize } from '../page/memoize.ts';
+import { type OpenRun, hasSpec } from '../run/open-run.ts';
+import type { DisplayVerdict } from '../words/tone.ts';
 
 export type HalfName = 'upper' | 'lower';
 
@@ -26,7 +26,7 @@ export interface RunPair {
 }
 
 /** An event without a counterpart in the other run, or two counterparts that differ. */
-export interface Differing {
+export interface RunDifference {
   /** -1 if the event occurs only in the other run. */
   readonly upper: number;
   readonly lower: number;
@@ -34,54 +34,59 @@ export interface Differing {
   readonly at: number;
 }
 
-export function pairOf(
-  { run, against }: Pick<Current, 'run' | 'against'>,
+export function getRunPair(
+  { run, against }: Pick<SessionState, 'run' | 'against'>,
   { under }: Pick<Player, 'under'>,
 ): RunPair | null {
-  if (!run || !against || !hasRecipe(run)) return null;
+  if (!run || !against || !hasSpec(run)) return null;
   const [upper, lower] = under ? [against, run] : [run, against];
-  return { upper, lower, looked: under ? 'lower' : 'upper', ...compared(upper.trace, lower.trace) };
+  return {
+    upper,
+    lower,
+    looked: under ? 'lower' : 'upper',
+    ...compareCached(upper.trace, lower.trace),
+  };
 }
 
 /** Returns an event's counterpart in the other run, or null. */
-export function likeOf(
+export function findCounterpart(
   { comparison, back }: RunPair,
-  place: HalfName,
+  half: HalfName,
   event: number,
 ): number | null {
-  const like = (place === 'upper' ? comparison.pairs : back)[event] ?? -1;
-  return like < 0 ? null : like;
+  const counterpart = (half === 'upper' ? comparison.pairs : back)[event] ?? -1;
+  return counterpart < 0 ? null : counterpart;
 }
 
 /**
  * Lists the differences in time order. Includes bookkeeping events only if they are shown or
  * nothing else differs.
  */
-export function differencesOf(pair: RunPair, all: boolean): readonly Differing[] {
+export function listDifferences(pair: RunPair, all: boolean): readonly RunDifference[] {
   const { upper, lower, comparison } = pair;
   const isOn = (trace: Trace, event: number) => isShown(trace.kind(event), all);
-  const found: Differing[] = [];
+  const differences: RunDifference[] = [];
   comparison.differsA.forEach((differs, event) => {
     if (differs === SAME || !isOn(upper.trace, event)) return;
-    const like = comparison.pairs[event] ?? -1;
-    found.push({ upper: event, lower: like, at: upper.trace.at(event) });
+    const counterpart = comparison.pairs[event] ?? -1;
+    differences.push({ upper: event, lower: counterpart, at: upper.trace.at(event) });
   });
   comparison.differsB.forEach((differs, event) => {
     if (differs !== ABSENT || !isOn(lower.trace, event)) return;
-    found.push({ upper: -1, lower: event, at: lower.trace.at(event) });
+    differences.push({ upper: -1, lower: event, at: lower.trace.at(event) });
   });
-  if (found.length === 0 && !all && comparison.first) return differencesOf(pair, true);
-  return found.sort((a, b) => a.at - b.at || sideOf(a) - sideOf(b));
+  if (differences.length === 0 && !all && comparison.first) return listDifferences(pair, true);
+  return differences.sort((a, b) => a.at - b.at || sideRank(a) - sideRank(b));
 }
 
-export interface Counts {
+export interface DifferenceCounts {
   readonly above: number;
   readonly below: number;
   /** Events that occur in both runs, with a different time or data. */
   readonly changed: number;
 }
 
-export function countsOf(differences: readonly Differing[]): Counts {
+export function countDifferences(differences: readonly RunDifference[]): DifferenceCounts {
   const above = differences.filter(({ lower }) => lower < 0).length;
   const below = differences.filter(({ upper }) => upper < 0).length;
   return { above, below, changed: differences.length - above - below };
@@ -89,11 +94,11 @@ export function countsOf(differences: readonly Differing[]): Counts {
 
 /** Returns the next or previous difference from the current position, or null. */
 export function nextDifference(
-  differences: readonly Differing[],
+  differences: readonly RunDifference[],
   { looked }: Pick<RunPair, 'looked'>,
   { selected, at }: Pick<Player, 'selected' | 'at'>,
   by: Direction,
-): Differing | null {
+): RunDifference | null {
   const here = differences.findIndex((one) => selected !== null && one[looked] === selected);
   if (here >= 0) return differences[here + by] ?? null;
   const after = differences.findIndex((one) => one.at > at);
@@ -105,8 +110,8 @@ export interface VerdictRow {
   readonly claim: string;
   readonly words: string;
   /** Null if the claim is not checked in that variant. */
-  readonly above: ToldVerdict | null;
-  readonly below: ToldVerdict | null;
+  readonly above: DisplayVerdict | null;
+  readonly below: DisplayVerdict | null;
   readonly differs: boolean;
 }
 
@@ -116,7 +121,7 @@ export interface VerdictRow {
  */
 export function verdictRows({ upper, lower }: RunPair): readonly VerdictRow[] {
   const claims = new Map(
-    [...upper.verdicts, ...lower.verdicts].map((one) => [one.claim, nameWords(one)]),
+    [...upper.verdicts, ...lower.verdicts].map((one) => [one.claim, formatClaimName(one)]),
   );
   const of = (run: OpenRun, claim: string) =>
     run.verdicts.find((verdict) => verdict.claim === claim) ?? null;
@@ -129,29 +134,29 @@ export function verdictRows({ upper, lower }: RunPair): readonly VerdictRow[] {
 
 /** Moves to the next or previous difference, wrapping around at the ends. */
 export function stepDifference(by: Direction): void {
-  const pair = pairOf(current.getState(), player.getState());
+  const pair = getRunPair(current.getState(), player.getState());
   if (!pair) return;
   const state = player.getState();
-  const differences = differencesOf(pair, state.all);
+  const differences = listDifferences(pair, state.all);
   const next = nextDifference(differences, pair, state, by) ?? differences.at(by === 1 ? 0 : -1);
   if (next) goToDifference(pair, next);
 }
 
 /** Goes to a difference. Swaps the active run if the event occurs only in the other run. */
-export function goToDifference(pair: RunPair, events: Pick<Differing, HalfName>): void {
+export function goToDifference(pair: RunPair, events: Pick<RunDifference, HalfName>): void {
   const { looked } = pair;
-  const place = events[looked] >= 0 ? looked : looked === 'upper' ? 'lower' : 'upper';
-  if (place !== looked) turnToOther(events[place]);
-  player.setState(goTo(events[place], pair[place].trace));
+  const half = events[looked] >= 0 ? looked : looked === 'upper' ? 'lower' : 'upper';
+  if (half !== looked) swapRuns(events[half]);
+  player.setState(goTo(events[half], pair[half].trace));
 }
 
-type Compared = Pick<RunPair, 'comparison' | 'back'>;
+type Pairing = Pick<RunPair, 'comparison' | 'back'>;
 
-const known = new WeakMap<Trace, WeakMap<Trace, Compared>>();
+const cache = new WeakMap<Trace, WeakMap<Trace, Pairing>>();
 
-function compared(a: Trace, b: Trace): Compared {
-  const others = once(known, a, () => new WeakMap<Trace, Compared>());
-  return once(others, b, () => {
+function compareCached(a: Trace, b: Trace): Pairing {
+  const others = memoize(cache, a, () => new WeakMap<Trace, Pairing>());
+  return memoize(others, b, () => {
     const comparison = compareRuns(a, b);
     const back = new Int32Array(b.length).fill(-1);
     comparison.pairs.forEach((other, index) => {
@@ -161,6 +166,6 @@ function compared(a: Trace, b: Trace): Compared {
   });
 }
 
-function sideOf({ upper }: Differing): number {
+function sideRank({ upper }: RunDifference): number {
   return upper >= 0 ? 0 : 1;
 }

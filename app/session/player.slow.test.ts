@@ -17,10 +17,15 @@ import {
   type PlayerChange,
   type Player,
 } from './player.ts';
-import { alongMessage, neighbour, neighbourOnLane, shownEvents } from '../axis/steps.ts';
+import {
+  findOtherEnd,
+  findNeighbour,
+  findNeighbourOnLane,
+  listVisibleEvents,
+} from '../axis/steps.ts';
 
 const { trace, spans } = sampleRun();
-const shown = shownEvents(trace, false);
+const shown = listVisibleEvents(trace, false);
 
 it('plays a whole run in ten seconds at speed 1, and stops at the end', () => {
   let state = after(START, playOrPause(trace));
@@ -92,9 +97,10 @@ it('scrolls to the event that it goes to', () => {
 
 it('steps to every shown event once, in both directions', () => {
   const forth: number[] = [];
-  for (let at = neighbour(shown, -1, 1); at !== null; at = neighbour(shown, at, 1)) forth.push(at);
+  for (let at = findNeighbour(shown, -1, 1); at !== null; at = findNeighbour(shown, at, 1))
+    forth.push(at);
   const back: number[] = [];
-  for (let at = neighbour(shown, 1e9, -1); at !== null; at = neighbour(shown, at, -1))
+  for (let at = findNeighbour(shown, 1e9, -1); at !== null; at = findNeighbour(shown, at, -1))
     back.push(at);
   expect(forth).toEqual(shown);
   expect(back.reverse()).toEqual(shown);
@@ -102,7 +108,7 @@ it('steps to every shown event once, in both directions', () => {
 
 it('can step within one lane', () => {
   const from = shown[6] ?? 0;
-  const next = neighbourOnLane(trace, shown, from, 1) ?? -1;
+  const next = findNeighbourOnLane(trace, shown, from, 1) ?? -1;
   expect(trace.lane(next)).toBe(trace.lane(from));
   expect(shown.filter((event) => event > from && event < next)).not.toContainEqual(
     expect.toSatisfy((event: number) => trace.lane(event) === trace.lane(from)),
@@ -111,9 +117,9 @@ it('can step within one lane', () => {
 
 it('follows a message to its delivery and back', () => {
   const { sent, until } = spans.messages[0]!;
-  expect(alongMessage(trace, spans.messages, sent, 1)).toBe(until);
-  expect(alongMessage(trace, spans.messages, until, -1)).toBe(sent);
-  expect(alongMessage(trace, spans.messages, sent, -1)).toBeNull();
+  expect(findOtherEnd(trace, spans.messages, sent, 1)).toBe(until);
+  expect(findOtherEnd(trace, spans.messages, until, -1)).toBe(sent);
+  expect(findOtherEnd(trace, spans.messages, sent, -1)).toBeNull();
 });
 
 function after(state: Player, ...changes: readonly PlayerChange[]): Player {

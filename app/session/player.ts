@@ -8,8 +8,8 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
 import { isShown } from '../axis/steps.ts';
 import type { Axis, TimedRun } from '../axis/axis.ts';
-import { paceOf } from '../axis/pace.ts';
-import { inSight, reveal, type TimeView } from '../axis/view.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
+import { keepVisible, reveal, type TimeView } from '../axis/view.ts';
 
 export const TABS = [
   ...(['store', 'waits', 'majorities'] as const),
@@ -18,8 +18,8 @@ export const TABS = [
 export type Tab = (typeof TABS)[number];
 
 /** Views of a run. */
-export const SHOWS = ['timeline', 'topology'] as const;
-export type Show = (typeof SHOWS)[number];
+export const VIEW_KINDS = ['timeline', 'topology'] as const;
+export type ViewKind = (typeof VIEW_KINDS)[number];
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4] as const;
 
@@ -58,7 +58,7 @@ export interface Player {
   readonly axis: Axis;
   /** The lane arrangement, or null for all nodes in their original order. */
   readonly lanes: Arrangement | null;
-  readonly show: Show;
+  readonly show: ViewKind;
   /** Search query of the events table. */
   readonly find: string;
   /** True if two compared runs scroll independently. */
@@ -105,7 +105,7 @@ export type PlayerChange = (player: Player) => Partial<Player>;
 export function seek(at: number, span: TimedRun): PlayerChange {
   const whole = Math.max(0, Math.min(Math.floor(at), span.ends));
   return ({ view, axis }) => {
-    return { at: whole, ...STOPPED, view: inSight(view, whole, paceOf(span, axis)) };
+    return { at: whole, ...STOPPED, view: keepVisible(view, whole, getTimeScale(span, axis)) };
   };
 }
 
@@ -114,15 +114,15 @@ export function goTo(event: number, trace: Trace): PlayerChange {
   return (before) => {
     const at = trace.at(event);
     const chosen = { stepped: event, selected: event, causes: NO_CAUSES };
-    return { at, ...chosen, playing: false, view: seen(before, at, trace) };
+    return { at, ...chosen, playing: false, view: followPlayhead(before, at, trace) };
   };
 }
 
 /** Goes from an event to its cause, and keeps the path highlighted. */
 export function goToCause(cause: number, of: number, trace: Trace): PlayerChange {
   return (before) => {
-    const way = before.causes.filter((event) => event > of);
-    return { ...goTo(cause, trace)(before), causes: [...way, of] };
+    const path = before.causes.filter((event) => event > of);
+    return { ...goTo(cause, trace)(before), causes: [...path, of] };
   };
 }
 
@@ -134,15 +134,15 @@ export function showOrder(order: number): PlayerChange {
   return () => ({ order });
 }
 
-export function showCone({ cone }: Player): Partial<Player> {
+export function toggleCone({ cone }: Player): Partial<Player> {
   return { cone: !cone };
 }
 
-export function showAll({ all }: Player): Partial<Player> {
+export function toggleAll({ all }: Player): Partial<Player> {
   return { all: !all };
 }
 
-export function runAlong(axis: Axis): PlayerChange {
+export function setAxis(axis: Axis): PlayerChange {
   return () => ({ axis });
 }
 
@@ -150,7 +150,7 @@ export function arrange(lanes: Arrangement | null): PlayerChange {
   return () => ({ lanes });
 }
 
-export function showAs(show: Show): PlayerChange {
+export function setViewKind(show: ViewKind): PlayerChange {
   return () => ({ show });
 }
 
@@ -158,16 +158,16 @@ export function findEvents(find: string): PlayerChange {
   return () => ({ find });
 }
 
-export function lookAt(view: TimeView | null): PlayerChange {
+export function setView(view: TimeView | null): PlayerChange {
   return () => ({ view });
 }
 
-export function lookThere(viewThere: TimeView | null): PlayerChange {
+export function setOtherView(viewThere: TimeView | null): PlayerChange {
   return () => ({ viewThere });
 }
 
 /** Unlinks or links the scrolling of compared runs. Both start from the shared view. */
-export function scrollApart(apart: boolean): PlayerChange {
+export function unlinkScrolling(apart: boolean): PlayerChange {
   return ({ view }) => ({ apart, viewThere: apart ? view : null });
 }
 
@@ -175,7 +175,7 @@ export function openTab(tab: Tab): PlayerChange {
   return () => ({ tab });
 }
 
-export function playAt(speed: number): PlayerChange {
+export function setSpeed(speed: number): PlayerChange {
   return () => ({ speed });
 }
 
@@ -204,14 +204,14 @@ export function pause({ at }: Player): Partial<Player> {
 export function advance(millis: number, trace: TimedRun): PlayerChange {
   return (state) => {
     const { at: before, speed, view, pauseAt } = state;
-    const pace = paceOf(trace, state.axis);
+    const scale = getTimeScale(trace, state.axis);
     const length = view
-      ? pace.toAxis(view.until) - pace.toAxis(view.from)
-      : pace.toAxis(trace.ends);
+      ? scale.toAxis(view.until) - scale.toAxis(view.from)
+      : scale.toAxis(trace.ends);
     const by = (millis * speed * length) / SCREENFUL;
     const end = pauseAt ?? trace.ends;
-    const at = Math.min(pace.at(pace.toAxis(before) + by), end);
-    return { at, stepped: null, playing: at < end, view: seen(state, at, trace) };
+    const at = Math.min(scale.at(scale.toAxis(before) + by), end);
+    return { at, stepped: null, playing: at < end, view: followPlayhead(state, at, trace) };
   };
 }
 
@@ -244,6 +244,6 @@ export function isAtEnd({ at }: Player, trace: TimedRun): boolean {
 }
 
 /** Returns the visible range, moved as little as needed to show the playhead. */
-function seen({ view, axis }: Player, at: number, trace: TimedRun): TimeView | null {
-  return view && reveal(view, at, paceOf(trace, axis));
+function followPlayhead({ view, axis }: Player, at: number, trace: TimedRun): TimeView | null {
+  return view && reveal(view, at, getTimeScale(trace, axis));
 }

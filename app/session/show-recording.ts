@@ -1,17 +1,17 @@
 /** Opens a recording from a file. The recording is not in the URL, so a reload discards it. */
 import type { Result } from '../../sim-core/base/result.ts';
 import { openRecording } from '../run/open-recording.ts';
-import { askRecording } from './client.ts';
-import { current, failToRun } from './current.ts';
+import { requestRecording } from './client.ts';
+import { current, reportRunFailure } from './current.ts';
 import { NO_HISTORY } from './history.ts';
 import { player, START } from './player.ts';
-import { stopAsking } from './visit.ts';
+import { cancelRequests } from './visit.ts';
 
 /** @returns an error message if the file is invalid */
 export async function showRecording(file: File): Promise<Result<null>> {
-  stopAsking();
+  cancelRequests();
   try {
-    const read = await askRecording(file).answer;
+    const read = await requestRecording(file).answer;
     if (!read.ok) return read;
     const run = openRecording(read.value, file.name.replace(/\.(?:jsonl?|ndjson)$/i, ''));
     // Show the whole run, because a recording has no story to focus on.
@@ -31,7 +31,7 @@ export async function showRecording(file: File): Promise<Result<null>> {
       embed: false,
     });
   } catch (error) {
-    failToRun(error);
+    reportRunFailure(error);
   }
   return { ok: true, value: null };
 }

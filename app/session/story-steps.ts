@@ -1,33 +1,33 @@
 /** Story steps. Playback pauses at each step, so that a teacher can talk. */
-import { wantsNoMotion } from '../page/motion.ts';
-import { paceOf } from '../axis/pace.ts';
-import { inSight } from '../axis/view.ts';
-import { hasRecipe, type OpenRecording } from '../run/open-run.ts';
-import type { BeatFound } from '../worker/messages.ts';
+import { prefersReducedMotion } from '../page/motion.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
+import { keepVisible } from '../axis/view.ts';
+import { hasSpec, type OpenRecording } from '../run/open-run.ts';
+import type { LocatedBeat } from '../worker/messages.ts';
 import { withRun } from './navigate.ts';
 import { currentEvent, player, SCREENFUL, type Player } from './player.ts';
 
 /** Returns this run's steps in order. Of several steps at one event, only the last is kept. */
-export function stepsOf({ beats }: Pick<OpenRecording, 'beats'>): readonly BeatFound[] {
-  const told = beats.filter(({ event }) => event >= 0).sort((a, b) => a.event - b.event);
-  return told.filter(({ event }, place) => told[place + 1]?.event !== event);
+export function getStorySteps({ beats }: Pick<OpenRecording, 'beats'>): readonly LocatedBeat[] {
+  const present = beats.filter(({ event }) => event >= 0).sort((a, b) => a.event - b.event);
+  return present.filter(({ event }, index) => present[index + 1]?.event !== event);
 }
 
 /** Returns the current step, or undefined before the first. */
-export function stepAt(run: OpenRecording, state: Player): BeatFound | undefined {
+export function stepAt(run: OpenRecording, state: Player): LocatedBeat | undefined {
   const reached = currentEvent(state, run.trace);
-  return stepsOf(run).findLast(({ event }) => event <= reached);
+  return getStorySteps(run).findLast(({ event }) => event <= reached);
 }
 
 /** Plays to the next step and pauses, or jumps back to the previous step. */
 export function stepInStory(by: -1 | 1): void {
   withRun((run) => {
-    if (!hasRecipe(run)) return;
+    if (!hasSpec(run)) return;
     const state = player.getState();
     // While playing to a step, treat that step as reached.
     const at = state.playing && state.pauseAt !== null ? state.pauseAt : state.at;
     const reached = currentEvent({ ...state, at }, run.trace);
-    const steps = stepsOf(run);
+    const steps = getStorySteps(run);
     const next =
       by > 0
         ? steps.find(({ event }) => event > reached)
@@ -39,35 +39,38 @@ export function stepInStory(by: -1 | 1): void {
 
 /** Jumps to the first step, for the start of a presentation. */
 export function beginStory(): void {
-  withRun((run) => player.setState(backTo(run, stepsOf(run)[0])));
+  withRun((run) => player.setState(backTo(run, getStorySteps(run)[0])));
 }
 
 /** Maximum playback time to a step, in real milliseconds. Anything earlier is skipped. */
-const LONGEST = 2500;
+const MAX_PLAY_TIME = 2500;
 
 function playTo({ trace }: OpenRecording, event: number): (state: Player) => Partial<Player> {
-  const still = wantsNoMotion();
+  const reducedMotion = prefersReducedMotion();
   return (state) => {
-    const pace = paceOf(trace, state.axis);
+    const scale = getTimeScale(trace, state.axis);
     const until = trace.at(event);
-    const view = inSight(state.view, until, pace);
+    const view = keepVisible(state.view, until, scale);
     const open = { selected: null, causes: [], claim: null, order: 0, view } as const;
-    if (still || until <= state.at) return { ...open, at: until, stepped: event, playing: false };
+    if (reducedMotion || until <= state.at)
+      return { ...open, at: until, stepped: event, playing: false };
     const [from, to] = view ? [view.from, view.until] : [0, trace.ends];
-    const screen = pace.toAxis(to) - pace.toAxis(from);
-    const least = pace.at(pace.toAxis(until) - (screen * LONGEST * state.speed) / SCREENFUL);
-    const at = Math.max(state.at, Math.floor(least));
+    const screen = scale.toAxis(to) - scale.toAxis(from);
+    const earliest = scale.at(
+      scale.toAxis(until) - (screen * MAX_PLAY_TIME * state.speed) / SCREENFUL,
+    );
+    const at = Math.max(state.at, Math.floor(earliest));
     return { ...open, at, stepped: null, playing: true, pauseAt: until };
   };
 }
 
 /** Jumps back to a step, or to the beginning. */
-function backTo({ trace }: OpenRecording, step: BeatFound | undefined) {
+function backTo({ trace }: OpenRecording, step: LocatedBeat | undefined) {
   const event = step?.event ?? 0;
   return ({ view, axis }: Player): Partial<Player> => {
     const at = trace.at(event);
     const open = { selected: null, causes: [], claim: null, order: 0 } as const;
-    const seen = inSight(view, at, paceOf(trace, axis));
-    return { ...open, at, stepped: event, playing: false, view: seen };
+    const visible = keepVisible(view, at, getTimeScale(trace, axis));
+    return { ...open, at, stepped: event, playing: false, view: visible };
   };
 }

@@ -2,22 +2,22 @@
  * Table tabs of a run. There is a tab for the nodes' stored data if the trace's guide declares it.
  */
 import { hasField } from '../../sim-core/trace/columns.ts';
-import type { Kept } from '../../sim-core/trace/guide.ts';
+import type { StateTableSpec } from '../../sim-core/trace/guide.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { once } from '../page/once.ts';
+import { memoize } from '../page/memoize.ts';
 import { hasChangingMembers } from '../survey/logs/members.ts';
 import { TABS, type Player, type Tab } from './player.ts';
 
 /** Returns the stored data that has a tab, or null. */
-export function keptIn(trace: Trace): Kept | null {
+export function findStoredData(trace: Trace): StateTableSpec | null {
   const keeps = trace.data.guide?.keeps ?? [];
-  return keeps.find((kept) => isIn(trace, kept)) ?? null;
+  return keeps.find((stored) => isPresent(trace, stored)) ?? null;
 }
 
-function isIn(trace: Trace, kept: Kept): boolean {
-  if (kept.shape === 'ring') return keepersOf(trace, kept.master).length > 0;
-  if (kept.shape === 'states') return keepersOf(trace, kept.slots[0].part).length > 0;
-  if (kept.shape !== 'sockets') return keepersOf(trace, kept.part).length > 0;
+function isPresent(trace: Trace, stored: StateTableSpec): boolean {
+  if (stored.shape === 'ring') return findStorageLanes(trace, stored.master).length > 0;
+  if (stored.shape === 'states') return findStorageLanes(trace, stored.slots[0].part).length > 0;
+  if (stored.shape !== 'sockets') return findStorageLanes(trace, stored.part).length > 0;
   return hasField(trace.data.states, 'pipes');
 }
 
@@ -25,17 +25,17 @@ function isIn(trace: Trace, kept: Kept): boolean {
  * Returns the lanes of the nodes that store the data. Clients are excluded, because a client
  * library's part has the same name as the store's.
  */
-export function keepersOf({ nodes }: Trace, part: string): readonly number[] {
+export function findStorageLanes({ nodes }: Trace, part: string): readonly number[] {
   return nodes.flatMap(({ group, parts }, lane) =>
     group !== 'clients' && parts.includes(part) ? lane : [],
   );
 }
 
 /** Returns a run's tabs. The first is normally the default. */
-export function tabsOf(trace: Trace): readonly [Tab, ...Tab[]] {
+export function listTabs(trace: Trace): readonly [Tab, ...Tab[]] {
   const [store, waits, majorities, events, ...others] = TABS;
   const [first = events, ...rest] = [
-    ...(keptIn(trace) === null ? [] : [store]),
+    ...(findStoredData(trace) === null ? [] : [store]),
     ...(hasWaits(trace) ? [waits] : []),
     ...(hasChangingMembers(trace) ? [majorities] : []),
     events,
@@ -50,8 +50,8 @@ function hasWaits({ data: { types } }: Trace): boolean {
 }
 
 /** Returns the requested tab if the run has it. An event search opens the events tab. */
-export function tabOf({ tab, find }: Pick<Player, 'tab' | 'find'>, trace: Trace): Tab {
-  const tabs = tabsOf(trace);
+export function getActiveTab({ tab, find }: Pick<Player, 'tab' | 'find'>, trace: Trace): Tab {
+  const tabs = listTabs(trace);
   if (tab !== null && tabs.includes(tab)) return tab;
   if (find !== '') return 'events';
   return tabs.find((one) => one !== 'waits' || endsWaiting(trace)) ?? 'events';
@@ -61,7 +61,7 @@ export function tabOf({ tab, find }: Pick<Player, 'tab' | 'find'>, trace: Trace)
  * True if something is still waiting at the end of the run. The waits tab then opens by default.
  */
 function endsWaiting(trace: Trace): boolean {
-  return once(known, trace, () => {
+  return memoize(cache, trace, () => {
     const waiting = new Set<string>();
     for (let event = 0; event < trace.length; event++) {
       const type = trace.kind(event) === 'fact' ? trace.type(event) : '';
@@ -76,13 +76,13 @@ function endsWaiting(trace: Trace): boolean {
   });
 }
 
-const known = new WeakMap<Trace, boolean>();
+const cache = new WeakMap<Trace, boolean>();
 const BEGINS = new Set(['wants', 'awaits']);
 const ENDS = new Set(['holds', 'releases', 'resumes']);
 
 /** Returns a tab's title, such as "Events" or "KVS". */
 export function tabTitle(tab: Tab, trace: Trace): string {
-  return (tab === 'store' ? keptIn(trace)?.title : null) ?? TITLES[tab];
+  return (tab === 'store' ? findStoredData(trace)?.title : null) ?? TITLES[tab];
 }
 
 const TITLES: Readonly<Record<Tab, string>> = {

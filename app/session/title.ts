@@ -1,19 +1,19 @@
 /** Document title, for tabs, bookmarks and browser history. */
-import { current, type Current } from './current.ts';
-import { hasRecipe } from '../run/open-run.ts';
+import { current, type SessionState } from './current.ts';
+import { hasSpec } from '../run/open-run.ts';
 
 export function startTitle(): void {
   current.subscribe((state) => {
-    document.title = titleOf(state);
+    document.title = formatTitle(state);
   });
 }
 
-function titleOf({ run, place, asking }: Current): string {
+function formatTitle({ run, place, asking }: SessionState): string {
   if (place === 'challenges') return 'Challenges · Lightcone';
   if (place === 'teach') return 'Courses · Lightcone';
   if (run && place === 'explore') return `Explore ${run.title} · Lightcone`;
   if (!run || place !== 'lab') return 'Lightcone';
-  if (!hasRecipe(run)) return `${run.title} · Lightcone`;
+  if (!hasSpec(run)) return `${run.title} · Lightcone`;
   const { lesson, variant, spec } = run;
   // A variant's name may reveal the outcome.
   if (asking && !asking.isRevealed) return `${lesson.title} · Lightcone`;

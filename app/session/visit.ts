@@ -6,56 +6,56 @@
  * visible behind it until dismissed.
  */
 import { CARDS } from '../../scenarios/cards.ts';
-import { wrong, type Result } from '../../sim-core/base/result.ts';
+import { err, type Result } from '../../sim-core/base/result.ts';
 import type { LessonCard } from '../../sim-core/run/lesson.ts';
-import { asksFirst, parseLink, type Link } from '../../sim-core/run/link.ts';
+import { startsWithQuestion, parseLink, type Link } from '../../sim-core/run/link.ts';
 import { nearest } from '../../sim-core/base/nearest.ts';
 import { compareReplay, type Replay } from '../../sim-core/run/replay.ts';
 import { findLesson, resolveLink, resolveSpec } from '../../sim-core/run/resolve.ts';
 import type { ComparedRun } from '../../sim-core/run/schema.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
-import { followGallery, isGallery } from './wanted.ts';
-import { exploredIn, pageIn } from './page-names.ts';
-import { wantsNoMotion } from '../page/motion.ts';
-import { breakDown, dismissBroken } from '../failures/broken.ts';
+import { followGallery, isGallery } from './gallery-filter.ts';
+import { parseExploreHash, parsePageRoute } from './routes.ts';
+import { prefersReducedMotion } from '../page/motion.ts';
+import { reportPageError, dismissPageError } from '../failures/page-error.ts';
 import { pause, player, type Player } from './player.ts';
 import { fixTheme, theme } from '../controls/theme.ts';
-import { arriveAfterIntervention, arriveByLink, arriveElsewhere, startOver } from './arrive.ts';
-import { arriveAsking, askFirstAgain, wantsAllShown } from './asking.ts';
+import { arriveAfterIntervention, arriveByLink, arriveAfterChange, startOver } from './arrive.ts';
+import { arriveAsking, enableQuestions, isSkippingQuestions } from './asking.ts';
 import { present } from './presenting.ts';
-import { besideNext, bringOther, type Beside } from './beside.ts';
-import { askCorrection, askRun, type PendingAnswer } from './client.ts';
-import { asInCourse } from './course.ts';
+import { nextComparedSpec, loadComparedRun, type ComparedSpec } from './comparison.ts';
+import { requestCorrection, requestRun, type PendingRequest } from './client.ts';
+import { applyCourseHiding } from './course.ts';
 import {
   addNotices,
   beginRun,
-  failToRun,
+  reportRunFailure,
   current,
   enterGallery,
   enterPage,
-  meetProblem,
+  showProblem,
   type OutdatedLink,
   type PageProblem,
-  type Wish,
+  type RunRequest,
 } from './current.ts';
 import {
   NO_HISTORY,
-  redone,
-  remember,
-  undone,
+  redoEdit,
+  pushEdit,
+  undoEdit,
   type Interventions,
-  type Turned,
+  type HistoryStep,
 } from './history.ts';
-import type { ShownRun } from '../worker/messages.ts';
-import { openRun, type OpenRun, hasRecipe } from '../run/open-run.ts';
+import type { RunPayload } from '../worker/messages.ts';
+import { openRun, type OpenRun, hasSpec } from '../run/open-run.ts';
 
 /** The fields that can differ between two runs of one lesson. */
-export type Varied = Partial<Omit<RunSpec, 'scenario'>>;
+export type SpecChange = Partial<Omit<RunSpec, 'scenario'>>;
 
 /** Navigates to a URL fragment. Resolves when the result or an error is shown. */
 export async function follow(hash: string): Promise<void> {
-  stopAsking();
-  dismissBroken();
+  cancelRequests();
+  dismissPageError();
   if (isGallery(hash)) {
     present(false);
     player.setState(pause);
@@ -64,7 +64,7 @@ export async function follow(hash: string): Promise<void> {
     theme.setState(fixTheme(undefined));
     return;
   }
-  const page = pageIn(hash);
+  const page = parsePageRoute(hash);
   if (page) {
     present(false);
     player.setState(pause);
@@ -72,7 +72,7 @@ export async function follow(hash: string): Promise<void> {
     theme.setState(fixTheme(undefined));
     return;
   }
-  const explored = exploredIn(hash);
+  const explored = parseExploreHash(hash);
   await followLink(explored ?? hash, explored === null ? 'lab' : 'explore');
 }
 
@@ -85,24 +85,25 @@ export function followFile(hash: string, notices: readonly string[] = []): void 
 let fromFile: { readonly hash: string; readonly notices: readonly string[] } | null = null;
 
 /** The routes that show a run. */
-type RunPlace = 'lab' | 'explore';
+type RunRoute = 'lab' | 'explore';
 
-async function followLink(hash: string, place: RunPlace): Promise<void> {
+async function followLink(hash: string, place: RunRoute): Promise<void> {
   const parsed = parseLink(hash);
   const resolved = parsed.ok ? resolveLink(parsed.value, CARDS) : parsed;
   if (!resolved.ok) {
-    current.setState(meetProblem(problemOf(resolved.error, hash)));
+    current.setState(showProblem(toPageProblem(resolved.error, hash)));
     return;
   }
   const { link } = resolved.value;
-  const wish = { spec: link.spec, history: NO_HISTORY };
-  if (link.view.ask) askFirstAgain();
-  const asks = place === 'lab' && parsed.ok && asksFirst(parsed.value) && !wantsAllShown();
+  const latest = { spec: link.spec, history: NO_HISTORY };
+  if (link.view.ask) enableQuestions();
+  const asks =
+    place === 'lab' && parsed.ok && startsWithQuestion(parsed.value) && !isSkippingQuestions();
   // Only a link that names its seed or its fingerprint can be from an earlier release.
   const mayBeOld = parsed.ok && (parsed.value.spec.seed ?? link.fingerprint) !== undefined;
   const before = current.getState().run?.fingerprint;
-  const arrive = (shown: ShownRun) => {
-    settleLink(shown, link, place);
+  const arrive = (shown: RunPayload) => {
+    showLinkedRun(shown, link, place);
     if (fromFile?.hash === hash) current.setState(addNotices(fromFile.notices));
     fromFile = null;
     // A link with the fingerprint of the run on the screen was edited in the address bar.
@@ -113,22 +114,22 @@ async function followLink(hash: string, place: RunPlace): Promise<void> {
     current.setState({ outdated: isSuspect || hasSkipped ? outdated : null });
     if (isSuspect) explainLink(outdated, compareReplay(link, shown.fingerprint), hasSkipped);
   };
-  await request(wish, arrive, { hash, asks });
+  await request(latest, arrive, { hash, asks });
 }
 
 /** Adds the corrections that changed a link's run to its notice, once the worker has them. */
 function explainLink(outdated: OutdatedLink, replay: Replay, hasSkipped: boolean): void {
   const shown = current.getState().replay;
-  const question = askCorrection(outdated.link);
-  explaining = question;
-  question.answer.then((answer) => {
+  const pending = requestCorrection(outdated.link);
+  correctionRequest = pending;
+  pending.answer.then((response) => {
     const now = current.getState();
-    const isOpen = now.run !== null && hasRecipe(now.run) && now.run.spec === outdated.spec;
+    const isOpen = now.run !== null && hasSpec(now.run) && now.run.spec === outdated.spec;
     // The user may have dismissed the notice or opened another run meanwhile.
-    if (!answer.ok || !isOpen || now.replay !== shown) return;
-    if (answer.value) current.setState({ replay: { ...replay, correction: answer.value } });
+    if (!response.ok || !isOpen || now.replay !== shown) return;
+    if (response.value) current.setState({ replay: { ...replay, correction: response.value } });
     else if (replay.same === null && !hasSkipped) current.setState({ outdated: null });
-  }, breakDown);
+  }, reportPageError);
 }
 
 /**
@@ -139,13 +140,13 @@ export function explore(claim = player.getState().claim): void {
   player.setState(pause);
   player.setState({ claim, order: 0 });
   current.setState({ place: 'explore' });
-  moved();
+  notifyNavigated();
 }
 
 /** Returns from Explore to the same position in the lab. */
 export function stopExploring(): void {
   current.setState({ place: 'lab' });
-  moved();
+  notifyNavigated();
 }
 
 /**
@@ -153,23 +154,23 @@ export function stopExploring(): void {
  * @param arrive computes the new view state; the default keeps the playhead time
  */
 export async function vary(
-  change: (spec: RunSpec) => Varied,
-  arrive = arriveElsewhere,
+  change: (spec: RunSpec) => SpecChange,
+  arrive = arriveAfterChange,
 ): Promise<void> {
-  const wish = newestWish();
-  if (!wish) return;
-  const { left, history } = wish;
-  const spec = { ...wish.spec, ...change(wish.spec) };
+  const latest = getLatestRequest();
+  if (!latest) return;
+  const { left, history } = latest;
+  const spec = { ...latest.spec, ...change(latest.spec) };
   await request({ spec, history }, (shown) => {
     const run = openRun(shown);
     current.setState(({ comparedSpec }) => ({
-      comparedSpec: comparedSpec && besideNext(run.spec, comparedSpec, left.spec),
+      comparedSpec: comparedSpec && nextComparedSpec(run.spec, comparedSpec, left.spec),
     }));
     const place = current.getState().place === 'explore' ? 'explore' : 'lab';
-    settle(run, arrive(run, player.getState(), left), place);
+    showNewRun(run, arrive(run, player.getState(), left), place);
     // The edits carry over to the new run, so their history does too.
     current.setState({ history });
-    moved();
+    notifyNavigated();
   });
 }
 
@@ -178,9 +179,9 @@ export async function vary(
  * The run itself interprets the text.
  */
 export function setText(name: string, text: string): Result<RunSpec> {
-  const wish = newestWish();
-  if (!wish) return wrong('There is no open run to change.');
-  const { spec, left } = wish;
+  const latest = getLatestRequest();
+  if (!latest) return err('There is no open run to change.');
+  const { spec, left } = latest;
   const asked = resolveSpec(
     { ...spec, parameters: { ...spec.parameters, [name]: text } },
     left.lesson,
@@ -190,51 +191,51 @@ export function setText(name: string, text: string): Result<RunSpec> {
 }
 
 /** Opens another variant from the beginning and without edits, because it has its own story. */
-export async function seeVariant(variant: string, others: Varied = {}): Promise<void> {
+export async function openVariant(variant: string, others: SpecChange = {}): Promise<void> {
   await vary(
     () => ({ ...others, variant, interventions: [] }),
-    (run, before, left) => ({
-      ...arriveElsewhere(run, before, left),
-      ...startOver(run, before.axis, wantsNoMotion()),
+    (run, before, shownRun) => ({
+      ...arriveAfterChange(run, before, shownRun),
+      ...startOver(run, before.axis, prefersReducedMotion()),
     }),
   );
 }
 
 /** Applies an edit to the run. Does nothing if `change` returns the same list. */
 export async function intervene(change: (before: Interventions) => Interventions): Promise<void> {
-  const wish = newestWish();
-  if (!wish) return;
-  const before = wish.spec.interventions;
+  const latest = getLatestRequest();
+  if (!latest) return;
+  const before = latest.spec.interventions;
   const interventions = change(before);
   if (interventions === before) return;
-  const history = remember(wish.history, before);
+  const history = pushEdit(latest.history, before);
   // Removing an edit needs no overlay, because the user has seen both runs.
   const isBack = interventions.length < before.length;
-  await redo(wish, { interventions, history }, isBack);
+  await rerun(latest, { interventions, history }, isBack);
 }
 
 export async function undo(): Promise<void> {
-  const wish = newestWish();
-  const turned = wish && undone(wish.history, wish.spec.interventions);
-  if (turned) await redo(wish, turned, true);
+  const latest = getLatestRequest();
+  const step = latest && undoEdit(latest.history, latest.spec.interventions);
+  if (step) await rerun(latest, step, true);
 }
 
 export async function redoLast(): Promise<void> {
-  const wish = newestWish();
-  const turned = wish && redone(wish.history, wish.spec.interventions);
-  if (turned) await redo(wish, turned, false);
+  const latest = getLatestRequest();
+  const step = latest && redoEdit(latest.history, latest.spec.interventions);
+  if (step) await rerun(latest, step, false);
 }
 
 /** Calls back when the user moves to another run or route, which deserves a history entry. */
-export function onMoved(callback: () => void): void {
-  moved = callback;
+export function onNavigated(callback: () => void): void {
+  notifyNavigated = callback;
 }
 
-let moved: () => void = () => undefined;
-let asked: PendingAnswer<ShownRun> | null = null;
-let explaining: PendingAnswer<unknown> | null = null;
+let notifyNavigated: () => void = () => undefined;
+let asked: PendingRequest<RunPayload> | null = null;
+let correctionRequest: PendingRequest<unknown> | null = null;
 
-interface NewestWish extends Wish {
+interface LatestRequest extends RunRequest {
   /** The run on the screen. */
   readonly left: OpenRun;
 }
@@ -244,85 +245,89 @@ interface NewestWish extends Wish {
  * loaded meanwhile. A pending run of another lesson is ignored, because edits apply to the run on
  * the screen.
  */
-function newestWish(): NewestWish | null {
-  const { run: left, pending, history } = current.getState();
-  if (!left || !hasRecipe(left)) return null;
-  if (pending?.spec.scenario === left.spec.scenario) return { ...pending, left };
-  return { spec: left.spec, history, left };
+function getLatestRequest(): LatestRequest | null {
+  const { run: shownRun, pending, history } = current.getState();
+  if (!shownRun || !hasSpec(shownRun)) return null;
+  if (pending?.spec.scenario === shownRun.spec.scenario) return { ...pending, left: shownRun };
+  return { spec: shownRun.spec, history, left: shownRun };
 }
 
 /** @param isBack true if the edit restores an earlier run, which needs no overlay */
-async function redo(
-  wish: NewestWish,
-  { interventions, history }: Turned,
+async function rerun(
+  latest: LatestRequest,
+  { interventions, history }: HistoryStep,
   isBack: boolean,
 ): Promise<void> {
-  const { left } = wish;
-  await request({ spec: { ...wish.spec, interventions }, history }, (shown) => {
+  const { left } = latest;
+  await request({ spec: { ...latest.spec, interventions }, history }, (shown) => {
     const run = openRun(shown);
-    settle(run, arriveAfterIntervention(run, player.getState(), left));
+    showNewRun(run, arriveAfterIntervention(run, player.getState(), left));
     current.setState({ history, previousRun: isBack ? null : left, before: left });
-    moved();
+    notifyNavigated();
   });
 }
 
-interface Followed {
+interface LinkContext {
   readonly hash: string;
   /** True to include the lesson's question. */
   readonly asks: boolean;
 }
 
-const NOT_FOLLOWED: Followed = { hash: '', asks: false };
+const NO_LINK: LinkContext = { hash: '', asks: false };
 
 /** Requests a run. The response is discarded if another request replaces this one. */
 async function request(
-  wish: Wish,
-  arrive: (shown: ShownRun) => void,
-  { hash, asks } = NOT_FOLLOWED,
+  latest: RunRequest,
+  arrive: (shown: RunPayload) => void,
+  { hash, asks } = NO_LINK,
 ): Promise<void> {
-  stopAsking();
-  dismissBroken();
-  current.setState(beginRun(wish));
-  const question = askRun(wish.spec, asks);
-  asked = question;
+  cancelRequests();
+  dismissPageError();
+  current.setState(beginRun(latest));
+  const pending = requestRun(latest.spec, asks);
+  asked = pending;
   try {
-    receive(await question.answer, arrive, hash);
+    receive(await pending.answer, arrive, hash);
   } catch (error) {
-    failToRun(error);
+    reportRunFailure(error);
   }
 }
 
-function receive(answer: Result<ShownRun>, arrive: (run: ShownRun) => void, hash: string): void {
+function receive(
+  response: Result<RunPayload>,
+  arrive: (run: RunPayload) => void,
+  hash: string,
+): void {
   asked = null;
-  if (!answer.ok) {
-    current.setState(meetProblem(problemOf(answer.error, hash)));
+  if (!response.ok) {
+    current.setState(showProblem(toPageProblem(response.error, hash)));
     return;
   }
-  arrive(asInCourse(answer.value));
-  current.setState(addNotices(answer.value.skipped));
+  arrive(applyCourseHiding(response.value));
+  current.setState(addNotices(response.value.skipped));
 }
 
 /** Cancels all pending requests. */
-export function stopAsking(): void {
+export function cancelRequests(): void {
   asked?.stop();
   asked = null;
-  explaining?.stop();
-  explaining = null;
+  correctionRequest?.stop();
+  correctionRequest = null;
 }
 
-function settleLink(shown: ShownRun, link: Link, place: RunPlace): void {
+function showLinkedRun(shown: RunPayload, link: Link, place: RunRoute): void {
   const whole = openRun(shown);
-  const asked = shown.question && arriveAsking(whole, shown.question, wantsNoMotion());
+  const asked = shown.question && arriveAsking(whole, shown.question, prefersReducedMotion());
   const { player: arrived, notices } = asked
     ? { ...asked, notices: [] }
-    : arriveByLink(whole, link.view, wantsNoMotion() || place === 'explore');
+    : arriveByLink(whole, link.view, prefersReducedMotion() || place === 'explore');
   const run = asked?.run ?? whole;
   const replay = compareReplay(link, run.fingerprint);
-  current.setState({ comparedSpec: link.view.against ? otherIn(link.view.against) : null });
-  settle(run, arrived, place);
+  current.setState({ comparedSpec: link.view.against ? toComparedSpec(link.view.against) : null });
+  showNewRun(run, arrived, place);
   current.setState({
     replay: replay.same === null ? null : replay,
-    notices: [...notices, ...noticesOf(run)],
+    notices: [...notices, ...collectNotices(run)],
     history: NO_HISTORY,
     embed: link.view.embed === true,
     asking: asked?.asking ?? null,
@@ -333,7 +338,7 @@ function settleLink(shown: ShownRun, link: Link, place: RunPlace): void {
 }
 
 /** Updates the player first, so that the new run is not drawn with the old run's event numbers. */
-function settle(run: OpenRun, arrived: Player, place: RunPlace = 'lab'): void {
+function showNewRun(run: OpenRun, arrived: Player, place: RunRoute = 'lab'): void {
   player.setState(arrived);
   current.setState({
     run,
@@ -341,16 +346,16 @@ function settle(run: OpenRun, arrived: Player, place: RunPlace = 'lab'): void {
     pending: null,
     problem: null,
     replay: null,
-    notices: noticesOf(run),
+    notices: collectNotices(run),
     previousRun: null,
     before: null,
     asking: null,
   });
-  void bringOther();
+  void loadComparedRun();
 }
 
 /** Extracts the compared run's spec from a link, without its view state. */
-function otherIn({ variant, seed, interventions }: ComparedRun): Beside {
+function toComparedSpec({ variant, seed, interventions }: ComparedRun): ComparedSpec {
   return {
     ...(variant === undefined ? {} : { variant }),
     ...(seed === undefined ? {} : { seed }),
@@ -362,13 +367,13 @@ function otherIn({ variant, seed, interventions }: ComparedRun): Beside {
  * Returns notices for edits that had no effect, and for the built-in claim that a run stays within
  * its limits, which no lesson lists.
  */
-function noticesOf({ lesson, verdicts, notApplied }: OpenRun): readonly string[] {
+function collectNotices({ lesson, verdicts, notApplied }: OpenRun): readonly string[] {
   const listed = lesson.claims.map(({ name }) => name);
   const unlisted = verdicts.filter(({ claim }) => !listed.includes(claim));
   return [...notApplied, ...unlisted.map(({ sentence }) => sentence)];
 }
 
-function problemOf(sentence: string, hash: string): PageProblem {
+function toPageProblem(sentence: string, hash: string): PageProblem {
   const lesson = nearestLesson(hash);
   const gallery = { title: 'See all lessons', href: '#/' };
   if (!lesson) return { sentence, links: [gallery] };
@@ -378,9 +383,9 @@ function problemOf(sentence: string, hash: string): PageProblem {
 
 /** Returns the lesson whose id is closest to an invalid URL. */
 function nearestLesson(hash: string): LessonCard | null {
-  const written = /^#?\/?([^?]{0,100})/.exec(hash)?.[1] ?? '';
+  const typed = /^#?\/?([^?]{0,100})/.exec(hash)?.[1] ?? '';
   const id = nearest(
-    written,
+    typed,
     CARDS.map((lesson) => lesson.id),
   );
   const found = id === null ? null : findLesson(id, CARDS);

@@ -19,22 +19,24 @@ export function DropFile({ framed }: DropFileProps) {
   );
 }
 
-function listen(framed: boolean, tell: (over: boolean) => void): () => void {
+function listen(framed: boolean, setOver: (over: boolean) => void): () => void {
   const controller = new AbortController();
-  const on = (type: 'dragover' | 'dragleave' | 'drop', hear: (event: DragEvent) => void): void =>
-    addEventListener(type, hear, { signal: controller.signal });
+  const on = (
+    type: 'dragover' | 'dragleave' | 'drop',
+    listener: (event: DragEvent) => void,
+  ): void => addEventListener(type, listener, { signal: controller.signal });
   on('dragover', (event) => {
     if (!hasFile(event)) return;
     event.preventDefault();
-    tell(!framed);
+    setOver(!framed);
   });
   on('dragleave', ({ relatedTarget }) => {
-    if (relatedTarget === null) tell(false);
+    if (relatedTarget === null) setOver(false);
   });
   on('drop', (event) => {
     if (!hasFile(event)) return;
     event.preventDefault();
-    tell(false);
+    setOver(false);
     const file = event.dataTransfer?.files[0];
     if (file && !framed) void openFile(file);
   });

@@ -3,19 +3,19 @@
  */
 import { useState } from 'react';
 import { recordingText } from './recording-text.ts';
-import { nameOf, type OpenRecording } from '../run/open-run.ts';
+import { getFileNameParts, type OpenRecording } from '../run/open-run.ts';
 import { fileName, save } from '../page/save.ts';
 import styles from './share.module.css';
 import controls from '../style/controls.module.css';
 
 export function RecordingFile({ run }: { readonly run: OpenRecording }) {
-  const [told, setTold] = useState('');
+  const [status, setStatus] = useState('');
   const download = () => {
     const text = recordingText(run);
-    if (!text.ok) return setTold(text.error);
-    const name = fileName([...nameOf(run), 'recording'], 'json');
+    if (!text.ok) return setStatus(text.error);
+    const name = fileName([...getFileNameParts(run), 'recording'], 'json');
     save(name, new Blob([text.value], { type: 'application/json' }));
-    setTold('Downloaded the recording.');
+    setStatus('Downloaded the recording.');
   };
   return (
     <>
@@ -28,7 +28,7 @@ export function RecordingFile({ run }: { readonly run: OpenRecording }) {
           Save the recording
         </button>
         <span role="status" className={styles['hint']}>
-          {told}
+          {status}
         </span>
       </div>
     </>

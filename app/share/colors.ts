@@ -2,9 +2,9 @@
  * Export palette. Reads a theme's colours from the style sheets, even if the theme is not active.
  */
 import type { ColourTheme } from '../controls/theme.ts';
-import { palette, propertyOf, type Palette } from '../canvas/palette.ts';
+import { palette, toCssProperty, type Palette } from '../canvas/palette.ts';
 
-export function paletteOf(theme: ColourTheme): Palette {
+export function readPalette(theme: ColourTheme): Palette {
   const tokens = new Map<string, string>();
   // The dark theme overrides only the tokens that differ.
   for (const { selectorText, style } of rootRules()) {
@@ -13,7 +13,7 @@ export function paletteOf(theme: ColourTheme): Palette {
       if (name.startsWith('--')) tokens.set(name, style.getPropertyValue(name));
   }
   const entries = Object.entries(palette()).map(([name, now]) => {
-    return [name, tokens.get(propertyOf(name))?.trim() ?? now];
+    return [name, tokens.get(toCssProperty(name))?.trim() ?? now];
   });
   // The keys come from a palette, so the cast is safe.
   return Object.fromEntries(entries) as Palette;
@@ -22,11 +22,13 @@ export function paletteOf(theme: ColourTheme): Palette {
 const DARK = /^:root\[data-theme=["']?dark["']?\]$/;
 
 function rootRules(): readonly CSSStyleRule[] {
-  return [...document.styleSheets].flatMap(rulesOf).filter((rule) => rule instanceof CSSStyleRule);
+  return [...document.styleSheets]
+    .flatMap(readRules)
+    .filter((rule) => rule instanceof CSSStyleRule);
 }
 
 /** Reading a cross-origin style sheet, such as an extension's, throws. Such sheets are skipped. */
-function rulesOf(sheet: CSSStyleSheet): readonly CSSRule[] {
+function readRules(sheet: CSSStyleSheet): readonly CSSRule[] {
   try {
     return [...sheet.cssRules];
   } catch {

@@ -1,14 +1,14 @@
 /** Opens a dropped or chosen file. The format detection code is loaded on first use. */
 import { load } from '../page/loads.ts';
-import { failToRun } from '../session/current.ts';
+import { reportRunFailure } from '../session/current.ts';
 
 export async function openFile(file: File): Promise<void> {
   try {
     const open = await fetchOpener();
     await open(file);
   } catch (error) {
-    failToRun(error);
+    reportRunFailure(error);
   }
 }
 
-const fetchOpener = load(async () => (await import('./opener.ts')).openWhatItIs);
+const fetchOpener = load(async () => (await import('./opener.ts')).openByFormat);

@@ -1,7 +1,7 @@
 /** File import: navigation and errors. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { current, dismissProblem } from '../session/current.ts';
-import { openWhatItIs } from './opener.ts';
+import { openByFormat } from './opener.ts';
 
 beforeEach(() => void vi.stubGlobal('location', { hash: '' }));
 afterEach(() => {
@@ -21,7 +21,7 @@ test.each([
   ['pack', 'a pack may have at most 200000'],
   ['answers', 'an answers file may have at most 500000'],
   ['run', 'a run may have at most 100000'],
-])('a 2 MB file of kind %s is rejected as too large', async (kind, most) => {
+])('a 2 MB file of kind %s is rejected as too large', async (kind, limit) => {
   const head = { format: `lightcone-${kind}`, version: 1 };
   for (const fields of [
     { ...head, text: 'a'.repeat(2_000_000) },
@@ -29,11 +29,11 @@ test.each([
   ]) {
     expect(await opened(JSON.stringify(fields))).toBe('');
     expect(current.getState().problem?.sentence).toMatch(/too large: it has 20000\d\d bytes, and/);
-    expect(current.getState().problem?.sentence).toContain(`${most} characters`);
+    expect(current.getState().problem?.sentence).toContain(`${limit} characters`);
   }
 });
 
 async function opened(text: string): Promise<string> {
-  await openWhatItIs(new File([text], 'a.json'));
+  await openByFormat(new File([text], 'a.json'));
   return location.hash;
 }

@@ -1,94 +1,98 @@
 /** File import. Detects and opens a run, a recording, a course or a student's answers. */
-import { encodingOf } from '../../sim-core/base/encoding.ts';
-import { asksFirst, writeLink, type ParsedLink } from '../../sim-core/run/link.ts';
-import { LARGEST_RUN_FILE } from '../../sim-core/run/write-run-file.ts';
-import { wrong, type Result } from '../../sim-core/base/result.ts';
-import { LARGEST_ANSWERS } from '../../sim-core/teaching/handed-in.ts';
-import { LARGEST_PACK } from '../../sim-core/teaching/pack.ts';
+import { detectBomEncoding } from '../../sim-core/base/encoding.ts';
+import { startsWithQuestion, writeLink, type ParsedLink } from '../../sim-core/run/link.ts';
+import { MAX_RUN_FILE_SIZE } from '../../sim-core/run/write-run-file.ts';
+import { err, type Result } from '../../sim-core/base/result.ts';
+import { MAX_SUBMISSION_SIZE } from '../../sim-core/teaching/submission.ts';
+import { MAX_PACK_SIZE } from '../../sim-core/teaching/pack.ts';
 import { load } from '../page/loads.ts';
-import { current, failToRun, meetProblem } from '../session/current.ts';
+import { current, reportRunFailure, showProblem } from '../session/current.ts';
 import { showRecording } from '../session/show-recording.ts';
 import { followFile } from '../session/visit.ts';
 
 /** Opens the file's content, or shows an error. */
-export async function openWhatItIs(given: File): Promise<void> {
-  const file = await inUtf8(given);
-  const opened = await (await openerOf(file))(file);
+export async function openByFormat(given: File): Promise<void> {
+  const file = await toUtf8(given);
+  const opened = await (await chooseHandler(file))(file);
   if (opened.ok) return;
   const gallery = { title: 'See all lessons', href: '#/' };
-  current.setState(meetProblem({ sentence: opened.error, links: [gallery] }));
+  current.setState(showProblem({ sentence: opened.error, links: [gallery] }));
 }
 
 /** Converts UTF-16, which some programs write, to the UTF-8 that the parsers expect. */
-async function inUtf8(file: File): Promise<File> {
-  const encoding = encodingOf(new Uint8Array(await file.slice(0, 2).arrayBuffer()));
+async function toUtf8(file: File): Promise<File> {
+  const encoding = detectBomEncoding(new Uint8Array(await file.slice(0, 2).arrayBuffer()));
   if (encoding === 'utf-8') return file;
   return new File([new TextDecoder(encoding).decode(await file.arrayBuffer())], file.name);
 }
 
 /** Chooses a handler by the format name in the file. */
-async function openerOf(file: File): Promise<(file: File) => Promise<Result<unknown>>> {
-  const isLarge = file.size > LARGEST_READ;
-  const text = await (isLarge ? endsOf(file) : file).text();
-  const said = /"lightcone-(recording|pack|answers|run)"/.exec(text)?.[1];
-  if (said === 'pack' || said === 'answers' || said === 'run') {
-    if (isLarge) return async () => wrong(tooLarge(said, file.size));
-    return said === 'run' ? followRun : followCourse;
+async function chooseHandler(file: File): Promise<(file: File) => Promise<Result<unknown>>> {
+  const isLarge = file.size > MAX_READ_BYTES;
+  const text = await (isLarge ? sliceEnds(file) : file).text();
+  const format = /"lightcone-(recording|pack|answers|run)"/.exec(text)?.[1];
+  if (format === 'pack' || format === 'answers' || format === 'run') {
+    if (isLarge) return async () => err(tooLarge(format, file.size));
+    return format === 'run' ? followRun : followCourse;
   }
   // JSON Lines and bare lists of events need not name their format.
   const hasEvents = /"at"\s*:/.test(text) && /"kind"\s*:/.test(text);
   const isLog = hasEvents || /\.(?:jsonl|ndjson)$/i.test(file.name);
-  return said === 'recording' || isLog || file.size > LARGEST_RUN_FILE ? showRecording : followRun;
+  return format === 'recording' || isLog || file.size > MAX_RUN_FILE_SIZE
+    ? showRecording
+    : followRun;
 }
 
 /** Size limit in bytes for files other than recordings, at three bytes per character. */
-const LARGEST_READ = 1_500_000;
+const MAX_READ_BYTES = 1_500_000;
 
 function tooLarge(kind: 'pack' | 'answers' | 'run', bytes: number): string {
-  const [called, most] = {
-    pack: ['a pack', LARGEST_PACK],
-    answers: ['an answers file', LARGEST_ANSWERS],
-    run: ['a run', LARGEST_RUN_FILE],
+  const [name, max] = {
+    pack: ['a pack', MAX_PACK_SIZE],
+    answers: ['an answers file', MAX_SUBMISSION_SIZE],
+    run: ['a run', MAX_RUN_FILE_SIZE],
   }[kind];
-  const limit = `${called} may have at most ${most} characters`;
+  const limit = `${name} may have at most ${max} characters`;
   return `This file is too large: it has ${bytes} bytes, and ${limit}.`;
 }
 
 /**
  * Returns the start and end of a file, where its format name is. Avoids reading a recording twice.
  */
-function endsOf(file: File): Blob {
-  return new Blob([file.slice(0, END), file.slice(-END)]);
+function sliceEnds(file: File): Blob {
+  return new Blob([file.slice(0, END_BYTES), file.slice(-END_BYTES)]);
 }
 
-const END = 10_000;
+const END_BYTES = 10_000;
 
 /** Passes the file in the URL to the courses page, which stores it and removes it from the URL. */
 async function followCourse(file: File): Promise<Result<unknown>> {
-  const { linkOfFile } = await fetchTeaching();
-  const link = linkOfFile(await file.text());
+  const { fileToLink } = await fetchTeaching();
+  const link = fileToLink(await file.text());
   if (link.ok) location.hash = link.value;
   return link;
 }
 
-const fetchTeaching = load(() => import('../../sim-core/teaching/link-of-file.ts'));
+const fetchTeaching = load(() => import('../../sim-core/teaching/file-to-link.ts'));
 
 async function followRun(file: File): Promise<Result<null>> {
   try {
     const { readRunFile } = await fetchReader();
     const read = readRunFile(await file.text());
     if (!read.ok) return read;
-    followFile(writeLink(shownAtOnce(read.value)), read.value.notices);
+    followFile(writeLink(withoutQuestion(read.value)), read.value.notices);
   } catch (error) {
-    failToRun(error);
+    reportRunFailure(error);
   }
   return { ok: true, value: null };
 }
 
 /** A run file skips the lesson's question unless the file asks for it. */
-function shownAtOnce(link: ParsedLink): ParsedLink {
+function withoutQuestion(link: ParsedLink): ParsedLink {
   const { view } = link;
-  return asksFirst(link) && view.ask === undefined ? { ...link, view: { ask: false } } : link;
+  return startsWithQuestion(link) && view.ask === undefined
+    ? { ...link, view: { ask: false } }
+    : link;
 }
 
 const fetchReader = load(() => import('../../sim-core/run/run-file.ts'));

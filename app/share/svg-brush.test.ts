@@ -1,7 +1,7 @@
 /** SVG brush output: a snapshot of every stroke, and hostile names. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { fillBox, fillDisc, hatch, strokeBox, strokePath, write } from '../canvas/brush.ts';
+import { fillBox, fillDisc, hatch, strokeBox, strokePath, drawLabel } from '../canvas/brush.ts';
 import type { Brush } from '../canvas/brush.ts';
 import { svgBrush } from './svg-brush.ts';
 
@@ -93,6 +93,6 @@ function drawAll(brush: Brush): void {
   brush.arc(20, 80, 5, Math.PI / 2, 0, true);
   brush.stroke();
   const label = { x: 50, y: 80, text: 'put <car> & "go"', align: 'center', turn: 0.5 } as const;
-  write(brush, label, { face: 'code', color: '#3a6ea5', halo: '#fbfaf7' });
-  write(brush, { ...label, align: 'right', turn: 0 }, { face: 'words', color: '#1d2126' });
+  drawLabel(brush, label, { face: 'code', color: '#3a6ea5', halo: '#fbfaf7' });
+  drawLabel(brush, { ...label, align: 'right', turn: 0 }, { face: 'words', color: '#1d2126' });
 }

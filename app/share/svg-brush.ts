@@ -32,7 +32,7 @@ type Pen = Pick<
 >;
 
 /** The state that `save` pushes. */
-interface Kept extends Pen {
+interface BrushState extends Pen {
   readonly dash: readonly number[];
   /** The brush's origin, and its rotation in radians. */
   readonly x: number;
@@ -42,7 +42,7 @@ interface Kept extends Pen {
   readonly clips: number;
 }
 
-const START: Kept = {
+const START: BrushState = {
   fillStyle: '#000000',
   strokeStyle: '#000000',
   lineWidth: 1,
@@ -61,9 +61,9 @@ const START: Kept = {
 
 export function svgBrush({ width, height }: SvgSize): SvgBrush {
   const elements: string[] = [];
-  const saved: Kept[] = [];
+  const saved: BrushState[] = [];
   let path: string[] = [];
-  let now: Omit<Kept, keyof Pen> = START;
+  let now: Omit<BrushState, keyof Pen> = START;
   let clipIds = 0;
   const at = (x: number, y: number): string => {
     const [cos, sin] = [Math.cos(now.turn), Math.sin(now.turn)];
@@ -71,12 +71,12 @@ export function svgBrush({ width, height }: SvgSize): SvgBrush {
   };
   const add = (...pieces: string[]): void => void path.push(...pieces);
   const brush: Brush = {
-    ...penOf(START),
-    save: () => void saved.push({ ...penOf(brush), ...now }),
+    ...copyPen(START),
+    save: () => void saved.push({ ...copyPen(brush), ...now }),
     restore: () => {
       const before = saved.pop() ?? START;
       for (let open = now.clips; open > before.clips; open--) elements.push('</g>');
-      Object.assign(brush, penOf(before));
+      Object.assign(brush, copyPen(before));
       now = before;
     },
     translate: (x, y) => {
@@ -88,9 +88,9 @@ export function svgBrush({ width, height }: SvgSize): SvgBrush {
     beginPath: () => void (path = []),
     moveTo: (x, y) => add(`M${at(x, y)}`),
     lineTo: (x, y) => add(`${path.length === 0 ? 'M' : 'L'}${at(x, y)}`),
-    arc: (...arc) => add(...arcOf(arc, at, path.length === 0)),
+    arc: (...arc) => add(...arcPath(arc, at, path.length === 0)),
     rect: (x, y, w, h) => add(`M${at(x, y)}L${at(x + w, y)}L${at(x + w, y + h)}L${at(x, y + h)}Z`),
-    roundRect: (...side) => add(roundOf(side, at)),
+    roundRect: (...side) => add(roundRectPath(side, at)),
     closePath: () => add('Z'),
     clip: () => {
       const id = `clip-${++clipIds}`;
@@ -98,34 +98,36 @@ export function svgBrush({ width, height }: SvgSize): SvgBrush {
       elements.push(`<g clip-path="url(#${id})">`);
       now = { ...now, clips: now.clips + 1 };
     },
-    fill: () => elements.push(`<path d="${path.join('')}"${fillOf(brush)}/>`),
+    fill: () => elements.push(`<path d="${path.join('')}"${fillAttributes(brush)}/>`),
     stroke: () => {
-      const look = strokeOf(brush, now.dash);
-      elements.push(`<path d="${path.join('')}" fill="none"${look}/>`);
+      const attributes = strokeAttributes(brush, now.dash);
+      elements.push(`<path d="${path.join('')}" fill="none"${attributes}/>`);
     },
     fillText: (text, x, y) =>
-      elements.push(textOf({ text, at: at(x, y), turn: now.turn }, brush, fillOf(brush))),
+      elements.push(
+        textElement({ text, at: at(x, y), turn: now.turn }, brush, fillAttributes(brush)),
+      ),
     strokeText: (text, x, y) => {
-      const look = ` fill="none"${strokeOf(brush, now.dash)}`;
-      elements.push(textOf({ text, at: at(x, y), turn: now.turn }, brush, look));
+      const attributes = ` fill="none"${strokeAttributes(brush, now.dash)}`;
+      elements.push(textElement({ text, at: at(x, y), turn: now.turn }, brush, attributes));
     },
   };
-  return { brush, finish: (title) => documentOf(title, elements, { width, height }) };
+  return { brush, finish: (title) => buildDocument(title, elements, { width, height }) };
 }
 
-function documentOf(title: string, elements: readonly string[], size: SvgSize): string {
+function buildDocument(title: string, elements: readonly string[], size: SvgSize): string {
   const [width, height] = [px(size.width), px(size.height)];
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}"` +
       ` viewBox="0 0 ${width} ${height}" role="img">`,
-    `<title>${escaped(title)}</title>`,
+    `<title>${escapeXml(title)}</title>`,
     ...elements,
     '</svg>',
     '',
   ].join('\n');
 }
 
-function penOf(pen: Pen): Pen {
+function copyPen(pen: Pen): Pen {
   const { fillStyle, strokeStyle, lineWidth, globalAlpha, font } = pen;
   const { textAlign, textBaseline, lineJoin, lineCap } = pen;
   const colors = { fillStyle, strokeStyle, globalAlpha };
@@ -133,23 +135,26 @@ function penOf(pen: Pen): Pen {
 }
 
 type Arc = Parameters<Brush['arc']>;
-type At = (x: number, y: number) => string;
+type PointFormatter = (x: number, y: number) => string;
 
 /** SVG cannot draw a full circle as one arc, so every arc is drawn in two halves. */
-function arcOf(arc: Arc, at: At, isFirst: boolean): string[] {
+function arcPath(arc: Arc, at: PointFormatter, isFirst: boolean): string[] {
   const [x, y, radius, from, until, back = false] = arc;
   const on = (angle: number) => at(x + radius * Math.cos(angle), y + radius * Math.sin(angle));
   const whole = 2 * Math.PI;
   const sweep = back ? from - until : until - from;
   const length = sweep >= whole ? whole : ((sweep % whole) + whole) % whole;
-  const way = back ? -1 : 1;
-  const half = from + (way * length) / 2;
+  const direction = back ? -1 : 1;
+  const half = from + (direction * length) / 2;
   const piece = (angle: number) => `A${px(radius)} ${px(radius)} 0 0 ${back ? 0 : 1} ${on(angle)}`;
-  return [`${isFirst ? 'M' : 'L'}${on(from)}`, piece(half), piece(from + way * length)];
+  return [`${isFirst ? 'M' : 'L'}${on(from)}`, piece(half), piece(from + direction * length)];
 }
 
 /** Supports only a single corner radius, which is all that the painter uses. */
-function roundOf([x, y, w, h, radius]: Parameters<Brush['roundRect']>, at: At): string {
+function roundRectPath(
+  [x, y, w, h, radius]: Parameters<Brush['roundRect']>,
+  at: PointFormatter,
+): string {
   const r = Math.max(0, Math.min(Number(radius ?? 0), w / 2, h / 2));
   const turn = (across: number, down: number) => `A${px(r)} ${px(r)} 0 0 1 ${at(across, down)}`;
   return [
@@ -159,23 +164,23 @@ function roundOf([x, y, w, h, radius]: Parameters<Brush['roundRect']>, at: At): 
   ].join('');
 }
 
-function fillOf({ fillStyle, globalAlpha }: Pen): string {
-  return ` fill="${escaped(String(fillStyle))}"${alphaOf('fill', globalAlpha)}`;
+function fillAttributes({ fillStyle, globalAlpha }: Pen): string {
+  return ` fill="${escapeXml(String(fillStyle))}"${opacityAttribute('fill', globalAlpha)}`;
 }
 
-function strokeOf(pen: Pen, dash: readonly number[]): string {
+function strokeAttributes(pen: Pen, dash: readonly number[]): string {
   const { strokeStyle, lineWidth, lineJoin, lineCap, globalAlpha } = pen;
   return [
-    ` stroke="${escaped(String(strokeStyle))}"`,
+    ` stroke="${escapeXml(String(strokeStyle))}"`,
     lineWidth === 1 ? '' : ` stroke-width="${px(lineWidth)}"`,
     lineJoin === 'miter' ? '' : ` stroke-linejoin="${lineJoin}"`,
     lineCap === 'butt' ? '' : ` stroke-linecap="${lineCap}"`,
     dash.length === 0 ? '' : ` stroke-dasharray="${dash.map(px).join(' ')}"`,
-    alphaOf('stroke', globalAlpha),
+    opacityAttribute('stroke', globalAlpha),
   ].join('');
 }
 
-function alphaOf(what: 'fill' | 'stroke', alpha: number): string {
+function opacityAttribute(what: 'fill' | 'stroke', alpha: number): string {
   return alpha === 1 ? '' : ` ${what}-opacity="${px(alpha)}"`;
 }
 
@@ -190,45 +195,45 @@ const ANCHORS: Readonly<Record<CanvasTextAlign, string>> = {
 /**
  * Distance from the middle of a line to its baseline, in ems. Few programs support other baselines.
  */
-const FOOT = 0.35;
+const BASELINE_OFFSET = 0.35;
 
-interface Words {
+interface TextRun {
   readonly text: string;
   readonly at: string;
   readonly turn: number;
 }
 
-function textOf({ text, at, turn }: Words, pen: Pen, look: string): string {
-  const { weight, size, family } = fontOf(pen.font);
+function textElement({ text, at, turn }: TextRun, pen: Pen, attributes: string): string {
+  const { weight, size, family } = parseFont(pen.font);
   const [x, y] = at.split(' ');
   const degrees = px((turn * 180) / Math.PI);
   return [
     `<text x="${x}" y="${y}"`,
-    pen.textBaseline === 'middle' ? ` dy="${px(size * FOOT)}"` : '',
+    pen.textBaseline === 'middle' ? ` dy="${px(size * BASELINE_OFFSET)}"` : '',
     degrees === '0' ? '' : ` transform="rotate(${degrees} ${x} ${y})"`,
     ANCHORS[pen.textAlign],
     ` font-family="${family}" font-size="${px(size)}"`,
     weight === '400' ? '' : ` font-weight="${weight}"`,
-    `${look}>${escaped(text)}</text>`,
+    `${attributes}>${escapeXml(text)}</text>`,
   ].join('');
 }
 
 /** The fonts under their installed names, with the closest fallbacks. */
-const CODE = "'JetBrains Mono', 'JetBrains Mono Variable', Menlo, Consolas, monospace";
-const WORDS = "Inter, 'Inter Variable', 'Helvetica Neue', Arial, sans-serif";
+const CODE_FONTS = "'JetBrains Mono', 'JetBrains Mono Variable', Menlo, Consolas, monospace";
+const TEXT_FONTS = "Inter, 'Inter Variable', 'Helvetica Neue', Arial, sans-serif";
 
-function fontOf(font: string) {
+function parseFont(font: string) {
   const [, weight = '400', size = '10'] = /^(\d{3} )?([\d.]+)px/.exec(font) ?? [];
-  const family = /mono/i.test(font) ? CODE : WORDS;
+  const family = /mono/i.test(font) ? CODE_FONTS : TEXT_FONTS;
   return { weight: weight.trim(), size: Number(size), family };
 }
 
-const SIGNS: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
+const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
 
 /** Escapes markup, and replaces characters that XML does not allow. */
-function escaped(text: string): string {
+function escapeXml(text: string): string {
   return printable(text)
-    .replace(/[&<>]/g, (sign) => SIGNS[sign] ?? '')
+    .replace(/[&<>]/g, (character) => ENTITIES[character] ?? '')
     .replaceAll('"', '&quot;')
     .replace(/[\ufffe\uffff]/g, '\ufffd');
 }

@@ -1,10 +1,10 @@
 /** Legend of an exported image: a small drawing of each mark, with its label. */
 import { fillBox, fillDisc, fillPath, hatch, strokeBox, strokePath } from '../canvas/brush.ts';
-import { write, type Brush } from '../canvas/brush.ts';
+import { drawLabel, type Brush } from '../canvas/brush.ts';
 import { line, type Polyline } from '../canvas/geometry.ts';
 import type { LegendItem } from '../timeline/legend.ts';
 import { toneColor, type Palette } from '../canvas/palette.ts';
-import { widthOf } from '../canvas/room.ts';
+import { textWidth } from '../canvas/label-placer.ts';
 
 type Item = Pick<LegendItem, 'kind' | 'label' | 'tone'>;
 
@@ -20,7 +20,7 @@ const LINE = 20;
 export function placeLegend(items: readonly Item[], width: number): readonly PlacedItem[] {
   let [x, y] = [0, 0];
   return items.map((item) => {
-    const needed = SWATCH.width + 6 + widthOf(item.label, 'words') + 18;
+    const needed = SWATCH.width + 6 + textWidth(item.label, 'words') + 18;
     if (x > 0 && x + needed > width) [x, y] = [0, y + LINE];
     const placed = { ...item, x, y };
     x += needed;
@@ -41,7 +41,7 @@ export function paintLegend(brush: Brush, placed: readonly PlacedItem[], palette
     const color = tone ? toneColor(tone, palette) : palette[COLORS[kind] ?? 'ink'];
     (SWATCHES[kind] ?? dot)(brush, color, palette);
     const label = { x: SWATCH.width + 6, y: SWATCH.height / 2, align: 'left', turn: 0 } as const;
-    write(brush, { ...label, text: words }, { face: 'words', color: palette.soft });
+    drawLabel(brush, { ...label, text: words }, { face: 'words', color: palette.soft });
     brush.restore();
   }
 }

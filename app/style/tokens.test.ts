@@ -6,8 +6,8 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 const css = readFileSync(new URL('./tokens.css', import.meta.url), 'utf8');
-const light = tokensOf(css.slice(css.indexOf(':root {')));
-const dark = tokensOf(css.slice(css.indexOf(":root[data-theme='dark']")));
+const light = parseTokens(css.slice(css.indexOf(':root {')));
+const dark = parseTokens(css.slice(css.indexOf(":root[data-theme='dark']")));
 
 const TEXTS = ['ink', 'soft', 'faint', 'accent', 'ok', 'unknown', 'fail', 'bad', 'past', 'future'];
 const MARKS = ['message', 'reply', 'wall'];
@@ -15,7 +15,7 @@ const MARKS = ['message', 'reply', 'wall'];
 const TERMS = [0, 1, 2, 3, 4, 5].map((term) => `term-${term}`);
 
 /** Sets of colours that appear together with different meanings. Shapes and dashes also differ. */
-const APART: readonly (readonly string[])[] = [
+const DISTINCT_SETS: readonly (readonly string[])[] = [
   ['ok', 'unknown', 'fail', 'bad'],
   ['message', 'reply', 'bad'],
   ['past', 'future', 'ink'],
@@ -25,14 +25,14 @@ const APART: readonly (readonly string[])[] = [
 ];
 
 /** Minimum distance in Oklab, where black to white is 1. Backgrounds are large and need less. */
-const LEAST_APART = 0.05;
-const LEAST_APART_GROUNDS = 0.03;
+const MIN_DISTANCE = 0.05;
+const MIN_BACKGROUND_DISTANCE = 0.03;
 
 /**
  * Machado, Oliveira and Fernandes, "A Physiologically-based Model for Simulation of Color Vision
  * Deficiency" (2009), at full severity, for linear light.
  */
-const SIGHTS = {
+const VISION_TYPES = {
   'all cones': [
     [1, 0, 0],
     [0, 1, 0],
@@ -72,8 +72,8 @@ describe.each([
   ['dark', dark],
 ])('the %s theme', (_name, tokens) => {
   it.each([...TEXTS, ...MARKS])('keeps %s readable on paper, panel and lane', (text) => {
-    for (const ground of ['paper', 'panel', 'lane']) {
-      expect(contrast(tokens, text, ground)).toBeGreaterThanOrEqual(4.5);
+    for (const background of ['paper', 'panel', 'lane']) {
+      expect(contrast(tokens, text, background)).toBeGreaterThanOrEqual(4.5);
     }
   });
 
@@ -94,26 +94,35 @@ describe.each([
   });
 
   it.each(TERMS)('keeps %s and plain text readable on every term', (term) => {
-    for (const ground of TERMS.map((other) => `${other}-soft`)) {
-      expect(contrast(tokens, term, ground)).toBeGreaterThanOrEqual(4.5);
-      expect(contrast(tokens, 'ink', ground)).toBeGreaterThanOrEqual(4.5);
+    for (const background of TERMS.map((other) => `${other}-soft`)) {
+      expect(contrast(tokens, term, background)).toBeGreaterThanOrEqual(4.5);
+      expect(contrast(tokens, 'ink', background)).toBeGreaterThanOrEqual(4.5);
     }
   });
 
-  describe.each(Object.keys(SIGHTS) as (keyof typeof SIGHTS)[])('seen with %s', (sight) => {
-    it.each(APART.map((set) => [set.join(', '), set] as const))('distinguishes %s', (_, set) => {
-      const least = set[0]?.endsWith('-soft') ? LEAST_APART_GROUNDS : LEAST_APART;
-      for (const [place, one] of set.entries()) {
-        for (const other of set.slice(place + 1)) {
-          const far = distance(seen(tokens.get(one)!, sight), seen(tokens.get(other)!, sight));
-          expect(far, `${one} and ${other}`).toBeGreaterThanOrEqual(least);
-        }
-      }
-    });
-  });
+  describe.each(Object.keys(VISION_TYPES) as (keyof typeof VISION_TYPES)[])(
+    'seen with %s',
+    (vision) => {
+      it.each(DISTINCT_SETS.map((set) => [set.join(', '), set] as const))(
+        'distinguishes %s',
+        (_, set) => {
+          const min = set[0]?.endsWith('-soft') ? MIN_BACKGROUND_DISTANCE : MIN_DISTANCE;
+          for (const [index, one] of set.entries()) {
+            for (const other of set.slice(index + 1)) {
+              const far = distance(
+                simulateVision(tokens.get(one)!, vision),
+                simulateVision(tokens.get(other)!, vision),
+              );
+              expect(far, `${one} and ${other}`).toBeGreaterThanOrEqual(min);
+            }
+          }
+        },
+      );
+    },
+  );
 });
 
-function tokensOf(text: string): ReadonlyMap<string, string> {
+function parseTokens(text: string): ReadonlyMap<string, string> {
   const block = text.slice(0, text.indexOf('}'));
   return new Map(
     [...block.matchAll(/--([a-z0-9-]+): (#[0-9a-f]{6});/g)].map(([, n, v]) => [n!, v!]),
@@ -126,33 +135,35 @@ function contrast(tokens: ReadonlyMap<string, string>, a: string, b: string): nu
 }
 
 function luminance(colour: string): number {
-  const [r, g, b] = partsOf(colour);
+  const [r, g, b] = toLinearRgb(colour);
   return 0.2126 * r + 0.7152 * g + 0.0722 * b;
 }
 
-type Three = readonly [number, number, number];
+type Vector3 = readonly [number, number, number];
 
 /** Simulates a colour vision deficiency, and returns the colour in Oklab. */
-function seen(colour: string, sight: keyof typeof SIGHTS): Three {
-  const light = times(SIGHTS[sight], partsOf(colour)).map((part) => Math.max(0, part));
-  const cones = times(TO_CONES, three(light)).map(Math.cbrt);
-  return times(TO_OKLAB, three(cones));
+function simulateVision(colour: string, vision: keyof typeof VISION_TYPES): Vector3 {
+  const light = multiply(VISION_TYPES[vision], toLinearRgb(colour)).map((part) =>
+    Math.max(0, part),
+  );
+  const cones = multiply(TO_CONES, toVector3(light)).map(Math.cbrt);
+  return multiply(TO_OKLAB, toVector3(cones));
 }
 
-function three([x = 0, y = 0, z = 0]: readonly number[]): Three {
+function toVector3([x = 0, y = 0, z = 0]: readonly number[]): Vector3 {
   return [x, y, z];
 }
 
-function distance(a: Three, b: Three): number {
+function distance(a: Vector3, b: Vector3): number {
   return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 }
 
-function times(matrix: readonly [Three, Three, Three], [x, y, z]: Three): Three {
-  const row = ([a, b, c]: Three): number => a * x + b * y + c * z;
+function multiply(matrix: readonly [Vector3, Vector3, Vector3], [x, y, z]: Vector3): Vector3 {
+  const row = ([a, b, c]: Vector3): number => a * x + b * y + c * z;
   return [row(matrix[0]), row(matrix[1]), row(matrix[2])];
 }
 
-function partsOf(colour: string): Three {
+function toLinearRgb(colour: string): Vector3 {
   const part = (i: number): number => linear(parseInt(colour.slice(i, i + 2), 16) / 255);
   return [part(1), part(3), part(5)];
 }

@@ -5,7 +5,7 @@
  * has only executions.
  */
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { executionsOf } from './executions.ts';
+import { getExecutions } from './executions.ts';
 
 export interface Attempts {
   /** Request id, such as `C#1`. */
@@ -26,22 +26,23 @@ export interface Attempts {
 }
 
 /** @param events all events of one request, in order. Returns null if none of them is a send. */
-export function attemptsIn(trace: Trace, events: readonly number[]): Attempts | null {
+export function countAttempts(trace: Trace, events: readonly number[]): Attempts | null {
   const first = events.find((event) => trace.kind(event) === 'send');
   if (first === undefined) return null;
   const { request } = trace.event(first);
   const lane = trace.lane(first);
-  const told = executionsOf(trace).filter((one) => one.request === request);
+  const executions = getExecutions(trace).filter((one) => one.request === request);
   // A message that is first sent after the execution is a result and not a request.
-  const isAsked = (told[0]?.event ?? first) >= first;
-  const own = isAsked ? events.filter((event) => trace.lane(event) === lane) : [];
+  const isRequested = (executions[0]?.event ?? first) >= first;
+  const own = isRequested ? events.filter((event) => trace.lane(event) === lane) : [];
   // Replaying a log after a crash is not a second execution. `nth` accounts for that.
-  const done = new Map<number, number>();
-  for (const { event, nth, kind } of told) {
+  const executionCounts = new Map<number, number>();
+  for (const { event, nth, kind } of executions) {
     const server = trace.lane(event);
-    if (kind !== 'recalled') done.set(server, Math.max(nth, done.get(server) ?? 0));
+    if (kind !== 'recalled')
+      executionCounts.set(server, Math.max(nth, executionCounts.get(server) ?? 0));
   }
-  const isTold = trace.data.types.includes('executed');
+  const reportsExecutions = trace.data.types.includes('executed');
   return {
     request,
     lane,
@@ -49,43 +50,45 @@ export function attemptsIn(trace: Trace, events: readonly number[]): Attempts | 
       return trace.kind(event) === 'duplicate' && trace.peerLane(event) === lane;
     }).length,
     sent: own.filter((event) => trace.kind(event) === 'send').length,
-    executed: isTold ? [...done.values()].reduce((sum, one) => sum + one, 0) : null,
-    servers: done.size,
-    recalled: told.filter(({ kind }) => kind === 'recalled').length,
+    executed: reportsExecutions
+      ? [...executionCounts.values()].reduce((sum, one) => sum + one, 0)
+      : null,
+    servers: executionCounts.size,
+    recalled: executions.filter(({ kind }) => kind === 'recalled').length,
     replies: own.filter((event) => trace.kind(event) === 'deliver').length,
   };
 }
 
 /** Returns the short form: "sent 3×, executed 2×, replied 1×". */
-export function attemptsInShort({ sent, executed, replies }: Attempts): string {
-  const done = executed === null ? [] : [`executed ${executed}×`];
-  if (sent === 0) return done.join();
-  return [`sent ${sent}×`, ...done, `replied ${replies}×`].join(', ');
+export function summariseAttempts({ sent, executed, replies }: Attempts): string {
+  const executionCounts = executed === null ? [] : [`executed ${executed}×`];
+  if (sent === 0) return executionCounts.join();
+  return [`sent ${sent}×`, ...executionCounts, `replied ${replies}×`].join(', ');
 }
 
 /** "C#1: sent 3 times, executed twice, replied to once" */
-export function attemptWords(attempts: Attempts): string {
+export function describeAttempts(attempts: Attempts): string {
   const { request, sent, duplicated, recalled, replies } = attempts;
-  const said = [
-    sent === 0 ? '' : timesWords('sent', sent),
-    duplicated === 0 ? '' : `duplicated ${times(duplicated)} in flight`,
-    doneWords(attempts),
-    recalled === 0 ? '' : `served from cache ${times(recalled)}`,
-    sent === 0 ? '' : timesWords('replied to', replies),
+  const parts = [
+    sent === 0 ? '' : describeCount('sent', sent),
+    duplicated === 0 ? '' : `duplicated ${formatTimes(duplicated)} in flight`,
+    describeExecutions(attempts),
+    recalled === 0 ? '' : `served from cache ${formatTimes(recalled)}`,
+    sent === 0 ? '' : describeCount('replied to', replies),
   ];
-  return `${request}: ${said.filter((words) => words !== '').join(', ')}`;
+  return `${request}: ${parts.filter((words) => words !== '').join(', ')}`;
 }
 
-function doneWords({ executed, servers }: Attempts): string {
+function describeExecutions({ executed, servers }: Attempts): string {
   if (executed === null) return '';
-  if (servers < 2) return timesWords('executed', executed);
-  return `executed ${executed === servers ? '' : `${times(executed)} `}on ${servers} servers`;
+  if (servers < 2) return describeCount('executed', executed);
+  return `executed ${executed === servers ? '' : `${formatTimes(executed)} `}on ${servers} servers`;
 }
 
-function timesWords(what: string, number: number): string {
-  return number === 0 ? `never ${what}` : `${what} ${times(number)}`;
+function describeCount(what: string, number: number): string {
+  return number === 0 ? `never ${what}` : `${what} ${formatTimes(number)}`;
 }
 
-function times(number: number): string {
+function formatTimes(number: number): string {
   return ['', 'once', 'twice'][number] ?? `${number} times`;
 }

@@ -1,12 +1,12 @@
 /** Tests of message batches and their sources. */
 import { expect, it } from 'vitest';
 import { sampleRun } from '../testing/sample-run.ts';
-import { arrivalOf, batchesOf } from './batches.ts';
+import { findArrival, getBatches } from './batches.ts';
 
 it('finds the delivery of each batched message, before the handler call', () => {
   const run = sampleRun({ scenario: 'proxy/fast-worker', variant: 'count', seed: 4 });
   const { trace, spans } = run;
-  const batches = batchesOf(run);
+  const batches = getBatches(run);
   expect(batches.map(({ messages }) => messages.map(({ source }) => source))).toContainEqual([
     'worker_1',
     'worker_1',
@@ -21,9 +21,9 @@ it('finds the delivery of each batched message, before the handler call', () => 
       expect(trace.event(arrived)).toMatchObject({ kind: 'deliver', peer: source, type: tag });
     }
   }
-  expect(arrivalOf(run, 0, 'worker_1-1', 0)).toBe(-1);
+  expect(findArrival(run, 0, 'worker_1-1', 0)).toBe(-1);
 });
 
 it('finds no batches if no operation has messages', () => {
-  expect(batchesOf(sampleRun())).toEqual([]);
+  expect(getBatches(sampleRun())).toEqual([]);
 });

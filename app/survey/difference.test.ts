@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Json } from '../../sim-core/base/json.ts';
-import { afterOf, beforeOf, differenceOf, type DifferenceBranch } from './difference.ts';
-import { AT_FIRST, rowsOf } from '../panels/inspector/context/rows.ts';
+import { rebuildAfter, rebuildBefore, diffValues, type DifferenceBranch } from './difference.ts';
+import { INITIAL_ITEMS, buildRows } from '../panels/inspector/context/rows.ts';
 
 const context = fc.dictionary(
   fc.constantFrom('log', 'term', 'votes', 'self'),
@@ -20,9 +20,9 @@ const context = fc.dictionary(
 it('can rebuild both states from the leaves', () => {
   fc.assert(
     fc.property(context, context, (before, after) => {
-      const branch = differenceOf('context', before, after);
-      expect(afterOf(branch)).toEqual(after);
-      expect(beforeOf(branch)).toEqual(before);
+      const branch = diffValues('context', before, after);
+      expect(rebuildAfter(branch)).toEqual(after);
+      expect(rebuildBefore(branch)).toEqual(before);
     }),
     { numRuns: 150 },
   );
@@ -31,21 +31,24 @@ it('can rebuild both states from the leaves', () => {
 it('marks nothing between equal states', () => {
   fc.assert(
     fc.property(context, (state) => {
-      expect(marked(differenceOf('context', state, structuredClone(state)))).toEqual([]);
+      expect(listChanges(diffValues('context', state, structuredClone(state)))).toEqual([]);
     }),
     { numRuns: 50 },
   );
 });
 
 it('marks only the item appended to a list or removed from its front', () => {
-  expect(marked(differenceOf('log', [1, 2], [1, 2, 3]))).toEqual(['log changed', '2 added']);
-  expect(marked(differenceOf('inbox', [1, 2, 3], [2, 3]))).toEqual(['inbox changed', '0 removed']);
+  expect(listChanges(diffValues('log', [1, 2], [1, 2, 3]))).toEqual(['log changed', '2 added']);
+  expect(listChanges(diffValues('inbox', [1, 2, 3], [2, 3]))).toEqual([
+    'inbox changed',
+    '0 removed',
+  ]);
 });
 
 it('expands changed branches down to the leaf and collapses the others', () => {
   const long = { a: 'a long word', b: 'another one', c: 'and a third one' };
-  const rows = rowsOf(
-    differenceOf('', { x: { in: { n: 1 } }, y: long }, { x: { in: { n: 2 } }, y: long }),
+  const rows = buildRows(
+    diffValues('', { x: { in: { n: 1 } }, y: long }, { x: { in: { n: 2 } }, y: long }),
     {},
     {},
   );
@@ -59,23 +62,23 @@ it('expands changed branches down to the leaf and collapses the others', () => {
 
 it('truncates a long list, counts the hidden items and shows them on request', () => {
   const long = Array.from({ length: 500 }, (_, n) => n);
-  const root = differenceOf('', { long }, { long });
-  const first = rowsOf(root, { '/long': true }, {});
-  expect(first).toHaveLength(1 + AT_FIRST + 1);
-  expect(first.at(-1)).toMatchObject({ more: 500 - AT_FIRST, path: '/long/…' });
-  const all = rowsOf(root, { '/long': true }, { '/long': 9 });
+  const root = diffValues('', { long }, { long });
+  const first = buildRows(root, { '/long': true }, {});
+  expect(first).toHaveLength(1 + INITIAL_ITEMS + 1);
+  expect(first.at(-1)).toMatchObject({ more: 500 - INITIAL_ITEMS, path: '/long/…' });
+  const all = buildRows(root, { '/long': true }, { '/long': 9 });
   expect(all).toHaveLength(501);
 });
 
 it('shows a change beyond the visible start of a long list', () => {
   const long = Array.from({ length: 500 }, (_, n) => n);
-  const root = differenceOf('', { long }, { long: [...long, 'new'] });
-  const shown = rowsOf(root, {}, {}).filter(({ branch }) => branch.became === 'added');
+  const root = diffValues('', { long }, { long: [...long, 'new'] });
+  const shown = buildRows(root, {}, {}).filter(({ branch }) => branch.became === 'added');
   expect(shown.map(({ path }) => path)).toEqual(['/long/500']);
 });
 
 /** Lists every changed branch as its name and kind of change. */
-function marked(branch: DifferenceBranch): readonly string[] {
+function listChanges(branch: DifferenceBranch): readonly string[] {
   const own = branch.became === 'same' ? [] : [`${branch.name} ${branch.became}`];
-  return [...own, ...branch.branches.flatMap(marked)];
+  return [...own, ...branch.branches.flatMap(listChanges)];
 }

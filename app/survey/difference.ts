@@ -23,76 +23,80 @@ export interface DifferenceBranch {
 }
 
 /** `undefined` means that the value is absent. */
-export type Maybe = Json | undefined;
+export type OptionalJson = Json | undefined;
 
-export function differenceOf(name: string, before: Maybe, after: Maybe): DifferenceBranch {
-  if (after === undefined) return whole(name, 'removed', before ?? null);
-  if (before === undefined) return whole(name, 'added', after);
-  const holds = kindOf(after);
-  if (holds === 'leaf' || kindOf(before) !== holds) return replaced(name, before, after);
+export function diffValues(
+  name: string,
+  before: OptionalJson,
+  after: OptionalJson,
+): DifferenceBranch {
+  if (after === undefined) return markSubtree(name, 'removed', before ?? null);
+  if (before === undefined) return markSubtree(name, 'added', after);
+  const holds = getShape(after);
+  if (holds === 'leaf' || getShape(before) !== holds) return diffLeaves(name, before, after);
   const branches =
     holds === 'list'
-      ? ofLists(before as readonly Json[], after as readonly Json[])
-      : ofRecords(before as Fields, after as Fields);
+      ? diffLists(before as readonly Json[], after as readonly Json[])
+      : diffRecords(before as Fields, after as Fields);
   const became = branches.every((branch) => branch.became === 'same') ? 'same' : 'changed';
   return { name, became, value: after, was: before, holds, branches };
 }
 
 /** Rebuilds the new state from the leaves alone. */
-export function afterOf(branch: DifferenceBranch): Maybe {
-  return branch.became === 'removed' ? undefined : side(branch, 'value', afterOf);
+export function rebuildAfter(branch: DifferenceBranch): OptionalJson {
+  return branch.became === 'removed' ? undefined : rebuild(branch, 'value', rebuildAfter);
 }
 
 /** Rebuilds the old state from the leaves alone. */
-export function beforeOf(branch: DifferenceBranch): Maybe {
+export function rebuildBefore(branch: DifferenceBranch): OptionalJson {
   if (branch.became === 'added') return undefined;
-  return side(branch, branch.became === 'changed' ? 'was' : 'value', beforeOf);
+  return rebuild(branch, branch.became === 'changed' ? 'was' : 'value', rebuildBefore);
 }
 
 type Fields = { readonly [field: string]: Json };
 
-function side(
+function rebuild(
   branch: DifferenceBranch,
   leaf: 'value' | 'was',
-  of: (branch: DifferenceBranch) => Maybe,
+  rebuildChild: (branch: DifferenceBranch) => OptionalJson,
 ): Json {
   const { holds, branches } = branch;
   if (holds === 'leaf') return branch[leaf];
   const parts = branches.flatMap((each) => {
-    const part = of(each);
+    const part = rebuildChild(each);
     return part === undefined ? [] : [[each.name, part] as const];
   });
   return holds === 'list' ? parts.map(([, part]) => part) : Object.fromEntries(parts);
 }
 
 /** Marks a value and everything inside it with the same kind of change. */
-function whole(name: string, became: DifferenceKind, value: Json): DifferenceBranch {
-  const holds = kindOf(value);
+function markSubtree(name: string, became: DifferenceKind, value: Json): DifferenceBranch {
+  const holds = getShape(value);
   const fields = holds === 'leaf' ? [] : Object.entries(value as Fields);
-  const branches = fields.map(([field, inner]) => whole(field, became, inner));
+  const branches = fields.map(([field, inner]) => markSubtree(field, became, inner));
   return { name, became, value, was: value, holds, branches };
 }
 
 /**
  * Compares two values as leaves. The contents of containers of different kinds are not compared.
  */
-function replaced(name: string, before: Json, after: Json): DifferenceBranch {
+function diffLeaves(name: string, before: Json, after: Json): DifferenceBranch {
   const became = canonical(before) === canonical(after) ? 'same' : 'changed';
   return { name, became, value: after, was: before, holds: 'leaf', branches: [] };
 }
 
-function ofRecords(before: Fields, after: Fields): readonly DifferenceBranch[] {
-  const gone = Object.keys(before).filter((field) => !Object.hasOwn(after, field));
-  return [...Object.keys(after), ...gone].map((field) =>
-    differenceOf(field, own(before, field), own(after, field)),
+function diffRecords(before: Fields, after: Fields): readonly DifferenceBranch[] {
+  const removed = Object.keys(before).filter((field) => !Object.hasOwn(after, field));
+  return [...Object.keys(after), ...removed].map((field) =>
+    diffValues(field, getOwn(before, field), getOwn(after, field)),
   );
 }
 
-function own(fields: Fields, field: string): Maybe {
+function getOwn(fields: Fields, field: string): OptionalJson {
   return Object.hasOwn(fields, field) ? fields[field] : undefined;
 }
 
-function ofLists(before: readonly Json[], after: readonly Json[]): readonly DifferenceBranch[] {
+function diffLists(before: readonly Json[], after: readonly Json[]): readonly DifferenceBranch[] {
   const [old, now] = [before.map(canonical), after.map(canonical)];
   const shorter = Math.min(old.length, now.length);
   let start = 0;
@@ -100,23 +104,23 @@ function ofLists(before: readonly Json[], after: readonly Json[]): readonly Diff
   let end = 0;
   while (end < shorter - start && old.at(-1 - end) === now.at(-1 - end)) end++;
   const middle = Math.max(old.length, now.length) - start - end;
-  const places = Array.from({ length: middle }, (_, place) => start + place);
+  const indexes = Array.from({ length: middle }, (_, index) => start + index);
   return [
-    ...after.slice(0, start).map((item, place) => whole(String(place), 'same', item)),
-    ...places.map((place) =>
-      differenceOf(
-        String(place),
-        place < old.length - end ? before[place] : undefined,
-        place < now.length - end ? after[place] : undefined,
+    ...after.slice(0, start).map((item, index) => markSubtree(String(index), 'same', item)),
+    ...indexes.map((index) =>
+      diffValues(
+        String(index),
+        index < old.length - end ? before[index] : undefined,
+        index < now.length - end ? after[index] : undefined,
       ),
     ),
     ...after
       .slice(now.length - end)
-      .map((item, place) => whole(String(now.length - end + place), 'same', item)),
+      .map((item, index) => markSubtree(String(now.length - end + index), 'same', item)),
   ];
 }
 
-function kindOf(value: Json): DifferenceBranch['holds'] {
+function getShape(value: Json): DifferenceBranch['holds'] {
   if (Array.isArray(value)) return 'list';
   return value !== null && typeof value === 'object' ? 'record' : 'leaf';
 }

@@ -3,8 +3,8 @@
  * queue.
  */
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { once } from '../page/once.ts';
-import { fieldsOf } from '../words/words.ts';
+import { memoize } from '../page/memoize.ts';
+import { getFields } from '../words/format-data.ts';
 
 export interface Drop {
   /** Index of the fact event. */
@@ -17,17 +17,17 @@ export interface Drop {
   readonly why: string;
 }
 
-const known = new WeakMap<Trace, readonly Drop[]>();
+const cache = new WeakMap<Trace, readonly Drop[]>();
 
 /** Returns the drops in event order. Computed once per run. */
-export function dropsOf(trace: Trace): readonly Drop[] {
-  return once(known, trace, () => {
+export function getDrops(trace: Trace): readonly Drop[] {
+  return memoize(cache, trace, () => {
     const drops: Drop[] = [];
     if (!trace.data.types.includes('dropped')) return drops;
     for (let event = 0; event < trace.length; event++) {
       if (trace.kind(event) !== 'fact' || trace.type(event) !== 'dropped') continue;
       const { node, part, data } = trace.event(event);
-      const { to, why } = fieldsOf(data);
+      const { to, why } = getFields(data);
       drops.push({ event, by: `${node}/${part}`, to: String(to), why: String(why) });
     }
     return drops;

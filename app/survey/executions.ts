@@ -6,7 +6,7 @@
  * execution unless a message requested it.
  */
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { once } from '../page/once.ts';
+import { memoize } from '../page/memoize.ts';
 
 export interface Execution {
   /** Index of the fact event. */
@@ -17,43 +17,43 @@ export interface Execution {
   readonly nth: number;
 }
 
-const known = new WeakMap<Trace, readonly Execution[]>();
+const cache = new WeakMap<Trace, readonly Execution[]>();
 
 /** Returns the drops in event order. Computed once per run. */
-export function executionsOf(trace: Trace): readonly Execution[] {
-  return once(known, trace, () => executionsIn(trace));
+export function getExecutions(trace: Trace): readonly Execution[] {
+  return memoize(cache, trace, () => computeExecutions(trace));
 }
 
-function executionsIn(trace: Trace): Execution[] {
+function computeExecutions(trace: Trace): Execution[] {
   const { types } = trace.data;
   if (!types.includes('executed') && !types.includes('recalled')) return [];
-  const found: Execution[] = [];
-  const lives = trace.nodes.map(() => 0);
-  const done = new Map<string, { readonly life: number; readonly times: number }>();
+  const executions: Execution[] = [];
+  const incarnations = trace.nodes.map(() => 0);
+  const executed = new Map<string, { readonly life: number; readonly times: number }>();
   for (let event = 0; event < trace.length; event++) {
     const kind = trace.kind(event);
     const lane = trace.lane(event);
-    if (kind === 'crash') lives[lane] = (lives[lane] ?? 0) + 1;
+    if (kind === 'crash') incarnations[lane] = (incarnations[lane] ?? 0) + 1;
     if (kind !== 'fact') continue;
     const fact = trace.type(event);
     if (fact !== 'executed' && fact !== 'recalled') continue;
-    const request = requestIn(trace, event);
+    const request = getRequestId(trace, event);
     if (fact === 'recalled') {
-      found.push({ event, kind: 'recalled', request, nth: 1 });
+      executions.push({ event, kind: 'recalled', request, nth: 1 });
       continue;
     }
-    const life = lives[lane] ?? 0;
+    const life = incarnations[lane] ?? 0;
     const key = `${lane} ${request}`;
-    const before = done.get(key);
-    const counts = before && (before.life === life || isAskedFor(trace, event, request));
+    const before = executed.get(key);
+    const counts = before && (before.life === life || isCausedByRequest(trace, event, request));
     const times = counts ? before.times + 1 : 1;
-    done.set(key, { life, times });
-    found.push({ event, kind: times > 1 ? 'again' : 'first', request, nth: times });
+    executed.set(key, { life, times });
+    executions.push({ event, kind: times > 1 ? 'again' : 'first', request, nth: times });
   }
-  return found;
+  return executions;
 }
 
-function requestIn(trace: Trace, event: number): string {
+function getRequestId(trace: Trace, event: number): string {
   const { request } = trace.event(event).data as { readonly request?: string };
   return request ?? '';
 }
@@ -62,7 +62,7 @@ function requestIn(trace: Trace, event: number): string {
  * True if a message with this request id caused the event, directly or through the server's parts
  * and timers.
  */
-function isAskedFor(trace: Trace, event: number, request: string): boolean {
+function isCausedByRequest(trace: Trace, event: number, request: string): boolean {
   const lane = trace.lane(event);
   let cause = trace.cause(event);
   while (cause >= 0 && trace.lane(cause) === lane && trace.kind(cause) !== 'deliver') {

@@ -8,12 +8,12 @@
  * Transport messages that the guide lists are always idle, whatever their effect. So are polls that
  * get an unchanged reply (`polls.ts`).
  */
-import type { Journey, Spans } from '../../sim-core/trace/spans.ts';
+import type { MessageSpan, Spans } from '../../sim-core/trace/spans.ts';
 import { EVENT_KINDS, type EventKind } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { pollsIn } from './polls.ts';
+import { findIdlePolls } from './polls.ts';
 
-export interface Idle {
+export interface IdleFlags {
   /** For each event, 1 if it is a send, a delivery or a timer that had no effect. */
   readonly events: Uint8Array;
   /** For each message span, 1 if it had no effect. */
@@ -21,9 +21,9 @@ export interface Idle {
 }
 
 /** Event kinds that are significant even if no state changes. */
-const MATTERS = flagsOf('begin', 'end', 'fact', 'persist', 'open', 'close');
+const SIGNIFICANT = kindFlags('begin', 'end', 'fact', 'persist', 'open', 'close');
 /** Event kinds whose significance propagates to their cause. */
-const PASSES_ON = flagsOf(
+const PROPAGATES = kindFlags(
   'step',
   'take',
   'deliver',
@@ -34,14 +34,14 @@ const PASSES_ON = flagsOf(
   'persist',
   'open',
 );
-const TRAVELS = flagsOf('send', 'deliver', 'lose', 'duplicate', 'delay', 'timerFired');
-const TAKES = flagsOf('step', 'take');
+const TRAFFIC = kindFlags('send', 'deliver', 'lose', 'duplicate', 'delay', 'timerFired');
+const TAKES = kindFlags('step', 'take');
 const FIRED = EVENT_KINDS.indexOf('timerFired');
 
-export function idleIn(trace: Trace, { messages }: Spans): Idle {
+export function findIdle(trace: Trace, { messages }: Spans): IdleFlags {
   const { length } = trace;
   const { kind, cause, states } = trace.data;
-  const repeats = repeatsOf(trace, messages);
+  const repeats = findRepeats(trace, messages);
   const matters = new Uint8Array(length);
   const taken = new Uint8Array(length);
   for (const step of states.step) matters[step] = 1;
@@ -50,14 +50,14 @@ export function idleIn(trace: Trace, { messages }: Spans): Idle {
   });
   // Iterates backwards, so that an event's effects are classified before the event.
   for (let event = length - 1; event >= 0; event--) {
-    const [what = 0, from = -1] = [kind[event], cause[event]];
-    if (MATTERS[what] === 1) matters[event] = 1;
+    const [kindIndex = 0, from = -1] = [kind[event], cause[event]];
+    if (SIGNIFICANT[kindIndex] === 1) matters[event] = 1;
     if (from < 0) continue;
-    if (TAKES[what] === 1) taken[from] = 1;
-    if (matters[event] === 1 && PASSES_ON[what] === 1) matters[from] = 1;
+    if (TAKES[kindIndex] === 1) taken[from] = 1;
+    if (matters[event] === 1 && PROPAGATES[kindIndex] === 1) matters[from] = 1;
   }
-  const events = Uint8Array.from(kind.subarray(0, length), (what, event) => {
-    return what === FIRED && taken[event] === 1 && matters[event] === 0 ? 1 : 0;
+  const events = Uint8Array.from(kind.subarray(0, length), (kindIndex, event) => {
+    return kindIndex === FIRED && taken[event] === 1 && matters[event] === 0 ? 1 : 0;
   });
   const idle = repeats.map((_again, number) => {
     const { sent = 0, until = -1, fate = 'lost' } = messages[number] ?? {};
@@ -66,10 +66,10 @@ export function idleIn(trace: Trace, { messages }: Spans): Idle {
     if (fate === 'delivered') events[until] = 1;
     return 1;
   });
-  const isTransport = transportIn(trace);
-  const polls = pollsIn(trace, messages, trace.data.guide?.polls ?? []);
+  const isTransport = createTransportFilter(trace);
+  const polls = findIdlePolls(trace, messages, trace.data.guide?.polls ?? []);
   for (const event of polls.events) events[event] = 1;
-  for (const journey of polls.journeys) idle[journey] = 1;
+  for (const span of polls.journeys) idle[span] = 1;
   return {
     events: events.map((one, event) => one | isTransport(event)),
     messages: idle.map((one, number) => one | isTransport(messages[number]?.sent ?? 0)),
@@ -79,35 +79,35 @@ export function idleIn(trace: Trace, { messages }: Spans): Idle {
 /**
  * Returns a function that gives 1 for the messages and timers that the guide lists as transport.
  */
-function transportIn({ data }: Trace): (event: number) => number {
+function createTransportFilter({ data }: Trace): (event: number) => number {
   const { guide, type, types, kind } = data;
   const names = new Set(guide?.transport);
   const isNamed = Uint8Array.from(types, (name) => (names.has(name) ? 1 : 0));
-  return (event) => (isNamed[type[event] ?? 0] ?? 0) & (TRAVELS[kind[event] ?? 0] ?? 0);
+  return (event) => (isNamed[type[event] ?? 0] ?? 0) & (TRAFFIC[kind[event] ?? 0] ?? 0);
 }
 
 /** Loss reasons that also affect the next message: a partition, or a process that is down. */
-const STANDING = ['', 'partition', 'down'];
+const PERSISTENT_REASONS = ['', 'partition', 'down'];
 
 /**
  * For each message span, 1 if the previous message on its link had the same content and outcome.
  * Arrival is not required, because a run may end while a heartbeat is in flight.
  */
-function repeatsOf(trace: Trace, journeys: readonly Journey[]): Uint8Array {
+function findRepeats(trace: Trace, journeys: readonly MessageSpan[]): Uint8Array {
   const { place, peer, type, detail, places, types } = trace.data;
   // Uses numeric keys because there may be hundreds of thousands of messages.
   const before = new Map<number, number>();
   return Uint8Array.from(journeys, ({ sent, why, copy, delays }) => {
     const ends = (place[sent] ?? 0) * places.length + (peer[sent] ?? 0);
     const link = ends * types.length + (type[sent] ?? 0);
-    const end = STANDING.indexOf(why);
-    const said = (detail[sent] ?? 0) * STANDING.length + end;
-    const again = before.get(link) === said;
-    before.set(link, said);
+    const end = PERSISTENT_REASONS.indexOf(why);
+    const content = (detail[sent] ?? 0) * PERSISTENT_REASONS.length + end;
+    const again = before.get(link) === content;
+    before.set(link, content);
     return again && end >= 0 && copy === 0 && delays.length === 0 ? 1 : 0;
   });
 }
 
-function flagsOf(...kinds: readonly EventKind[]): Uint8Array {
+function kindFlags(...kinds: readonly EventKind[]): Uint8Array {
   return Uint8Array.from(EVENT_KINDS, (kind) => (kinds.includes(kind) ? 1 : 0));
 }

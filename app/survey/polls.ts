@@ -6,16 +6,16 @@
  *     poll fired ── look D ── queued      idle
  *     poll fired ── look D ── completed   not idle: the program can continue
  */
-import type { Journey } from '../../sim-core/trace/spans.ts';
+import type { MessageSpan } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 
 /** Indexes of the idle events and message spans. */
-export interface Polls {
+export interface IdlePolls {
   readonly events: ReadonlySet<number>;
   readonly journeys: ReadonlySet<number>;
 }
 
-interface Question {
+interface PollRequest {
   readonly journey: number;
   /** The timer event that caused the request, or -1 if the program sent it by itself. */
   readonly timer: number;
@@ -23,30 +23,30 @@ interface Question {
 }
 
 /** @param timers names of the polling timers, from the trace's guide */
-export function pollsIn(
+export function findIdlePolls(
   trace: Trace,
-  journeys: readonly Journey[],
+  journeys: readonly MessageSpan[],
   timers: readonly string[],
-): Polls {
+): IdlePolls {
   const [events, idle] = [new Set<number>(), new Set<number>()];
   if (timers.length === 0) return { events, journeys: idle };
-  const asked = new Map<number, Question>();
-  const answers = new Map<string, string>();
+  const requests = new Map<number, PollRequest>();
+  const lastReplies = new Map<string, string>();
   journeys.forEach(({ sent, copy }, journey) => {
     const request = trace.requestNumber(sent);
     if (request === 0 || copy !== 0) return;
     const { node, peer, text } = trace.event(sent);
-    const question = asked.get(request);
-    if (!question) {
+    const poll = requests.get(request);
+    if (!poll) {
       const says = `${node} ${peer} ${text}`;
-      asked.set(request, { journey, timer: timerBefore(trace, sent, timers), key: says });
+      requests.set(request, { journey, timer: findCausingTimer(trace, sent, timers), key: says });
       return;
     }
-    const isOld = answers.get(question.key) === text;
-    answers.set(question.key, text);
-    if (!isOld || question.timer < 0) return;
-    events.add(question.timer);
-    for (const one of [question.journey, journey]) {
+    const isUnchanged = lastReplies.get(poll.key) === text;
+    lastReplies.set(poll.key, text);
+    if (!isUnchanged || poll.timer < 0) return;
+    events.add(poll.timer);
+    for (const one of [poll.journey, journey]) {
       idle.add(one);
       const { sent: from = 0, until = -1 } = journeys[one] ?? {};
       events.add(from).add(until);
@@ -56,7 +56,7 @@ export function pollsIn(
 }
 
 /** Returns the listed timer that caused an event on the same node, or -1. */
-function timerBefore(trace: Trace, event: number, timers: readonly string[]): number {
+function findCausingTimer(trace: Trace, event: number, timers: readonly string[]): number {
   let before = event;
   while (before >= 0 && trace.kind(before) !== 'deliver' && trace.kind(before) !== 'start') {
     if (trace.kind(before) === 'timerFired')

@@ -2,15 +2,15 @@
  * Resource holders and waiters, shown on the lane of the part that reports them, such as a lock
  * that reports its threads. A node's facts about itself are omitted because its lane shows them.
  */
-import { stated, type Stated } from '../../sim-core/checkers/stated.ts';
+import { readFact, type FactFields } from '../../sim-core/checkers/stated.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { once } from '../page/once.ts';
-import { intervalsOf, type Intervals } from '../axis/intervals.ts';
-import type { Survey } from './survey.ts';
+import { memoize } from '../page/memoize.ts';
+import { indexIntervals, type Intervals } from '../axis/intervals.ts';
+import type { TraceIndex } from './trace-index.ts';
 
 /** An interval with a constant set of holders. All times in this file are in microseconds. */
-export interface Holding {
+export interface HoldInterval {
   /** Index of the fact that started the interval. */
   readonly event: number;
   readonly from: number;
@@ -20,7 +20,7 @@ export interface Holding {
   readonly isShared: boolean;
 }
 
-export interface Queueing {
+export interface WaitInterval {
   readonly event: number;
   readonly from: number;
   readonly until: number;
@@ -30,34 +30,34 @@ export interface Queueing {
 }
 
 export interface Resources {
-  readonly holdings: readonly Holding[];
+  readonly holdings: readonly HoldInterval[];
   readonly holdingIntervals: Intervals;
-  readonly queueings: readonly Queueing[];
+  readonly queueings: readonly WaitInterval[];
   readonly queueingIntervals: Intervals;
 }
 
-const known = new WeakMap<Survey, Resources>();
+const cache = new WeakMap<TraceIndex, Resources>();
 
-export function resourcesOf(survey: Survey): Resources {
-  return once(known, survey, () => {
-    const { holdings, queueings } = resourcesIn(survey.trace);
-    const [holdingIntervals, queueingIntervals] = [over(holdings), over(queueings)];
+export function getResources(traceIndex: TraceIndex): Resources {
+  return memoize(cache, traceIndex, () => {
+    const { holdings, queueings } = computeResources(traceIndex.trace);
+    const [holdingIntervals, queueingIntervals] = [indexByTime(holdings), indexByTime(queueings)];
     return { holdings, queueings, holdingIntervals, queueingIntervals };
   });
 }
 
-function resourcesIn(trace: Trace): Pick<Resources, 'holdings' | 'queueings'> {
+function computeResources(trace: Trace): Pick<Resources, 'holdings' | 'queueings'> {
   const resources = new Map<string, Resource>();
   for (let event = 0; event < trace.length; event++) {
-    if (trace.kind(event) !== 'fact' || !SAID.has(trace.type(event))) continue;
-    const told = trace.event(event);
-    const share = shareIn(told);
+    if (trace.kind(event) !== 'fact' || !RESOURCE_FACTS.has(trace.type(event))) continue;
+    const fact = trace.event(event);
+    const use = parseResourceFact(fact);
     // A fact without `by` is about the node itself.
-    if (!share?.by) continue;
-    const id = `${told.node}/${told.part} ${share.resource}`;
+    if (!use?.by) continue;
+    const id = `${fact.node}/${fact.part} ${use.resource}`;
     const resource = resources.get(id) ?? new Resource();
     resources.set(id, resource);
-    resource.see(told, { ...share, by: share.by });
+    resource.see(fact, { ...use, by: use.by });
   }
   const all = [...resources.values()];
   for (const resource of all) resource.end(trace.ends);
@@ -67,29 +67,29 @@ function resourcesIn(trace: Trace): Pick<Resources, 'holdings' | 'queueings'> {
   };
 }
 
-const SAID: ReadonlySet<string> = new Set(['wants', 'holds', 'releases']);
+const RESOURCE_FACTS: ReadonlySet<string> = new Set(['wants', 'holds', 'releases']);
 
-type Share = Stated<'releases'>;
+type ResourceFact = FactFields<'releases'>;
 
-function shareIn(event: TraceEvent): Share | null {
-  return stated(event, 'wants') ?? stated(event, 'holds') ?? stated(event, 'releases');
+function parseResourceFact(event: TraceEvent): ResourceFact | null {
+  return readFact(event, 'wants') ?? readFact(event, 'holds') ?? readFact(event, 'releases');
 }
 
 class Resource {
-  readonly holdings: Holding[] = [];
-  readonly queueings: Queueing[] = [];
-  private readonly holders = new Map<string, Share['mode']>();
-  private readonly waiting = new Map<string, Omit<Queueing, 'until'>>();
-  private open: Omit<Holding, 'until'> | null = null;
+  readonly holdings: HoldInterval[] = [];
+  readonly queueings: WaitInterval[] = [];
+  private readonly holders = new Map<string, ResourceFact['mode']>();
+  private readonly waiting = new Map<string, Omit<WaitInterval, 'until'>>();
+  private open: Omit<HoldInterval, 'until'> | null = null;
 
-  see({ type, index, at }: TraceEvent, share: Share & { readonly by: string }): void {
-    const { by, mode } = share;
+  see({ type, index, at }: TraceEvent, use: ResourceFact & { readonly by: string }): void {
+    const { by, mode } = use;
     if (type === 'wants') this.wait(by, index, at);
     else if (type === 'holds') {
       this.leave(by, at);
       this.holders.set(by, mode);
       this.change(index, at);
-    } else if (share.again || !this.holders.has(by)) this.leave(by, at);
+    } else if (use.again || !this.holders.has(by)) this.leave(by, at);
     else {
       this.holders.delete(by);
       this.change(index, at);
@@ -128,15 +128,15 @@ class Resource {
   }
 }
 
-interface Timed {
+interface TimeRange {
   readonly from: number;
   readonly until: number;
 }
 
-export function over(things: readonly Timed[]): Intervals {
-  const starts = Float64Array.from(things, ({ from }) => from);
-  return intervalsOf(
+export function indexByTime(ranges: readonly TimeRange[]): Intervals {
+  const starts = Float64Array.from(ranges, ({ from }) => from);
+  return indexIntervals(
     starts,
-    Float64Array.from(things, ({ until }) => until),
+    Float64Array.from(ranges, ({ until }) => until),
   );
 }

@@ -7,24 +7,24 @@ import type { NodeSpec } from '../../sim-core/kernel/part.ts';
 import { crash, restart } from '../../sim-core/network/faults.ts';
 import { recvFrom, sendTo, socket } from '../../sim-core/protocols/zeromq/index.ts';
 import { isFull, type Pipe } from '../../sim-core/protocols/zeromq/pipe.ts';
-import { marksOf, type Socket } from '../../sim-core/protocols/zeromq/socket.ts';
+import { getMarks, type Socket } from '../../sim-core/protocols/zeromq/socket.ts';
 import { puppet } from '../../sim-core/protocols/zeromq/testing/puppet.ts';
-import { watch } from '../../sim-core/testing/tiny.ts';
+import { runTiny } from '../../sim-core/testing/tiny.ts';
 import { openMoments } from '../../sim-core/trace/moment.ts';
-import { spansOf } from '../../sim-core/trace/spans.ts';
-import { socketsAt, type Queue, type SocketLink, type SocketsNow } from './sockets.ts';
+import { computeSpans } from '../../sim-core/trace/spans.ts';
+import { socketsAt, type Queue, type SocketLink, type SocketsSnapshot } from './sockets.ts';
 
 describe('a request', () => {
-  const { atMs } = played(
+  const { atMs } = simulate(
     [
-      puppet('C', [socket('req', 'REQ', { connects: ['S/rep'] })], [[10, ask('C#1')]]),
+      puppet('C', [socket('req', 'REQ', { connects: ['S/rep'] })], [[10, sendRequest('C#1')]]),
       puppet('S', [socket('rep', 'REP')], [[30, recvFrom('rep')]]),
     ],
     [at(ms(5), crash('S')), at(ms(20), restart('S'))],
   );
 
   it('waits in the client’s queue while the server is down', () => {
-    expect(linesOf(atMs(15))).toEqual([
+    expect(formatQueues(atMs(15))).toEqual([
       'C to S connecting: C#1 to be sent, 1 of 1000',
       'S to C connecting: 0 of 1000',
     ]);
@@ -35,9 +35,9 @@ describe('a request', () => {
   });
 
   it('is delivered after the restart and occupies a slot even once it is read', () => {
-    const came = atMs(200);
-    expect(linesOf(came)[0]).toBe('C to S up: 1 of 2000');
-    expect(came.sockets[1]).toMatchObject({ state: 'working', about: 'C#1' });
+    const delivered = atMs(200);
+    expect(formatQueues(delivered)[0]).toBe('C to S up: 1 of 2000');
+    expect(delivered.sockets[1]).toMatchObject({ state: 'working', about: 'C#1' });
   });
 });
 
@@ -46,7 +46,7 @@ describe('a publication for a slow subscriber', () => {
   const news = (time: number) => {
     return [time, sendTo('pub', { as: 'news', body: 0, envelope: ['a'] })] as const;
   };
-  const { atMs, trace, momentAt } = played([
+  const { atMs, trace, momentAt } = simulate([
     puppet('P', [socket('pub', 'PUB', marks)], [0.5, 10, 11, 12, 13, 14, 40, 41, 42].map(news)),
     puppet(
       'S',
@@ -56,9 +56,9 @@ describe('a publication for a slow subscriber', () => {
   ]);
 
   it('flows one way and is dropped if the queue is full or has no subscriber', () => {
-    expect(linesOf(atMs(11.5))).toEqual(['P to S up: to be read, underway, 2 of 3']);
+    expect(formatQueues(atMs(11.5))).toEqual(['P to S up: to be read, underway, 2 of 3']);
     const full = atMs(18);
-    expect(linesOf(full)).toEqual([
+    expect(formatQueues(full)).toEqual([
       'P to S up: to be read, to be read, to be read, 3 of 3, 2 dropped',
     ]);
     expect(full.dropped.map(({ by, why }) => `${by} ${why}`)).toEqual(['P/pub no subscriber']);
@@ -69,24 +69,24 @@ describe('a publication for a slow subscriber', () => {
     for (let event = 0; event < trace.length; event++) {
       const [queue] = socketsAt(trace, momentAt(event)).links[0]?.queues ?? [];
       const pub = trace.stateAt(0, event)?.parts.find(({ name }) => name === 'pub');
-      const socketHas = pub?.context as unknown as Socket | undefined;
-      const pipe = socketHas?.pipes[0] as Pipe | undefined;
-      if (!queue || !pipe || !socketHas) continue;
+      const context = pub?.context as unknown as Socket | undefined;
+      const pipe = context?.pipes[0] as Pipe | undefined;
+      if (!queue || !pipe || !context) continue;
       const isFilled = queue.taken >= queue.places;
-      expect([event, isFilled]).toEqual([event, isFull(pipe, marksOf(socketHas))]);
+      expect([event, isFilled]).toEqual([event, isFull(pipe, getMarks(context))]);
       times += Number(isFilled);
     }
     expect(times).toBeGreaterThan(3);
   });
 });
 
-function ask(about: string) {
+function sendRequest(about: string) {
   return sendTo('req', { as: 'request', body: 0, about });
 }
 
 /** Messages have a latency of 1 ms. */
-function played(nodes: readonly NodeSpec[], script: readonly ScriptedFault[] = []) {
-  const { trace } = watch({
+function simulate(nodes: readonly NodeSpec[], script: readonly ScriptedFault[] = []) {
+  const { trace } = runTiny({
     nodes,
     script,
     ends: ms(300),
@@ -95,19 +95,19 @@ function played(nodes: readonly NodeSpec[], script: readonly ScriptedFault[] = [
       rules: [{ type: 'latency', latency: { shape: 'fixed', micros: ms(1) } }],
     },
   });
-  const momentAt = openMoments(trace, spansOf(trace));
+  const momentAt = openMoments(trace, computeSpans(trace));
   const atMs = (time: number) => socketsAt(trace, momentAt(trace.lastBefore(time * 1000)));
   return { trace, momentAt, atMs };
 }
 
-function linesOf({ links }: SocketsNow): readonly string[] {
-  return links.flatMap((link) => link.queues.map((queue) => lineOf(link, queue)));
+function formatQueues({ links }: SocketsSnapshot): readonly string[] {
+  return links.flatMap((link) => link.queues.map((queue) => formatQueue(link, queue)));
 }
 
-function lineOf({ standing }: SocketLink, queue: Queue): string {
+function formatQueue({ standing }: SocketLink, queue: Queue): string {
   const { from, to, messages, taken, places, dropped } = queue;
-  const said = messages.map(({ request, stage }) => `${request} ${stage}`.trim());
+  const entries = messages.map(({ request, stage }) => `${request} ${stage}`.trim());
   const lost = dropped.length === 0 ? [] : [`${dropped.length} dropped`];
-  const all = [...said, `${taken} of ${places}`, ...lost];
+  const all = [...entries, `${taken} of ${places}`, ...lost];
   return `${from.node} to ${to.node} ${standing}: ${all.join(', ')}`;
 }

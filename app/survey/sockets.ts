@@ -11,11 +11,11 @@
 import type { Json } from '../../sim-core/base/json.ts';
 import { hasField } from '../../sim-core/trace/columns.ts';
 import type { Moment } from '../../sim-core/trace/moment.ts';
-import { chartChanges, nameOf } from '../../sim-core/trace/states.ts';
+import { listMachineChanges, parseSlotName } from '../../sim-core/trace/states.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { once } from '../page/once.ts';
-import { fieldsOf, type DataFields } from '../words/words.ts';
-import { dropsOf, type Drop } from './drops.ts';
+import { memoize } from '../page/memoize.ts';
+import { getFields, type DataFields } from '../words/format-data.ts';
+import { getDrops, type Drop } from './drops.ts';
 
 /** The constant properties of a socket. */
 export interface Socket {
@@ -33,7 +33,7 @@ export interface Socket {
   readonly places: Readonly<Record<'sending' | 'reading', number>>;
 }
 
-export interface SocketNow extends Socket {
+export interface SocketState extends Socket {
   /** State of the socket's machine, or `down` if its node is not running. */
   readonly state: string;
   /** Id of the request that the socket has sent or must reply to, or ''. */
@@ -47,9 +47,9 @@ export interface SocketNow extends Socket {
 /** The link between two sockets, across all their connections. */
 export interface SocketLink {
   /** The socket that connects. */
-  readonly from: SocketNow;
+  readonly from: SocketState;
   /** The socket that binds. */
-  readonly to: SocketNow;
+  readonly to: SocketState;
   /** `up`, `connecting` or `refused`, or `closed` if there is no connection. */
   readonly standing: string;
   /** One queue for each direction in which messages can flow. */
@@ -57,10 +57,10 @@ export interface SocketLink {
 }
 
 export interface Queue {
-  readonly from: SocketNow;
-  readonly to: SocketNow;
+  readonly from: SocketState;
+  readonly to: SocketState;
   /** In the order in which they will be read. */
-  readonly messages: readonly Queued[];
+  readonly messages: readonly QueuedMessage[];
   /** Slots in use, by `messages` and by messages that were read but are not reported yet. */
   readonly taken: number;
   /** Capacity. 0 means no limit. */
@@ -69,7 +69,7 @@ export interface Queue {
   readonly dropped: readonly Drop[];
 }
 
-export interface Queued {
+export interface QueuedMessage {
   readonly stage: 'to be read' | 'underway' | 'to be sent';
   /** The program's name for the message, such as `request`. */
   readonly name: string;
@@ -77,33 +77,33 @@ export interface Queued {
   readonly request: string;
 }
 
-export interface SocketsNow {
-  readonly sockets: readonly SocketNow[];
+export interface SocketsSnapshot {
+  readonly sockets: readonly SocketState[];
   readonly links: readonly SocketLink[];
   /** Dropped messages that belong to no link. */
   readonly dropped: readonly Drop[];
 }
 
-const known = new WeakMap<Trace, readonly Socket[]>();
+const cache = new WeakMap<Trace, readonly Socket[]>();
 
 /** Returns the sockets in node order. */
-export function socketsOf(trace: Trace): readonly Socket[] {
-  return once(known, trace, () => {
+export function getSockets(trace: Trace): readonly Socket[] {
+  return memoize(cache, trace, () => {
     const { fields, node } = trace.data.states;
     // Skips the scan for the many runs that have no sockets.
     if (!hasField(trace.data.states, 'pipes')) return [];
     const found = new Map<string, DataFields>();
-    for (const { lane, part, field, value } of chartChanges(trace.data, FIXED)) {
+    for (const { lane, part, field, value } of listMachineChanges(trace.data, FIXED)) {
       const key = `${lane} ${part}`;
       if (FIXED.has(field) && !found.get(key)?.[field]) {
         found.set(key, { ...found.get(key), [field]: value });
       }
     }
     const sockets = fields.flatMap((name, slot): Socket[] => {
-      const { part, what, field } = nameOf(name);
+      const { part, what, field } = parseSlotName(name);
       if (what !== 'context' || field !== 'pipes') return [];
       const lane = node[slot] ?? 0;
-      return [socketFrom(trace, lane, part, found.get(`${lane} ${part}`) ?? {})];
+      return [createSocket(trace, lane, part, found.get(`${lane} ${part}`) ?? {})];
     });
     return sockets.sort((a, b) => a.lane - b.lane);
   });
@@ -112,10 +112,10 @@ export function socketsOf(trace: Trace): readonly Socket[] {
 const FIXED: ReadonlySet<string> = new Set(['type', 'options']);
 
 /** Default `SNDHWM` and `RCVHWM`. */
-const USUAL_PLACES = 1000;
+const DEFAULT_CAPACITY = 1000;
 
-function socketFrom(trace: Trace, lane: number, part: string, fields: DataFields): Socket {
-  const { connects, identity = '', sndhwm, rcvhwm } = fieldsOf(fields['options'] ?? null);
+function createSocket(trace: Trace, lane: number, part: string, fields: DataFields): Socket {
+  const { connects, identity = '', sndhwm, rcvhwm } = getFields(fields['options'] ?? null);
   const node = trace.nodes[lane]?.name ?? '';
   return {
     address: `${node}/${part}`,
@@ -123,37 +123,44 @@ function socketFrom(trace: Trace, lane: number, part: string, fields: DataFields
     node,
     part,
     type: String(fields['type']),
-    connects: listOf(connects).map(String),
+    connects: toList(connects).map(String),
     identity: String(identity),
     places: {
-      sending: typeof sndhwm === 'number' ? sndhwm : USUAL_PLACES,
-      reading: typeof rcvhwm === 'number' ? rcvhwm : USUAL_PLACES,
+      sending: typeof sndhwm === 'number' ? sndhwm : DEFAULT_CAPACITY,
+      reading: typeof rcvhwm === 'number' ? rcvhwm : DEFAULT_CAPACITY,
     },
   };
 }
 
-export function socketsAt(trace: Trace, moment: Moment): SocketsNow {
-  const sockets = socketsOf(trace).map((socket) => socketAt(socket, moment));
-  const drops = dropsOf(trace).filter(({ event }) => event <= moment.event);
+export function socketsAt(trace: Trace, moment: Moment): SocketsSnapshot {
+  const sockets = getSockets(trace).map((socket) => socketAt(socket, moment));
+  const drops = getDrops(trace).filter(({ event }) => event <= moment.event);
   const links = sockets.flatMap((from) =>
     from.connects.flatMap((address): SocketLink[] => {
       const to = sockets.find((one) => one.address === address);
       if (!to) return [];
-      const ways = [[from, to] as const, [to, from] as const].filter(([a, b]) => mayPass(a, b));
-      const queues = ways.map(([a, b]): Queue => {
-        const dropped = drops.filter((drop) => drop.by === a.address && isCalled(b, drop.to));
-        return { from: a, to: b, ...heldBetween(a, b, underwayIn(trace, moment, a, b)), dropped };
+      const directions = [[from, to] as const, [to, from] as const].filter(([a, b]) =>
+        canFlow(a, b),
+      );
+      const queues = directions.map(([a, b]): Queue => {
+        const dropped = drops.filter((drop) => drop.by === a.address && hasName(b, drop.to));
+        return {
+          from: a,
+          to: b,
+          ...queueContents(a, b, findInFlight(trace, moment, a, b)),
+          dropped,
+        };
       });
-      const standing = String(pipesTo(from, to).at(-1)?.['state'] ?? 'closed');
-      return [{ from, to, standing, queues }];
+      const status = String(pipesTo(from, to).at(-1)?.['state'] ?? 'closed');
+      return [{ from, to, standing: status, queues }];
     }),
   );
-  const told = new Set(links.flatMap(({ queues }) => queues.flatMap(({ dropped }) => dropped)));
-  return { sockets, links, dropped: drops.filter((drop) => !told.has(drop)) };
+  const assigned = new Set(links.flatMap(({ queues }) => queues.flatMap(({ dropped }) => dropped)));
+  return { sockets, links, dropped: drops.filter((drop) => !assigned.has(drop)) };
 }
 
 /** A socket has no state while its node is down. */
-function socketAt(socket: Socket, { nodes }: Moment): SocketNow {
+function socketAt(socket: Socket, { nodes }: Moment): SocketState {
   const node = nodes[socket.lane];
   const part = node?.state?.parts.find(({ name }) => name === socket.part);
   if (!part || node?.down || part.value === null) {
@@ -165,7 +172,7 @@ function socketAt(socket: Socket, { nodes }: Moment): SocketNow {
     state: String(part.value),
     about: String(about),
     blocks: writer === null ? (reader === null ? null : 'recv') : 'send',
-    pipes: listOf(pipes).map(fieldsOf),
+    pipes: toList(pipes).map(getFields),
   };
 }
 
@@ -173,25 +180,25 @@ function socketAt(socket: Socket, { nodes }: Moment): SocketNow {
 const READERS = new Set(['SUB', 'PULL']);
 const SENDERS = new Set(['PUB', 'XPUB', 'PUSH']);
 
-function mayPass(from: Socket, to: Socket): boolean {
+function canFlow(from: Socket, to: Socket): boolean {
   return !READERS.has(from.type) && !SENDERS.has(to.type);
 }
 
-function pipesTo({ pipes }: SocketNow, { address }: Socket): readonly DataFields[] {
+function pipesTo({ pipes }: SocketState, { address }: Socket): readonly DataFields[] {
   return pipes.filter(({ peer }) => peer === address);
 }
 
-function heldBetween(from: SocketNow, to: SocketNow, underway: readonly Queued[]) {
+function queueContents(from: SocketState, to: SocketState, underway: readonly QueuedMessage[]) {
   const [sending, reading] = [pipesTo(from, to), pipesTo(to, from)];
-  const waiting = sending.flatMap(({ out }) => listOf(out).map(queuedTo('be sent')));
-  const come = reading.flatMap(({ inbox }) => listOf(inbox).map(queuedTo('be read')));
-  const messages = [...come, ...underway, ...waiting];
+  const waiting = sending.flatMap(({ out }) => toList(out).map(queuedTo('be sent')));
+  const arrived = reading.flatMap(({ inbox }) => toList(inbox).map(queuedTo('be read')));
+  const messages = [...arrived, ...underway, ...waiting];
   const unread = sending.reduce((sum, { unread: sent = 0 }) => sum + Number(sent), 0);
-  const stands = sending.some(({ state }) => state === 'up');
+  const isUp = sending.some(({ state }) => state === 'up');
   return {
     messages,
     taken: Math.max(messages.length, unread + waiting.length),
-    places: placesOf(from, stands ? to : null),
+    places: getCapacity(from, isUp ? to : null),
   };
 }
 
@@ -200,35 +207,40 @@ export function isFilled({ taken, places }: Queue): boolean {
 }
 
 /** While the peer is disconnected, only the sender's capacity counts. */
-function placesOf({ places: { sending } }: Socket, to: Socket | null): number {
+function getCapacity({ places: { sending } }: Socket, to: Socket | null): number {
   const reading = to?.places.reading ?? 0;
   if (to === null) return sending;
   return sending === 0 || reading === 0 ? 0 : sending + reading;
 }
 
-function queuedTo(what: 'be sent' | 'be read'): (message: Json) => Queued {
+function queuedTo(what: 'be sent' | 'be read'): (message: Json) => QueuedMessage {
   return (message) => {
-    const { as, about } = fieldsOf(message);
+    const { as, about } = getFields(message);
     return { stage: `to ${what}`, name: String(as), request: String(about) };
   };
 }
 
 /** Only application messages have an envelope. Transport messages do not. */
-function underwayIn(trace: Trace, { underway }: Moment, from: Socket, to: Socket): Queued[] {
-  return underway.flatMap(({ sent }): Queued[] => {
+function findInFlight(
+  trace: Trace,
+  { underway }: Moment,
+  from: Socket,
+  to: Socket,
+): QueuedMessage[] {
+  return underway.flatMap(({ sent }): QueuedMessage[] => {
     if (trace.lane(sent) !== from.lane || trace.peerLane(sent) !== to.lane) return [];
     const { part, peerPart, data, type, request } = trace.event(sent);
     const isBetween = part === from.part && peerPart === to.part;
-    if (!isBetween || fieldsOf(data)['envelope'] === undefined) return [];
+    if (!isBetween || getFields(data)['envelope'] === undefined) return [];
     return [{ stage: 'underway', name: type, request }];
   });
 }
 
 /** True if `name` is the socket's address, one of its connections (`C/req 2`) or its identity. */
-function isCalled({ address, identity }: Socket, name: string): boolean {
+function hasName({ address, identity }: Socket, name: string): boolean {
   return name === address || name.startsWith(`${address} `) || (name !== '' && name === identity);
 }
 
-function listOf(value: Json | undefined): readonly Json[] {
+function toList(value: Json | undefined): readonly Json[] {
   return Array.isArray(value) ? value : [];
 }

@@ -1,9 +1,9 @@
 /** Facts that stores and watchers report. Extracted once per run. */
 import type { NodeId } from '../../sim-core/base/names.ts';
-import { stated, type Stated } from '../../sim-core/checkers/stated.ts';
+import { readFact, type FactFields } from '../../sim-core/checkers/stated.ts';
 import type { FactName, TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { once } from '../page/once.ts';
+import { memoize } from '../page/memoize.ts';
 
 const NAMES: ReadonlySet<string> = new Set<FactName>([
   ...(['committed', 'adopted', 'watches', 'observed', 'bookmarked'] as const),
@@ -11,7 +11,7 @@ const NAMES: ReadonlySet<string> = new Set<FactName>([
 
 /** Returns the facts in event order. */
 export function storeFacts(trace: Trace): readonly TraceEvent[] {
-  return once(known, trace, () => {
+  return memoize(cache, trace, () => {
     const facts: TraceEvent[] = [];
     for (let event = 0; event < trace.length; event++) {
       if (trace.kind(event) === 'fact' && NAMES.has(trace.type(event))) {
@@ -22,9 +22,9 @@ export function storeFacts(trace: Trace): readonly TraceEvent[] {
   });
 }
 
-const known = new WeakMap<Trace, readonly TraceEvent[]>();
+const cache = new WeakMap<Trace, readonly TraceEvent[]>();
 
-export interface CommitFact extends Stated<'committed'> {
+export interface CommitFact extends FactFields<'committed'> {
   readonly event: number;
   readonly node: NodeId;
   /** The client that sent the request, or '' if no client did. */
@@ -34,7 +34,7 @@ export interface CommitFact extends Stated<'committed'> {
 /** Returns the commits up to an event, in event order. */
 export function commitsUpTo(trace: Trace, until: number): readonly CommitFact[] {
   return storeFacts(trace).flatMap((fact): CommitFact[] => {
-    const commit = fact.index <= until ? stated(fact, 'committed') : null;
+    const commit = fact.index <= until ? readFact(fact, 'committed') : null;
     if (!commit) return [];
     const { index: event, node, request } = fact;
     // A request id starts with the client's name: `A#2`.

@@ -5,19 +5,19 @@
 import type { NodeInfo } from '../../sim-core/trace/columns.ts';
 
 /** Returns the node's strands, or none if it has only one. */
-export function strandsOf({ parts, threads }: NodeInfo): readonly string[] {
+export function getStrands({ parts, threads }: NodeInfo): readonly string[] {
   const strands = [...new Set(hasThreads(threads) ? threads : parts)];
   return strands.length > 1 ? strands : [];
 }
 
 /** An instance is named `part#key` and belongs to its part's strand. */
-export function strandOf({ parts, threads }: NodeInfo, part: string): string {
+export function findStrand({ parts, threads }: NodeInfo, part: string): string {
   const name = part.split('#')[0] ?? '';
   return hasThreads(threads) ? (threads[parts.indexOf(name)] ?? '') : name;
 }
 
 /** Returns the thread that runs a part or instance, or '' if the node has only one thread. */
-export function threadOf({ parts, threads }: NodeInfo, part: string): string {
+export function findThread({ parts, threads }: NodeInfo, part: string): string {
   return threads[parts.indexOf(part.split('#')[0] ?? '')] ?? '';
 }
 

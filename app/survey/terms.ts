@@ -11,7 +11,7 @@
 import { EVENT_KINDS } from '../../sim-core/trace/event.ts';
 import type { TraceData } from '../../sim-core/trace/columns.ts';
 import type { PartSnapshot } from '../../sim-core/trace/states.ts';
-import { fieldsOf } from '../words/words.ts';
+import { getFields } from '../words/format-data.ts';
 
 /** Names that papers use for the number of a leadership period. */
 export const TERM_FIELDS: ReadonlySet<string> = new Set([
@@ -25,9 +25,9 @@ export const TERM_FIELDS: ReadonlySet<string> = new Set([
 ]);
 
 /** Returns the parts' term. Reads it from the disk if the process is down. */
-export function termOf(parts: readonly PartSnapshot[]): number | null {
+export function findTerm(parts: readonly PartSnapshot[]): number | null {
   for (const { value, context, durable } of parts) {
-    const fields = value === null ? fieldsOf(durable) : context;
+    const fields = value === null ? getFields(durable) : context;
     const term = Object.entries(fields).find(([name]) => TERM_FIELDS.has(name))?.[1];
     if (typeof term === 'number') return term;
   }
@@ -35,28 +35,28 @@ export function termOf(parts: readonly PartSnapshot[]): number | null {
 }
 
 /** A part's role in its term. A part without a term has no role. */
-export type Stance = 'leads' | 'stands' | 'follows';
+export type ElectionRole = 'leads' | 'stands' | 'follows';
 
 /** Maps each step to the role that it reported. Null if no node is ever candidate or leader. */
-export function stancesOf(data: TraceData): ReadonlyMap<number, Stance> | null {
+export function findRoles(data: TraceData): ReadonlyMap<number, ElectionRole> | null {
   const fact = EVENT_KINDS.indexOf('fact');
-  const stances = new Map(
+  const roles = new Map(
     data.types.flatMap((name, type) => {
-      const stance = STATED.get(name);
+      const stance = ROLE_BY_FACT.get(name);
       return stance ? [[type, stance] as const] : [];
     }),
   );
-  if (stances.size === 0) return null;
-  const steps = new Map<number, Stance>();
+  if (roles.size === 0) return null;
+  const steps = new Map<number, ElectionRole>();
   for (let event = 0; event < data.length; event++) {
     if (data.kind[event] !== fact) continue;
-    const stance = stances.get(data.type[event] ?? 0);
+    const stance = roles.get(data.type[event] ?? 0);
     if (stance) steps.set(data.cause[event] ?? -1, stance);
   }
   return [...steps.values()].some((stance) => stance !== 'follows') ? steps : null;
 }
 
-const STATED: ReadonlyMap<string, Stance> = new Map([
+const ROLE_BY_FACT: ReadonlyMap<string, ElectionRole> = new Map([
   ['leads', 'leads'],
   ['stands', 'stands'],
   ['resigns', 'follows'],

@@ -1,19 +1,19 @@
 /** Wait-for graph at one moment of a run. */
-import { WaitFor } from '../../sim-core/checkers/waiting/wait-for.ts';
+import { WaitForGraph } from '../../sim-core/checkers/waiting/wait-for.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { once } from '../page/once.ts';
+import { memoize } from '../page/memoize.ts';
 
 /** @param until the last event to include */
-export function waitForAt(trace: Trace, until: number): WaitFor {
-  const graph = new WaitFor();
-  for (const event of tellingOf(trace)) {
+export function buildWaitGraph(trace: Trace, until: number): WaitForGraph {
+  const graph = new WaitForGraph();
+  for (const event of getWaitEvents(trace)) {
     if (event > until) break;
     graph.see(trace.event(event));
   }
   return graph;
 }
 
-const known = new WeakMap<Trace, readonly number[]>();
+const cache = new WeakMap<Trace, readonly number[]>();
 
 const FACTS: ReadonlySet<string> = new Set([
   'wants',
@@ -26,13 +26,13 @@ const FACTS: ReadonlySet<string> = new Set([
 ]);
 
 /** Returns the events that a wait-for graph is built from. */
-export function tellingOf(trace: Trace): readonly number[] {
-  return once(known, trace, () => {
+export function getWaitEvents(trace: Trace): readonly number[] {
+  return memoize(cache, trace, () => {
     const events: number[] = [];
     for (let event = 0; event < trace.length; event++) {
       const kind = trace.kind(event);
-      const tells = kind === 'fact' && FACTS.has(trace.type(event));
-      if (tells || kind === 'start' || kind === 'crash') events.push(event);
+      const isWaitFact = kind === 'fact' && FACTS.has(trace.type(event));
+      if (isWaitFact || kind === 'start' || kind === 'crash') events.push(event);
     }
     return events;
   });

@@ -7,10 +7,10 @@
  *       ┌ first ────────┐
  *     ──●──●──────●─────┴──────┴──┴──   the lane
  */
-import { parsePlace } from '../../sim-core/trace/places.ts';
-import type { Spans, Stretch } from '../../sim-core/trace/spans.ts';
+import { parseLocation } from '../../sim-core/trace/locations.ts';
+import type { Spans, StatusInterval } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { threadOf } from './strands.ts';
+import { findThread } from './strands.ts';
 
 /**
  * Lasts from the delivery until the thread takes the message, the process crashes or the run ends.
@@ -25,10 +25,10 @@ export interface Wait {
   readonly slot: number;
 }
 
-export function waitsOf(trace: Trace, { intervals }: Spans): Wait[] {
+export function findWaits(trace: Trace, { intervals }: Spans): Wait[] {
   const inboxes = new Inboxes(trace);
   const waits: Wait[] = [];
-  const over = (wait: Waiting, until: number): void => {
+  const finish = (wait: OpenWait, until: number): void => {
     if (until > wait.from) waits.push({ ...wait, until });
   };
   for (let event = 0; event < trace.length; event++) {
@@ -36,20 +36,20 @@ export function waitsOf(trace: Trace, { intervals }: Spans): Wait[] {
     if (kind === 'deliver') inboxes.at(event).arrive(event, trace.at(event));
     else if (kind === 'take' || kind === 'step') {
       const wait = inboxes.at(event).take(trace.cause(event));
-      if (wait) over(wait, trace.at(event));
+      if (wait) finish(wait, trace.at(event));
     } else if (kind === 'crash') {
-      for (const wait of inboxes.empty(trace.lane(event))) over(wait, trace.at(event));
+      for (const wait of inboxes.empty(trace.lane(event))) finish(wait, trace.at(event));
     }
   }
   // If an unblocked thread never takes a message, it was for an instance that no longer exists.
-  const held = intervals.filter(({ kind, until }) => until < 0 && HOLDS.has(kind));
-  for (const lane of new Set(held.map((stretch) => stretch.lane))) {
-    for (const wait of inboxes.empty(lane)) over(wait, trace.ends);
+  const stuck = intervals.filter(({ kind, until }) => until < 0 && BLOCKING_KINDS.has(kind));
+  for (const lane of new Set(stuck.map((interval) => interval.lane))) {
+    for (const wait of inboxes.empty(lane)) finish(wait, trace.ends);
   }
   return waits.sort((a, b) => a.from - b.from || a.event - b.event);
 }
 
-const HOLDS: ReadonlySet<Stretch['kind']> = new Set(['paused', 'busy', 'blocked']);
+const BLOCKING_KINDS: ReadonlySet<StatusInterval['kind']> = new Set(['paused', 'busy', 'blocked']);
 
 /** One inbox per thread. */
 class Inboxes {
@@ -60,10 +60,10 @@ class Inboxes {
     const lanes = new Map(trace.nodes.map(({ name }, lane) => [name, lane]));
     const threads = new Map<string, Inbox>();
     this.places = trace.data.places.map((place) => {
-      const { node, part } = parsePlace(place);
+      const { node, part } = parseLocation(place);
       const lane = lanes.get(node) ?? -1;
       const info = trace.nodes[lane];
-      const thread = `${node}/${info ? threadOf(info, part) : ''}`;
+      const thread = `${node}/${info ? findThread(info, part) : ''}`;
       const inbox = threads.get(thread) ?? new Inbox();
       threads.set(thread, inbox);
       return { lane, inbox };
@@ -74,16 +74,16 @@ class Inboxes {
     return this.places[this.trace.data.place[event] ?? 0]?.inbox ?? new Inbox();
   }
 
-  empty(lane: number): Waiting[] {
+  empty(lane: number): OpenWait[] {
     return this.places.flatMap((place) => (place.lane === lane ? place.inbox.empty() : []));
   }
 }
 
-type Waiting = Omit<Wait, 'until'>;
+type OpenWait = Omit<Wait, 'until'>;
 
 /** The inbox of one thread. It stays small because most messages are taken immediately. */
 class Inbox {
-  private readonly waiting = new Map<number, Waiting>();
+  private readonly waiting = new Map<number, OpenWait>();
   private readonly slots: boolean[] = [];
 
   arrive(event: number, from: number): void {
@@ -93,20 +93,20 @@ class Inbox {
     this.waiting.set(event, { event, from, slot });
   }
 
-  take(event: number): Waiting | null {
+  take(event: number): OpenWait | null {
     const wait = this.waiting.get(event) ?? null;
     if (wait) this.leave(wait);
     return wait;
   }
 
-  empty(): Waiting[] {
+  empty(): OpenWait[] {
     const left = [...this.waiting.values()];
     this.waiting.clear();
     this.slots.length = 0;
     return left;
   }
 
-  private leave({ event, slot }: Waiting): void {
+  private leave({ event, slot }: OpenWait): void {
     this.waiting.delete(event);
     this.slots[slot] = false;
   }

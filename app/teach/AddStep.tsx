@@ -8,15 +8,15 @@ import { ok, type Result } from '../../sim-core/base/result.ts';
 import { parseLink } from '../../sim-core/run/link.ts';
 import { resolveLink } from '../../sim-core/run/resolve.ts';
 import type { LessonStep, Step } from '../../sim-core/teaching/pack.ts';
-import { shelve } from '../session/themes.ts';
-import { added, change, type Draft } from './draft.ts';
+import { groupByTheme } from '../session/themes.ts';
+import { addRow, updateDraft, type Draft } from './draft.ts';
 import { newQuestion } from './merge-drafts.ts';
 import { OutdatedRun } from './OutdatedRun.tsx';
-import { Trouble } from './Trouble.tsx';
+import { ErrorNotice } from './ErrorNotice.tsx';
 import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
-const SHELVES = shelve(CARDS, null);
+const SHELVES = groupByTheme(CARDS, null);
 const LEVELS = [1, 2, 3, 4].map((level) => ({
   title: `Level ${level}`,
   cards: CHALLENGES.filter((card) => card.level === level),
@@ -27,13 +27,13 @@ export function AddStep() {
   return (
     <section aria-labelledby={`${id}-title`} className={styles['add']}>
       <h2 id={`${id}-title`}>Add a step</h2>
-      <Picked
+      <Picker
         name="Lesson"
         groups={SHELVES.map(({ title, lessons }) => ({ title, cards: lessons }))}
         onAdd={(lesson) => add({ lesson })}
       />
-      <ByLink />
-      <Picked name="Challenge" groups={LEVELS} onAdd={(challenge) => add({ challenge })} />
+      <LinkForm />
+      <Picker name="Challenge" groups={LEVELS} onAdd={(challenge) => add({ challenge })} />
       <p className={styles['ways']}>
         <button type="button" className={controls['button']} onClick={() => add({ heading: '' })}>
           Add a heading
@@ -57,7 +57,7 @@ export function AddStep() {
   );
 }
 
-interface PickedProps {
+interface PickerProps {
   /** Label, such as "Lesson". */
   readonly name: string;
   readonly groups: readonly Group[];
@@ -69,7 +69,7 @@ interface Group {
   readonly cards: readonly { readonly id: string; readonly title: string }[];
 }
 
-function Picked({ name, groups, onAdd }: PickedProps) {
+function Picker({ name, groups, onAdd }: PickerProps) {
   const [picked, pick] = useState(groups[0]?.cards[0]?.id ?? '');
   const id = useId();
   return (
@@ -99,14 +99,14 @@ function Picked({ name, groups, onAdd }: PickedProps) {
 }
 
 /** Adds a run that the teacher has prepared, with its seed, parameters and edits. */
-function ByLink() {
+function LinkForm() {
   const [link, setLink] = useState('');
-  const [trouble, setTrouble] = useState<string | null>(null);
+  const [error, setError] = useState<string | null>(null);
   const [lastAdded, setLastAdded] = useState<string | null>(null);
   const id = useId();
-  const take = () => {
-    const step = stepIn(link);
-    setTrouble(step.ok ? null : step.error);
+  const submit = () => {
+    const step = parseStep(link);
+    setError(step.ok ? null : step.error);
     setLastAdded(step.ok ? link : null);
     if (!step.ok) return;
     add(step.value);
@@ -116,7 +116,7 @@ function ByLink() {
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        take();
+        submit();
       }}
     >
       <div className={styles['choice']}>
@@ -132,13 +132,13 @@ function ByLink() {
           Add run
         </button>
       </div>
-      {trouble !== null && <Trouble sentence={trouble} />}
+      {error !== null && <ErrorNotice sentence={error} />}
       {lastAdded !== null && <OutdatedRun key={lastAdded} link={lastAdded} />}
     </form>
   );
 }
 
-function stepIn(text: string): Result<LessonStep> {
+function parseStep(text: string): Result<LessonStep> {
   const parsed = parseLink(text);
   const resolved = parsed.ok ? resolveLink(parsed.value, CARDS) : parsed;
   if (!resolved.ok) return resolved;
@@ -156,9 +156,9 @@ function stepIn(text: string): Result<LessonStep> {
 }
 
 function add(step: Step): void {
-  change((draft: Draft) => added(draft, step));
+  updateDraft((draft: Draft) => addRow(draft, step));
 }
 
 function addNew(step: (question: string) => Step): void {
-  change((draft: Draft) => added(draft, step(newQuestion(draft))));
+  updateDraft((draft: Draft) => addRow(draft, step(newQuestion(draft))));
 }

@@ -2,14 +2,14 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { CARDS } from '../../scenarios/cards.ts';
-import { count } from '../../sim-core/base/numbers-in-words.ts';
+import { count } from '../../sim-core/base/format.ts';
 import { writeLink } from '../../sim-core/run/link.ts';
-import type { GivenAnswer } from '../../sim-core/teaching/answer.ts';
+import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
 import { readAnswersInLink } from '../../sim-core/teaching/read-answers.ts';
-import { Said as Quoting } from '../controls/Said.tsx';
+import { SafeText as Quoting } from '../controls/SafeText.tsx';
 import { findAnswer, note, notebook } from '../session/notebook.ts';
 import { Courses } from './Courses.tsx';
-import { wayOf } from './progress.ts';
+import { getStepTarget } from './progress.ts';
 import { hasConflict } from './restore-answers.ts';
 import { Restore } from './Restore.tsx';
 import controls from '../style/controls.module.css';
@@ -35,11 +35,11 @@ export function Answers({ packed }: { readonly packed: string }) {
       {answers.length > 0 && <Restore handed={read.value.handed} onChange={setIsRestored} />}
       <h2 className={controls['hidden']}>Answers</h2>
       <ol className={styles['steps']}>
-        {answers.map((answer, place) => (
-          <li key={place}>
-            <span className={styles['sign']}>{place + 1}</span>
+        {answers.map((answer, index) => (
+          <li key={index}>
+            <span className={styles['sign']}>{index + 1}</span>
             <div>
-              <Said answer={answer} />
+              <AnswerSummary answer={answer} />
               {isRestored && <Conflict answer={answer} />}
             </div>
           </li>
@@ -50,7 +50,7 @@ export function Answers({ packed }: { readonly packed: string }) {
 }
 
 /** Marks an answer that was not restored. Free text is not a prediction, so it can be replaced. */
-function Conflict({ answer }: { readonly answer: GivenAnswer }) {
+function Conflict({ answer }: { readonly answer: StudentAnswer }) {
   const { answers } = useStore(notebook);
   if (!hasConflict(answers, answer)) return null;
   const isText = 'question' in answer && answer.choice === undefined;
@@ -69,7 +69,7 @@ function Conflict({ answer }: { readonly answer: GivenAnswer }) {
   );
 }
 
-function Said({ answer }: { readonly answer: GivenAnswer }) {
+function AnswerSummary({ answer }: { readonly answer: StudentAnswer }) {
   if ('lesson' in answer) {
     const { lesson: scenario, variant, seed, parameters, choice, sure } = answer;
     const spec = { scenario, variant, seed, parameters, interventions: [] };
@@ -85,7 +85,7 @@ function Said({ answer }: { readonly answer: GivenAnswer }) {
       </>
     );
   }
-  if ('challenge' in answer) return <h3>{wayOf(answer)?.title}</h3>;
+  if ('challenge' in answer) return <h3>{getStepTarget(answer)?.title}</h3>;
   return (
     <>
       <h3>{answer.question.replace(/^.*\//, '')}</h3>

@@ -2,16 +2,16 @@
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { Pack, Step } from '../../sim-core/teaching/pack.ts';
-import { Said } from '../controls/Said.tsx';
+import { SafeText } from '../controls/SafeText.tsx';
 import { course, enterCourse, leaveCourse } from '../session/course.ts';
 import { notebook } from '../session/notebook.ts';
-import { draftOf, switchDraft } from './draft.ts';
+import { packToDraft, switchDraft } from './draft.ts';
 import { goTo } from './scrolling.ts';
-import { HandIn } from './HandIn.tsx';
+import { SubmitAnswers } from './SubmitAnswers.tsx';
 import { OwnQuestion } from './OwnQuestion.tsx';
-import { findSolvedCopy, keepPack, packFiles, packs } from './packs.ts';
+import { findSolvedCopy, storePack, packFiles, packs } from './packs.ts';
 import { PacksNotice } from './PacksNotice.tsx';
-import { askingSteps, isAnswered, wayOf } from './progress.ts';
+import { getAnswerableSteps, isAnswered, getStepTarget } from './progress.ts';
 import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
@@ -25,48 +25,50 @@ export function CourseView({ pack, step }: CourseViewProps) {
   const { answers } = useStore(notebook);
   // Viewing a course enters it, so that its lessons link to the next step.
   useEffect(() => enterCourse(pack), [pack]);
-  const asking = askingSteps(pack);
-  const done = asking.filter((one) => isAnswered(one, pack, answers)).length;
-  const next = asking.find((one) => !isAnswered(one, pack, answers));
+  const answerable = getAnswerableSteps(pack);
+  const done = answerable.filter((one) => isAnswered(one, pack, answers)).length;
+  const next = answerable.find((one) => !isAnswered(one, pack, answers));
   return (
     <>
       <PacksNotice />
-      <Ignored pack={pack} />
+      <IgnoredNotice pack={pack} />
       <SolvedCopy pack={pack} />
       <h1>{pack.title}</h1>
       {pack.text && <p className={styles['own']}>{pack.text}</p>}
       <p className={styles['progress']}>
-        <progress max={asking.length} value={done} aria-label="Answered" />
+        <progress max={answerable.length} value={done} aria-label="Answered" />
         <span>
-          {done} of {asking.length} answered
+          {done} of {answerable.length} answered
         </span>
-        {next && <GoOn step={next} index={pack.steps.indexOf(next)} hasStarted={done > 0} />}
+        {next && (
+          <ContinueButton step={next} index={pack.steps.indexOf(next)} hasStarted={done > 0} />
+        )}
       </p>
       <ol className={styles['steps']}>
-        {pack.steps.map((one, place) => (
-          <StepOf
-            key={place}
+        {pack.steps.map((one, index) => (
+          <StepRow
+            key={index}
             pack={pack}
             step={one}
             isNext={one === next}
-            isNamed={place === step}
+            isNamed={index === step}
             isDone={isAnswered(one, pack, answers)}
           />
         ))}
       </ol>
-      <HandIn pack={pack} />
-      <Ways pack={pack} />
+      <SubmitAnswers pack={pack} />
+      <CourseActions pack={pack} />
     </>
   );
 }
 
 /** Warns about pack fields that this version cannot show, such as newer or hand-written ones. */
-function Ignored({ pack }: { readonly pack: Pack }) {
+function IgnoredNotice({ pack }: { readonly pack: Pack }) {
   const { ignored } = useStore(packs);
   if (ignored?.id !== pack.id || ignored.notices.length === 0) return null;
   return (
     <p role="status" className={styles['notice']}>
-      <Said text={ignored.notices.join(' ')} />
+      <SafeText text={ignored.notices.join(' ')} />
     </p>
   );
 }
@@ -78,34 +80,34 @@ function SolvedCopy({ pack }: { readonly pack: Pack }) {
   return (
     <p role="status" className={styles['notice']}>
       This copy of the course lacks solutions. Your earlier copy has them and is still stored.{' '}
-      <button type="button" className={controls['button']} onClick={() => keepPack(solved)}>
+      <button type="button" className={controls['button']} onClick={() => storePack(solved)}>
         Use the copy with solutions
       </button>
     </p>
   );
 }
 
-interface GoOnProps {
+interface ContinueButtonProps {
   readonly step: Step;
   readonly index: number;
   readonly hasStarted: boolean;
 }
 
 /** Links to the next step, or scrolls to it if it is a teacher's question on this page. */
-function GoOn({ step, index, hasStarted }: GoOnProps) {
-  const words = hasStarted ? 'Continue' : 'Start';
-  const href = wayOf(step)?.href;
+function ContinueButton({ step, index, hasStarted }: ContinueButtonProps) {
+  const label = hasStarted ? 'Continue' : 'Start';
+  const href = getStepTarget(step)?.href;
   if (href) {
     return (
       <a href={href} className={controls['primary']}>
-        {words}
+        {label}
       </a>
     );
   }
   const show = () => document.getElementById(`step-${index + 1}`)?.scrollIntoView();
   return (
     <button type="button" className={controls['primary']} onClick={show}>
-      {words}
+      {label}
     </button>
   );
 }
@@ -119,7 +121,7 @@ interface StepProps {
   readonly isDone: boolean;
 }
 
-function StepOf({ pack, step, isNext, isNamed, isDone }: StepProps) {
+function StepRow({ pack, step, isNext, isNamed, isDone }: StepProps) {
   const row = useRef<HTMLLIElement>(null);
   useEffect(() => {
     if (isNamed) row.current?.scrollIntoView({ block: 'center' });
@@ -129,31 +131,31 @@ function StepOf({ pack, step, isNext, isNamed, isDone }: StepProps) {
     return (
       <li ref={row} id={id} className={styles['part']}>
         <h2>{step.heading}</h2>
-        <Beside step={step} />
+        <TeacherNote step={step} />
       </li>
     );
   }
-  const way = wayOf(step);
+  const target = getStepTarget(step);
   return (
     <li ref={row} id={id} data-done={isDone || undefined} data-next={isNext || undefined}>
-      <Sign isDone={isDone} isNext={isNext} />
+      <StatusMark isDone={isDone} isNext={isNext} />
       <div>
-        {way && (
+        {target && (
           <h3>
-            {way.href === null ? way.title : <a href={way.href}>{way.title}</a>}
-            {way.note !== '' && <small>{way.note}</small>}
+            {target.href === null ? target.title : <a href={target.href}>{target.title}</a>}
+            {target.note !== '' && <small>{target.note}</small>}
           </h3>
         )}
         {'question' in step && <OwnQuestion pack={pack} question={step} />}
-        {way && way.question !== '' && <p className={styles['soft']}>{way.question}</p>}
-        <Beside step={step} />
+        {target && target.question !== '' && <p className={styles['soft']}>{target.question}</p>}
+        <TeacherNote step={step} />
       </div>
     </li>
   );
 }
 
 /** The teacher's note, shown verbatim. */
-function Beside({ step: { text, minutes } }: { readonly step: Step }) {
+function TeacherNote({ step: { text, minutes } }: { readonly step: Step }) {
   if (text === undefined && minutes === undefined) return null;
   return (
     <p className={styles['own']}>
@@ -164,23 +166,23 @@ function Beside({ step: { text, minutes } }: { readonly step: Step }) {
 }
 
 /** Shows the status as a symbol and as text, so that colour is not the only signal. */
-function Sign({ isDone, isNext }: { readonly isDone: boolean; readonly isNext: boolean }) {
-  const words = isDone ? 'answered' : isNext ? 'next' : 'not answered';
+function StatusMark({ isDone, isNext }: { readonly isDone: boolean; readonly isNext: boolean }) {
+  const label = isDone ? 'answered' : isNext ? 'next' : 'not answered';
   return (
-    <span className={styles['sign']} title={words}>
+    <span className={styles['sign']} title={label}>
       <span aria-hidden="true">{isDone ? '✓' : isNext ? '→' : ''}</span>
-      <span className={controls['hidden']}>{words}</span>
+      <span className={controls['hidden']}>{label}</span>
     </span>
   );
 }
 
-function Ways({ pack }: { readonly pack: Pack }) {
+function CourseActions({ pack }: { readonly pack: Pack }) {
   const isOpen = useStore(course, ({ open }) => open?.id === pack.id);
   // Only the author's copy of a course has the solutions.
   const isMine = pack.solutions !== undefined;
   const copy = () => {
     const title = `${pack.title} (copy)`;
-    switchDraft(isMine ? draftOf(pack, pack.id) : draftOf({ ...pack, title }));
+    switchDraft(isMine ? packToDraft(pack, pack.id) : packToDraft({ ...pack, title }));
     goTo('#/teach?make');
   };
   return (

@@ -1,15 +1,15 @@
 /** Course list. Shows the two built-in courses and those opened on this device. */
 import { useStore } from 'zustand';
 import { COURSES } from '../../scenarios/courses/all.ts';
-import { count } from '../../sim-core/base/numbers-in-words.ts';
+import { count } from '../../sim-core/base/format.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 import { course, leaveCourse } from '../session/course.ts';
 import { notebook } from '../session/notebook.ts';
-import { HandIn } from './HandIn.tsx';
+import { SubmitAnswers } from './SubmitAnswers.tsx';
 import { findPack, packs, removePack, undoRemoval } from './packs.ts';
 import { PacksNotice } from './PacksNotice.tsx';
-import { askingSteps, isAnswered } from './progress.ts';
-import { Trouble } from './Trouble.tsx';
+import { getAnswerableSteps, isAnswered } from './progress.ts';
+import { ErrorNotice } from './ErrorNotice.tsx';
 import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
@@ -21,7 +21,7 @@ export function Courses({ error }: CoursesProps) {
   const { opened } = useStore(packs);
   return (
     <>
-      {error !== null && <Trouble sentence={error} />}
+      {error !== null && <ErrorNotice sentence={error} />}
       <PacksNotice />
       <MissingCourse />
       <h1>Courses</h1>
@@ -36,7 +36,7 @@ export function Courses({ error }: CoursesProps) {
           ),
         )}
       </ul>
-      <Removed />
+      <RemovalNotice />
       <section aria-labelledby="for-teachers">
         <h2 id="for-teachers">For teachers</h2>
         <p>
@@ -55,7 +55,7 @@ export function Courses({ error }: CoursesProps) {
           </a>
         </p>
       </section>
-      <HandIn pack={null} />
+      <SubmitAnswers pack={null} />
     </>
   );
 }
@@ -77,7 +77,7 @@ function MissingCourse() {
 
 function CourseCard({ pack }: { readonly pack: Pack }) {
   const { answers } = useStore(notebook);
-  const steps = askingSteps(pack);
+  const steps = getAnswerableSteps(pack);
   const done = steps.filter((step) => isAnswered(step, pack, answers)).length;
   const minutes = pack.steps.reduce((sum, step) => sum + (step.minutes ?? 0), 0);
   const isOpened = packs.getState().opened.includes(pack);
@@ -101,7 +101,7 @@ function CourseCard({ pack }: { readonly pack: Pack }) {
   );
 }
 
-function Removed() {
+function RemovalNotice() {
   const { removal } = useStore(packs);
   return (
     <p role="status" className={styles['undo']}>

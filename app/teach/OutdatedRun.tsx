@@ -4,8 +4,8 @@ import { CARDS } from '../../scenarios/cards.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import { parseLink } from '../../sim-core/run/link.ts';
 import { resolveLink } from '../../sim-core/run/resolve.ts';
-import { breakDown } from '../failures/broken.ts';
-import { askCorrection } from '../session/client.ts';
+import { reportPageError } from '../failures/page-error.ts';
+import { requestCorrection } from '../session/client.ts';
 import styles from './teach.module.css';
 
 export function OutdatedRun({ link }: { readonly link: string }) {
@@ -14,8 +14,11 @@ export function OutdatedRun({ link }: { readonly link: string }) {
     const parsed = parseLink(link);
     const resolved = parsed.ok ? resolveLink(parsed.value, CARDS) : parsed;
     if (!resolved.ok) return undefined;
-    const question = askCorrection(resolved.value.link);
-    question.answer.then((answer) => setCorrection(answer.ok ? answer.value : null), breakDown);
+    const question = requestCorrection(resolved.value.link);
+    question.answer.then(
+      (answer) => setCorrection(answer.ok ? answer.value : null),
+      reportPageError,
+    );
     return () => question.stop();
   }, [link]);
   if (!correction) return null;

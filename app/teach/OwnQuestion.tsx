@@ -1,9 +1,9 @@
 /** A teacher's own question. The answer is stored immediately. */
 import { useId, useState, type KeyboardEvent } from 'react';
 import { createStore, useStore } from 'zustand';
-import type { OwnAnswer } from '../../sim-core/teaching/answer.ts';
-import { LONGEST_ANSWER } from '../../sim-core/teaching/handed-in.ts';
-import { fullName, type OwnQuestion as Asked, type Pack } from '../../sim-core/teaching/pack.ts';
+import type { CustomAnswer } from '../../sim-core/teaching/answer.ts';
+import { MAX_ANSWER_LENGTH } from '../../sim-core/teaching/submission.ts';
+import { fullName, type CustomQuestion as Asked, type Pack } from '../../sim-core/teaching/pack.ts';
 import { AnswersNotice } from '../panels/notices/AnswersNotice.tsx';
 import { findAnswer, note, notebook, notePrediction, noteText } from '../session/notebook.ts';
 import controls from '../style/controls.module.css';
@@ -20,7 +20,7 @@ const lastAnswered = createStore<string>(() => '');
 export function OwnQuestion({ pack, question }: OwnQuestionProps) {
   const name = fullName(pack, question);
   const { answers } = useStore(notebook);
-  const given = findAnswer<OwnAnswer>(answers, { question: name })?.text;
+  const given = findAnswer<CustomAnswer>(answers, { question: name })?.text;
   const isLast = useStore(lastAnswered) === name;
   const id = useId();
   return (
@@ -34,7 +34,7 @@ export function OwnQuestion({ pack, question }: OwnQuestionProps) {
             id={id}
             className={controls['field']}
             rows={3}
-            maxLength={LONGEST_ANSWER}
+            maxLength={MAX_ANSWER_LENGTH}
             value={given ?? ''}
             onChange={({ target }) => {
               noteText(name, given ?? '', target.value);
@@ -59,17 +59,17 @@ interface ChoicesProps extends OwnQuestionProps {
 function Choices({ pack, question, given }: ChoicesProps) {
   const { ask, choices = [] } = question;
   const solution = pack.solutions?.[question.question];
-  const right = choices[solution?.choice ?? -1];
+  const correct = choices[solution?.choice ?? -1];
   const [retry, setRetry] = useState<string | null>(null);
-  const shown = given !== undefined && right !== undefined ? (retry ?? given) : given;
+  const shown = given !== undefined && correct !== undefined ? (retry ?? given) : given;
   const id = useId();
   const choose = (choice: number, text: string): void => {
     const answer = { question: fullName(pack, question), choice, text };
-    if (right === undefined) note(answer);
+    if (correct === undefined) note(answer);
     else setRetry(notePrediction(answer) ? text : null);
     lastAnswered.setState(answer.question);
   };
-  const isFinal = right !== undefined && given === undefined;
+  const isFinal = correct !== undefined && given === undefined;
   return (
     <fieldset className={styles['question']} onKeyDown={isFinal ? moveFocusOnly : undefined}>
       <legend>{ask}</legend>
@@ -84,11 +84,11 @@ function Choices({ pack, question, given }: ChoicesProps) {
           {text}
         </label>
       ))}
-      {shown === undefined || right === undefined ? (
+      {shown === undefined || correct === undefined ? (
         <p role="status" />
       ) : (
         <p role="status" className={styles['solved']}>
-          {shown === right ? 'Correct.' : `The correct answer is: ${right}.`} {solution?.text}{' '}
+          {shown === correct ? 'Correct.' : `The correct answer is: ${correct}.`} {solution?.text}{' '}
           {shown !== given && <strong>{`Your first answer counts: ${given}`}</strong>}
         </p>
       )}

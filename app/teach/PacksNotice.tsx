@@ -1,6 +1,6 @@
 /** The storage warning for opened courses. */
 import { useStore } from 'zustand';
-import { count } from '../../sim-core/base/numbers-in-words.ts';
+import { count } from '../../sim-core/base/format.ts';
 import { SaveButton, StorageNotice } from '../panels/notices/StorageNotice.tsx';
 import { countUnreadable, packFiles, packs, unsavedPacks } from './packs.ts';
 import { savePack } from './save-course.ts';
@@ -15,8 +15,8 @@ export function PacksNotice() {
     <>
       {(opened.length > 0 || status.unreadable !== null) && (
         <StorageNotice stored={packFiles} subject="Your courses">
-          {unsaved.map((pack, place) => (
-            <SaveButton key={place} onClick={() => savePack(pack)}>
+          {unsaved.map((pack, index) => (
+            <SaveButton key={index} onClick={() => savePack(pack)}>
               {`Save “${pack.title}” as a file`}
             </SaveButton>
           ))}

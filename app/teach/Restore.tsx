@@ -4,12 +4,12 @@
  */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { count } from '../../sim-core/base/numbers-in-words.ts';
+import { count } from '../../sim-core/base/format.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
-import type { HandedIn } from '../../sim-core/teaching/handed-in.ts';
+import type { StudentAnswers } from '../../sim-core/teaching/submission.ts';
 import { AnswersNotice } from '../panels/notices/AnswersNotice.tsx';
-import { askGrade } from '../session/client.ts';
-import { failToRun } from '../session/current.ts';
+import { requestGrade } from '../session/client.ts';
+import { reportRunFailure } from '../session/current.ts';
 import { notebook, studentName } from '../session/notebook.ts';
 import { findPack, packs } from './packs.ts';
 import { hasConflict, restoreAnswers, type Restoration } from './restore-answers.ts';
@@ -17,7 +17,7 @@ import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
 export interface RestoreProps {
-  readonly handed: HandedIn;
+  readonly handed: StudentAnswers;
   onChange(isRestored: boolean): void;
 }
 
@@ -28,7 +28,7 @@ export function Restore({ handed, onChange }: RestoreProps) {
     const started = restoreAnswers(handed, gradePoints);
     setRestoration(started);
     onChange(true);
-    started.graded.catch(failToRun).finally(() => setGraded(started));
+    started.graded.catch(reportRunFailure).finally(() => setGraded(started));
   };
   const undo = (): void => {
     restoration?.undo();
@@ -60,7 +60,7 @@ export function Restore({ handed, onChange }: RestoreProps) {
   );
 }
 
-function Offer({ handed: { name } }: { readonly handed: HandedIn }) {
+function Offer({ handed: { name } }: { readonly handed: StudentAnswers }) {
   const ownName = useStore(studentName).trim();
   const isOther = name !== undefined && ownName !== '' && name !== ownName;
   return (
@@ -72,7 +72,7 @@ function Offer({ handed: { name } }: { readonly handed: HandedIn }) {
 }
 
 interface SummaryProps {
-  readonly handed: HandedIn;
+  readonly handed: StudentAnswers;
   readonly added: number;
   readonly isGraded: boolean;
 }
@@ -101,6 +101,6 @@ function CourseLink({ id }: { readonly id: string | undefined }) {
 }
 
 async function gradePoints(attempt: ChallengeAnswer): Promise<number | null> {
-  const grade = await askGrade(attempt).answer;
+  const grade = await requestGrade(attempt).answer;
   return grade.ok && grade.value.solved ? grade.value.points : null;
 }

@@ -4,23 +4,23 @@
 import { useState } from 'react';
 import { CARDS } from '../../scenarios/cards.ts';
 import {
-  LONGEST,
-  linkOfStep,
-  MOST_CHOICES,
-  type Hidden,
+  MAX_LENGTHS,
+  writeStepLink,
+  MAX_CHOICES,
+  type HiddenSection,
   type LessonStep,
-  type OwnQuestion,
+  type CustomQuestion,
   type Step,
 } from '../../sim-core/teaching/pack.ts';
-import { change, rewritten, type Row } from './draft.ts';
-import { wayOf } from './progress.ts';
+import { updateDraft, replaceRow, type Row } from './draft.ts';
+import { getStepTarget } from './progress.ts';
 import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
-export function titleOf(step: Step): string {
+export function getStepTitle(step: Step): string {
   if ('heading' in step) return step.heading || 'A heading';
   if ('question' in step) return step.ask || 'A question';
-  return wayOf(step)?.title ?? '';
+  return getStepTarget(step)?.title ?? '';
 }
 
 export function RowFields({ row }: { readonly row: Row }) {
@@ -28,25 +28,25 @@ export function RowFields({ row }: { readonly row: Row }) {
   // A new, blank step starts expanded.
   const [isNew] = useState(() => isBlank(step));
   const set = (next: Step, field: string) => {
-    change((draft) => rewritten(draft, { ...row, step: next }), `${key} ${field}`);
+    updateDraft((draft) => replaceRow(draft, { ...row, step: next }), `${key} ${field}`);
   };
   return (
     <details open={isNew}>
       <summary>Text and settings</summary>
       <div className={styles['fields']}>
         {'heading' in step && (
-          <Words
+          <TextField
             name="Heading"
-            maxLength={LONGEST.title}
+            maxLength={MAX_LENGTHS.title}
             value={step.heading}
             onChange={(heading) => set({ ...step, heading }, 'heading')}
           />
         )}
         {'lesson' in step && <RunFields step={step} set={set} />}
         {'question' in step && <QuestionFields row={row} step={step} set={set} />}
-        <Words
+        <TextField
           name="Your note"
-          maxLength={LONGEST.text}
+          maxLength={MAX_LENGTHS.text}
           rows={2}
           value={step.text ?? ''}
           onChange={(text) => {
@@ -63,7 +63,7 @@ function isBlank(step: Step): boolean {
   return ('heading' in step && step.heading === '') || ('question' in step && step.ask === '');
 }
 
-interface WordsProps {
+interface TextFieldProps {
   readonly name: string;
   readonly value: string;
   readonly maxLength: number;
@@ -72,7 +72,7 @@ interface WordsProps {
   onChange(value: string): void;
 }
 
-function Words({ name, value, maxLength, rows, onChange }: WordsProps) {
+function TextField({ name, value, maxLength, rows, onChange }: TextFieldProps) {
   const field = { className: controls['field'], maxLength, value };
   return (
     <label>
@@ -86,25 +86,25 @@ function Words({ name, value, maxLength, rows, onChange }: WordsProps) {
   );
 }
 
-interface FieldsOf<Kind extends Step> {
+interface StepFieldsProps<Kind extends Step> {
   readonly step: Kind;
   set(next: Step, field: string): void;
 }
 
-const HIDES: Readonly<Record<Hidden, string>> = {
+const HIDE_LABELS: Readonly<Record<HiddenSection, string>> = {
   text: 'Hide the lesson’s text',
   verdicts: 'Hide the verdicts',
 };
 
-function RunFields({ step, set }: FieldsOf<LessonStep>) {
+function RunFields({ step, set }: StepFieldsProps<LessonStep>) {
   const variants = CARDS.find(({ id }) => id === step.lesson)?.variants ?? [];
   const { hide = [] } = step;
-  const turn = (what: Hidden) => {
+  const toggle = (what: HiddenSection) => {
     const { hide: _, ...bare } = step;
     const next = hide.includes(what) ? hide.filter((one) => one !== what) : [...hide, what];
     set(next.length === 0 ? bare : { ...bare, hide: next }, `hide ${what}`);
   };
-  const vary = (variant: string) => {
+  const setVariant = (variant: string) => {
     // The fingerprint does not apply to another variant.
     const { fingerprint: _, variant: __, ...bare } = step;
     set(variant === variants[0]?.id ? bare : { ...bare, variant }, 'variant');
@@ -116,7 +116,7 @@ function RunFields({ step, set }: FieldsOf<LessonStep>) {
         <select
           className={controls['field']}
           value={step.variant ?? variants[0]?.id}
-          onChange={({ target }) => vary(target.value)}
+          onChange={({ target }) => setVariant(target.value)}
         >
           {variants.map(({ id, title }) => (
             <option key={id} value={id}>
@@ -127,16 +127,16 @@ function RunFields({ step, set }: FieldsOf<LessonStep>) {
       </label>
       {(['text', 'verdicts'] as const).map((what) => (
         <label key={what} className={styles['check']}>
-          <input type="checkbox" checked={hide.includes(what)} onChange={() => turn(what)} />{' '}
-          {HIDES[what]}
+          <input type="checkbox" checked={hide.includes(what)} onChange={() => toggle(what)} />{' '}
+          {HIDE_LABELS[what]}
         </label>
       ))}
-      <a href={linkOfStep(step)}>See the run</a>
+      <a href={writeStepLink(step)}>See the run</a>
     </div>
   );
 }
 
-interface QuestionFieldsProps extends FieldsOf<OwnQuestion> {
+interface QuestionFieldsProps extends StepFieldsProps<CustomQuestion> {
   readonly row: Row;
 }
 
@@ -144,21 +144,21 @@ function QuestionFields({ row, step, set }: QuestionFieldsProps) {
   const { choices } = step;
   const { solution = {} } = row;
   const solve = (next: NonNullable<Row['solution']>, field: string) => {
-    change((draft) => rewritten(draft, { ...row, solution: next }), `${row.key} ${field}`);
+    updateDraft((draft) => replaceRow(draft, { ...row, solution: next }), `${row.key} ${field}`);
   };
   return (
     <>
-      <Words
+      <TextField
         name="Question"
-        maxLength={LONGEST.ask}
+        maxLength={MAX_LENGTHS.ask}
         rows={2}
         value={step.ask}
         onChange={(ask) => set({ ...step, ask }, 'ask')}
       />
       {choices && <ChoiceFields row={row} step={step} set={set} choices={choices} />}
-      <Words
+      <TextField
         name={choices ? 'Explanation' : 'Model answer'}
-        maxLength={LONGEST.text}
+        maxLength={MAX_LENGTHS.text}
         rows={2}
         value={solution.text ?? ''}
         onChange={(text) => {
@@ -175,43 +175,45 @@ interface ChoiceFieldsProps extends QuestionFieldsProps {
 }
 
 function ChoiceFields({ row, step, set, choices }: ChoiceFieldsProps) {
-  const right = row.solution?.choice;
+  const correct = row.solution?.choice;
   const choose = (choice: number) => {
-    change((draft) => rewritten(draft, { ...row, solution: { ...row.solution, choice } }));
+    updateDraft((draft) => replaceRow(draft, { ...row, solution: { ...row.solution, choice } }));
   };
-  const remove = (place: number) => {
+  const remove = (index: number) => {
     const { choice = -1, ...bare } = row.solution ?? {};
-    const left = choice < 0 || choice === place ? {} : { choice: choice - Number(choice > place) };
-    const next = { ...step, choices: choices.toSpliced(place, 1) };
-    change((draft) => rewritten(draft, { ...row, step: next, solution: { ...bare, ...left } }));
+    const left = choice < 0 || choice === index ? {} : { choice: choice - Number(choice > index) };
+    const next = { ...step, choices: choices.toSpliced(index, 1) };
+    updateDraft((draft) =>
+      replaceRow(draft, { ...row, step: next, solution: { ...bare, ...left } }),
+    );
   };
   return (
     <fieldset className={styles['question']}>
       <legend>Choices (mark the correct one)</legend>
-      {choices.map((text, place) => (
-        <div key={place} className={styles['choice']}>
+      {choices.map((text, index) => (
+        <div key={index} className={styles['choice']}>
           <input
             type="radio"
             name={`right ${row.key}`}
-            aria-label={`Choice ${place + 1} is correct`}
-            checked={right === place}
-            onChange={() => choose(place)}
+            aria-label={`Choice ${index + 1} is correct`}
+            checked={correct === index}
+            onChange={() => choose(index)}
           />
           <input
             className={controls['field']}
-            aria-label={`Choice ${place + 1}`}
-            maxLength={LONGEST.choice}
+            aria-label={`Choice ${index + 1}`}
+            maxLength={MAX_LENGTHS.choice}
             value={text}
             onChange={({ target }) => {
-              set({ ...step, choices: choices.with(place, target.value) }, `choice ${place}`);
+              set({ ...step, choices: choices.with(index, target.value) }, `choice ${index}`);
             }}
           />
           <button
             type="button"
             className={controls['icon']}
-            aria-label={`Remove choice ${place + 1}`}
+            aria-label={`Remove choice ${index + 1}`}
             disabled={choices.length <= 2}
-            onClick={() => remove(place)}
+            onClick={() => remove(index)}
           >
             ✕
           </button>
@@ -220,7 +222,7 @@ function ChoiceFields({ row, step, set, choices }: ChoiceFieldsProps) {
       <button
         type="button"
         className={controls['button']}
-        disabled={choices.length >= MOST_CHOICES}
+        disabled={choices.length >= MAX_CHOICES}
         onClick={() => set({ ...step, choices: [...choices, ''] }, `more ${choices.length}`)}
       >
         Add a choice

@@ -3,8 +3,8 @@
  * arrow key.
  */
 import { useLayoutEffect, useRef, useState, type DragEvent, type KeyboardEvent } from 'react';
-import { change, moved, removed, type Row } from './draft.ts';
-import { RowFields, titleOf } from './RowFields.tsx';
+import { updateDraft, moveRow, removeRow, type Row } from './draft.ts';
+import { RowFields, getStepTitle } from './RowFields.tsx';
 import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
@@ -14,7 +14,7 @@ export interface RowsProps {
   announce(sentence: string): void;
 }
 
-type By = 'up' | 'down';
+type Direction = 'up' | 'down';
 
 /** The key of the dragged row and the index that it is over. */
 interface Drag {
@@ -25,18 +25,18 @@ interface Drag {
 export function Rows({ rows, announce }: RowsProps) {
   const list = useRef<HTMLOListElement>(null);
   const [drag, setDrag] = useState<Drag | null>(null);
-  const held = useRef<readonly [key: number, by: By] | null>(null);
+  const pendingFocus = useRef<readonly [key: number, by: Direction] | null>(null);
   // Restores the focus, which a button loses when its row moves.
   useLayoutEffect(() => {
-    if (!held.current) return;
-    focusIn(list.current, ...held.current);
-    held.current = null;
+    if (!pendingFocus.current) return;
+    focusMoveButton(list.current, ...pendingFocus.current);
+    pendingFocus.current = null;
   }, [rows]);
-  const move = ({ key, step }: Row, to: number, by: By) => {
+  const move = ({ key, step }: Row, to: number, by: Direction) => {
     if (to < 0 || to >= rows.length) return;
-    held.current = [key, by];
-    change((draft) => moved(draft, key, to));
-    announce(`${titleOf(step)} is now step ${to + 1} of ${rows.length}.`);
+    pendingFocus.current = [key, by];
+    updateDraft((draft) => moveRow(draft, key, to));
+    announce(`${getStepTitle(step)} is now step ${to + 1} of ${rows.length}.`);
   };
   const drop = () => {
     const row = rows.find(({ key }) => key === drag?.key);
@@ -46,7 +46,7 @@ export function Rows({ rows, announce }: RowsProps) {
   return (
     <ol className={styles['rows']} ref={list}>
       {rows.map((row, place) => (
-        <OneRow
+        <StepRow
           key={row.key}
           row={row}
           index={place}
@@ -61,25 +61,25 @@ export function Rows({ rows, announce }: RowsProps) {
   );
 }
 
-function focusIn(list: HTMLElement | null, key: number, by: By): void {
+function focusMoveButton(list: HTMLElement | null, key: number, by: Direction): void {
   const buttons = list?.querySelectorAll<HTMLButtonElement>(`[data-row="${key}"] [data-by]`);
   const usable = [...(buttons ?? [])].filter(({ disabled }) => !disabled);
   (usable.find(({ dataset }) => dataset['by'] === by) ?? usable[0])?.focus();
 }
 
-interface OneRowProps {
+interface StepRowProps {
   readonly row: Row;
   readonly index: number;
   readonly isLast: boolean;
   readonly drag: Drag | null;
   setDrag(drag: Drag | null): void;
   drop(): void;
-  move(row: Row, to: number, by: By): void;
+  move(row: Row, to: number, by: Direction): void;
 }
 
-function OneRow({ row, index, isLast, drag, setDrag, drop, move }: OneRowProps) {
-  const title = titleOf(row.step);
-  const take = ({ dataTransfer }: DragEvent) => {
+function StepRow({ row, index, isLast, drag, setDrag, drop, move }: StepRowProps) {
+  const title = getStepTitle(row.step);
+  const startDrag = ({ dataTransfer }: DragEvent) => {
     dataTransfer.setData('text/plain', title);
     dataTransfer.effectAllowed = 'move';
     setDrag({ key: row.key, over: index });
@@ -90,7 +90,7 @@ function OneRow({ row, index, isLast, drag, setDrag, drop, move }: OneRowProps) 
     if (drag.over !== index) setDrag({ ...drag, over: index });
   };
   const moveByKey = (event: KeyboardEvent) => {
-    const by = event.altKey ? BY_KEY[event.key] : undefined;
+    const by = event.altKey ? DIRECTION_BY_KEY[event.key] : undefined;
     if (!by) return;
     event.preventDefault();
     move(row, by === 'up' ? index - 1 : index + 1, by);
@@ -110,7 +110,7 @@ function OneRow({ row, index, isLast, drag, setDrag, drop, move }: OneRowProps) 
           draggable
           title="Drag to reorder"
           aria-hidden="true"
-          onDragStart={take}
+          onDragStart={startDrag}
           onDragEnd={() => setDrag(null)}
         >
           ⠿
@@ -123,10 +123,10 @@ function OneRow({ row, index, isLast, drag, setDrag, drop, move }: OneRowProps) 
   );
 }
 
-type RowButtonsProps = Pick<OneRowProps, 'row' | 'index' | 'isLast' | 'move'>;
+type RowButtonsProps = Pick<StepRowProps, 'row' | 'index' | 'isLast' | 'move'>;
 
 function RowButtons({ row, index, isLast, move }: RowButtonsProps) {
-  const title = titleOf(row.step);
+  const title = getStepTitle(row.step);
   return (
     <>
       <button
@@ -153,7 +153,7 @@ function RowButtons({ row, index, isLast, move }: RowButtonsProps) {
         type="button"
         className={controls['icon']}
         aria-label={`Remove ${title}`}
-        onClick={() => change((draft) => removed(draft, row.key))}
+        onClick={() => updateDraft((draft) => removeRow(draft, row.key))}
       >
         ✕
       </button>
@@ -161,4 +161,4 @@ function RowButtons({ row, index, isLast, move }: RowButtonsProps) {
   );
 }
 
-const BY_KEY: Readonly<Record<string, By>> = { ArrowUp: 'up', ArrowDown: 'down' };
+const DIRECTION_BY_KEY: Readonly<Record<string, Direction>> = { ArrowUp: 'up', ArrowDown: 'down' };

@@ -2,19 +2,19 @@
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Result } from '../../sim-core/base/result.ts';
-import { withoutEnd } from '../../sim-core/run/link.ts';
-import type { ReadPack } from '../../sim-core/teaching/read-pack.ts';
+import { trimPunctuation } from '../../sim-core/run/link.ts';
+import type { ParsedPack } from '../../sim-core/teaching/read-pack.ts';
 import { Logo } from '../controls/icons.tsx';
 import { ThemeSwitch } from '../controls/ThemeSwitch.tsx';
-import { wait } from '../page/loads.ts';
+import { trackPending } from '../page/loads.ts';
 import { Banners } from '../panels/notices/Banners.tsx';
 import { OpenFile } from '../share/OpenFile.tsx';
 import { Answers } from './Answers.tsx';
 import { CourseView } from './CourseView.tsx';
 import { Courses } from './Courses.tsx';
-import { Maker } from './Maker.tsx';
-import { fetchPack, findPack, keepPack, packInLink, packs } from './packs.ts';
-import { beginAtTop, hearLink } from './scrolling.ts';
+import { CourseEditor } from './CourseEditor.tsx';
+import { fetchPack, findPack, storePack, parsePackedLink, packs } from './packs.ts';
+import { resetScroll, noteLinkClick } from './scrolling.ts';
 import styles from './teach.module.css';
 
 export interface TeachProps {
@@ -22,11 +22,11 @@ export interface TeachProps {
   readonly query: string;
 }
 
-export function Teach({ query: written }: TeachProps) {
-  const query = withoutEnd(written);
-  useLayoutEffect(beginAtTop, [query]);
+export function Teach({ query: rawQuery }: TeachProps) {
+  const query = trimPunctuation(rawQuery);
+  useLayoutEffect(resetScroll, [query]);
   return (
-    <div className={styles['teach']} onClick={hearLink}>
+    <div className={styles['teach']} onClick={noteLinkClick}>
       <header className={styles['top']}>
         <a href="#/" className={styles['brand']}>
           <Logo /> <span>Lightcone</span>
@@ -37,19 +37,19 @@ export function Teach({ query: written }: TeachProps) {
       </header>
       <Banners />
       <main>
-        <Asked query={query} />
+        <TeachRoute query={query} />
       </main>
     </div>
   );
 }
 
-function Asked({ query }: TeachProps) {
+function TeachRoute({ query }: TeachProps) {
   const { opened } = useStore(packs);
   const fields = new URLSearchParams(query);
   const answers = fields.get('answers');
   if (answers !== null) return <Answers key={answers} packed={answers} />;
-  if (fields.has('pack') || fields.has('packed')) return <Opening key={query} query={query} />;
-  if (fields.has('make')) return <Maker />;
+  if (fields.has('pack') || fields.has('packed')) return <PackLoader key={query} query={query} />;
+  if (fields.has('make')) return <CourseEditor />;
   const id = fields.get('course');
   const pack = id === null ? null : findPack(id, opened);
   if (pack) return <CourseView key={pack.id} pack={pack} step={Number(fields.get('step')) - 1} />;
@@ -61,34 +61,34 @@ function Asked({ query }: TeachProps) {
 }
 
 /** Loads a pack from the URL or from the page's own host. */
-function Opening({ query }: TeachProps) {
-  const [trouble, setTrouble] = useState<string | null>(null);
+function PackLoader({ query }: TeachProps) {
+  const [error, setError] = useState<string | null>(null);
   useEffect(() => {
     let isWanted = true;
-    const isOver = wait();
+    const endWait = trackPending();
     const open = async () => {
-      const read = await packIn(query);
-      isOver();
+      const read = await loadPack(query);
+      endWait();
       if (!isWanted) return;
       if (read.ok) enter(read.value);
-      else setTrouble(read.error);
+      else setError(read.error);
     };
     void open();
     return () => {
       isWanted = false;
     };
   }, [query]);
-  return trouble === null ? <p role="status">Opening the course …</p> : <Courses error={trouble} />;
+  return error === null ? <p role="status">Opening the course …</p> : <Courses error={error} />;
 }
 
-async function packIn(query: string): Promise<Result<ReadPack>> {
+async function loadPack(query: string): Promise<Result<ParsedPack>> {
   const fields = new URLSearchParams(query);
   const packed = fields.get('packed');
-  return packed === null ? fetchPack(fields.get('pack') ?? '') : packInLink(packed);
+  return packed === null ? fetchPack(fields.get('pack') ?? '') : parsePackedLink(packed);
 }
 
 /** Replaces the URL with a short one, so that Back does not load the pack again. */
-function enter({ pack, notices }: ReadPack): void {
-  keepPack(pack, notices);
+function enter({ pack, notices }: ParsedPack): void {
+  storePack(pack, notices);
   location.replace(`#/teach?course=${pack.id}`);
 }

@@ -5,7 +5,7 @@ import {
   note,
   noteAttempt,
   notebook,
-  noteOften,
+  noteRateGuess,
   notePrediction,
   noteText,
   studentName,
@@ -50,8 +50,8 @@ function storedAnswers(): unknown[] {
 test('the first prediction and first rate guess count, even from another tab', () => {
   storeElsewhere(FIRST);
   expect(notePrediction(SECOND)).toEqual(FIRST);
-  noteOften(SECOND, 40);
-  noteOften(SECOND, 90);
+  noteRateGuess(SECOND, 40);
+  noteRateGuess(SECOND, 90);
   expect(notePrediction(OTHER_RUN)).toBeNull();
   expect(storedAnswers()).toEqual([{ ...FIRST, often: 40 }, OTHER_RUN]);
 });

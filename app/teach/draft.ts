@@ -35,7 +35,7 @@ interface Edit {
   readonly field: string;
 }
 
-const MOST_REMEMBERED = 100;
+const MAX_UNDO_STEPS = 100;
 
 export const drafts = new StoredValue<Drafts>({
   key: 'lightcone.draft',
@@ -51,9 +51,9 @@ export const drafts = new StoredValue<Drafts>({
 export const draftEdits = createStore<readonly Edit[]>(() => []);
 
 /** @param field the field being typed into. If omitted, the change is its own undo step. */
-export function change(how: (draft: Draft) => Draft, field = ''): void {
+export function updateDraft(update: (draft: Draft) => Draft, field = ''): void {
   const shown = drafts.getState();
-  const edited = { ...shown, draft: how(shown.draft) };
+  const edited = { ...shown, draft: update(shown.draft) };
   if (edited.draft !== shown.draft) edit((stored) => mergeDrafts(shown, edited, stored), field);
 }
 
@@ -105,7 +105,10 @@ export function emptyDraft(): Draft {
   return { id: newId(), title: '', text: '', rows: [], next: 0 };
 }
 
-export function draftOf({ title, text = '', steps, solutions = {} }: Pack, id = newId()): Draft {
+export function packToDraft(
+  { title, text = '', steps, solutions = {} }: Pack,
+  id = newId(),
+): Draft {
   const rows = steps.map((step, key) => {
     const solution = 'question' in step ? solutions[step.question] : undefined;
     return { key, step, ...(solution ? { solution } : {}) };
@@ -113,7 +116,7 @@ export function draftOf({ title, text = '', steps, solutions = {} }: Pack, id = 
   return { id, title, text, rows, next: rows.length };
 }
 
-export function packOf({ id, title, text, rows }: Draft): Pack {
+export function draftToPack({ id, title, text, rows }: Draft): Pack {
   const solved = rows.flatMap(({ step, solution }) =>
     'question' in step && solution ? [[step.question, solution] as const] : [],
   );
@@ -126,24 +129,24 @@ export function packOf({ id, title, text, rows }: Draft): Pack {
   };
 }
 
-export function added(draft: Draft, step: Step): Draft {
+export function addRow(draft: Draft, step: Step): Draft {
   const { rows, next } = draft;
   return { ...draft, rows: [...rows, { key: next, step }], next: next + 1 };
 }
 
-export function removed(draft: Draft, key: number): Draft {
+export function removeRow(draft: Draft, key: number): Draft {
   return { ...draft, rows: draft.rows.filter((row) => row.key !== key) };
 }
 
 /** @param to the new index. The row does not move if the index is out of range. */
-export function moved(draft: Draft, key: number, to: number): Draft {
+export function moveRow(draft: Draft, key: number, to: number): Draft {
   const from = draft.rows.findIndex((row) => row.key === key);
   const row = draft.rows[from];
   if (!row || to === from || to < 0 || to >= draft.rows.length) return draft;
   return { ...draft, rows: draft.rows.toSpliced(from, 1).toSpliced(to, 0, row) };
 }
 
-export function rewritten(draft: Draft, next: Row): Draft {
+export function replaceRow(draft: Draft, next: Row): Draft {
   return { ...draft, rows: draft.rows.map((row) => (row.key === next.key ? next : row)) };
 }
 
@@ -153,9 +156,9 @@ function newId(): string {
   return `course-${letters.join('')}`;
 }
 
-function edit(how: (stored: Drafts) => Drafts, field = ''): void {
+function edit(update: (stored: Drafts) => Drafts, field = ''): void {
   drafts.update((before) => {
-    const after = how(before);
+    const after = update(before);
     if (after === before) return before;
     const edits = draftEdits.getState();
     const last = edits.at(-1);
@@ -163,7 +166,7 @@ function edit(how: (stored: Drafts) => Drafts, field = ''): void {
     const next = isTyping
       ? edits.with(-1, { ...last, after })
       : [...edits, { before, after, field }];
-    draftEdits.setState(next.slice(-MOST_REMEMBERED), true);
+    draftEdits.setState(next.slice(-MAX_UNDO_STEPS), true);
     return after;
   });
 }
@@ -174,8 +177,8 @@ function parseDrafts(text: string): Drafts | undefined {
   return isReadable && isDraft(draft) ? { draft, earlier } : undefined;
 }
 
-function isDraft(found: unknown): found is Draft {
-  const { id, title, text, rows, next } = (found ?? {}) as Partial<Draft>;
+function isDraft(value: unknown): value is Draft {
+  const { id, title, text, rows, next } = (value ?? {}) as Partial<Draft>;
   const hasTexts = [id, title, text].every((one) => typeof one === 'string');
   return hasTexts && typeof next === 'number' && Array.isArray(rows) && rows.every(isRow);
 }

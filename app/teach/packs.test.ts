@@ -2,11 +2,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LessonAnswer } from '../../sim-core/teaching/answer.ts';
 import { writePack, type Pack } from '../../sim-core/teaching/pack.ts';
-import { asInCourse, course, enterCourse, leaveCourse } from '../session/course.ts';
+import { applyCourseHiding, course, enterCourse, leaveCourse } from '../session/course.ts';
 import { installStorage, type FakeStorage } from '../testing/fake-storage.ts';
 import { SAMPLE, shownSample } from '../testing/sample-run.ts';
-import { findSolvedCopy, keepPack, packFiles, packs, removePack, undoRemoval } from './packs.ts';
-import { answersIn, isAnswered } from './progress.ts';
+import { findSolvedCopy, storePack, packFiles, packs, removePack, undoRemoval } from './packs.ts';
+import { getCourseAnswers, isAnswered } from './progress.ts';
 
 const { scenario: lesson, variant } = SAMPLE;
 const PACK: Pack = { id: 'mine', title: 'Mine', steps: [{ lesson, hide: ['text', 'verdicts'] }] };
@@ -31,14 +31,14 @@ test('adding a course drops no other, however many there are and whatever they h
   );
   const others = [...files, '{"format":"lightcone-pack","version":2}', { future: true }];
   storage.setItem('lightcone.packs', JSON.stringify(others));
-  keepPack(PACK);
+  storePack(PACK);
   expect(openedIds()).toHaveLength(31);
   expect(storedFiles().slice(1)).toEqual(others);
 });
 
 test('undoing a removal keeps what another tab added and removed since', () => {
-  keepPack({ ...PACK, id: 'old' });
-  keepPack(PACK);
+  storePack({ ...PACK, id: 'old' });
+  storePack(PACK);
   removePack(PACK);
   storage.setItem(
     'lightcone.packs',
@@ -57,9 +57,9 @@ test.each<[string, Pack]>([
   ['no solutions and other steps', PACK],
   ['some of the solutions', { ...STUDENTS, solutions: { who: { text: 'A' } } }],
 ])('a copy with %s is shown, and the teacher’s copy stays stored', (_, copy) => {
-  keepPack(TEACHERS);
-  keepPack(copy);
-  keepPack(copy);
+  storePack(TEACHERS);
+  storePack(copy);
+  storePack(copy);
   expect(storedFiles()).toHaveLength(2);
   expect(packs.getState().opened).toEqual([copy]);
   expect(findSolvedCopy(copy, storedFiles())).toEqual(TEACHERS);
@@ -67,28 +67,28 @@ test.each<[string, Pack]>([
   expect(packs.getState().opened).toEqual([TEACHERS]);
   undoRemoval();
   expect(packs.getState().opened).toEqual([copy]);
-  keepPack(TEACHERS);
+  storePack(TEACHERS);
   expect(storedFiles()).toEqual([writePack(TEACHERS, 'with solutions')]);
 });
 
 test('a teacher’s newer copy without one of the questions replaces the older copy', () => {
   const newer = { ...PACK, steps: QUESTIONS.slice(1), solutions: { why: { text: 'C' } } };
-  keepPack(TEACHERS);
-  keepPack(newer);
+  storePack(TEACHERS);
+  storePack(newer);
   expect(storedFiles()).toEqual([writePack(newer, 'with solutions')]);
 });
 
 test('removing a course unhides its lessons and leaves another course open', () => {
   const other = { ...PACK, id: 'other' };
-  keepPack(other);
-  keepPack(PACK);
+  storePack(other);
+  storePack(PACK);
   enterCourse(PACK);
   const shown = shownSample(SAMPLE);
-  expect(asInCourse(shown).verdicts).toEqual([]);
+  expect(applyCourseHiding(shown).verdicts).toEqual([]);
   removePack(other);
   expect(course.getState().open?.id).toBe('mine');
   removePack(PACK);
-  expect(asInCourse(shown)).toBe(shown);
+  expect(applyCourseHiding(shown)).toBe(shown);
 });
 
 test('an answer belongs to one step, even if the course repeats its lesson', () => {
@@ -109,7 +109,7 @@ test('an answer belongs to one step, even if the course repeats its lesson', () 
   expect(ticks([answer(3)])).toEqual([false, false, false]);
   expect(ticks([{ ...answer(2), variant: 'both-put' }])).toEqual([false, false, true]);
   const both = [answer(1), answer(2)];
-  expect(answersIn(pack, [...both, answer(3)])).toEqual(both);
+  expect(getCourseAnswers(pack, [...both, answer(3)])).toEqual(both);
   // A question may have its own parameters, and a step without a seed accepts any seed.
   const once = { ...PACK, steps: [{ lesson }] };
   expect(isAnswered({ lesson }, once, [{ ...answer(3), parameters: { think: 5 } }])).toBe(true);

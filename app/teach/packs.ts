@@ -1,15 +1,15 @@
 /** Courses opened on this device. Each is stored as the text of its file and parsed like one. */
 import { createStore } from 'zustand/vanilla';
 import { COURSES } from '../../scenarios/courses/all.ts';
-import { encodingOf } from '../../sim-core/base/encoding.ts';
-import { wrong, type Result } from '../../sim-core/base/result.ts';
-import { unpackText } from '../../sim-core/teaching/in-link.ts';
-import { LARGEST_PACK, writePack, type Pack } from '../../sim-core/teaching/pack.ts';
-import { readPack, type ReadPack } from '../../sim-core/teaching/read-pack.ts';
+import { detectBomEncoding } from '../../sim-core/base/encoding.ts';
+import { err, type Result } from '../../sim-core/base/result.ts';
+import { unpackText } from '../../sim-core/teaching/packed-text.ts';
+import { MAX_PACK_SIZE, writePack, type Pack } from '../../sim-core/teaching/pack.ts';
+import { readPack, type ParsedPack } from '../../sim-core/teaching/read-pack.ts';
 import { mergeLists } from '../page/merge.ts';
 import { StoredValue } from '../page/storage.ts';
 import { leaveCourse } from '../session/course.ts';
-import { onOwnHost } from './own-host.ts';
+import { resolveSameOrigin } from './same-origin.ts';
 
 export interface Packs {
   /** Newest first, with only the newest copy of each course. */
@@ -41,7 +41,8 @@ export const packFiles = new StoredValue<Files>({
     return Array.isArray(files) ? files : undefined;
   },
   serialise: (files) => JSON.stringify(files),
-  merge: (base, mine, theirs) => mergeLists(base, mine, theirs, { keyOf, resolve: (_, my) => my }),
+  merge: (base, mine, theirs) =>
+    mergeLists(base, mine, theirs, { keyOf: getMergeKey, resolve: (_, my) => my }),
 });
 
 export const packs = createStore<Packs>(() => ({
@@ -62,7 +63,7 @@ export function findSolvedCopy(pack: Pack, files: Files): Pack | null {
 }
 
 /** Replaces older copies of the course, except those with more solutions. Answers stay. */
-export function keepPack(pack: Pack, notices: readonly string[] = []): void {
+export function storePack(pack: Pack, notices: readonly string[] = []): void {
   const file = writePack(pack, 'with solutions');
   // Indentation can push the text over the size limit for reading.
   const readable = parseFile(file) ? file : JSON.stringify(JSON.parse(file));
@@ -86,7 +87,7 @@ export function undoRemoval(): void {
   if (!removal) return;
   packFiles.update((files) => {
     return mergeLists(removal.after, removal.before, files, {
-      keyOf,
+      keyOf: getMergeKey,
       resolve: (_, __, its) => its,
     });
   });
@@ -98,29 +99,29 @@ export function unsavedPacks(): readonly Pack[] {
   return parseFiles(packFiles.getState().filter((file) => !packFiles.getSaved().includes(file)));
 }
 
-export function packInLink(packed: string): Result<ReadPack> {
-  const text = unpackText(packed, LARGEST_PACK);
+export function parsePackedLink(packed: string): Result<ParsedPack> {
+  const text = unpackText(packed, MAX_PACK_SIZE);
   return text.ok ? readPack(text.value) : text;
 }
 
 /** @param path relative to the page: `courses/databases.json` */
-export async function fetchPack(path: string): Promise<Result<ReadPack>> {
-  const url = onOwnHost(path, document.baseURI);
-  if (!url) return wrong(ELSEWHERE);
+export async function fetchPack(path: string): Promise<Result<ParsedPack>> {
+  const url = resolveSameOrigin(path, document.baseURI);
+  if (!url) return err(OTHER_HOST_ERROR);
   try {
-    const answer = await fetch(url);
-    if (!answer.ok) return wrong(`There is no pack at ${url.pathname}.`);
-    const bytes = await answer.arrayBuffer();
+    const response = await fetch(url);
+    if (!response.ok) return err(`There is no pack at ${url.pathname}.`);
+    const bytes = await response.arrayBuffer();
     const text = new TextDecoder(
-      encodingOf(new Uint8Array(bytes, 0, Math.min(2, bytes.byteLength))),
+      detectBomEncoding(new Uint8Array(bytes, 0, Math.min(2, bytes.byteLength))),
     );
     return readPack(text.decode(bytes));
   } catch {
-    return wrong(`The pack at ${url.pathname} could not be loaded. Check your connection.`);
+    return err(`The pack at ${url.pathname} could not be loaded. Check your connection.`);
   }
 }
 
-const ELSEWHERE =
+const OTHER_HOST_ERROR =
   'This page opens packs only from its own host. Download the pack and drop it onto the page.';
 
 /** Counts the stored entries that this version cannot read. */
@@ -164,7 +165,7 @@ function parseFile(file: unknown): Pack | null {
 }
 
 /** Stored copies of one course differ in the questions that they solve. */
-function keyOf(file: unknown): string {
+function getMergeKey(file: unknown): string {
   const pack = parseFile(file);
   if (!pack) return `unreadable ${JSON.stringify(file)}`;
   return [pack.id, ...Object.keys(pack.solutions ?? {}).toSorted()].join('/');

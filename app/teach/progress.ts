@@ -1,18 +1,18 @@
 /** Course progress. Matches stored answers to the steps of a course. */
 import { CARDS } from '../../scenarios/cards.ts';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
-import type { GivenAnswer } from '../../sim-core/teaching/answer.ts';
-import { answerToStep } from '../../sim-core/teaching/step-meant.ts';
+import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
+import { findStepAnswer } from '../../sim-core/teaching/match-step.ts';
 import {
   fullName,
-  linkOfChallenge,
-  linkOfStep,
+  writeChallengeLink,
+  writeStepLink,
   type Pack,
   type Step,
 } from '../../sim-core/teaching/pack.ts';
 
 /** The lesson or challenge that a step links to. */
-export interface Way {
+export interface StepTarget {
   readonly title: string;
   /** Null if this version of Lightcone does not have the target. */
   readonly href: string | null;
@@ -22,18 +22,18 @@ export interface Way {
   readonly question: string;
 }
 
-export function wayOf(step: Step): Way | null {
+export function getStepTarget(step: Step): StepTarget | null {
   if ('challenge' in step) {
     const card = CHALLENGES.find(({ id }) => id === step.challenge);
     const plain = { title: card?.title ?? step.challenge, question: '' };
     return card
-      ? { ...plain, href: linkOfChallenge(step), note: '' }
+      ? { ...plain, href: writeChallengeLink(step), note: '' }
       : { ...plain, href: null, note: 'not in this version of Lightcone' };
   }
   if (!('lesson' in step)) return null;
   const card = CARDS.find(({ id }) => id === step.lesson);
   if (card) {
-    return { title: card.title, href: linkOfStep(step), note: '', question: card.question };
+    return { title: card.title, href: writeStepLink(step), note: '', question: card.question };
   }
   return {
     title: step.lesson,
@@ -43,25 +43,34 @@ export function wayOf(step: Step): Way | null {
   };
 }
 
-export function isAnswered(step: Step, pack: Pack, answers: readonly GivenAnswer[]): boolean {
-  return answerTo(step, pack, answers) !== null;
+export function isAnswered(step: Step, pack: Pack, answers: readonly StudentAnswer[]): boolean {
+  return findAnswer(step, pack, answers) !== null;
 }
 
 /** Returns the steps that can be answered in this version. */
-export function askingSteps(pack: Pack): readonly Step[] {
-  return pack.steps.filter((step) => 'question' in step || (wayOf(step)?.href ?? null) !== null);
+export function getAnswerableSteps(pack: Pack): readonly Step[] {
+  return pack.steps.filter(
+    (step) => 'question' in step || (getStepTarget(step)?.href ?? null) !== null,
+  );
 }
 
 /** Returns the answers to a course's steps. A student's other answers are not submitted. */
-export function answersIn(pack: Pack, answers: readonly GivenAnswer[]): readonly GivenAnswer[] {
-  const theirs = new Set(pack.steps.map((step) => answerTo(step, pack, answers)));
-  return answers.filter((answer) => theirs.has(answer));
+export function getCourseAnswers(
+  pack: Pack,
+  answers: readonly StudentAnswer[],
+): readonly StudentAnswer[] {
+  const courseAnswers = new Set(pack.steps.map((step) => findAnswer(step, pack, answers)));
+  return answers.filter((answer) => courseAnswers.has(answer));
 }
 
-function answerTo(step: Step, pack: Pack, answers: readonly GivenAnswer[]): GivenAnswer | null {
+function findAnswer(
+  step: Step,
+  pack: Pack,
+  answers: readonly StudentAnswer[],
+): StudentAnswer | null {
   if ('lesson' in step) {
     const card = CARDS.find(({ id }) => id === step.lesson);
-    return card ? answerToStep(step, pack.steps, card, answers) : null;
+    return card ? findStepAnswer(step, pack.steps, card, answers) : null;
   }
   const found = answers.find((answer) => {
     if ('challenge' in answer) return 'challenge' in step && answer.challenge === step.challenge;

@@ -1,6 +1,6 @@
 /** Restores a student's progress from their saved answers. Answers that are stored already stay. */
-import type { ChallengeAnswer, GivenAnswer } from '../../sim-core/teaching/answer.ts';
-import type { HandedIn } from '../../sim-core/teaching/handed-in.ts';
+import type { ChallengeAnswer, StudentAnswer } from '../../sim-core/teaching/answer.ts';
+import type { StudentAnswers } from '../../sim-core/teaching/submission.ts';
 import { canonical } from '../../sim-core/base/json.ts';
 import {
   findAnswer,
@@ -22,10 +22,13 @@ export interface Restoration {
 /** Returns an attempt's points, or null if it does not solve its challenge. */
 export type PointsGrader = (attempt: ChallengeAnswer) => Promise<number | null>;
 
-type Answers = readonly GivenAnswer[];
+type Answers = readonly StudentAnswer[];
 
 /** A file has no points, so `grade` computes them again. */
-export function restoreAnswers({ name, answers }: HandedIn, grade: PointsGrader): Restoration {
+export function restoreAnswers(
+  { name, answers }: StudentAnswers,
+  grade: PointsGrader,
+): Restoration {
   const edits: { readonly before: Answers; readonly after: Answers }[] = [];
   const edit = (change: (stored: Answers) => Answers): void => {
     updateAnswers((before) => {
@@ -66,13 +69,14 @@ export function restoreAnswers({ name, answers }: HandedIn, grade: PointsGrader)
 }
 
 /** True if the question has a different stored answer, ignoring points and `often`. */
-export function hasConflict(stored: Answers, answer: GivenAnswer): boolean {
+export function hasConflict(stored: Answers, answer: StudentAnswer): boolean {
   const other = findAnswer(stored, answer);
-  const content = (one: GivenAnswer) => canonical({ ...one, points: undefined, often: undefined });
+  const content = (one: StudentAnswer) =>
+    canonical({ ...one, points: undefined, often: undefined });
   return other !== null && content(other) !== content(answer);
 }
 
-function addAnswer(stored: Answers, answer: GivenAnswer): Answers {
+function addAnswer(stored: Answers, answer: StudentAnswer): Answers {
   const other = findAnswer(stored, answer);
   if (!other) return [...stored, answer];
   // The same prediction may have gained a rate guess on another device.

@@ -1,7 +1,7 @@
 /** Downloads of a course or a draft that browser storage cannot hold. */
 import { writePack, type Pack, type Step } from '../../sim-core/teaching/pack.ts';
 import { fileName, saveJson } from '../page/save.ts';
-import { packOf, type Draft } from './draft.ts';
+import { draftToPack, type Draft } from './draft.ts';
 
 export function savePack(pack: Pack): void {
   const words = [pack.title.toLowerCase(), ...(pack.solutions ? ['answers'] : [])];
@@ -10,7 +10,7 @@ export function savePack(pack: Pack): void {
 
 /** Fills required fields that are still blank, so that an unfinished draft's file opens again. */
 export function completeDraft(draft: Draft): Pack {
-  const pack = packOf(draft);
+  const pack = draftToPack(draft);
   return { ...pack, title: pack.title || 'Untitled course', steps: pack.steps.map(completeStep) };
 }
 

@@ -5,18 +5,18 @@
 import type { MouseEvent } from 'react';
 
 /** True initially, because the user arrives from another route. */
-let isNew = true;
+let shouldReset = true;
 
 export function goTo(hash: string): void {
-  isNew = true;
+  shouldReset = true;
   location.hash = hash;
 }
 
-export function hearLink({ target }: MouseEvent): void {
-  if (target instanceof Element && target.closest('a[href^="#/"]')) isNew = true;
+export function noteLinkClick({ target }: MouseEvent): void {
+  if (target instanceof Element && target.closest('a[href^="#/"]')) shouldReset = true;
 }
 
-export function beginAtTop(): void {
-  if (isNew) scrollTo(0, 0);
-  isNew = false;
+export function resetScroll(): void {
+  if (shouldReset) scrollTo(0, 0);
+  shouldReset = false;
 }

@@ -3,9 +3,9 @@ import { SCENARIOS } from '../../scenarios/all.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { messageAt } from '../editing/offers/message.ts';
-import type { ShownRun } from '../worker/messages.ts';
+import type { RunPayload } from '../worker/messages.ts';
 import { openRun, type OpenRun } from '../run/open-run.ts';
-import { showRun } from '../worker/shown-run.ts';
+import { buildRunPayload } from '../worker/run-payload.ts';
 
 export const SAMPLE: RunSpec = {
   scenario: 'store/put-versus-update',
@@ -21,8 +21,8 @@ export function sampleRun(change: Partial<RunSpec> = {}): OpenRun {
 }
 
 /** Returns the run as the worker sends it, optionally with its question. */
-export function shownSample(spec: RunSpec, asks = false): ShownRun {
-  const shown = showRun(SCENARIOS, spec, asks);
+export function shownSample(spec: RunSpec, asks = false): RunPayload {
+  const shown = buildRunPayload(SCENARIOS, spec, asks);
   if (!shown.ok) throw new Error(shown.error);
   return shown.value;
 }

@@ -5,7 +5,7 @@
  */
 import { useRef, type ReactNode } from 'react';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { useMostHeight } from '../page/use-size.ts';
+import { useMaxHeight } from '../page/use-size.ts';
 import styles from './timeline.module.css';
 
 export interface CaptionProps {
@@ -16,11 +16,11 @@ export interface CaptionProps {
 }
 
 export function Caption({ trace, figureHeight, children }: CaptionProps) {
-  const words = useRef<HTMLDivElement>(null);
-  const minHeight = useMostHeight(words, trace, figureHeight);
+  const content = useRef<HTMLDivElement>(null);
+  const minHeight = useMaxHeight(content, trace, figureHeight);
   return (
     <figcaption style={{ minHeight }}>
-      <div ref={words} className={styles.caption}>
+      <div ref={content} className={styles.caption}>
         {children}
       </div>
     </figcaption>

@@ -6,16 +6,16 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Brush } from '../canvas/brush.ts';
 import { Layer } from '../canvas/Layer.tsx';
 import { onPalette, palette } from '../canvas/palette.ts';
-import { paceOf } from '../axis/pace.ts';
-import { surveyOf } from '../survey/survey.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
+import { getTraceIndex } from '../survey/trace-index.ts';
 import { fit } from '../axis/view.ts';
 import { useSize, type Size } from '../page/use-size.ts';
-import { layOut } from './layout.ts';
-import { legendOf } from './legend.ts';
+import { computeLayout } from './layout.ts';
+import { buildLegend } from './legend.ts';
 import { Entry } from './Legend.tsx';
 import { paint } from './paint.ts';
 import type { Scene } from './scene.ts';
-import { NOTHING_SHOWN } from './sheet/drawing.ts';
+import { DEFAULT_DISPLAY } from './sheet/drawing.ts';
 import styles from './example.module.css';
 
 /** Explanations by legend kind, in reading order. */
@@ -41,19 +41,24 @@ export function Example({ trace, spans, selection }: ExampleProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const scene = useMemo(() => {
-    const view = fit(paceOf(trace));
-    const sheet = { ...(size ?? FIRST), view, furniture: 'whole', gutter: GUTTER } as const;
-    const shown = { ...NOTHING_SHOWN, selection, cone: lightCone(trace, selection) };
-    return layOut(surveyOf(trace, spans), sheet, shown);
+    const view = fit(getTimeScale(trace));
+    const options = {
+      ...(size ?? INITIAL_SIZE),
+      view,
+      furniture: 'whole',
+      gutter: GUTTER,
+    } as const;
+    const shown = { ...DEFAULT_DISPLAY, selection, cone: lightCone(trace, selection) };
+    return computeLayout(getTraceIndex(trace, spans), options, shown);
   }, [trace, spans, selection, size]);
-  const legend = new Map(legendOf(scene).map((item) => [item.kind, item]));
+  const legend = new Map(buildLegend(scene).map((item) => [item.kind, item]));
   return (
     <>
       <p className={styles['words']}>
         Each lane is a process, and time runs from left to right. A dot is an event.
       </p>
       <div ref={box} className={styles['example']} style={{ height: HEIGHT }} aria-hidden>
-        {size && <Picture scene={scene} size={size} />}
+        {size && <ExampleCanvas scene={scene} size={size} />}
         {scene.lanes.map(({ name, y }) => (
           <span key={name} style={{ top: y }}>
             {name}
@@ -82,9 +87,9 @@ export function Example({ trace, spans, selection }: ExampleProps) {
 const HEIGHT = 210;
 const GUTTER = 62;
 /** Size to use until the element is measured. */
-const FIRST: Size = { width: 560, height: HEIGHT };
+const INITIAL_SIZE: Size = { width: 560, height: HEIGHT };
 
-function Picture({ scene, size }: { readonly scene: Scene; readonly size: Size }) {
+function ExampleCanvas({ scene, size }: { readonly scene: Scene; readonly size: Size }) {
   const colors = useSyncExternalStore(onPalette, palette);
   const draw = useCallback((brush: Brush) => paint(brush, scene, colors), [scene, colors]);
   return <Layer {...size} draw={draw} />;

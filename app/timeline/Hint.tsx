@@ -2,8 +2,8 @@
  * Tooltip that describes the mark under the pointer, or what the selected tool would do there. The
  * event table gives the same information without a pointer.
  */
-import { targetAt } from './aim.ts';
-import { hitAt } from './hit.ts';
+import { findTarget } from './aim.ts';
+import { hitTest } from './hit.ts';
 import type { Point } from '../canvas/geometry.ts';
 import { MARKS, type Scene } from './scene.ts';
 import styles from './timeline.module.css';
@@ -18,30 +18,30 @@ export interface HintProps extends Pick<
 }
 
 /** Maximum tooltip width. Closer than this to the right edge, the tooltip opens to the left. */
-const WIDEST = 300;
+const MAX_WIDTH = 300;
 
 export function Hint(props: HintProps) {
   const { scene, pointer } = props;
-  const words = pointer && wordsAt(props, pointer);
-  if (!pointer || !words) return null;
+  const text = pointer && getHintText(props, pointer);
+  if (!pointer || !text) return null;
   const { width, height } = scene.plot;
-  const across =
-    pointer.x + WIDEST > width ? { right: width - pointer.x + 12 } : { left: pointer.x + 14 };
-  const down =
+  const horizontal =
+    pointer.x + MAX_WIDTH > width ? { right: width - pointer.x + 12 } : { left: pointer.x + 14 };
+  const vertical =
     pointer.y > height - 90 ? { bottom: height - pointer.y + 12 } : { top: pointer.y + 16 };
   return (
-    <div className={styles.hint} style={{ ...across, ...down }} aria-hidden>
-      {words}
+    <div className={styles.hint} style={{ ...horizontal, ...vertical }} aria-hidden>
+      {text}
     </div>
   );
 }
 
-function wordsAt({ scene, aim, playhead, describeEdit, describe }: HintProps, pointer: Point) {
+function getHintText({ scene, aim, playhead, describeEdit, describe }: HintProps, pointer: Point) {
   if (aim) {
-    const target = targetAt(scene, pointer, aim, playhead);
+    const target = findTarget(scene, pointer, aim, playhead);
     return target && describeEdit(target);
   }
-  const hit = hitAt(scene, pointer);
+  const hit = hitTest(scene, pointer);
   if (hit.on === 'event') return describe(hit.event);
   if (hit.on === 'race') return hit.race.sentence;
   return hit.on === 'verdict' ? hit.sentence : MARKS.held.wordsAt(scene, pointer);

@@ -4,14 +4,14 @@
  */
 import { lazy, Suspense, useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { load } from '../page/loads.ts';
-import { Passing } from '../failures/Section.tsx';
+import { OverlayBoundary } from '../failures/Section.tsx';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
-import { moved } from './arranging.ts';
+import { moveLane } from './arranging.ts';
 import type { Scene } from './scene.ts';
-import type { Row } from './sheet/sheet.ts';
-import { termsIn } from '../words/terms.ts';
-import { socketWords } from '../survey/socket-states.ts';
+import type { Row } from './sheet/plot.ts';
+import { findTerms } from '../words/terms.ts';
+import { getSocketLabel } from '../survey/socket-states.ts';
 import { useLaneDrag, type LaneDrag } from './use-lane-drag.ts';
 import styles from './lane-heads.module.css';
 
@@ -27,15 +27,15 @@ export interface LaneHeadsProps {
 }
 
 /** Height of a name with its group below it. */
-const TWO_LINES = 34;
+const TWO_LINE_HEIGHT = 34;
 
 export function LaneHeads(props: LaneHeadsProps) {
   const { scene, trace, playhead, stepped, arrangement, onArrange } = props;
   const until = stepped ?? trace.lastBefore(playhead);
   const { area, half, rows } = scene.plot;
-  const isTight = rows.some(({ y }, row) => y - (rows[row - 1]?.y ?? -Infinity) < TWO_LINES);
+  const isTight = rows.some(({ y }, row) => y - (rows[row - 1]?.y ?? -Infinity) < TWO_LINE_HEIGHT);
   const drag = useLaneDrag(rows, arrangement, onArrange);
-  const list = useFocusKept();
+  const list = useRestoreFocus();
   return (
     <ol
       ref={list}
@@ -52,7 +52,7 @@ export function LaneHeads(props: LaneHeadsProps) {
           style={{ top: row.y }}
         >
           {row.first && <Head {...props} row={row} drag={drag} />}
-          <Beneath row={row} isTight={isTight} socket={socketWords(trace, row.lane, until)} />
+          <Subtitle row={row} isTight={isTight} socket={getSocketLabel(trace, row.lane, until)} />
         </li>
       ))}
       {drag.line !== null && (
@@ -62,7 +62,7 @@ export function LaneHeads(props: LaneHeadsProps) {
   );
 }
 
-interface BeneathProps {
+interface SubtitleProps {
   readonly row: Row;
   readonly isTight: boolean;
   /** State of the node's socket. */
@@ -70,15 +70,15 @@ interface BeneathProps {
 }
 
 /** Second line of a header: the strand's name, or else the socket state or the group. */
-function Beneath({ row, isTight, socket }: BeneathProps) {
+function Subtitle({ row, isTight, socket }: SubtitleProps) {
   const { strand, group, folded } = row;
   if (strand !== null) {
     const name = strand === '' ? 'main' : strand;
     return <span className={styles['strand']}>{name}</span>;
   }
-  const said = socket || group;
-  if (said === '' || isTight || folded) return null;
-  return <span className={styles['group']}>{said}</span>;
+  const text = socket || group;
+  if (text === '' || isTight || folded) return null;
+  return <span className={styles['group']}>{text}</span>;
 }
 
 interface HeadProps extends LaneHeadsProps {
@@ -90,13 +90,13 @@ function Head({ row, drag, ...props }: HeadProps) {
   const { lane, name, pinned } = row;
   const { arrangement, onArrange } = props;
   const [open, setOpen] = useState(false);
-  const [[, about] = []] = termsIn(name, props.trace.data.guide?.terms);
-  const hear = (event: KeyboardEvent): void => {
-    const by = event.altKey ? BY_KEY[event.key] : undefined;
+  const [[, about] = []] = findTerms(name, props.trace.data.guide?.terms);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const by = event.altKey ? KEY_DIRECTIONS[event.key] : undefined;
     if (by === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    const next = moved(arrangement, lane, by);
+    const next = moveLane(arrangement, lane, by);
     if (next) onArrange(next);
   };
   return (
@@ -109,7 +109,7 @@ function Head({ row, drag, ...props }: HeadProps) {
         aria-expanded={open}
         aria-description={about}
         title={about ? undefined : `${name}: ${LANE_KEYS}`}
-        onKeyDown={hear}
+        onKeyDown={onKeyDown}
         onPointerDown={(event) => drag.begin(event, row)}
         onClick={() => {
           if (!drag.wasMoved()) setOpen(!open);
@@ -124,11 +124,11 @@ function Head({ row, drag, ...props }: HeadProps) {
         </span>
       )}
       {open && (
-        <Passing>
+        <OverlayBoundary>
           <Suspense fallback={null}>
             <LaneMenu lane={lane} onClose={() => setOpen(false)} {...props} />
           </Suspense>
-        </Passing>
+        </OverlayBoundary>
       )}
     </>
   );
@@ -138,10 +138,10 @@ const LANE_KEYS = 'Click for lane options, drag to reorder (Alt ↑ ↓)';
 
 const LaneMenu = lazy(load(() => import('./LaneMenu.tsx')));
 
-const BY_KEY: Readonly<Record<string, -1 | 1>> = { ArrowUp: -1, ArrowDown: 1 };
+const KEY_DIRECTIONS: Readonly<Record<string, -1 | 1>> = { ArrowUp: -1, ArrowDown: 1 };
 
 /** Restores focus to a header. Reordering a lane moves its DOM element, which loses the focus. */
-function useFocusKept() {
+function useRestoreFocus() {
   const list = useRef<HTMLOListElement>(null);
   const focused = useRef<string | null>(null);
   useEffect(() => {

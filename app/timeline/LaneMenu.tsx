@@ -2,8 +2,8 @@
 import { DropdownMenu } from 'radix-ui';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
-import { termsIn } from '../words/terms.ts';
-import { laneEdits } from './arranging.ts';
+import { findTerms } from '../words/terms.ts';
+import { listLaneEdits } from './arranging.ts';
 import styles from './lane-heads.module.css';
 
 export interface LaneMenuProps {
@@ -16,7 +16,7 @@ export interface LaneMenuProps {
 
 export default function LaneMenu({ lane, trace, arrangement, onArrange, onClose }: LaneMenuProps) {
   const { name = '' } = trace.nodes[lane] ?? {};
-  const [[, about] = []] = termsIn(name, trace.data.guide?.terms);
+  const [[, about] = []] = findTerms(name, trace.data.guide?.terms);
   return (
     <DropdownMenu.Root open modal={false} onOpenChange={(open) => !open && onClose()}>
       <DropdownMenu.Trigger asChild>
@@ -37,7 +37,7 @@ export default function LaneMenu({ lane, trace, arrangement, onArrange, onClose 
           {about && (
             <DropdownMenu.Label className={styles['told'] ?? ''}>{about}</DropdownMenu.Label>
           )}
-          {laneEdits(arrangement, lane, trace).map(({ id, label, next }) => (
+          {listLaneEdits(arrangement, lane, trace).map(({ id, label, next }) => (
             <DropdownMenu.Item
               key={id}
               className={styles['item'] ?? ''}

@@ -1,6 +1,6 @@
 /** Legend: a swatch and a label for each kind of visible mark. */
 import type { LegendItem } from './legend.ts';
-import { propertyOf } from '../canvas/palette.ts';
+import { toCssProperty } from '../canvas/palette.ts';
 import type { SwatchPath } from './sheet/legend-entry.ts';
 import styles from './timeline.module.css';
 
@@ -40,7 +40,7 @@ export function Entry({ swatch, label, tone }: LegendItem) {
     <>
       <svg className={styles.swatch} data-tone={tone} viewBox="0 0 26 14" aria-hidden>
         {swatch.map((one) => (
-          <path key={one.path} d={one.path} style={styleOf(one)} />
+          <path key={one.path} d={one.path} style={getSwatchStyle(one)} />
         ))}
       </svg>
       {label}
@@ -49,10 +49,10 @@ export function Entry({ swatch, label, tone }: LegendItem) {
 }
 
 /** Returns a swatch path's style in the theme's colours. */
-function styleOf({ color, fill, width, dash }: SwatchPath) {
+function getSwatchStyle({ color, fill, width, dash }: SwatchPath) {
   return {
-    stroke: color && `var(${propertyOf(color)})`,
-    fill: fill && `var(${propertyOf(fill)})`,
+    stroke: color && `var(${toCssProperty(color)})`,
+    fill: fill && `var(${toCssProperty(fill)})`,
     strokeWidth: width,
     strokeDasharray: dash,
   };

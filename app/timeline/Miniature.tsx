@@ -4,11 +4,11 @@ import type { Spans } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Brush } from '../canvas/brush.ts';
 import { Layer } from '../canvas/Layer.tsx';
-import { layOut } from './layout.ts';
+import { computeLayout } from './layout.ts';
 import { paint } from './paint.ts';
-import { paceOf } from '../axis/pace.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
 import { onPalette, palette } from '../canvas/palette.ts';
-import { surveyOf } from '../survey/survey.ts';
+import { getTraceIndex } from '../survey/trace-index.ts';
 import { useSize, type Size } from '../page/use-size.ts';
 import { fit, type TimeView } from '../axis/view.ts';
 import styles from './timeline.module.css';
@@ -26,21 +26,26 @@ export function Miniature({ trace, spans, view = null }: MiniatureProps) {
   const size = useSize(box);
   return (
     <div ref={box} className={styles.miniature} aria-hidden>
-      {size && <Picture trace={trace} spans={spans} size={size} view={view} />}
+      {size && <MiniatureCanvas trace={trace} spans={spans} size={size} view={view} />}
     </div>
   );
 }
 
-interface PictureProps extends Required<MiniatureProps> {
+interface MiniatureCanvasProps extends Required<MiniatureProps> {
   readonly size: Size;
 }
 
-function Picture({ trace, spans, size, view: asked }: PictureProps) {
+function MiniatureCanvas({ trace, spans, size, view: requestedView }: MiniatureCanvasProps) {
   const colors = useSyncExternalStore(onPalette, palette);
   const scene = useMemo(() => {
-    const view = asked ?? fit(paceOf(trace));
-    return layOut(surveyOf(trace, spans), { ...size, view, furniture: 'bare', gutter: 0 });
-  }, [trace, spans, size, asked]);
+    const view = requestedView ?? fit(getTimeScale(trace));
+    return computeLayout(getTraceIndex(trace, spans), {
+      ...size,
+      view,
+      furniture: 'bare',
+      gutter: 0,
+    });
+  }, [trace, spans, size, requestedView]);
   const draw = useCallback((brush: Brush) => paint(brush, scene, colors), [scene, colors]);
   return <Layer {...size} draw={draw} />;
 }

@@ -10,11 +10,11 @@ export interface ScrollHintProps {
 }
 
 /** Display time in milliseconds, long enough to read the hint. */
-const SHOWN = 2500;
+const DURATION_MS = 2500;
 
 export function ScrollHint({ onSeen }: ScrollHintProps) {
   useEffect(() => {
-    const timer = setTimeout(onSeen, SHOWN);
+    const timer = setTimeout(onSeen, DURATION_MS);
     return () => clearTimeout(timer);
   }, [onSeen]);
   const key = navigator.platform.startsWith('Mac') ? '⌘' : 'Ctrl';

@@ -5,22 +5,22 @@
  */
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { useSyncExternalStore, type RefObject } from 'react';
-import { targetAt } from './aim.ts';
-import { AimMark } from './AimMark.tsx';
+import { findTarget } from './aim.ts';
+import { TargetHighlight } from './TargetHighlight.tsx';
 import type { Brush } from '../canvas/brush.ts';
 import type { Point } from '../canvas/geometry.ts';
 import type { Gestures } from './gestures.ts';
-import { hitAt } from './hit.ts';
+import { hitTest } from './hit.ts';
 import { Hint } from './Hint.tsx';
 import { Layer } from '../canvas/Layer.tsx';
-import { coverOn, paintCover } from './marks/cover.ts';
-import { paintGround } from './marks/paint-minimap.ts';
-import { useFailing } from '../failures/Section.tsx';
+import { layOutCover, paintCover } from './marks/cover.ts';
+import { paintMinimapBackground } from './marks/paint-minimap.ts';
+import { useReportError } from '../failures/Section.tsx';
 import { load } from '../page/loads.ts';
-import { paintMoving } from './paint.ts';
+import { paintForeground } from './paint.ts';
 import { onPalette, palette, type Palette } from '../canvas/palette.ts';
-import { paintPlayhead, playheadOn } from './marks/playhead.ts';
-import type { MinimapGround } from './sheet/foot.ts';
+import { paintPlayhead, layOutPlayhead } from './marks/playhead.ts';
+import type { MinimapBackground } from './sheet/footer.ts';
 import type { Scene } from './scene.ts';
 import { ScrollHint } from './ScrollHint.tsx';
 import { isWhole, type TimeView } from '../axis/view.ts';
@@ -58,25 +58,25 @@ export function Surface(props: SurfaceProps) {
   const [pointer, setPointer] = useState<Point | null>(null);
   const colors = useSyncExternalStore(onPalette, palette);
   const drawScene = useCallback(
-    (brush: Brush) => paintMoving(brush, scene, colors),
+    (brush: Brush) => paintForeground(brush, scene, colors),
     [scene, colors],
   );
   const drawPlayhead = useMemo(() => {
     if (covered) {
-      const cover = coverOn(scene, playhead, covered === 'asked');
+      const cover = layOutCover(scene, playhead, covered === 'asked');
       return (brush: Brush) => paintCover(brush, cover, colors);
     }
-    const mark = playheadOn(scene, playhead, stepped);
+    const mark = layOutPlayhead(scene, playhead, stepped);
     return (brush: Brush) => paintPlayhead(brush, mark, colors);
   }, [scene, playhead, stepped, covered, colors]);
   const [passed, setPassed] = useState<'not yet' | 'now' | 'once'>('not yet');
-  const saySeen = useCallback(() => setPassed('once'), []);
+  const markSeen = useCallback(() => setPassed('once'), []);
   useGestures(element, props, {
     hover: setPointer,
     wheelIgnored: () => setPassed((before) => (before === 'not yet' ? 'now' : before)),
   });
   const { width, height } = scene.plot;
-  const hit = pointer && hitAt(scene, pointer);
+  const hit = pointer && hitTest(scene, pointer);
   return (
     <div
       ref={element}
@@ -88,29 +88,40 @@ export function Surface(props: SurfaceProps) {
       aria-label={title}
       tabIndex={0}
     >
-      {scene.minimap && <Ground ground={scene.minimap.background} colors={colors} />}
+      {scene.minimap && <MinimapLayer ground={scene.minimap.background} colors={colors} />}
       <Layer width={width} height={height} draw={drawScene} />
       {!props.isInset && <Layer width={width} height={height} draw={drawPlayhead} />}
-      {props.aim && <AimMark scene={scene} pointer={pointer} playhead={playhead} aim={props.aim} />}
+      {props.aim && (
+        <TargetHighlight scene={scene} pointer={pointer} playhead={playhead} aim={props.aim} />
+      )}
       <Hint {...props} pointer={pointer} />
-      {passed === 'now' && <ScrollHint onSeen={saySeen} />}
+      {passed === 'now' && <ScrollHint onSeen={markSeen} />}
     </div>
   );
 }
 
 /** Extra canvas size for the minimap's border. */
-const RIM = 2;
+const BORDER = 2;
 
 /** The minimap's background. It has thousands of strokes and does not change on pan or zoom. */
-function Ground({ ground, colors }: { readonly ground: MinimapGround; readonly colors: Palette }) {
-  const draw = useCallback((brush: Brush) => paintGround(brush, ground, colors), [ground, colors]);
-  const [left, top] = [Math.floor(ground.left) - RIM, Math.floor(ground.top) - RIM];
-  const width = Math.ceil(ground.right) + RIM - left;
-  const height = Math.ceil(ground.bottom) + RIM - top;
+function MinimapLayer({
+  ground,
+  colors,
+}: {
+  readonly ground: MinimapBackground;
+  readonly colors: Palette;
+}) {
+  const draw = useCallback(
+    (brush: Brush) => paintMinimapBackground(brush, ground, colors),
+    [ground, colors],
+  );
+  const [left, top] = [Math.floor(ground.left) - BORDER, Math.floor(ground.top) - BORDER];
+  const width = Math.ceil(ground.right) + BORDER - left;
+  const height = Math.ceil(ground.bottom) + BORDER - top;
   return <Layer left={left} top={top} width={width} height={height} draw={draw} />;
 }
 
-interface Told {
+interface SurfaceCallbacks {
   hover(point: Point | null): void;
   /** Called when a wheel event is left to the host page. */
   wheelIgnored(): void;
@@ -120,44 +131,49 @@ interface Told {
 function useGestures(
   element: RefObject<HTMLElement | null>,
   props: SurfaceProps,
-  told: Told,
+  callbacks: SurfaceCallbacks,
 ): void {
   const { scene } = props;
   const { timeScale } = scene.plot;
   const gestures = useRef<Gestures | null>(null);
-  const look = useEffectEvent((view: TimeView) => {
+  const setView = useEffectEvent((view: TimeView) => {
     props.onView(isWhole(view, timeScale) ? null : view);
   });
   const seek = useEffectEvent((at: number) => {
     props.onSeek(Math.round(Math.max(0, Math.min(timeScale.ends, at))));
   });
-  const ask = useEffectEvent((point: Point) => {
-    const target = targetAt(props.scene, point, props.aim ?? 'any', props.playhead);
+  const openMenu = useEffectEvent((point: Point) => {
+    const target = findTarget(props.scene, point, props.aim ?? 'any', props.playhead);
     const { left = 0, top = 0 } = element.current?.getBoundingClientRect() ?? {};
     if (target) props.onTools(target, { x: left + point.x, y: top + point.y });
   });
   const tap = useEffectEvent((point: Point) => {
-    if (props.aim) return ask(point);
-    const hit = hitAt(props.scene, point, props.selection);
+    if (props.aim) return openMenu(point);
+    const hit = hitTest(props.scene, point, props.selection);
     if (hit.on === 'verdict') props.onVerdict(hit.claim);
     else if (hit.on === 'race') props.onRace?.(hit.race);
     else props.onSelect(hit.on === 'event' ? hit.event : null);
   });
-  const hover = useEffectEvent(told.hover);
-  const pass = useEffectEvent(told.wheelIgnored);
-  const begin = useEffectEvent((on: HTMLElement, Fetched: typeof Gestures) => {
-    const hand = { look, seek, tap, hover, ask, pass };
-    gestures.current = new Fetched(on, scene, hand, parent !== window || props.isInset === true);
+  const hover = useEffectEvent(callbacks.hover);
+  const pass = useEffectEvent(callbacks.wheelIgnored);
+  const begin = useEffectEvent((on: HTMLElement, GesturesClass: typeof Gestures) => {
+    const handlers = { look: setView, seek, tap, hover, ask: openMenu, pass };
+    gestures.current = new GesturesClass(
+      on,
+      scene,
+      handlers,
+      parent !== window || props.isInset === true,
+    );
   });
-  const fail = useFailing();
+  const fail = useReportError();
   useEffect(() => {
     const on = element.current;
-    let isThere = true;
+    let isMounted = true;
     fetchGestures().then((fetched) => {
-      if (on && isThere) begin(on, fetched);
+      if (on && isMounted) begin(on, fetched);
     }, fail);
     return () => {
-      isThere = false;
+      isMounted = false;
       gestures.current?.end();
       gestures.current = null;
     };

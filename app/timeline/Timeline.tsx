@@ -3,25 +3,25 @@
  * pixels. This component only connects them.
  */
 import { lazy, Suspense, useMemo, useRef, useState, type UIEvent } from 'react';
-import { count } from '../../sim-core/base/numbers-in-words.ts';
-import { timeWords } from '../../sim-core/base/time.ts';
+import { count } from '../../sim-core/base/format.ts';
+import { formatTime } from '../../sim-core/base/time.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { Passing } from '../failures/Section.tsx';
+import { OverlayBoundary } from '../failures/Section.tsx';
 import { load } from '../page/loads.ts';
 import { Caption } from './Caption.tsx';
-import { firstArrangement } from '../run/arrangement.ts';
-import { allShown } from './arranging.ts';
-import { layOut } from './layout.ts';
+import { defaultArrangement } from '../run/arrangement.ts';
+import { showAllLanes } from './arranging.ts';
+import { computeLayout } from './layout.ts';
 import { logsWidth } from './logs/width.ts';
 import { LaneHeads } from './LaneHeads.tsx';
-import { paceOf } from '../axis/pace.ts';
-import { PictureLegend } from './PictureLegend.tsx';
+import { getTimeScale } from '../axis/time-scale.ts';
+import { DiagramLegend } from './DiagramLegend.tsx';
 import type { Scene } from './scene.ts';
-import { leastHeight } from './sheet/sheet.ts';
+import { computeMinHeight } from './sheet/plot.ts';
 import { Surface } from './Surface.tsx';
-import { socketsOf } from '../survey/sockets.ts';
-import { surveyOf } from '../survey/survey.ts';
-import { useShown } from './use-shown.ts';
+import { getSockets } from '../survey/sockets.ts';
+import { getTraceIndex } from '../survey/trace-index.ts';
+import { useDisplayState } from './use-display-state.ts';
 import { useSize, type Size } from '../page/use-size.ts';
 import { fit } from '../axis/view.ts';
 import styles from './timeline.module.css';
@@ -29,44 +29,44 @@ import type { TimelineProps } from './props.ts';
 
 export function Timeline(props: TimelineProps) {
   const { trace, spans } = props;
-  const sheet = useRef<HTMLDivElement>(null);
+  const plot = useRef<HTMLDivElement>(null);
   const figure = useRef<HTMLElement>(null);
-  const size = useSize(sheet);
-  const room = useSize(figure)?.height ?? 0;
-  const survey = surveyOf(trace, spans);
-  const lanes = useMemo(() => firstArrangement(trace), [trace]);
+  const size = useSize(plot);
+  const figureHeight = useSize(figure)?.height ?? 0;
+  const traceIndex = getTraceIndex(trace, spans);
+  const lanes = useMemo(() => defaultArrangement(trace), [trace]);
   const arrangement = props.arrangement ?? lanes;
   const [scrolled, setScrolled] = useState(0);
   const pins = arrangement.lanes.some(({ pinned }) => pinned);
   const logs = size && !props.isInset ? logsWidth(trace, size.width) : 0;
   const scene = useScene(props, size, { logs, scrolled: pins ? scrolled : 0 });
-  const minHeight = leastHeight(survey, arrangement);
+  const minHeight = computeMinHeight(traceIndex, arrangement);
   return (
     <figure ref={figure} className={styles.timeline}>
       {scene && props.above?.(scene.plot)}
-      <div className={styles.scroller} onScroll={(event) => setScrolled(topOf(event))}>
-        <div ref={sheet} className={styles.sheet} style={{ minHeight }}>
-          {scene && <Surface {...props} scene={scene} title={titleOf(trace)} />}
+      <div className={styles.scroller} onScroll={(event) => setScrolled(getScrollTop(event))}>
+        <div ref={plot} className={styles.sheet} style={{ minHeight }}>
+          {scene && <Surface {...props} scene={scene} title={describeDiagram(trace)} />}
           {scene && <LaneHeads {...props} scene={scene} arrangement={arrangement} />}
           {scene && logs > 0 && (
-            <Passing>
+            <OverlayBoundary>
               <Suspense fallback={null}>
                 <LaneLogs {...props} rows={scene.plot.rows} width={logs} />
               </Suspense>
-            </Passing>
+            </OverlayBoundary>
           )}
           {scene && props.view && <FitButton onFit={() => props.onView(null)} />}
         </div>
       </div>
-      <Caption trace={trace} figureHeight={room}>
+      <Caption trace={trace} figureHeight={figureHeight}>
         {scene && scene.plot.hidden.length > 0 && (
           <HiddenNote
             count={scene.plot.hidden.length}
-            onShow={() => props.onArrange(allShown(arrangement))}
+            onShow={() => props.onArrange(showAllLanes(arrangement))}
           />
         )}
         {props.children}
-        {scene && <PictureLegend {...props} scene={scene} />}
+        {scene && <DiagramLegend {...props} scene={scene} />}
         <p className={styles.leftOut} title={scene?.leftOut}>
           {scene?.leftOut}
         </p>
@@ -77,7 +77,7 @@ export function Timeline(props: TimelineProps) {
 
 const LaneLogs = lazy(load(() => import('./logs/LaneLogs.tsx')));
 
-function topOf({ currentTarget }: UIEvent<HTMLElement>): number {
+function getScrollTop({ currentTarget }: UIEvent<HTMLElement>): number {
   return currentTarget.scrollTop;
 }
 
@@ -95,7 +95,7 @@ function HiddenNote({
   );
 }
 
-interface Sheet {
+interface Viewport {
   /** Width reserved for logs on the right. */
   readonly logs: number;
   readonly scrolled: number;
@@ -104,18 +104,18 @@ interface Sheet {
 function useScene(
   props: TimelineProps,
   size: Size | null,
-  { logs, scrolled }: Sheet,
+  { logs, scrolled }: Viewport,
 ): Scene | null {
   const { trace, spans, view, arrangement, axis, timeScale = null } = props;
-  const shown = useShown(props);
+  const shown = useDisplayState(props);
   const asks = props.covered === 'asked';
   return useMemo(() => {
     if (!size || size.width === 0 || size.height === 0) return null;
-    const gutter = gutterFor(trace, size.width);
-    const sheet = {
+    const gutter = computeGutter(trace, size.width);
+    const plot = {
       height: size.height,
       width: size.width - logs,
-      view: view ?? fit(timeScale ?? paceOf(trace, axis)),
+      view: view ?? fit(timeScale ?? getTimeScale(trace, axis)),
       furniture: 'whole',
       gutter,
       arrangement,
@@ -124,17 +124,17 @@ function useScene(
       scrolled,
       hasQuestion: asks,
     } as const;
-    return layOut(surveyOf(trace, spans), sheet, shown);
+    return computeLayout(getTraceIndex(trace, spans), plot, shown);
   }, [trace, spans, view, shown, size, logs, arrangement, axis, timeScale, scrolled, asks]);
 }
 
 /** Width of a socket state in characters. In its small font, "REQ waiting" is as wide as nine. */
-const SOCKET = 9;
+const SOCKET_CHARS = 9;
 
 /** Returns a gutter width that fits the longest name, within limits. */
-function gutterFor(trace: Trace, width: number): number {
+function computeGutter(trace: Trace, width: number): number {
   const longest = Math.max(
-    socketsOf(trace).length > 0 ? SOCKET : 0,
+    getSockets(trace).length > 0 ? SOCKET_CHARS : 0,
     ...trace.nodes.map(({ name, group }) => Math.max(name.length, group.length)),
   );
   return Math.min(width < 600 ? 92 : 172, Math.max(56, longest * 7.6 + 30));
@@ -155,8 +155,8 @@ function FitButton({ onFit }: { readonly onFit: () => void }) {
   );
 }
 
-function titleOf({ nodes, length, ends }: Trace): string {
-  const who = nodes.map(({ name }) => name).join(', ');
-  const what = `${length} events in ${timeWords(ends)}`;
-  return `Space-time diagram of ${who}: ${what}. The event table lists them.`;
+function describeDiagram({ nodes, length, ends }: Trace): string {
+  const names = nodes.map(({ name }) => name).join(', ');
+  const summary = `${length} events in ${formatTime(ends)}`;
+  return `Space-time diagram of ${names}: ${summary}. The event table lists them.`;
 }

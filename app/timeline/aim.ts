@@ -3,50 +3,55 @@
  * needs no canvas.
  */
 import { distance, distanceTo, type Point } from '../canvas/geometry.ts';
-import { hitAt } from './hit.ts';
+import { hitTest } from './hit.ts';
 import type { ArrowMark } from './marks/arrows.ts';
 import type { Scene } from './scene.ts';
 import type { ToolTarget } from './props.ts';
 
 /** Kind of target that a click can hit: anything, or only what the selected tool applies to. */
-export type Aim = 'any' | 'message' | 'lane' | 'gap';
+export type TargetKind = 'any' | 'message' | 'lane' | 'gap';
 
 /** Hit radius for messages while a message tool is selected. */
-const MESSAGE_REACH = 24;
+const MESSAGE_RADIUS = 24;
 /** Within this distance of a lane's centre, the target is the lane. */
-const LANE_REACH = 14;
-const DOT_REACH = 7;
+const LANE_RADIUS = 14;
+const DOT_RADIUS = 7;
 
 /** @param now playhead time, used when the pointer is over a lane's name */
-export function targetAt(scene: Scene, point: Point, aim: Aim, now: number): ToolTarget | null {
+export function findTarget(
+  scene: Scene,
+  point: Point,
+  aim: TargetKind,
+  now: number,
+): ToolTarget | null {
   const at = timeAt(scene, point, now);
   switch (aim) {
     case 'message': {
-      const arrow = arrowNear(scene, point);
-      return arrow && { on: 'event', event: endOf(arrow) };
+      const arrow = findNearestArrow(scene, point);
+      return arrow && { on: 'event', event: getIdentifyingEvent(arrow) };
     }
     case 'lane': {
-      const lane = laneNear(scene, point);
+      const lane = findNearestLane(scene, point);
       return lane === null ? null : { on: 'lane', lane, at: dotTime(scene, point) ?? at };
     }
     case 'gap':
-      return gapAt(scene, point, at);
+      return findGap(scene, point, at);
     case 'any': {
-      const hit = hitAt(scene, point);
+      const hit = hitTest(scene, point);
       if (hit.on === 'event') return { on: 'event', event: hit.event };
       if (hit.on !== 'sheet') return null;
-      const lane = laneNear(scene, point, LANE_REACH);
-      return lane === null ? gapAt(scene, point, at) : { on: 'lane', lane, at };
+      const lane = findNearestLane(scene, point, LANE_RADIUS);
+      return lane === null ? findGap(scene, point, at) : { on: 'lane', lane, at };
     }
   }
 }
 
-export function arrowNear({ arrows }: Scene, point: Point): ArrowMark | null {
+export function findNearestArrow({ arrows }: Scene, point: Point): ArrowMark | null {
   let nearest: ArrowMark | null = null;
-  let least = MESSAGE_REACH;
+  let min = MESSAGE_RADIUS;
   for (const arrow of arrows) {
-    const far = distanceTo(arrow.points, point);
-    if (far < least) [nearest, least] = [arrow, far];
+    const dist = distanceTo(arrow.points, point);
+    if (dist < min) [nearest, min] = [arrow, dist];
   }
   return nearest;
 }
@@ -59,34 +64,34 @@ export function lanesFromTop({ lanes }: Scene): readonly { lane: number; y: numb
     .filter(({ lane }) => !seen.has(lane) && seen.add(lane));
 }
 
-function laneNear({ lanes }: Scene, { y }: Point, reach = Infinity): number | null {
+function findNearestLane({ lanes }: Scene, { y }: Point, radius = Infinity): number | null {
   let nearest: number | null = null;
-  let least = reach;
+  let min = radius;
   for (const mark of lanes) {
-    const far = Math.abs(mark.y - y);
-    if (far < least) [nearest, least] = [mark.lane, far];
+    const dist = Math.abs(mark.y - y);
+    if (dist < min) [nearest, min] = [mark.lane, dist];
   }
   return nearest;
 }
 
-function gapAt(scene: Scene, { y }: Point, at: number): ToolTarget | null {
+function findGap(scene: Scene, { y }: Point, at: number): ToolTarget | null {
   const rows = lanesFromTop(scene);
   if (rows.length < 2) return null;
   const below = rows.findIndex((row) => row.y > y);
   // Above the first lane, use the first gap. Below the last lane, use the last gap.
-  const place = below < 0 ? rows.length - 1 : Math.max(1, below);
-  const [upper, lower] = [rows[place - 1], rows[place]];
+  const index = below < 0 ? rows.length - 1 : Math.max(1, below);
+  const [upper, lower] = [rows[index - 1], rows[index]];
   return upper && lower ? { on: 'gap', lanes: [upper.lane, lower.lane], at } : null;
 }
 
 /** Returns the event that identifies this copy of the message. */
-function endOf({ sent, until, copy }: ArrowMark): number {
+function getIdentifyingEvent({ sent, until, copy }: ArrowMark): number {
   return copy && until >= 0 ? until : sent;
 }
 
 /** Returns an event's exact time if the pointer is on its dot. */
 function dotTime({ dots, plot }: Scene, point: Point): number | null {
-  const dot = dots.find((one) => distance(one, point) < DOT_REACH);
+  const dot = dots.find((one) => distance(one, point) < DOT_RADIUS);
   return dot ? Math.round(plot.at(dot.x)) : null;
 }
 
@@ -98,9 +103,9 @@ function timeAt({ plot, ends }: Scene, { x }: Point, now: number): number {
 }
 
 /** Rounds up to 1, 2, 5, 10, 20 and so on. */
-function roundStep(least: number): number {
+function roundStep(min: number): number {
   for (let step = 1; ; step *= 10) {
-    const found = [step, 2 * step, 5 * step].find((one) => one >= least);
+    const found = [step, 2 * step, 5 * step].find((one) => one >= min);
     if (found !== undefined) return found;
   }
 }

@@ -1,7 +1,7 @@
 /** Lane arrangement edits: fold, pin, move and hide. Each returns a new arrangement. */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { ArrangedLane, Arrangement } from '../run/arrangement.ts';
-import { strandsOf } from '../survey/strands.ts';
+import { getStrands } from '../survey/strands.ts';
 
 /** An action in the lane menu. */
 export interface LaneEdit {
@@ -11,31 +11,37 @@ export interface LaneEdit {
   readonly next: Arrangement | null;
 }
 
-export function laneEdits(arrangement: Arrangement, lane: number, trace: Trace): LaneEdit[] {
-  const is = laneOf(arrangement, lane);
-  const strands = strandsOf(trace.nodes[lane] ?? { name: '', group: '', parts: [], threads: [] });
-  const flip = (flag: Flag): Arrangement => flipped(arrangement, lane, flag);
+export function listLaneEdits(arrangement: Arrangement, lane: number, trace: Trace): LaneEdit[] {
+  const current = findLane(arrangement, lane);
+  const strands = getStrands(trace.nodes[lane] ?? { name: '', group: '', parts: [], threads: [] });
+  const flip = (flag: Flag): Arrangement => toggleFlag(arrangement, lane, flag);
   const shown = arrangement.lanes.filter(({ hidden }) => !hidden).length;
-  const apart = is.unfolded && !is.folded ? 'Show as one lane' : 'Split into parts';
+  const splitLabel = current.unfolded && !current.folded ? 'Show as one lane' : 'Split into parts';
   return [
-    { id: 'fold', label: is.folded ? 'Expand' : 'Collapse', next: flip('folded') },
+    { id: 'fold', label: current.folded ? 'Expand' : 'Collapse', next: flip('folded') },
     ...(strands.length > 0
-      ? [{ id: 'unfold', label: apart, next: is.folded ? null : flip('unfolded') } as const]
+      ? [
+          {
+            id: 'unfold',
+            label: splitLabel,
+            next: current.folded ? null : flip('unfolded'),
+          } as const,
+        ]
       : []),
-    { id: 'pin', label: is.pinned ? 'Unpin' : 'Pin to the top', next: flip('pinned') },
-    { id: 'up', label: 'Move up', next: moved(arrangement, lane, -1) },
-    { id: 'down', label: 'Move down', next: moved(arrangement, lane, 1) },
+    { id: 'pin', label: current.pinned ? 'Unpin' : 'Pin to the top', next: flip('pinned') },
+    { id: 'up', label: 'Move up', next: moveLane(arrangement, lane, -1) },
+    { id: 'down', label: 'Move down', next: moveLane(arrangement, lane, 1) },
     {
       id: 'hide',
-      label: is.hidden ? 'Show' : 'Hide',
-      next: hideable(is, shown) ? flip('hidden') : null,
+      label: current.hidden ? 'Show' : 'Hide',
+      next: canToggleHidden(current, shown) ? flip('hidden') : null,
     },
   ];
 }
 
 type Flag = Exclude<keyof ArrangedLane, 'lane'>;
 
-function flipped({ lanes }: Arrangement, lane: number, flag: Flag): Arrangement {
+function toggleFlag({ lanes }: Arrangement, lane: number, flag: Flag): Arrangement {
   return { lanes: lanes.map((one) => (one.lane === lane ? { ...one, [flag]: !one[flag] } : one)) };
 }
 
@@ -43,16 +49,18 @@ function flipped({ lanes }: Arrangement, lane: number, flag: Flag): Arrangement 
  * Moves a lane up or down among the visible lanes, or returns null at the end. Pinned lanes stay on
  * top.
  */
-export function moved(arrangement: Arrangement, lane: number, by: -1 | 1): Arrangement | null {
-  const peers = peersOf(arrangement, lane);
-  const place = peers.indexOf(lane);
-  const other = peers[place + by];
+export function moveLane(arrangement: Arrangement, lane: number, by: -1 | 1): Arrangement | null {
+  const peers = findPeers(arrangement, lane);
+  const index = peers.indexOf(lane);
+  const other = peers[index + by];
   if (other === undefined) return null;
-  return by === 1 ? movedBefore(arrangement, other, lane) : movedBefore(arrangement, lane, other);
+  return by === 1
+    ? moveLaneBefore(arrangement, other, lane)
+    : moveLaneBefore(arrangement, lane, other);
 }
 
 /** Moves a lane before another one, or to the end if `before` is null. */
-export function movedBefore(
+export function moveLaneBefore(
   { lanes }: Arrangement,
   lane: number,
   before: number | null,
@@ -60,28 +68,28 @@ export function movedBefore(
   const taken = lanes.filter((one) => one.lane === lane);
   const others = lanes.filter((one) => one.lane !== lane);
   const found = others.findIndex((one) => one.lane === before);
-  const place = found < 0 ? others.length : found;
-  return { lanes: [...others.slice(0, place), ...taken, ...others.slice(place)] };
+  const index = found < 0 ? others.length : found;
+  return { lanes: [...others.slice(0, index), ...taken, ...others.slice(index)] };
 }
 
 /** Unhides all lanes. */
-export function allShown({ lanes }: Arrangement): Arrangement {
+export function showAllLanes({ lanes }: Arrangement): Arrangement {
   return { lanes: lanes.map((one) => ({ ...one, hidden: false })) };
 }
 
 /** Returns the lanes among which this lane can move, in display order. */
-function peersOf(arrangement: Arrangement, lane: number): readonly number[] {
-  const { pinned } = laneOf(arrangement, lane);
+function findPeers(arrangement: Arrangement, lane: number): readonly number[] {
+  const { pinned } = findLane(arrangement, lane);
   const peers = arrangement.lanes.filter((one) => !one.hidden && one.pinned === pinned);
   return peers.map((one) => one.lane);
 }
 
 /** The last visible lane cannot be hidden. */
-function hideable({ hidden }: ArrangedLane, shown: number): boolean {
+function canToggleHidden({ hidden }: ArrangedLane, shown: number): boolean {
   return hidden || shown > 1;
 }
 
-function laneOf({ lanes }: Arrangement, lane: number): ArrangedLane {
+function findLane({ lanes }: Arrangement, lane: number): ArrangedLane {
   const none = { lane, hidden: false, pinned: false, folded: false, unfolded: false };
   return lanes.find((one) => one.lane === lane) ?? none;
 }

@@ -1,18 +1,18 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Gestures } from './gestures.ts';
 import type { Point } from '../canvas/geometry.ts';
-import { layOut } from './layout.ts';
-import { paceOf } from '../axis/pace.ts';
+import { computeLayout } from './layout.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
 import { calls } from './testing/calls.ts';
-import { surveyed } from './testing/recorded.ts';
-import { Touched } from './testing/touched.ts';
+import { buildIndex } from './testing/build-trace.ts';
+import { FakeSurface } from './testing/fake-surface.ts';
 import { fit, type TimeView } from '../axis/view.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 it('treats a press and release at one point as a click', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 });
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 });
   surface.mouse('down', { x: 219, y: 105 });
   surface.mouse('move', { x: 221, y: 105 });
   surface.mouse('up', { x: 221, y: 105 });
@@ -21,7 +21,7 @@ it('treats a press and release at one point as a click', () => {
 });
 
 it('pans by the dragged distance and does not click', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 });
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 });
   surface.mouse('down', { x: 600, y: 220 });
   surface.mouse('move', { x: 500, y: 220 });
   surface.mouse('move', { x: 498, y: 220 });
@@ -32,7 +32,7 @@ it('pans by the dragged distance and does not click', () => {
 });
 
 it('continues from a view that was changed elsewhere', () => {
-  const { surface, hand, see } = hands({ from: 20_000, until: 70_000 });
+  const { surface, hand, see } = setUp({ from: 20_000, until: 70_000 });
   see({ from: 10_000, until: 30_000 });
   expect(hand.look).not.toHaveBeenCalled();
   surface.wheel({ x: 612, y: 200 }, { deltaX: 102.4 });
@@ -41,7 +41,7 @@ it('continues from a view that was changed elsewhere', () => {
 });
 
 it('seeks when the axis is pressed or dragged', () => {
-  const { surface, hand } = hands();
+  const { surface, hand } = setUp();
   surface.mouse('down', { x: 612, y: 355 });
   surface.mouse('move', { x: 710, y: 300 });
   surface.mouse('up', { x: 710, y: 300 });
@@ -51,17 +51,17 @@ it('seeks when the axis is pressed or dragged', () => {
 });
 
 it('moves the view from the minimap, unless it shows the whole run', () => {
-  const near = hands({ from: 20_000, until: 40_000 });
+  const near = setUp({ from: 20_000, until: 40_000 });
   near.surface.mouse('down', { x: 612, y: 385 });
   const { from, until } = near.hand.lastView();
   expect((from + until) / 2).toBeCloseTo(50_000, -3);
-  const whole = hands();
+  const whole = setUp();
   whole.surface.mouse('down', { x: 612, y: 385 });
   expect(whole.hand.look).not.toHaveBeenCalled();
 });
 
 it('zooms about the start of a Safari pinch, whose scale is cumulative', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 });
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 });
   surface.safari('start', { x: 612, y: 200 }, 1);
   surface.safari('change', { x: 612, y: 200 }, 1.5);
   surface.safari('change', { x: 612, y: 200 }, 2);
@@ -71,7 +71,7 @@ it('zooms about the start of a Safari pinch, whose scale is cumulative', () => {
 });
 
 it('ignores Safari pinch events during a touch pinch', () => {
-  const { surface, hand } = hands();
+  const { surface, hand } = setUp();
   surface.fingers('down', [{ x: 500, y: 200 }]);
   surface.fingers('down', [
     { x: 500, y: 200 },
@@ -84,7 +84,7 @@ it('ignores Safari pinch events during a touch pinch', () => {
 
 it('zooms about equally per wheel notch with and without Ctrl', () => {
   const spans = [false, true].map((ctrlKey) => {
-    const { surface, hand } = hands();
+    const { surface, hand } = setUp();
     surface.wheel({ x: 612, y: 200 }, { deltaY: -120, ctrlKey });
     const { from, until } = hand.lastView();
     return until - from;
@@ -93,13 +93,13 @@ it('zooms about equally per wheel notch with and without Ctrl', () => {
 });
 
 it('keeps wheel events from scrolling the page, even at a zoom limit', () => {
-  const { surface, hand } = hands();
+  const { surface, hand } = setUp();
   expect(surface.wheel({ x: 612, y: 200 }, { deltaY: 120 })).toBe('held');
   expect(hand.look).not.toHaveBeenCalled();
 });
 
 it('lets the wheel scroll the host page, except with Ctrl or horizontally', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 }, true);
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 }, true);
   expect(surface.wheel({ x: 612, y: 200 }, { deltaY: -120 })).toBe('left to the page');
   expect(hand.pass).toHaveBeenCalledOnce();
   expect(hand.look).not.toHaveBeenCalled();
@@ -109,7 +109,7 @@ it('lets the wheel scroll the host page, except with Ctrl or horizontally', () =
 });
 
 it('zooms with two fingers and keeps the content under them', () => {
-  const { surface, hand } = hands();
+  const { surface, hand } = setUp();
   surface.fingers('down', [{ x: 500, y: 200 }]);
   surface.fingers('down', [
     { x: 500, y: 200 },
@@ -130,7 +130,7 @@ it('zooms with two fingers and keeps the content under them', () => {
 });
 
 it('does not treat a two-finger tap as a click', () => {
-  const { surface, hand } = hands();
+  const { surface, hand } = setUp();
   const [one, other] = [
     { x: 500, y: 200 },
     { x: 600, y: 200 },
@@ -143,7 +143,7 @@ it('does not treat a two-finger tap as a click', () => {
 });
 
 it('scrolls the page on a vertical swipe and pans on a horizontal one', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 });
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 });
   surface.fingers('down', [{ x: 600, y: 220 }]);
   expect(surface.fingers('move', [{ x: 602, y: 190 }])).toBe('left to the page');
   expect(surface.fingers('move', [{ x: 570, y: 180 }])).toBe('left to the page');
@@ -155,7 +155,7 @@ it('scrolls the page on a vertical swipe and pans on a horizontal one', () => {
 });
 
 it('ignores a finger after the browser takes it over for scrolling', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 });
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 });
   surface.fingers('down', [{ x: 600, y: 220 }]);
   surface.send('pointercancel', { x: 600, y: 220 });
   expect(surface.fingers('move', [{ x: 500, y: 220 }])).toBe('left to the page');
@@ -165,7 +165,7 @@ it('ignores a finger after the browser takes it over for scrolling', () => {
 });
 
 it('accepts a synthetic press from an extension, which has no window', () => {
-  const { surface, hand } = hands();
+  const { surface, hand } = setUp();
   surface.send('pointerdown', { x: 219, y: 105 });
   surface.send('mousedown', { x: 219, y: 105 }, { view: null });
   surface.send('pointerup', { x: 219, y: 105 });
@@ -173,7 +173,7 @@ it('accepts a synthetic press from an extension, which has no window', () => {
 });
 
 it('opens the menu on a long press, without a click or drag', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 });
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 });
   const point = { x: 600, y: 220 };
   surface.fingers('down', [point]);
   vi.advanceTimersByTime(400);
@@ -187,7 +187,7 @@ it('opens the menu on a long press, without a click or drag', () => {
 });
 
 it('opens no menu for a moving finger, a short tap or a held mouse button', () => {
-  const { surface, hand } = hands();
+  const { surface, hand } = setUp();
   surface.fingers('down', [{ x: 600, y: 220 }]);
   surface.fingers('move', [{ x: 620, y: 220 }]);
   vi.advanceTimersByTime(1000);
@@ -199,13 +199,13 @@ it('opens no menu for a moving finger, a short tap or a held mouse button', () =
   expect(hand.ask).not.toHaveBeenCalled();
 });
 
-function hands(view?: TimeView, framed = false) {
-  const survey = surveyed(calls());
-  const pace = paceOf(survey.trace);
-  const sheet = { width: 1140, height: 416, furniture: 'whole', gutter: 100 } as const;
-  const sceneOf = (seen: TimeView) => layOut(survey, { ...sheet, view: seen });
+function setUp(view?: TimeView, framed = false) {
+  const traceIndex = buildIndex(calls());
+  const timeScale = getTimeScale(traceIndex.trace);
+  const options = { width: 1140, height: 416, furniture: 'whole', gutter: 100 } as const;
+  const sceneOf = (nextView: TimeView) => computeLayout(traceIndex, { ...options, view: nextView });
   const look = vi.fn<(view: TimeView) => void>();
-  const hand = {
+  const handlers = {
     look,
     lastView: (): TimeView => look.mock.lastCall?.[0] ?? { from: 0, until: 0 },
     seek: vi.fn<(at: number) => void>(),
@@ -214,7 +214,7 @@ function hands(view?: TimeView, framed = false) {
     ask: vi.fn<(point: Point) => void>(),
     pass: vi.fn<() => void>(),
   };
-  const surface = new Touched();
-  const gestures = new Gestures(surface.element, sceneOf(view ?? fit(pace)), hand, framed);
-  return { hand, surface, see: (seen: TimeView) => gestures.show(sceneOf(seen)) };
+  const surface = new FakeSurface();
+  const gestures = new Gestures(surface.element, sceneOf(view ?? fit(timeScale)), handlers, framed);
+  return { hand: handlers, surface, see: (nextView: TimeView) => gestures.show(sceneOf(nextView)) };
 }

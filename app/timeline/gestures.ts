@@ -8,14 +8,14 @@
  */
 import { pointer, select, type Selection } from 'd3-selection';
 import { zoom, zoomIdentity, type D3ZoomEvent, type ZoomTransform } from 'd3-zoom';
-import { wholeScale, type TimeView } from '../axis/view.ts';
+import { createFullScale, type TimeView } from '../axis/view.ts';
 import { distance, type Point } from '../canvas/geometry.ts';
-import { holdPointer } from '../page/hold-pointer.ts';
-import { hitAt, type Hit } from './hit.ts';
+import { capturePointer } from '../page/capture-pointer.ts';
+import { hitTest, type Hit } from './hit.ts';
 import type { Scene } from './scene.ts';
 
 /** Actions that gestures trigger. */
-export interface Hand {
+export interface GestureHandlers {
   look(view: TimeView): void;
   seek(at: number): void;
   tap(point: Point): void;
@@ -27,10 +27,10 @@ export interface Hand {
 }
 
 /** A press that moves no further than this, in pixels, is a click. */
-const STILL = 4;
+const CLICK_TOLERANCE = 4;
 
 /** Duration of a long press, which opens the menu, in milliseconds. */
-const LONG_TOUCH = 450;
+const LONG_PRESS_MS = 450;
 
 /** Pixels per wheel unit, by `deltaMode`: pixel, line and page. */
 const WHEEL_UNITS = [1, 16, 400] as const;
@@ -55,7 +55,7 @@ export class Gestures {
   constructor(
     element: HTMLElement,
     private scene: Scene,
-    private readonly hand: Hand,
+    private readonly hand: GestureHandlers,
     private readonly framed: boolean,
   ) {
     this.surface = select(element);
@@ -66,8 +66,8 @@ export class Gestures {
       // A touch screen may be connected later.
       .touchable(true)
       .filter((event: MouseEvent | TouchEvent) => this.isForD3(event))
-      .wheelDelta(nearerBy)
-      .clickDistance(STILL)
+      .wheelDelta(wheelZoomDelta)
+      .clickDistance(CLICK_TOLERANCE)
       .on('zoom', ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => this.onZoom(transform));
     this.surface.call(this.zoom);
     this.show(scene);
@@ -85,7 +85,7 @@ export class Gestures {
     this.scene = scene;
     const { timeScale, area, view } = scene.plot;
     const { left, right } = area;
-    const whole = wholeScale(timeScale, left, right);
+    const whole = createFullScale(timeScale, left, right);
     const [start, end] = [whole(timeScale.toAxis(view.from)), whole(timeScale.toAxis(view.until))];
     const length = whole.invert(right) - whole.invert(left);
     const scale = (right - left) / (end - start);
@@ -107,7 +107,7 @@ export class Gestures {
     if (transform.k === lastTransform.k && transform.x === lastTransform.x) return;
     if (this.press?.gesture === 'click') return this.zoom.transform(this.surface, lastTransform);
     const { timeScale, area } = this.scene.plot;
-    const whole = wholeScale(timeScale, area.left, area.right);
+    const whole = createFullScale(timeScale, area.left, area.right);
     const [from = 0, until = 0] = transform.rescaleX(whole).domain();
     this.lastTransform = transform;
     this.hand.look({ from: timeScale.at(from), until: timeScale.at(until) });
@@ -115,11 +115,11 @@ export class Gestures {
 
   private isForD3(event: MouseEvent | WheelEvent | TouchEvent): boolean {
     if ('deltaY' in event) return !isSideways(event) && !this.isForPage(event);
-    const way = this.press?.gesture;
+    const gesture = this.press?.gesture;
     // D3 turns two taps into a double click, and the browser already does that.
-    if ('touches' in event) return event.type === 'touchstart' && way !== 'drag';
-    if (event.type === 'mousedown') return way === 'click' && event.view !== null;
-    return ['sheet', 'event'].includes(hitAt(this.scene, pointOf(event)).on);
+    if ('touches' in event) return event.type === 'touchstart' && gesture !== 'drag';
+    if (event.type === 'mousedown') return gesture === 'click' && event.view !== null;
+    return ['sheet', 'event'].includes(hitTest(this.scene, pointerPosition(event)).on);
   }
 
   private listen(): void {
@@ -132,8 +132,8 @@ export class Gestures {
       .on('pointerleave.hand', () => this.hand.hover(null))
       .on('touchmove.hand', (event) => {
         // Otherwise D3 would block page scrolling, and would drag while a menu is open.
-        const way = this.press?.gesture ?? 'drag';
-        if (way !== 'drag' && way !== 'pinch') event.stopImmediatePropagation();
+        const gesture = this.press?.gesture ?? 'drag';
+        if (gesture !== 'drag' && gesture !== 'pinch') event.stopImmediatePropagation();
       })
       .on('touchend.hand', (event) => {
         // Prevent the click that would follow and take the focus from the menu.
@@ -144,13 +144,13 @@ export class Gestures {
         event.preventDefault();
         // The touch handlers detect long presses, and the keyboard handlers detect the menu key.
         const isMouse = event.button === 2 || event.ctrlKey;
-        if (isMouse && event.pointerType !== 'touch') this.ask(pointOf(event));
+        if (isMouse && event.pointerType !== 'touch') this.ask(pointerPosition(event));
       })
       .on('wheel.hand', (event) => {
         if (this.isForPage(event)) return this.hand.pass();
         // At a zoom limit, D3 would let the page scroll.
         event.preventDefault();
-        const pixels = (event.deltaX || event.deltaY) * unitOf(event);
+        const pixels = (event.deltaX || event.deltaY) * wheelUnit(event);
         if (isSideways(event)) this.zoom.translateBy(surface, -pixels / this.lastTransform.k, 0);
       });
     let scale = 1;
@@ -169,36 +169,36 @@ export class Gestures {
   private down(event: PointerEvent): void {
     this.resetPress();
     if (event.button !== 0) return;
-    const start = pointOf(event);
-    const { on } = hitAt(this.scene, start);
+    const start = pointerPosition(event);
+    const { on } = hitTest(this.scene, start);
     const isTouch = event.pointerType === 'touch';
     const isPinch = isTouch && !event.isPrimary;
-    const isLed = on === 'axis' || on === 'minimap';
-    const way = isPinch ? 'pinch' : isLed ? 'drag' : 'click';
-    this.press = { on, start, gesture: way };
-    holdPointer(event.currentTarget as Element, event.pointerId);
+    const isScrub = on === 'axis' || on === 'minimap';
+    const gesture = isPinch ? 'pinch' : isScrub ? 'drag' : 'click';
+    this.press = { on, start, gesture };
+    capturePointer(event.currentTarget as Element, event.pointerId);
     this.hand.hover(null);
-    if (isTouch && way === 'click')
-      this.longPressTimer = setTimeout(() => this.onLongPress(start), LONG_TOUCH);
+    if (isTouch && gesture === 'click')
+      this.longPressTimer = setTimeout(() => this.onLongPress(start), LONG_PRESS_MS);
     this.scrub(this.press, start);
   }
 
   private move(event: PointerEvent): void {
-    const point = pointOf(event);
+    const point = pointerPosition(event);
     const { press } = this;
     if (event.buttons === 0) return this.hand.hover(point);
     if (press) this.scrub(press, point);
-    if (press?.gesture !== 'click' || distance(press.start, point) <= STILL) return;
+    if (press?.gesture !== 'click' || distance(press.start, point) <= CLICK_TOLERANCE) return;
     clearTimeout(this.longPressTimer);
-    const isUpright = Math.abs(point.y - press.start.y) > Math.abs(point.x - press.start.x);
-    press.gesture = event.pointerType === 'touch' && isUpright ? 'scroll' : 'drag';
+    const isVertical = Math.abs(point.y - press.start.y) > Math.abs(point.x - press.start.x);
+    press.gesture = event.pointerType === 'touch' && isVertical ? 'scroll' : 'drag';
   }
 
   private up(event: PointerEvent): void {
-    const way = this.press?.gesture;
-    if (way === 'menu') return;
+    const gesture = this.press?.gesture;
+    if (gesture === 'menu') return;
     this.resetPress();
-    if (way === 'click') this.hand.tap(pointOf(event));
+    if (gesture === 'click') this.hand.tap(pointerPosition(event));
   }
 
   private scrub({ on, gesture }: Press, { x }: Point): void {
@@ -240,19 +240,19 @@ function isSideways({ shiftKey, deltaX, deltaY }: WheelEvent): boolean {
   return shiftKey || Math.abs(deltaX) > Math.abs(deltaY);
 }
 
-function unitOf({ deltaMode }: WheelEvent): number {
+function wheelUnit({ deltaMode }: WheelEvent): number {
   return WHEEL_UNITS[deltaMode as 0 | 1 | 2] ?? 1;
 }
 
 /** Returns the zoom factor for a wheel event, as a power of two. */
-function nearerBy(event: WheelEvent): number {
+function wheelZoomDelta(event: WheelEvent): number {
   // A trackpad pinch arrives as Ctrl+wheel in small steps. A real Ctrl+wheel has larger steps.
-  const [strength, most] = event.ctrlKey ? [0.01, 24] : [0.0018, 240];
-  const turned = Math.max(-most, Math.min(most, event.deltaY * unitOf(event)));
-  return -turned * strength * Math.LOG2E;
+  const [strength, maxDelta] = event.ctrlKey ? [0.01, 24] : [0.0018, 240];
+  const delta = Math.max(-maxDelta, Math.min(maxDelta, event.deltaY * wheelUnit(event)));
+  return -delta * strength * Math.LOG2E;
 }
 
-function pointOf(event: MouseEvent): Point {
+function pointerPosition(event: MouseEvent): Point {
   const [x, y] = pointer(event);
   return { x, y };
 }

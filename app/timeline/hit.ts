@@ -1,20 +1,20 @@
 /** Hit testing. It uses only the scene, so it needs no canvas. */
 import type { Point } from '../canvas/geometry.ts';
 import { MARKS, type Scene } from './scene.ts';
-import type { ShownRace } from './sheet/drawing.ts';
+import type { DiagramRace } from './sheet/drawing.ts';
 
 export type Hit =
   | { readonly on: 'event'; readonly event: number }
   | { readonly on: 'verdict'; readonly claim: string; readonly sentence: string }
-  | { readonly on: 'race'; readonly race: ShownRace }
+  | { readonly on: 'race'; readonly race: DiagramRace }
   | { readonly on: 'axis' }
   | { readonly on: 'minimap' }
   | { readonly on: 'sheet' };
 
-type EventAt = (scene: Scene, point: Point, selection: number | null) => number | null;
+type EventHitTest = (scene: Scene, point: Point, selection: number | null) => number | null;
 
 /** Marks that are tested first, topmost first. All other hit-testable marks follow. */
-const FIRST: readonly EventAt[] = [
+const PRIORITY_TESTS: readonly EventHitTest[] = [
   MARKS.executions.eventAt,
   MARKS.drops.eventAt,
   MARKS.dots.eventAt,
@@ -24,15 +24,15 @@ const FIRST: readonly EventAt[] = [
   MARKS.arrows.eventAt,
 ];
 
-const POINTED_AT: ReadonlySet<EventAt> = new Set([
-  ...FIRST,
+const HIT_TESTS: ReadonlySet<EventHitTest> = new Set([
+  ...PRIORITY_TESTS,
   ...Object.values(MARKS).flatMap((mark) => ('eventAt' in mark ? [mark.eventAt] : [])),
 ]);
 
 /** Hit radius. A finger is wider than a dot. */
-const REACH = 9;
+const HIT_RADIUS = 9;
 
-export function hitAt(scene: Scene, point: Point, selection: number | null = null): Hit {
+export function hitTest(scene: Scene, point: Point, selection: number | null = null): Hit {
   const { minimap, plot } = scene;
   const verdict = MARKS.verdicts.markAt(scene, point);
   if (verdict) return { on: 'verdict', claim: verdict.claim, sentence: verdict.sentence };
@@ -40,8 +40,8 @@ export function hitAt(scene: Scene, point: Point, selection: number | null = nul
   if (race) return { on: 'race', race };
   if (minimap && point.y >= minimap.background.top - 3) return { on: 'minimap' };
   if (plot.axis !== null && point.y > plot.area.bottom + 4) return { on: 'axis' };
-  if (point.x < plot.area.left - REACH) return { on: 'sheet' };
-  for (const eventAt of POINTED_AT) {
+  if (point.x < plot.area.left - HIT_RADIUS) return { on: 'sheet' };
+  for (const eventAt of HIT_TESTS) {
     const event = eventAt(scene, point, selection);
     if (event !== null) return { on: 'event', event };
   }

@@ -1,35 +1,35 @@
 import { expect, it } from 'vitest';
-import type { ToldVerdict } from '../words/tone.ts';
+import type { DisplayVerdict } from '../words/tone.ts';
 import { lightCone } from '../../sim-core/trace/causality.ts';
-import { spansOf } from '../../sim-core/trace/spans.ts';
+import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
-import { hitAt } from './hit.ts';
-import { layOut } from './layout.ts';
-import { NOTHING_SHOWN } from './sheet/drawing.ts';
-import { legendOf } from './legend.ts';
-import { paceOf } from '../axis/pace.ts';
-import { levelBox } from '../canvas/room.ts';
-import { leastHeight } from './sheet/sheet.ts';
+import { hitTest } from './hit.ts';
+import { computeLayout } from './layout.ts';
+import { DEFAULT_DISPLAY } from './sheet/drawing.ts';
+import { buildLegend } from './legend.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
+import { labelBox } from '../canvas/label-placer.ts';
+import { computeMinHeight } from './sheet/plot.ts';
 import { calls } from './testing/calls.ts';
-import { recorded, surveyed, type WrittenEvent } from './testing/recorded.ts';
-import { sketch } from './testing/sketch.ts';
-import { repeated, syntheticTrace } from './testing/synthetic.ts';
-import { troubles } from './testing/troubles.ts';
-import { surveyOf, type Survey } from '../survey/survey.ts';
+import { buildTrace, buildIndex, type EventSpec } from './testing/build-trace.ts';
+import { formatScene } from './testing/sketch.ts';
+import { repeatTrace, syntheticTrace } from './testing/synthetic.ts';
+import { allFaults } from './testing/all-faults.ts';
+import { getTraceIndex, type TraceIndex } from '../survey/trace-index.ts';
 import { fit, type TimeView } from '../axis/view.ts';
 
 const NO_BOX = { left: Infinity, right: -Infinity } as const;
 
-const SHEET = { width: 1140, height: 416, furniture: 'whole', gutter: 100 } as const;
+const PLOT = { width: 1140, height: 416, furniture: 'whole', gutter: 100 } as const;
 
 it('lays out calls, a reply, a duplicate, a partition loss and an unknown outcome', async () => {
-  await expect(sketch(scene())).toMatchFileSnapshot('testdata/calls.txt');
+  await expect(formatScene(scene())).toMatchFileSnapshot('testdata/calls.txt');
 });
 
 it('leaves a gap in a crashed node’s lane and labels network faults', async () => {
-  const drawn = scene(surveyed(troubles()));
-  await expect(sketch(drawn)).toMatchFileSnapshot('testdata/troubles.txt');
-  expect(legendOf(drawn).map(({ label }) => label)).toEqual([
+  const drawn = scene(buildIndex(allFaults()));
+  await expect(formatScene(drawn)).toMatchFileSnapshot('testdata/troubles.txt');
+  expect(buildLegend(drawn).map(({ label }) => label)).toEqual([
     'message',
     'lost',
     'partition',
@@ -46,15 +46,15 @@ it('leaves a gap in a crashed node’s lane and labels network faults', async ()
 });
 
 it('dims what two runs share after they diverge, but not their common past', () => {
-  const survey = surveyed(calls());
-  const { trace } = survey;
-  const sends = scene(survey).arrows.map(({ sent }) => sent);
+  const traceIndex = buildIndex(calls());
+  const { trace } = traceIndex;
+  const sends = scene(traceIndex).arrows.map(({ sent }) => sent);
   const [first = 0, , third = 0] = sends;
   const differs = Uint8Array.from({ length: trace.length }, (_none, at) => Number(at === third));
-  const weights = (ghost: boolean) => {
-    const behind = ghost ? { trace, spans: spansOf(trace), differs } : null;
-    const { arrows } = layOut(survey, sheetFor(survey), {
-      ...NOTHING_SHOWN,
+  const weights = (hasPrevious: boolean) => {
+    const behind = hasPrevious ? { trace, spans: computeSpans(trace), differs } : null;
+    const { arrows } = computeLayout(traceIndex, plotOptions(traceIndex), {
+      ...DEFAULT_DISPLAY,
       differs,
       previousRun: behind,
     });
@@ -66,12 +66,16 @@ it('dims what two runs share after they diverge, but not their common past', () 
 });
 
 it('dims messages that the lesson does not name, unless they are a witness', () => {
-  const survey = surveyed(calls());
+  const traceIndex = buildIndex(calls());
   const picture = { messages: ['put', 'get'] };
   const replies = (witness: readonly number[]) => {
-    const { arrows } = layOut(survey, sheetFor(survey), { ...NOTHING_SHOWN, picture, witness });
+    const { arrows } = computeLayout(traceIndex, plotOptions(traceIndex), {
+      ...DEFAULT_DISPLAY,
+      picture,
+      witness,
+    });
     const asides = arrows.filter(({ isBackground }) => isBackground);
-    return asides.map(({ sent, label }) => [survey.trace.type(sent), label]);
+    return asides.map(({ sent, label }) => [traceIndex.trace.type(sent), label]);
   };
   expect(replies([])).toEqual([['reply', null]]);
   expect(replies([6])).toEqual([]);
@@ -80,11 +84,8 @@ it('dims messages that the lesson does not name, unless they are a witness', () 
 it('de-emphasises messages between servers when there are clients', () => {
   const vote = { kind: 'send', node: 'S1', peer: 'S2', type: 'RequestVote' } as const;
   const ask = { kind: 'send', node: 'A', peer: 'S1', type: 'ClientRequest' } as const;
-  const quiet = (
-    nodes: readonly string[],
-    ...events: readonly WrittenEvent[]
-  ): readonly boolean[] =>
-    scene(surveyed(recorded(nodes, events))).arrows.map((arrow) => arrow.quiet);
+  const quiet = (nodes: readonly string[], ...events: readonly EventSpec[]): readonly boolean[] =>
+    scene(buildIndex(buildTrace(nodes, events))).arrows.map((arrow) => arrow.quiet);
   const end = { ms: 9, kind: 'note', node: 'S1', data: 'over' } as const;
   expect(quiet(['A', 'S1', 'S2'], { ms: 1, ...vote }, { ms: 2, ...ask }, end)).toEqual([
     true,
@@ -103,7 +104,7 @@ it('labels a long state above its lane when events leave no space inside', () =>
       state: 'leader',
     } as const;
   });
-  const { bands } = scene(surveyed(recorded(['S1', 'S2'], beats)));
+  const { bands } = scene(buildIndex(buildTrace(['S1', 'S2'], beats)));
   expect(bands.map(({ label, top }) => label && [label.text, label.y < top])).toEqual([
     ['leader', true],
   ]);
@@ -114,8 +115,8 @@ it('keeps a fault’s label clear of the next fault in its row', () => {
     return { ms: 20 + 10 * i, kind: 'note', node: 'S1', data: 'on' } as const;
   });
   const { faults } = scene(
-    surveyed(
-      recorded(
+    buildIndex(
+      buildTrace(
         ['S1', 'S2'],
         [
           ...notes.slice(0, 10),
@@ -133,29 +134,29 @@ it('keeps a fault’s label clear of the next fault in its row', () => {
 });
 
 it('hit-tests network faults and crashes', () => {
-  const survey = surveyed(troubles());
-  const drawn = scene(survey);
+  const traceIndex = buildIndex(allFaults());
+  const drawn = scene(traceIndex);
   for (const { event, left, right, top, bottom } of drawn.faults) {
     const middle = { x: (left + right) / 2, y: (top + bottom) / 2 };
-    expect(hitAt(drawn, middle)).toEqual({ on: 'event', event });
+    expect(hitTest(drawn, middle)).toEqual({ on: 'event', event });
   }
   const crash = drawn.dots.find(({ shape }) => shape === 'crash')!;
-  expect(hitAt(drawn, crash)).toEqual({ on: 'event', event: crash.events[0] });
-  expect(survey.trace.kind(crash.events[0]!)).toBe('crash');
+  expect(hitTest(drawn, crash)).toEqual({ on: 'event', event: crash.events[0] });
+  expect(traceIndex.trace.kind(crash.events[0]!)).toBe('crash');
 });
 
 it('tints the cone of an event, and dims what is concurrent with it', async () => {
-  const survey = surveyed(calls());
+  const traceIndex = buildIndex(calls());
   const event = 7;
-  const cone = lightCone(survey.trace, event);
-  const shown = { ...NOTHING_SHOWN, selection: event, cone };
-  const text = sketch(layOut(survey, sheetFor(survey), shown));
+  const cone = lightCone(traceIndex.trace, event);
+  const shown = { ...DEFAULT_DISPLAY, selection: event, cone };
+  const text = formatScene(computeLayout(traceIndex, plotOptions(traceIndex), shown));
   await expect(text).toMatchFileSnapshot('testdata/cone.txt');
   expect(text).toMatch(/^ring selection .* #7$/m);
 });
 
 it('rings a witness, and marks violated and holding claims on the axis', () => {
-  const survey = surveyed(calls());
+  const traceIndex = buildIndex(calls());
   const never = { kind: 'never', sentence: 'It was lost.', premises: 1 } as const;
   const holds = { ...never, outcome: 'holds', tone: 'holds', witness: [8] } as const;
   const verdicts = [
@@ -163,8 +164,12 @@ it('rings a witness, and marks violated and holding claims on the axis', () => {
     { ...holds, claim: 'store-is-right', kind: 'always' },
     { ...holds, claim: 'it-came-to-that', kind: 'eventually' },
   ] as const;
-  const shown = { ...NOTHING_SHOWN, verdicts, witness: [3, 13], tone: 'violated' } as const;
-  const { rings, verdicts: marks, arrows } = layOut(survey, sheetFor(survey), shown);
+  const shown = { ...DEFAULT_DISPLAY, verdicts, witness: [3, 13], tone: 'violated' } as const;
+  const {
+    rings,
+    verdicts: marks,
+    arrows,
+  } = computeLayout(traceIndex, plotOptions(traceIndex), shown);
   expect(rings.map(({ event }) => event)).toEqual([3, 13]);
   expect(rings.map(({ tone }) => tone)).toEqual(['violated', 'violated']);
   expect(marks.map(({ claim }) => claim)).toEqual(['store-is-right', 'nothing-lost']);
@@ -174,17 +179,21 @@ it('rings a witness, and marks violated and holding claims on the axis', () => {
 });
 
 it('draws one named verdict mark per tone and position, within the axis', () => {
-  const survey = surveyed(calls());
-  const at = { kind: 'always', sentence: '', premises: 1, witness: [survey.trace.length - 1] };
+  const traceIndex = buildIndex(calls());
+  const at = { kind: 'always', sentence: '', premises: 1, witness: [traceIndex.trace.length - 1] };
   const bad = { ...at, outcome: 'violated', tone: 'violated' } as const;
   const verdicts = [
     { ...bad, claim: 'first-law' },
     { ...bad, claim: 'second-law' },
     { ...at, claim: 'third-law', outcome: 'holds', tone: 'holds' },
-  ] as ToldVerdict[];
-  const shown = { ...NOTHING_SHOWN, verdicts };
+  ] as DisplayVerdict[];
+  const shown = { ...DEFAULT_DISPLAY, verdicts };
   for (const width of [1140, 390]) {
-    const { verdicts: marks, plot } = layOut(survey, { ...sheetFor(survey), width }, shown);
+    const { verdicts: marks, plot } = computeLayout(
+      traceIndex,
+      { ...plotOptions(traceIndex), width },
+      shown,
+    );
     const names = marks.map(({ label }) => label?.text);
     expect(names).toEqual(['third law', 'first law · second law']);
     for (const { x } of marks) expect(x).toBeLessThanOrEqual(plot.area.right - 7);
@@ -192,7 +201,7 @@ it('draws one named verdict mark per tone and position, within the axis', () => 
 });
 
 it('places no verdict label over another verdict’s mark', () => {
-  const survey = surveyed(calls());
+  const traceIndex = buildIndex(calls());
   const at = {
     kind: 'always',
     sentence: '',
@@ -202,14 +211,18 @@ it('places no verdict label over another verdict’s mark', () => {
   } as const;
   const claims = ['a-law-that-has-a-long-name', 'a-second-law-with-such-a-name', 'third-law'];
   for (const width of [1140, 700, 390]) {
-    for (let event = 3; event < survey.trace.length; event++) {
+    for (let event = 3; event < traceIndex.trace.length; event++) {
       const verdicts = claims.map((claim, i) => {
         return { ...at, claim, witness: [i === 2 ? 3 : event] };
       });
-      const shown = { ...NOTHING_SHOWN, verdicts };
-      const { verdicts: marks } = layOut(survey, { ...sheetFor(survey), width }, shown);
+      const shown = { ...DEFAULT_DISPLAY, verdicts };
+      const { verdicts: marks } = computeLayout(
+        traceIndex,
+        { ...plotOptions(traceIndex), width },
+        shown,
+      );
       for (const { x, label } of marks) {
-        const { left, right } = label ? levelBox(label.text, 'words', label) : NO_BOX;
+        const { left, right } = label ? labelBox(label.text, 'words', label) : NO_BOX;
         const under = marks.filter((other) => left <= other.x && other.x <= right);
         expect(under.filter((other) => other.x !== x)).toEqual([]);
       }
@@ -218,9 +231,12 @@ it('places no verdict label over another verdict’s mark', () => {
 });
 
 it('shows all lanes and the axis, but no minimap, in a short plot', () => {
-  const survey = surveyed(calls());
-  const height = leastHeight(survey);
-  const { plot, minimap, ticks } = layOut(survey, { ...sheetFor(survey), height });
+  const traceIndex = buildIndex(calls());
+  const height = computeMinHeight(traceIndex);
+  const { plot, minimap, ticks } = computeLayout(traceIndex, {
+    ...plotOptions(traceIndex),
+    height,
+  });
   expect(minimap).toBeNull();
   expect(ticks.length).toBeGreaterThan(2);
   expect((plot.axis ?? 0) + 20).toBeLessThan(height);
@@ -236,21 +252,21 @@ it('ends a message lost to a partition on the sender’s side of it', () => {
 });
 
 it('ends a lost message at the partition that was active at the time', () => {
-  const raise = (ms: number, node: string): WrittenEvent => {
+  const isolate = (ms: number, node: string): EventSpec => {
     return { ms, kind: 'partition', data: { type: 'isolate', node } };
   };
-  const trace = recorded(
+  const trace = buildTrace(
     ['S1', 'S2', 'S3', 'S4'],
     [
-      raise(0, 'S1'),
+      isolate(0, 'S1'),
       { ms: 10, kind: 'heal' },
-      raise(20, 'S4'),
+      isolate(20, 'S4'),
       { ms: 30, kind: 'send', node: 'S1', peer: 'S4', type: 'ask' },
       { ms: 40, kind: 'lose', node: 'S4', peer: 'S1', type: 'ask', cause: 3, why: 'partition' },
       { ms: 50, kind: 'note', data: 'the end' },
     ],
   );
-  const { arrows, plot } = scene(surveyed(trace));
+  const { arrows, plot } = scene(buildIndex(trace));
   const [, , third, fourth] = plot.rows;
   const end = arrows[0]?.points.at(-1)?.y;
   expect(end).toBeGreaterThan(third!.y);
@@ -260,7 +276,7 @@ it('ends a lost message at the partition that was active at the time', () => {
 it('draws a delayed message waiting just short of its receiver', () => {
   const message = { type: 'ask', node: 'A', peer: 'server' };
   const back = { type: 'ask', node: 'server', peer: 'A', cause: 0 };
-  const trace = recorded(
+  const trace = buildTrace(
     ['A', 'server'],
     [
       { ms: 0, kind: 'send', ...message },
@@ -268,7 +284,7 @@ it('draws a delayed message waiting just short of its receiver', () => {
       { ms: 60, kind: 'deliver', ...back },
     ],
   );
-  const [arrow] = scene(surveyed(trace)).arrows;
+  const [arrow] = scene(buildIndex(trace)).arrows;
   const [sent, held, delivered] = arrow?.points ?? [];
   expect(arrow?.delays).toEqual([held]);
   expect(arrow?.reason?.text).toBe('retransmitted');
@@ -277,7 +293,7 @@ it('draws a delayed message waiting just short of its receiver', () => {
 });
 
 it('never overlaps two labels', () => {
-  const { arrows } = scene(surveyOf(...synthetic(120)));
+  const { arrows } = scene(getTraceIndex(...synthetic(120)));
   const labels = arrows.flatMap(({ label }) => label ?? []);
   const spots = labels.map(({ x, y }) => ({ x, y }));
   expect(labels.length).toBeGreaterThan(0);
@@ -287,42 +303,42 @@ it('never overlaps two labels', () => {
 });
 
 it('turns no label upside down', () => {
-  const { arrows } = scene(surveyOf(...synthetic(120)));
+  const { arrows } = scene(getTraceIndex(...synthetic(120)));
   for (const { label } of arrows) {
     if (label) expect(Math.abs(label.turn)).toBeLessThanOrEqual(Math.PI / 2);
   }
 });
 
 it('draws density profiles for too many events, and reports what it omitted', () => {
-  const survey = surveyOf(...synthetic(20_000));
-  const crowded = scene(survey);
+  const traceIndex = getTraceIndex(...synthetic(20_000));
+  const crowded = scene(traceIndex);
   expect(crowded.dots).toEqual([]);
   expect(crowded.profiles).toHaveLength(7);
   expect(crowded.arrows.length).toBeLessThanOrEqual(120);
   expect(crowded.leftOut).toMatch(
     /events are drawn as density profiles; \d+,\d{3} messages, .* and .* are not drawn: zoom in$/,
   );
-  const near = scene(survey, { from: 100_000, until: 110_000 });
+  const near = scene(traceIndex, { from: 100_000, until: 110_000 });
   expect(near.profiles).toEqual([]);
   expect(near.leftOut).toBe('');
 });
 
 it('still draws the selected message when most messages are omitted', () => {
-  const survey = surveyOf(...synthetic(20_000));
-  const shortest = survey.spans.messages.findIndex(({ sent, until }) => {
-    return until >= 0 && survey.trace.at(until) - survey.trace.at(sent) < 1100;
+  const traceIndex = getTraceIndex(...synthetic(20_000));
+  const shortest = traceIndex.spans.messages.findIndex(({ sent, until }) => {
+    return until >= 0 && traceIndex.trace.at(until) - traceIndex.trace.at(sent) < 1100;
   });
-  const event = survey.spans.messages[shortest]?.sent ?? -1;
-  const shown = { ...NOTHING_SHOWN, selection: event };
-  const { arrows, dots, rings } = layOut(survey, sheetFor(survey), shown);
+  const event = traceIndex.spans.messages[shortest]?.sent ?? -1;
+  const shown = { ...DEFAULT_DISPLAY, selection: event };
+  const { arrows, dots, rings } = computeLayout(traceIndex, plotOptions(traceIndex), shown);
   expect(arrows.map(({ message }) => message)).toContain(shortest);
   expect(dots.map(({ events }) => events)).toEqual([[event]]);
   expect(rings).toHaveLength(1);
 });
 
 it('keeps every stroke near the plot at any zoom', () => {
-  const survey = surveyed(calls());
-  const { arrows, bars, walls, bands } = scene(survey, { from: 52_000, until: 52_020 });
+  const traceIndex = buildIndex(calls());
+  const { arrows, bars, walls, bands } = scene(traceIndex, { from: 52_000, until: 52_020 });
   const strokes = [...arrows.flatMap(({ points }) => points.map(({ x }) => x))];
   for (const { left, right } of [...bars, ...walls, ...bands]) strokes.push(left, right);
   expect(Math.min(...strokes)).toBeGreaterThan(0);
@@ -330,7 +346,7 @@ it('keeps every stroke near the plot at any zoom', () => {
 });
 
 it('lists exactly the visible marks in the legend', () => {
-  expect(legendOf(scene()).map(({ label }) => label)).toEqual([
+  expect(buildLegend(scene()).map(({ label }) => label)).toEqual([
     'message',
     'reply',
     'lost',
@@ -342,8 +358,8 @@ it('lists exactly the visible marks in the legend', () => {
     'event',
     'start',
   ]);
-  const early = scene(surveyed(calls()), { from: 11_000, until: 19_000 });
-  expect(legendOf(early).map(({ kind }) => kind)).toEqual(['request', 'copy', 'ok', 'waiting']);
+  const early = scene(buildIndex(calls()), { from: 11_000, until: 19_000 });
+  expect(buildLegend(early).map(({ kind }) => kind)).toEqual(['request', 'copy', 'ok', 'waiting']);
 });
 
 it('does work proportional to the visible events, not to the length of the run', () => {
@@ -352,32 +368,32 @@ it('does work proportional to the visible events, not to the length of the run',
     const counted = (target) => new Proxy(target, { get: (_, key) => (reads++, target[key]) });
     const [trace, spans] = synthetic(events);
     const lists = { messages: counted(spans.messages), operations: counted(spans.operations) };
-    const survey = surveyOf(counted(trace), { ...spans, ...lists });
+    const traceIndex = getTraceIndex(counted(trace), { ...spans, ...lists });
     // The first layout fills the run's caches.
-    scene(survey, { from: 200_000, until: 260_000 });
+    scene(traceIndex, { from: 200_000, until: 260_000 });
     reads = 0;
-    scene(survey, { from: 201_000, until: 261_000 });
+    scene(traceIndex, { from: 201_000, until: 261_000 });
     return reads;
   };
   expect(countReads(100_000)).toBeLessThan(1.5 * countReads(10_000));
 });
 
 it('reports what it omitted from 100,000 events', async () => {
-  const { leftOut, profiles, arrows, bars } = scene(surveyOf(...synthetic(100_000)));
+  const { leftOut, profiles, arrows, bars } = scene(getTraceIndex(...synthetic(100_000)));
   const counts = `${profiles.length} profiles, ${arrows.length} arrows, ${bars.length} bars`;
   await expect(`${leftOut}\n${counts}\n`).toMatchFileSnapshot('testdata/dense.txt');
 });
 
-function scene(survey: Survey = surveyed(calls()), view?: TimeView) {
-  return layOut(survey, sheetFor(survey, view));
+function scene(traceIndex: TraceIndex = buildIndex(calls()), view?: TimeView) {
+  return computeLayout(traceIndex, plotOptions(traceIndex, view));
 }
 
-function sheetFor({ trace }: Survey, view: TimeView = fit(paceOf(trace))) {
-  return { ...SHEET, view };
+function plotOptions({ trace }: TraceIndex, view: TimeView = fit(getTimeScale(trace))) {
+  return { ...PLOT, view };
 }
 
-function synthetic(events: number): Parameters<typeof surveyOf> {
+function synthetic(events: number): Parameters<typeof getTraceIndex> {
   const once = syntheticTrace({ events: Math.min(events, 5000), nodes: 7 });
-  const trace = openTrace(events > 5000 ? repeated(once, events / 5000) : once);
-  return [trace, spansOf(trace)];
+  const trace = openTrace(events > 5000 ? repeatTrace(once, events / 5000) : once);
+  return [trace, computeSpans(trace)];
 }

@@ -5,17 +5,21 @@
  * mark queries it for the visible range. If that is too much, the mark draws only the longest
  * intervals or a density profile, and the diagram reports what it omitted.
  */
-import { drawingOf, NOTHING_SHOWN, type Shown } from './sheet/drawing.ts';
-import { MARKS, type LaidOut, type Scene } from './scene.ts';
-import { sheetOf, type SheetOptions } from './sheet/sheet.ts';
-import type { Survey } from '../survey/survey.ts';
+import { createDrawing, DEFAULT_DISPLAY, type DisplayState } from './sheet/drawing.ts';
+import { MARKS, type MarkLayouts, type Scene } from './scene.ts';
+import { createPlot, type PlotOptions } from './sheet/plot.ts';
+import type { TraceIndex } from '../survey/trace-index.ts';
 
-export function layOut(survey: Survey, options: SheetOptions, shown: Shown = NOTHING_SHOWN): Scene {
-  const sheet = sheetOf(survey, options);
-  const drawing = drawingOf(survey, sheet, options.furniture, shown);
+export function computeLayout(
+  traceIndex: TraceIndex,
+  options: PlotOptions,
+  display: DisplayState = DEFAULT_DISPLAY,
+): Scene {
+  const plot = createPlot(traceIndex, options);
+  const drawing = createDrawing(traceIndex, plot, options.furniture, display);
   const marks = Object.entries(MARKS).map(([name, mark]) => [name, mark.layOut(drawing)] as const);
   // The cast is safe because the keys come from MARKS.
-  const laidOut = Object.fromEntries(marks) as LaidOut;
-  const { ends } = survey.trace;
-  return { ...laidOut, plot: sheet, ends, leftOut: drawing.omissions.sentence() };
+  const laidOut = Object.fromEntries(marks) as MarkLayouts;
+  const { ends } = traceIndex.trace;
+  return { ...laidOut, plot, ends, leftOut: drawing.omissions.sentence() };
 }

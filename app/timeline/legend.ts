@@ -1,8 +1,8 @@
 /** Legend model. It lists only the visible kinds of mark, and finds the next mark of each kind. */
 import type { LegendEntry } from './sheet/legend-entry.ts';
-import type { Shown } from './sheet/drawing.ts';
+import type { DisplayState } from './sheet/drawing.ts';
 import { MARKS, type Scene } from './scene.ts';
-import type { Survey } from '../survey/survey.ts';
+import type { TraceIndex } from '../survey/trace-index.ts';
 import type { Tone } from '../words/tone.ts';
 
 export interface LegendItem extends LegendEntry<Scene> {
@@ -13,7 +13,7 @@ export interface LegendItem extends LegendEntry<Scene> {
  * Legend order. Highlights come first, because the last entries are cut off when space is short.
  * Kinds not listed here follow in the order of `MARKS`.
  */
-export const FIRST: readonly string[] = [
+export const LEGEND_ORDER: readonly string[] = [
   'races',
   'selection',
   'past',
@@ -71,17 +71,17 @@ export const FIRST: readonly string[] = [
 
 export const ENTRIES: readonly LegendEntry<Scene>[] = Object.values(MARKS)
   .flatMap((mark): readonly LegendEntry<Scene>[] => ('legend' in mark ? mark.legend : []))
-  .sort((a, b) => placeOf(a) - placeOf(b));
+  .sort((a, b) => getRank(a) - getRank(b));
 
-function placeOf({ kind }: LegendEntry<Scene>): number {
-  const place = FIRST.indexOf(kind);
-  return place < 0 ? FIRST.length : place;
+function getRank({ kind }: LegendEntry<Scene>): number {
+  const index = LEGEND_ORDER.indexOf(kind);
+  return index < 0 ? LEGEND_ORDER.length : index;
 }
 
-export function legendOf(scene: Scene): readonly LegendItem[] {
+export function buildLegend(scene: Scene): readonly LegendItem[] {
   return ENTRIES.filter(({ isPresent }) => isPresent(scene)).map((entry) => {
-    const words = entry.getLabel?.(scene) ?? entry.label;
-    return { ...entry, label: words, tone: entry.getTone?.(scene) ?? null };
+    const label = entry.getLabel?.(scene) ?? entry.label;
+    return { ...entry, label, tone: entry.getTone?.(scene) ?? null };
   });
 }
 
@@ -89,15 +89,15 @@ export function legendOf(scene: Scene): readonly LegendItem[] {
  * Returns the event of the next mark of this kind after the selection, on or off screen. Wraps
  * around at the end. Returns null if there is none.
  */
-export function anotherOf(
-  survey: Survey,
-  shown: Shown,
+export function findNextMark(
+  traceIndex: TraceIndex,
+  shown: DisplayState,
   { findEvents }: Pick<LegendItem, 'findEvents'>,
 ): number | null {
   const from = shown.selection ?? -1;
   let first: number | null = null;
   let next: number | null = null;
-  for (const event of findEvents?.(survey, shown) ?? []) {
+  for (const event of findEvents?.(traceIndex, shown) ?? []) {
     if (event < 0) continue;
     if (first === null || event < first) first = event;
     if (event > from && (next === null || event < next)) next = event;

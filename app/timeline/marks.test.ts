@@ -3,30 +3,34 @@
  * appearance of the same fixtures.
  */
 import { expect, it } from 'vitest';
-import { legendOf } from './legend.ts';
+import { buildLegend } from './legend.ts';
 import { LAYERS, paint } from './paint.ts';
 import { MARKS } from './scene.ts';
-import { writingBrush } from './testing/brush.ts';
+import { createRecordingBrush } from './testing/brush.ts';
 import { colorNames } from './testing/color-names.ts';
-import { FIXTURES, sceneOf } from './testing/fixtures.ts';
-import { sketch } from './testing/sketch.ts';
+import { FIXTURES, layOutFixture } from './testing/fixtures.ts';
+import { formatScene } from './testing/sketch.ts';
 
 it.each(FIXTURES.map((one) => [one.name, one] as const))('%s', async (name, fixture) => {
-  const scene = sceneOf(fixture);
-  const { brush, lines } = writingBrush(new Map());
+  const scene = layOutFixture(fixture);
+  const { brush, lines } = createRecordingBrush(new Map());
   paint(brush, scene, colorNames());
   expect(brush.globalAlpha).toBe(1);
-  const legend = legendOf(scene).map(({ label }) => label);
-  const text = [`legend ${legend.join(', ')}`, sketch(scene), '----', ...lines];
+  const legend = buildLegend(scene).map(({ label }) => label);
+  const text = [`legend ${legend.join(', ')}`, formatScene(scene), '----', ...lines];
   await expect(`${text.join('\n')}\n`).toMatchFileSnapshot(`testdata/marks/${name}.txt`);
 });
 
 it('lists every paint function of every mark in LAYERS exactly once', () => {
-  const known = Object.values(MARKS).flatMap((mark) => {
-    return Object.entries(mark).flatMap(([name, act]) => (name.startsWith('paint') ? [act] : []));
+  const painters = Object.values(MARKS).flatMap((mark) => {
+    return Object.entries(mark).flatMap(([name, painter]) =>
+      name.startsWith('paint') ? [painter] : [],
+    );
   });
-  expect(known.filter((paintLayer) => !LAYERS.some((layer) => layer === paintLayer))).toEqual([]);
-  expect(LAYERS).toHaveLength(known.length);
+  expect(painters.filter((paintLayer) => !LAYERS.some((layer) => layer === paintLayer))).toEqual(
+    [],
+  );
+  expect(LAYERS).toHaveLength(painters.length);
 });
 
 it('has unique fixture names', () => {

@@ -1,45 +1,47 @@
 import { expect, it } from 'vitest';
 import { lightCone } from '../../sim-core/trace/causality.ts';
-import { NOTHING_SHOWN } from './sheet/drawing.ts';
-import { layOut } from './layout.ts';
-import { paceOf } from '../axis/pace.ts';
+import { DEFAULT_DISPLAY } from './sheet/drawing.ts';
+import { computeLayout } from './layout.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
 import { paint } from './paint.ts';
-import { paintPlayhead, playheadOn } from './marks/playhead.ts';
+import { paintPlayhead, layOutPlayhead } from './marks/playhead.ts';
 import type { Scene } from './scene.ts';
-import { writingBrush } from './testing/brush.ts';
+import { createRecordingBrush } from './testing/brush.ts';
 import { calls } from './testing/calls.ts';
 import { colorNames } from './testing/color-names.ts';
-import { FIXTURES, sceneOf } from './testing/fixtures.ts';
-import { surveyed } from './testing/recorded.ts';
-import { troubles } from './testing/troubles.ts';
+import { FIXTURES, layOutFixture } from './testing/fixtures.ts';
+import { buildIndex } from './testing/build-trace.ts';
+import { allFaults } from './testing/all-faults.ts';
 import { fit } from '../axis/view.ts';
 
 it('paints a scene', async () => {
-  await expect(painted(scene())).toMatchFileSnapshot('testdata/paint.txt');
+  await expect(paintToText(scene())).toMatchFileSnapshot('testdata/paint.txt');
 });
 
 it('paints faults as glyphs, lane gaps and a strip above the lanes', async () => {
-  const survey = surveyed(troubles());
-  const view = fit(paceOf(survey.trace));
-  const sheet = { width: 1140, height: 416, furniture: 'whole', gutter: 100, view } as const;
-  await expect(painted(layOut(survey, sheet))).toMatchFileSnapshot('testdata/paint-troubles.txt');
+  const traceIndex = buildIndex(allFaults());
+  const view = fit(getTimeScale(traceIndex.trace));
+  const options = { width: 1140, height: 416, furniture: 'whole', gutter: 100, view } as const;
+  await expect(paintToText(computeLayout(traceIndex, options))).toMatchFileSnapshot(
+    'testdata/paint-troubles.txt',
+  );
 });
 
 it('paints a lost message with a cross and no arrowhead', () => {
-  const lines = painted(scene()).split('\n');
+  const lines = paintToText(scene()).split('\n');
   const lost = lines.findIndex((line) => line.startsWith('line 1.5 message: 614.5,107.4'));
   expect(lines[lost + 1]).toMatch(/^line 5 paper/);
   expect(lines.filter((line) => line.startsWith('line 2.2 bad'))).toHaveLength(1);
 });
 
 it('paints an order’s line behind the bars, and its ticks and ✕ over them', async () => {
-  const survey = surveyed(calls());
-  const [put, get] = survey.spans.operations.map(({ begun }) => begun);
+  const traceIndex = buildIndex(calls());
+  const [put, get] = traceIndex.spans.operations.map(({ begun }) => begun);
   const order = {
     steps: [{ begun: put ?? -1, words: "A's put of roadster", leaves: 'car holds roadster' }],
     stuck: { begun: get ?? -1, words: "A's get of sedan", because: 'car holds roadster' },
   };
-  const lines = painted(scene({ ...NOTHING_SHOWN, order })).split('\n');
+  const lines = paintToText(scene({ ...DEFAULT_DISPLAY, order })).split('\n');
   const bars = lines.findIndex((line) => line.startsWith('fill okSoft'));
   const dashed = lines.findIndex((line) => line.startsWith('line 2 dashed 5-4 bad'));
   expect(dashed).toBeLessThan(bars);
@@ -49,70 +51,70 @@ it('paints an order’s line behind the bars, and its ticks and ✕ over them', 
 });
 
 it('restores the opacity after painting', () => {
-  const { brush } = writingBrush(new Map());
+  const { brush } = createRecordingBrush(new Map());
   paint(brush, scene(), colorNames());
   expect(brush.globalAlpha).toBe(1);
 });
 
 it('veils the future and shows in-flight messages', () => {
-  const mark = playheadOn(scene(), 15_000);
+  const mark = layOutPlayhead(scene(), 15_000);
   expect(mark?.inFlight).toHaveLength(2);
   expect(mark?.veil?.left).toBeCloseTo(mark?.x ?? 0, 0);
-  const { brush, lines } = writingBrush(new Map());
+  const { brush, lines } = createRecordingBrush(new Map());
   paintPlayhead(brush, mark, colorNames());
   expect(lines.filter((line) => line.includes('disc'))).toHaveLength(2);
 });
 
 it('veils nothing after the run ends, or while a cone or order is shown', () => {
-  const survey = surveyed(calls());
-  expect(playheadOn(scene(), survey.trace.ends)?.veil).toBeNull();
-  const shown = { ...NOTHING_SHOWN, selection: 5, cone: lightCone(survey.trace, 5) };
-  expect(playheadOn(scene(shown), 15_000)?.veil).toBeNull();
+  const traceIndex = buildIndex(calls());
+  expect(layOutPlayhead(scene(), traceIndex.trace.ends)?.veil).toBeNull();
+  const shown = { ...DEFAULT_DISPLAY, selection: 5, cone: lightCone(traceIndex.trace, 5) };
+  expect(layOutPlayhead(scene(shown), 15_000)?.veil).toBeNull();
   const order = { steps: [], stuck: null };
-  expect(playheadOn(scene({ ...NOTHING_SHOWN, order }), 15_000)?.veil).toBeNull();
+  expect(layOutPlayhead(scene({ ...DEFAULT_DISPLAY, order }), 15_000)?.veil).toBeNull();
 });
 
 it('highlights a batch briefly after it is handled, but not at the end', () => {
   const fixture = FIXTURES.find(({ name }) => name === 'batch');
-  const gathered = sceneOf({ ...fixture, shown: {} });
-  const lit = (at: number) => playheadOn(gathered, at)?.batch?.arrivals.length ?? 0;
+  const gathered = layOutFixture({ ...fixture, shown: {} });
+  const lit = (at: number) => layOutPlayhead(gathered, at)?.batch?.arrivals.length ?? 0;
   expect([17_000, 19_000, 31_000, 33_000, 40_000].map(lit)).toEqual([0, 3, 3, 0, 0]);
-  const { brush, lines } = writingBrush(new Map());
-  paintPlayhead(brush, playheadOn(gathered, 19_000), colorNames());
+  const { brush, lines } = createRecordingBrush(new Map());
+  paintPlayhead(brush, layOutPlayhead(gathered, 19_000), colorNames());
   expect(lines.filter((line) => line.startsWith('line 2 accent'))).toHaveLength(3);
   paint(brush, gathered, colorNames());
   expect(lines.filter((line) => line.startsWith('line 2 accent'))).toHaveLength(3);
 });
 
 it('leaves gaps in the playhead for verdict names and a stuck call’s reason', () => {
-  const [put, get] = surveyed(calls()).spans.operations.map(({ begun }) => begun);
+  const [put, get] = buildIndex(calls()).spans.operations.map(({ begun }) => begun);
   const steps = [{ begun: put ?? -1, words: "A's put", leaves: '' }];
   const stuck = { begun: get ?? -1, words: "A's get", because: 'car holds roadster' };
-  const argued = scene({ ...NOTHING_SHOWN, order: { steps, stuck } });
+  const argued = scene({ ...DEFAULT_DISPLAY, order: { steps, stuck } });
   const { y = 0 } = argued.order?.stuck?.label ?? {};
-  const [over, under, ...more] = playheadOn(argued, 52_000)?.segments ?? [];
+  const [over, under, ...more] = layOutPlayhead(argued, 52_000)?.segments ?? [];
   expect(more).toEqual([]);
   expect(over?.bottom).toBeLessThan(y - 5);
   expect(under?.top).toBeGreaterThan(y + 5);
-  expect(playheadOn(argued, 5000)?.segments).toHaveLength(1);
-  const told = { outcome: 'violated', tone: 'violated', sentence: '', premises: 1 } as const;
-  const verdicts = [{ ...told, claim: 'first-law', kind: 'always', witness: [9] } as const];
-  const named = scene({ ...NOTHING_SHOWN, verdicts });
+  expect(layOutPlayhead(argued, 5000)?.segments).toHaveLength(1);
+  const verdict = { outcome: 'violated', tone: 'violated', sentence: '', premises: 1 } as const;
+  const verdicts = [{ ...verdict, claim: 'first-law', kind: 'always', witness: [9] } as const];
+  const named = scene({ ...DEFAULT_DISPLAY, verdicts });
   const { x = 0 } = named.verdicts[0]?.label ?? {};
   const at = [...Array(60).keys()].map((ms) => 1000 * ms).find((it) => named.plot.x(it) > x);
-  const [line] = playheadOn(named, at ?? 0)?.segments ?? [];
+  const [line] = layOutPlayhead(named, at ?? 0)?.segments ?? [];
   expect(line?.bottom).toBeLessThan(named.verdicts[0]?.y ?? 0);
 });
 
-function scene(shown?: Parameters<typeof layOut>[2]): Scene {
-  const survey = surveyed(calls());
-  const view = fit(paceOf(survey.trace));
-  const sheet = { width: 1140, height: 416, furniture: 'whole', gutter: 100, view } as const;
-  return layOut(survey, sheet, shown);
+function scene(shown?: Parameters<typeof computeLayout>[2]): Scene {
+  const traceIndex = buildIndex(calls());
+  const view = fit(getTimeScale(traceIndex.trace));
+  const options = { width: 1140, height: 416, furniture: 'whole', gutter: 100, view } as const;
+  return computeLayout(traceIndex, options, shown);
 }
 
-function painted(of: Scene): string {
-  const { brush, lines } = writingBrush(new Map());
+function paintToText(of: Scene): string {
+  const { brush, lines } = createRecordingBrush(new Map());
   paint(brush, of, colorNames());
   return lines.join('\n');
 }

@@ -1,7 +1,7 @@
 /** Scene painter. It makes no decisions and paints exactly what the scene contains. */
 import type { Brush } from '../canvas/brush.ts';
 import { paintAxis } from './marks/paint-axis.ts';
-import { paintGround, paintOverGround } from './marks/paint-minimap.ts';
+import { paintMinimapBackground, paintMinimapOverlay } from './marks/paint-minimap.ts';
 import type { Palette } from '../canvas/palette.ts';
 import { MARKS, type Scene } from './scene.ts';
 
@@ -61,12 +61,12 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
 ];
 
 export function paint(brush: Brush, scene: Scene, palette: Palette): void {
-  if (scene.minimap) paintGround(brush, scene.minimap.background, palette);
-  paintMoving(brush, scene, palette);
+  if (scene.minimap) paintMinimapBackground(brush, scene.minimap.background, palette);
+  paintForeground(brush, scene, palette);
 }
 
 /** Paints everything except the minimap's background, which is on a canvas below. */
-export function paintMoving(brush: Brush, scene: Scene, palette: Palette): void {
+export function paintForeground(brush: Brush, scene: Scene, palette: Palette): void {
   const { area, height } = scene.plot;
   brush.save();
   brush.beginPath();
@@ -75,5 +75,5 @@ export function paintMoving(brush: Brush, scene: Scene, palette: Palette): void 
   for (const paintLayer of LAYERS) paintLayer(brush, scene, palette);
   brush.restore();
   paintAxis(brush, scene, palette);
-  if (scene.minimap) paintOverGround(brush, scene.minimap, palette);
+  if (scene.minimap) paintMinimapOverlay(brush, scene.minimap, palette);
 }

@@ -4,14 +4,14 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Spans } from '../../sim-core/trace/spans.ts';
 import type { TimeView } from '../axis/view.ts';
 import type { LightCone } from '../../sim-core/trace/causality.ts';
-import type { ToldVerdict, Tone } from '../words/tone.ts';
-import type { OrderShown } from '../../sim-core/checkers/evidence.ts';
-import type { Axis, Pace } from '../axis/axis.ts';
+import type { DisplayVerdict, Tone } from '../words/tone.ts';
+import type { EvidenceOrder } from '../../sim-core/checkers/evidence.ts';
+import type { Axis, TimeScale } from '../axis/axis.ts';
 import type { Arrangement } from '../run/arrangement.ts';
-import type { DecidedEvent, Ghost, ShownRace } from './sheet/drawing.ts';
-import type { Sheet } from './sheet/sheet.ts';
-import type { LessonPicture } from '../../sim-core/run/lesson.ts';
-import type { Aim } from './aim.ts';
+import type { DecidedEvent, PreviousRun, DiagramRace } from './sheet/drawing.ts';
+import type { Plot } from './sheet/plot.ts';
+import type { DiagramOptions } from '../../sim-core/run/lesson.ts';
+import type { TargetKind } from './aim.ts';
 
 export interface TimelineProps {
   readonly trace: Trace;
@@ -25,20 +25,20 @@ export interface TimelineProps {
   /** Index of the selected event. */
   readonly selection: number | null;
   readonly cone: LightCone | null;
-  readonly verdicts: readonly ToldVerdict[];
+  readonly verdicts: readonly DisplayVerdict[];
   /** Events highlighted as evidence. */
   readonly witness: readonly number[];
   /** Tone of the witness's verdict. */
   readonly tone: Tone | null;
   /** The order of operations that supports the verdict. */
-  readonly order: OrderShown | null;
+  readonly order: EvidenceOrder | null;
   readonly axis: Axis;
   /** Scale for an axis shared with another run. Defaults to the run's own scale. */
-  readonly timeScale?: Pace | null;
+  readonly timeScale?: TimeScale | null;
   /** Null shows every lane in the run's order. */
   readonly arrangement: Arrangement | null;
   /** The run before the user's edit, drawn behind this one. */
-  readonly previousRun: Ghost | null;
+  readonly previousRun: PreviousRun | null;
   /** By event: 1 if the compared run has no such event, 2 if it has a different version of it. */
   readonly differs: Uint8Array | null;
   /** Hides the run after the playhead, while a question is open or while the rest is played. */
@@ -46,32 +46,32 @@ export interface TimelineProps {
   /** The event that decided a prediction. */
   readonly decided?: DecidedEvent | null;
   /** Pairs of deliveries whose order decides a verdict. */
-  readonly races?: readonly ShownRace[];
+  readonly races?: readonly DiagramRace[];
   /**
    * True for a figure in a scrolling page. The wheel then scrolls the page, and there are no logs
    * and no playhead.
    */
   readonly isInset?: boolean;
   /** Renders content above the diagram, on the same axis. */
-  readonly above?: (sheet: Sheet) => ReactNode;
+  readonly above?: (plot: Plot) => ReactNode;
   /** Events on which the user asked "Why?" to reach the selection, in that order. */
   readonly causes?: readonly number[];
   /** Content shown beside the legend. */
   readonly children?: ReactNode;
   /** The messages and values that the lesson focuses on. If omitted, all are drawn the same. */
-  readonly picture?: LessonPicture | null;
+  readonly picture?: DiagramOptions | null;
   readonly onSelect: (event: number | null) => void;
   readonly onView: (view: TimeView | null) => void;
   /** Microseconds. */
   readonly onSeek: (at: number) => void;
   readonly onVerdict: (claim: string) => void;
   /** Called when a race's letter is clicked. */
-  readonly onRace?: (race: ShownRace) => void;
+  readonly onRace?: (race: DiagramRace) => void;
   readonly onArrange: (arrangement: Arrangement) => void;
   /** Opens the context menu, on a secondary click, a long press or the menu key. */
   readonly onTools: (target: ToolTarget, at: ClientPoint) => void;
   /** Kind of target for the selected tool. If null, a click selects. */
-  readonly aim: Aim | null;
+  readonly aim: TargetKind | null;
   /** Describes what the selected tool would do to the target. */
   readonly describeEdit: (target: ToolTarget) => string;
   /** Describes an event. */

@@ -1,51 +1,51 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readArrangement } from '../run/arrangement.ts';
-import { layOut } from './layout.ts';
-import { leastHeight, sheetOf } from './sheet/sheet.ts';
-import { recorded, surveyed, type WrittenEvent } from './testing/recorded.ts';
-import { sketch } from './testing/sketch.ts';
+import { computeLayout } from './layout.ts';
+import { computeMinHeight, createPlot } from './sheet/plot.ts';
+import { buildTrace, buildIndex, type EventSpec } from './testing/build-trace.ts';
+import { formatScene } from './testing/sketch.ts';
 import { fit } from '../axis/view.ts';
-import { paceOf } from '../axis/pace.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
 
-const survey = surveyed(talk());
-const SHEET = {
+const traceIndex = buildIndex(talk());
+const PLOT = {
   ...({ width: 1000, height: 420, furniture: 'whole', gutter: 100 } as const),
-  view: fit(paceOf(survey.trace)),
+  view: fit(getTimeScale(traceIndex.trace)),
 };
 
 it('hides, pins, folds, unfolds and reorders lanes', async () => {
-  const text = sketch(layOut(survey, arranged('3p-0-1h-2f-4u')));
+  const text = formatScene(computeLayout(traceIndex, arranged('3p-0-1h-2f-4u')));
   await expect(text).toMatchFileSnapshot('testdata/lanes.txt');
   const lanes = ['lane S3', 'lane A', 'lane S2', 'lane S4/raft', 'lane S4/jobs'];
   expect(text.match(/^lane [\w/]+/gm)).toEqual(lanes);
 });
 
 it('fades a message to a hidden lane, and omits one between two hidden lanes', () => {
-  const { arrows, plot } = layOut(survey, arranged('0-1h-2h-3-4'));
+  const { arrows, plot } = computeLayout(traceIndex, arranged('0-1h-2h-3-4'));
   expect(plot.hidden).toEqual([1, 2]);
-  const [asked, answered] = arrows.filter(({ fades }) => fades !== null);
-  expect(asked).toMatchObject({ fades: 'to', end: 'underway', label: null });
-  expect(answered).toMatchObject({ fades: 'from', end: 'head', label: null });
-  expect(arrows.map(({ sent }) => survey.trace.type(sent))).not.toContain('among the hidden');
-  for (const { points } of [asked!, answered!]) {
+  const [request, reply] = arrows.filter(({ fades }) => fades !== null);
+  expect(request).toMatchObject({ fades: 'to', end: 'underway', label: null });
+  expect(reply).toMatchObject({ fades: 'from', end: 'head', label: null });
+  expect(arrows.map(({ sent }) => traceIndex.trace.type(sent))).not.toContain('among the hidden');
+  for (const { points } of [request!, reply!]) {
     const [a, b] = points;
     expect(Math.abs(a!.y - b!.y)).toBeLessThan(30);
   }
 });
 
 it('puts each event in its strand’s row, or its node’s if that is not unfolded', () => {
-  const apart = sheetOf(survey, arranged('0-1-2-3-4u'));
-  const jobs = survey.trace.length - 2;
+  const apart = createPlot(traceIndex, arranged('0-1-2-3-4u'));
+  const jobs = traceIndex.trace.length - 2;
   expect(apart.rowOf(jobs)).toMatchObject({ lane: 4, strand: 'jobs', first: false });
-  expect(sheetOf(survey, arranged('0-1-2-3-4')).rowOf(jobs)).toMatchObject({ strand: null });
+  expect(createPlot(traceIndex, arranged('0-1-2-3-4')).rowOf(jobs)).toMatchObject({ strand: null });
   expect(apart.rowsOf(4).map(({ strand }) => strand)).toEqual(['raft', 'jobs']);
 });
 
 it('keeps pinned rows on top when scrolled, and hides the rows behind them', () => {
-  const still = sheetOf(survey, arranged('1p-0-2-3-4'));
-  const scrolled = sheetOf(survey, { ...arranged('1p-0-2-3-4'), scrolled: 130 });
-  expect(scrolled.rows[0]!.y).toBe(still.rows[0]!.y + 130);
+  const unscrolled = createPlot(traceIndex, arranged('1p-0-2-3-4'));
+  const scrolled = createPlot(traceIndex, { ...arranged('1p-0-2-3-4'), scrolled: 130 });
+  expect(scrolled.rows[0]!.y).toBe(unscrolled.rows[0]!.y + 130);
   expect(scrolled.rows.map(({ lane }) => lane)).toEqual([1, 3, 4]);
   expect(scrolled.rows.map(({ row }) => row)).toEqual([0, 1, 2]);
   expect(scrolled.rowsOf(0)).toEqual([]);
@@ -60,8 +60,8 @@ it('keeps rows ordered, separate and inside the plot for any arrangement', () =>
   fc.assert(
     fc.property(text, fc.nat(500), (written, more) => {
       const { arrangement } = arranged(written);
-      const height = leastHeight(survey, arrangement) + more;
-      const { rows, area } = sheetOf(survey, { ...SHEET, height, arrangement });
+      const height = computeMinHeight(traceIndex, arrangement) + more;
+      const { rows, area } = createPlot(traceIndex, { ...PLOT, height, arrangement });
       rows.forEach(({ y, half, pinned }, i) => {
         const above = rows[i - 1];
         expect(y - half).toBeGreaterThanOrEqual(area.top);
@@ -75,23 +75,17 @@ it('keeps rows ordered, separate and inside the plot for any arrangement', () =>
 });
 
 function arranged(text: string) {
-  return { ...SHEET, arrangement: readArrangement(text, survey.trace.nodes.length) };
+  return { ...PLOT, arrangement: readArrangement(text, traceIndex.trace.nodes.length) };
 }
 
 function talk() {
-  const ask = (ms: number, node: string, peer: string, type: string): WrittenEvent[] => [
+  const ask = (ms: number, node: string, peer: string, type: string): EventSpec[] => [
     { ms, kind: 'send', node, peer, part: 'raft', peerPart: 'raft', type },
   ];
-  const got = (
-    ms: number,
-    node: string,
-    peer: string,
-    type: string,
-    cause: number,
-  ): WrittenEvent => {
+  const got = (ms: number, node: string, peer: string, type: string, cause: number): EventSpec => {
     return { ms, kind: 'deliver', node, peer, part: 'raft', peerPart: 'raft', type, cause };
   };
-  return recorded(
+  return buildTrace(
     ['A', 'S1', 'S2', 'S3', 'S4'],
     [
       ...ask(10, 'A', 'S1', 'ask'),

@@ -17,13 +17,13 @@ import { dots } from './marks/dots.ts';
 import { drops } from './marks/drops.ts';
 import { executions } from './marks/executions.ts';
 import { faults } from './marks/faults.ts';
-import { ghost } from './marks/ghost.ts';
-import { held } from './marks/held.ts';
-import { holdings } from './marks/holdings.ts';
+import { previousRun } from './marks/previous-run.ts';
+import { held } from './marks/stored-values.ts';
+import { holdings } from './marks/locks.ts';
 import { inbox } from './marks/inbox.ts';
 import { lanes } from './marks/lanes.ts';
 import { leases } from './marks/strips/leases.ts';
-import { minimapOf } from './marks/minimap.ts';
+import { layOutMinimap } from './marks/minimap.ts';
 import { order } from './marks/order.ts';
 import { outages } from './marks/outages.ts';
 import { profiles } from './marks/profiles.ts';
@@ -31,11 +31,11 @@ import { races } from './marks/races.ts';
 import { readRounds } from './marks/strips/read-rounds.ts';
 import { requestPath } from './marks/request-path.ts';
 import { rings } from './marks/rings.ts';
-import type { Sheet } from './sheet/sheet.ts';
+import type { Plot } from './sheet/plot.ts';
 import { ticks } from './marks/ticks.ts';
 import { verdicts } from './marks/verdicts.ts';
-import { walls } from './marks/walls.ts';
-import { works } from './marks/works.ts';
+import { partitions } from './marks/partitions.ts';
+import { works } from './marks/busy.ts';
 
 /**
  * Marks in layout order. Marks that must not be covered come before those whose labels are
@@ -54,7 +54,7 @@ export const MARKS = {
   decided,
   faults,
   outages,
-  walls,
+  walls: partitions,
   inbox,
   holdings,
   leases,
@@ -67,17 +67,17 @@ export const MARKS = {
   arrows,
   requestPath,
   batches,
-  ghost,
+  ghost: previousRun,
   causes,
   lanes,
   ticks,
   rings,
   verdicts,
-  minimap: { layOut: minimapOf },
+  minimap: { layOut: layOutMinimap },
 };
 
-export interface Scene extends LaidOut {
-  readonly plot: Sheet;
+export interface Scene extends MarkLayouts {
+  readonly plot: Plot;
   /** End time of the run, in microseconds. */
   readonly ends: number;
   /** A note about marks in view that are not drawn, or '' if there are none. */
@@ -85,6 +85,6 @@ export interface Scene extends LaidOut {
 }
 
 /** The layout result of each mark, by name. */
-export type LaidOut = {
+export type MarkLayouts = {
   readonly [Name in keyof typeof MARKS]: ReturnType<(typeof MARKS)[Name]['layOut']>;
 };

@@ -1,9 +1,9 @@
 /** Drag and drop for reordering lanes by their headers. */
 import { useRef, useState, type PointerEvent } from 'react';
 import type { Arrangement } from '../run/arrangement.ts';
-import { movedBefore } from './arranging.ts';
-import { holdPointer } from '../page/hold-pointer.ts';
-import type { Row } from './sheet/sheet.ts';
+import { moveLaneBefore } from './arranging.ts';
+import { capturePointer } from '../page/capture-pointer.ts';
+import type { Row } from './sheet/plot.ts';
 
 export interface LaneDrag {
   /** The y of the gap where the lane would be dropped, or null if no lane is being dragged. */
@@ -14,7 +14,7 @@ export interface LaneDrag {
 }
 
 /** A press that moves no further than this, in pixels, is a click. */
-const STILL = 4;
+const CLICK_TOLERANCE = 4;
 
 interface Drop {
   readonly line: number;
@@ -34,21 +34,21 @@ export function useLaneDrag(
     // The menu opens on click, not on press, so that a press can become a drag.
     down.preventDefault();
     const head = down.currentTarget;
-    holdPointer(head, down.pointerId);
+    capturePointer(head, down.pointerId);
     head.focus();
     moved.current = false;
     let drop: Drop | null = null;
-    const over = new AbortController();
-    const { signal } = over;
+    const controller = new AbortController();
+    const { signal } = controller;
     const end = (): void => {
-      over.abort();
+      controller.abort();
       setLine(null);
     };
     const move = ({ clientY }: { readonly clientY: number }): void => {
       const by = clientY - down.clientY;
-      if (!moved.current && Math.abs(by) <= STILL) return;
+      if (!moved.current && Math.abs(by) <= CLICK_TOLERANCE) return;
       moved.current = true;
-      drop = dropAt(rows, row, row.y + by);
+      drop = findDrop(rows, row, row.y + by);
       setLine(drop.line);
     };
     head.addEventListener('pointermove', move, { signal });
@@ -61,7 +61,7 @@ export function useLaneDrag(
       () => {
         end();
         if (!drop || drop.before === row.lane) return;
-        onArrange(movedBefore(arrangement, row.lane, drop.before));
+        onArrange(moveLaneBefore(arrangement, row.lane, drop.before));
       },
       { signal },
     );
@@ -70,7 +70,7 @@ export function useLaneDrag(
 }
 
 /** Returns the nearest gap within the lane's pinned or unpinned group. */
-export function dropAt(rows: readonly Row[], { pinned }: Row, y: number): Drop {
+export function findDrop(rows: readonly Row[], { pinned }: Row, y: number): Drop {
   const heads = rows.filter((row) => row.first && row.pinned === pinned);
   const ends = heads.map(({ lane }) => rows.findLast((row) => row.lane === lane)?.y ?? 0);
   const gaps = heads.map((head, i): Drop => {

@@ -2,16 +2,16 @@
 import { expect, it } from 'vitest';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import {
-  innocentWords,
+  describeCorrectStore,
   labelVerdict,
-  markWords,
-  toldWith,
-  verdictWords,
-  wholeVerdict,
+  formatMarkLabel,
+  splitVerdict,
+  describeVerdict,
+  describeVerdictFully,
 } from './claim-words.ts';
-import type { ToldVerdict } from './tone.ts';
+import type { DisplayVerdict } from './tone.ts';
 
-const told = (change: Partial<ToldVerdict>): ToldVerdict => {
+const createVerdict = (change: Partial<DisplayVerdict>): DisplayVerdict => {
   const sentence = 'A read 1 after 1.5 ms; it was 2. No client was told.';
   const verdict: Verdict = {
     claim: 'some-claim',
@@ -25,7 +25,7 @@ const told = (change: Partial<ToldVerdict>): ToldVerdict => {
 };
 const [held, unmet] = [{ outcome: 'holds' }, { outcome: 'holds', premises: 0 }] as const;
 
-it.each<[string, Partial<ToldVerdict>]>([
+it.each<[string, Partial<DisplayVerdict>]>([
   ['Observed: some claim', {}],
   ['Observed: a deadlock', { happened: 'a deadlock' }],
   ['The seat was booked twice', { happened: 'The seat was booked twice' }],
@@ -49,36 +49,46 @@ it.each<[string, Partial<ToldVerdict>]>([
   ['some claim?', { outcome: 'unknown', premises: 0 }],
   ['a seat was taken?', { outcome: 'unknown', happened: 'A seat was taken' }],
 ])('says “%s”', (words, change) => {
-  expect(verdictWords(told(change))).toBe(words);
+  expect(describeVerdict(createVerdict(change))).toBe(words);
 });
 
 it('omits “Observed:” from the label of a mark', () => {
-  expect(markWords(told({ happened: 'a deadlock' }))).toBe('a deadlock');
+  expect(formatMarkLabel(createVerdict({ happened: 'a deadlock' }))).toBe('a deadlock');
 });
 
 it('appends the verdict’s sentence without repeating the headline', () => {
   const seat = { happened: 'The seat was booked twice', sentence: 'A and B have it.' };
-  expect(wholeVerdict(told(seat))).toBe('The seat was booked twice. A and B have it.');
-  expect(wholeVerdict(told({ kind: 'always' }))).toBe(told({}).sentence);
-  const kept = told({ ...held, kind: 'always', sentence: '4 calls.' });
-  expect(toldWith(verdictWords(kept), kept)).toEqual(['some claim:', ' 4 calls.']);
+  expect(describeVerdictFully(createVerdict(seat))).toBe(
+    'The seat was booked twice. A and B have it.',
+  );
+  expect(describeVerdictFully(createVerdict({ kind: 'always' }))).toBe(createVerdict({}).sentence);
+  const holding = createVerdict({ ...held, kind: 'always', sentence: '4 calls.' });
+  expect(splitVerdict(describeVerdict(holding), holding)).toEqual(['some claim:', ' 4 calls.']);
 });
 
 it('labels a never claim positively if it holds', () => {
   const seat = { happened: 'A seat was taken', didNotHappen: 'No seat was taken' };
   const holds = { ...held, tone: 'holds' } as const;
-  expect(labelVerdict(told({ ...seat, ...holds }))).toEqual(['holds', 'no seat was taken']);
-  expect(labelVerdict(told(seat))).toEqual(['happened', 'a seat was taken']);
-  expect(labelVerdict(told(holds))).toEqual(['not observed', 'some claim']);
+  expect(labelVerdict(createVerdict({ ...seat, ...holds }))).toEqual([
+    'holds',
+    'no seat was taken',
+  ]);
+  expect(labelVerdict(createVerdict(seat))).toEqual(['happened', 'a seat was taken']);
+  expect(labelVerdict(createVerdict(holds))).toEqual(['not observed', 'some claim']);
 });
 
-const right = told({ claim: 'store-is-linearizable', kind: 'always', ...held, tone: 'holds' });
+const right = createVerdict({
+  claim: 'store-is-linearizable',
+  kind: 'always',
+  ...held,
+  tone: 'holds',
+});
 
 it('clears the store if it is linearizable and only never claims fail', () => {
-  const twice = told({ claim: 'booked-twice' });
-  expect(innocentWords([twice, right])).toBe('The store did nothing wrong');
-  expect(innocentWords([right])).toBe(null);
-  expect(innocentWords([twice])).toBe(null);
-  expect(innocentWords([twice, { ...right, tone: 'untested' }])).toBe(null);
-  expect(innocentWords([twice, told({ kind: 'always' }), right])).toBe(null);
+  const twice = createVerdict({ claim: 'booked-twice' });
+  expect(describeCorrectStore([twice, right])).toBe('The store did nothing wrong');
+  expect(describeCorrectStore([right])).toBe(null);
+  expect(describeCorrectStore([twice])).toBe(null);
+  expect(describeCorrectStore([twice, { ...right, tone: 'untested' }])).toBe(null);
+  expect(describeCorrectStore([twice, createVerdict({ kind: 'always' }), right])).toBe(null);
 });

@@ -10,23 +10,24 @@
  *               booked-twice             No seat was booked twice
  *               split-decision           Not observed: split decision
  */
-import { outcomeWords, type ToldVerdict } from './tone.ts';
+import { formatOutcome, type DisplayVerdict } from './tone.ts';
 
-type Named = Pick<ToldVerdict, 'claim' | 'kind' | 'happened' | 'words'>;
-type Told = Named & Pick<ToldVerdict, 'outcome' | 'premises' | 'sentence' | 'didNotHappen'>;
+type ClaimNames = Pick<DisplayVerdict, 'claim' | 'kind' | 'happened' | 'words'>;
+type VerdictText = ClaimNames &
+  Pick<DisplayVerdict, 'outcome' | 'premises' | 'sentence' | 'didNotHappen'>;
 
 /** Returns the verdict as a headline. */
-export function verdictWords(verdict: Told): string {
-  const words = markWords(verdict);
+export function describeVerdict(verdict: VerdictText): string {
+  const words = formatMarkLabel(verdict);
   const isNamed = verdict.happened !== undefined || verdict.kind === 'never';
-  const isThing = verdict.outcome === 'violated' && isNamed && /^[a-z]/.test(words);
-  return isThing ? `Observed: ${words}` : words;
+  const isNounPhrase = verdict.outcome === 'violated' && isNamed && /^[a-z]/.test(words);
+  return isNounPhrase ? `Observed: ${words}` : words;
 }
 
 /** Returns the verdict as a label for its mark in the diagram, without the "Observed:" prefix. */
-export function markWords(verdict: Told): string {
+export function formatMarkLabel(verdict: VerdictText): string {
   const { claim, kind, outcome, premises, sentence, happened } = verdict;
-  const name = nameWords(verdict);
+  const name = formatClaimName(verdict);
   if (outcome === 'unknown') return `${name}?`;
   if (outcome === 'holds') {
     if (premises === 0) return `not exercised in this run: ${name}`;
@@ -41,49 +42,55 @@ export function markWords(verdict: Told): string {
  * Returns the outcome and the claim's name, for display side by side. A `never` claim that holds is
  * phrased positively if possible: "holds" and "no update was lost".
  */
-export function labelVerdict(verdict: ToldVerdict): readonly [outcome: string, claim: string] {
+export function labelVerdict(verdict: DisplayVerdict): readonly [outcome: string, claim: string] {
   const { tone, kind, didNotHappen } = verdict;
-  if (tone !== 'holds' || kind !== 'never') return [outcomeWords(verdict), nameWords(verdict)];
-  return didNotHappen ? ['holds', within(didNotHappen)] : ['not observed', nameWords(verdict)];
+  if (tone !== 'holds' || kind !== 'never')
+    return [formatOutcome(verdict), formatClaimName(verdict)];
+  return didNotHappen
+    ? ['holds', uncapitalise(didNotHappen)]
+    : ['not observed', formatClaimName(verdict)];
 }
 
 /** Splits a verdict into the headline and the rest of its sentence, without repetition. */
-export function toldWith(words: string, { sentence }: Told): readonly [string, string] {
+export function splitVerdict(words: string, { sentence }: VerdictText): readonly [string, string] {
   if (sentence.startsWith(words)) return [words, sentence.slice(words.length)];
   return [`${words}${/^[a-z]/.test(words) ? ':' : '.'}`, ` ${sentence}`];
 }
 
 /** "The seat was booked twice. A has had it since 12 ms, and B has it as well." */
-export function wholeVerdict(verdict: Told): string {
-  return toldWith(verdictWords(verdict), verdict).join('');
+export function describeVerdictFully(verdict: VerdictText): string {
+  return splitVerdict(describeVerdict(verdict), verdict).join('');
 }
 
 /**
  * Returns "The store did nothing wrong" if the history is linearizable and only `never` claims are
  * violated. Otherwise returns null.
  */
-export function innocentWords(verdicts: readonly ToldVerdict[]): string | null {
-  const right = verdicts.find(({ claim, tone }) => tone === 'holds' && LINEARIZABLE.test(claim));
-  const harm = verdicts.filter(({ tone }) => tone === 'violated');
-  if (!right || harm.length === 0 || harm.some(({ kind }) => kind !== 'never')) return null;
-  return `The ${spaced(right.claim.replace(LINEARIZABLE, ''))} did nothing wrong`;
+export function describeCorrectStore(verdicts: readonly DisplayVerdict[]): string | null {
+  const linearizable = verdicts.find(
+    ({ claim, tone }) => tone === 'holds' && LINEARIZABLE.test(claim),
+  );
+  const violations = verdicts.filter(({ tone }) => tone === 'violated');
+  if (!linearizable || violations.length === 0 || violations.some(({ kind }) => kind !== 'never'))
+    return null;
+  return `The ${formatClaimId(linearizable.claim.replace(LINEARIZABLE, ''))} did nothing wrong`;
 }
 
 export const LINEARIZABLE = /-is-linearizable$/;
 
 /** Lowercases the first letter for use mid-sentence. Leaves names such as `WATCH` unchanged. */
-function within(words: string): string {
+function uncapitalise(words: string): string {
   return words.replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase());
 }
 
 /** Returns plain text such as "Solved. The vote is split." if the run solves its challenge. */
-export function solvedWords({ solved }: { readonly solved: string | null }): string | null {
+export function describeSolution({ solved }: { readonly solved: string | null }): string | null {
   return solved && `Solved. ${solved.replaceAll('`', '')}`;
 }
 
 /** Returns a claim's display name. A `never` claim is named after the event that it forbids. */
-export function nameWords({ claim, kind, happened, words }: Named): string {
-  return words ?? (happened && kind === 'never' ? within(happened) : spaced(claim));
+export function formatClaimName({ claim, kind, happened, words }: ClaimNames): string {
+  return words ?? (happened && kind === 'never' ? uncapitalise(happened) : formatClaimId(claim));
 }
 
 export function capitalise(text: string): string {
@@ -91,6 +98,6 @@ export function capitalise(text: string): string {
 }
 
 /** Replaces the hyphens in a claim's id: "silent conflict". */
-export function spaced(claim: string): string {
+export function formatClaimId(claim: string): string {
   return claim.replaceAll('-', ' ');
 }

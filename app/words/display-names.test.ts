@@ -1,13 +1,13 @@
 /** Tests of the display names that a guide gives to timers and string values. */
 import { expect, it } from 'vitest';
-import type { PlainWords } from '../../sim-core/trace/guide.ts';
+import type { DisplayNames } from '../../sim-core/trace/guide.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { sampleRun } from '../testing/sample-run.ts';
-import { sentenceOf } from './sentences.ts';
-import { messageWords, operationWords } from './wording.ts';
-import { formatKind, timerName } from './words.ts';
+import { describeEvent } from './sentences.ts';
+import { getMessageLabels, getOperationLabels } from './labels.ts';
+import { formatKind, formatTimerName } from './format-data.ts';
 
-const WORDS: PlainWords = {
+const WORDS: DisplayNames = {
   timers: { pause: 'think time' },
   values: { alias_already_exists: 'key exists', sedan: 'saloon' },
 };
@@ -16,7 +16,7 @@ const trace = openTrace({ ...original.data, guide: { words: WORDS } });
 const events = Array.from({ length: trace.length }, (_, index) => trace.event(index));
 
 it('uses display names in event sentences', () => {
-  const text = events.map(sentenceOf).join('\n');
+  const text = events.map(describeEvent).join('\n');
   expect(text).toContain('timer think time fired');
   expect(text).toContain('put failed: key exists');
   expect(text).toContain('reply (error key exists)');
@@ -25,10 +25,10 @@ it('uses display names in event sentences', () => {
 
 it('uses display names in diagram labels', () => {
   const labels = events.flatMap(({ kind, said }) => {
-    return kind === 'send' && said ? messageWords(said.type, said.data) : [];
+    return kind === 'send' && said ? getMessageLabels(said.type, said.data) : [];
   });
   expect(labels).toEqual(expect.arrayContaining(['key exists', 'put car=saloon']));
-  const bars = spans.operations.map((operation) => operationWords(operation, WORDS).join('|'));
+  const bars = spans.operations.map((operation) => getOperationLabels(operation, WORDS).join('|'));
   expect(bars.join()).toMatch(/key exists/);
   expect(bars.join()).not.toMatch(/sedan|alias_already_exists/);
 });
@@ -40,10 +40,10 @@ it('leaves the raw events unchanged', () => {
 });
 
 it('shows the timer “patience” as “timeout” unless the guide renames it', () => {
-  expect(timerName('client/patience')).toBe('timeout');
-  expect(timerName('client/patience', WORDS)).toBe('timeout');
-  expect(timerName('client/patience', { timers: { patience: 'retry' } })).toBe('retry');
-  expect(timerName('raft/constructor', WORDS)).toBe('constructor');
+  expect(formatTimerName('client/patience')).toBe('timeout');
+  expect(formatTimerName('client/patience', WORDS)).toBe('timeout');
+  expect(formatTimerName('client/patience', { timers: { patience: 'retry' } })).toBe('retry');
+  expect(formatTimerName('raft/constructor', WORDS)).toBe('constructor');
 });
 
 it('gives the event kind “weather” a display name', () => {
@@ -51,6 +51,6 @@ it('gives the event kind “weather” a display name', () => {
 });
 
 it('omits the field name of a numeric “by” argument', () => {
-  expect(messageWords('add', { by: 1 })[0]).toBe('add 1');
-  expect(messageWords('grant', { by: 'A' })[0]).toBe('grant by A');
+  expect(getMessageLabels('add', { by: 1 })[0]).toBe('add 1');
+  expect(getMessageLabels('grant', { by: 'A' })[0]).toBe('grant by A');
 });

@@ -2,7 +2,7 @@
 import type { Judgement } from '../../sim-core/checkers/claim.ts';
 
 /** "Longest valid order: car". */
-export function orderHeading(outcome: Judgement['outcome'], key: string): string {
+export function formatOrderHeading(outcome: Judgement['outcome'], key: string): string {
   const about = key === '' ? '' : `: ${key}`;
   switch (outcome) {
     case 'holds':
@@ -15,13 +15,13 @@ export function orderHeading(outcome: Judgement['outcome'], key: string): string
 }
 
 /** Number of steps listed initially. */
-const AT_FIRST = 12;
+const INITIAL_STEPS = 12;
 /** Number of steps that each request for more adds. */
-const MORE = 100;
+const PAGE_SIZE = 100;
 
 /** Returns the index of the first listed step after `asked` requests for more. */
-export function firstListed(steps: number, asked: number): number {
-  const least = steps - AT_FIRST - asked * MORE;
+export function getFirstListed(steps: number, asked: number): number {
+  const first = steps - INITIAL_STEPS - asked * PAGE_SIZE;
   // Never hide a single step behind a button.
-  return least <= 1 ? 0 : least;
+  return first <= 1 ? 0 : first;
 }

@@ -4,8 +4,8 @@ import type { Json } from '../../sim-core/base/json.ts';
 import { FAMILY } from '../../scenarios/kvs/family.ts';
 import { FAMILY as RAFT } from '../../scenarios/raft/family.ts';
 import { FAMILY as PROXY } from '../../scenarios/proxy/family.ts';
-import { saidOf } from '../../sim-core/trace/plain-words.ts';
-import { isRefusal, messageWords } from './wording.ts';
+import { toDisplayMessage } from '../../sim-core/trace/display-message.ts';
+import { isErrorReply, getMessageLabels } from './labels.ts';
 
 const WORDS = FAMILY.guide.words!;
 
@@ -32,8 +32,8 @@ it.each<[string, string, Json]>([
     { seq: 3, namespace: 'primary', rootref, rootseq: 3, names: ['A'], keys: ['car'] },
   ],
 ])('says “%s”', (words, type, data) => {
-  const said = saidOf({ type, data }, WORDS);
-  expect(messageWords(said.type, said.data, said.short)[0]).toBe(words);
+  const said = toDisplayMessage({ type, data }, WORDS);
+  expect(getMessageLabels(said.type, said.data, said.short)[0]).toBe(words);
 });
 
 it.each([
@@ -43,8 +43,8 @@ it.each([
 ])('labels a MARO message “%s”', (words, { payload }) => {
   const body = { payload, session_id: 'worker_1#1.master', source: 'worker_1', tag: 'update' };
   for (const data of [{ body }, { body, connection: 1, envelope: [] }] as Json[]) {
-    const said = saidOf({ type: 'update', data }, PROXY.guide.words!);
-    expect(messageWords(said.type, said.data)[0]).toBe(words);
+    const said = toDisplayMessage({ type: 'update', data }, PROXY.guide.words!);
+    expect(getMessageLabels(said.type, said.data)[0]).toBe(words);
   }
 });
 
@@ -55,36 +55,36 @@ it.each<[string, string, Json]>([
   ['OK x', 'ClientReply', { status: 'OK', response: 'x', leaderHint: null }],
   ['NOT_LEADER', 'ClientReply', { status: 'NOT_LEADER', response: null, leaderHint: null }],
 ])('summarises a Raft message as “%s”', (words, type, data) => {
-  const { short } = saidOf({ type, data }, RAFT.guide.words!);
-  expect(messageWords(type, data, short)).toEqual([words]);
+  const { short } = toDisplayMessage({ type, data }, RAFT.guide.words!);
+  expect(getMessageLabels(type, data, short)).toEqual([words]);
 });
 
 it('keeps a message’s type and other fields next to its summary', () => {
   const data = { term: 3, voteGranted: false };
-  const said = saidOf({ type: 'RequestVoteReply', data }, RAFT.guide.words!);
+  const said = toDisplayMessage({ type: 'RequestVoteReply', data }, RAFT.guide.words!);
   expect(said).toEqual({ type: 'RequestVoteReply', short: 'vote: no', data: { term: 3 } });
 });
 
 it('fills a summary from records and lists', () => {
   const words = { says: { move: 'to {range.upto}: {keys} {entries} {none.at.all}' } };
   const data = { range: { upto: 7 }, keys: ['a', 'b'], entries: { car: {}, bus: {} } };
-  expect(saidOf({ type: 'move', data }, words).short).toBe('to 7: a b car, bus');
-  expect(saidOf({ type: 'move', data: null }, words).short).toBeUndefined();
+  expect(toDisplayMessage({ type: 'move', data }, words).short).toBe('to 7: a b car, bus');
+  expect(toDisplayMessage({ type: 'move', data: null }, words).short).toBeUndefined();
 });
 
 it('leaves messages of other protocols unchanged', () => {
   const other = { alias: 'car', flags: ['a'] };
-  expect(saidOf({ type: 'a', data: other }, WORDS).data).toBe(other);
-  expect(saidOf({ type: 'a', data: null }, WORDS).data).toBe(null);
+  expect(toDisplayMessage({ type: 'a', data: other }, WORDS).data).toBe(other);
+  expect(toDisplayMessage({ type: 'a', data: null }, WORDS).data).toBe(null);
 });
 
-const refuses = (data: Json) => {
-  const said = saidOf({ type: 'kvs.lookup response', data }, WORDS);
-  return isRefusal(said.type, said.data);
+const isRejected = (data: Json) => {
+  const said = toDisplayMessage({ type: 'kvs.lookup response', data }, WORDS);
+  return isErrorReply(said.type, said.data);
 };
 
 it('distinguishes a rejection from the end of a stream', () => {
-  expect(refuses({ msg: { ...msg, errnum: 2 } })).toBe(true);
-  expect(refuses({ msg: { ...msg, errnum: 61 } })).toBe(false);
-  expect(refuses({ msg })).toBe(false);
+  expect(isRejected({ msg: { ...msg, errnum: 2 } })).toBe(true);
+  expect(isRejected({ msg: { ...msg, errnum: 61 } })).toBe(false);
+  expect(isRejected({ msg })).toBe(false);
 });

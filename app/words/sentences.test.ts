@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { at } from '../../sim-core/base/time.ts';
 import { EVENT_KINDS, type TraceEvent } from '../../sim-core/trace/event.ts';
-import type { ToldEvent } from '../../sim-core/trace/trace.ts';
-import { fullSentence, sentenceOf, timedSentence } from './sentences.ts';
+import type { DisplayEvent } from '../../sim-core/trace/trace.ts';
+import { describeEventFully, describeEvent, describeTimedEvent } from './sentences.ts';
 
 const put = { node: 'server', peer: 'A', type: 'put', data: { alias: 'car', content: 'roadster' } };
 
@@ -17,7 +17,7 @@ const OWN = {
   data: {},
 } as const;
 
-it.each<[string, Partial<ToldEvent>]>([
+it.each<[string, Partial<DisplayEvent>]>([
   ['server received put (alias car, content roadster) from A', { kind: 'deliver', ...put }],
   ['JSC’s program received start', { ...put, ...OWN }],
   ['server sent reply to A', { kind: 'send', ...put, type: 'reply', data: { content: null } }],
@@ -200,21 +200,21 @@ it.each<[string, Partial<ToldEvent>]>([
     { kind: 'partition', data: { type: 'oneWay', from: ['A'], to: ['B', 'C'] } },
   ],
   ['the run is cut off: it reached its limit on events', { kind: 'bound', why: 'events' }],
-])('says “%s”', (sentence, said) => {
-  expect(sentenceOf(eventOf(said))).toBe(sentence);
+])('says “%s”', (sentence, fields) => {
+  expect(describeEvent(createEvent(fields))).toBe(sentence);
 });
 
 it('has a sentence for every kind of event, even with missing fields', () => {
-  for (const kind of EVENT_KINDS) expect(sentenceOf(eventOf({ kind }))).toMatch(/\S+ \S+/);
+  for (const kind of EVENT_KINDS) expect(describeEvent(createEvent({ kind }))).toMatch(/\S+ \S+/);
 });
 
 it('puts the time first in timed sentences', () => {
-  const lost = eventOf({ kind: 'lose', ...put, why: 'partition', at: at(12_400) });
-  expect(timedSentence(lost)).toBe('12.4 ms, put from A to server was lost: partition');
-  expect(fullSentence(lost)).toBe('12.4 ms: put from A to server was lost: partition.');
+  const lost = createEvent({ kind: 'lose', ...put, why: 'partition', at: at(12_400) });
+  expect(describeTimedEvent(lost)).toBe('12.4 ms, put from A to server was lost: partition');
+  expect(describeEventFully(lost)).toBe('12.4 ms: put from A to server was lost: partition.');
 });
 
-function eventOf(said: Partial<ToldEvent>): TraceEvent {
+function createEvent(fields: Partial<DisplayEvent>): TraceEvent {
   return {
     index: 0,
     at: at(0),
@@ -231,6 +231,6 @@ function eventOf(said: Partial<ToldEvent>): TraceEvent {
     why: '',
     data: null,
     text: '',
-    ...said,
+    ...fields,
   };
 }

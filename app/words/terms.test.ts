@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { FAMILIES } from '../../scenarios/families.ts';
-import { cutAt, newTerms, termsIn } from './terms.ts';
+import { splitAtTerm, findNewTerms, findTerms } from './terms.ts';
 
 const TERMS = { rank: 'A number.', lwj: 'A directory.', WATCH: 'A flag.' };
-const names = (text: string) => termsIn(text, TERMS).map(([name]) => name);
+const names = (text: string) => findTerms(text, TERMS).map(([name]) => name);
 
 it('matches a term alone, numbered or as a key prefix, not inside a name', () => {
   expect(names('rank0 reads `lwj.7.state`')).toEqual(['rank', 'lwj']);
@@ -12,13 +12,13 @@ it('matches a term alone, numbered or as a key prefix, not inside a name', () =>
 });
 
 it('explains a term only at its first occurrence', () => {
-  const [first, second] = newTerms(['A rank.', 'rank1 has a WATCH.'], TERMS);
+  const [first, second] = findNewTerms(['A rank.', 'rank1 has a WATCH.'], TERMS);
   expect([first, second]).toEqual([{ rank: TERMS.rank }, { WATCH: TERMS.WATCH }]);
 });
 
 it('splits a text at a term', () => {
-  expect(cutAt('Ask rank1 again', 'rank')).toEqual(['Ask ', 'rank1', ' again']);
-  expect(cutAt('Ask again', 'rank')).toBe(null);
+  expect(splitAtTerm('Ask rank1 again', 'rank')).toEqual(['Ask ', 'rank1', ' again']);
+  expect(splitAtTerm('Ask again', 'rank')).toBe(null);
 });
 
 it.each(FAMILIES)('defines the terms of $id in whole sentences', ({ guide: { terms = {} } }) => {

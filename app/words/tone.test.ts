@@ -1,7 +1,7 @@
 /** Tests of verdict tones. */
 import { expect, it } from 'vitest';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
-import { isMarked, tellVerdicts } from './tone.ts';
+import { isMarked, annotateVerdicts } from './tone.ts';
 
 const verdict: Verdict = {
   claim: 'conflict-refused',
@@ -30,41 +30,46 @@ const variant = {
 } as const;
 
 it('distinguishes a rejected conflict from a claim that holds', () => {
-  expect(toneOf(verdict)).toBe('refused');
-  expect(toneOf({ ...verdict, claim: 'everybody-counts' })).toBe('holds');
+  expect(getTone(verdict)).toBe('refused');
+  expect(getTone({ ...verdict, claim: 'everybody-counts' })).toBe('holds');
 });
 
 it('raises no alarm if an optional event does not occur', () => {
-  expect(toneOf({ ...verdict, outcome: 'violated' })).toBe('absent');
+  expect(getTone({ ...verdict, outcome: 'violated' })).toBe('absent');
   const promised = { ...verdict, claim: 'everybody-counts', outcome: 'violated' } as const;
-  expect(toneOf(promised)).toBe('violated');
+  expect(getTone(promised)).toBe('violated');
 });
 
 it('calls a loss noticed only if there was one', () => {
-  expect(toneOf({ ...verdict, claim: 'loss-noticed' })).toBe('noticed');
-  expect(toneOf({ ...verdict, claim: 'loss-noticed', premises: 0 })).toBe('untested');
+  expect(getTone({ ...verdict, claim: 'loss-noticed' })).toBe('noticed');
+  expect(getTone({ ...verdict, claim: 'loss-noticed', premises: 0 })).toBe('untested');
 });
 
 it('sorts by severity and keeps the order of ties', () => {
   const broken = { ...verdict, claim: 'x', kind: 'never', outcome: 'violated' } as const;
-  const told = tellVerdicts([verdict, broken, { ...broken, claim: 'y' }], lesson, variant);
-  expect(told.map(({ claim }) => claim)).toEqual(['x', 'y', 'conflict-refused']);
+  const annotated = annotateVerdicts([verdict, broken, { ...broken, claim: 'y' }], lesson, variant);
+  expect(annotated.map(({ claim }) => claim)).toEqual(['x', 'y', 'conflict-refused']);
 });
 
 it('marks alarms, conflict outcomes and always claims with a witness', () => {
-  const told = tellVerdicts([verdict], lesson, variant)[0]!;
-  expect(isMarked(told)).toBe(true);
-  expect(isMarked({ ...told, tone: 'holds' })).toBe(false);
-  expect(isMarked({ ...told, tone: 'holds', kind: 'always' })).toBe(true);
-  expect(isMarked({ ...told, tone: 'holds', kind: 'always', witness: [] })).toBe(false);
+  const annotated = annotateVerdicts([verdict], lesson, variant)[0]!;
+  expect(isMarked(annotated)).toBe(true);
+  expect(isMarked({ ...annotated, tone: 'holds' })).toBe(false);
+  expect(isMarked({ ...annotated, tone: 'holds', kind: 'always' })).toBe(true);
+  expect(isMarked({ ...annotated, tone: 'holds', kind: 'always', witness: [] })).toBe(false);
 });
 
 it('adds the guide’s text for a never claim that holds', () => {
   const guide = { didNotHappen: { x: 'No update was lost' } };
-  const [first] = tellVerdicts([{ ...verdict, claim: 'x', kind: 'never' }], lesson, variant, guide);
+  const [first] = annotateVerdicts(
+    [{ ...verdict, claim: 'x', kind: 'never' }],
+    lesson,
+    variant,
+    guide,
+  );
   expect(first?.didNotHappen).toBe('No update was lost');
 });
 
-function toneOf(one: Verdict) {
-  return tellVerdicts([one], lesson, variant)[0]?.tone;
+function getTone(one: Verdict) {
+  return annotateVerdicts([one], lesson, variant)[0]?.tone;
 }

@@ -18,7 +18,7 @@ export type Tone =
   | 'absent'
   | 'untested';
 
-export interface ToldVerdict extends Verdict {
+export interface DisplayVerdict extends Verdict {
   readonly tone: Tone;
   /** The claim is not a safety property of this variant. */
   readonly isObservation?: boolean;
@@ -46,16 +46,16 @@ const ORDER: readonly Tone[] = [
  * Adds tones and display text to verdicts. Sorts by severity, then in the lesson's order.
  * @param guide the trace's guide, for the display text
  */
-export function tellVerdicts(
+export function annotateVerdicts(
   verdicts: readonly Verdict[],
   lesson: Pick<Lesson, 'claims'>,
   variant: Pick<Variant, 'expect'>,
   guide: Pick<Guide, 'happened' | 'didNotHappen' | 'claims'> = {},
-): readonly ToldVerdict[] {
-  return gravestFirst(
+): readonly DisplayVerdict[] {
+  return sortBySeverity(
     verdicts.map((verdict) => ({
       ...verdict,
-      tone: toneOf(verdict, lesson, variant),
+      tone: getTone(verdict, lesson, variant),
       isObservation: isObservationIn(lesson, variant, verdict.claim),
       happened: guide.happened?.[verdict.claim],
       didNotHappen: guide.didNotHappen?.[verdict.claim],
@@ -64,20 +64,20 @@ export function tellVerdicts(
   );
 }
 
-export function gravestFirst(told: readonly ToldVerdict[]): readonly ToldVerdict[] {
-  return told.toSorted((a, b) => ORDER.indexOf(a.tone) - ORDER.indexOf(b.tone));
+export function sortBySeverity(verdicts: readonly DisplayVerdict[]): readonly DisplayVerdict[] {
+  return verdicts.toSorted((a, b) => ORDER.indexOf(a.tone) - ORDER.indexOf(b.tone));
 }
 
 /**
  * True if the verdict gets a mark on the axis: alarms, conflict outcomes and `always` witnesses.
  */
-export function isMarked({ tone, kind, witness }: ToldVerdict): boolean {
+export function isMarked({ tone, kind, witness }: DisplayVerdict): boolean {
   if (tone === 'violated' || tone === 'unknown' || tone === 'observed') return true;
   return witness.length > 0 && (tone === 'noticed' || tone === 'refused' || kind === 'always');
 }
 
 /** Returns the outcome as a short label: "happened" for `never`, "holds" for `always`. */
-export function outcomeWords({ tone, kind }: Pick<ToldVerdict, 'tone' | 'kind'>): string {
+export function formatOutcome({ tone, kind }: Pick<DisplayVerdict, 'tone' | 'kind'>): string {
   const words = OUTCOMES[tone];
   return typeof words === 'string' ? words : words[kind];
 }
@@ -93,19 +93,19 @@ const OUTCOMES = {
   untested: 'not exercised',
 } as const;
 
-function toneOf(
+function getTone(
   { claim, kind, outcome, premises }: Verdict,
   lesson: Pick<Lesson, 'claims'>,
   variant: Pick<Variant, 'expect'>,
 ): Tone {
-  const sign = lesson.claims.find(({ name }) => name === claim)?.conflict;
-  const shown = sign?.when === outcome && premises > 0 ? sign.is : null;
+  const conflict = lesson.claims.find(({ name }) => name === claim)?.conflict;
+  const shown = conflict?.when === outcome && premises > 0 ? conflict.is : null;
   if (shown === 'noticed' || shown === 'refused') return shown;
   if (!isExercised({ outcome, premises })) return 'untested';
   if (outcome === 'violated' && isObservationIn(lesson, variant, claim)) {
     return kind === 'eventually' ? 'absent' : 'observed';
   }
   // If the event is never expected in this variant, its absence is the violation to show.
-  const hoped = kind === 'eventually' && variant.expect[claim]?.is === 'sometimes';
-  return outcome === 'violated' && hoped ? 'absent' : outcome;
+  const isOptional = kind === 'eventually' && variant.expect[claim]?.is === 'sometimes';
+  return outcome === 'violated' && isOptional ? 'absent' : outcome;
 }

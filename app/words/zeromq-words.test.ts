@@ -3,18 +3,18 @@ import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../scenarios/pubsub/scenarios.ts';
 import { ZEROMQ_WORDS } from '../../scenarios/zeromq-words.ts';
 import { run } from '../../sim-core/run/run.ts';
-import { saidOf } from '../../sim-core/trace/plain-words.ts';
-import { messageWords } from './wording.ts';
+import { toDisplayMessage } from '../../sim-core/trace/display-message.ts';
+import { getMessageLabels } from './labels.ts';
 
 /** Labels of all messages sent in the first run of each variant. */
-const said = new Set(
+const labels = new Set(
   SCENARIOS.flatMap((scenario) =>
     scenario.lesson.variants.flatMap(({ id: variant }) => {
       const words = [];
       const event = ({ kind, type, data }) => {
         if (kind !== 'send') return;
-        const plain = saidOf({ type, data }, ZEROMQ_WORDS);
-        words.push(messageWords(plain.type, plain.data)[0]);
+        const plain = toDisplayMessage({ type, data }, ZEROMQ_WORDS);
+        words.push(getMessageLabels(plain.type, plain.data)[0]);
       };
       const { id, seed } = scenario.lesson;
       const spec = { scenario: id, variant, parameters: {}, seed, interventions: [] };
@@ -25,7 +25,7 @@ const said = new Set(
 );
 
 it('labels ZeroMQ messages briefly and without protocol names', () => {
-  const once = [...said].filter((words) => !/ (?:[4-9]|\d\d)$/.test(words)).toSorted();
+  const once = [...labels].filter((words) => !/ (?:[4-9]|\d\d)$/.test(words)).toSorted();
   expect(once).toEqual([
     'close',
     'connect',

@@ -1,23 +1,23 @@
 /** Correction requests. Explains a link to a corrected run, and searches for a seed in chunks. */
-import { explainInPieces } from '../../sim-core/run/explain-correction.ts';
+import { explainIncrementally } from '../../sim-core/run/explain-correction.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { Ask, Tell } from './messages.ts';
+import type { WorkerRequest, WorkerResponse } from './messages.ts';
 
 export function* explainLink(
   scenarios: readonly Scenario[],
-  { id, ask: _, ...link }: Extract<Ask, { ask: 'correction' }>,
-): Generator<Tell> {
+  { id, ask: _, ...link }: Extract<WorkerRequest, { ask: 'correction' }>,
+): Generator<WorkerResponse> {
   const prepared = prepareRun(scenarios, link.spec);
   if (!prepared.ok) {
     yield { tell: 'wrong', id, error: prepared.error };
     return;
   }
-  const pieces = explainInPieces(link, prepared.value);
-  let piece = pieces.next();
-  for (let done = 1; !piece.done; done++) {
+  const chunks = explainIncrementally(link, prepared.value);
+  let chunk = chunks.next();
+  for (let done = 1; !chunk.done; done++) {
     yield { tell: 'progress', id, done, of: done + 1 };
-    piece = pieces.next();
+    chunk = chunks.next();
   }
-  yield { tell: 'correction', id, correction: piece.value };
+  yield { tell: 'correction', id, correction: chunk.value };
 }

@@ -1,42 +1,44 @@
 /**
  * Race and probability analysis of a run. Runs in chunks, each of which reports the results so far.
  */
-import { canonical, type Loose } from '../../sim-core/base/json.ts';
-import { chanceAlong } from '../../sim-core/explore/chance.ts';
-import { turnRaces } from '../../sim-core/explore/races.ts';
-import { endingsOf } from '../../sim-core/explore/seeds.ts';
+import { canonical, type LooseJson } from '../../sim-core/base/json.ts';
+import { estimateProbabilities } from '../../sim-core/explore/probability.ts';
+import { exploreRaces } from '../../sim-core/explore/races.ts';
+import { createSeedSampler } from '../../sim-core/explore/seeds.ts';
 import type { Stepwise } from '../../sim-core/explore/stepwise.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { Ask, Tell } from './messages.ts';
+import type { WorkerRequest, WorkerResponse } from './messages.ts';
 
-export function* exploreInPieces(
+export function* exploreInChunks(
   scenarios: readonly Scenario[],
-  asked: Extract<Ask, { ask: 'races' | 'chances' }>,
-): Generator<Tell> {
-  const { id, most } = asked;
-  const prepared = prepareRun(scenarios, asked.spec);
+  request: Extract<WorkerRequest, { ask: 'races' | 'chances' }>,
+): Generator<WorkerResponse> {
+  const { id, most } = request;
+  const prepared = prepareRun(scenarios, request.spec);
   if (!prepared.ok) return yield { tell: 'wrong', id, error: prepared.error };
   const { scenario, spec } = prepared.value;
-  if (asked.ask === 'races') {
-    const races = turnRaces(scenario, spec, most);
-    for (const report of reportsOf(races)) yield { tell: 'races', id, report };
+  if (request.ask === 'races') {
+    const races = exploreRaces(scenario, spec, most);
+    for (const report of yieldReports(races)) yield { tell: 'races', id, report };
     return;
   }
-  const chances = chanceAlong(scenario, spec, asked.claim, most);
+  const chances = estimateProbabilities(scenario, spec, request.claim, most);
   if (!chances.ok) return yield { tell: 'wrong', id, error: chances.error };
-  for (const report of reportsOf(chances.value)) yield { tell: 'chances', id, report };
+  for (const report of yieldReports(chances.value)) yield { tell: 'chances', id, report };
 }
 
 /** A pool worker gets many seed batches for one spec, so it builds the state machines only once. */
-export function tellEndings(
+export function computeEndings(
   scenarios: readonly Scenario[],
-  { id, spec, claim, seeds }: Extract<Ask, { ask: 'endings' }>,
-): Tell {
-  const about = canonical({ spec, claim } as unknown as Loose);
+  { id, spec, claim, seeds }: Extract<WorkerRequest, { ask: 'endings' }>,
+): WorkerResponse {
+  const about = canonical({ spec, claim } as unknown as LooseJson);
   if (last?.about !== about) {
     const prepared = prepareRun(scenarios, spec);
-    const endings = prepared.ok ? endingsOf(prepared.value.scenario, spec, claim) : prepared;
+    const endings = prepared.ok
+      ? createSeedSampler(prepared.value.scenario, spec, claim)
+      : prepared;
     last = { about, endings };
   }
   return last.endings.ok
@@ -44,16 +46,19 @@ export function tellEndings(
     : { tell: 'wrong', id, error: last.endings.error };
 }
 
-let last: { readonly about: string; readonly endings: ReturnType<typeof endingsOf> } | null = null;
+let last: {
+  readonly about: string;
+  readonly endings: ReturnType<typeof createSeedSampler>;
+} | null = null;
 
 /** Chunk duration in milliseconds. Other requests are served between chunks. */
-const PIECE = 200;
+const CHUNK_MS = 200;
 
-function* reportsOf<Report>(work: Stepwise<Report>): Generator<Report> {
-  for (let isMore = true; isMore;) {
-    const until = performance.now() + PIECE;
-    do isMore = work.advance();
-    while (isMore && performance.now() < until);
+function* yieldReports<Report>(work: Stepwise<Report>): Generator<Report> {
+  for (let hasMore = true; hasMore;) {
+    const until = performance.now() + CHUNK_MS;
+    do hasMore = work.advance();
+    while (hasMore && performance.now() < until);
     yield work.report();
   }
 }

@@ -1,10 +1,10 @@
 /** Tests of the worker's responses to challenge attempts. */
 import { expect, it } from 'vitest';
 import { ok } from '../../sim-core/base/result.ts';
-import { notYet } from '../../sim-core/teaching/grade.ts';
+import { gradeUnsolved } from '../../sim-core/teaching/grade.ts';
 import { scenario as putVersusUpdate } from '../../scenarios/store/put-versus-update/scenario.ts';
-import { tellCharts } from './charts.ts';
-import { scenariosFor, tellGrade, toldGrade } from './grading.ts';
+import { describeMachines } from './machines.ts';
+import { loadScenarios, gradeAttempt, toGradeResponse } from './grading.ts';
 
 const SPEC = {
   scenario: 'challenges/mine',
@@ -17,7 +17,7 @@ const SPEC = {
 it('grades a submitted attempt', async () => {
   const link = '#/store/last-seat?variant=look-think-update&seed=1';
   const attempt = { challenge: 'make/lost-booking', link };
-  expect(await tellGrade({ ask: 'grade', id: 7, attempt })).toMatchObject({
+  expect(await gradeAttempt({ ask: 'grade', id: 7, attempt })).toMatchObject({
     tell: 'grade',
     id: 7,
     grade: { solved: false, points: 0, shownBy: null },
@@ -25,29 +25,35 @@ it('grades a submitted attempt', async () => {
 });
 
 it('returns an error for an unknown challenge', async () => {
-  const told = await tellGrade({ ask: 'grade', id: 7, attempt: { challenge: 'mine', tiles: [] } });
-  expect(told).toMatchObject({ tell: 'wrong', id: 7 });
-  expect(told.error).toMatch(/^Unknown challenge “mine”/);
+  const response = await gradeAttempt({
+    ask: 'grade',
+    id: 7,
+    attempt: { challenge: 'mine', tiles: [] },
+  });
+  expect(response).toMatchObject({ tell: 'wrong', id: 7 });
+  expect(response.error).toMatch(/^Unknown challenge “mine”/);
 });
 
 it('shows a run that is not from a lesson and serves requests about it', async () => {
   const lesson = { ...putVersusUpdate.lesson, id: SPEC.scenario, title: 'Mine' };
   const shownBy = { scenario: { ...putVersusUpdate, lesson }, spec: SPEC };
-  const told = toldGrade(7, ok(notYet('It went wrong.', 'Why?', shownBy)));
-  expect(told.grade).toMatchObject({ sentence: 'It went wrong.', hint: 'Why?' });
-  expect(told.grade.shownBy).toMatchObject({ spec: SPEC, lesson: { title: 'Mine' } });
-  expect(told.grade.shownBy.trace.length).toBeGreaterThan(20);
-  const charts = tellCharts(await scenariosFor(SPEC.scenario), {
+  const response = toGradeResponse(7, ok(gradeUnsolved('It went wrong.', 'Why?', shownBy)));
+  expect(response.grade).toMatchObject({ sentence: 'It went wrong.', hint: 'Why?' });
+  expect(response.grade.shownBy).toMatchObject({ spec: SPEC, lesson: { title: 'Mine' } });
+  expect(response.grade.shownBy.trace.length).toBeGreaterThan(20);
+  const machines = describeMachines(await loadScenarios(SPEC.scenario), {
     ask: 'charts',
     id: 8,
     spec: SPEC,
   });
-  expect(charts).toMatchObject({ tell: 'charts', id: 8 });
+  expect(machines).toMatchObject({ tell: 'charts', id: 8 });
 });
 
 it('does not replace a lesson with the scenario of a graded run', async () => {
   const spec = { ...SPEC, scenario: putVersusUpdate.lesson.id };
   const shownBy = { scenario: { ...putVersusUpdate }, spec };
-  expect(toldGrade(7, ok(notYet('It went wrong.', 'Why?', shownBy))).tell).toBe('grade');
-  expect(await scenariosFor(spec.scenario)).not.toContain(shownBy.scenario);
+  expect(toGradeResponse(7, ok(gradeUnsolved('It went wrong.', 'Why?', shownBy))).tell).toBe(
+    'grade',
+  );
+  expect(await loadScenarios(spec.scenario)).not.toContain(shownBy.scenario);
 });

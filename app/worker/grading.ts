@@ -2,39 +2,39 @@
  * Challenge grading. The graders are loaded on first use. A run that shows why an attempt is wrong
  * is sent to the page like any other, although its scenario may not be a lesson.
  */
-import { scenariosAround } from '../../scenarios/load.ts';
+import { loadScenariosFor } from '../../scenarios/load.ts';
 import { LOADERS } from '../../scenarios/loaders.ts';
 import { ok, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { Graded, ShownBy } from '../../sim-core/teaching/challenge.ts';
-import type { Ask, ShownRun, Tell } from './messages.ts';
-import { showRun } from './shown-run.ts';
+import type { AttemptResult, FailingRun } from '../../sim-core/teaching/challenge.ts';
+import type { WorkerRequest, RunPayload, WorkerResponse } from './messages.ts';
+import { buildRunPayload } from './run-payload.ts';
 
-type GradeAsk = Extract<Ask, { ask: 'grade' }>;
+type GradeRequest = Extract<WorkerRequest, { ask: 'grade' }>;
 
 /** Scenario of the latest such run, or null if it is a lesson. */
-let shown: Scenario | null = null;
+let gradedScenario: Scenario | null = null;
 
-export async function tellGrade({ id, attempt }: GradeAsk): Promise<Tell> {
-  const { gradeAnything } = await import('../../scenarios/challenges/load.ts');
-  return toldGrade(id, await gradeAnything(attempt));
+export async function gradeAttempt({ id, attempt }: GradeRequest): Promise<WorkerResponse> {
+  const { gradeSubmission } = await import('../../scenarios/challenges/load.ts');
+  return toGradeResponse(id, await gradeSubmission(attempt));
 }
 
-export function toldGrade(id: number, graded: Result<Graded>): Tell {
+export function toGradeResponse(id: number, graded: Result<AttemptResult>): WorkerResponse {
   if (!graded.ok) return { tell: 'wrong', id, error: graded.error };
   const { shownBy, ...grade } = graded.value;
-  const run = shownBy ? show(shownBy) : ok(null);
+  const run = shownBy ? showFailingRun(shownBy) : ok(null);
   if (!run.ok) return { tell: 'wrong', id, error: run.error };
   return { tell: 'grade', id, grade: { ...grade, shownBy: run.value } };
 }
 
 /** Returns the scenarios to search for this id, including that of the latest graded run. */
-export async function scenariosFor(id: string): Promise<readonly Scenario[]> {
-  return shown?.lesson.id === id ? [shown] : scenariosAround(id);
+export async function loadScenarios(id: string): Promise<readonly Scenario[]> {
+  return gradedScenario?.lesson.id === id ? [gradedScenario] : loadScenariosFor(id);
 }
 
-function show({ scenario, spec }: ShownBy): Result<ShownRun> {
+function showFailingRun({ scenario, spec }: FailingRun): Result<RunPayload> {
   const [family = ''] = scenario.lesson.id.split('/');
-  shown = Object.hasOwn(LOADERS, family) ? null : scenario;
-  return showRun([scenario], spec);
+  gradedScenario = Object.hasOwn(LOADERS, family) ? null : scenario;
+  return buildRunPayload([scenario], spec);
 }

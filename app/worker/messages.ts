@@ -1,26 +1,26 @@
 /** Messages between the page and the worker. All of them are plain data. */
 import type { Recording } from '../../sim-core/exchange/recording/recording.ts';
 import type { TraceData } from '../../sim-core/trace/columns.ts';
-import type { Measured } from '../../sim-core/checkers/measure.ts';
+import type { Measurement } from '../../sim-core/checkers/measure.ts';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
-import type { NodeChart, StepTaken } from '../../sim-core/run/charts.ts';
+import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
-import type { Footings } from '../../sim-core/run/footings.ts';
+import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
 import type { Lesson } from '../../sim-core/run/lesson.ts';
 import type { ParsedLink } from '../../sim-core/run/link.ts';
 import type { PosedQuestion } from '../../sim-core/run/question.ts';
-import type { SeedOutcome } from '../../sim-core/explore/often.ts';
-import type { Chances } from '../../sim-core/explore/chance.ts';
-import type { Races } from '../../sim-core/explore/races.ts';
-import type { Endings } from '../../sim-core/explore/seeds.ts';
+import type { SeedOutcome } from '../../sim-core/explore/outcome-rates.ts';
+import type { ProbabilityCurve } from '../../sim-core/explore/probability.ts';
+import type { RaceReport } from '../../sim-core/explore/races.ts';
+import type { SeedSamples } from '../../sim-core/explore/seeds.ts';
 import type { SeedRange, Tally } from '../../sim-core/explore/tally.ts';
 import type { LinkKind, RunSpec } from '../../sim-core/run/spec.ts';
 import type { CheckRow } from '../../sim-core/run/check-row.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
-import type { Graded } from '../../sim-core/teaching/challenge.ts';
-import type { Found, SearchAsk } from './search-messages.ts';
+import type { AttemptResult } from '../../sim-core/teaching/challenge.ts';
+import type { SearchUpdate, SearchRequest } from './search-messages.ts';
 
-export type Ask =
+export type WorkerRequest =
   | {
       readonly ask: 'run';
       readonly id: number;
@@ -29,17 +29,17 @@ export type Ask =
       readonly asks?: boolean;
     }
   /** The outcome of each seed's run, as an answer to the lesson's question. */
-  | SeedsAsk<'often'>
+  | SeedsRequest<'often'>
   /** The number of runs that violate each claim. */
-  | SeedsAsk<'tally'>
+  | SeedsRequest<'tally'>
   /** The outcome of one claim in each run. */
-  | (SeedsAsk<'endings'> & { readonly claim: string })
+  | (SeedsRequest<'endings'> & { readonly claim: string })
   /**
    * The pairs of deliveries that decide a verdict. The worker responds repeatedly until it is done.
    */
-  | ExploreAsk<'races'>
+  | ExploreRequest<'races'>
   /** The probability of a violation along the run. The worker also responds repeatedly. */
-  | (ExploreAsk<'chances'> & { readonly claim: string })
+  | (ExploreRequest<'chances'> & { readonly claim: string })
   | {
       readonly ask: 'check';
       readonly id: number;
@@ -67,18 +67,18 @@ export type Ask =
   /** Grades an attempt at a challenge. */
   | { readonly ask: 'grade'; readonly id: number; readonly attempt: ChallengeAnswer }
   /** A search, which responds in chunks. It runs in a dedicated worker. */
-  | { readonly ask: 'search'; readonly id: number; readonly search: SearchAsk }
+  | { readonly ask: 'search'; readonly id: number; readonly search: SearchRequest }
   /** Cancels the request with this id. */
   | { readonly ask: 'stop'; readonly id: number };
 
-interface SeedsAsk<Kind> {
+interface SeedsRequest<Kind> {
   readonly ask: Kind;
   readonly id: number;
   readonly spec: RunSpec;
   readonly seeds: SeedRange;
 }
 
-interface ExploreAsk<Kind> {
+interface ExploreRequest<Kind> {
   readonly ask: Kind;
   readonly id: number;
   readonly spec: RunSpec;
@@ -86,19 +86,19 @@ interface ExploreAsk<Kind> {
   readonly most: number;
 }
 
-export type Tell =
-  | { readonly tell: 'run'; readonly id: number; readonly run: ShownRun }
+export type WorkerResponse =
+  | { readonly tell: 'run'; readonly id: number; readonly run: RunPayload }
   | { readonly tell: 'progress'; readonly id: number; readonly done: number; readonly of: number }
   | { readonly tell: 'check'; readonly id: number; readonly rows: readonly CheckRow[] }
   | { readonly tell: 'often'; readonly id: number; readonly outcomes: readonly SeedOutcome[] }
   | { readonly tell: 'tally'; readonly id: number; readonly tally: Tally }
-  | { readonly tell: 'endings'; readonly id: number; readonly endings: Endings }
-  | { readonly tell: 'races'; readonly id: number; readonly report: Races }
-  | { readonly tell: 'chances'; readonly id: number; readonly report: Chances }
+  | { readonly tell: 'endings'; readonly id: number; readonly endings: SeedSamples }
+  | { readonly tell: 'races'; readonly id: number; readonly report: RaceReport }
+  | { readonly tell: 'chances'; readonly id: number; readonly report: ProbabilityCurve }
   | { readonly tell: 'recording'; readonly id: number; readonly recording: Recording }
-  | { readonly tell: 'charts'; readonly id: number; readonly charts: readonly NodeChart[] }
-  | { readonly tell: 'footings'; readonly id: number; readonly footings: Footings }
-  | { readonly tell: 'steps'; readonly id: number; readonly steps: readonly StepTaken[] }
+  | { readonly tell: 'charts'; readonly id: number; readonly charts: readonly NodeMachine[] }
+  | { readonly tell: 'footings'; readonly id: number; readonly footings: CoverageByClaim }
+  | { readonly tell: 'steps'; readonly id: number; readonly steps: readonly ExplainedStep[] }
   | {
       readonly tell: 'correction';
       readonly id: number;
@@ -108,7 +108,7 @@ export type Tell =
   | {
       readonly tell: 'search';
       readonly id: number;
-      readonly found: Found;
+      readonly found: SearchUpdate;
       readonly isOver: boolean;
     }
   /** An error message for the user. The request is invalid or cannot be served. */
@@ -117,20 +117,20 @@ export type Tell =
   | { readonly tell: 'broken'; readonly id: number; readonly error: string };
 
 /** A run with everything that the page needs to display it. */
-export interface ShownRun {
+export interface RunPayload {
   /** The full lesson. Before the first run, the page has only its card. */
   readonly lesson: Lesson;
   readonly spec: RunSpec;
   readonly fingerprint: string;
   readonly verdicts: readonly Verdict[];
-  readonly measured: readonly Measured[];
+  readonly measured: readonly Measurement[];
   readonly trace: TraceData;
   /** Protocol folders that contain the run's rules. */
   readonly protocols: readonly string[];
   /** Datagrams or connections. Determines which edits a message allows. */
   readonly links: LinkKind;
   /** Each story beat with its event in this run, or -1 if it did not occur. */
-  readonly beats: readonly BeatFound[];
+  readonly beats: readonly LocatedBeat[];
   /** True if the run solves the lesson's challenge. */
   readonly solved: boolean;
   /** Messages about interventions that matched nothing. */
@@ -145,15 +145,15 @@ export interface ShownRun {
 }
 
 /** Result of an attempt at a challenge. */
-export interface Grade extends Omit<Graded, 'shownBy'> {
+export interface Grade extends Omit<AttemptResult, 'shownBy'> {
   /**
    * The shortest known run that shows why the attempt is wrong. It has no link. The worker serves
    * requests about it until it grades another attempt.
    */
-  readonly shownBy: ShownRun | null;
+  readonly shownBy: RunPayload | null;
 }
 
-export interface BeatFound {
+export interface LocatedBeat {
   readonly text: string;
   readonly event: number;
 }

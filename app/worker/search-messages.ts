@@ -2,8 +2,8 @@
  * Requests and responses of a search worker. Results arrive in chunks, each with only the changed
  * fields.
  */
-import type { ClaimWords } from '../../sim-core/checkers/claim.ts';
-import type { Shortest } from '../../sim-core/explore/shortest.ts';
+import type { ClaimInfo } from '../../sim-core/checkers/claim.ts';
+import type { MinimizeReport } from '../../sim-core/explore/minimize.ts';
 import type {
   CoverageReport,
   SearchOptions,
@@ -11,7 +11,7 @@ import type {
 } from '../../sim-core/explore/states/report.ts';
 import type { Budgets } from '../../sim-core/run/budgets.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
-import type { ShownRun } from './messages.ts';
+import type { RunPayload } from './messages.ts';
 
 /** Search kinds. Every request also has a run spec. */
 export interface Searches {
@@ -20,7 +20,7 @@ export interface Searches {
     /** With `isThorough`, only the memory limit ends the search for a shorter run. */
     readonly asked: { readonly claim: string; readonly isThorough: boolean };
     /** `short` is sent when shrinking ends, and again if the search finds a shorter run. */
-    readonly found: { readonly report: Shortest; readonly short: ShortRun };
+    readonly found: { readonly report: MinimizeReport; readonly short: CounterexampleRun };
   };
   /** The first seed up to `seeds` that violates the claim. */
   readonly failure: {
@@ -30,10 +30,13 @@ export interface Searches {
   /** The model that would be checked for each variant of the lesson. */
   readonly configurations: {
     readonly asked: object;
-    readonly found: { readonly configurations: readonly Configuration[] };
+    readonly found: { readonly configurations: readonly ModelSummary[] };
   };
   /** Model checking of the variant. */
-  readonly states: { readonly asked: { readonly options: SearchOptions }; readonly found: States };
+  readonly states: {
+    readonly asked: { readonly options: SearchOptions };
+    readonly found: ModelCheckProgress;
+  };
   /** State coverage of the variant's runs with seeds 1 to `seeds`. */
   readonly coverage: {
     readonly asked: { readonly seeds: number };
@@ -41,22 +44,24 @@ export interface Searches {
   };
 }
 
-export type SearchAsk<Kind extends keyof Searches = keyof Searches> = {
+export type SearchRequest<Kind extends keyof Searches = keyof Searches> = {
   [One in Kind]: { readonly for: One; readonly spec: RunSpec } & Searches[One]['asked'];
 }[Kind];
 
-export type Found<Kind extends keyof Searches = keyof Searches> = Partial<Searches[Kind]['found']>;
+export type SearchUpdate<Kind extends keyof Searches = keyof Searches> = Partial<
+  Searches[Kind]['found']
+>;
 
 /**
  * Default memory limit of one search, in bytes. Phones kill a tab at a few hundred megabytes, and a
  * growing table briefly exists twice.
  */
-export const BYTES_IN_A_TAB = 128 * 1024 * 1024;
+export const DEFAULT_SEARCH_BYTES = 128 * 1024 * 1024;
 
 /** A counterexample: a run defined by steps that violates a claim. */
-export interface ShortRun {
+export interface CounterexampleRun {
   readonly claim: string;
-  readonly run: ShownRun;
+  readonly run: RunPayload;
   readonly steps: readonly { readonly event: number; readonly sentence: string }[];
   /** The first event after the steps. Some runs continue by themselves. */
   readonly until: number;
@@ -64,7 +69,7 @@ export interface ShortRun {
   readonly test: string;
 }
 
-export interface Configuration {
+export interface ModelSummary {
   readonly variant: string;
   /** False if the variant has no minimal model, so that the lesson's own cluster is used. */
   readonly isSmallest: boolean;
@@ -84,13 +89,13 @@ export interface Configuration {
   readonly doubts: { readonly [claim: string]: string };
   /** For each claim, the reason why no minimal model checks it. */
   readonly leftOut: { readonly [claim: string]: string };
-  readonly claims: readonly Pick<ClaimWords, 'name' | 'kind'>[];
+  readonly claims: readonly Pick<ClaimInfo, 'name' | 'kind'>[];
 }
 
-interface States {
+interface ModelCheckProgress {
   readonly report: SearchReport;
   /** Time since the search started, by the worker's clock. */
   readonly milliseconds: number;
   /** One counterexample for each violated claim. */
-  readonly violations: readonly ShortRun[];
+  readonly violations: readonly CounterexampleRun[];
 }

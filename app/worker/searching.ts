@@ -3,96 +3,110 @@
  * so it does not yield to other requests. This file is loaded on first use.
  */
 import { assert, unreachable } from '../../sim-core/base/assert.ts';
-import { testText } from '../../sim-core/explore/as-test.ts';
-import { shortening } from '../../sim-core/explore/shortest.ts';
+import { generateTest } from '../../sim-core/explore/generate-test.ts';
+import { startMinimizing } from '../../sim-core/explore/minimize.ts';
 import { auditSearch } from '../../sim-core/explore/states/audit.ts';
-import { configurationOf } from '../../sim-core/explore/states/configuration.ts';
-import { coverageOf } from '../../sim-core/explore/states/coverage.ts';
+import { getConfiguration } from '../../sim-core/explore/states/configuration.ts';
+import { measureCoverage } from '../../sim-core/explore/states/coverage.ts';
 import type { SearchReport } from '../../sim-core/explore/states/report.ts';
 import { searchStates } from '../../sim-core/explore/states/search.ts';
 import { NO_FAULTS } from '../../sim-core/run/budgets.ts';
-import { doubtsOf, notOnStates } from '../../sim-core/run/footings.ts';
+import { getStoredDoubts, whyNotModelChecked } from '../../sim-core/run/claim-coverage.ts';
 import { isObservation } from '../../sim-core/run/observation.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
-import { runner } from '../../sim-core/run/run.ts';
+import { createSeedRunner } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
-import { stepsTold } from '../../sim-core/run/step-words.ts';
-import { stepsOf, stepsRun } from '../../sim-core/run/steps.ts';
+import { describeSteps } from '../../sim-core/run/describe-steps.ts';
+import { findSteps, withSteps } from '../../sim-core/run/steps.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
-import type { Ask, Tell } from './messages.ts';
-import { inPieces, STATES_AT_ONCE } from './pieces.ts';
-import { BYTES_IN_A_TAB } from './search-messages.ts';
-import type { Configuration, Found, SearchAsk, ShortRun } from './search-messages.ts';
-import { showRun } from './shown-run.ts';
+import type { WorkerRequest, WorkerResponse } from './messages.ts';
+import { inChunks, STATES_PER_BATCH } from './chunks.ts';
+import { DEFAULT_SEARCH_BYTES } from './search-messages.ts';
+import type {
+  ModelSummary,
+  SearchUpdate,
+  SearchRequest,
+  CounterexampleRun,
+} from './search-messages.ts';
+import { buildRunPayload } from './run-payload.ts';
 
 /** Yields partial results, and returns an error message if the search is impossible. */
-type Pieces<Kind extends SearchAsk['for']> = Generator<Found<Kind>, string | void>;
+type Chunks<Kind extends SearchRequest['for']> = Generator<SearchUpdate<Kind>, string | void>;
 
-export function* searchInPieces(
+export function* searchInChunks(
   scenarios: readonly Scenario[],
-  { id, search }: Extract<Ask, { ask: 'search' }>,
-): Generator<Tell> {
+  { id, search }: Extract<WorkerRequest, { ask: 'search' }>,
+): Generator<WorkerResponse> {
   const prepared = prepareRun(scenarios, search.spec);
   if (!prepared.ok) return yield { tell: 'wrong', id, error: prepared.error };
-  const pieces = piecesOf(prepared.value.scenario, search);
-  let piece = pieces.next();
-  for (; !piece.done; piece = pieces.next()) {
-    yield { tell: 'search', id, found: piece.value, isOver: false };
+  const chunks = startSearch(prepared.value.scenario, search);
+  let chunk = chunks.next();
+  for (; !chunk.done; chunk = chunks.next()) {
+    yield { tell: 'search', id, found: chunk.value, isOver: false };
   }
-  yield typeof piece.value === 'string'
-    ? { tell: 'wrong', id, error: piece.value }
+  yield typeof chunk.value === 'string'
+    ? { tell: 'wrong', id, error: chunk.value }
     : { tell: 'search', id, found: {}, isOver: true };
 }
 
-function piecesOf(scenario: Scenario, search: SearchAsk): Generator<Found, string | void> {
+function startSearch(
+  scenario: Scenario,
+  search: SearchRequest,
+): Generator<SearchUpdate, string | void> {
   switch (search.for) {
     case 'shortest':
-      return shortestPieces(scenario, search);
+      return findCounterexample(scenario, search);
     case 'failure':
-      return failurePieces(scenario, search);
+      return findFailingSeed(scenario, search);
     case 'configurations':
-      return configurationPieces(scenario, search);
+      return listModels(scenario, search);
     case 'states':
-      return statesPieces(scenario, search);
+      return checkModel(scenario, search);
     case 'coverage':
-      return coveragePieces(scenario, search);
+      return streamCoverage(scenario, search);
     default:
       return unreachable(search);
   }
 }
 
-function* shortestPieces(scenario: Scenario, asked: SearchAsk<'shortest'>): Pieces<'shortest'> {
-  const { spec, claim, isThorough } = asked;
-  const most = { mostBytes: BYTES_IN_A_TAB, ...(isThorough ? { states: Infinity } : {}) };
-  const begun = shortening(scenario, spec, { claim, ...most });
-  if (!begun.ok) return begun.error;
-  let shown: RunSpec | null = null;
-  for (const _ of inPieces(() => begun.value.advance())) {
-    const report = begun.value.report();
-    const isNew: boolean = report.stage !== 'shrinking' && report.spec !== shown;
-    if (isNew) shown = report.spec;
-    yield isNew ? { report, short: shortRun(scenario, report.spec, claim) } : { report };
+function* findCounterexample(
+  scenario: Scenario,
+  request: SearchRequest<'shortest'>,
+): Chunks<'shortest'> {
+  const { spec, claim, isThorough } = request;
+  const limits = { mostBytes: DEFAULT_SEARCH_BYTES, ...(isThorough ? { states: Infinity } : {}) };
+  const search = startMinimizing(scenario, spec, { claim, ...limits });
+  if (!search.ok) return search.error;
+  let lastSent: RunSpec | null = null;
+  for (const _ of inChunks(() => search.value.advance())) {
+    const report = search.value.report();
+    const isNew: boolean = report.stage !== 'shrinking' && report.spec !== lastSent;
+    if (isNew) lastSent = report.spec;
+    yield isNew ? { report, short: buildCounterexample(scenario, report.spec, claim) } : { report };
   }
 }
 
-function* failurePieces(scenario: Scenario, asked: SearchAsk<'failure'>): Pieces<'failure'> {
-  const runSeed = runner(scenario, asked.spec, { skipFingerprint: true });
+function* findFailingSeed(
+  scenario: Scenario,
+  request: SearchRequest<'failure'>,
+): Chunks<'failure'> {
+  const runSeed = createSeedRunner(scenario, request.spec, { skipFingerprint: true });
   let [tried, hasFailed] = [0, false];
   const tryNext = (): boolean => {
-    const verdict = runSeed(++tried).verdicts.find(({ claim }) => claim === asked.claim);
+    const verdict = runSeed(++tried).verdicts.find(({ claim }) => claim === request.claim);
     hasFailed = verdict?.outcome === 'violated';
-    return !hasFailed && tried < asked.seeds;
+    return !hasFailed && tried < request.seeds;
   };
-  for (const _ of inPieces(tryNext)) yield hasFailed ? { tried, seed: tried } : { tried };
+  for (const _ of inChunks(tryNext)) yield hasFailed ? { tried, seed: tried } : { tried };
 }
 
-function* configurationPieces(
+function* listModels(
   scenario: Scenario,
-  { spec }: SearchAsk<'configurations'>,
-): Pieces<'configurations'> {
-  const configurations = scenario.lesson.variants.map(({ id: variant }): Configuration => {
-    const { config, isSmallest } = configurationOf(scenario, { ...spec, variant });
+  { spec }: SearchRequest<'configurations'>,
+): Chunks<'configurations'> {
+  const configurations = scenario.lesson.variants.map(({ id: variant }): ModelSummary => {
+    const { config, isSmallest } = getConfiguration(scenario, { ...spec, variant });
     return {
       variant,
       isSmallest,
@@ -102,8 +116,8 @@ function* configurationPieces(
       observations: scenario.lesson.claims
         .map(({ name }) => name)
         .filter((name) => isObservation(scenario.lesson, variant, name)),
-      doubts: doubtsOf(scenario, variant),
-      leftOut: notOnStates(scenario, variant),
+      doubts: getStoredDoubts(scenario, variant),
+      leftOut: whyNotModelChecked(scenario, variant),
       nodes: config.nodes.map(({ name }) => name),
       budgets: { ...NO_FAULTS, ...config.budgets },
       claims: config.claims.map(({ name, kind }) => ({ name, kind })),
@@ -112,52 +126,52 @@ function* configurationPieces(
   yield { configurations };
 }
 
-function* statesPieces(
+function* checkModel(
   scenario: Scenario,
-  { spec, options }: SearchAsk<'states'>,
-): Pieces<'states'> {
-  const { config, isSmallest } = configurationOf(scenario, spec);
-  const began = performance.now();
+  { spec, options }: SearchRequest<'states'>,
+): Chunks<'states'> {
+  const { config, isSmallest } = getConfiguration(scenario, spec);
+  const startedAt = performance.now();
   const search = searchStates(config, { seed: scenario.lesson.seed, ...options });
-  const violations = new Map<string, ShortRun>();
-  const newViolations = ({ findings, seed }: SearchReport): Found<'states'> => {
-    const known = violations.size;
+  const violations = new Map<string, CounterexampleRun>();
+  const newViolations = ({ findings, seed }: SearchReport): SearchUpdate<'states'> => {
+    const previousCount = violations.size;
     for (const finding of findings) {
       if (finding.outcome !== 'violated' || violations.has(finding.claim)) continue;
-      const run = stepsRun({ ...spec, seed }, finding.steps, isSmallest ? { smallest: true } : {});
-      violations.set(finding.claim, shortRun(scenario, run, finding.claim));
+      const run = withSteps({ ...spec, seed }, finding.steps, isSmallest ? { smallest: true } : {});
+      violations.set(finding.claim, buildCounterexample(scenario, run, finding.claim));
     }
-    return violations.size > known ? { violations: [...violations.values()] } : {};
+    return violations.size > previousCount ? { violations: [...violations.values()] } : {};
   };
-  for (const _ of inPieces(() => search.advance(STATES_AT_ONCE))) {
-    const found = search.report();
-    const report = found.reach === 'under way' ? found : auditSearch(config, found);
-    yield { report, milliseconds: performance.now() - began, ...newViolations(report) };
+  for (const _ of inChunks(() => search.advance(STATES_PER_BATCH))) {
+    const rawReport = search.report();
+    const report = rawReport.reach === 'under way' ? rawReport : auditSearch(config, rawReport);
+    yield { report, milliseconds: performance.now() - startedAt, ...newViolations(report) };
   }
 }
 
-function* coveragePieces(
+function* streamCoverage(
   scenario: Scenario,
-  { spec, seeds }: SearchAsk<'coverage'>,
-): Pieces<'coverage'> {
-  const coverage = coverageOf(scenario, spec);
+  { spec, seeds }: SearchRequest<'coverage'>,
+): Chunks<'coverage'> {
+  const coverage = measureCoverage(scenario, spec);
   let left = seeds;
-  for (const _ of inPieces(() => coverage.advance(1) && --left > 0)) {
+  for (const _ of inChunks(() => coverage.advance(1) && --left > 0)) {
     yield { report: coverage.report() };
   }
 }
 
-function shortRun(scenario: Scenario, spec: RunSpec, claim: string): ShortRun {
-  const run = showRun([scenario], spec);
+function buildCounterexample(scenario: Scenario, spec: RunSpec, claim: string): CounterexampleRun {
+  const run = buildRunPayload([scenario], spec);
   assert(run.ok, 'the steps of a counterexample must be runnable');
   const trace = openTrace(run.value.trace);
-  const length = stepsOf(spec)?.steps.length ?? 0;
-  const told = stepsTold(trace, length + 1);
+  const length = findSteps(spec)?.steps.length ?? 0;
+  const described = describeSteps(trace, length + 1);
   return {
     claim,
     run: run.value,
-    steps: told.slice(0, length),
-    until: told[length]?.event ?? trace.length,
-    test: testText(scenario, spec, claim),
+    steps: described.slice(0, length),
+    until: described[length]?.event ?? trace.length,
+    test: generateTest(scenario, spec, claim),
   };
 }

@@ -3,40 +3,43 @@
  * The worker reads new messages between chunks of work, so a request can be cancelled.
  */
 import { unreachable } from '../../sim-core/base/assert.ts';
-import { outcomesOf } from '../../sim-core/explore/often.ts';
+import { sampleOutcomes } from '../../sim-core/explore/outcome-rates.ts';
 import { tallyRuns } from '../../sim-core/explore/tally.ts';
-import { footingsOf } from '../../sim-core/run/footings.ts';
+import { computeCoverage } from '../../sim-core/run/claim-coverage.ts';
 import { findScenario, prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
-import { buffersOf } from '../../sim-core/trace/columns.ts';
-import { checkInPieces } from './checking.ts';
-import type { Ask, Tell } from './messages.ts';
-import { tellCharts, tellSteps } from './charts.ts';
+import { getBuffers } from '../../sim-core/trace/columns.ts';
+import { checkInChunks } from './checking.ts';
+import type { WorkerRequest, WorkerResponse } from './messages.ts';
+import { describeMachines, describeSteps } from './machines.ts';
 import { explainLink } from './correcting.ts';
-import { exploreInPieces, tellEndings } from './exploring.ts';
-import { scenariosFor, tellGrade } from './grading.ts';
-import { prepare, takePrepared } from './prepared.ts';
-import { showRun } from './shown-run.ts';
+import { exploreInChunks, computeEndings } from './exploring.ts';
+import { loadScenarios, gradeAttempt } from './grading.ts';
+import { prefetchRun, takePrefetched } from './prefetch.ts';
+import { buildRunPayload } from './run-payload.ts';
 
 /** The worker's global scope, which the DOM types do not declare. */
 interface WorkerScope {
   /** Link of the first run that the page will request, or ''. */
   readonly name: string;
-  postMessage(tell: Tell, transfer: readonly ArrayBufferLike[]): void;
-  addEventListener(type: 'message', listener: (event: { readonly data: Ask }) => void): void;
+  postMessage(respond: WorkerResponse, transfer: readonly ArrayBufferLike[]): void;
+  addEventListener(
+    type: 'message',
+    listener: (event: { readonly data: WorkerRequest }) => void,
+  ): void;
 }
 
 /** The work for one request, in chunks. The last chunk yields the final response. */
-type Work = Iterator<Tell>;
+type Work = Iterator<WorkerResponse>;
 
 const scope = globalThis as unknown as WorkerScope;
 const queue = new Map<number, Work>();
 /** Requests whose scenarios are still loading. */
 const loading = new Set<number>();
-const turn = new MessageChannel();
+const scheduler = new MessageChannel();
 
 // A load failure is reported when the page requests the run.
-if (scope.name !== '') prepare(scope.name).catch(() => undefined);
+if (scope.name !== '') prefetchRun(scope.name).catch(() => undefined);
 
 scope.addEventListener('message', ({ data }) => {
   if (data.ask === 'stop') {
@@ -45,168 +48,174 @@ scope.addEventListener('message', ({ data }) => {
     return;
   }
   loading.add(data.id);
-  void begin(data);
+  void handleRequest(data);
 });
 
 /** A request about a scenario. */
-type Question = Exclude<Ask, { ask: 'stop' | 'recording' | 'grade' | 'search' }>;
+type ScenarioRequest = Exclude<WorkerRequest, { ask: 'stop' | 'recording' | 'grade' | 'search' }>;
 
-async function begin(asked: Exclude<Ask, { ask: 'stop' }>): Promise<void> {
-  const { id } = asked;
+async function handleRequest(request: Exclude<WorkerRequest, { ask: 'stop' }>): Promise<void> {
+  const { id } = request;
   try {
-    if (asked.ask === 'recording') return await read(asked);
-    if (asked.ask === 'grade') {
-      const told = await tellGrade(asked);
-      if (loading.has(id)) tell(told);
+    if (request.ask === 'recording') return await read(request);
+    if (request.ask === 'grade') {
+      const response = await gradeAttempt(request);
+      if (loading.has(id)) respond(response);
       return;
     }
-    const work = await loaded(asked);
+    const work = await loadWork(request);
     // The request may have been cancelled while loading.
     if (!loading.has(id)) return;
     queue.set(id, work);
-    if (queue.size === 1) nextTurn();
+    if (queue.size === 1) scheduleNext();
   } catch (error) {
-    tellBroken(id, error);
+    reportInternalError(id, error);
   } finally {
     loading.delete(id);
   }
 }
 
 /** Loads the modules that a request needs and returns its work. */
-async function loaded(asked: Question | Extract<Ask, { ask: 'search' }>): Promise<Work> {
-  if (asked.ask === 'search') {
-    const { searchInPieces } = await import('./searching.ts');
-    return searchInPieces(await scenariosFor(asked.search.spec.scenario), asked);
+async function loadWork(
+  request: ScenarioRequest | Extract<WorkerRequest, { ask: 'search' }>,
+): Promise<Work> {
+  if (request.ask === 'search') {
+    const { searchInChunks } = await import('./searching.ts');
+    return searchInChunks(await loadScenarios(request.search.spec.scenario), request);
   }
-  const wanted = asked.ask === 'check' ? asked.scenario : asked.spec.scenario;
+  const wanted = request.ask === 'check' ? request.scenario : request.spec.scenario;
   // A script on the page can send a value of any type.
-  return workOf(asked, await scenariosFor(String(wanted)));
+  return createWork(request, await loadScenarios(String(wanted)));
 }
 
-type RecordingAsk = Extract<Ask, { ask: 'recording' }>;
+type RecordingRequest = Extract<WorkerRequest, { ask: 'recording' }>;
 
 /** The recording parser is loaded on first use. */
-async function read({ id, file }: RecordingAsk): Promise<void> {
+async function read({ id, file }: RecordingRequest): Promise<void> {
   const { readRecording } = await import('../../sim-core/exchange/recording/read.ts');
   const recording = readRecording(await file.text());
   if (!loading.has(id)) return;
-  tell(
+  respond(
     recording.ok
       ? { tell: 'recording', id, recording: recording.value }
       : { tell: 'wrong', id, error: recording.error },
   );
 }
 
-function workOf(asked: Question, scenarios: readonly Scenario[]): Work {
-  switch (asked.ask) {
+function createWork(request: ScenarioRequest, scenarios: readonly Scenario[]): Work {
+  switch (request.ask) {
     case 'run':
-      return runWork(asked, scenarios);
+      return runWork(request, scenarios);
     case 'check':
-      return checkWork(asked, scenarios);
+      return checkWork(request, scenarios);
     case 'often':
-      return oftenWork(asked, scenarios);
+      return outcomesWork(request, scenarios);
     case 'tally':
-      return tallyWork(asked, scenarios);
+      return tallyWork(request, scenarios);
     case 'endings':
-      return inOnePiece(() => tellEndings(scenarios, asked));
+      return singleChunk(() => computeEndings(scenarios, request));
     case 'races':
     case 'chances':
-      return exploreInPieces(scenarios, asked);
+      return exploreInChunks(scenarios, request);
     case 'charts':
-      return inOnePiece(() => tellCharts(scenarios, asked));
+      return singleChunk(() => describeMachines(scenarios, request));
     case 'footings':
-      return footingsWork(asked, scenarios);
+      return coverageWork(request, scenarios);
     case 'steps':
-      return inOnePiece(() => tellSteps(scenarios, asked));
+      return singleChunk(() => describeSteps(scenarios, request));
     case 'correction':
-      return explainLink(scenarios, asked);
+      return explainLink(scenarios, request);
     default:
-      return unreachable(asked);
+      return unreachable(request);
   }
 }
 
-turn.port1.onmessage = () => {
+scheduler.port1.onmessage = () => {
   const next = queue.entries().next().value;
   if (!next) return;
   // Round-robin scheduling, so that a long check does not block short runs.
   const [id, work] = next;
   queue.delete(id);
-  if (servePiece(id, work)) queue.set(id, work);
-  if (queue.size > 0) nextTurn();
+  if (serveChunk(id, work)) queue.set(id, work);
+  if (queue.size > 0) scheduleNext();
 };
 
-function nextTurn(): void {
-  turn.port2.postMessage(null);
+function scheduleNext(): void {
+  scheduler.port2.postMessage(null);
 }
 
 /** Runs one chunk. Returns true if there is more work. */
-function servePiece(id: number, work: Work): boolean {
+function serveChunk(id: number, work: Work): boolean {
   try {
-    const piece = work.next();
-    if (piece.done) return false;
-    tell(piece.value);
+    const chunk = work.next();
+    if (chunk.done) return false;
+    respond(chunk.value);
     return true;
   } catch (error) {
-    tellBroken(id, error);
+    reportInternalError(id, error);
     return false;
   }
 }
 
-function tellBroken(id: number, error: unknown): void {
-  tell({ tell: 'broken', id, error: error instanceof Error ? error.message : String(error) });
+function reportInternalError(id: number, error: unknown): void {
+  respond({ tell: 'broken', id, error: error instanceof Error ? error.message : String(error) });
 }
 
-function tell(said: Tell): void {
-  scope.postMessage(said, buffersIn(said));
+function respond(response: WorkerResponse): void {
+  scope.postMessage(response, getTransferables(response));
 }
 
-function buffersIn(said: Tell): readonly ArrayBufferLike[] {
-  if (said.tell === 'run') return buffersOf(said.run.trace);
-  if (said.tell === 'grade') return said.grade.shownBy ? buffersOf(said.grade.shownBy.trace) : [];
-  return said.tell === 'recording' ? buffersOf(said.recording.trace) : [];
+function getTransferables(response: WorkerResponse): readonly ArrayBufferLike[] {
+  if (response.tell === 'run') return getBuffers(response.run.trace);
+  if (response.tell === 'grade')
+    return response.grade.shownBy ? getBuffers(response.grade.shownBy.trace) : [];
+  return response.tell === 'recording' ? getBuffers(response.recording.trace) : [];
 }
 
-type RunAsk = Extract<Ask, { ask: 'run' }>;
+type RunRequestMessage = Extract<WorkerRequest, { ask: 'run' }>;
 
-function* runWork({ id, spec, asks = false }: RunAsk, scenarios: readonly Scenario[]): Work {
-  const run = takePrepared(spec, asks) ?? showRun(scenarios, spec, asks);
+function* runWork(
+  { id, spec, asks = false }: RunRequestMessage,
+  scenarios: readonly Scenario[],
+): Work {
+  const run = takePrefetched(spec, asks) ?? buildRunPayload(scenarios, spec, asks);
   yield run.ok ? { tell: 'run', id, run: run.value } : { tell: 'wrong', id, error: run.error };
 }
 
-type OftenAsk = Extract<Ask, { ask: 'often' }>;
+type OutcomesRequest = Extract<WorkerRequest, { ask: 'often' }>;
 
-function* oftenWork({ id, spec, seeds }: OftenAsk, scenarios: readonly Scenario[]): Work {
+function* outcomesWork({ id, spec, seeds }: OutcomesRequest, scenarios: readonly Scenario[]): Work {
   const prepared = prepareRun(scenarios, spec);
   yield prepared.ok
-    ? { tell: 'often', id, outcomes: outcomesOf(prepared.value.scenario, spec, seeds) }
+    ? { tell: 'often', id, outcomes: sampleOutcomes(prepared.value.scenario, spec, seeds) }
     : { tell: 'wrong', id, error: prepared.error };
 }
 
-type TallyAsk = Extract<Ask, { ask: 'tally' }>;
+type TallyRequest = Extract<WorkerRequest, { ask: 'tally' }>;
 
-function* tallyWork({ id, spec, seeds }: TallyAsk, scenarios: readonly Scenario[]): Work {
+function* tallyWork({ id, spec, seeds }: TallyRequest, scenarios: readonly Scenario[]): Work {
   const prepared = prepareRun(scenarios, spec);
   yield prepared.ok
     ? { tell: 'tally', id, tally: tallyRuns(prepared.value.scenario, spec, seeds) }
     : { tell: 'wrong', id, error: prepared.error };
 }
 
-type FootingsAsk = Extract<Ask, { ask: 'footings' }>;
+type CoverageRequest = Extract<WorkerRequest, { ask: 'footings' }>;
 
-function* footingsWork({ id, spec }: FootingsAsk, scenarios: readonly Scenario[]): Work {
+function* coverageWork({ id, spec }: CoverageRequest, scenarios: readonly Scenario[]): Work {
   const scenario = findScenario(spec.scenario, scenarios);
   yield scenario.ok
-    ? { tell: 'footings', id, footings: footingsOf(scenario.value, spec.variant) }
+    ? { tell: 'footings', id, footings: computeCoverage(scenario.value, spec.variant) }
     : { tell: 'wrong', id, error: scenario.error };
 }
 
-function* inOnePiece(answer: () => Tell): Work {
-  yield answer();
+function* singleChunk(compute: () => WorkerResponse): Work {
+  yield compute();
 }
 
-type CheckAsk = Extract<Ask, { ask: 'check' }>;
+type CheckRequest = Extract<WorkerRequest, { ask: 'check' }>;
 
-function* checkWork(asked: CheckAsk, scenarios: readonly Scenario[]): Work {
-  const { id } = asked;
-  for (const piece of checkInPieces(scenarios, asked)) yield { ...piece, id };
+function* checkWork(request: CheckRequest, scenarios: readonly Scenario[]): Work {
+  const { id } = request;
+  for (const chunk of checkInChunks(scenarios, request)) yield { ...chunk, id };
 }

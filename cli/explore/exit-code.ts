@@ -1,6 +1,6 @@
 /** The exit code of `lightcone explore`, for a search and for seeds alike. */
-import { allOf } from '../../sim-core/base/numbers-in-words.ts';
-import { answer, type Answer } from '../answer.ts';
+import { formatList } from '../../sim-core/base/format.ts';
+import { commandResult, type CommandResult } from '../command-result.ts';
 
 export interface ClaimResult {
   readonly claim: string;
@@ -16,18 +16,18 @@ export function concludeExplore(
   out: string,
   results: readonly ClaimResult[],
   requested: readonly string[] | undefined,
-): Answer {
+): CommandResult {
   const namesWith = (wanted: ClaimResult['status']): string[] =>
     results.filter(({ status }) => status === wanted).map(({ claim }) => claim);
-  if (namesWith('violated').length > 0) return answer(out, 1);
-  if (!requested && namesWith('holds').length > 0) return answer(out, 0);
+  if (namesWith('violated').length > 0) return commandResult(out, 1);
+  if (!requested && namesWith('holds').length > 0) return commandResult(out, 0);
   const problems = (['not exercised', 'not judged'] as const).flatMap((status) => {
     const names = namesWith(status);
     const verb = names.length === 1 ? 'was' : 'were';
-    return names.length === 0 ? [] : [`${allOf(names)} ${verb} ${status}.`];
+    return names.length === 0 ? [] : [`${formatList(names)} ${verb} ${status}.`];
   });
   if (results.length === 0) problems.push('this configuration has no claim.');
-  if (problems.length === 0) return answer(out, 0);
+  if (problems.length === 0) return commandResult(out, 0);
   return {
     out,
     errors: [`${requested ? '' : 'Nothing was checked: '}${problems.join(' ')}`],

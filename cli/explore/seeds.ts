@@ -1,57 +1,61 @@
 /** `lightcone explore <id> --seeds n`: samples n runs and reports verdicts and state coverage. */
-import { grouped } from '../../sim-core/base/numbers-in-words.ts';
-import { coverageOf } from '../../sim-core/explore/states/coverage.ts';
-import { RUNS_A_POINT, type CoverageReport } from '../../sim-core/explore/states/report.ts';
+import { formatNumber } from '../../sim-core/base/format.ts';
+import { measureCoverage } from '../../sim-core/explore/states/coverage.ts';
+import { RUNS_PER_POINT, type CoverageReport } from '../../sim-core/explore/states/report.ts';
 import { addTallies, NO_RUNS, tallyRuns, type Tally } from '../../sim-core/explore/tally.ts';
 import { describeObservation, isObservation } from '../../sim-core/run/observation.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import type { VerdictFlags } from '../../sim-core/run/verdict-flags.ts';
-import { json, type Answer } from '../answer.ts';
+import { toJson, type CommandResult } from '../command-result.ts';
 import { describeVerdict } from '../describe-verdict.ts';
-import { indented, table, type Terminal } from '../terminal.ts';
+import { indent, formatTable, type Terminal } from '../terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
-import type { Telling } from './states.ts';
+import type { ExploreContext } from './states.ts';
 
 /** Number of runs between two progress updates. */
-const AT_ONCE = 100;
+const RUNS_PER_UPDATE = 100;
 
 /** The coverage curve has one row per thousand runs. Beyond this limit, rows are merged. */
-const MOST_ROWS = 20;
-const WIDEST_BAR = 40;
+const MAX_ROWS = 20;
+const MAX_BAR_WIDTH = 40;
 
-export function seedsAnswer(scenario: Scenario, seeds: number, telling: Telling): Answer {
-  const { asked, subject, terminal } = telling;
+export function sampleSeeds(
+  scenario: Scenario,
+  seeds: number,
+  context: ExploreContext,
+): CommandResult {
+  const { asked, subject, terminal } = context;
   const { variant, options } = asked;
   const spec = { variant, parameters: {} };
-  const coverage = coverageOf(scenario, spec);
+  const coverage = measureCoverage(scenario, spec);
   let tally = NO_RUNS;
-  for (let first = 1; first <= seeds; first += AT_ONCE) {
-    const last = Math.min(seeds, first + AT_ONCE - 1);
+  for (let first = 1; first <= seeds; first += RUNS_PER_UPDATE) {
+    const last = Math.min(seeds, first + RUNS_PER_UPDATE - 1);
     tally = addTallies(tally, tallyRuns(scenario, spec, { first, last }));
     coverage.advance(last - first + 1);
-    terminal.progress(`${grouped(last)} of ${grouped(seeds)} seeds`);
+    terminal.progress(`${formatNumber(last)} of ${formatNumber(seeds)} seeds`);
   }
   terminal.progress('');
-  const claims = claimsIn(tally, scenario, variant).filter(({ claim }) => {
+  const claims = listClaims(tally, scenario, variant).filter(({ claim }) => {
     return options.claims?.includes(claim) ?? true;
   });
   const conclude = (out: string) => concludeExplore(out, claims.map(classify), options.claims);
   const seen = { smallest: subject.isSmallest, ...coverage.report() };
   const all = { scenario: asked.id, variant, reach: 'seeds', seeds, claims, coverage: seen };
-  if (telling.isJson) return conclude(json(all));
-  const rows = claims.map((one) => rowOf(one, seeds, terminal));
+  if (context.isJson) return conclude(toJson(all));
+  const rows = claims.map((one) => formatRow(one, seeds, terminal));
   const text = [
     `${asked.id}, ${variant}`,
-    indented(table(rows, terminal.width - 2), 2),
-    table([[seenWords(seen, subject.isSmallest)]], terminal.width),
-    indented(table(curveOf(seen), terminal.width - 2), 2),
+    indent(formatTable(rows, terminal.width - 2), 2),
+    formatTable([[describeVisited(seen, subject.isSmallest)]], terminal.width),
+    indent(formatTable(formatCurve(seen), terminal.width - 2), 2),
   ];
   return conclude(text.join('\n\n'));
 }
 
-type SampledClaim = ReturnType<typeof claimsIn>[number];
+type SampledClaim = ReturnType<typeof listClaims>[number];
 
-function claimsIn({ claims }: Tally, { lesson }: Scenario, variant: string) {
+function listClaims({ claims }: Tally, { lesson }: Scenario, variant: string) {
   return Object.entries(claims).map(([claim, { violated, unknown, tested }]) => {
     const kind = lesson.claims.find(({ name }) => name === claim)?.kind ?? 'always';
     const { times, first } = violated;
@@ -70,10 +74,10 @@ function classify({ claim, tested, violated, unknown, observation }: SampledClai
   return { claim, status: tested > unknown ? 'holds' : 'not judged' };
 }
 
-function rowOf(one: SampledClaim, seeds: number, { ink }: Terminal) {
+function formatRow(one: SampledClaim, seeds: number, { ink }: Terminal) {
   const { claim, kind, tested, violated, first, unknown } = one;
   if (violated > 0) {
-    const rate = `in ${grouped(violated)} of ${grouped(seeds)} runs`;
+    const rate = `in ${formatNumber(violated)} of ${formatNumber(seeds)} runs`;
     if (one.observation) {
       return [ink.soft('○'), claim, `observation: ${describeObservation(kind, rate)}`];
     }
@@ -84,39 +88,43 @@ function rowOf(one: SampledClaim, seeds: number, { ink }: Terminal) {
     return [ink.unsure('–'), claim, 'not exercised. Its premise occurred in no run.'];
   }
   const verdict = describeVerdict(kind, { on: 'seeds', seeds: tested - unknown, why: '' });
-  const open = unknown > 0 ? `; unknown in ${grouped(unknown)}` : '';
+  const open = unknown > 0 ? `; unknown in ${formatNumber(unknown)}` : '';
   const idle = tested < seeds ? '; not exercised in the other runs' : '';
   return [ink.unsure('≈'), claim, `${verdict}${open}${idle}`];
 }
 
-function seenWords({ seeds, states, known, isFull }: CoverageReport, isSmallest: boolean): string {
+function describeVisited(
+  { seeds, states, known, isFull }: CoverageReport,
+  isSmallest: boolean,
+): string {
   const of = isSmallest ? ' of the minimal model' : '';
-  const runs = `${grouped(seeds)} ${seeds === 1 ? 'run' : 'runs'}${of}`;
+  const runs = `${formatNumber(seeds)} ${seeds === 1 ? 'run' : 'runs'}${of}`;
   const full = isFull ? ' Counting stopped at the memory limit.' : '';
-  if (known === null) return `${runs} visited ${grouped(states)} states.${full}`;
-  const all = `${grouped(known.states)} states that are reachable without crashes and losses`;
+  if (known === null) return `${runs} visited ${formatNumber(states)} states.${full}`;
+  const all = `${formatNumber(known.states)} states that are reachable without crashes and losses`;
   return (
-    `${runs} visited ${grouped(states)} of the ${all} (${perCent(states, known.states)}). Model ` +
-    'checking may count more states, because it includes the state that claims keep.'
+    `${runs} visited ${formatNumber(states)} of the ${all} ` +
+    `(${formatPercent(states, known.states)}). Model checking may count more states, because ` +
+    'it includes the state that claims keep.'
   );
 }
 
-function curveOf({ seeds, fresh, known }: CoverageReport): string[][] {
-  const each = Math.ceil(fresh.length / MOST_ROWS);
+function formatCurve({ seeds, fresh, known }: CoverageReport): string[][] {
+  const each = Math.ceil(fresh.length / MAX_ROWS);
   const rows = Array.from({ length: Math.ceil(fresh.length / each) }, (_, row) => {
     const end = Math.min(fresh.length, (row + 1) * each);
     return { end, found: fresh.slice(row * each, end).reduce((sum, one) => sum + one, 0) };
   });
-  const most = Math.max(1, ...rows.map(({ found }) => found));
+  const max = Math.max(1, ...rows.map(({ found }) => found));
   return rows.map(({ end, found }) => [
-    `up to seed ${grouped(Math.min(seeds, end * RUNS_A_POINT))}`,
-    ...(known ? [perCent(known.seen[end - 1] ?? 0, known.states)] : []),
-    `${grouped(found)} new states`,
-    '█'.repeat(Math.ceil((WIDEST_BAR * found) / most)),
+    `up to seed ${formatNumber(Math.min(seeds, end * RUNS_PER_POINT))}`,
+    ...(known ? [formatPercent(known.seen[end - 1] ?? 0, known.states)] : []),
+    `${formatNumber(found)} new states`,
+    '█'.repeat(Math.ceil((MAX_BAR_WIDTH * found) / max)),
   ]);
 }
 
 /** Formats a percentage without rounding up to 100%. */
-function perCent(some: number, all: number): string {
+function formatPercent(some: number, all: number): string {
   return `${some < all ? Math.min(99, Math.round((100 * some) / all)) : 100}%`;
 }

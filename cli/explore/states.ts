@@ -1,49 +1,49 @@
 /** Output of a state search, as text or JSON. */
 import { assert } from '../../sim-core/base/assert.ts';
-import { allOf, count, grouped } from '../../sim-core/base/numbers-in-words.ts';
+import { formatList, count, formatNumber } from '../../sim-core/base/format.ts';
 import type { ClaimKind } from '../../sim-core/checkers/claim.ts';
 import { auditSearch } from '../../sim-core/explore/states/audit.ts';
 import { describeVacuity, MISSED_BY_SEARCH } from '../../sim-core/explore/states/report.ts';
-import { MEGABYTE, MOST_BYTES } from '../../sim-core/explore/states/report.ts';
-import type { Finding, SearchAnswer, SearchReport } from '../../sim-core/explore/states/report.ts';
-import { alikeWithin } from '../../sim-core/explore/states/symmetry.ts';
-import { budgetWords, type Budgets } from '../../sim-core/run/budgets.ts';
-import { doubtsOf } from '../../sim-core/run/footings.ts';
+import { MEGABYTE, MAX_BYTES } from '../../sim-core/explore/states/report.ts';
+import type { Finding, SearchResult, SearchReport } from '../../sim-core/explore/states/report.ts';
+import { findSymmetricGroups } from '../../sim-core/explore/states/symmetry.ts';
+import { describeBudgets, type Budgets } from '../../sim-core/run/budgets.ts';
+import { getStoredDoubts } from '../../sim-core/run/claim-coverage.ts';
 import { writeLink } from '../../sim-core/run/link.ts';
 import { describeObservation, isObservation } from '../../sim-core/run/observation.ts';
-import { runBuilt } from '../../sim-core/run/run.ts';
-import { stepsTold } from '../../sim-core/run/step-words.ts';
-import { stepsRun } from '../../sim-core/run/steps.ts';
+import { runCluster } from '../../sim-core/run/run.ts';
+import { describeSteps } from '../../sim-core/run/describe-steps.ts';
+import { withSteps } from '../../sim-core/run/steps.ts';
 import type { VerdictFlags } from '../../sim-core/run/verdict-flags.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
-import { json, type Answer } from '../answer.ts';
+import { toJson, type CommandResult } from '../command-result.ts';
 import { describeVerdict } from '../describe-verdict.ts';
-import { indented, table, type Terminal } from '../terminal.ts';
-import type { Asked, Subject } from './asked.ts';
+import { indent, formatTable, type Terminal } from '../terminal.ts';
+import type { ExploreRequest, SearchTarget } from './request.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
 
-export interface Found extends SearchAnswer {
+export interface SearchOutcome extends SearchResult {
   /** The field with the most values. Shards lack it, and it is shown only at the memory limit. */
   readonly varying?: SearchReport['varying'];
 }
 
-export interface Telling {
-  readonly asked: Asked;
-  readonly subject: Subject;
+export interface ExploreContext {
+  readonly asked: ExploreRequest;
+  readonly subject: SearchTarget;
   readonly isJson: boolean;
   readonly terminal: Terminal;
 }
 
 /** A finding with its counterexample, if any. `doubt` explains why “holds” is weak evidence. */
-type Told = Finding &
+type ClaimReport = Finding &
   VerdictFlags & {
     readonly kind: ClaimKind;
-    readonly run?: ShortestRun;
+    readonly run?: Counterexample;
     readonly doubt?: string;
   };
 
-interface ShortestRun {
+interface Counterexample {
   readonly told: readonly string[];
   /** The verdict's explanation. */
   readonly sentence: string;
@@ -52,30 +52,38 @@ interface ShortestRun {
   readonly link: string | null;
 }
 
-export function statesAnswer(searched: Found, telling: Telling): Answer {
-  const found = auditSearch(telling.subject.config, searched);
-  const claims = found.findings.map((finding) => toldOf(finding, found, telling));
-  const out = (telling.isJson ? asJson : asText)(found, claims, telling);
-  const concluded = concludeExplore(out, claims.map(classify), telling.asked.options.claims);
+export function reportSearch(searched: SearchOutcome, context: ExploreContext): CommandResult {
+  const found = auditSearch(context.subject.config, searched);
+  const claims = found.findings.map((finding) => buildClaimReport(finding, found, context));
+  const out = (context.isJson ? formatJson : formatText)(found, claims, context);
+  const concluded = concludeExplore(out, claims.map(classify), context.asked.options.claims);
   return concluded.exit === 0 && found.reach === 'memory' ? { ...concluded, exit: 2 } : concluded;
 }
 
-function classify({ claim, outcome, exercised, observation }: Told): ClaimResult {
+function classify({ claim, outcome, exercised, observation }: ClaimReport): ClaimResult {
   if (exercised === false) return { claim, status: 'not exercised' };
   return { claim, status: observation ? 'observation' : outcome };
 }
 
-function asJson(found: Found, claims: readonly Told[], telling: Telling): string {
-  const { id: scenario, variant, size } = telling.asked;
+function formatJson(
+  found: SearchOutcome,
+  claims: readonly ClaimReport[],
+  context: ExploreContext,
+): string {
+  const { id: scenario, variant, size } = context.asked;
   const { reach, states, depth, widths, budgets, isSymmetric, hasReadings, hasPrompt } = found;
   const what = { scenario, variant, ...(size === null ? {} : { size }) };
-  const how = { smallest: telling.subject.isSmallest, isSymmetric, hasReadings, hasPrompt };
-  const { disabled } = telling.subject.config;
+  const how = { smallest: context.subject.isSmallest, isSymmetric, hasReadings, hasPrompt };
+  const { disabled } = context.subject.config;
   const all = { ...what, reach, states, depth, widths, budgets, endless: disabled, ...how, claims };
-  return json({ ...all, asymmetry: found.asymmetry });
+  return toJson({ ...all, asymmetry: found.asymmetry });
 }
 
-function toldOf(finding: Finding, { seed }: Found, { asked, subject }: Telling): Told {
+function buildClaimReport(
+  finding: Finding,
+  { seed }: SearchOutcome,
+  { asked, subject }: ExploreContext,
+): ClaimReport {
   const { config, isSmallest, scenario } = subject;
   const kind = config.claims.find(({ name }) => name === finding.claim)?.kind ?? 'always';
   const { id, variant } = asked;
@@ -86,46 +94,52 @@ function toldOf(finding: Finding, { seed }: Found, { asked, subject }: Telling):
     return { ...finding, kind, exercised: false, ...flags, doubt };
   }
   if (finding.outcome !== 'violated') {
-    const isTold = scenario !== null && finding.outcome === 'holds';
-    const doubt = isTold ? doubtsOf(scenario, variant)[finding.claim] : undefined;
+    const canDoubt = scenario !== null && finding.outcome === 'holds';
+    const doubt = canDoubt ? getStoredDoubts(scenario, variant)[finding.claim] : undefined;
     return { ...finding, kind, ...flags, ...(doubt === undefined ? {} : { doubt }) };
   }
   const plain = { scenario: id, variant, parameters: {}, seed, interventions: [] };
-  const spec = stepsRun(plain, finding.steps, isSmallest ? { smallest: true } : {});
-  const { trace, verdicts, fingerprint } = runBuilt(config, spec, { record: true });
+  const spec = withSteps(plain, finding.steps, isSmallest ? { smallest: true } : {});
+  const { trace, verdicts, fingerprint } = runCluster(config, spec, { record: true });
   const verdict = verdicts.find(({ claim }) => claim === finding.claim);
   assert(
     trace !== null && verdict !== undefined,
     'a minimal counterexample has a trace and a verdict',
   );
   const guide = scenario?.family ? { guide: scenario.family.guide } : {};
-  const told = stepsTold(openTrace({ ...trace, ...guide })).map(({ sentence }) => sentence);
+  const told = describeSteps(openTrace({ ...trace, ...guide })).map(({ sentence }) => sentence);
   const link = scenario && writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
-  const sentence = verdict.outcome === 'violated' ? verdict.sentence : NOT_WITH_TIME;
+  const sentence = verdict.outcome === 'violated' ? verdict.sentence : ONLY_WITH_STOPPED_CLOCKS;
   return { ...finding, kind, ...flags, run: { told, sentence, witness: verdict.witness, link } };
 }
 
-const NOT_WITH_TIME =
+const ONLY_WITH_STOPPED_CLOCKS =
   'These steps violate the claim only if the clocks that the nodes read do not advance.';
 
-function asText(found: Found, claims: readonly Told[], telling: Telling): string {
-  const { asked, subject, terminal } = telling;
+function formatText(
+  found: SearchOutcome,
+  claims: readonly ClaimReport[],
+  context: ExploreContext,
+): string {
+  const { asked, subject, terminal } = context;
   const { ink, width } = terminal;
-  const nodes = allOf(subject.config.nodes.map(({ name }) => name));
+  const nodes = formatList(subject.config.nodes.map(({ name }) => name));
   const smallest = subject.scenario && subject.isSmallest ? 'minimal model with ' : '';
-  const facts = factsOf(found, telling).map(([name, words]) => [ink.soft(name), words]);
-  const rows = claims.map((one) => rowOf(one, found, terminal));
+  const facts = describeSearch(found, context).map(([name, words]) => [ink.soft(name), words]);
+  const rows = claims.map((one) => formatRow(one, found, terminal));
   const shown = claims.filter(({ observation }) => !observation || asked.options.claims);
-  const runs = shown.flatMap((one) => (one.run ? [runWords(one, one.run, terminal)] : []));
+  const runs = shown.flatMap((one) =>
+    one.run ? [formatCounterexample(one, one.run, terminal)] : [],
+  );
   return [
     `${asked.id}, ${asked.variant}: ${smallest}${nodes}`,
-    indented(table(rows, width - 2), 2),
-    indented(table(facts, width - 2), 2),
+    indent(formatTable(rows, width - 2), 2),
+    indent(formatTable(facts, width - 2), 2),
     ...runs,
   ].join('\n\n');
 }
 
-function rowOf(one: Told, found: Found, { ink }: Terminal): string[] {
+function formatRow(one: ClaimReport, found: SearchOutcome, { ink }: Terminal): string[] {
   const { claim, kind } = one;
   if (one.outcome === 'not judged') return [ink.unsure('?'), claim, `not judged. ${one.why}`];
   const doubt = one.doubt === undefined ? '' : `. ${one.doubt}`;
@@ -146,20 +160,27 @@ function rowOf(one: Told, found: Found, { ink }: Terminal): string[] {
   return [reach === 'all' ? ink.good('✓') : ink.unsure('…'), claim, verdict + where + doubt];
 }
 
-function factsOf(found: Found, telling: Telling): (readonly [string, string])[] {
+function describeSearch(
+  found: SearchOutcome,
+  context: ExploreContext,
+): (readonly [string, string])[] {
   const { budgets, isSymmetric, hasReadings, hasPrompt } = found;
-  const { disabled, whenIdle = [], script } = telling.subject.config;
+  const { disabled, whenIdle = [], script } = context.subject.config;
   const messages = disabled.filter(isMessage);
   const scripted = script.length > 0 ? '; plus the scripted faults' : '';
   const facts: (readonly [string, string | false])[] = [
-    ['states', statesWords(found, telling)],
-    ['budgets', describeBudgets(budgets, disabled) + scripted],
-    ['disabled', messages.length > 0 && allOf(messages.map(leftOutWords))],
-    ['when idle', whenIdle.length > 0 && `${allOf(whenIdle)}: only when nothing else can happen`],
+    ['states', describeStates(found, context)],
+    ['budgets', describeModelBudgets(budgets, disabled) + scripted],
+    ['disabled', messages.length > 0 && formatList(messages.map(describeDisabled))],
+    [
+      'when idle',
+      whenIdle.length > 0 && `${formatList(whenIdle)}: only when nothing else can happen`,
+    ],
     ['eager', hasPrompt && 'some messages and timers are handled immediately, in a fixed order'],
     [
       'symmetric',
-      isSymmetric && alikeWithin(telling.subject.config, budgets).map(allOf).join('; '),
+      isSymmetric &&
+        findSymmetricGroups(context.subject.config, budgets).map(formatList).join('; '),
     ],
     ['asymmetric', found.asymmetry ?? false],
     ['script', script.length > 0 && 'scripted faults may occur at any time after their trigger'],
@@ -172,40 +193,48 @@ function factsOf(found: Found, telling: Telling): (readonly [string, string])[] 
 }
 
 /** Lists disabled timers with the budgets, because each is a budget of zero. */
-function describeBudgets(budgets: Budgets, disabled: readonly string[]): string {
+function describeModelBudgets(budgets: Budgets, disabled: readonly string[]): string {
   const timers = disabled.filter((name) => !isMessage(name)).map((name) => [name, 0] as const);
   const timeouts = { ...budgets.timeouts, ...Object.fromEntries(timers) };
   const others = timers.length > 0 && !('*' in timeouts) ? ', every other timer may fire' : '';
-  return budgetWords({ ...budgets, timeouts }) + others;
+  return describeBudgets({ ...budgets, timeouts }) + others;
 }
 
 function isMessage(name: string): boolean {
   return name.includes('>');
 }
 
-function leftOutWords(name: string): string {
+function describeDisabled(name: string): string {
   return name.startsWith('>:') ? `every ${name.slice(2)} message` : `the messages ${name}`;
 }
 
-function statesWords({ reach, states, depth, varying }: Found, { asked }: Telling): string {
+function describeStates(
+  { reach, states, depth, varying }: SearchOutcome,
+  { asked }: ExploreContext,
+): string {
   const steps = count(depth, 'step');
   if (reach === 'all')
-    return `${grouped(states)}, all explored; the deepest is ${steps} from the start`;
-  const far = `${grouped(states)}, in all runs of up to ${steps}; longer runs were not explored`;
-  if (reach !== 'memory') return far;
-  const most = (asked.options.mostBytes ?? MOST_BYTES) / MEGABYTE;
+    return `${formatNumber(states)}, all explored; the deepest is ${steps} from the start`;
+  const explored = `${formatNumber(states)}, in all runs of up to ${steps}; longer runs were not explored`;
+  if (reach !== 'memory') return explored;
+  const limit = (asked.options.mostBytes ?? MAX_BYTES) / MEGABYTE;
   const why = varying
-    ? ` The field with the most distinct values is ${varying.field} (${grouped(varying.values)}).`
+    ? ` The field with the most distinct values is ${varying.field} ` +
+      `(${formatNumber(varying.values)}).`
     : '';
   const help = 'Try smaller budgets, a single --claim, more --memory, or --seeds 10000.';
-  return `${far}. The search reached the memory limit of ${most} MB.${why} ${help}`;
+  return `${explored}. The search reached the memory limit of ${limit} MB.${why} ${help}`;
 }
 
-function runWords({ claim, observation }: Told, run: ShortestRun, terminal: Terminal): string {
+function formatCounterexample(
+  { claim, observation }: ClaimReport,
+  run: Counterexample,
+  terminal: Terminal,
+): string {
   const { told, sentence, link } = run;
   const { ink, width } = terminal;
-  const steps = told.map((step, place) => [ink.soft(String(place + 1).padStart(2)), step]);
+  const steps = told.map((step, index) => [ink.soft(String(index + 1).padStart(2)), step]);
   const mark = observation ? ink.soft(' ○') : ink.bad(' ✕');
-  const lines = [table([...steps, [mark, sentence]], width - 2), ...(link ? [link] : [])];
-  return `${claim}\n${indented(lines.join('\n'), 2)}`;
+  const lines = [formatTable([...steps, [mark, sentence]], width - 2), ...(link ? [link] : [])];
+  return `${claim}\n${indent(lines.join('\n'), 2)}`;
 }

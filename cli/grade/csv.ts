@@ -2,7 +2,7 @@
 import { CsvError, parse } from 'csv-parse/sync';
 import { classifyHeading } from './columns.ts';
 import type { Entry } from './entry.ts';
-import { hasHandInLink } from './links.ts';
+import { hasSubmissionLink } from './links.ts';
 import { findHeader, readTable, type Row } from './table.ts';
 import { isChatLog } from './text.ts';
 
@@ -21,14 +21,14 @@ export function readCsv(text: string, isDeclared: boolean): readonly Entry[] | n
   const [directive = '', stated] = /^"?sep=(.)"?[^\n]*/i.exec(text) ?? [];
   const body = text.slice(directive.length);
   if (stated !== undefined) return readTable(splitRows(body, stated), stated);
-  const usual = SEPARATORS.filter((separator) => separator === ',' || body.includes(separator));
-  const [best] = [...new Set([...usual, ...(BESIDE_LINK.exec(body) ?? [])])]
+  const common = SEPARATORS.filter((separator) => separator === ',' || body.includes(separator));
+  const [best] = [...new Set([...common, ...(BESIDE_LINK.exec(body) ?? [])])]
     .map((separator) => {
       const rows = splitRows(body, separator);
       return { separator, rows, score: scoreRows(rows) };
     })
     // An unusual separator needs known headings: one in a CSV file, and two in any other text.
-    .filter(({ separator, score }) => usual.includes(separator) || score >= (isDeclared ? 2 : 3))
+    .filter(({ separator, score }) => common.includes(separator) || score >= (isDeclared ? 2 : 3))
     .toSorted((a, b) => b.score - a.score);
   if (!best) return null;
   // The lines of a chat log are regular too, and may have a comma after the date.
@@ -40,20 +40,20 @@ export function readCsv(text: string, isDeclared: boolean): readonly Entry[] | n
 function scoreRows(rows: readonly Row[]): number {
   const filled = rows.filter(({ cells }) => cells.some((cell) => cell.trim() !== ''));
   const headings = findHeader(filled)?.cells ?? [];
-  const linked = filled.filter(({ cells }) => cells.some(hasHandInLink));
+  const linked = filled.filter(({ cells }) => cells.some(hasSubmissionLink));
   const columns = headings.flatMap((heading) => classifyHeading(heading) ?? []);
   const isSplit = 2 * linked.filter(({ cells }) => cells.length > 1).length >= linked.length;
   const isTitled = columns.some((column) => column !== 'link') || columns.length > 1;
   if (headings.length > 1 && isTitled && isSplit) return 1 + columns.length;
   // In prose a comma may precede a link, but the link is not a cell of its own.
-  const isLinkCell = (cell: string) => /^[^\s<>]+$/.test(cell.trim()) && hasHandInLink(cell);
+  const isLinkCell = (cell: string) => /^[^\s<>]+$/.test(cell.trim()) && hasSubmissionLink(cell);
   const regular = linked.filter(({ cells }) => {
     return cells.length > 1 && cells.some(isLinkCell) && !cells.some((cell) => /<http/.test(cell));
   });
   const width = regular[0]?.cells.length;
-  const share = filled.filter(({ cells }) => cells.length === width).length / filled.length;
-  return 2 * regular.length > linked.length && (share >= 0.5 || width === headings.length)
-    ? share
+  const fraction = filled.filter(({ cells }) => cells.length === width).length / filled.length;
+  return 2 * regular.length > linked.length && (fraction >= 0.5 || width === headings.length)
+    ? fraction
     : 0;
 }
 

@@ -1,8 +1,8 @@
 /** An entry is one file, row, record or line, with the submissions in it. */
-import { wrong } from '../../sim-core/base/result.ts';
+import { err } from '../../sim-core/base/result.ts';
 import { readAnswers } from '../../sim-core/teaching/read-answers.ts';
-import { detectFormat } from '../../sim-core/teaching/reading.ts';
-import { findLinksInCell, hasHandInLink, isOpaque, type HandIn } from './links.ts';
+import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
+import { findLinksInCell, hasSubmissionLink, isOpaque, type SubmissionResult } from './links.ts';
 import type { Owner } from './owner.ts';
 
 export interface Entry {
@@ -11,11 +11,11 @@ export interface Entry {
   readonly owner: Owner;
   /** Equal for rows that repeat each other. Omitted outside tables. */
   readonly row?: string;
-  readonly handIns: readonly HandIn[];
+  readonly handIns: readonly SubmissionResult[];
   readonly notice?: string;
 }
 
-export const NO_LINK: HandIn = wrong('There is no submission link.');
+export const NO_LINK: SubmissionResult = err('There is no submission link.');
 
 /**
  * A row has links, or the pasted text of a file of answers. The result is never empty.
@@ -27,18 +27,18 @@ export function readCells(
   cells: readonly string[],
   separator = ' ',
   isExpected: readonly boolean[] = [],
-): readonly HandIn[] {
+): readonly SubmissionResult[] {
   const isPasted = (cell: string) => /^\s*\{/.test(cell) && detectFormat(cell) !== null;
   const pasted = cells.filter(isPasted).map(readAnswers);
   const links = findLinksInCell(cells.filter((cell) => !isPasted(cell)).join(separator));
   const relevant = links.filter(({ isSubmission }) => isSubmission || pasted.length === 0);
   // An unreadable link is reported even if another cell has a submission.
   const unreadable = cells.flatMap((cell, index) => {
-    if (isPasted(cell) || hasHandInLink(cell)) return [];
+    if (isPasted(cell) || hasSubmissionLink(cell)) return [];
     return findLinksInCell(cell)
       .filter(({ text }) => isExpected[index] || isOpaque(text))
       .filter(({ text }) => !relevant.some((link) => link.text.startsWith(text)));
   });
-  const handIns = [...pasted, ...[...relevant, ...unreadable].map(({ read }) => read)];
-  return handIns.length > 0 ? handIns : [NO_LINK];
+  const submissions = [...pasted, ...[...relevant, ...unreadable].map(({ read }) => read)];
+  return submissions.length > 0 ? submissions : [NO_LINK];
 }

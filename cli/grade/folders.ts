@@ -49,7 +49,7 @@ const PLATFORMS = [
 ];
 
 /** More copies of `answers.json` than this in one folder are probably from several students. */
-export const MOST_COPIES = 3;
+export const MAX_COPIES = 3;
 
 /**
  * Returns a function that finds the owner of any of these files.
@@ -87,8 +87,7 @@ export function indexPaths(
 /** The folder that all files share normally belongs to the class, but may belong to one student. */
 function findSoleOwner(files: readonly string[], folder: string, roots: readonly string[]): Owner {
   const alias = tidyName(basename(folder));
-  const isFew =
-    files.length <= MOST_COPIES && files.every((one) => isGenericLabel(parse(one).name));
+  const isFew = files.length <= MAX_COPIES && files.every((one) => isGenericLabel(parse(one).name));
   const isSubfolder = roots.some((root) => folder.startsWith(resolve(root) + sep));
   const isStudent = isSubfolder || isFullName(alias) || /^\d{5,}$/.test(alias);
   return isFew && isStudent && !isGenericLabel(alias) ? { alias } : {};

@@ -1,11 +1,11 @@
 /** Gradebook output: the class as CSV, with one row per student. */
 import { spreadsheetCell } from '../../sim-core/base/spreadsheet.ts';
-import type { Marked } from '../../sim-core/teaching/mark.ts';
-import { sumOf, type Class } from '../class-table.ts';
+import type { MarkedAnswer } from '../../sim-core/teaching/mark.ts';
+import { computeScore, type GradedClass } from '../class-table.ts';
 import type { GradedStudent } from '../class.ts';
 
 /** RFC 4180, with the byte order mark that Excel needs to read UTF-8. */
-export function writeGradebook({ asked, students }: Class): string {
+export function writeGradebook({ asked, students }: GradedClass): string {
   const questions = asked.map(({ title, variant }, index) => {
     return `${index + 1}. ${title}${variant === null ? '' : ` (${variant})`}`;
   });
@@ -18,12 +18,12 @@ export function writeGradebook({ asked, students }: Class): string {
 
 function toRow(student: GradedStudent): readonly (string | number)[] {
   const { called, id, email, typedName, otherEngines, files, marks } = student;
-  const { right, of } = sumOf(student);
+  const { right, of } = computeScore(student);
   const notes = [typedName ?? '', otherEngines.join(' '), files.join(' | ')];
   return [called, id ?? '', email ?? '', right, of, ...marks.map(toPoints), ...notes];
 }
 
-function toPoints(marked: Marked | null): string | number {
+function toPoints(marked: MarkedAnswer | null): string | number {
   if (marked === null) return '';
   return marked.mark === 'unread' ? 'not marked' : Number(marked.mark === 'right');
 }

@@ -1,7 +1,7 @@
 /** HTML input: tables of students become rows, and all other content becomes lines of text. */
 import { decodeHTML, decodeHTMLAttribute } from 'entities/decode';
 import type { Entry } from './entry.ts';
-import { countLines, hasAddress, hasHandInLink } from './links.ts';
+import { countLines, hasAddress, hasSubmissionLink } from './links.ts';
 import { findHeader, readTable, type Row } from './table.ts';
 import { readLines, type Line } from './text.ts';
 
@@ -38,7 +38,9 @@ export function readHtml(html: string): readonly Entry[] {
   while (open.length > 0) closeTable(open.pop());
   // The page around a table of students has navigation links, which are not submissions.
   const lines = toLines(outside).filter(({ text }) => {
-    return tables.length === 0 || hasHandInLink(text) || text.includes('#/') || !hasAddress(text);
+    return (
+      tables.length === 0 || hasSubmissionLink(text) || text.includes('#/') || !hasAddress(text)
+    );
   });
   return [...entries, ...readLines(lines)];
 }
@@ -100,19 +102,20 @@ function toRows(table: Table): readonly Row[] {
 
 /** Platforms link a student's name to a profile. That address is not part of the name. */
 function withoutProfileLink(cell: string): string {
-  if (hasHandInLink(cell) || cell.includes('#/')) return cell;
+  if (hasSubmissionLink(cell) || cell.includes('#/')) return cell;
   const text = cell.replaceAll(/\bhttps?:\/\/\S+/g, '');
   return /^\s*$/.test(text) ? cell : text;
 }
 
 function isTableOfStudents(rows: readonly Row[]): boolean {
   const wide = rows.filter(({ cells }) => cells.filter((cell) => cell.trim() !== '').length > 1);
-  const linked = wide.filter(({ cells }) => cells.some(hasHandInLink));
+  const linked = wide.filter(({ cells }) => cells.some(hasSubmissionLink));
   const header = findHeader(rows);
   // “Name | Ada” above “Link | …” is the form of one student, and not a header.
   const isForm = linked.some(({ cells }) => findHeader([{ where: '', cells: cells.slice(0, 1) }]));
   if (isForm) return false;
-  if (header) return header.cells.length > 1 || rows.some(({ cells }) => cells.some(hasHandInLink));
+  if (header)
+    return header.cells.length > 1 || rows.some(({ cells }) => cells.some(hasSubmissionLink));
   const isRegular = rows.every(({ cells }) => cells.length === linked[0]?.cells.length);
   return linked.length > 0 && (isRegular || 2 * linked.length >= wide.length);
 }

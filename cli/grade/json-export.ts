@@ -1,11 +1,11 @@
 /** JSON and JSON Lines input: exports of forms, course platforms and chats. */
 import { isObject, type Fields } from '../../sim-core/base/fields.ts';
-import { DEEPEST, readJson } from '../../sim-core/base/json-text.ts';
+import { MAX_DEPTH, readJson } from '../../sim-core/base/json-text.ts';
 import type { Json } from '../../sim-core/base/json.ts';
-import { ANSWERS_FORMAT } from '../../sim-core/teaching/handed-in.ts';
+import { ANSWERS_FORMAT } from '../../sim-core/teaching/submission.ts';
 import { findOwner, isNumberedTask } from './columns.ts';
 import { NO_LINK, readCells, type Entry } from './entry.ts';
-import { hasHandInLink } from './links.ts';
+import { hasSubmissionLink } from './links.ts';
 import { isGenericLabel, tidyName, type Owner } from './owner.ts';
 import { readTable } from './table.ts';
 import { noteSilentSpeakers } from './text.ts';
@@ -15,7 +15,7 @@ export function readJsonExport(text: string): readonly Entry[] | null {
   if (!/^\s*(?:[{[]|\/[/*])/.test(text) && !text.includes('\n{"')) return null;
   const whole = parseJson(text);
   if (whole !== undefined) {
-    return hasHandIn(whole) || Array.isArray(whole) ? readValue(whole, '') : [];
+    return hasSubmission(whole) || Array.isArray(whole) ? readValue(whole, '') : [];
   }
   const lines = text.split('\n').flatMap((line, index) => {
     if (line.trim() === '') return [];
@@ -30,7 +30,7 @@ export function readJsonExport(text: string): readonly Entry[] | null {
 function parseJson(text: string): Json | undefined {
   try {
     const value = JSON.parse(text) as Json;
-    return isShallow(value, DEEPEST) ? value : undefined;
+    return isShallow(value, MAX_DEPTH) ? value : undefined;
   } catch {
     const read = readJson(text);
     return read.ok ? read.value.value : undefined;
@@ -68,7 +68,7 @@ function readValue(value: Json, where: string, isItem = false): readonly Entry[]
   const fields = Object.entries(value).map(([key, child]) => {
     return { where: within(`field “${tidyName(key).slice(0, 60)}”`), value: child, key };
   });
-  const linked = fields.filter((field) => hasHandIn(field.value));
+  const linked = fields.filter((field) => hasSubmission(field.value));
   const hasOwner = Object.keys(identify(value)).some((key) => key !== 'localId');
   const descend = () => linked.flatMap((field) => readValue(field.value, field.where));
   if (linked.some(isListOfStudents)) return descend();
@@ -94,7 +94,7 @@ function isListOfStudents({ key = '', value }: Item): boolean {
   if (typeof value !== 'object' || value === null || isAnswersFile(value)) return false;
   if (LISTS.test(key)) return true;
   return Object.entries(value).some(([childKey, child]) => {
-    if (!hasHandIn(child)) return false;
+    if (!hasSubmission(child)) return false;
     if (!Array.isArray(value)) return isListOfStudents({ where: '', key: childKey, value: child });
     const isNamed = isObject(child) && Object.keys(identify(child)).length > 0;
     return Array.isArray(child) || (isNamed && !PARTS.test(key));
@@ -108,15 +108,15 @@ function readItems(items: readonly Item[]): readonly Entry[] {
   });
   if (rows.length === items.length) return readTable(rows);
   const entries = items.flatMap((item) => {
-    const isRecord = !hasHandIn(item.value) || typeof item.value !== 'object';
+    const isRecord = !hasSubmission(item.value) || typeof item.value !== 'object';
     const found = isRecord ? [readRecord(item)] : readValue(item.value, item.where, true);
     const alias = item.key === undefined ? {} : { alias: tidyName(item.key) };
     return found.map((entry) => ({ ...entry, owner: { ...alias, ...entry.owner } }));
   });
   // A chat message without a link is conversation. A form's record without one is missing work.
-  const isTalk = ({ row, handIns }: Entry) => row === undefined && handIns[0] === NO_LINK;
-  const relevant = entries.filter((entry) => !isTalk(entry));
-  const talkers = entries.filter(isTalk).map(({ owner }) => owner);
+  const isChatter = ({ row, handIns }: Entry) => row === undefined && handIns[0] === NO_LINK;
+  const relevant = entries.filter((entry) => !isChatter(entry));
+  const talkers = entries.filter(isChatter).map(({ owner }) => owner);
   const posters = relevant.map(({ owner }) => owner);
   return [...relevant, ...noteSilentSpeakers(talkers, posters)];
 }
@@ -144,7 +144,7 @@ function readRecord({ where, value }: Item): Entry {
     ...(speaker && { speaker }),
     ...(account && account !== speaker && { account }),
   };
-  const handIns = readCells(collectTexts(hasHandIn(value) ? value : body), '\t');
+  const handIns = readCells(collectTexts(hasSubmission(value) ? value : body), '\t');
   // An empty text is a blank form or an uploaded file, and not conversation.
   const isBlank = collectTexts(body).join('').trim() === '';
   return { where, owner: author, handIns, ...(isBlank && { row: where }) };
@@ -176,8 +176,10 @@ function renameKey(key: string): string {
   return /^(?:user|sender|author)_name$/.test(key) ? 'name' : key;
 }
 
-function hasHandIn(value: Json): boolean {
-  return collectTexts(value).some((text) => text.includes(ANSWERS_FORMAT) || hasHandInLink(text));
+function hasSubmission(value: Json): boolean {
+  return collectTexts(value).some(
+    (text) => text.includes(ANSWERS_FORMAT) || hasSubmissionLink(text),
+  );
 }
 
 function collectTexts(value: Json): readonly string[] {

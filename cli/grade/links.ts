@@ -1,10 +1,10 @@
 /** Link search: finds the submission links in a text, and reports other links. */
 import { printable } from '../../sim-core/base/quoted.ts';
-import { wrong, type Result } from '../../sim-core/base/result.ts';
-import { readAnswersInLink, type ReadAnswers } from '../../sim-core/teaching/read-answers.ts';
+import { err, type Result } from '../../sim-core/base/result.ts';
+import { readAnswersInLink, type ParsedSubmission } from '../../sim-core/teaching/read-answers.ts';
 import { unwrapLinks } from './unwrap-link.ts';
 
-export type HandIn = Result<ReadAnswers>;
+export type SubmissionResult = Result<ParsedSubmission>;
 
 export interface FoundLink {
   /** The index of its first line, and of its last if it is wrapped. */
@@ -14,18 +14,18 @@ export interface FoundLink {
   readonly isSubmission: boolean;
   /** The packed answers of a submission, or else the URL. */
   readonly text: string;
-  readonly read: HandIn;
+  readonly read: SubmissionResult;
 }
 
 /** Links to other sites next to a submission are ignored, because they are wrappers or profiles. */
 export function findLinks(lines: readonly string[]): readonly FoundLink[] {
   const text = lines.map(unwrapLinks).join('\n');
-  const spans = findHandIns(text);
+  const spans = findSubmissions(text);
   const lineAt = countLines(text);
-  const handIns = spans.map(({ start, end, packed, read }) => {
+  const submissions = spans.map(({ start, end, packed, read }) => {
     return { first: lineAt(start), last: lineAt(end), isSubmission: true, text: packed, read };
   });
-  const taken = new Set(handIns.flatMap(({ first, last }) => [first, last]));
+  const taken = new Set(submissions.flatMap(({ first, last }) => [first, last]));
   const others = [...text.matchAll(ADDRESS)].flatMap(({ 0: address, index }) => {
     const line = lineAt(index);
     if (taken.has(line) && !isOtherPage(address) && !SHORTENED.test(address)) return [];
@@ -35,7 +35,7 @@ export function findLinks(lines: readonly string[]): readonly FoundLink[] {
     taken.add(line);
     return [{ first: line, last: line, isSubmission: false, text: address, read: reject(address) }];
   });
-  const all = [...withoutRepeats(handIns), ...withoutRepeats(others)];
+  const all = [...withoutRepeats(submissions), ...withoutRepeats(others)];
   return all.toSorted((a, b) => a.first - b.first);
 }
 
@@ -67,7 +67,7 @@ const SHORTENED = new RegExp(String.raw`^(?:https?://)?(?:www\.)?${SHORTENER}`, 
 const FILTERED = /^https?:\/\/[^/?]*(?:sophos|mimecast|secure-web\.cisco|trendmicro|linkprotect)/i;
 
 /** A quick test, which does not unpack the answers. */
-export function hasHandInLink(text: string): boolean {
+export function hasSubmissionLink(text: string): boolean {
   return unwrapLinks(text).search(PACKED) >= 0;
 }
 
@@ -86,10 +86,10 @@ interface Span {
   readonly start: number;
   readonly end: number;
   readonly packed: string;
-  readonly read: HandIn;
+  readonly read: SubmissionResult;
 }
 
-function findHandIns(text: string): readonly Span[] {
+function findSubmissions(text: string): readonly Span[] {
   const spans: Span[] = [];
   for (const { 0: whole, 1: labelled, index: start } of text.matchAll(PACKED)) {
     if (start < (spans.at(-1)?.end ?? 0)) continue;
@@ -103,7 +103,7 @@ function findHandIns(text: string): readonly Span[] {
 }
 
 /** `_` and `-` are both base64url digits and punctuation, as in Markdown's `_link_`. */
-function readPacked(packed: string): HandIn {
+function readPacked(packed: string): SubmissionResult {
   const read = readAnswersInLink(packed);
   for (let cut = 1; !read.ok && cut <= 4 && /[_-]/.test(packed.at(-cut) ?? ''); cut++) {
     const shorter = readAnswersInLink(packed.slice(0, -cut));
@@ -113,14 +113,14 @@ function readPacked(packed: string): HandIn {
 }
 
 /** Enough for the longest link that the page offers, at 30 characters a line. */
-const MOST_PIECES = 200;
+const MAX_PIECES = 200;
 
 /** Appends the following words until the answers are complete. Null if they never are. */
 function rejoin(span: Span, text: string): Span | null {
   const piece = /=?\s[\s>]*(\d*\.?[\w-]*)/y;
   piece.lastIndex = span.end;
   let { packed } = span;
-  for (let pieces = 0; pieces < MOST_PIECES; pieces++) {
+  for (let pieces = 0; pieces < MAX_PIECES; pieces++) {
     const next = piece.exec(text)?.[1];
     if (!next) break;
     packed += next;
@@ -147,9 +147,9 @@ function withoutRepeats(links: readonly FoundLink[]): readonly FoundLink[] {
   });
 }
 
-function reject(address: string): HandIn {
+function reject(address: string): SubmissionResult {
   const shown = printable(address.length > 80 ? `${address.slice(0, 79)}…` : address);
-  return wrong(`The link ${shown} is not a submission. Ask for the link under “Submit”.`);
+  return err(`The link ${shown} is not a submission. Ask for the link under “Submit”.`);
 }
 
 /** Returns a function from an offset to the index of its line. */

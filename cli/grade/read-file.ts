@@ -1,40 +1,40 @@
 /** File input for `grade`: decodes a file, detects its kind, and returns its entries. */
-import { encodingOf } from '../../sim-core/base/encoding.ts';
-import { ok, wrong, type Result } from '../../sim-core/base/result.ts';
-import { LARGEST_ANSWERS } from '../../sim-core/teaching/handed-in.ts';
-import { LARGEST_PACK } from '../../sim-core/teaching/pack.ts';
+import { detectBomEncoding } from '../../sim-core/base/encoding.ts';
+import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import { MAX_SUBMISSION_SIZE } from '../../sim-core/teaching/submission.ts';
+import { MAX_PACK_SIZE } from '../../sim-core/teaching/pack.ts';
 import { readAnswers } from '../../sim-core/teaching/read-answers.ts';
-import { detectFormat } from '../../sim-core/teaching/reading.ts';
+import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
 import { readBytes } from '../input.ts';
 import { readCsv } from './csv.ts';
 import { NO_LINK, type Entry } from './entry.ts';
 import { isHtml, readHtml } from './html.ts';
 import { readJsonExport } from './json-export.ts';
-import { findLinks, type HandIn } from './links.ts';
+import { findLinks, type SubmissionResult } from './links.ts';
 import { decodeMail } from './mail.ts';
 import { readLines, splitLines } from './text.ts';
 
 /** In bytes. A table may have the links of a whole class. */
-const LARGEST_FILE = 20_000_000;
+const MAX_FILE_BYTES = 20_000_000;
 
 /** More zero bytes than this at the start of a file mean UTF-16 or binary data. */
 const FEW_ZEROS = 8;
 
 const TOO_LARGE =
-  `This file is larger than ${LARGEST_FILE / 1_000_000} MB, the limit for a table or a log. ` +
-  `An answers file has at most ${LARGEST_ANSWERS} characters, and a pack ${LARGEST_PACK}.`;
+  `This file is larger than ${MAX_FILE_BYTES / 1_000_000} MB, the limit for a table or a log. ` +
+  `An answers file has at most ${MAX_SUBMISSION_SIZE} characters, and a pack ${MAX_PACK_SIZE}.`;
 
 /** Reads UTF-8, UTF-16 or Windows-1252. Every line of the result ends with `\n`. */
 export function readText(file: string): Result<string> {
-  const bytes = readBytes(file, LARGEST_FILE, TOO_LARGE);
+  const bytes = readBytes(file, MAX_FILE_BYTES, TOO_LARGE);
   if (!bytes.ok) return bytes;
   const start = bytes.value.toString('latin1', 0, 4);
   if (start === 'PK\u0003\u0004') {
-    return wrong('This is a ZIP archive or an Office file. Unpack it, or save it as CSV or text.');
+    return err('This is a ZIP archive or an Office file. Unpack it, or save it as CSV or text.');
   }
   const text = decodeText(bytes.value).replace(/^\ufeff/, '');
   if (start === '%PDF' || text.slice(0, 1000).split('\0').length > FEW_ZEROS) {
-    return wrong('This is not a text file. Ask for the file or the link under “Submit”.');
+    return err('This is not a text file. Ask for the file or the link under “Submit”.');
   }
   // Fixed-width exports pad with NUL, and text copied from a chat may be in a Markdown fence.
   const plain = text.replaceAll('\0', '').replaceAll(/\r\n?/g, '\n');
@@ -55,8 +55,12 @@ export function isOwnFormat(text: string): boolean {
 
 /** The result is never empty: a file without a submission has one entry with an error. */
 export function readEntries(text: string, file: string): readonly Entry[] {
-  const whole = (handIn: HandIn): Entry => ({ where: '', owner: {}, handIns: [handIn] });
-  if (text.trim() === '') return [whole(wrong('This file is empty.'))];
+  const whole = (submission: SubmissionResult): Entry => ({
+    where: '',
+    owner: {},
+    handIns: [submission],
+  });
+  if (text.trim() === '') return [whole(err('This file is empty.'))];
   if (isOwnFormat(text)) return [whole(readAnswers(text))];
   const structured = readStructure(text, file);
   const entries = [...structured, ...findOverlooked(text, structured)];
@@ -72,7 +76,7 @@ function readStructure(encoded: string, file: string): readonly Entry[] {
     const entries = readLines(splitLines(encoded));
     return entries.length === 0
       ? []
-      : [{ where: '', owner: {}, handIns: [wrong(error)] }, ...entries];
+      : [{ where: '', owner: {}, handIns: [err(error)] }, ...entries];
   }
   const text = decodeMail(encoded);
   const startsWithTag = /^\s*<[!?a-z]/i.test(text) && isHtml(text);
@@ -83,7 +87,7 @@ function readStructure(encoded: string, file: string): readonly Entry[] {
 
 /** Finds submissions in parts of a file that its reader skips, such as a saved page's scripts. */
 function findOverlooked(text: string, entries: readonly Entry[]): readonly Entry[] {
-  const toKey = (read: HandIn) => (read.ok ? JSON.stringify(read.value.handed) : '');
+  const toKey = (read: SubmissionResult) => (read.ok ? JSON.stringify(read.value.handed) : '');
   const seen = new Set(entries.flatMap(({ handIns }) => handIns.map(toKey)));
   return findLinks(text.split('\n'))
     .filter(({ read }) => read.ok && !seen.has(toKey(read)))
@@ -106,7 +110,7 @@ const WINDOWS_1252 = '€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufffd\ufffd
 
 /** A table in UTF-16 may begin with letters outside ASCII, which have no zero byte. */
 function detectEncoding(bytes: Buffer): string {
-  const stated = encodingOf(bytes);
+  const stated = detectBomEncoding(bytes);
   if (stated !== 'utf-8') return stated;
   const zeros = (parity: number) => {
     return bytes.subarray(0, 400).filter((byte, index) => byte === 0 && index % 2 === parity)

@@ -1,8 +1,8 @@
 /** Grouping of submissions by student. */
 import { describe, expect, test } from 'vitest';
-import { studentsOf } from '../class.ts';
-import { gather } from '../handed-in.ts';
-import { ADA, BOB, file, link, NAMELESS, read, write, type Files } from './testing/hand-ins.ts';
+import { listStudents } from '../class.ts';
+import { collectSubmissions } from '../submissions.ts';
+import { ADA, BOB, file, link, NAMELESS, read, write, type Files } from './testing/submissions.ts';
 import { listWarnings } from './warnings.ts';
 
 describe('students', () => {
@@ -157,8 +157,10 @@ describe('students', () => {
 });
 
 test('two rows with one name get a warning', () => {
-  const { handed } = gather([write({ 'akim/a.json': file('Al'), 'aroe/a.json': file('Al', '2') })]);
-  expect(listWarnings(studentsOf(handed).map((one) => ({ ...one, marks: [] })))).toContain(
+  const { handed } = collectSubmissions([
+    write({ 'akim/a.json': file('Al'), 'aroe/a.json': file('Al', '2') }),
+  ]);
+  expect(listWarnings(listStudents(handed).map((one) => ({ ...one, marks: [] })))).toContain(
     'Al (akim) and Al (aroe) have the same name but may be different students. Each is graded.',
   );
 });

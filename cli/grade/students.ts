@@ -4,24 +4,24 @@
  */
 import { dirname, parse } from 'node:path';
 import { compareNames } from '../../sim-core/base/names.ts';
-import type { Submission } from '../handed-in.ts';
+import type { Submission } from '../submissions.ts';
 import { describeOwner, isOnePerson, isSameName, nameKey, stripGenericWords } from './owner.ts';
 
 /** The submissions of one student. */
-export type Group = readonly Submission[];
+export type SubmissionGroup = readonly Submission[];
 
-export function groupByStudent(submissions: readonly Submission[]): readonly Group[] {
+export function groupByStudent(submissions: readonly Submission[]): readonly SubmissionGroup[] {
   const groups: Submission[][] = [];
   const groupsByKey = new Map<string, Set<Submission[]>>();
   // Well-identified submissions go first, so that a vague one cannot merge two students.
   for (const one of submissions.toSorted((a, b) => rank(a) - rank(b))) {
     const keys = listKeys(one);
     const near = [...new Set(keys.flatMap((key) => [...(groupsByKey.get(key) ?? [])]))];
-    const sure = near.find((group) => group.some((other) => hasSameId(one, other)));
+    const certain = near.find((group) => group.some((other) => hasSameId(one, other)));
     const likely = near
       .filter((group) => group.some((other) => isLinked(one, other)))
       .filter((group) => !group.some((other) => conflicts(one, other)));
-    const group = sure ?? chooseGroup(one, likely) ?? [];
+    const group = certain ?? chooseGroup(one, likely) ?? [];
     if (group.length === 0) groups.push(group);
     group.push(one);
     for (const key of keys) groupsByKey.set(key, (groupsByKey.get(key) ?? new Set()).add(group));
@@ -123,6 +123,6 @@ function differ(a: string | undefined, b: string | undefined): boolean {
   return a !== undefined && b !== undefined && !isSameName(a, b);
 }
 
-export function sortByTime(group: Group): Group {
+export function sortByTime(group: SubmissionGroup): SubmissionGroup {
   return group.toSorted((a, b) => compareNames(a.saved ?? '', b.saved ?? '') || a.order - b.order);
 }

@@ -2,7 +2,7 @@
 import { quoted } from '../../sim-core/base/quoted.ts';
 import { classifyHeading, findOwner, isNumberedTask } from './columns.ts';
 import { readCells, type Entry } from './entry.ts';
-import { hasAddress, hasHandInLink } from './links.ts';
+import { hasAddress, hasSubmissionLink } from './links.ts';
 import { isGenericLabel, isStudentNumber, tidyName, type Owner } from './owner.ts';
 import { isName } from './text.ts';
 
@@ -18,20 +18,20 @@ export function readTable(all: readonly Row[], separator = ' '): readonly Entry[
   const start = header ? rows.indexOf(header) + 1 : 0;
   const headings = header?.cells ?? [];
   const body = rows.slice(start).filter(({ cells }) => cells.join() !== headings.join());
-  const width = body.reduce((most, { cells }) => Math.max(most, cells.length), 0);
+  const width = body.reduce((max, { cells }) => Math.max(max, cells.length), 0);
   const columns = Array.from({ length: width }, (_, index): Column => {
     const values = new Set(body.map(({ cells }) => cells[index]?.trim() ?? ''));
     values.delete('');
     return { heading: headings[index] ?? '', values: [...values] };
   });
   const isExpected = columns.map(({ heading, values }) => {
-    return isNumberedTask(heading) || values.some(hasHandInLink);
+    return isNumberedTask(heading) || values.some(hasSubmissionLink);
   });
   const isIgnored = columns.map((column) => body.length > 1 && describesTask(column, columns));
   const entries = body.map(({ where, cells }): Entry => {
     const own = cells.map((cell, index) => (isIgnored[index] ? '' : cell));
     const owner = findOwner(headings.map((heading, index) => [heading, own[index] ?? '']));
-    const labels = cells.filter((cell) => cell.trim() !== '' && !hasHandInLink(cell));
+    const labels = cells.filter((cell) => cell.trim() !== '' && !hasSubmissionLink(cell));
     return {
       where,
       owner: Object.keys(owner).length > 0 ? withStudentNumber(owner) : guessOwner(own),
@@ -68,25 +68,25 @@ function describesTask({ heading, values }: Column, columns: readonly Column[]):
 
 /** Finds the row above the first submission with the most known headings. Titles may precede it. */
 export function findHeader(rows: readonly Row[]): Row | null {
-  let [header, most]: [Row | null, number] = [null, 0];
+  let [header, max]: [Row | null, number] = [null, 0];
   for (const row of rows) {
-    if (row.cells.some(hasHandInLink)) break;
+    if (row.cells.some(hasSubmissionLink)) break;
     const columns = new Set(row.cells.flatMap((cell) => classifyHeading(cell) ?? []));
     // A student's cell may say “link”, so that heading counts for less.
     const score = columns.size - (columns.has('link') ? 0.5 : 0);
-    if (score > most || (score === most && score >= 1)) [header, most] = [row, score];
+    if (score > max || (score === max && score >= 1)) [header, max] = [row, score];
   }
   return header;
 }
 
 /** Without known headings, the first row is a header only if it cannot be a student's. */
 function guessHeader([first, ...others]: readonly Row[]): Row | null {
-  const linked = others.find(({ cells }) => cells.some(hasHandInLink))?.cells;
+  const linked = others.find(({ cells }) => cells.some(hasSubmissionLink))?.cells;
   if (!first || first.cells.length !== linked?.length) return null;
   const isHeading = (cell: string) => /\p{L}/u.test(cell) && !/@|answers=/.test(cell);
   if (!first.cells.every((cell) => isHeading(cell) && !hasAddress(cell))) return null;
   // Any other text above the links may be an excuse, as in “Bob, will send it tomorrow”.
-  const above = first.cells[linked.findIndex(hasHandInLink)]!.trim();
+  const above = first.cells[linked.findIndex(hasSubmissionLink)]!.trim();
   return isNumberedTask(above) || (LINK_HEADING.test(above) && !EXCUSE.test(above)) ? first : null;
 }
 
@@ -109,7 +109,7 @@ function guessOwner(cells: readonly string[]): Owner {
 /** True if a cell may identify a student. Times and dates do not. */
 function isLabel(cell: string): boolean {
   if (cell.length > 100 || isGenericLabel(cell) || /\d:\d\d/.test(cell)) return false;
-  return !hasAddress(cell) && !hasHandInLink(cell);
+  return !hasAddress(cell) && !hasSubmissionLink(cell);
 }
 
 /** Empty rows, the rule under a Markdown header, and the second header row of Canvas. */

@@ -1,10 +1,10 @@
 /** Plain-text input: chat logs, e-mails and lists of links. */
-import { wrong } from '../../sim-core/base/result.ts';
-import { ANSWERS_FORMAT } from '../../sim-core/teaching/handed-in.ts';
-import { detectFormat } from '../../sim-core/teaching/reading.ts';
+import { err } from '../../sim-core/base/result.ts';
+import { ANSWERS_FORMAT } from '../../sim-core/teaching/submission.ts';
+import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
 import { classifyHeading } from './columns.ts';
 import { NO_LINK, type Entry } from './entry.ts';
-import { findLinks, hasAddress, hasHandInLink, type FoundLink } from './links.ts';
+import { findLinks, hasAddress, hasSubmissionLink, type FoundLink } from './links.ts';
 import { isGenericLabel, tidyName, type Owner } from './owner.ts';
 import { findSpeaker } from './speaker.ts';
 
@@ -44,12 +44,12 @@ export function readLines(lines: readonly Line[]): readonly Entry[] {
 
 export function isChatLog(text: string): boolean {
   const messages = text.split('\n').filter((line) => findSpeaker(line) !== null);
-  return messages.length > 1 || messages.some(hasHandInLink);
+  return messages.length > 1 || messages.some(hasSubmissionLink);
 }
 
-const PASTED = wrong('An answers file is pasted into this text. Save it as a separate file.');
+const PASTED = err('An answers file is pasted into this text. Save it as a separate file.');
 const BASE64 = /^Content-Transfer-Encoding: *base64/i;
-const ENCODED = wrong(
+const ENCODED = err(
   'This part of the e-mail is encoded. Save the e-mail as text, or save its attachment.',
 );
 

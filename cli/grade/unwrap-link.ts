@@ -5,12 +5,12 @@
 import { decodeHTMLStrict } from 'entities/decode';
 
 /** A forwarded link collects one layer per filter. */
-const MOST_LAYERS = 8;
+const MAX_LAYERS = 8;
 
 /** The result is for finding links in: it is one line, and other text in it may be altered. */
 export function unwrapLinks(line: string): string {
   let text = line;
-  for (let layer = 0; layer < MOST_LAYERS; layer++) {
+  for (let layer = 0; layer < MAX_LAYERS; layer++) {
     const next = DECODERS.reduce((decoded, decode) => decode(decoded), text);
     if (next === text) break;
     text = next;

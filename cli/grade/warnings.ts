@@ -1,10 +1,10 @@
 /** Warnings of `grade`: unreadable entries, and results that the teacher should check. */
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import type { GradedStudent } from '../class.ts';
-import type { Unreadable } from '../handed-in.ts';
+import type { UnreadableEntry } from '../submissions.ts';
 import { isSameName, nameKey } from './owner.ts';
 
-export function describeUnreadable({ from, name, error }: Unreadable): string {
+export function describeUnreadable({ from, name, error }: UnreadableEntry): string {
   if (error.includes(from)) return error;
   return `In ${from}${name === null ? '' : ` (${name})`}: ${error}`;
 }

@@ -38,14 +38,14 @@ export const test: TestType<
   PlaywrightTestArgs & PlaywrightTestOptions & LessonFixtures,
   PlaywrightWorkerArgs & PlaywrightWorkerOptions
 > = base.extend<LessonFixtures>({
-  openLesson: async ({ page }, give) => {
+  openLesson: async ({ page }, provide) => {
     const server = await servePage(0);
     if (!server.ok) throw new Error(server.error);
-    await give(async (link) => {
+    await provide(async (link) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
-      const asked = link.replace(/^[^#]*#\/?/, '');
+      const route = link.replace(/^[^#]*#\/?/, '');
       // A link with only a lesson id would start with the lesson's question.
-      const whole = asked.includes('?') ? asked : `${asked}?show`;
+      const whole = route.includes('?') ? route : `${route}?show`;
       await page.goto(`${server.value.address}#/${whole}`);
       await page.locator('body[data-idle]').waitFor();
       return page;

@@ -2,17 +2,17 @@
  * Shared counter setup. The counter starts at 10 and two clients each add one, so it must end at
  * 12.
  */
-import { allOf } from '../../sim-core/base/numbers-in-words.ts';
+import { formatList } from '../../sim-core/base/format.ts';
 import { holds, violated, type Claim } from '../../sim-core/checkers/claim.ts';
-import { stated } from '../../sim-core/checkers/stated.ts';
+import { readFact } from '../../sim-core/checkers/stated.ts';
 import type { Beat, Source } from '../../sim-core/run/lesson.ts';
-import { ofEach } from '../store/two-clients.ts';
+import { forEachClient } from '../store/two-clients.ts';
 
 export const COUNTER = 'counter';
 export const CLIENTS: readonly string[] = ['A', 'B'];
 
 export const CONTENTS = { [COUNTER]: '10' };
-const RIGHT = '12';
+const EXPECTED = '12';
 
 export const MANUAL: Source = {
   document: 'wrpme manual, “Concurrency” (2012)',
@@ -30,7 +30,7 @@ export function endsAtTwelve(): Claim {
       const written = new Map<string, number>();
       return {
         see(event) {
-          const committed = stated(event, 'committed');
+          const committed = readFact(event, 'committed');
           if (committed?.key !== COUNTER) return;
           content = String(committed.value);
           // `A#3` is A's third request.
@@ -38,11 +38,12 @@ export function endsAtTwelve(): Claim {
         },
         verdict({ events }) {
           const witness = written.size === 0 ? [Math.max(0, events - 1)] : [...written.values()];
-          if (content === RIGHT) return holds('The counter ends at 12.', 2, witness);
+          if (content === EXPECTED) return holds('The counter ends at 12.', 2, witness);
           const others = CLIENTS.filter((client) => !written.has(client));
-          const never = `${allOf(others)} never wrote, and the counter`;
-          const who = others.length === 0 ? 'Both clients wrote, but the counter' : never;
-          return violated(`${who} ends at ${content}.`, witness);
+          const missingWriters = `${formatList(others)} never wrote, and the counter`;
+          const subject =
+            others.length === 0 ? 'Both clients wrote, but the counter' : missingWriters;
+          return violated(`${subject} ends at ${content}.`, witness);
         },
       };
     },
@@ -50,11 +51,11 @@ export function endsAtTwelve(): Claim {
 }
 
 export const countingStory: readonly Beat[] = [
-  ...ofEach((client) => ({
+  ...forEachClient((client) => ({
     when: { kind: 'fact', node: client, type: 'holds' },
     text: `${client} holds the lock.`,
   })),
-  ...ofEach((client) => ({
+  ...forEachClient((client) => ({
     when: { kind: 'end', node: client, type: 'get', data: { value: '10' } },
     text: `${client} reads 10 and computes 11.`,
   })),

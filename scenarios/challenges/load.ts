@@ -2,11 +2,19 @@
 import { assert } from '../../sim-core/base/assert.ts';
 import type { Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
-import { byHand, startOf, type HandChallenge } from '../../sim-core/teaching/by-hand.ts';
-import type { Challenge, Graded } from '../../sim-core/teaching/challenge.ts';
+import {
+  createEditChallenge,
+  getScenarioId,
+  type EditChallenge,
+} from '../../sim-core/teaching/edit-challenge.ts';
+import type { Challenge, AttemptResult } from '../../sim-core/teaching/challenge.ts';
 import { checkAttempt, gradeAttempt } from '../../sim-core/teaching/grade.ts';
-import { predicted, scenariosFor, type Prediction } from '../../sim-core/teaching/prediction.ts';
-import { scenariosAround } from '../load.ts';
+import {
+  createPredictionChallenge,
+  listScenarios,
+  type Prediction,
+} from '../../sim-core/teaching/prediction.ts';
+import { loadScenariosFor } from '../load.ts';
 import { CHALLENGES } from './all.ts';
 import { aFriendFreesIt } from './make/a-friend-frees-it.ts';
 import { forgetfulMajority } from './make/forgetful-majority.ts';
@@ -24,7 +32,7 @@ import { sixtyPerCent } from './predict/sixty-per-cent.ts';
 import { slowPeople } from './predict/slow-people.ts';
 
 /** @param attempt the submitted attempt, not yet validated */
-export async function gradeAnything(attempt: unknown): Promise<Result<Graded>> {
+export async function gradeSubmission(attempt: unknown): Promise<Result<AttemptResult>> {
   const checked = checkAttempt(CHALLENGES, attempt);
   if (!checked.ok) return checked;
   const { challenge: id } = checked.value;
@@ -37,12 +45,12 @@ export async function gradeAnything(attempt: unknown): Promise<Result<Graded>> {
 const loaded = new Map<string, Challenge>();
 
 /** Loads all challenges, in list order. @internal */
-export async function everyChallenge(): Promise<readonly Challenge[]> {
+export async function loadAllChallenges(): Promise<readonly Challenge[]> {
   return Promise.all(CHALLENGES.map(({ id }) => loadChallenge(id)));
 }
 
 /** Challenges in which the player edits a lesson's run. */
-export const MAKE: readonly HandChallenge[] = [
+export const MAKE: readonly EditChallenge[] = [
   lostBooking,
   oldPriceWins,
   aFriendFreesIt,
@@ -79,16 +87,20 @@ const LOADERS: { readonly [id: string]: () => Promise<{ readonly challenge: Chal
 
 async function loadChallenge(id: string): Promise<Challenge> {
   const hand = MAKE.find(({ card }) => card.id === id);
-  if (hand) return byHand(hand, await scenarioOf(startOf(hand)));
+  if (hand) return createEditChallenge(hand, await loadScenario(getScenarioId(hand)));
   const guess = PREDICT.find(({ card }) => card.id === id);
-  if (guess) return predicted(guess, await Promise.all(scenariosFor(guess).map(scenarioOf)));
+  if (guess)
+    return createPredictionChallenge(
+      guess,
+      await Promise.all(listScenarios(guess).map(loadScenario)),
+    );
   const load = LOADERS[id];
   assert(load !== undefined, `the challenge ${id} can be loaded`);
   return (await load()).challenge;
 }
 
-async function scenarioOf(id: string): Promise<Scenario> {
-  const scenario = (await scenariosAround(id)).find(({ lesson }) => lesson.id === id);
+async function loadScenario(id: string): Promise<Scenario> {
+  const scenario = (await loadScenariosFor(id)).find(({ lesson }) => lesson.id === id);
   assert(scenario !== undefined, `the scenario ${id} exists`);
   return scenario;
 }

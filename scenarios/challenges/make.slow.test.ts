@@ -7,24 +7,24 @@ import { ms } from '../../sim-core/base/time.ts';
 import { parseLink, writeLink } from '../../sim-core/run/link.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Intervention } from '../../sim-core/run/spec.ts';
-import type { HandChallenge } from '../../sim-core/teaching/by-hand.ts';
-import type { Graded, ToolId } from '../../sim-core/teaching/challenge.ts';
+import type { EditChallenge } from '../../sim-core/teaching/edit-challenge.ts';
+import type { AttemptResult, ToolId } from '../../sim-core/teaching/challenge.ts';
 import { SCENARIOS } from '../all.ts';
-import { singleChanges, type Change } from '../testing/single-changes.ts';
-import { everyChallenge, MAKE } from './load.ts';
+import { listSingleEdits, type SingleEdit } from '../testing/single-edits.ts';
+import { loadAllChallenges, MAKE } from './load.ts';
 
-const message = (tool: 'drop' | 'delay' | 'duplicate', name: string): Change => {
+const message = (tool: 'drop' | 'delay' | 'duplicate', name: string): SingleEdit => {
   const [type = '', number, from = '', to = ''] = name.split(/ (?:from |to )?/);
   const named = { from, to, type, n: Number(number) - 1, copy: 0 };
   return [tool === 'delay' ? { do: tool, by: ms(50), ...named } : { do: tool, ...named }];
 };
 
 /** @param at and `until` are in milliseconds. Without `until`, the fault is permanent. */
-const away = (type: 'crash' | 'pause', node: string, at: number, until?: number): Change => {
+const outage = (type: 'crash' | 'pause', node: string, at: number, until?: number): SingleEdit => {
   const end = type === 'crash' ? 'restart' : 'resume';
-  const back: Change =
+  const recovery: SingleEdit =
     until === undefined ? [] : [{ do: 'fault', at: ms(until), fault: { type: end, node } }];
-  return [{ do: 'fault', at: ms(at), fault: { type, node } }, ...back];
+  return [{ do: 'fault', at: ms(at), fault: { type, node } }, ...recovery];
 };
 
 const timer = (node: string) => {
@@ -35,15 +35,15 @@ const collide = (one: string, other: string): Intervention => {
   return { do: 'collide', timers: [timer(one), timer(other)] };
 };
 
-interface Tried {
-  readonly solution: Change;
+interface Attempts {
+  readonly solution: SingleEdit;
   /** Known wrong attempts, in the order of their hints. */
-  readonly known: readonly Change[];
+  readonly known: readonly SingleEdit[];
   /** Number of single edits that solve the challenge, by tool. */
   readonly single: { readonly [tool in ToolId]?: string };
 }
 
-const TRIED: Readonly<Record<string, Tried>> = {
+const ATTEMPTS: Readonly<Record<string, Attempts>> = {
   'make/lost-booking': {
     solution: message('drop', 'update 1 from B to server'),
     known: [message('drop', 'get 1 from A to server'), message('drop', 'reply 2 from server to B')],
@@ -80,23 +80,27 @@ const TRIED: Readonly<Record<string, Tried>> = {
     single: { drop: '2 of 340' },
   },
   'make/kill-to-save': {
-    solution: away('crash', 'S5', 450),
-    known: [away('crash', 'S1', 450), away('crash', 'S5', 450, 500), away('crash', 'S5', 900)],
+    solution: outage('crash', 'S5', 450),
+    known: [
+      outage('crash', 'S1', 450),
+      outage('crash', 'S5', 450, 500),
+      outage('crash', 'S5', 900),
+    ],
     single: { crash: '42 of 776' },
   },
   'make/forgetful-majority': {
-    solution: away('crash', 'N2', 400, 450),
+    solution: outage('crash', 'N2', 400, 450),
     known: [
-      away('pause', 'N2', 400, 450),
-      away('crash', 'N1', 400, 450),
-      away('crash', 'N2', 300, 350),
-      away('crash', 'N2', 600, 650),
+      outage('pause', 'N2', 400, 450),
+      outage('crash', 'N1', 400, 450),
+      outage('crash', 'N2', 300, 350),
+      outage('crash', 'N2', 600, 650),
     ],
     single: { 'crash for': '2 of 187' },
   },
   'make/sleeper': {
-    solution: away('pause', 'A', 26, 626),
-    known: [away('crash', 'A', 26), away('pause', 'A', 26, 226)],
+    solution: outage('pause', 'A', 26, 626),
+    known: [outage('crash', 'A', 26), outage('pause', 'A', 26, 226)],
     single: { crash: '0 of 21', 'crash for': '0 of 21', 'pause for': '2 of 63' },
   },
   'make/right-victim': {
@@ -110,42 +114,45 @@ const TRIED: Readonly<Record<string, Tried>> = {
   },
 };
 
-const challenges = await everyChallenge();
+const challenges = await loadAllChallenges();
 
 describe.each(MAKE.map((one) => [one.card.id, one] as const))('%s', (id, challenge) => {
-  const { solution, known, single } = TRIED[id]!;
+  const { solution, known, single } = ATTEMPTS[id]!;
 
   it('is not solved by the unedited run', () => {
-    expect(graded(challenge, [])).toMatchObject({ solved: false, hint: challenge.hint });
+    expect(gradeEdits(challenge, [])).toMatchObject({ solved: false, hint: challenge.hint });
   });
 
   it('can be solved at par', () => {
-    expect(graded(challenge, solution)).toMatchObject({ solved: true, points: 5, hint: null });
+    expect(gradeEdits(challenge, solution)).toMatchObject({ solved: true, points: 5, hint: null });
   });
 
   it('has a distinct hint for each known attempt', () => {
-    const hints = known.map((change) => graded(challenge, change).hint);
+    const hints = known.map((change) => gradeEdits(challenge, change).hint);
     expect(hints).toEqual(challenge.known.map(({ hint }) => hint));
     expect(new Set([...hints, challenge.hint]).size).toBe(hints.length + 1);
   });
 
   // If none of the single edits solves the challenge, par is two.
   it('is solved by few of the possible single edits', () => {
-    const counts = Object.keys(single).map((tool) => [tool, solvedBy(challenge, tool as ToolId)]);
+    const counts = Object.keys(single).map((tool) => [
+      tool,
+      countSolutions(challenge, tool as ToolId),
+    ]);
     expect(Object.fromEntries(counts)).toEqual(single);
   });
 });
 
 it('reports an edit that had no effect', () => {
   const [challenge] = MAKE;
-  const { sentence } = graded(challenge!, message('drop', 'update 9 from B to server'));
+  const { sentence } = gradeEdits(challenge!, message('drop', 'update 9 from B to server'));
   expect(sentence).toBe(
     'The seat was not booked twice. The intervention “drop update 9 from B to server” matched ' +
       'nothing in this run.',
   );
 });
 
-function graded(challenge: HandChallenge, interventions: Change): Graded {
+function gradeEdits(challenge: EditChallenge, interventions: SingleEdit): AttemptResult {
   const { card } = challenge;
   const start = parseLink(card.play.start);
   if (!start.ok) throw new Error(start.error);
@@ -158,12 +165,12 @@ function graded(challenge: HandChallenge, interventions: Change): Graded {
 }
 
 /** Counts the single edits that solve the challenge: "3 of 6". */
-function solvedBy(challenge: HandChallenge, tool: ToolId): string {
+function countSolutions(challenge: EditChallenge, tool: ToolId): string {
   const start = parseLink(challenge.card.play.start);
   const prepared = start.ok ? prepareRun(SCENARIOS, start.value.spec) : start;
   if (!prepared.ok) throw new Error(prepared.error);
   const { scenario, spec } = prepared.value;
-  const changes = singleChanges(scenario, spec, tool);
-  const solutions = changes.filter((change) => graded(challenge, change).solved);
+  const changes = listSingleEdits(scenario, spec, tool);
+  const solutions = changes.filter((change) => gradeEdits(challenge, change).solved);
   return `${solutions.length} of ${changes.length}`;
 }

@@ -3,18 +3,18 @@
  * caught by a seed or by enumerating interleavings.
  */
 import { describe, expect, it } from 'vitest';
-import { tryEveryOrder } from '../../sim-core/explore/every-order.ts';
-import { runner } from '../../sim-core/run/run.ts';
-import { everyChallenge } from './load.ts';
+import { checkInterleavings } from '../../sim-core/explore/check-interleavings.ts';
+import { createSeedRunner } from '../../sim-core/run/run.ts';
+import { loadAllChallenges } from './load.ts';
 import * as keyAndEffect from './order/key-and-effect.ts';
 import * as readBackwards from './order/read-backwards.ts';
 import * as stateLast from './order/state-last.ts';
 import * as tidyUp from './order/tidy-up.ts';
 import * as whereTheLockGoes from './order/where-the-lock-goes.ts';
 
-const challenges = await everyChallenge();
+const challenges = await loadAllChallenges();
 
-function graded(id, tiles) {
+function gradeTiles(id, tiles) {
   const { grade } = challenges.find(({ card }) => card.id === id);
   return grade({ challenge: id, tiles: tiles.split(' ') }).value;
 }
@@ -29,7 +29,7 @@ const RIGHT = [
 ];
 
 it.each(RIGHT)('%s is solved by %s, in all %s interleavings', (name, tiles, orders) => {
-  const { solved, points, sentence, idea } = graded(`order/${name}`, tiles);
+  const { solved, points, sentence, idea } = gradeTiles(`order/${name}`, tiles);
   expect({ solved, points }).toEqual({ solved: true, points: 5 });
   expect(sentence).toBe(`200 runs passed, and so did all ${orders} interleavings.`);
   expect(idea).not.toBeNull();
@@ -37,7 +37,7 @@ it.each(RIGHT)('%s is solved by %s, in all %s interleavings', (name, tiles, orde
 
 it('gives fewer points for an extra step', () => {
   const tiles = 'look lock get update unlock';
-  expect(graded('order/where-the-lock-goes', tiles)).toMatchObject({ solved: true, points: 3 });
+  expect(gradeTiles('order/where-the-lock-goes', tiles)).toMatchObject({ solved: true, points: 3 });
 });
 
 /**
@@ -88,7 +88,7 @@ const WRONG = {
 
 describe.each(Object.entries(WRONG))('%s', (name, rows) => {
   it.each(rows)('rejects %s, which fails in %i of 200 runs', (tiles, runs, hint) => {
-    const found = graded(`order/${name}`, tiles);
+    const found = gradeTiles(`order/${name}`, tiles);
     expect(found).toMatchObject({ solved: false, points: 0, idea: null });
     const [, wrong = ''] = /^(?:All )?(\d+) (?:of 200 )?runs failed\./.exec(found.sentence);
     expect(Number(wrong)).toBe(runs);
@@ -102,7 +102,7 @@ it.each([
   ['read-backwards', 'done car begun motorbike', 48],
   ['read-backwards', 'car done motorbike begun', 59],
 ])('%s: %s passes 200 runs but fails one interleaving in %i', (name, tiles, each) => {
-  const { solved, sentence, shownBy } = graded(`order/${name}`, tiles);
+  const { solved, sentence, shownBy } = gradeTiles(`order/${name}`, tiles);
   expect(solved).toBe(false);
   const beginning = `200 runs passed. One interleaving in ${each} fails. B `;
   expect(sentence.slice(0, beginning.length)).toBe(beginning);
@@ -114,14 +114,14 @@ it('reports an answer with too few steps to run', () => {
   const { value } = grade({ challenge: 'order/tidy-up', tiles: [] });
   expect(value).toMatchObject({ solved: false, shownBy: null });
   expect(value.sentence).toBe('There are no steps yet, so nothing happens.');
-  expect(graded('order/read-backwards', 'done car').sentence).toMatch(/^B cannot tell/);
+  expect(gradeTiles('order/read-backwards', 'done car').sentence).toMatch(/^B cannot tell/);
 });
 
 /**
  * Wrong answers with their failing and total interleavings. A search that never found a bug would
  * prove nothing.
  */
-const IN_ORDERS = [
+const INTERLEAVING_COUNTS = [
   [keyAndEffect, 'look work key answer', 2, 23],
   [stateLast, 'execute state queue', 2, 59],
   [tidyUp, 'newest car motorbike', 56, 330],
@@ -136,11 +136,11 @@ const IN_ORDERS = [
   [readBackwards, 'car done motorbike begun', 34, 2002],
 ].map(([{ trial }, tiles, wrong, orders]) => ({ trial, tiles, wrong, orders }));
 
-it.each(IN_ORDERS)(
+it.each(INTERLEAVING_COUNTS)(
   '$tiles fails in $wrong of $orders interleavings',
   ({ trial, tiles, wrong, orders }) => {
     const { scenario, variant } = trial(tiles.split(' '));
-    const tried = tryEveryOrder(scenario, variant, 3000);
+    const tried = checkInterleavings(scenario, variant, 3000);
     expect(tried).toMatchObject({ wrong, orders, complete: true });
   },
 );
@@ -161,7 +161,7 @@ it.each(MODULES.map(({ challenge, trial }) => [challenge.card, challenge.grade, 
     const grades = answers.map((tiles) => grade({ challenge, tiles }).value);
     const wrong = grades.filter(({ solved, sentence }) => !solved && sentence.includes(' runs '));
     expect(wrong.filter(({ shownBy }) => shownBy === null)).toEqual([]);
-    const right = answers.filter((_, place) => grades[place].solved);
+    const right = answers.filter((_, index) => grades[index].solved);
     expect(Math.min(...right.map(({ length }) => length))).toBe(par);
   },
 );
@@ -173,7 +173,7 @@ it.each(MODULES.map(({ challenge, trial }) => [challenge.card, challenge.grade, 
  */
 function failsOnSomeSeed({ scenario, variant }) {
   const spec = { scenario: scenario.lesson.id, variant, parameters: {}, interventions: [] };
-  const runSeed = runner(scenario, { ...spec, seed: 1 }, { skipFingerprint: true });
+  const runSeed = createSeedRunner(scenario, { ...spec, seed: 1 }, { skipFingerprint: true });
   const seeds = Array.from({ length: 200 }, (_, index) => index + 1);
   return seeds.some((seed) => runSeed(seed).verdicts.some(({ outcome }) => outcome !== 'holds'));
 }

@@ -3,9 +3,9 @@
  * misconception has a hint.
  */
 import { describe, expect, it } from 'vitest';
-import { everyChallenge, PREDICT } from './load.ts';
+import { loadAllChallenges, PREDICT } from './load.ts';
 
-const TRIED = {
+const ATTEMPTS = {
   'predict/slow-people': {
     right: { counter: 2, seat: 95 },
     known: [
@@ -46,11 +46,11 @@ const TRIED = {
   },
 };
 
-const challenges = await everyChallenge();
+const challenges = await loadAllChallenges();
 
 describe.each(PREDICT.map((one) => [one.card.id, one]))('%s', (id, prediction) => {
-  const { right, known, other } = TRIED[id];
-  const graded = (guesses) => {
+  const { right, known, other } = ATTEMPTS[id];
+  const gradeGuesses = (guesses) => {
     const { value } = challenges
       .find(({ card }) => card.id === id)
       .grade({ challenge: id, guesses });
@@ -58,11 +58,11 @@ describe.each(PREDICT.map((one) => [one.card.id, one]))('%s', (id, prediction) =
   };
 
   it('is solved by the answer that its runs produce', () => {
-    expect(graded(right)).toMatchObject({ solved: true, points: 5, idea: prediction.idea });
+    expect(gradeGuesses(right)).toMatchObject({ solved: true, points: 5, idea: prediction.idea });
   });
 
   it('has a distinct hint for each misconception', () => {
-    const grades = [...known, other].map(graded);
+    const grades = [...known, other].map(gradeGuesses);
     expect(grades.map(({ solved }) => solved)).toEqual(grades.map(() => false));
     const hints = [...prediction.known.map(({ hint }) => hint), prediction.hint];
     expect(grades.map(({ hint }) => hint)).toEqual(hints);

@@ -1,15 +1,15 @@
 /** Tests of the repair challenges. Only the switch settings that fix the bug are accepted. */
 import { describe, expect, it } from 'vitest';
-import { everyChallenge } from './load.ts';
+import { loadAllChallenges } from './load.ts';
 
-const challenges = await everyChallenge();
+const challenges = await loadAllChallenges();
 
-function graded(id, switches) {
+function gradeSwitches(id, switches) {
   return challenges.find(({ card }) => card.id === id).grade({ challenge: id, switches }).value;
 }
 
 /** Number of failing runs out of 200, by option. */
-const TRIED = {
+const FAILING_RUNS = {
   'refused-and-now': { same: 61, update: 61, expects: 61, writes: 61, both: 0, again: 0 },
   'ready-when-you-are': {
     'trigger-only': 75,
@@ -22,7 +22,7 @@ const TRIED = {
   'one-more-thread': { nothing: 127, thread: 123, later: 200, first: 0 },
 };
 
-describe.each(Object.entries(TRIED))('%s', (name, options) => {
+describe.each(Object.entries(FAILING_RUNS))('%s', (name, options) => {
   const id = `repair/${name}`;
 
   it('has an expectation for each of its options', () => {
@@ -31,8 +31,8 @@ describe.each(Object.entries(TRIED))('%s', (name, options) => {
   });
 
   it.each(Object.entries(options))('%s fails in %i of 200 runs', (does, wrong) => {
-    const { solved, points, sentence, hint, shownBy } = graded(id, { does });
-    expect(runsIn(sentence)).toBe(wrong);
+    const { solved, points, sentence, hint, shownBy } = gradeSwitches(id, { does });
+    expect(parseFailingRuns(sentence)).toBe(wrong);
     expect(solved).toBe(wrong === 0);
     expect(points).toBe(wrong === 0 ? 5 : 0);
     expect([hint === null, shownBy === null]).toEqual([solved, solved]);
@@ -57,14 +57,18 @@ describe('three-switches', () => {
   it.each(all)(
     'expires %s, %s, %s: fails in %i of 200 runs',
     (expires, release, onSilence, wrong) => {
-      const { solved, sentence } = graded('repair/three-switches', { expires, release, onSilence });
-      expect(runsIn(sentence)).toBe(wrong);
+      const { solved, sentence } = gradeSwitches('repair/three-switches', {
+        expires,
+        release,
+        onSilence,
+      });
+      expect(parseFailingRuns(sentence)).toBe(wrong);
       expect(solved).toBe(wrong === 0);
     },
   );
 });
 
-function runsIn(sentence) {
+function parseFailingRuns(sentence) {
   const [, wrong = '0'] = /^(?:All )?(\d+) (?:of 200 )?runs failed\./.exec(sentence) ?? [];
   return Number(wrong);
 }

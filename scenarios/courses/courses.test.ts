@@ -5,14 +5,14 @@ import { readPack } from '../../sim-core/teaching/read-pack.ts';
 import { CATALOGUE } from '../catalogue.ts';
 import { COURSES } from './all.ts';
 
-const BUILT = CATALOGUE.map(({ id }) => id);
+const LESSON_IDS = CATALOGUE.map(({ id }) => id);
 
 describe.each(COURSES)('$title', (course) => {
   const lessons = course.steps.flatMap((step) => ('lesson' in step ? [step] : []));
 
   it('lists only existing lessons, each once', () => {
     const names = lessons.map(({ lesson }) => lesson);
-    expect(names.filter((name) => !BUILT.includes(name))).toEqual([]);
+    expect(names.filter((name) => !LESSON_IDS.includes(name))).toEqual([]);
     expect(names.length).toBeGreaterThan(8);
     expect(new Set(names).size).toBe(names.length);
   });

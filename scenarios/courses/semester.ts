@@ -106,12 +106,17 @@ export const SEMESTER: Pack = {
   ],
 };
 
-interface Rest {
+interface WeekOptions {
   readonly task: string;
 }
 
 /** @param names lesson names in order. A name without a family prefix belongs to `family`. */
-function week(title: string, family: string, names: string, { task }: Rest): readonly Step[] {
+function week(
+  title: string,
+  family: string,
+  names: string,
+  { task }: WeekOptions,
+): readonly Step[] {
   const lessons = names
     .split(' ')
     .map((name) => ({ lesson: name.includes('/') ? name : `${family}/${name}` }));

@@ -7,7 +7,7 @@ import type { Expectation, HeldValue } from '../../sim-core/run/lesson.ts';
 import { holds } from '../vocabulary.ts';
 
 /** Expects every claim of the KVS contract to hold in every run. */
-export const kept: Readonly<Record<string, Expectation>> = Object.fromEntries(
+export const contractHolds: Readonly<Record<string, Expectation>> = Object.fromEntries(
   CONTRACT.map(({ name }) => [name, holds]),
 );
 
@@ -22,21 +22,24 @@ export const VERSION_HELD: HeldValue = {
  * Creates the network. A message takes 1 to 10 ms between brokers, and a fraction of a millisecond
  * between a client and its local broker.
  */
-export function treeOf(clients: readonly string[], more: readonly Rule[] = []): Network {
+export function createTreeNetwork(clients: readonly string[], more: readonly Rule[] = []): Network {
   const local: Range = { low: 100, high: 300 };
   return {
     links: 'ordered',
     rules: [
       ...clients.flatMap((client) => [
-        takes(local, { from: client }),
-        takes(local, { to: client }),
+        latencyRule(local, { from: client }),
+        latencyRule(local, { to: client }),
       ]),
-      takes({ low: ms(1), high: ms(10) }),
+      latencyRule({ low: ms(1), high: ms(10) }),
       ...more,
     ],
   };
 }
 
-function takes(range: Range, between: { readonly from?: string; readonly to?: string } = {}): Rule {
+function latencyRule(
+  range: Range,
+  between: { readonly from?: string; readonly to?: string } = {},
+): Rule {
   return { type: 'latency', latency: { shape: 'uniform', ...range }, ...between };
 }

@@ -9,19 +9,19 @@ import { kvsModules } from '../../sim-core/protocols/kvs/index.ts';
 import type { PolledKey } from '../../sim-core/protocols/kvs/order-claims.ts';
 import {
   CONFIG,
-  CONFIG_AT_FIRST,
+  INITIAL_CONFIG,
   configReader,
   CONFIGS,
   configWriter,
-  type Saying,
+  type NotificationKind,
 } from '../../sim-core/protocols/kvs/programs/reload.ts';
-import { word } from '../../sim-core/protocols/program/index.ts';
-import type { Built } from '../../sim-core/run/scenario.ts';
-import { treeOf } from './instance.ts';
+import { notifier } from '../../sim-core/protocols/program/index.ts';
+import type { Cluster } from '../../sim-core/run/scenario.ts';
+import { createTreeNetwork } from './instance.ts';
 
 /** All times are in ms. */
-export interface TwoRanks {
-  readonly says: Saying;
+export interface TwoRanksOptions {
+  readonly says: NotificationKind;
   /** Maximum extra latency from rank 0 to rank 2. It is drawn once and applies to every message. */
   readonly maxLag: number;
   /** Maximum latency of A's notification to B, which bypasses Flux. */
@@ -33,30 +33,30 @@ export interface TwoRanks {
   readonly threads: 'own' | 'one';
 }
 
-export const loading: PolledKey = { key: CONFIG, looker: 'B', values: CONFIGS };
+export const polledConfig: PolledKey = { key: CONFIG, looker: 'B', values: CONFIGS };
 
-export function twoRanks(setting: TwoRanks): Omit<Built, 'claims'> {
+export function twoRanks(setting: TwoRanksOptions): Omit<Cluster, 'claims'> {
   const { says, looks, again, threads } = setting;
   const writer = configWriter({ says, reader: 'B', looks, at: 2 });
   const reader = configReader(says, again === null ? null : ms(again));
   return {
     nodes: [
-      fluxClient('A', { rank: 1, program: writer, beside: [word()] }),
+      fluxClient('A', { rank: 1, program: writer, beside: [notifier()] }),
       ...fluxInstance({
         size: 3,
         threads,
-        modules: (rank) => kvsModules(rank, { contents: CONFIG_AT_FIRST }),
+        modules: (rank) => kvsModules(rank, { contents: INITIAL_CONFIG }),
       }),
       fluxClient('B', { rank: 2, program: reader }),
     ],
-    network: farTree(setting),
+    network: createLaggingNetwork(setting),
     script: [],
   };
 }
 
-function farTree({ maxLag, word }: TwoRanks): Network {
-  const { links, rules } = treeOf(['A', 'B']);
-  const told: Rule = {
+function createLaggingNetwork({ maxLag, word }: TwoRanksOptions): Network {
+  const { links, rules } = createTreeNetwork(['A', 'B']);
+  const notification: Rule = {
     type: 'latency',
     latency: { shape: 'uniform', low: ms(1), high: ms(word) },
     from: 'A',
@@ -69,5 +69,5 @@ function farTree({ maxLag, word }: TwoRanks): Network {
     to: 'rank2',
   };
   // The first matching rule wins. Unlike A's broker, B is not on A's machine.
-  return { links, rules: [told, ...rules, offset] };
+  return { links, rules: [notification, ...rules, offset] };
 }

@@ -6,13 +6,20 @@
  *            Put, Get             a majority has             a majority has
  *     idle -----------> phase1 --- sent AckQuery --> phase2 --- sent AckRecord --> idle
  */
-import { broadcast, chartOf, reply, send, update, when } from '../../sim-core/kernel/chart.ts';
+import {
+  broadcast,
+  defineMachine,
+  reply,
+  send,
+  update,
+  when,
+} from '../../sim-core/kernel/machine.ts';
 import type { Model, NodeSet } from './model.ts';
 import { NOT_ENABLED } from './not-enabled.ts';
-import { isBefore, registerOf, STATERIGHT } from './register-clients.ts';
-import type { Cluster, Get, Put, Stamp, Value } from './register-clients.ts';
+import { isBefore, createRegisterModel, STATERIGHT } from './register-clients.ts';
+import type { ServerConfig, Get, Put, Stamp, Value } from './register-clients.ts';
 
-type Stored = { readonly seq: Stamp; readonly val: Value };
+type VersionedValue = { readonly seq: Stamp; readonly val: Value };
 
 /** State of the current request. Equal to `IDLE` if there is none. */
 type Phase = {
@@ -21,15 +28,15 @@ type Phase = {
   readonly isPut: boolean;
   /** In phase 1, the value being put. In phase 2, the value that was read. */
   readonly value: Value;
-  readonly responses: { readonly [server: string]: Stored };
+  readonly responses: { readonly [server: string]: VersionedValue };
   readonly acks: NodeSet;
 };
 
-type Server = Stored & Phase;
+type Server = VersionedValue & Phase;
 
 type Internal<Type> = { readonly type: Type; readonly from: string; readonly id: string };
-type AckQuery = Internal<'AckQuery'> & Stored;
-type Record = Internal<'Record'> & Stored;
+type AckQuery = Internal<'AckQuery'> & VersionedValue;
+type Record = Internal<'Record'> & VersionedValue;
 type Input = Put | Get | Internal<'Query'> | AckQuery | Record | Internal<'AckRecord'>;
 
 const IDLE: Phase = { id: '', requester: '', isPut: false, value: null, responses: {}, acks: {} };
@@ -52,33 +59,35 @@ export const abd: Model = {
   size: { of: 'servers', usual: 2 },
   published: { states: 544, by: 'Stateright, examples/linearizable-register.rs' },
   build: (variant, size = 2) =>
-    registerOf(size, (cluster) => chart(cluster, variant === 'same-number' ? 0 : 1)),
+    createRegisterModel(size, (cluster) =>
+      serverMachine(cluster, variant === 'same-number' ? 0 : 1),
+    ),
 };
 
 /** @param tick the amount that a write adds to the highest sequence number */
-function chart({ self, peers: to, majority }: Cluster, tick: number) {
-  const take = ({ seq, val }: Server, request: Put | Get): Partial<Server> => {
+function serverMachine({ self, peers: to, majority }: ServerConfig, tick: number) {
+  const acceptRequest = ({ seq, val }: Server, request: Put | Get): Partial<Server> => {
     const [isPut, value] = request.type === 'Put' ? [true, request.value] : [false, null];
     const responses = { [self]: { seq, val } };
     return { id: request.id, requester: request.from, isPut, value, responses };
   };
-  const toRecord = ({ responses, isPut, value }: Server): Stored => {
+  const valueToRecord = ({ responses, isPut, value }: Server): VersionedValue => {
     const newest = Object.values(responses).reduce(newer);
     return isPut ? { seq: [newest.seq[0] + tick, self], val: value } : newest;
   };
   const askToRecord = (me: Server) => {
-    return { to, type: 'Record', payload: { id: me.id, ...toRecord(me) } };
+    return { to, type: 'Record', payload: { id: me.id, ...valueToRecord(me) } };
   };
   const recordOwn = (me: Server): Partial<Server> => ({
-    ...newer(me, toRecord(me)),
-    value: me.isPut ? null : toRecord(me).val,
+    ...newer(me, valueToRecord(me)),
+    value: me.isPut ? null : valueToRecord(me).val,
     responses: {},
     acks: { [self]: true },
   });
   const haveResponded = ({ responses }: Server) => Object.keys(responses).length === majority;
   const haveRecorded = ({ acks }: Server) => Object.keys(acks).length === majority;
-  const taken = { target: 'phase1', actions: update(take) };
-  return chartOf<Server, Input>()().createMachine({
+  const onRequest = { target: 'phase1', actions: update(acceptRequest) };
+  return defineMachine<Server, Input>()().createMachine({
     context: { seq: [0, self], val: null, ...IDLE },
     on: {
       Query: { actions: reply(ackQuery) },
@@ -90,22 +99,22 @@ function chart({ self, peers: to, majority }: Cluster, tick: number) {
     },
     initial: 'idle',
     states: {
-      idle: { entry: update((): Partial<Server> => IDLE), on: { Put: taken, Get: taken } },
+      idle: { entry: update((): Partial<Server> => IDLE), on: { Put: onRequest, Get: onRequest } },
       phase1: {
         entry: broadcast(({ id }: Server) => ({ to, type: 'Query', payload: { id } })),
-        on: { AckQuery: { guard: when(isOfRequest), actions: update(hear) } },
+        on: { AckQuery: { guard: when(isForCurrentRequest), actions: update(recordResponse) } },
         always: { guard: when(haveResponded), target: 'phase2' },
       },
       phase2: {
         entry: [broadcast(askToRecord), update(recordOwn)],
-        on: { AckRecord: { guard: when(isOfRequest), actions: update(countAck) } },
-        always: { guard: when(haveRecorded), target: 'idle', actions: send(answer) },
+        on: { AckRecord: { guard: when(isForCurrentRequest), actions: update(countAck) } },
+        always: { guard: when(haveRecorded), target: 'idle', actions: send(replyToClient) },
       },
     },
   });
 }
 
-function newer(one: Stored, other: Stored): Stored {
+function newer(one: VersionedValue, other: VersionedValue): VersionedValue {
   const { seq, val } = isBefore(one.seq, other.seq) ? other : one;
   return { seq, val };
 }
@@ -114,7 +123,7 @@ function record(me: Server, message: Record): Partial<Server> {
   return newer(me, message);
 }
 
-function isOfRequest({ id }: Server, message: { readonly id: string }): boolean {
+function isForCurrentRequest({ id }: Server, message: { readonly id: string }): boolean {
   return message.id === id;
 }
 
@@ -122,7 +131,7 @@ function ackQuery({ seq, val }: Server, { id }: Internal<'Query'>) {
   return { type: 'AckQuery', payload: { id, seq, val } };
 }
 
-function hear({ responses }: Server, { from, seq, val }: AckQuery): Partial<Server> {
+function recordResponse({ responses }: Server, { from, seq, val }: AckQuery): Partial<Server> {
   return { responses: { ...responses, [from]: { seq, val } } };
 }
 
@@ -134,6 +143,6 @@ function countAck({ acks }: Server, { from }: Internal<'AckRecord'>): Partial<Se
   return { acks: { ...acks, [from]: true } };
 }
 
-function answer({ requester, isPut, id, value }: Server) {
+function replyToClient({ requester, isPut, id, value }: Server) {
   return { to: `${requester}/client`, type: isPut ? 'PutOk' : 'GetOk', payload: { id, value } };
 }

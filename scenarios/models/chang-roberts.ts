@@ -12,10 +12,10 @@
  * first step. Second, a message cannot be left pending, so a message that arrives before the first
  * step triggers that step.
  */
-import { chartOf, fact, send, update } from '../../sim-core/kernel/chart.ts';
+import { defineMachine, fact, send, update } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
 import { becomes, invariant } from './invariant.ts';
-import { EXAMPLES, named, PLAIN, spontaneous, type Model } from './model.ts';
+import { EXAMPLES, numberedNames, MODEL_DEFAULTS, spontaneous, type Model } from './model.ts';
 
 type Process = { readonly initiator: boolean; readonly state: 'cand' | 'lost' | 'won' };
 type Token = { readonly type: 'id'; readonly id: number };
@@ -31,10 +31,10 @@ export const changRoberts: Model = {
   size: { of: 'nodes', usual: 3 },
   published: { states: 137, by: `TLC, MCChangRoberts.cfg in ${EXAMPLES}` },
   build(variant, size = 3) {
-    const nodes = named('n', size).map((name, n) =>
+    const nodes = numberedNames('n', size).map((name, n) =>
       node(name, n + 1, `n${((n + 1) % size) + 1}`, variant === 'forwards-all'),
     );
-    return { ...PLAIN, nodes, claims: [correctness] };
+    return { ...MODEL_DEFAULTS, nodes, claims: [correctness] };
   },
 };
 
@@ -63,16 +63,16 @@ function node(name: string, own: number, succ: string, forwardsAll: boolean): No
     state === 'lost' || id < own || (forwardsAll && own < id) ? [pass(id)] : [];
   const compare = ({ state }: Process, { id }: Token): Partial<Process> =>
     state === 'lost' || own < id ? {} : { state: id < own ? 'lost' : 'won' };
-  const tell = ({ initiator, state }: Process) =>
+  const reportState = ({ initiator, state }: Process) =>
     initiator ? [becomes(name, { id: own, state })] : [];
-  const n1 = [send(forward), update(compare), fact(tell)];
-  const machine = chartOf<Process, Token>()('initiate', 'n0').createMachine({
+  const n1 = [send(forward), update(compare), fact(reportState)];
+  const machine = defineMachine<Process, Token>()('initiate', 'n0').createMachine({
     context: { initiator: false, state: 'lost' },
     initial: 'n0',
     states: {
       n0: {
         after: {
-          initiate: { actions: [update(initiate), fact(tell)] },
+          initiate: { actions: [update(initiate), fact(reportState)] },
           n0: { target: 'n1', actions: send(announce) },
         },
         on: { id: { target: 'n1', actions: [send(announce), ...n1] } },

@@ -1,8 +1,8 @@
 /** Comparison of our state counts with those published for other model checkers. */
 import { searchAll } from '../../sim-core/explore/states/search.ts';
-import type { Counted, Model } from './model.ts';
+import type { StateCount, Model } from './model.ts';
 
-export interface Count extends Counted {
+export interface StateCountCase extends StateCount {
   /** For example, `models/two-phase, 5 resource managers`. */
   readonly name: string;
   readonly model: Model;
@@ -10,24 +10,24 @@ export interface Count extends Counted {
   readonly depth?: number;
 }
 
-export function countsOf(model: Model): readonly Count[] {
+export function listStateCounts(model: Model): readonly StateCountCase[] {
   if (model.published === null) return [];
-  const { larger = [], ...usual } = model.published;
+  const { larger = [], ...defaults } = model.published;
   return [
-    { ...usual, model, name: model.id },
+    { ...defaults, model, name: model.id },
     ...larger.map((one) => ({ ...one, model, name: `${model.id}, ${one.size} ${model.size?.of}` })),
   ];
 }
 
 /** Model-checks the model and returns one message for each difference from the published result. */
-export function differencesIn({ model, size, states, depth, by }: Count): string[] {
-  const found = searchAll(model.build(model.variants[0].id, size));
-  const isAsDeep = depth === undefined || found.depth === depth;
+export function compareWithPublished({ model, size, states, depth, by }: StateCountCase): string[] {
+  const result = searchAll(model.build(model.variants[0].id, size));
+  const isAsDeep = depth === undefined || result.depth === depth;
   return [
-    ...(found.reach === 'all' ? [] : ['The search did not finish.']),
-    ...(found.states === states ? [] : [`${found.states} states, not ${states} (${by}).`]),
-    ...(isAsDeep ? [] : [`The depth is ${found.depth}, not ${depth}.`]),
-    ...found.findings
+    ...(result.reach === 'all' ? [] : ['The search did not finish.']),
+    ...(result.states === states ? [] : [`${result.states} states, not ${states} (${by}).`]),
+    ...(isAsDeep ? [] : [`The depth is ${result.depth}, not ${depth}.`]),
+    ...result.findings
       .filter(({ outcome }) => outcome !== 'holds')
       .map(({ claim, outcome }) => `${claim} is ${outcome}.`),
   ];

@@ -4,8 +4,8 @@
  */
 import { twoLeadersInATerm } from '../../sim-core/protocols/raft/claims/election-claims.ts';
 import { raftServer, register } from '../../sim-core/protocols/raft/index.ts';
-import { serversNamed, USUAL_TIMES } from '../raft/cluster.ts';
-import { PLAIN, type Model } from './model.ts';
+import { serverNames, DEFAULT_TIMES } from '../raft/cluster.ts';
+import { MODEL_DEFAULTS, type Model } from './model.ts';
 
 export const election: Model = {
   id: 'models/election',
@@ -22,11 +22,11 @@ export const election: Model = {
   size: { of: 'servers', usual: 3 },
   published: null,
   build(variant, size = 3) {
-    const servers = serversNamed(size);
+    const servers = serverNames(size);
     const persistsVotes = variant !== 'forgets-its-vote';
-    const options = { ...USUAL_TIMES, servers, machine: register(), appendsNoOp: false };
+    const options = { ...DEFAULT_TIMES, servers, machine: register(), appendsNoOp: false };
     return {
-      ...PLAIN,
+      ...MODEL_DEFAULTS,
       nodes: servers.map((name) => raftServer(name, { ...options, persistsVotes })),
       claims: [twoLeadersInATerm()],
       disabled: ['raft/heartbeat', '>:AppendEntries'],

@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import { holds, violated, type Claim, type Judgement } from '../../sim-core/checkers/claim.ts';
-import { inOrder, stated } from '../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../sim-core/checkers/stated.ts';
 import type { Fact } from '../../sim-core/kernel/facts.ts';
 
 /**
@@ -24,11 +24,11 @@ export function becomes(owner: string, value: Json): Fact {
 /**
  * Creates an invariant claim. Its monitor stores only the variable, which is already part of the
  * specification's state, so checking the claim does not increase the state count.
- * @param breach returns a message if these values violate the invariant, otherwise null
+ * @param findViolation returns a message if these values violate the invariant, otherwise null
  */
 export function invariant<Value extends Json>(
   words: Pick<Claim, 'name' | 'sentence' | 'source'>,
-  breach: (variable: Variable<Value>) => string | null,
+  findViolation: (variable: Variable<Value>) => string | null,
 ): Claim {
   return {
     ...words,
@@ -40,15 +40,15 @@ export function invariant<Value extends Json>(
       let broken: Judgement | null = null;
       return {
         see(event) {
-          const fact = stated(event, 'believes');
+          const fact = readFact(event, 'believes');
           if (fact === null || broken !== null) return;
           if (fact.value === null) delete variable[fact.about];
           // A model's state machines report only one variable, and its invariants refer to that
           // variable.
           else variable[fact.about] = fact.value as Value;
           statedAt.set(fact.about, event.index);
-          const sentence = breach(variable);
-          if (sentence !== null) broken = violated(sentence, inOrder(statedAt.values()));
+          const sentence = findViolation(variable);
+          if (sentence !== null) broken = violated(sentence, toWitness(statedAt.values()));
         },
         state: () => (broken === null ? { ...variable } : 'violated'),
         verdict: () =>

@@ -7,10 +7,24 @@
  *      ^                          and it beats all                     |
  *      +---------------------------- Exit -----------------------------+
  */
-import { broadcast, chartOf, fact, reply, update, when } from '../../sim-core/kernel/chart.ts';
+import {
+  broadcast,
+  defineMachine,
+  fact,
+  reply,
+  update,
+  when,
+} from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
 import { becomes, invariant } from './invariant.ts';
-import { EXAMPLES, named, PLAIN, spontaneous, type Model, type NodeSet } from './model.ts';
+import {
+  EXAMPLES,
+  numberedNames,
+  MODEL_DEFAULTS,
+  spontaneous,
+  type Model,
+  type NodeSet,
+} from './model.ts';
 import { isNotEnabled, NOT_ENABLED } from './not-enabled.ts';
 
 type Process = {
@@ -38,10 +52,13 @@ export const lamportMutex: Model = {
   size: { of: 'processes', usual: 3 },
   published: { states: 724_274, depth: 60, by: `TLC, MCLamportMutex.cfg in ${EXAMPLES}` },
   build(variant, size = 3) {
-    const all = named('p', size);
+    const all = numberedNames('p', size);
     return {
-      ...PLAIN,
-      network: { ...PLAIN.network, links: variant === 'overtaking' ? 'unordered' : 'ordered' },
+      ...MODEL_DEFAULTS,
+      network: {
+        ...MODEL_DEFAULTS.network,
+        links: variant === 'overtaking' ? 'unordered' : 'ordered',
+      },
       nodes: all.map((name) => node(name, all)),
       claims: [mutex],
       messages: 'queued',
@@ -76,7 +93,11 @@ function node(p: string, all: readonly string[]): NodeSpec {
   };
   const askAll = ({ clock }: Process) => ({ to, type: 'req', payload: { clock } });
   const leave = ({ req }: Process): Partial<Process> => ({ req: { ...req, [p]: 0 }, ack: {} });
-  const machine = chartOf<Process, Req | Ack | Rel>()('Request', 'Enter', 'Exit').createMachine({
+  const machine = defineMachine<Process, Req | Ack | Rel>()(
+    'Request',
+    'Enter',
+    'Exit',
+  ).createMachine({
     context: { clock: 1, req: Object.fromEntries(all.map((q) => [q, 0])), ack: {} },
     on: {
       req: [

@@ -8,8 +8,8 @@
  */
 import type { Range } from '../../sim-core/base/integers.ts';
 import { ms } from '../../sim-core/base/time.ts';
-import type { Smallest } from '../../sim-core/run/scenario.ts';
-import { calmConnections, within } from '../vocabulary.ts';
+import type { MinimalModel } from '../../sim-core/run/scenario.ts';
+import { reliableNetwork, within } from '../vocabulary.ts';
 
 export interface Model {
   /** For example, `models/two-phase`. */
@@ -24,9 +24,9 @@ export interface Model {
    * Published count for the first variant at the default size, or null if no other checker has
    * counted this exact model.
    */
-  readonly published: Published | null;
+  readonly published: PublishedCounts | null;
   /** Called only with one of the model's variants and a size of at least 1. */
-  build(variant: string, size?: number): Smallest;
+  build(variant: string, size?: number): MinimalModel;
 }
 
 interface ModelVariant {
@@ -36,17 +36,17 @@ interface ModelVariant {
   readonly violates?: string;
 }
 
-interface Published extends Counted {
+interface PublishedCounts extends StateCount {
   /**
    * Number of steps to the farthest state. TLC reports one more, because it counts the initial
    * state. Omitted if it is not published, or if the port's steps do not match the original's one
    * for one.
    */
   readonly depth?: number;
-  readonly larger?: readonly (Counted & { readonly size: number })[];
+  readonly larger?: readonly (StateCount & { readonly size: number })[];
 }
 
-export interface Counted {
+export interface StateCount {
   /** Number of distinct states, without symmetry reduction. */
   readonly states: number;
   /** The checker and the source of the count. */
@@ -54,8 +54,8 @@ export interface Counted {
 }
 
 /** Settings shared by all models: messages may be reordered, and there are no scripted faults. */
-export const PLAIN: Omit<Smallest, 'nodes' | 'claims'> = {
-  network: { ...calmConnections, links: 'unordered' },
+export const MODEL_DEFAULTS: Omit<MinimalModel, 'nodes' | 'claims'> = {
+  network: { ...reliableNetwork, links: 'unordered' },
   script: [],
   disabled: [],
   ends: ms(1000),
@@ -67,7 +67,7 @@ export function spontaneous(...actions: readonly string[]): Record<string, Range
 }
 
 /** Returns the names r1, r2 and so on. */
-export function named(letter: string, count: number): readonly string[] {
+export function numberedNames(letter: string, count: number): readonly string[] {
   return Array.from({ length: count }, (_, n) => `${letter}${n + 1}`);
 }
 

@@ -4,27 +4,27 @@
  */
 import { describe, expect, it } from 'vitest';
 import { searchAll } from '../../sim-core/explore/states/search.ts';
-import { runBuilt } from '../../sim-core/run/run.ts';
-import { stepsRun } from '../../sim-core/run/steps.ts';
+import { runCluster } from '../../sim-core/run/run.ts';
+import { withSteps } from '../../sim-core/run/steps.ts';
 import { MODELS } from './all.ts';
-import { countsOf, differencesIn } from './counts.ts';
+import { listStateCounts, compareWithPublished } from './counts.ts';
 import type { Model } from './model.ts';
 import { paxos } from './paxos.ts';
 import { twoPhase } from './two-phase.ts';
 
 /** The soak test counts the larger models. */
-const MOST_STATES = 20_000;
+const MAX_STATES = 20_000;
 
 describe('the search counts', () => {
-  const small = MODELS.flatMap(countsOf).filter(({ states }) => states <= MOST_STATES);
+  const small = MODELS.flatMap(listStateCounts).filter(({ states }) => states <= MAX_STATES);
 
   it.each(small)('$states states of $name, as published', (count) => {
-    expect(differencesIn(count)).toEqual([]);
+    expect(compareWithPublished(count)).toEqual([]);
   });
 
   it('and reports a mismatch', () => {
-    const count = { ...countsOf(twoPhase)[0]!, states: 289, depth: 11, by: 'a guess' };
-    expect(differencesIn(count)).toEqual([
+    const count = { ...listStateCounts(twoPhase)[0]!, states: 289, depth: 11, by: 'a guess' };
+    expect(compareWithPublished(count)).toEqual([
       '288 states, not 289 (a guess).',
       'The depth is 10, not 11.',
     ]);
@@ -50,7 +50,7 @@ describe('the search counts', () => {
 });
 
 /** Length of the minimal counterexample for each model's bug. */
-const SHORTEST: Readonly<Record<string, number>> = {
+const COUNTEREXAMPLE_STEPS: Readonly<Record<string, number>> = {
   'models/transaction-commit': 5, // Three prepare, one commits and one aborts.
   // Two prepare and their messages arrive, TMCommit, one receives Commit, the third aborts.
   'models/two-phase': 7,
@@ -66,16 +66,16 @@ const SHORTEST: Readonly<Record<string, number>> = {
 };
 
 describe.each(MODELS)('$id', (model) => {
-  const [{ id: correct }, { id: mistaken = '', violates } = {}] = model.variants;
+  const [{ id: correct }, { id: buggy = '', violates } = {}] = model.variants;
 
   it('has a bug whose minimal counterexample replays in the real kernel', () => {
-    const config = model.build(mistaken);
+    const config = model.build(buggy);
     const [finding] = searchAll(config, { endsAtViolation: true }).findings;
     expect(finding).toMatchObject({ claim: violates, outcome: 'violated' });
     const steps = finding?.outcome === 'violated' ? finding.steps : [];
-    expect(steps).toHaveLength(SHORTEST[model.id]!);
+    expect(steps).toHaveLength(COUNTEREXAMPLE_STEPS[model.id]!);
     const after = (taken: number) =>
-      runBuilt(config, stepsRun(specOf(model, mistaken, 0), steps.slice(0, taken)));
+      runCluster(config, withSteps(createSpec(model, buggy, 0), steps.slice(0, taken)));
     expect(after(steps.length)).toMatchObject({
       notApplied: [],
       verdicts: [{ outcome: 'violated' }],
@@ -85,12 +85,14 @@ describe.each(MODELS)('$id', (model) => {
 
   it('also works in timed random runs, where its claim is exercised and holds', () => {
     const config = model.build(correct);
-    const verdicts = [1, 2, 3].flatMap((n) => runBuilt(config, specOf(model, correct, n)).verdicts);
+    const verdicts = [1, 2, 3].flatMap(
+      (n) => runCluster(config, createSpec(model, correct, n)).verdicts,
+    );
     expect(verdicts.map(({ outcome }) => outcome)).toEqual(['holds', 'holds', 'holds']);
     expect(verdicts.some(({ premises }) => premises > 0)).toBe(true);
   });
 });
 
-function specOf({ id }: Model, variant: string, seed: number) {
+function createSpec({ id }: Model, variant: string, seed: number) {
   return { scenario: id, variant, parameters: {}, seed, interventions: [] };
 }

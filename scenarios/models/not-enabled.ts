@@ -4,14 +4,14 @@
  * enabled, and the search discards that step. In a timed run the message is consumed, as if it had
  * been lost.
  */
-import { note } from '../../sim-core/kernel/chart.ts';
+import { note } from '../../sim-core/kernel/machine.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 
-const WORDS = 'not enabled';
+const NOTE_TEXT = 'not enabled';
 
 /** Fallback transition. List it last for a message type. */
-export const NOT_ENABLED = { actions: note(() => WORDS) };
+export const NOT_ENABLED = { actions: note(() => NOTE_TEXT) };
 
 export function isNotEnabled({ kind, data }: TraceEvent): boolean {
-  return kind === 'note' && data === WORDS;
+  return kind === 'note' && data === NOTE_TEXT;
 }

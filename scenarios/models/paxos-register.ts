@@ -6,11 +6,18 @@
  *     client  -- Put --+-------------------------------------------------+-- PutOk
  *     leader  ---------+- Prepare .. Prepared -- Accept .. Accepted -----+-- Decided
  */
-import { broadcast, chartOf, reply, send, update, when } from '../../sim-core/kernel/chart.ts';
+import {
+  broadcast,
+  defineMachine,
+  reply,
+  send,
+  update,
+  when,
+} from '../../sim-core/kernel/machine.ts';
 import type { Model, NodeSet } from './model.ts';
 import { NOT_ENABLED } from './not-enabled.ts';
-import { isBefore, registerOf, STATERIGHT } from './register-clients.ts';
-import type { Cluster, Get, Put, Stamp } from './register-clients.ts';
+import { isBefore, createRegisterModel, STATERIGHT } from './register-clients.ts';
+import type { ServerConfig, Get, Put, Stamp } from './register-clients.ts';
 
 type Proposal = { readonly id: string; readonly requester: string; readonly value: string };
 type Vote = { readonly ballot: Stamp; readonly proposal: Proposal };
@@ -46,10 +53,12 @@ export const paxosRegister: Model = {
   size: { of: 'servers', usual: 3 },
   published: { states: 16_668, by: 'Stateright, examples/paxos.rs' },
   build: (variant, size = 3) =>
-    registerOf(size, (cluster) => chart(cluster, variant === 'as-published' ? newest : own)),
+    createRegisterModel(size, (cluster) =>
+      serverMachine(cluster, variant === 'as-published' ? newestProposal : ownProposal),
+    ),
 };
 
-function chart({ self, peers: to, majority }: Cluster, choose: typeof newest) {
+function serverMachine({ self, peers: to, majority }: ServerConfig, choose: typeof newestProposal) {
   const lead = ({ ballot, accepted }: Server, { id, from, value }: Put): Partial<Server> => ({
     ballot: [ballot[0] + 1, self],
     proposal: { id, requester: from, value },
@@ -61,13 +70,13 @@ function chart({ self, peers: to, majority }: Cluster, choose: typeof newest) {
     return { proposal, accepted, accepts: { ...me.accepts, [self]: true } };
   };
   const prepare = ({ ballot }: Server) => ({ to, type: 'Prepare', payload: { ballot } });
-  const tell = (type: Voting['type']) =>
+  const announce = (type: Voting['type']) =>
     broadcast(({ ballot, proposal }: Server) => ({ to, type, payload: { ballot, proposal } }));
   const completes = (field: 'prepares' | 'accepts') =>
     when((me: Server, message: Internal<string>) => {
-      return isOfBallot(me, message) && Object.keys(me[field]).length + 1 === majority;
+      return isForCurrentBallot(me, message) && Object.keys(me[field]).length + 1 === majority;
     });
-  return chartOf<Server, Input>()().createMachine({
+  return defineMachine<Server, Input>()().createMachine({
     context: { ballot: [0, ''], proposal: null, prepares: {}, accepts: {}, accepted: null },
     on: {
       Put: NOT_ENABLED,
@@ -87,18 +96,18 @@ function chart({ self, peers: to, majority }: Cluster, choose: typeof newest) {
           Prepared: [
             {
               guard: completes('prepares'),
-              actions: [update(hear), update(propose), tell('Accept')],
+              actions: [update(recordPrepared), update(propose), announce('Accept')],
             },
-            { guard: when(isOfBallot), actions: update(hear) },
+            { guard: when(isForCurrentBallot), actions: update(recordPrepared) },
           ],
-          Accept: { guard: when(isNotLower), actions: [update(accept), reply(acceptedIt)] },
+          Accept: { guard: when(isNotLower), actions: [update(accept), reply(acceptedReply)] },
           Accepted: [
             {
               guard: completes('accepts'),
               target: 'decided',
-              actions: [update(countAccept), tell('Decided'), send(putOk)],
+              actions: [update(countAccept), announce('Decided'), send(putOk)],
             },
-            { guard: when(isOfBallot), actions: update(countAccept) },
+            { guard: when(isForCurrentBallot), actions: update(countAccept) },
           ],
           Decided: { target: 'decided', actions: update(accept) },
         },
@@ -108,13 +117,13 @@ function chart({ self, peers: to, majority }: Cluster, choose: typeof newest) {
   });
 }
 
-function newest({ prepares, proposal }: Server): Proposal | null {
+function newestProposal({ prepares, proposal }: Server): Proposal | null {
   const votes = Object.values(prepares).filter((vote) => vote !== null);
   const last = votes.find((one) => !votes.some((other) => isBefore(one.ballot, other.ballot)));
   return last?.proposal ?? proposal;
 }
 
-function own({ proposal }: Server): Proposal | null {
+function ownProposal({ proposal }: Server): Proposal | null {
   return proposal;
 }
 
@@ -130,7 +139,7 @@ function isNotLower({ ballot }: Server, message: Internal<string>): boolean {
   return !isBefore(message.ballot, ballot);
 }
 
-function isOfBallot(me: Server, message: Internal<string>): boolean {
+function isForCurrentBallot(me: Server, message: Internal<string>): boolean {
   return isNotLower(me, message) && !isHigher(me, message);
 }
 
@@ -142,7 +151,7 @@ function prepared({ ballot, accepted }: Server) {
   return { type: 'Prepared', payload: { ballot, lastAccepted: accepted } };
 }
 
-function hear({ prepares }: Server, { from, lastAccepted }: Prepared): Partial<Server> {
+function recordPrepared({ prepares }: Server, { from, lastAccepted }: Prepared): Partial<Server> {
   return { prepares: { ...prepares, [from]: lastAccepted } };
 }
 
@@ -150,7 +159,7 @@ function accept(_: Server, { ballot, proposal }: Voting): Partial<Server> {
   return { ballot, accepted: { ballot, proposal } };
 }
 
-function acceptedIt({ ballot }: Server) {
+function acceptedReply({ ballot }: Server) {
   return { type: 'Accepted', payload: { ballot } };
 }
 

@@ -11,10 +11,24 @@
  * as in MCPaxos, the two have the same states. With more acceptors, the messages that a leader has
  * received so far distinguish additional states.
  */
-import { broadcast, chartOf, fact, reply, update, when } from '../../sim-core/kernel/chart.ts';
+import {
+  broadcast,
+  defineMachine,
+  fact,
+  reply,
+  update,
+  when,
+} from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
 import { becomes, invariant } from './invariant.ts';
-import { EXAMPLES, named, PLAIN, spontaneous, type Model, type NodeSet } from './model.ts';
+import {
+  EXAMPLES,
+  numberedNames,
+  MODEL_DEFAULTS,
+  spontaneous,
+  type Model,
+  type NodeSet,
+} from './model.ts';
 
 /** Ballots are numbered from 0, and -1 means none. */
 type Vote = { readonly bal: number; readonly val: string };
@@ -58,9 +72,9 @@ export const mcPaxos: Model = {
   size: null,
   published: { states: 25, depth: 8, by: `TLC, MCPaxos.cfg in ${EXAMPLES}` },
   build: (variant) => ({
-    ...PLAIN,
+    ...MODEL_DEFAULTS,
     // With only one value, no acceptor bug could cause two values to be chosen.
-    nodes: nodesOf(['v1', variant === FORGETS.id ? 'v2' : 'v1'], ['a1'], variant),
+    nodes: createNodes(['v1', variant === FORGETS.id ? 'v2' : 'v1'], ['a1'], variant),
     claims: [oneValueChosen(1)],
     messages: 'kept',
   }),
@@ -74,12 +88,12 @@ export const paxos: Model = {
   size: { of: 'acceptors', usual: 3 },
   published: null,
   build(variant, size = 3) {
-    const acceptors = named('a', size);
-    const nodes = nodesOf(['v1', 'v2'], acceptors, variant);
+    const acceptors = numberedNames('a', size);
+    const nodes = createNodes(['v1', 'v2'], acceptors, variant);
     return {
-      ...PLAIN,
+      ...MODEL_DEFAULTS,
       nodes,
-      claims: [oneValueChosen(majorityOf(acceptors))],
+      claims: [oneValueChosen(majoritySize(acceptors))],
       symmetric: [acceptors],
     };
   },
@@ -103,8 +117,8 @@ function oneValueChosen(quorum: number) {
 }
 
 /** @param values the value that each ballot's leader proposes if it is free to choose */
-function nodesOf(values: readonly string[], acceptors: readonly string[], variant: string) {
-  const machine = acceptorChart(variant === FORGETS.id ? () => true : hasNotPromisedMore);
+function createNodes(values: readonly string[], acceptors: readonly string[], variant: string) {
+  const machine = acceptorMachine(variant === FORGETS.id ? () => true : hasNotPromisedMore);
   const acceptor = definePart({ name: 'acceptor', machine, timers: {}, durable: [] });
   return [
     ...values.map((val, bal) => leader({ bal, val }, acceptors)),
@@ -112,41 +126,41 @@ function nodesOf(values: readonly string[], acceptors: readonly string[], varian
   ];
 }
 
-function majorityOf(acceptors: readonly string[]): number {
+function majoritySize(acceptors: readonly string[]): number {
   return Math.floor(acceptors.length / 2) + 1;
 }
 
-const NOTHING_HEARD: Leader = { heard: {}, mbal: -1, mval: null };
+const INITIAL_LEADER: Leader = { heard: {}, mbal: -1, mval: null };
 
 function leader({ bal, val }: Vote, acceptors: readonly string[]): NodeSpec {
   const to = acceptors.map((name) => `${name}/acceptor`);
-  const hasQuorum = ({ heard }: Leader) => Object.keys(heard).length >= majorityOf(acceptors);
+  const hasQuorum = ({ heard }: Leader) => Object.keys(heard).length >= majoritySize(acceptors);
   const phase1a = () => ({ to, type: '1a', payload: { bal } });
   const phase2a = ({ mval }: Leader) => ({ to, type: '2a', payload: { bal, val: mval ?? val } });
-  const machine = chartOf<Leader, Phase1b>()('Phase1a').createMachine({
-    context: NOTHING_HEARD,
+  const machine = defineMachine<Leader, Phase1b>()('Phase1a').createMachine({
+    context: INITIAL_LEADER,
     initial: 'idle',
     states: {
       idle: { after: { Phase1a: 'asking' } },
       asking: {
         entry: broadcast(phase1a),
-        on: { '1b': { actions: update(hear) } },
+        on: { '1b': { actions: update(recordPhase1b) } },
         always: { guard: when(hasQuorum), target: 'proposed' },
       },
-      proposed: { entry: [broadcast(phase2a), update((): Leader => NOTHING_HEARD)] },
+      proposed: { entry: [broadcast(phase2a), update((): Leader => INITIAL_LEADER)] },
     },
   });
   const part = definePart({ name: 'leader', machine, timers: spontaneous('Phase1a'), durable: [] });
   return defineNode(`b${bal}`, 'leaders', [part]);
 }
 
-function hear(known: Leader, message: Phase1b): Leader {
-  const { mbal, mval } = known.mbal < message.mbal ? message : known;
-  return { heard: { ...known.heard, [message.from]: true }, mbal, mval };
+function recordPhase1b(current: Leader, message: Phase1b): Leader {
+  const { mbal, mval } = current.mbal < message.mbal ? message : current;
+  return { heard: { ...current.heard, [message.from]: true }, mbal, mval };
 }
 
-function acceptorChart(mayVote: typeof hasNotPromisedMore) {
-  return chartOf<Acceptor, Phase1a | Phase2a>()().createMachine({
+function acceptorMachine(mayVote: typeof hasNotPromisedMore) {
+  return defineMachine<Acceptor, Phase1a | Phase2a>()().createMachine({
     context: ({ input }) => ({
       acc: input.self.node,
       maxBal: -1,

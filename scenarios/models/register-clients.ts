@@ -6,12 +6,12 @@
 import type { Json } from '../../sim-core/base/json.ts';
 import type { Claim } from '../../sim-core/checkers/claim.ts';
 import { linearizable } from '../../sim-core/checkers/linearizable.ts';
-import { anyModel } from '../../sim-core/checkers/models/all.ts';
+import { toAnyModel } from '../../sim-core/checkers/models/all.ts';
 import { register } from '../../sim-core/checkers/models/register.ts';
-import { begin, chartOf, end, send } from '../../sim-core/kernel/chart.ts';
+import { begin, defineMachine, end, send } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../sim-core/kernel/part.ts';
-import type { Smallest } from '../../sim-core/run/scenario.ts';
-import { named, PLAIN } from './model.ts';
+import type { MinimalModel } from '../../sim-core/run/scenario.ts';
+import { numberedNames, MODEL_DEFAULTS } from './model.ts';
 import { isNotEnabled, NOT_ENABLED } from './not-enabled.ts';
 
 export const STATERIGHT = 'github.com/stateright/stateright';
@@ -32,32 +32,35 @@ export function isBefore([a, one]: Stamp, [b, other]: Stamp): boolean {
 }
 
 /** A server's static configuration. */
-export interface Cluster {
+export interface ServerConfig {
   readonly self: string;
   /** The addresses of the other servers. */
   readonly peers: readonly string[];
   readonly majority: number;
 }
 
-export function registerOf(size: number, chart: (cluster: Cluster) => Part['machine']): Smallest {
-  const names = named('s', size);
+export function createRegisterModel(
+  size: number,
+  createMachine: (cluster: ServerConfig) => Part['machine'],
+): MinimalModel {
+  const names = numberedNames('s', size);
   const addresses = names.map((name) => `${name}/server`);
-  const servers = names.map((self, place) => {
-    const peers = addresses.filter((_, other) => other !== place);
-    const machine = chart({ self, peers, majority: Math.floor(size / 2) + 1 });
+  const servers = names.map((self, index) => {
+    const peers = addresses.filter((_, other) => other !== index);
+    const machine = createMachine({ self, peers, majority: Math.floor(size / 2) + 1 });
     const part = definePart({ name: 'server', machine, timers: {}, durable: [] });
     return defineNode(self, 'servers', [part]);
   });
-  const at = (place: number) => addresses[place % size] ?? '';
-  const clients = ['A', 'B'].map((name, place) => client(name, at(place), at(place + 1)));
+  const at = (index: number) => addresses[index % size] ?? '';
+  const clients = ['A', 'B'].map((name, index) => client(name, at(index), at(index + 1)));
   const nodes = [...clients, ...servers];
-  return { ...PLAIN, nodes, claims: [isLinearizable()], stateConstraint: isNotEnabled };
+  return { ...MODEL_DEFAULTS, nodes, claims: [isLinearizable()], stateConstraint: isNotEnabled };
 }
 
 /** Creates a client that puts its own name as the value. */
 function client(name: string, putsAt: string, getsAt: string): NodeSpec {
   const [key, args] = ['register', { value: name }];
-  const machine = chartOf<object, { type: 'PutOk' } | GetOk>()().createMachine({
+  const machine = defineMachine<object, { type: 'PutOk' } | GetOk>()().createMachine({
     context: {},
     // Two leaders may both decide this client's value, and both reply.
     on: { PutOk: NOT_ENABLED },
@@ -75,7 +78,7 @@ function client(name: string, putsAt: string, getsAt: string): NodeSpec {
           begin(() => ({ operation: 'read', key, args: {} })),
           send(() => ({ to: getsAt, type: 'Get', payload: { id: `${name} gets` } })),
         ],
-        on: { GetOk: { target: 'done', actions: end(got) } },
+        on: { GetOk: { target: 'done', actions: end(readResult) } },
       },
       done: {},
     },
@@ -84,7 +87,7 @@ function client(name: string, putsAt: string, getsAt: string): NodeSpec {
   return defineNode(name, 'clients', [part]);
 }
 
-function got(_: object, { value }: GetOk) {
+function readResult(_: object, { value }: GetOk) {
   return { outcome: 'ok', value } as const;
 }
 
@@ -100,20 +103,20 @@ function isLinearizable(): Claim {
     sentence: 'One sequential order of the calls explains every response.',
     source: 'Herlihy and Wing, Linearizability (1990)',
   } as const;
-  const claim = linearizable(words, anyModel(register));
+  const claim = linearizable(words, toAnyModel(register));
   const monitor = (): ReturnType<Claim['monitor']> => {
-    const judge = claim.monitor();
+    const checker = claim.monitor();
     const calls: Record<string, readonly Json[]> = {};
     const returned: Record<string, number> = {};
     return {
       see(event) {
         const { kind, node, data } = event;
-        judge.see(event);
+        checker.see(event);
         calls[node] = [...(calls[node] ?? []), kind === 'begin' ? { ...returned } : data];
         if (kind === 'end') returned[node] = (returned[node] ?? 0) + 1;
       },
       state: () => calls,
-      verdict: (run) => judge.verdict(run),
+      verdict: (run) => checker.verdict(run),
     };
   };
   return { ...claim, memory: { eventKinds: ['begin', 'end'], monitor } };

@@ -7,10 +7,10 @@
  *        |                     |
  *        +---------------------+--> aborted      Decide, if notCommitted
  */
-import { chartOf, fact, setTimer, update, when } from '../../sim-core/kernel/chart.ts';
+import { defineMachine, fact, setTimer, update, when } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart } from '../../sim-core/kernel/part.ts';
 import { becomes, invariant } from './invariant.ts';
-import { EXAMPLES, named, PLAIN, spontaneous, type Model } from './model.ts';
+import { EXAMPLES, numberedNames, MODEL_DEFAULTS, spontaneous, type Model } from './model.ts';
 
 type RmState = 'working' | 'prepared' | 'committed' | 'aborted';
 type Managers = { readonly rmState: { readonly [rm: string]: RmState } };
@@ -36,9 +36,16 @@ export const transactionCommit: Model = {
   size: { of: 'resource managers', usual: 3 },
   published: { states: 34, depth: 6, by: `TLC, TCommit.cfg in ${EXAMPLES}` },
   build(variant, size = 3) {
-    const machine = chart(named('r', size), variant === 'aborts-late' ? isUndecided : mayAbort);
+    const machine = managersMachine(
+      numberedNames('r', size),
+      variant === 'aborts-late' ? isUndecided : mayAbort,
+    );
     const part = definePart({ name: 'rms', machine, timers: spontaneous(...ACTIONS), durable: [] });
-    return { ...PLAIN, nodes: [defineNode('RM', 'managers', [part])], claims: [consistent] };
+    return {
+      ...MODEL_DEFAULTS,
+      nodes: [defineNode('RM', 'managers', [part])],
+      claims: [consistent],
+    };
   },
 };
 
@@ -49,15 +56,16 @@ export const consistent = invariant<RmState>(
     source: 'TCConsistent in TCommit.tla',
   },
   (rmState) => {
-    const oneThatHas = (state: RmState) => Object.keys(rmState).find((rm) => rmState[rm] === state);
-    const [committed, aborted] = [oneThatHas('committed'), oneThatHas('aborted')];
+    const findInState = (state: RmState) =>
+      Object.keys(rmState).find((rm) => rmState[rm] === state);
+    const [committed, aborted] = [findInState('committed'), findInState('aborted')];
     return committed && aborted ? `${committed} has committed, and ${aborted} has aborted.` : null;
   },
 );
 
 /** Every timer is always set. A timer whose action is not enabled causes a stuttering step. */
-function chart(rms: readonly string[], isAbortEnabled: typeof mayAbort) {
-  const again = setTimer((_: Managers, { type, key }: Action) => ({ name: type, key }));
+function managersMachine(rms: readonly string[], isAbortEnabled: typeof mayAbort) {
+  const resetTimer = setTimer((_: Managers, { type, key }: Action) => ({ name: type, key }));
   const action = (isEnabled: typeof mayAbort, next: RmState) => [
     {
       guard: when(isEnabled),
@@ -66,12 +74,12 @@ function chart(rms: readonly string[], isAbortEnabled: typeof mayAbort) {
           rmState: { ...rmState, [key]: next },
         })),
         fact((_: Managers, { key }: Action) => becomes(key, next)),
-        again,
+        resetTimer,
       ],
     },
-    { actions: again },
+    { actions: resetTimer },
   ];
-  return chartOf<Managers, Action>()().createMachine({
+  return defineMachine<Managers, Action>()().createMachine({
     context: { rmState: Object.fromEntries(rms.map((rm) => [rm, 'working'] as const)) },
     entry: rms.flatMap((key) => ACTIONS.map((name) => setTimer(() => ({ name, key })))),
     on: {

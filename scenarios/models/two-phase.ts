@@ -8,10 +8,24 @@
  *                                   / Prepared         \ Commit
  *     r2  ------------ RMPrepare --+--------------------+-- committed
  */
-import { broadcast, chartOf, fact, send, update, when } from '../../sim-core/kernel/chart.ts';
+import {
+  broadcast,
+  defineMachine,
+  fact,
+  send,
+  update,
+  when,
+} from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart } from '../../sim-core/kernel/part.ts';
 import { becomes } from './invariant.ts';
-import { EXAMPLES, named, PLAIN, spontaneous, type Model, type NodeSet } from './model.ts';
+import {
+  EXAMPLES,
+  numberedNames,
+  MODEL_DEFAULTS,
+  spontaneous,
+  type Model,
+  type NodeSet,
+} from './model.ts';
 import { consistent, GRAY_AND_LAMPORT } from './transaction-commit.ts';
 
 type Tm = { readonly tmPrepared: NodeSet };
@@ -42,7 +56,7 @@ export const twoPhase: Model = {
     ],
   },
   build(variant, size = 3) {
-    const rms = named('r', size);
+    const rms = numberedNames('r', size);
     const tm = definePart({
       name: 'tm',
       machine: transactionManager(rms, variant === 'forgets-a-vote' ? size - 1 : size),
@@ -59,16 +73,16 @@ export const twoPhase: Model = {
       defineNode('TM', 'transaction manager', [tm]),
       ...rms.map((name) => defineNode(name, 'resource managers', [rm])),
     ];
-    return { ...PLAIN, nodes, claims: [consistent], symmetric: [rms], messages: 'kept' };
+    return { ...MODEL_DEFAULTS, nodes, claims: [consistent], symmetric: [rms], messages: 'kept' };
   },
 };
 
 /** @param needed the number of resource managers that must be prepared */
 function transactionManager(rms: readonly string[], needed: number) {
   const mayCommit = ({ tmPrepared }: Tm) => Object.keys(tmPrepared).length >= needed;
-  const tell = (type: Decision['type']) =>
+  const announce = (type: Decision['type']) =>
     broadcast(() => ({ to: rms.map((rm) => `${rm}/rm`), type }));
-  return chartOf<Tm, Prepared>()('TMCommit', 'TMAbort').createMachine({
+  return defineMachine<Tm, Prepared>()('TMCommit', 'TMAbort').createMachine({
     id: 'tm',
     context: { tmPrepared: {} },
     initial: 'init',
@@ -82,8 +96,8 @@ function transactionManager(rms: readonly string[], needed: number) {
           ready: { after: { TMCommit: '#tm.committed' } },
         },
       },
-      committed: { entry: tell('Commit') },
-      aborted: { entry: tell('Abort') },
+      committed: { entry: announce('Commit') },
+      aborted: { entry: announce('Abort') },
     },
   });
 }
@@ -94,7 +108,7 @@ function tmRcvPrepared({ tmPrepared }: Tm, { from }: Prepared): Tm {
 
 function resourceManager() {
   const state = (rmState: string) => fact(({ rm }: Rm) => becomes(rm, rmState));
-  return chartOf<Rm, Decision>()('RMPrepare', 'RMChooseToAbort').createMachine({
+  return defineMachine<Rm, Decision>()('RMPrepare', 'RMChooseToAbort').createMachine({
     context: ({ input }) => ({ rm: input.self.node }),
     initial: 'working',
     states: {

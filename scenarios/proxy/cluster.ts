@@ -6,11 +6,11 @@ import { component, type ComponentOptions } from '../../sim-core/protocols/maro/
 export const MASTER = 'master';
 
 /** Returns worker_1, worker_2 ... */
-export function namesOf(count: number, type = 'worker'): readonly NodeId[] {
-  return Array.from({ length: count }, (_, place) => `${type}_${place + 1}`);
+export function nodeNames(count: number, type = 'worker'): readonly NodeId[] {
+  return Array.from({ length: count }, (_, index) => `${type}_${index + 1}`);
 }
 
-export interface Cluster {
+export interface ClusterConfig {
   readonly workers: readonly NodeId[];
   /** The master's parts: its program and, optionally, a register table. */
   readonly master: readonly Part[];
@@ -24,16 +24,19 @@ export interface Cluster {
 }
 
 /** Returns the workers by type, as the master's proxy lists them. */
-export function peersOf({ workers, ownTypes = false }: Pick<Cluster, 'workers' | 'ownTypes'>) {
+export function groupPeers({
+  workers,
+  ownTypes = false,
+}: Pick<ClusterConfig, 'workers' | 'ownTypes'>) {
   return ownTypes ? Object.fromEntries(workers.map((name) => [name, [name]])) : { worker: workers };
 }
 
 const TO_MASTER = { expected_peers: { [MASTER]: 1 }, knows: { [MASTER]: [MASTER] } };
 
 /** Creates the nodes. The master's lane comes first, so that it does not split the workers. */
-export function clusterOf(cluster: Cluster): readonly NodeSpec[] {
+export function createCluster(cluster: ClusterConfig): readonly NodeSpec[] {
   const { workers, master, worker, other, ownTypes = false, options = {} } = cluster;
-  const knows = { ...peersOf(cluster), ...(other ? { [other.name]: [other.name] } : {}) };
+  const knows = { ...groupPeers(cluster), ...(other ? { [other.name]: [other.name] } : {}) };
   const expected = Object.entries(knows).map(([type, names]) => [type, names.length]);
   const expected_peers = Object.fromEntries(expected) as { readonly [type: string]: number };
   return [

@@ -5,7 +5,7 @@ import { COMMUNICATION, SOURCE } from './documents.ts';
 import { LESSONS } from './lessons.ts';
 
 /** States hidden on the lanes, because the operation bars already show calls and work. */
-const SILENT = Object.fromEntries(
+const HIDDEN_STATES = Object.fromEntries(
   [
     'made binding idle beginning next sending answering recalling waiting reading listening',
     'locating naming listing registering resting pushing acting joining connecting looking',
@@ -67,7 +67,7 @@ export const FAMILY: Family = {
       reads: { value: 'body.payload?' },
       states: {
         ...ZEROMQ_WORDS.states,
-        ...SILENT,
+        ...HIDDEN_STATES,
         counting: 'looking for peers',
         short: 'too few peers',
         sleeping: 'sleeping',

@@ -11,7 +11,7 @@ import {
 import { redisServer } from '../../sim-core/protocols/redis/index.ts';
 import { MASTER } from './cluster.ts';
 
-export interface Joining {
+export interface DiscoveryConfig {
   readonly workers: readonly NodeId[];
   /** Number of workers that the master waits for. */
   readonly expected: number;
@@ -21,13 +21,13 @@ export interface Joining {
 }
 
 /** Creates the master, Redis and the workers. */
-export function joining({
+export function createRedisCluster({
   workers,
   expected,
   master,
   worker,
   options,
-}: Joining): readonly NodeSpec[] {
+}: DiscoveryConfig): readonly NodeSpec[] {
   return [
     component(MASTER, {
       component_type: MASTER,

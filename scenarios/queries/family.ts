@@ -5,9 +5,9 @@ import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
 import { DECISION, FLOWKIT } from './documents.ts';
 import { LESSONS } from './lessons.ts';
 
-const ENDS = ['completed', 'errored', 'cancelled'];
+const FINAL_STATES = ['completed', 'errored', 'cancelled'];
 
-function named(name: string, states: string): Names {
+function labelStates(name: string, states: string): Names {
   return Object.fromEntries(states.split(' ').map((state) => [state, name]));
 }
 
@@ -38,8 +38,8 @@ export const FAMILY: Family = {
           move('known', 'queued'),
           move('queued', 'executing'),
           move('queued', 'cancelled'),
-          ...ENDS.map((state) => move('executing', state)),
-          ...ENDS.map((state) => move(state, 'resetting')),
+          ...FINAL_STATES.map((state) => move('executing', state)),
+          ...FINAL_STATES.map((state) => move(state, 'resetting')),
           move('resetting', 'known'),
         ],
         slots: [
@@ -84,20 +84,23 @@ export const FAMILY: Family = {
       // Lanes label only long-lasting states. Redis commands finish at once, so their states are
       // hidden.
       states: {
-        ...named(
+        ...labelStates(
           '',
           'resting resting2 handingIn polling open reading acting quiet waking deserted keeping',
         ),
-        ...named('', 'looking lookingAgain lookingForTable lookingForOwner lookingOnceMore'),
-        ...named('', 'isItThere isItQueued isItResetting isItCompleted isItCancelled'),
-        ...named('', 'queueing claiming getting storing recording committing finishing givingBack'),
-        ...named('', 'cancelling resetting claimingReset finishingReset removingKey letting'),
-        ...named('', 'failing rollingBack tidying emptying'),
-        ...named('', 'enteringQueue enteringExecute enteringFinish'),
-        ...named('waiting', 'awaiting waitingAgain'),
-        ...named('waiting for a connection', 'connecting connectingAgain'),
-        ...named('running its SQL', 'running working'),
-        ...named('building its SQL', 'building buildingAgain'),
+        ...labelStates('', 'looking lookingAgain lookingForTable lookingForOwner lookingOnceMore'),
+        ...labelStates('', 'isItThere isItQueued isItResetting isItCompleted isItCancelled'),
+        ...labelStates(
+          '',
+          'queueing claiming getting storing recording committing finishing givingBack',
+        ),
+        ...labelStates('', 'cancelling resetting claimingReset finishingReset removingKey letting'),
+        ...labelStates('', 'failing rollingBack tidying emptying'),
+        ...labelStates('', 'enteringQueue enteringExecute enteringFinish'),
+        ...labelStates('waiting', 'awaiting waitingAgain'),
+        ...labelStates('waiting for a connection', 'connecting connectingAgain'),
+        ...labelStates('running its SQL', 'running working'),
+        ...labelStates('building its SQL', 'building buildingAgain'),
         making: 'registering the query',
         dropping: 'dropping a table',
         handingOut: 'delivering',

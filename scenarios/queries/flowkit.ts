@@ -13,14 +13,14 @@ import {
   type Step,
 } from '../../sim-core/protocols/flowkit/index.ts';
 import { postgres } from '../../sim-core/protocols/postgres/index.ts';
-import type { Smallest } from '../../sim-core/run/scenario.ts';
-import { inStates, within } from '../vocabulary.ts';
+import type { MinimalModel } from '../../sim-core/run/scenario.ts';
+import { minimalModel, within } from '../vocabulary.ts';
 
 export const REDIS = 'Redis';
 export const DATABASE = 'FlowDB';
 
 /** A local network on which messages take 1 to 2 ms. */
-export const ROOM: Network = {
+export const LAN: Network = {
   links: 'ordered',
   rules: [{ type: 'latency', latency: { shape: 'uniform', ...within(1, 2) } }],
 };
@@ -52,25 +52,25 @@ export function forSeconds(low: number, high = low): Range {
  *
  * @param machines the FlowMachine processes
  * @param users the users that poll for a result
- * @param alsoPrompt other deliveries whose timing does not matter
+ * @param alsoEager other deliveries whose timing does not matter
  */
-export function smallest(
+export function searchSettings(
   machines: readonly string[],
   users: readonly string[] = [],
-  alsoPrompt: readonly string[] = [],
-): Pick<Smallest, 'disabled' | 'whenIdle' | 'eager'> {
+  alsoEager: readonly string[] = [],
+): Pick<MinimalModel, 'disabled' | 'whenIdle' | 'eager'> {
   return {
     disabled: [],
     whenIdle: ['job/poll', 'job/poll2', ...users.map((user) => `${user}/poll`)],
     eager: [
       ...machines.flatMap((name) => [`call ${name}`, `${name}>${DATABASE}`, `${DATABASE}>${name}`]),
-      ...alsoPrompt,
+      ...alsoEager,
     ],
   };
 }
 
 /** Makes Redis replies eager. Delaying a reply is equivalent to delaying the next command. */
-export function answersAtOnce(machines: readonly string[]): readonly string[] {
+export function eagerRedisReplies(machines: readonly string[]): readonly string[] {
   return machines.map((name) => `${REDIS}>${name}`);
 }
 
@@ -78,10 +78,10 @@ export function answersAtOnce(machines: readonly string[]): readonly string[] {
  * Poll limits for `budgets`. Each poll has a sequence number, so a job that waits forever has
  * infinitely many states.
  */
-export const LOOKS_ONCE = { 'job/poll': 1, 'job/poll2': 1 };
+export const POLL_ONCE = { 'job/poll': 1, 'job/poll2': 1 };
 
 /** Limits every poller to one poll, for buggy variants in which some would poll forever. */
-export function looksOnce(config: Smallest): Smallest {
+export function withSinglePoll(config: MinimalModel): MinimalModel {
   const timeouts = Object.fromEntries((config.whenIdle ?? []).map((timer) => [timer, 1]));
-  return inStates(config, { budgets: { timeouts } });
+  return minimalModel(config, { budgets: { timeouts } });
 }

@@ -9,6 +9,6 @@ export const API = 'FlowAPI';
 
 /** @param rest the delay before the client submits its query. It then polls every second. */
 export function client(name: string, rest: Range, query = 'Q', tries = 1): NodeSpec {
-  const pace = { rest, poll: { low: ms(1000), high: ms(1000) }, again: within(500, 1000) };
-  return flowClient(name, API, { query, tries }, pace);
+  const timing = { rest, poll: { low: ms(1000), high: ms(1000) }, again: within(500, 1000) };
+  return flowClient(name, API, { query, tries }, timing);
 }

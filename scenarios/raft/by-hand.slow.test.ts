@@ -1,8 +1,8 @@
 /** Claims of the Raft lessons under faults that a user injects by hand. */
-import { holdByHand } from '../testing/by-hand.ts';
+import { testClaimsWithEdits } from '../testing/edited-runs.ts';
 import { SCENARIOS } from './scenarios.ts';
 
-holdByHand(SCENARIOS, {
+testClaimsWithEdits(SCENARIOS, {
   'its-client-is-told-nothing': 'the command is lost, so no leader knows that it has to reply',
   'no-leader-for-long': 'the leader crashes before the transfer, so an election timeout passes',
 });

@@ -5,25 +5,25 @@ import type { Network, Rule } from '../../sim-core/network/rules.ts';
 import type { RaftOptions } from '../../sim-core/protocols/raft/index.ts';
 
 /** Returns S1, S2 and so on. */
-export function serversNamed(count: number): readonly string[] {
+export function serverNames(count: number): readonly string[] {
   return Array.from({ length: count }, (_, n) => `S${n + 1}`);
 }
 
 /** The paper's election timeout of 150 to 300 ms (section 9.3), and a much shorter heartbeat. */
-export const USUAL_TIMES: Pick<RaftOptions, 'electionTimeout' | 'heartbeat'> = {
+export const DEFAULT_TIMES: Pick<RaftOptions, 'electionTimeout' | 'heartbeat'> = {
   electionTimeout: { low: ms(150), high: ms(300) },
   heartbeat: ms(50),
 };
 
 /** Longer than any run, so a client with this timeout never retries. */
-export const FOR_EVER: Micros = ms(3_600_000);
+export const FOREVER: Micros = ms(3_600_000);
 
 /** Datagram network with a default latency of 1 to 10 ms. */
-export function datagrams(more: readonly Rule[] = [], travel: Range = SHORT_WAYS): Network {
+export function datagrams(more: readonly Rule[] = [], travel: Range = DEFAULT_LATENCY): Network {
   return { links: 'unordered', rules: [{ type: 'latency', latency: uniform(travel) }, ...more] };
 }
 
-const SHORT_WAYS: Range = { low: ms(1), high: ms(10) };
+const DEFAULT_LATENCY: Range = { low: ms(1), high: ms(10) };
 
 function uniform(range: Range) {
   return { shape: 'uniform', ...range } as const;

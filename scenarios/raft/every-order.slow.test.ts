@@ -5,50 +5,50 @@
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
 import { raftServer, register } from '../../sim-core/protocols/raft/index.ts';
-import { inEveryOrder } from '../../sim-core/protocols/raft/testing/every-order.ts';
-import { USUAL_TIMES } from './cluster.ts';
+import { searchInterleavings } from '../../sim-core/protocols/raft/testing/interleavings.ts';
+import { DEFAULT_TIMES } from './cluster.ts';
 import { SCENARIOS } from './scenarios.ts';
 
 const ALL = ['S1', 'S2', 'S3', 'S4'];
 
 const timer = (type) => (to) => ({ to, input: { type, key: '' } });
-const [stands, beats] = [timer('electionTimeout'), timer('heartbeat')];
-const misses = timer('leaderTimeout');
+const [campaigns, heartbeat] = [timer('electionTimeout'), timer('heartbeat')];
+const leaderTimeout = timer('leaderTimeout');
 const restarts = (to, restart = 'with its disk') => ({ to, restart });
 
 /** @param request `A#1`: A's first */
-function asks(to, request, type, fields) {
+function requestMove(to, request, type, fields) {
   const [clientId, n] = request.split('#');
   return { to, input: { type, from: clientId, request, clientId, sequenceNum: +n, ...fields } };
 }
 
-const gives = (to, request, command, more = {}) =>
-  asks(to, request, 'ClientRequest', { command, ...more });
-const writes = (to, request) => gives(to, request, { op: 'write', value: request });
-const adds = (to, request, more) => gives(to, request, { op: 'add', by: 1 }, more);
-const reads = (to, request) => asks(to, request, 'ClientQuery', { query: { op: 'read' } });
-const operates = (to, request, command) => asks(to, request, command.op, { command });
+const submits = (to, request, command, more = {}) =>
+  requestMove(to, request, 'ClientRequest', { command, ...more });
+const writes = (to, request) => submits(to, request, { op: 'write', value: request });
+const adds = (to, request, more) => submits(to, request, { op: 'add', by: 1 }, more);
+const reads = (to, request) => requestMove(to, request, 'ClientQuery', { query: { op: 'read' } });
+const operates = (to, request, command) => requestMove(to, request, command.op, { command });
 const removes = (to, request, oldServer) =>
   operates(to, request, { op: 'RemoveServer', oldServer });
 
 /** Prefix after which S1 is leader and all servers know the commit index. */
-const LED = [
-  [stands('S1'), ALL],
-  [beats('S1'), ALL],
+const WITH_LEADER = [
+  [campaigns('S1'), ALL],
+  [heartbeat('S1'), ALL],
 ];
 
 const WITHOUT_S3 = ['S1', 'S2'];
 
 /** Prefix after which S3 needs a snapshot that covers A's command. */
-const BEHIND = [...LED, [adds('S1', 'A#1'), WITHOUT_S3], [beats('S1'), WITHOUT_S3]];
+const BEHIND = [...WITH_LEADER, [adds('S1', 'A#1'), WITHOUT_S3], [heartbeat('S1'), WITHOUT_S3]];
 
 /** Prefix that registers sessions 2 and 3 and commits a command of session 2. */
 const REGISTERED = [
-  ...LED,
+  ...WITH_LEADER,
   [operates('S1', 'A#0', { op: 'RegisterClient' }), ALL],
   [operates('S1', 'B#0', { op: 'RegisterClient' }), ALL],
   [adds('S1', 'A#1', { session: 2 }), ALL],
-  [beats('S1'), ALL],
+  [heartbeat('S1'), ALL],
 ];
 
 const SWAP = {
@@ -78,20 +78,26 @@ const LATE_HEARTBEAT = {
 function threeServers(variant) {
   const servers = ['S1', 'S2', 'S3'];
   const rules = { commitsOldTerms: variant === 'counts-old-terms', appendsNoOp: false };
-  const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
+  const options = { ...DEFAULT_TIMES, servers, machine: register(), ...rules };
   return servers.map((name) => raftServer(name, options));
 }
 
 /** S3 times out and campaigns twice. The others do not time out, which is a timing assumption. */
-function disturbance(story, before, breaks, cures) {
+function disruption(story, before, breaks, fixes) {
   return {
     race: `S3 campaigns, in story ${story}`,
     lesson: 'disruptive-server',
     parameters: { story },
-    before: [...LED, ...before],
+    before: [...WITH_LEADER, ...before],
     wrong: isDeposed,
-    cures,
-    moves: [misses('S3'), stands('S3'), stands('S3'), beats('S1'), writes('S1', 'B#1')],
+    cures: fixes,
+    moves: [
+      leaderTimeout('S3'),
+      campaigns('S3'),
+      campaigns('S3'),
+      heartbeat('S1'),
+      writes('S1', 'B#1'),
+    ],
     breaks: Object.fromEntries(breaks.map((variant) => [variant, 'Deposed'])),
   };
 }
@@ -106,14 +112,14 @@ const RACES = [
     race: 'a voter restarts between two candidates',
     lesson: 'forgotten-vote',
     before: [],
-    moves: [stands('S1'), stands('S3'), restarts('S2'), restarts('S1')],
+    moves: [campaigns('S1'), campaigns('S3'), restarts('S2'), restarts('S1')],
     breaks: { 'in-memory': 'Election Safety' },
     cures: ['on-the-disk'],
   },
   {
     race: 'a message is overtaken, and then another server becomes leader',
     lesson: 'truncation',
-    moves: [writes('S1', 'A#1'), writes('S1', 'B#1'), stands('S2')],
+    moves: [writes('S1', 'A#1'), writes('S1', 'B#1'), campaigns('S2')],
     breaks: { always: 'Leader Completeness' },
     cures: ['on-conflict'],
   },
@@ -122,15 +128,15 @@ const RACES = [
     lesson: 'figure-8',
     servers: threeServers,
     before: [
-      [stands('S1'), ALL],
+      [campaigns('S1'), ALL],
       [writes('S1', 'A#1'), []],
-      [stands('S3'), ['S2', 'S3']],
+      [campaigns('S3'), ['S2', 'S3']],
       [writes('S3', 'B#1'), []],
       ...['S1', 'S3'].flatMap((server) =>
-        [restarts(server), stands(server)].map((one) => [one, []]),
+        [restarts(server), campaigns(server)].map((one) => [one, []]),
       ),
     ],
-    moves: [stands('S1'), writes('S1', 'A#2'), stands('S3')],
+    moves: [campaigns('S1'), writes('S1', 'A#2'), campaigns('S3')],
     breaks: { 'counts-old-terms': 'Leader Completeness' },
     cures: ['counts-its-own-term'],
   },
@@ -138,8 +144,8 @@ const RACES = [
     race: 'a command is retried at the old leader and at a new one',
     lesson: 'duplicate-command',
     moves: [
-      ...['S1', 'S1', 'S2'].map((to) => gives(to, 'A#1', { op: 'acquire', owner: 'A' })),
-      stands('S2'),
+      ...['S1', 'S1', 'S2'].map((to) => submits(to, 'A#1', { op: 'acquire', owner: 'A' })),
+      campaigns('S2'),
     ],
     breaks: { 'no-session': 'Once only' },
     cures: ['session'],
@@ -153,7 +159,7 @@ const RACES = [
       adds('S1', 'B#1', { session: 3 }),
       adds('S1', 'A#1', { session: 2 }),
       restarts('S3'),
-      beats('S1'),
+      heartbeat('S1'),
     ],
     breaks: { 'own-clocks': /Same state|Once only/, 'a-new-session': 'Once only' },
     cures: ['by-the-log'],
@@ -161,30 +167,36 @@ const RACES = [
   {
     race: 'the old leader serves a read of a value that a new one has overwritten',
     lesson: 'stale-read',
-    moves: [stands('S2'), writes('S2', 'B#1'), reads('S1', 'A#1'), beats('S1'), misses('S3')],
+    moves: [
+      campaigns('S2'),
+      writes('S2', 'B#1'),
+      reads('S1', 'A#1'),
+      heartbeat('S1'),
+      leaderTimeout('S3'),
+    ],
     breaks: { local: 'Reads', 'check-quorum': 'Reads' },
     cures: ['read-index'],
   },
   {
     race: 'a new leader serves a read of a value that the old one has written',
     lesson: 'stale-read',
-    moves: [writes('S1', 'B#1'), stands('S2'), reads('S2', 'A#1')],
+    moves: [writes('S1', 'B#1'), campaigns('S2'), reads('S2', 'A#1')],
     breaks: { local: 'Reads' },
     cures: ['read-index'],
   },
   {
     race: 'a server leads twice, and a heartbeat of its first term is delayed',
     lesson: 'stale-read',
-    before: [...LED, [restarts('S1'), []], ...LED],
-    moves: [LATE_HEARTBEAT, stands('S2'), writes('S2', 'B#1'), reads('S1', 'A#1')],
+    before: [...WITH_LEADER, [restarts('S1'), []], ...WITH_LEADER],
+    moves: [LATE_HEARTBEAT, campaigns('S2'), writes('S2', 'B#1'), reads('S1', 'A#1')],
     breaks: { local: 'Reads' },
     cures: ['read-index'],
   },
   {
     race: 'the old leader serves a read after a new one has served one',
     lesson: 'stale-read',
-    before: [...LED, [writes('S1', 'B#1'), ['S2']]],
-    moves: [stands('S2'), reads('S2', 'A#1'), reads('S1', 'A#2')],
+    before: [...WITH_LEADER, [writes('S1', 'B#1'), ['S2']]],
+    moves: [campaigns('S2'), reads('S2', 'A#1'), reads('S1', 'A#2')],
     breaks: { local: 'Reads' },
     cures: ['read-index'],
   },
@@ -193,7 +205,7 @@ const RACES = [
     lesson: 'read-token-reuse',
     moves: [
       ...['A#1', 'A#1', 'B#1'].map((request) => reads('S1', request)),
-      stands('S2'),
+      campaigns('S2'),
       writes('S2', 'C#1'),
     ],
     breaks: { 'named-by-the-caller': 'Reads' },
@@ -202,7 +214,7 @@ const RACES = [
   {
     race: 'two leaders have a command at one index',
     lesson: 'reappearing-index',
-    moves: [writes('S1', 'A#1'), stands('S2'), writes('S2', 'B#1'), beats('S2')],
+    moves: [writes('S1', 'A#1'), campaigns('S2'), writes('S2', 'B#1'), heartbeat('S2')],
     breaks: { 'by-index': 'Answers' },
     cures: ['by-index-and-term'],
   },
@@ -211,7 +223,7 @@ const RACES = [
     lesson: 'snapshot',
     parameters: { after: 2 },
     before: BEHIND,
-    moves: [beats('S1'), adds('S1', 'B#1'), misses('S3'), stands('S2')],
+    moves: [heartbeat('S1'), adds('S1', 'B#1'), leaderTimeout('S3'), campaigns('S2')],
     breaks: { 'takes-every-snapshot': 'Leader Completeness' },
     cures: ['state-and-sessions'],
   },
@@ -220,18 +232,18 @@ const RACES = [
     lesson: 'snapshot',
     parameters: { after: 2 },
     before: BEHIND,
-    moves: [beats('S1'), misses('S2'), stands('S3'), adds('S3', 'A#1')],
+    moves: [heartbeat('S1'), leaderTimeout('S2'), campaigns('S3'), adds('S3', 'A#1')],
     breaks: { 'without-sessions': 'Once only' },
     cures: ['state-and-sessions'],
   },
   {
     race: 'a follower restarts, and the third server campaigns',
     lesson: 'recovery',
-    before: [...LED, [writes('S1', 'A#1'), ALL], [writes('S1', 'A#2'), ALL]],
+    before: [...WITH_LEADER, [writes('S1', 'A#1'), ALL], [writes('S1', 'A#2'), ALL]],
     moves: (variant) => [
       writes('S1', 'A#3'),
-      beats('S1'),
-      stands('S3'),
+      heartbeat('S1'),
+      campaigns('S3'),
       restarts('S2', variant === 'an-empty-disk' ? 'empty' : 'with its disk'),
     ],
     breaks: { 'an-empty-disk': 'Leader Completeness' },
@@ -240,35 +252,35 @@ const RACES = [
   {
     race: 'a learner replaces a follower, and the third server campaigns',
     lesson: 'recovery',
-    before: [...LED, [operates('S1', 'O#1', { op: 'AddLearner', newServer: 'S4' }), ALL]],
-    moves: [operates('S1', 'O#2', SWAP), stands('S3')],
+    before: [...WITH_LEADER, [operates('S1', 'O#1', { op: 'AddLearner', newServer: 'S4' }), ALL]],
+    moves: [operates('S1', 'O#2', SWAP), campaigns('S3')],
     breaks: {},
     cures: ['as-a-new-member'],
   },
   {
     race: 'two leaders each remove the other',
     lesson: 'membership',
-    before: [...LED, [removes('S1', 'O#1', 'S2'), []]],
-    moves: [stands('S2'), removes('S2', 'O#2', 'S1'), stands('S1')],
+    before: [...WITH_LEADER, [removes('S1', 'O#1', 'S2'), []]],
+    moves: [campaigns('S2'), removes('S2', 'O#2', 'S1'), campaigns('S1')],
     breaks: { 'as-published': 'Leader Completeness' },
     cures: ['repaired', 'joint-consensus'],
   },
-  disturbance(0, [], ['plain', REFUSED, BY_LOGS], ['pre-vote']),
+  disruption(0, [], ['plain', REFUSED, BY_LOGS], ['pre-vote']),
   // PreVote by logs alone would also have to assume that S3 does not campaign once it has caught
   // up.
-  disturbance(1, [[writes('S1', 'A#1'), WITHOUT_S3]], ['plain', REFUSED], ['pre-vote']),
-  disturbance(2, REMOVED, ['plain', BY_LOGS], [REFUSED, 'pre-vote']),
-  disturbance(3, REMOVED, ['plain'], [REFUSED, BY_LOGS, 'pre-vote']),
+  disruption(1, [[writes('S1', 'A#1'), WITHOUT_S3]], ['plain', REFUSED], ['pre-vote']),
+  disruption(2, REMOVED, ['plain', BY_LOGS], [REFUSED, 'pre-vote']),
+  disruption(3, REMOVED, ['plain'], [REFUSED, BY_LOGS, 'pre-vote']),
 ];
 
 describe.each(RACES)('raft/$lesson: $race', ({ lesson, breaks, cures, ...race }) => {
   const { build } = SCENARIOS.find((one) => one.lesson.id === `raft/${lesson}`);
   const search = (variant) => {
-    const { parameters = {}, before = LED, moves, wrong } = race;
+    const { parameters = {}, before = WITH_LEADER, moves, wrong } = race;
     const nodes = race.servers?.(variant) ?? build(variant, parameters).nodes;
     const servers = nodes.filter(({ group }) => group === 'servers');
     const own = typeof moves === 'function' ? moves(variant) : moves;
-    return inEveryOrder({ servers, before, moves: own, wrong });
+    return searchInterleavings({ servers, before, moves: own, wrong });
   };
 
   it.each(Object.entries(breaks))('fails in some interleaving: %s', (variant, property) => {

@@ -1,5 +1,5 @@
 /** Server logs, reconstructed from facts for the Raft questions. */
-import type { Played } from '../../sim-core/run/played.ts';
+import type { RunHistory } from '../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 
 export interface Entry {
@@ -12,9 +12,9 @@ export interface Entry {
 /** The entries of each server's log, by index. */
 export type Logs = ReadonlyMap<string, ReadonlyMap<number, Entry>>;
 
-export function logsIn(run: Played): Logs {
+export function replayLogs(run: RunHistory): Logs {
   const logs = new Map<string, Map<number, Entry>>();
-  for (const event of run.events) follow(logs, event);
+  for (const event of run.events) applyFact(logs, event);
   return logs;
 }
 
@@ -37,14 +37,14 @@ export interface Spread {
 }
 
 /** Returns each moment at which a write reached exactly this number of servers. */
-export function spreadsIn(run: Played, servers: number): readonly Spread[] {
+export function findSpreads(run: RunHistory, servers: number): readonly Spread[] {
   const logs = new Map<string, Map<number, Entry>>();
   const found: Spread[] = [];
   let newest = 0;
   for (const event of run.events) {
     if (event.kind !== 'fact') continue;
-    if (event.type === 'leads') newest = Math.max(newest, fieldsOf(event).term);
-    const entry = follow(logs, event);
+    if (event.type === 'leads') newest = Math.max(newest, getLogFields(event).term);
+    const entry = applyFact(logs, event);
     if (!entry || entry.value === '' || serversWith(entry, logs).length !== servers) continue;
     found.push({ entry, event, isOld: entry.term < newest });
   }
@@ -52,13 +52,13 @@ export function spreadsIn(run: Played, servers: number): readonly Spread[] {
 }
 
 /** Returns each event in which a server deleted this entry. */
-export function deletionsOf(entry: Entry, run: Played): readonly TraceEvent[] {
+export function findDeletions(entry: Entry, run: RunHistory): readonly TraceEvent[] {
   const logs = new Map<string, Map<number, Entry>>();
   const found: TraceEvent[] = [];
   let count = 0;
   for (const event of run.events) {
     if (event.kind !== 'fact') continue;
-    follow(logs, event);
+    applyFact(logs, event);
     const now = serversWith(entry, logs).length;
     if (now < count) found.push(event);
     count = now;
@@ -67,13 +67,13 @@ export function deletionsOf(entry: Entry, run: Played): readonly TraceEvent[] {
 }
 
 /** @returns the entry, where one was appended */
-function follow(logs: Map<string, Map<number, Entry>>, event: TraceEvent): Entry | null {
+function applyFact(logs: Map<string, Map<number, Entry>>, event: TraceEvent): Entry | null {
   if (event.kind !== 'fact') return null;
   const log = logs.get(event.node) ?? new Map<number, Entry>();
   logs.set(event.node, log);
-  const { index, term, command } = fieldsOf(event);
+  const { index, term, command } = getLogFields(event);
   if (event.type === 'truncated') {
-    for (const place of [...log.keys()]) if (place >= index) log.delete(place);
+    for (const position of [...log.keys()]) if (position >= index) log.delete(position);
   }
   if (event.type !== 'appended') return null;
   const entry = { index, term, value: command?.command?.value ?? '' };
@@ -88,6 +88,6 @@ interface LogFields {
 }
 
 /** Reads the fields of a Raft server's fact. See `kernel/facts.ts`. */
-function fieldsOf(event: TraceEvent): LogFields {
+function getLogFields(event: TraceEvent): LogFields {
   return event.data as unknown as LogFields;
 }

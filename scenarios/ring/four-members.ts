@@ -11,7 +11,7 @@ import {
   TWELVE_HOURS,
   type RingOptions,
 } from '../../sim-core/protocols/ring/index.ts';
-import type { Smallest } from '../../sim-core/run/scenario.ts';
+import type { MinimalModel } from '../../sim-core/run/scenario.ts';
 import { within } from '../vocabulary.ts';
 
 export const THREE = ['A', 'B', 'C'];
@@ -62,7 +62,7 @@ export const NO_SUSPICION = ['master/check', 'member/lease', 'client/patience'];
 /** Minimal model: the Master cannot reach D, drops it, and reassigns its job to A. */
 export function dropsD(
   repairs: RingOptions['repairs'],
-): Pick<Smallest, 'nodes' | 'script' | 'disabled' | 'budgets'> {
+): Pick<MinimalModel, 'nodes' | 'script' | 'disabled' | 'budgets'> {
   return {
     nodes: ring({
       ...D_JOINS_A,

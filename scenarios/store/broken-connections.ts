@@ -12,20 +12,23 @@ import type { Fault } from '../../sim-core/network/faults.ts';
 const ALL = 1000;
 
 /** Shorter than any message's latency. */
-const HALF_WAY: Micros = 500;
+const RESET_DELAY: Micros = 500;
 
 /** Probability of a reset during each request from the client, and during each reply to it. */
-export interface Breaks {
+export interface ResetRates {
   readonly requests?: Ratio;
   readonly answers?: Ratio;
 }
 
-export function connectionBreaks(client: string, { requests, answers }: Breaks): TriggeredFault[] {
+export function connectionBreaks(
+  client: string,
+  { requests, answers }: ResetRates,
+): TriggeredFault[] {
   const reset: Fault = { type: 'reset', between: [client, 'server'] };
-  const under = (pattern: Pattern, chance: Ratio | undefined): TriggeredFault[] =>
-    chance ? [when(pattern, reset, { chance, times: ALL, after: HALF_WAY })] : [];
+  const resetDuring = (pattern: Pattern, chance: Ratio | undefined): TriggeredFault[] =>
+    chance ? [when(pattern, reset, { chance, times: ALL, after: RESET_DELAY })] : [];
   return [
-    ...under({ kind: 'send', node: client }, requests),
-    ...under({ kind: 'send', node: 'server', peer: client }, answers),
+    ...resetDuring({ kind: 'send', node: client }, requests),
+    ...resetDuring({ kind: 'send', node: 'server', peer: client }, answers),
   ];
 }

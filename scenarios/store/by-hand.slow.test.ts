@@ -1,8 +1,8 @@
 /** Tests the claims of the store lessons under faults that a user injects manually. */
-import { holdByHand } from '../testing/by-hand.ts';
+import { testClaimsWithEdits } from '../testing/edited-runs.ts';
 import { SCENARIOS } from './scenarios.ts';
 
-holdByHand(SCENARIOS, {
+testClaimsWithEdits(SCENARIOS, {
   'exactly-once': 'a request is lost and its client does not retry',
   'conflict-refused': 'the request that would have been rejected is lost',
   'cas-loop-ends': 'a client gets no reply and gives up',

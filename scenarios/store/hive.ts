@@ -8,7 +8,7 @@ import { ms } from '../../sim-core/base/time.ts';
 import type { Network, Rule } from '../../sim-core/network/rules.ts';
 
 /** Interval between neighbour checks. The minimum is a tenth of the product's. */
-export const CHECKS = { least: ms(100), most: ms(400) };
+export const CHECK_INTERVAL = { least: ms(100), most: ms(400) };
 
 /** Creates a range from bounds in milliseconds. */
 export function within(low: number, high: number): Range {
@@ -16,7 +16,7 @@ export function within(low: number, high: number): Range {
 }
 
 /** Reliable connections with a latency of 1 to 3 ms between nodes and 3 to 10 ms to a client. */
-export function around(clients: readonly string[]): Network {
+export function hiveNetwork(clients: readonly string[]): Network {
   const far = clients.flatMap((client): Rule[] => [
     { type: 'latency', latency: { shape: 'uniform', ...within(3, 10) }, from: client },
     { type: 'latency', latency: { shape: 'uniform', ...within(3, 10) }, to: client },
@@ -29,4 +29,4 @@ export function around(clients: readonly string[]): Network {
 export const NO_SUSPICION = ['ring/check', 'ring/search', 'store/timeout'];
 
 /** Timer budget for a minimal model. A rejected client backs off and retries once. */
-export const RESTS_ONCE = { timeouts: { 'store/backoff': 1 } };
+export const ONE_BACKOFF = { timeouts: { 'store/backoff': 1 } };

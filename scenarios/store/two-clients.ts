@@ -2,6 +2,6 @@
 import type { Beat } from '../../sim-core/run/lesson.ts';
 
 /** Creates one story step for each client. */
-export function ofEach(beat: (client: string, other: string) => Beat): readonly Beat[] {
+export function forEachClient(beat: (client: string, other: string) => Beat): readonly Beat[] {
   return [beat('A', 'B'), beat('B', 'A')];
 }

@@ -1,19 +1,19 @@
 /** Search for a lesson's failing run. */
-import { runner } from '../../sim-core/run/run.ts';
+import { createSeedRunner } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 
-const SEEDS = Array.from({ length: 60 }, (_, place) => place + 1);
+const SEEDS = Array.from({ length: 60 }, (_, index) => index + 1);
 
 /** Returns a failing run of the first variant that has one. Tries the lesson's seed first. */
-export function firstFailing(scenario: Scenario): RunSpec | null {
+export function findFailingRun(scenario: Scenario): RunSpec | null {
   const { id, seed: own, variants } = scenario.lesson;
   for (const { id: variant, expect } of variants) {
     if (Object.values(expect).every(({ is }) => is === 'holds')) continue;
     const spec = { scenario: id, variant, parameters: {}, seed: own, interventions: [] };
-    const runOf = runner(scenario, spec, { skipFingerprint: true });
+    const runSeed = createSeedRunner(scenario, spec, { skipFingerprint: true });
     const seed = [own, ...SEEDS].find((one) => {
-      return runOf(one).verdicts.some(({ outcome }) => outcome === 'violated');
+      return runSeed(one).verdicts.some(({ outcome }) => outcome === 'violated');
     });
     if (seed !== undefined) return { ...spec, seed };
   }

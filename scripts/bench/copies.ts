@@ -21,7 +21,7 @@ const NEEDED = [
 const SETTINGS = ['package.json', 'tsconfig.json', 'tsconfig.base.json', '.oxfmtrc.json'];
 
 /** @returns a folder that `vite build` can build. The caller must remove it. */
-export async function withCopies(): Promise<string> {
+export async function createCopies(): Promise<string> {
   const root = mkdtempSync(join(tmpdir(), 'lightcone-copies-'));
   for (const name of [...NEEDED, ...SETTINGS]) {
     cpSync(join(ROOT, name), join(root, name), { recursive: true, force: true });

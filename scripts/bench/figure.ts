@@ -4,9 +4,9 @@ import { writeSync } from 'node:fs';
 export type Figures = Readonly<Record<string, number>>;
 
 /** Returns the value that the given fraction of all values does not exceed. */
-export function percentile(values: readonly number[], share: number): number {
+export function percentile(values: readonly number[], fraction: number): number {
   const sorted = values.toSorted((a, b) => a - b);
-  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? Number.NaN;
+  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * fraction))] ?? Number.NaN;
 }
 
 export function median(values: readonly number[]): number {
@@ -14,7 +14,7 @@ export function median(values: readonly number[]): number {
 }
 
 /** Rounds to three significant digits. The rest is noise. */
-export function rounded(value: number): number {
+export function roundFigure(value: number): number {
   return Number(value.toPrecision(3));
 }
 

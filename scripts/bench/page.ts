@@ -3,14 +3,14 @@
  * any size, and draws a bare canvas as a baseline. The two alternate on one page, so that
  * background load affects them equally.
  */
-import { putOff } from './put-off.ts';
+import { takeDeferredTime } from './deferred-work.ts';
 import { onEveryFrame } from '../../app/page/frames.ts';
 import { fetchGestures } from '../../app/timeline/Surface.tsx';
-import { Mounted, type MountedRun } from '../../app/timeline/testing/mounted.tsx';
-import { repeated, syntheticTrace } from '../../app/timeline/testing/synthetic.ts';
+import { MountedDiagram, type MountedRun } from '../../app/timeline/testing/mounted.tsx';
+import { repeatTrace, syntheticTrace } from '../../app/timeline/testing/synthetic.ts';
 import type { TraceData } from '../../sim-core/trace/columns.ts';
 import { openMoments } from '../../sim-core/trace/moment.ts';
-import { spansOf } from '../../sim-core/trace/spans.ts';
+import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 
 export interface FrameTimes {
@@ -20,7 +20,7 @@ export interface FrameTimes {
   readonly intervals: readonly number[];
 }
 
-export interface Turns {
+export interface FrameResults {
   readonly timelines: readonly FrameTimes[];
   readonly bare: FrameTimes;
 }
@@ -30,7 +30,7 @@ declare global {
     /** Samples the milliseconds from receiving a trace to drawing its diagram. */
     onScreen(events: number): Promise<readonly number[]>;
     /** Pans and zooms over runs of these sizes, alternating with a bare canvas. */
-    turns(sizes: readonly number[]): Promise<Turns>;
+    turns(sizes: readonly number[]): Promise<FrameResults>;
   };
 }
 
@@ -38,24 +38,26 @@ declare global {
 const FRAMES = 70;
 const ROUNDS = 3;
 /** Frames to ignore at the start of each turn, while the new diagram settles. */
-const SETTLING = 8;
-const ARRIVALS = 3;
+const SETTLING_FRAMES = 8;
+const SAMPLES = 3;
 
 globalThis.bench = { onScreen, turns };
 
-const MADE_AT_ONCE = 100_000;
+const MAX_GENERATED_EVENTS = 100_000;
 
-function dataOf(events: number): TraceData {
-  const once = syntheticTrace({ events: Math.min(events, MADE_AT_ONCE), nodes: 8 });
-  return events > MADE_AT_ONCE ? repeated(once, Math.round(events / MADE_AT_ONCE)) : once;
+function generateTrace(events: number): TraceData {
+  const once = syntheticTrace({ events: Math.min(events, MAX_GENERATED_EVENTS), nodes: 8 });
+  return events > MAX_GENERATED_EVENTS
+    ? repeatTrace(once, Math.round(events / MAX_GENERATED_EVENTS))
+    : once;
 }
 
-function opened(data: TraceData): MountedRun {
+function openRun(data: TraceData): MountedRun {
   const trace = openTrace(data);
-  return { trace, spans: spansOf(trace) };
+  return { trace, spans: computeSpans(trace) };
 }
 
-function box(): Element {
+function getContainer(): Element {
   const found = document.querySelector('#timeline');
   if (!found) throw new Error('The benchmark page has no container for the diagram.');
   return found;
@@ -63,36 +65,36 @@ function box(): Element {
 
 async function onScreen(events: number): Promise<readonly number[]> {
   const times: number[] = [];
-  for (let arrival = 0; arrival < ARRIVALS; arrival++) {
-    const data = dataOf(events);
-    const picture = new Mounted(box());
-    await twoFrames();
+  for (let arrival = 0; arrival < SAMPLES; arrival++) {
+    const data = generateTrace(events);
+    const diagram = new MountedDiagram(getContainer());
+    await waitTwoFrames();
     const started = performance.now();
-    const run = opened(data);
+    const run = openRun(data);
     openMoments(run.trace, run.spans);
-    picture.show(run);
-    await painted();
+    diagram.show(run);
+    await waitForPaint();
     times.push(performance.now() - started);
-    picture.close();
+    diagram.close();
   }
   return times;
 }
 
-async function turns(sizes: readonly number[]): Promise<Turns> {
-  const runs = sizes.map((events) => opened(dataOf(events)));
-  const timelines = runs.map(() => new Times());
-  const bare = new Times();
-  const picture = new Mounted(box());
+async function turns(sizes: readonly number[]): Promise<FrameResults> {
+  const runs = sizes.map((events) => openRun(generateTrace(events)));
+  const timelines = runs.map(() => new FrameTimer());
+  const bare = new FrameTimer();
+  const diagram = new MountedDiagram(getContainer());
   await fetchGestures();
   for (let round = 0; round < ROUNDS; round++) {
     for (const [number, run] of runs.entries()) {
-      picture.show(run);
-      await twoFrames();
-      await timelines[number]?.take((frame) => picture.turn(round * FRAMES + frame));
+      diagram.show(run);
+      await waitTwoFrames();
+      await timelines[number]?.take((frame) => diagram.turn(round * FRAMES + frame));
       await bare.take(drawLines());
     }
   }
-  picture.close();
+  diagram.close();
   return { timelines, bare };
 }
 
@@ -121,7 +123,7 @@ function drawLines(): (frame: number) => void {
   };
 }
 
-class Times implements FrameTimes {
+class FrameTimer implements FrameTimes {
   readonly work: number[] = [];
   readonly intervals: number[] = [];
 
@@ -135,9 +137,9 @@ class Times implements FrameTimes {
       let last = 0;
       let work = 0;
       onEveryFrame((now) => {
-        const late = putOff();
+        const late = takeDeferredTime();
         const started = performance.now();
-        if (frame > SETTLING) {
+        if (frame > SETTLING_FRAMES) {
           this.intervals.push(now - last);
           this.work.push(work + late);
         }
@@ -157,11 +159,11 @@ function afterThisFrame(act: () => void): void {
   void Promise.resolve().then(act);
 }
 
-function painted(): Promise<void> {
+function waitForPaint(): Promise<void> {
   return new Promise((resolve) => requestAnimationFrame(() => afterThisFrame(resolve)));
 }
 
-async function twoFrames(): Promise<void> {
-  await painted();
-  await painted();
+async function waitTwoFrames(): Promise<void> {
+  await waitForPaint();
+  await waitForPaint();
 }

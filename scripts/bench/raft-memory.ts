@@ -3,7 +3,7 @@
  * snapshots. Traces and claims are off, because they would retain the run.
  */
 import { getHeapSpaceStatistics } from 'node:v8';
-import { keyedLuck } from '../../sim-core/base/luck.ts';
+import { keyedRng } from '../../sim-core/base/rng.ts';
 import { ms, seconds } from '../../sim-core/base/time.ts';
 import type { Recorder } from '../../sim-core/kernel/recorder.ts';
 import { runWorld } from '../../sim-core/kernel/run-world.ts';
@@ -21,47 +21,47 @@ import type { Figures } from './figure.ts';
 const [FROM, UNTIL] = [1200, 3000];
 
 /** Needs `--expose-gc`. */
-export function raftMemoryFigures(): Figures {
+export function benchRaftMemory(): Figures {
   return {
-    'kernel.raft.snapshots.bytesPerSimulatedSecond': growthWith({ snapshotAfter: 10 }),
-    'kernel.raft.noSnapshots.bytesPerSimulatedSecond': growthWith({}),
+    'kernel.raft.snapshots.bytesPerSimulatedSecond': measureGrowth({ snapshotAfter: 10 }),
+    'kernel.raft.noSnapshots.bytesPerSimulatedSecond': measureGrowth({}),
   };
 }
 
-function growthWith(compaction: Pick<RaftOptions, 'snapshotAfter'>): number {
-  const weights: number[] = [];
+function measureGrowth(compaction: Pick<RaftOptions, 'snapshotAfter'>): number {
+  const heapSizes: number[] = [];
   const moments = [seconds(FROM), seconds(UNTIL)];
   const recorder: Recorder = {
     event({ at }) {
-      if (at < (moments[weights.length] ?? Infinity)) return;
+      if (at < (moments[heapSizes.length] ?? Infinity)) return;
       globalThis.gc?.();
-      weights.push(dataOnHeap());
+      heapSizes.push(getHeapBytes());
     },
   };
   const latency = { shape: 'uniform', low: ms(1), high: ms(10) } as const;
   runWorld({
-    nodes: nodesWith(compaction),
+    nodes: createNodes(compaction),
     network: { links: 'unordered', rules: [{ type: 'latency', latency }] },
     script: [],
     interventions: [],
-    choices: keyedLuck(1),
+    choices: keyedRng(1),
     stepper: standardStepper(),
     bounds: { ...BOUNDS, events: Number.MAX_SAFE_INTEGER, bytes: Number.MAX_SAFE_INTEGER },
     ends: seconds(UNTIL + 1),
     recorder,
   });
-  const [before = NaN, after = NaN] = weights;
+  const [before = NaN, after = NaN] = heapSizes;
   return (after - before) / (UNTIL - FROM);
 }
 
 /** Returns the heap size in bytes without compiled code, which grows for a while in any program. */
-function dataOnHeap(): number {
+function getHeapBytes(): number {
   const spaces = getHeapSpaceStatistics().filter(({ space_name }) => !space_name.includes('code'));
   return spaces.reduce((sum, { space_used_size }) => sum + space_used_size, 0);
 }
 
 /** Enables leases and sessions, which keep state per round and per client. */
-function nodesWith(compaction: Pick<RaftOptions, 'snapshotAfter'>) {
+function createNodes(compaction: Pick<RaftOptions, 'snapshotAfter'>) {
   const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
   const options: RaftOptions = {
     servers,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ratio } from '../../sim-core/base/integers.ts';
-import { canonical, type Loose } from '../../sim-core/base/json.ts';
+import { canonical, type LooseJson } from '../../sim-core/base/json.ts';
 import { ms } from '../../sim-core/base/time.ts';
 import { readState, standardStepper, type Stepper } from '../../sim-core/kernel/stepper.ts';
 import { at } from '../../sim-core/kernel/script.ts';
@@ -15,7 +15,7 @@ import { runUntimed, untimedOptions } from '../../sim-core/protocols/raft/testin
 import { runWorld } from '../../sim-core/kernel/run-world.ts';
 import { BOUNDS, type WorldSpec } from '../../sim-core/kernel/world.ts';
 import { recordFingerprint } from '../../sim-core/trace/fingerprint.ts';
-import { keyedLuck } from '../../sim-core/base/luck.ts';
+import { keyedRng } from '../../sim-core/base/rng.ts';
 import { reducerStepper } from './raft-reducer.ts';
 
 const bare = { appendsNoOp: false, sessions: false, persistsVotes: false };
@@ -30,13 +30,13 @@ describe('the reducer matches the state machine at every step', () => {
     const all = untimedOptions(servers, options);
     let steps = 0;
     for (let seed = 1; seed <= 20; seed++) {
-      const told = [standardStepper(), reducerStepper(all)].map((stepper) => {
+      const logs = [standardStepper(), reducerStepper(all)].map((stepper) => {
         const lines: string[] = [];
-        runUntimed({ seed, steps: 500, servers: 3, options, stepper: noting(stepper, lines) });
+        runUntimed({ seed, steps: 500, servers: 3, options, stepper: withLogging(stepper, lines) });
         return lines;
       });
-      expect(told[1]).toEqual(told[0]);
-      steps += told[0]?.length ?? 0;
+      expect(logs[1]).toEqual(logs[0]);
+      steps += logs[0]?.length ?? 0;
     }
     expect(steps).toBeGreaterThan(2000);
   });
@@ -44,18 +44,18 @@ describe('the reducer matches the state machine at every step', () => {
 
 it('the reducer and the state machine give the same fingerprint', () => {
   for (let seed = 1; seed <= 20; seed++) {
-    const [charts, reduced] = [standardStepper(), reducerStepper(options)].map((stepper) => {
+    const [standard, reduced] = [standardStepper(), reducerStepper(options)].map((stepper) => {
       const fingerprint = recordFingerprint();
       const { events } = runWorld({
-        ...stormy,
-        choices: keyedLuck(seed),
+        ...faultyWorld,
+        choices: keyedRng(seed),
         stepper,
         recorder: fingerprint,
       });
       return { digest: fingerprint.digest(), events };
     });
-    expect(reduced).toEqual(charts);
-    expect(charts?.events).toBeGreaterThan(1000);
+    expect(reduced).toEqual(standard);
+    expect(standard?.events).toBeGreaterThan(1000);
   }
 });
 
@@ -69,7 +69,7 @@ const options: RaftOptions = {
 };
 
 /** Loss, duplication, a crash and a partition, to exercise the servers' other paths. */
-const stormy: Omit<WorldSpec, 'choices' | 'stepper' | 'recorder'> = {
+const faultyWorld: Omit<WorldSpec, 'choices' | 'stepper' | 'recorder'> = {
   nodes: [
     ...servers.map((name) => raftServer(name, options)),
     raftClient('C', {
@@ -100,13 +100,13 @@ const stormy: Omit<WorldSpec, 'choices' | 'stepper' | 'recorder'> = {
 };
 
 /** Wraps a stepper and logs the state and effects of each step. */
-function noting(stepper: Stepper, lines: string[]): Stepper {
+function withLogging(stepper: Stepper, lines: string[]): Stepper {
   const note = (stepped: ReturnType<Stepper['step']>) => {
     const effects = stepped.effects.map(({ type, ...rest }) => [
       type,
       'params' in rest ? rest.params : null,
     ]);
-    lines.push(canonical([readState(stepped.state), effects] as unknown as Loose));
+    lines.push(canonical([readState(stepped.state), effects] as unknown as LooseJson));
     return stepped;
   };
   return {

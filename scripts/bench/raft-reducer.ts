@@ -8,14 +8,14 @@ import type { Fact } from '../../sim-core/kernel/facts.ts';
 import type { PartInput } from '../../sim-core/kernel/part.ts';
 import {
   standardStepper,
-  type ChartState,
+  type MachineState,
   type Input,
-  type Stepped,
+  type StepResult,
   type Stepper,
 } from '../../sim-core/kernel/stepper.ts';
-import { recalling, remembered } from '../../sim-core/protocols/raft/applying.ts';
+import { recalledFact, cachedReply } from '../../sim-core/protocols/raft/applying.ts';
 import * as elections from '../../sim-core/protocols/raft/elections.ts';
-import { settingsOf, type RaftOptions } from '../../sim-core/protocols/raft/index.ts';
+import { resolveSettings, type RaftOptions } from '../../sim-core/protocols/raft/index.ts';
 import type {
   AppendEntries,
   AppendEntriesReply,
@@ -32,13 +32,13 @@ import type { Settings } from '../../sim-core/protocols/raft/settings.ts';
 
 /** Steps Raft servers with the reducer, and all other state machines with the standard stepper. */
 export function reducerStepper(options: RaftOptions): Stepper {
-  const settings = settingsOf(options);
-  const charts = standardStepper();
+  const settings = resolveSettings(options);
+  const standard = standardStepper();
   return {
     start: (machine, input) =>
-      isRaft(machine) ? start(settings, input) : charts.start(machine, input),
+      isRaft(machine) ? start(settings, input) : standard.start(machine, input),
     step: (machine, state, input) =>
-      isRaft(machine) ? step(settings, state, input) : charts.step(machine, state, input),
+      isRaft(machine) ? step(settings, state, input) : standard.step(machine, state, input),
   };
 }
 
@@ -69,53 +69,53 @@ class State {
 }
 
 /** A step in progress. */
-interface Making {
+interface PendingStep {
   readonly settings: Settings;
   readonly effects: Effect[];
   role: Role;
   server: Server;
 }
 
-function start(settings: Settings, input: PartInput): Stepped {
+function start(settings: Settings, input: PartInput): StepResult {
   const server = initialServer(settings, input);
-  const making: Making = { settings, effects: [], role: 'follower', server };
-  state(making, rules.restored(server, { type: '', input }));
-  making.effects.push(AWAIT_ELECTION);
-  return { state: asChart(new State(making.role, making.server)), effects: making.effects };
+  const draft: PendingStep = { settings, effects: [], role: 'follower', server };
+  state(draft, rules.restored(server, { type: '', input }));
+  draft.effects.push(AWAIT_ELECTION);
+  return { state: asSnapshot(new State(draft.role, draft.server)), effects: draft.effects };
 }
 
-function step(settings: Settings, before: ChartState, input: Input): Stepped {
+function step(settings: Settings, before: MachineState, input: Input): StepResult {
   const { value, context } = before as unknown as State;
-  const making: Making = { settings, effects: [], role: value, server: context };
-  take(making, input);
-  const isSame = making.role === value && making.server === context;
-  const after = isSame ? before : asChart(new State(making.role, making.server));
-  return { state: after, effects: making.effects };
+  const draft: PendingStep = { settings, effects: [], role: value, server: context };
+  handle(draft, input);
+  const isSame = draft.role === value && draft.server === context;
+  const after = isSame ? before : asSnapshot(new State(draft.role, draft.server));
+  return { state: after, effects: draft.effects };
 }
 
 /** Casts a state to the snapshot type that the kernel expects. */
-function asChart(made: State): ChartState {
-  return made as unknown as ChartState;
+function asSnapshot(made: State): MachineState {
+  return made as unknown as MachineState;
 }
 
-function take(making: Making, input: Input): void {
+function handle(draft: PendingStep, input: Input): void {
   switch (input.type) {
     case 'AppendEntries':
-      return takeAppendEntries(making, input as unknown as AppendEntries);
+      return handleAppendEntries(draft, input as unknown as AppendEntries);
     case 'AppendEntriesReply':
-      return takeReply(making, input as unknown as Delivered<AppendEntriesReply>);
+      return handleReply(draft, input as unknown as Delivered<AppendEntriesReply>);
     case 'heartbeat':
-      return beat(making);
+      return sendHeartbeat(draft);
     case 'RequestVote':
-      return takeRequestVote(making, input as unknown as RequestVote);
+      return handleRequestVote(draft, input as unknown as RequestVote);
     case 'RequestVoteReply':
-      return takeVote(making, input as unknown as Delivered<RequestVoteReply>);
+      return handleVote(draft, input as unknown as Delivered<RequestVoteReply>);
     case 'electionTimeout':
-      return making.role === 'leader' ? undefined : stand(making);
+      return draft.role === 'leader' ? undefined : becomeCandidate(draft);
     case 'quorumTimeout':
-      return making.role === 'leader' ? askForQuorum(making) : undefined;
+      return draft.role === 'leader' ? checkQuorum(draft) : undefined;
     case 'ClientRequest':
-      return takeRequest(making, input as unknown as Delivered<ClientRequest>);
+      return handleRequest(draft, input as unknown as Delivered<ClientRequest>);
     default:
       return undefined;
   }
@@ -135,173 +135,176 @@ function timer(type: 'setTimer' | 'clearTimer', name: string): Effect {
 
 // Receivers.
 
-function takeAppendEntries(making: Making, request: AppendEntries): void {
-  const { server, effects } = making;
-  if (rules.isStale(server, request)) return reply(making, rules.refuseStale(server, request));
-  if (rules.bringsNothing(server, request)) {
+function handleAppendEntries(draft: PendingStep, request: AppendEntries): void {
+  const { server, effects } = draft;
+  if (rules.isStale(server, request)) return reply(draft, rules.rejectStale(server, request));
+  if (rules.isPlainHeartbeat(server, request)) {
     effects.push(AWAIT_ELECTION);
-    return reply(making, rules.accept(server, request));
+    return reply(draft, rules.accept(server, request));
   }
   const isNewer = rules.isNewer(server, request);
-  becomeFollower(making);
+  becomeFollower(draft);
   if (!rules.isConsistent(server, request)) {
-    change(making, rules.follow(server, request));
+    change(draft, rules.follow(server, request));
     effects.push(AWAIT_ELECTION);
-    if (isNewer) persistVote(making);
-    return reply(making, rules.refuse(making.server, request));
+    if (isNewer) persistVote(draft);
+    return reply(draft, rules.reject(draft.server, request));
   }
-  const isWritten = rules.bringsEntries(server, request);
-  if (isWritten) state(making, rules.appending(server, request));
-  change(making, rules.append(making.server, request));
+  const isWritten = rules.needsPersist(server, request);
+  if (isWritten) state(draft, rules.appendFacts(server, request));
+  change(draft, rules.append(draft.server, request));
   effects.push(AWAIT_ELECTION);
   if (isWritten) effects.push(PERSIST);
-  const { applies, apply } = making.settings.applying;
-  state(making, applies(making.server));
-  change(making, apply(making.server));
-  reply(making, rules.accept(making.server, request));
+  const { applies, apply } = draft.settings.applying;
+  state(draft, applies(draft.server));
+  change(draft, apply(draft.server));
+  reply(draft, rules.accept(draft.server, request));
 }
 
-function takeRequestVote(making: Making, request: RequestVote): void {
-  const { server, effects } = making;
-  if (elections.mayVoteFor(server, request)) {
-    becomeFollower(making);
-    change(making, elections.vote(making.server, request));
+function handleRequestVote(draft: PendingStep, request: RequestVote): void {
+  const { server, effects } = draft;
+  if (elections.canVoteFor(server, request)) {
+    becomeFollower(draft);
+    change(draft, elections.vote(draft.server, request));
     effects.push(AWAIT_ELECTION);
-    persistVote(making);
-    return reply(making, elections.grantVote(making.server));
+    persistVote(draft);
+    return reply(draft, elections.grantVote(draft.server));
   }
-  if (rules.isNewer(server, request)) adopt(making, request);
-  reply(making, elections.refuseVote(making.server));
+  if (rules.isNewer(server, request)) adoptTerm(draft, request);
+  reply(draft, elections.denyVote(draft.server));
 }
 
-function adopt(making: Making, message: { readonly type: string; readonly term: number }): void {
-  const led = making.role === 'leader';
-  becomeFollower(making);
-  change(making, rules.asOfTerm(making.server, message));
-  if (led) making.effects.push(AWAIT_ELECTION);
-  persistVote(making);
+function adoptTerm(
+  draft: PendingStep,
+  message: { readonly type: string; readonly term: number },
+): void {
+  const wasLeader = draft.role === 'leader';
+  becomeFollower(draft);
+  change(draft, rules.asOfTerm(draft.server, message));
+  if (wasLeader) draft.effects.push(AWAIT_ELECTION);
+  persistVote(draft);
 }
 
-function becomeFollower(making: Making): void {
-  if (making.role === 'leader') {
-    making.effects.push({ type: 'fact', params: [replication.resigns(making.server)] });
-    making.effects.push(CLEAR_HEARTBEAT, CLEAR_QUORUM);
-    making.effects.push({ type: 'send', params: replication.refuseWaiting(making.server) });
-    change(making, replication.resign());
+function becomeFollower(draft: PendingStep): void {
+  if (draft.role === 'leader') {
+    draft.effects.push({ type: 'fact', params: [replication.steppedDown(draft.server)] });
+    draft.effects.push(CLEAR_HEARTBEAT, CLEAR_QUORUM);
+    draft.effects.push({ type: 'send', params: replication.redirectWaiting(draft.server) });
+    change(draft, replication.clearLeaderState());
   }
-  making.role = 'follower';
+  draft.role = 'follower';
 }
 
 // Candidates.
 
-function stand(making: Making): void {
-  making.role = 'candidate';
-  change(making, elections.startElection(making.server));
-  making.effects.push(AWAIT_ELECTION);
-  state(making, [elections.stands(making.server)]);
-  persistVote(making);
-  making.effects.push({ type: 'broadcast', params: elections.requestVotes(making.server) });
-  if (elections.hasMajority(making.server)) lead(making);
+function becomeCandidate(draft: PendingStep): void {
+  draft.role = 'candidate';
+  change(draft, elections.startElection(draft.server));
+  draft.effects.push(AWAIT_ELECTION);
+  state(draft, [elections.becameCandidate(draft.server)]);
+  persistVote(draft);
+  draft.effects.push({ type: 'broadcast', params: elections.requestVotes(draft.server) });
+  if (elections.hasMajority(draft.server)) becomeLeader(draft);
 }
 
-function takeVote(making: Making, vote: Delivered<RequestVoteReply>): void {
-  if (rules.isNewer(making.server, vote)) return adopt(making, vote);
-  if (making.role !== 'candidate' || !elections.isVote(making.server, vote)) return;
-  change(making, elections.countVote(making.server, vote));
-  if (elections.hasMajority(making.server)) lead(making);
+function handleVote(draft: PendingStep, vote: Delivered<RequestVoteReply>): void {
+  if (rules.isNewer(draft.server, vote)) return adoptTerm(draft, vote);
+  if (draft.role !== 'candidate' || !elections.isVote(draft.server, vote)) return;
+  change(draft, elections.countVote(draft.server, vote));
+  if (elections.hasMajority(draft.server)) becomeLeader(draft);
 }
 
 // Leaders.
 
-function lead(making: Making): void {
-  const { appendsNoOp, stepsDownWithoutQuorum } = making.settings;
-  making.role = 'leader';
-  state(making, [replication.leads(making.server)]);
-  making.effects.push(CLEAR_ELECTION, AWAIT_HEARTBEAT);
-  if (stepsDownWithoutQuorum) making.effects.push(AWAIT_QUORUM);
-  change(making, replication.lead(making.server));
+function becomeLeader(draft: PendingStep): void {
+  const { appendsNoOp, stepsDownWithoutQuorum } = draft.settings;
+  draft.role = 'leader';
+  state(draft, [replication.becameLeader(draft.server)]);
+  draft.effects.push(CLEAR_ELECTION, AWAIT_HEARTBEAT);
+  if (stepsDownWithoutQuorum) draft.effects.push(AWAIT_QUORUM);
+  change(draft, replication.initLeader(draft.server));
   if (appendsNoOp) {
-    change(making, replication.appendNoOp(making.server));
-    state(making, replication.appended(making.server));
-    making.effects.push(PERSIST);
+    change(draft, replication.appendNoOp(draft.server));
+    state(draft, replication.appended(draft.server));
+    draft.effects.push(PERSIST);
   }
-  send(making);
-  commit(making);
+  send(draft);
+  commit(draft);
 }
 
-function beat(making: Making): void {
-  if (making.role !== 'leader') return;
-  making.effects.push(AWAIT_HEARTBEAT);
-  send(making);
+function sendHeartbeat(draft: PendingStep): void {
+  if (draft.role !== 'leader') return;
+  draft.effects.push(AWAIT_HEARTBEAT);
+  send(draft);
 }
 
-function takeReply(making: Making, answer: Delivered<AppendEntriesReply>): void {
-  const { server, settings } = making;
-  if (rules.isNewer(server, answer)) return adopt(making, answer);
-  if (making.role !== 'leader') return;
-  if (settings.stepsDownWithoutQuorum && replication.isFirstReply(server, answer)) {
-    change(making, replication.noteReply(server, answer));
+function handleReply(draft: PendingStep, response: Delivered<AppendEntriesReply>): void {
+  const { server, settings } = draft;
+  if (rules.isNewer(server, response)) return adoptTerm(draft, response);
+  if (draft.role !== 'leader') return;
+  if (settings.stepsDownWithoutQuorum && replication.isFirstReply(server, response)) {
+    change(draft, replication.noteReply(server, response));
   }
-  if (replication.isProgress(server, answer)) {
-    change(making, replication.progress(making.server, answer));
-    commit(making);
-  } else if (replication.isRefusal(server, answer)) {
-    change(making, replication.backUp(making.server, answer));
-    const again = replication.tryAgain(making.server, answer);
-    making.effects.push({ type: 'send', params: [again] });
+  if (replication.isProgress(server, response)) {
+    change(draft, replication.recordProgress(draft.server, response));
+    commit(draft);
+  } else if (replication.isConflict(server, response)) {
+    change(draft, replication.backUp(draft.server, response));
+    const again = replication.tryAgain(draft.server, response);
+    draft.effects.push({ type: 'send', params: [again] });
   }
 }
 
-function takeRequest(making: Making, request: Delivered<ClientRequest>): void {
-  const { server, settings, effects } = making;
-  if (making.role !== 'leader') return reply(making, replication.notLeader(server));
+function handleRequest(draft: PendingStep, request: Delivered<ClientRequest>): void {
+  const { server, settings, effects } = draft;
+  if (draft.role !== 'leader') return reply(draft, replication.notLeader(server));
   if (settings.applying.hasCachedReply(server, request)) {
-    state(making, [recalling(server, request)]);
-    return reply(making, remembered(server, request));
+    state(draft, [recalledFact(server, request)]);
+    return reply(draft, cachedReply(server, request));
   }
-  change(making, replication.appendCommand(server, request));
-  state(making, replication.appended(making.server));
+  change(draft, replication.appendCommand(server, request));
+  state(draft, replication.appended(draft.server));
   effects.push(PERSIST);
-  send(making);
-  commit(making);
+  send(draft);
+  commit(draft);
 }
 
-function askForQuorum(making: Making): void {
-  if (replication.heardFromMajority(making.server)) {
-    making.effects.push(AWAIT_QUORUM);
-    return change(making, replication.resetHeard());
+function checkQuorum(draft: PendingStep): void {
+  if (replication.heardFromMajority(draft.server)) {
+    draft.effects.push(AWAIT_QUORUM);
+    return change(draft, replication.resetHeard());
   }
-  becomeFollower(making);
-  making.effects.push(AWAIT_ELECTION);
-  change(making, replication.giveUp());
+  becomeFollower(draft);
+  draft.effects.push(AWAIT_ELECTION);
+  change(draft, replication.clearLeader());
 }
 
-function commit(making: Making): void {
-  const { applying, commitment } = making.settings;
-  change(making, replication.commit(making.server, commitment));
-  state(making, applying.applies(making.server));
-  making.effects.push({ type: 'send', params: applying.answers(making.server) });
-  change(making, applying.apply(making.server));
+function commit(draft: PendingStep): void {
+  const { applying, commitment } = draft.settings;
+  change(draft, replication.commit(draft.server, commitment));
+  state(draft, applying.applies(draft.server));
+  draft.effects.push({ type: 'send', params: applying.answers(draft.server) });
+  change(draft, applying.apply(draft.server));
 }
 
-function send({ effects, server }: Making): void {
+function send({ effects, server }: PendingStep): void {
   effects.push({ type: 'send', params: replication.appendEntries(server) });
 }
 
 // Equivalents of the state machine's actions.
 
-function change(making: Making, fields: Partial<Server>): void {
-  making.server = { ...making.server, ...fields };
+function change(draft: PendingStep, fields: Partial<Server>): void {
+  draft.server = { ...draft.server, ...fields };
 }
 
-function state(making: Making, params: readonly Fact[]): void {
-  making.effects.push({ type: 'fact', params });
+function state(draft: PendingStep, params: readonly Fact[]): void {
+  draft.effects.push({ type: 'fact', params });
 }
 
-function reply(making: Making, params: Extract<Effect, { type: 'reply' }>['params']): void {
-  making.effects.push({ type: 'reply', params });
+function reply(draft: PendingStep, params: Extract<Effect, { type: 'reply' }>['params']): void {
+  draft.effects.push({ type: 'reply', params });
 }
 
-function persistVote({ settings, effects }: Making): void {
+function persistVote({ settings, effects }: PendingStep): void {
   if (settings.persistsVotes) effects.push(PERSIST);
 }

@@ -5,7 +5,7 @@
  * the overhead of state machines.
  */
 import { ratio } from '../../sim-core/base/integers.ts';
-import { keyedLuck } from '../../sim-core/base/luck.ts';
+import { keyedRng } from '../../sim-core/base/rng.ts';
 import { ms, seconds } from '../../sim-core/base/time.ts';
 import type { Recorder } from '../../sim-core/kernel/recorder.ts';
 import { referenceStepper, standardStepper, type Stepper } from '../../sim-core/kernel/stepper.ts';
@@ -13,16 +13,16 @@ import { runWorld } from '../../sim-core/kernel/run-world.ts';
 import { BOUNDS, type RunOutcome } from '../../sim-core/kernel/world.ts';
 import type { Network } from '../../sim-core/network/rules.ts';
 import { raftClient, raftServer, register } from '../../sim-core/protocols/raft/index.ts';
-import { sizeOf, type TraceData } from '../../sim-core/trace/columns.ts';
+import { getTraceSize, type TraceData } from '../../sim-core/trace/columns.ts';
 import { recordFingerprint } from '../../sim-core/trace/fingerprint.ts';
 import { openMoments } from '../../sim-core/trace/moment.ts';
 import { nodeInfo, recordTrace } from '../../sim-core/trace/record.ts';
-import { spansOf } from '../../sim-core/trace/spans.ts';
+import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { percentile, type Figures } from './figure.ts';
 import { reducerStepper } from './raft-reducer.ts';
-import { inTurn, type SeedRunner } from './rounds.ts';
-import { whereTimeGoes } from './where.ts';
+import { measureSpeeds, type SeedRunner } from './rounds.ts';
+import { profileWork } from './profile.ts';
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
@@ -56,9 +56,9 @@ const SECONDS = 60;
 const ROWS = 1_000_000;
 const MOMENTS = 2000;
 
-export function raftFigures(): Figures {
-  const all = ways(SECONDS);
-  const speeds = inTurn(all);
+export function benchRaft(): Figures {
+  const all = createRunners(SECONDS);
+  const speeds = measureSpeeds(all);
   const eventsPerSimulatedSecond = all.standard(1) / SECONDS;
   const named = Object.entries(speeds).map(([name, speed]) => [
     `kernel.raft.${name}.eventsPerSecond`,
@@ -70,22 +70,22 @@ export function raftFigures(): Figures {
     'kernel.raft.standard.ofReducer': speeds.standard / speeds.reducer,
     'kernel.raft.standard.ofReference': speeds.standard / speeds.reference,
     'kernel.raft.fingerprinted.ofStandard': speeds.fingerprinted / speeds.standard,
-    ...whereTimeGoes('kernel.raft.standard', () => void all.standard(2)),
+    ...profileWork('kernel.raft.standard', () => void all.standard(2)),
   };
 }
 
 /** Each run lasts `simulated` seconds. */
-function ways(simulated: number) {
+function createRunners(simulated: number) {
   return {
-    standard: unwatched(standardStepper(), simulated),
-    reference: unwatched(referenceStepper(), simulated),
-    reducer: unwatched(reducerStepper(options), simulated),
-    fingerprinted: watchedBy(() => recordFingerprint(), simulated),
-    recorded: watchedBy(() => recordTrace(lanes()), simulated),
+    standard: plainRunner(standardStepper(), simulated),
+    reference: plainRunner(referenceStepper(), simulated),
+    reducer: plainRunner(reducerStepper(options), simulated),
+    fingerprinted: recordingRunner(() => recordFingerprint(), simulated),
+    recorded: recordingRunner(() => recordTrace(lanes()), simulated),
   } satisfies Readonly<Record<string, SeedRunner>>;
 }
 
-interface How {
+interface RaftRunOptions {
   readonly seed: number;
   readonly stepper: Stepper;
   readonly recorder: Recorder | null;
@@ -93,22 +93,22 @@ interface How {
   readonly events: number;
 }
 
-function runRaft({ seed, stepper, recorder, simulated, events }: How): RunOutcome {
+function runRaft({ seed, stepper, recorder, simulated, events }: RaftRunOptions): RunOutcome {
   const bounds = { ...BOUNDS, events, bytes: Number.MAX_SAFE_INTEGER };
-  const choices = keyedLuck(seed);
+  const choices = keyedRng(seed);
   const ends = seconds(simulated);
-  const nothing = { script: [], interventions: [] };
-  return runWorld({ nodes, network, ...nothing, bounds, ends, choices, stepper, recorder });
+  const noFaults = { script: [], interventions: [] };
+  return runWorld({ nodes, network, ...noFaults, bounds, ends, choices, stepper, recorder });
 }
 
-export function unwatched(stepper: Stepper, simulated: number): SeedRunner {
-  const how = { stepper, recorder: null, simulated, events: ROWS };
-  return (seed) => runRaft({ ...how, seed }).happened;
+export function plainRunner(stepper: Stepper, simulated: number): SeedRunner {
+  const config = { stepper, recorder: null, simulated, events: ROWS };
+  return (seed) => runRaft({ ...config, seed }).happened;
 }
 
-function watchedBy(recorder: () => Recorder, simulated: number): SeedRunner {
-  const how = { stepper: standardStepper(), simulated, events: ROWS };
-  return (seed) => runRaft({ ...how, seed, recorder: recorder() }).happened;
+function recordingRunner(recorder: () => Recorder, simulated: number): SeedRunner {
+  const config = { stepper: standardStepper(), simulated, events: ROWS };
+  return (seed) => runRaft({ ...config, seed, recorder: recorder() }).happened;
 }
 
 function lanes() {
@@ -118,24 +118,24 @@ function lanes() {
 /**
  * Measures the size of a trace of a million rows, and the time to look up the state at an event.
  */
-export function traceFigures(): Figures {
+export function benchTrace(): Figures {
   const recorder = recordTrace(lanes());
-  const how = { seed: 1, stepper: standardStepper(), simulated: 3600, events: ROWS };
-  const { at } = runRaft({ ...how, recorder });
+  const config = { seed: 1, stepper: standardStepper(), simulated: 3600, events: ROWS };
+  const { at } = runRaft({ ...config, recorder });
   const data: TraceData = recorder.finish(at, []);
   const trace = openTrace(data);
-  const momentAt = openMoments(trace, spansOf(trace));
-  const luck = keyedLuck(1);
+  const momentAt = openMoments(trace, computeSpans(trace));
+  const rng = keyedRng(1);
   const times: number[] = [];
   for (let n = 0; n < MOMENTS; n++) {
-    const event = luck.u32('bench', 'moment', n) % trace.length;
+    const event = rng.u32('bench', 'moment', n) % trace.length;
     const started = performance.now();
     momentAt(event);
     times.push(performance.now() - started);
   }
   return {
     'trace.rows': trace.length,
-    'trace.bytesPerEvent': sizeOf(data) / trace.length,
+    'trace.bytesPerEvent': getTraceSize(data) / trace.length,
     'trace.momentAtMilliseconds': percentile(times, 0.5),
     'trace.momentAtMilliseconds.p95': percentile(times, 0.95),
   };

@@ -10,16 +10,16 @@ const ROUNDS = 5;
 const ROUND_MILLISECONDS = 400;
 
 /** Returns each runner's median events per second over several rounds. */
-export function inTurn<Name extends string>(
-  ways: Readonly<Record<Name, SeedRunner>>,
+export function measureSpeeds<Name extends string>(
+  runners: Readonly<Record<Name, SeedRunner>>,
   rounds = ROUNDS,
 ): Readonly<Record<Name, number>> {
-  const names = Object.keys(ways) as Name[];
+  const names = Object.keys(runners) as Name[];
   const speeds = names.map((): number[] => []);
   // The first round warms up, so that compiling is not measured.
   for (let round = 0; round <= rounds; round++) {
     names.forEach((name, i) => {
-      const speed = speedOf(ways[name]);
+      const speed = measureSpeed(runners[name]);
       if (round > 0) speeds[i]?.push(speed);
     });
   }
@@ -27,12 +27,12 @@ export function inTurn<Name extends string>(
   return Object.fromEntries(medians) as Record<Name, number>;
 }
 
-function speedOf(way: SeedRunner): number {
+function measureSpeed(runner: SeedRunner): number {
   const started = performance.now();
   let happened = 0;
   let seconds = 0;
   for (let seed = 1; seconds * 1000 < ROUND_MILLISECONDS; seed++) {
-    happened += way(seed);
+    happened += runner(seed);
     seconds = (performance.now() - started) / 1000;
   }
   return happened / seconds;

@@ -1,30 +1,30 @@
 /** Benchmark sections. Each takes one to three minutes on two idle cores. */
 import { chromium } from '@playwright/test';
 import { BROWSER_ARGS, findBrowser } from '../browser.ts';
-import { benchBuilt } from './built.ts';
+import { benchPageLoad } from './page-load.ts';
 import type { Figures } from './figure.ts';
 import { benchLauncher } from './launcher.ts';
-import { runProgramme } from './run-programme.ts';
+import { runProgram } from './run-program.ts';
 import { benchTimeline } from './timeline.ts';
 import { benchWorker } from './worker.ts';
 
 export const SECTIONS: Readonly<Record<string, () => AsyncIterable<Figures>>> = {
   async *kernel() {
-    yield* runProgramme('kernel');
+    yield* runProgram('kernel');
     yield* benchLauncher();
   },
   async *checkers() {
-    yield* runProgramme('checkers');
-    yield* runProgramme('challenges');
-    yield* runProgramme('recording');
+    yield* runProgram('checkers');
+    yield* runProgram('challenges');
+    yield* runProgram('recording');
   },
   async *explore() {
-    yield* runProgramme('states');
-    yield* runProgramme('shrink');
-    yield* runProgramme('seeds');
+    yield* runProgram('states');
+    yield* runProgram('shrink');
+    yield* runProgram('seeds');
   },
   async *page() {
-    yield* runProgramme('layout');
+    yield* runProgram('layout');
     yield* benchInBrowser();
   },
 };
@@ -40,7 +40,7 @@ async function* benchInBrowser(): AsyncIterable<Figures> {
   const browser = await chromium.launch({ executablePath: path, args: BROWSER_ARGS });
   try {
     yield* benchTimeline(browser);
-    yield* benchBuilt(browser);
+    yield* benchPageLoad(browser);
     yield await benchWorker(browser);
   } finally {
     await browser.close();

@@ -2,15 +2,15 @@
  * Kernel benchmark on tiny runs: `store/put-versus-update` over many seeds, including start-up
  * cost. An event is an executed entry of the event queue.
  */
-import { keyedLuck } from '../../sim-core/base/luck.ts';
+import { keyedRng } from '../../sim-core/base/rng.ts';
 import { referenceStepper, standardStepper, type Stepper } from '../../sim-core/kernel/stepper.ts';
 import { runWorld } from '../../sim-core/kernel/run-world.ts';
 import { BOUNDS } from '../../sim-core/kernel/world.ts';
-import { parametersOf, run } from '../../sim-core/run/run.ts';
+import { getParameters, run } from '../../sim-core/run/run.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import { scenario as putVersusUpdate } from '../../scenarios/store/put-versus-update/scenario.ts';
 import type { Figures } from './figure.ts';
-import { inTurn, type SeedRunner } from './rounds.ts';
+import { measureSpeeds, type SeedRunner } from './rounds.ts';
 
 const SPEC: RunSpec = {
   scenario: putVersusUpdate.lesson.id,
@@ -20,25 +20,25 @@ const SPEC: RunSpec = {
   interventions: [],
 };
 
-export function storeFigures(): Figures {
-  return inTurn({
-    'kernel.store.standard.eventsPerSecond': unwatched(standardStepper()),
-    'kernel.store.reference.eventsPerSecond': unwatched(referenceStepper()),
-    'kernel.store.recorded.eventsPerSecond': recorded,
+export function benchStore(): Figures {
+  return measureSpeeds({
+    'kernel.store.standard.eventsPerSecond': plainRunner(standardStepper()),
+    'kernel.store.reference.eventsPerSecond': plainRunner(referenceStepper()),
+    'kernel.store.recorded.eventsPerSecond': runRecorded,
   });
 }
 
-function unwatched(stepper: Stepper): SeedRunner {
+function plainRunner(stepper: Stepper): SeedRunner {
   const { nodes, network, script } = putVersusUpdate.build(
     SPEC.variant,
-    parametersOf(putVersusUpdate, SPEC),
+    getParameters(putVersusUpdate, SPEC),
   );
   const fixed = { nodes, network, script, interventions: [], bounds: BOUNDS };
   return (seed) =>
-    runWorld({ ...fixed, choices: keyedLuck(seed), stepper, recorder: null }).happened;
+    runWorld({ ...fixed, choices: keyedRng(seed), stepper, recorder: null }).happened;
 }
 
 /** Runs as the page does, with a trace, a fingerprint and claims. */
-function recorded(seed: number): number {
+function runRecorded(seed: number): number {
   return run(putVersusUpdate, { ...SPEC, seed }, { record: true }).happened;
 }

@@ -11,12 +11,12 @@ const ROUNDS = 5;
 
 /** `first` is the first search in a new worker, which is how the page runs every search. */
 export async function benchWorker(browser: Browser): Promise<Figures> {
-  const script = await bundle('scripts/bench/worker-programme.ts', 'iife');
+  const script = await bundle('scripts/bench/worker-program.ts', 'iife');
   const page = await browser.newPage();
   const rounds: { readonly node: Speeds; readonly page: Speeds }[] = [];
   try {
     for (let round = 0; round < ROUNDS; round++) {
-      rounds.push({ node: await inNode(script), page: await page.evaluate(inPage, script) });
+      rounds.push({ node: await runInNode(script), page: await page.evaluate(runInPage, script) });
     }
   } finally {
     await page.close();
@@ -26,8 +26,8 @@ export async function benchWorker(browser: Browser): Promise<Figures> {
     const prefix = `states.election.${name}InAWorker`;
     return [
       [`${prefix}.node.statesPerSecond`, median(speeds.map(([node]) => node))],
-      [`${prefix}.page.statesPerSecond`, median(speeds.map(([, there]) => there))],
-      [`${prefix}.pageByNode`, median(speeds.map(([node, there]) => there / node))],
+      [`${prefix}.page.statesPerSecond`, median(speeds.map(([, inBrowser]) => inBrowser))],
+      [`${prefix}.pageByNode`, median(speeds.map(([node, inBrowser]) => inBrowser / node))],
     ] as const;
   });
   return Object.fromEntries(figures);
@@ -36,13 +36,13 @@ export async function benchWorker(browser: Browser): Promise<Figures> {
 /** Distinct states per second of two consecutive searches in one worker. */
 type Speeds = readonly number[];
 
-async function inNode(script: string): Promise<Speeds> {
+async function runInNode(script: string): Promise<Speeds> {
   const serving = `${script}\nbundle.serve(require('node:worker_threads').parentPort);`;
   const thread = new Thread(serving, { eval: true, execArgv: [] });
   const speeds: number[] = [];
   await new Promise((done, fail) => {
-    thread.on('error', fail).on('message', (told: unknown) => {
-      if (typeof told === 'number' && speeds.push(told) === 2) done(null);
+    thread.on('error', fail).on('message', (message: unknown) => {
+      if (typeof message === 'number' && speeds.push(message) === 2) done(null);
     });
     for (const search of [1, 2]) thread.postMessage(search);
   }).finally(() => thread.terminate());
@@ -50,7 +50,7 @@ async function inNode(script: string): Promise<Speeds> {
 }
 
 /** Runs in the page. It has no named functions, because tsx would wrap them in a missing helper. */
-async function inPage(script: string): Promise<Speeds> {
+async function runInPage(script: string): Promise<Speeds> {
   const worker = new Worker(URL.createObjectURL(new Blob([script, '\nbundle.serve(self);'])));
   const speeds: number[] = [];
   await new Promise((done, fail) => {

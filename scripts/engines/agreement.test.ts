@@ -4,59 +4,59 @@ import { run } from '../../sim-core/run/run.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { SCENARIOS } from '../../scenarios/all.ts';
-import { differing, partingOf } from './agreement.ts';
+import { findDifferingSpecs, describeDivergence } from './agreement.ts';
 import type { Engine } from './engine.ts';
-import { catalogueRuns } from './specs.ts';
+import { listVariantRuns } from './specs.ts';
 
 const scenario = SCENARIOS[0]!;
-const specs = catalogueRuns([scenario])[0]!.specs.slice(0, 3);
+const specs = listVariantRuns([scenario])[0]!.specs.slice(0, 3);
 
-/** @param lie alters each event */
-function engine(name: string, lie: (event: TraceEvent) => TraceEvent): Engine {
+/** @param alter alters each event */
+function createEngine(name: string, alter: (event: TraceEvent) => TraceEvent): Engine {
   return {
     name,
     version: '1',
-    fingerprints: async (asked) =>
-      asked.map((spec) => {
+    fingerprints: async (requested) =>
+      requested.map((spec) => {
         const { fingerprint, events } = run(scenario, spec);
         return { spec, fingerprint, events };
       }),
-    events: async (spec) => eventsOf(spec).map(lie),
+    events: async (spec) => listEvents(spec).map(alter),
     close: async () => {},
   };
 }
 
-function eventsOf(spec: RunSpec): TraceEvent[] {
+function listEvents(spec: RunSpec): TraceEvent[] {
   const events: TraceEvent[] = [];
   run(scenario, spec, { recorder: { event: (event) => void events.push(event) } });
   return events;
 }
 
-const honest = engine('Node', (event) => event);
+const reference = createEngine('Node', (event) => event);
 
 it('names the runs that differ', async () => {
-  const here = await honest.fingerprints(specs);
-  const there = here.map((row, place) => (place === 1 ? { ...row, fingerprint: 'other' } : row));
-  expect(differing(here, here)).toEqual([]);
-  expect(differing(here, there)).toEqual([specs[1]]);
-  expect(differing(here, here.slice(0, 2))).toEqual([specs[2]]);
+  const here = await reference.fingerprints(specs);
+  const there = here.map((row, index) => (index === 1 ? { ...row, fingerprint: 'other' } : row));
+  expect(findDifferingSpecs(here, here)).toEqual([]);
+  expect(findDifferingSpecs(here, there)).toEqual([specs[1]]);
+  expect(findDifferingSpecs(here, here.slice(0, 2))).toEqual([specs[2]]);
 });
 
 it('names the first event that differs', async () => {
-  const first = eventsOf(specs[0]!).find(({ kind }) => kind === 'send')!;
-  const late = engine('Other', (event) =>
+  const first = listEvents(specs[0]!).find(({ kind }) => kind === 'send')!;
+  const late = createEngine('Other', (event) =>
     event.index === first.index ? { ...event, at: (event.at + 1) as TraceEvent['at'] } : event,
   );
-  const sentence = await partingOf(specs[0]!, honest, late);
+  const sentence = await describeDivergence(specs[0]!, reference, late);
   expect(sentence).toContain(' runs differently in Other than in Node. In Node, at ');
   expect(sentence).toContain(`${first.node} sends ${first.type} 1 to ${first.peer}`);
 });
 
 it('reports a difference in the random draws alone', async () => {
-  const sentence = await partingOf(
+  const sentence = await describeDivergence(
     specs[0]!,
-    honest,
-    engine('Other', (event) => event),
+    reference,
+    createEngine('Other', (event) => event),
   );
   expect(sentence).toContain('The events are the same, but the random draws differ.');
 });

@@ -1,6 +1,6 @@
 /** Comparison of runs between two engines. */
 import {
-  differenceSentence,
+  describeDifference,
   firstDifference,
   type ComparableRun,
 } from '../../sim-core/trace/difference.ts';
@@ -8,34 +8,38 @@ import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import { writeLink } from '../../sim-core/run/link.ts';
 import type { Engine } from './engine.ts';
-import type { Fingerprinted } from './specs.ts';
+import type { RunFingerprint } from './specs.ts';
 
 /** Returns the specs whose runs differ. Both lists must have the same specs in the same order. */
-export function differing(
-  one: readonly Fingerprinted[],
-  other: readonly Fingerprinted[],
+export function findDifferingSpecs(
+  one: readonly RunFingerprint[],
+  other: readonly RunFingerprint[],
 ): readonly RunSpec[] {
   return one
-    .filter(({ fingerprint, events }, place) => {
-      const there = other[place];
+    .filter(({ fingerprint, events }, index) => {
+      const there = other[index];
       return there?.fingerprint !== fingerprint || there.events !== events;
     })
     .map(({ spec }) => spec);
 }
 
 /** Repeats the run in both engines and describes the first event that differs. */
-export async function partingOf(spec: RunSpec, one: Engine, other: Engine): Promise<string> {
+export async function describeDivergence(
+  spec: RunSpec,
+  one: Engine,
+  other: Engine,
+): Promise<string> {
   const [here, there] = [await one.events(spec), await other.events(spec)];
-  const difference = firstDifference(compared(here), compared(there));
+  const difference = firstDifference(toComparable(here), toComparable(there));
   const link = writeLink({ spec, view: {} });
   const what = difference
-    ? differenceSentence(difference, [one.name, other.name])
+    ? describeDifference(difference, [one.name, other.name])
     : 'The events are the same, but the random draws differ.';
   return `${link} runs differently in ${other.name} than in ${one.name}. ${what}`;
 }
 
 /** Wraps a list of events as a comparable run. It has no hashes to bisect. */
-function compared(events: readonly TraceEvent[]): ComparableRun {
+function toComparable(events: readonly TraceEvent[]): ComparableRun {
   const event = (index: number): TraceEvent => {
     const found = events[index];
     if (!found) throw new RangeError(`There is no event ${index}.`);

@@ -1,6 +1,6 @@
 /** The test program as one script. It is built once, so that every engine gets the same bytes. */
 import { bundle } from '../bundle.ts';
 
-export function bundleProgramme(): Promise<string> {
-  return bundle('scripts/engines/programme.ts', 'iife');
+export function bundleProgram(): Promise<string> {
+  return bundle('scripts/engines/program.ts', 'iife');
 }

@@ -1,8 +1,8 @@
 /** Common interface to JavaScript engines, independent of how each is driven. */
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
-import type { Programme } from './programme.ts';
-import type { Fingerprinted } from './specs.ts';
+import type { EngineProgram } from './program.ts';
+import type { RunFingerprint } from './specs.ts';
 
 /** A running browser or Node context that evaluates expressions. */
 export interface Evaluator {
@@ -30,7 +30,7 @@ export interface OpenedEngine {
 export interface Engine {
   readonly name: string;
   readonly version: string;
-  fingerprints(specs: readonly RunSpec[]): Promise<readonly Fingerprinted[]>;
+  fingerprints(specs: readonly RunSpec[]): Promise<readonly RunFingerprint[]>;
   events(spec: RunSpec): Promise<readonly TraceEvent[]>;
   close(): Promise<void>;
 }
@@ -43,15 +43,15 @@ export async function loadEngine(
 ): Promise<Engine> {
   // Wrap the script in a function, because every driver expects an expression.
   await evaluator.evaluate(`((function () {\n${bundle}\n})(), 'loaded')`);
-  const ask = async (method: keyof Programme, argument: unknown): Promise<unknown> => {
+  const call = async (method: keyof EngineProgram, argument: unknown): Promise<unknown> => {
     const text = JSON.stringify(JSON.stringify(argument));
     return JSON.parse(await evaluator.evaluate(`program.${method}(${text})`));
   };
   return {
     name,
     version: evaluator.version,
-    fingerprints: async (specs) => (await ask('fingerprints', specs)) as Fingerprinted[],
-    events: async (spec) => (await ask('events', spec)) as TraceEvent[],
+    fingerprints: async (specs) => (await call('fingerprints', specs)) as RunFingerprint[],
+    events: async (spec) => (await call('events', spec)) as TraceEvent[],
     close: () => evaluator.close(),
   };
 }

@@ -5,25 +5,25 @@
 import { join } from 'node:path';
 import puppeteer from 'puppeteer-core';
 import type { EngineLauncher, OpenedEngine } from './engine.ts';
-import { firstThere, onPath } from './places.ts';
-import { ownFirefox } from './playwright.ts';
+import { findExisting, findOnPath } from './executables.ts';
+import { openBundledFirefox } from './playwright.ts';
 
 /** Timeout for one call, which may record all runs of a variant. */
-const PATIENCE_MILLISECONDS = 600_000;
+const TIMEOUT_MILLISECONDS = 600_000;
 
 export const firefox: EngineLauncher = {
   name: 'Firefox',
-  open: async () => (await ownFirefox()) ?? (await systemFirefox()),
+  open: async () => (await openBundledFirefox()) ?? (await openSystemFirefox()),
 };
 
-async function systemFirefox(): Promise<OpenedEngine | null> {
-  const executablePath = systemPlace();
+async function openSystemFirefox(): Promise<OpenedEngine | null> {
+  const executablePath = findSystemPath();
   if (executablePath === null) return null;
   const browser = await puppeteer.launch({
     browser: 'firefox',
     executablePath,
     headless: true,
-    protocolTimeout: PATIENCE_MILLISECONDS,
+    protocolTimeout: TIMEOUT_MILLISECONDS,
   });
   const page = await browser.newPage();
   const evaluator = {
@@ -34,14 +34,14 @@ async function systemFirefox(): Promise<OpenedEngine | null> {
   return { evaluator, where: executablePath };
 }
 
-function systemPlace(): string | null {
+function findSystemPath(): string | null {
   const { env, platform } = process;
   switch (platform) {
     case 'darwin':
-      return firstThere(['/Applications/Firefox.app/Contents/MacOS/firefox']);
+      return findExisting(['/Applications/Firefox.app/Contents/MacOS/firefox']);
     case 'win32':
-      return firstThere([join(env['PROGRAMFILES'] ?? '', 'Mozilla Firefox', 'firefox.exe')]);
+      return findExisting([join(env['PROGRAMFILES'] ?? '', 'Mozilla Firefox', 'firefox.exe')]);
     default:
-      return onPath('firefox-esr', 'firefox');
+      return findOnPath('firefox-esr', 'firefox');
   }
 }

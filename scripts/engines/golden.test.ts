@@ -4,7 +4,7 @@ import { CATALOGUE } from '../../scenarios/catalogue.ts';
 import { scenario } from '../../scenarios/store/counter/scenario.ts';
 import { findStale } from '../update/files.ts';
 import { describeChanges, printFingerprints, printHashes, readFingerprints } from './golden.ts';
-import { catalogueRuns, SEEDS } from './specs.ts';
+import { listVariantRuns, SEEDS } from './specs.ts';
 
 const stored = readFingerprints();
 
@@ -15,7 +15,7 @@ it('has one line per variant, in order of name', () => {
 });
 
 it.each([1, 2, SEEDS])('notices a change in seed %i', (seed) => {
-  const rows = catalogueRuns([scenario])[0].specs.map((spec) => ({ spec, fingerprint: 'a' }));
+  const rows = listVariantRuns([scenario])[0].specs.map((spec) => ({ spec, fingerprint: 'a' }));
   const changed = rows.map((row) => (row.spec.seed === seed ? { ...row, fingerprint: 'b' } : row));
   const [before, after] = [rows, changed].map((one) => new Map([['a/b c', printHashes(one)]]));
   expect(describeChanges(before, before)).toEqual([]);

@@ -13,16 +13,16 @@ export const systemChromium: EngineLauncher = {
 };
 
 /** Opens Playwright's Firefox. Returns null if it is not installed. */
-export function ownFirefox(): Promise<OpenedEngine | null> {
-  return own(firefox);
+export function openBundledFirefox(): Promise<OpenedEngine | null> {
+  return openBundled(firefox);
 }
 
 /** Opens Playwright's WebKit. Returns null if it is not installed. */
-export function ownWebKit(): Promise<OpenedEngine | null> {
-  return own(webkit);
+export function openBundledWebKit(): Promise<OpenedEngine | null> {
+  return openBundled(webkit);
 }
 
-async function own(type: BrowserType): Promise<OpenedEngine | null> {
+async function openBundled(type: BrowserType): Promise<OpenedEngine | null> {
   const path = type.executablePath();
   return existsSync(path) ? launch(type, path) : null;
 }

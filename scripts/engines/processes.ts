@@ -14,7 +14,7 @@ export interface Screen {
 export async function openScreen(xvfb: string): Promise<Screen> {
   const args = ['-displayfd', '3', '-screen', '0', '800x600x24', '-nolisten', 'tcp'];
   const child = spawn(xvfb, args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
-  const number = await firstLine(child, child.stdio[3] as Readable);
+  const number = await readFirstLine(child, child.stdio[3] as Readable);
   return { process: child, display: `:${number}` };
 }
 
@@ -24,7 +24,7 @@ export async function startOnPort(
   args: (port: string) => readonly string[],
   env: Readonly<Record<string, string>>,
 ): Promise<{ readonly process: ChildProcess; readonly address: string }> {
-  const port = await freePort();
+  const port = await findFreePort();
   const child = spawn(program, args(String(port)), {
     stdio: 'ignore',
     env: { ...process.env, ...env },
@@ -33,22 +33,22 @@ export async function startOnPort(
   return { process: child, address: `http://127.0.0.1:${port}` };
 }
 
-export async function end(child: ChildProcess): Promise<void> {
+export async function stopProcess(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return;
-  const over = once(child, 'exit');
+  const exited = once(child, 'exit');
   child.kill();
-  await over;
+  await exited;
 }
 
-async function firstLine(child: ChildProcess, pipe: Readable): Promise<string> {
+async function readFirstLine(child: ChildProcess, pipe: Readable): Promise<string> {
   const ended = once(child, 'exit').then(() => null);
-  const said = once(pipe.setEncoding('utf8'), 'data').then(([text]) => String(text).trim());
-  const line = await Promise.race([said, ended]);
+  const output = once(pipe.setEncoding('utf8'), 'data').then(([text]) => String(text).trim());
+  const line = await Promise.race([output, ended]);
   if (line === null || line === '') throw new Error(`${child.spawnfile} exited immediately.`);
   return line;
 }
 
-async function freePort(): Promise<number> {
+async function findFreePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;

@@ -12,22 +12,22 @@ export interface VariantRuns {
 }
 
 /** A run's spec, fingerprint and event count. */
-export interface Fingerprinted {
+export interface RunFingerprint {
   readonly spec: RunSpec;
   readonly fingerprint: string;
   readonly events: number;
 }
 
-export function catalogueRuns(scenarios: readonly Scenario[]): VariantRuns[] {
+export function listVariantRuns(scenarios: readonly Scenario[]): VariantRuns[] {
   return scenarios.flatMap(({ lesson }) =>
     lesson.variants.map(({ id: variant }) => ({
       scenario: lesson.id,
       variant,
-      specs: Array.from({ length: SEEDS }, (_, before) => ({
+      specs: Array.from({ length: SEEDS }, (_, index) => ({
         scenario: lesson.id,
         variant,
         parameters: {},
-        seed: before + 1,
+        seed: index + 1,
         interventions: [],
       })),
     })),

@@ -2,23 +2,23 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Evaluator } from './engine.ts';
 
-const PATIENCE_MILLISECONDS = 600_000;
+const TIMEOUT_MILLISECONDS = 600_000;
 const START_MILLISECONDS = 20_000;
 
 /** @param address the URL of a driver that is starting or has started */
 export async function openSession(address: string): Promise<Evaluator> {
-  await untilReady(address);
-  const timeouts = { script: PATIENCE_MILLISECONDS };
+  await waitUntilReady(address);
+  const timeouts = { script: TIMEOUT_MILLISECONDS };
   const capabilities = { alwaysMatch: { timeouts } };
-  const session = (await ask('POST', `${address}/session`, { capabilities })) as Session;
+  const session = (await request('POST', `${address}/session`, { capabilities })) as Session;
   const path = `${address}/session/${session.sessionId}`;
   return {
     version: session.capabilities.browserVersion,
     async evaluate(expression) {
       const script = `return ${expression}`;
-      return String(await ask('POST', `${path}/execute/sync`, { script, args: [] }));
+      return String(await request('POST', `${path}/execute/sync`, { script, args: [] }));
     },
-    close: async () => void (await ask('DELETE', path)),
+    close: async () => void (await request('DELETE', path)),
   };
 }
 
@@ -27,20 +27,20 @@ interface Session {
   readonly capabilities: { readonly browserVersion: string };
 }
 
-async function untilReady(address: string): Promise<void> {
-  const late = performance.now() + START_MILLISECONDS;
+async function waitUntilReady(address: string): Promise<void> {
+  const deadline = performance.now() + START_MILLISECONDS;
   for (;;) {
     try {
-      await ask('GET', `${address}/status`);
+      await request('GET', `${address}/status`);
       return;
     } catch (error) {
-      if (performance.now() > late) throw error;
+      if (performance.now() > deadline) throw error;
       await pause(50);
     }
   }
 }
 
-async function ask(method: string, address: string, body?: object): Promise<unknown> {
+async function request(method: string, address: string, body?: object): Promise<unknown> {
   const response = await fetch(address, {
     method,
     headers: { 'content-type': 'application/json' },

@@ -4,23 +4,23 @@
  */
 import type { ChildProcess } from 'node:child_process';
 import type { EngineLauncher, OpenedEngine } from './engine.ts';
-import { onPath } from './places.ts';
-import { ownWebKit } from './playwright.ts';
-import { end, openScreen, startOnPort } from './processes.ts';
+import { findOnPath } from './executables.ts';
+import { openBundledWebKit } from './playwright.ts';
+import { stopProcess, openScreen, startOnPort } from './processes.ts';
 import { openSession } from './webdriver.ts';
 
 export const webkit: EngineLauncher = {
   name: 'WebKit',
-  open: async () => (await ownWebKit()) ?? (await systemWebKit()),
+  open: async () => (await openBundledWebKit()) ?? (await openSystemWebKit()),
 };
 
-async function systemWebKit(): Promise<OpenedEngine | null> {
-  const driver = onPath('WebKitWebDriver');
-  const xvfb = onPath('Xvfb');
+async function openSystemWebKit(): Promise<OpenedEngine | null> {
+  const driver = findOnPath('WebKitWebDriver');
+  const xvfb = findOnPath('Xvfb');
   if (driver === null || xvfb === null) return null;
   const started: ChildProcess[] = [];
-  const endAll = async () => {
-    for (const child of started.toReversed()) await end(child);
+  const stopAll = async () => {
+    for (const child of started.toReversed()) await stopProcess(child);
   };
   try {
     const screen = await openScreen(xvfb);
@@ -31,11 +31,11 @@ async function systemWebKit(): Promise<OpenedEngine | null> {
     const session = await openSession(address);
     const close = async () => {
       await session.close();
-      await endAll();
+      await stopAll();
     };
     return { evaluator: { ...session, close }, where: `driven by ${driver}` };
   } catch (error) {
-    await endAll();
+    await stopAll();
     throw error;
   }
 }

@@ -4,13 +4,18 @@
  */
 import { paint } from '../../app/timeline/paint.ts';
 import { palette } from '../../app/canvas/palette.ts';
-import { FIXTURE, FIXTURES, sceneOf, type Fixture } from '../../app/timeline/testing/fixtures.ts';
+import {
+  FIXTURE_SIZE,
+  FIXTURES,
+  layOutFixture,
+  type Fixture,
+} from '../../app/timeline/testing/fixtures.ts';
 import '../../app/style/tokens.css';
 import '../../app/style/base.css';
 
 if (location.search === '?dark') document.documentElement.dataset['theme'] = 'dark';
-const sheet = document.querySelector('main');
-if (sheet) await drawAll(sheet);
+const container = document.querySelector('main');
+if (container) await drawAll(container);
 
 async function drawAll(main: HTMLElement): Promise<void> {
   await Promise.all(
@@ -24,7 +29,7 @@ async function drawAll(main: HTMLElement): Promise<void> {
 }
 
 function draw(fixture: Fixture): HTMLElement {
-  const { width, height } = FIXTURE;
+  const { width, height } = FIXTURE_SIZE;
   const canvas = document.createElement('canvas');
   canvas.width = width * devicePixelRatio;
   canvas.height = height * devicePixelRatio;
@@ -36,7 +41,7 @@ function draw(fixture: Fixture): HTMLElement {
     brush.scale(devicePixelRatio, devicePixelRatio);
     brush.fillStyle = palette().paper;
     brush.fillRect(0, 0, width, height);
-    paint(brush, sceneOf(fixture), palette());
+    paint(brush, layOutFixture(fixture), palette());
   }
   const cell = document.createElement('div');
   cell.append(canvas);

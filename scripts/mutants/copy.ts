@@ -26,7 +26,7 @@ export interface MutantCopy {
   remove(): void;
 }
 
-export function copyForMutants(): MutantCopy {
+export function createMutantCopy(): MutantCopy {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-mutants-'));
   for (const path of COPIED) cpSync(path, join(folder, path), { recursive: true });
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
@@ -36,13 +36,13 @@ export function copyForMutants(): MutantCopy {
     async caught(mutant) {
       const untried = mutant.tests.filter((test) => !passing.has(test));
       if (untried.length > 0) {
-        const failed = await firstToFail(folder, untried);
+        const failed = await findFailingTest(folder, untried);
         if (failed !== null) throw new Error(`fails without a mutant: ${failed}`);
         for (const test of untried) passing.add(test);
       }
       const undo = applyEdits(folder, mutant.edits);
       try {
-        return await firstToFail(folder, mutant.tests);
+        return await findFailingTest(folder, mutant.tests);
       } finally {
         undo();
       }
@@ -72,7 +72,7 @@ interface Report {
   }[];
 }
 
-async function firstToFail(folder: string, tests: readonly string[]): Promise<string | null> {
+async function findFailingTest(folder: string, tests: readonly string[]): Promise<string | null> {
   const file = join(folder, 'report.json');
   rmSync(file, { force: true });
   const reports = ['--reporter=json', `--outputFile.json=${file}`];

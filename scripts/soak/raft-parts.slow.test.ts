@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { pickWith } from './pick.ts';
+import { createPicker } from './pick.ts';
 import { RAFT_PARTS } from './raft-parts.ts';
-import { trySpec } from './random-run.ts';
+import { checkSpec } from './random-run.ts';
 import { randomSpec } from './random-spec.ts';
 
 const RUNS = 40;
@@ -9,8 +9,8 @@ const RUNS = 40;
 describe('Raft with any combination of features', () => {
   it(`keeps its guarantees in ${RUNS} random runs with faults`, () => {
     const wrong = Array.from({ length: RUNS }, (_, n) => {
-      const spec = randomSpec(RAFT_PARTS, pickWith(n, 'parts'));
-      return trySpec([RAFT_PARTS], RAFT_PARTS, spec).wrong;
+      const spec = randomSpec(RAFT_PARTS, createPicker(n, 'parts'));
+      return checkSpec([RAFT_PARTS], RAFT_PARTS, spec).wrong;
     });
     expect(wrong.flat()).toEqual([]);
   });

@@ -3,20 +3,20 @@
  * a parameter, so a random spec picks a random combination.
  */
 import { ms } from '../../sim-core/base/time.ts';
-import { aboutHistory } from '../../sim-core/checkers/about-history.ts';
-import type { ClaimWords } from '../../sim-core/checkers/claim.ts';
+import { historyClaim } from '../../sim-core/checkers/history-claim.ts';
+import type { ClaimInfo } from '../../sim-core/checkers/claim.ts';
 import { judgeHistory } from '../../sim-core/checkers/linearizable.ts';
-import { anyModel } from '../../sim-core/checkers/models/all.ts';
+import { toAnyModel } from '../../sim-core/checkers/models/all.ts';
 import { register as registerModel } from '../../sim-core/checkers/models/register.ts';
 import { SAFETY } from '../../sim-core/protocols/raft/claims/claim-words.ts';
 import { safety } from '../../sim-core/protocols/raft/claims/claims.ts';
 import { raftClient, raftServer, register } from '../../sim-core/protocols/raft/index.ts';
-import { optionsOf, SWITCHES } from '../../sim-core/protocols/raft/testing/switches.ts';
+import { getSettingOptions, SWITCHES } from '../../sim-core/protocols/raft/testing/switches.ts';
 import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
-import type { Built, Parameters, Scenario } from '../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../sim-core/run/scenario.ts';
 
 /** Linearizability of quorum reads, which holds under any clock error. */
-const READS_ARE_CURRENT: ClaimWords = {
+const READS_ARE_CURRENT: ClaimInfo = {
   name: 'raft-is-linearizable',
   kind: 'always',
   sentence: 'Reads and writes fit one order, in which each is between its call and its response.',
@@ -51,8 +51,8 @@ const MEMBERS = 'members';
 
 const SERVERS = ['S1', 'S2', 'S3', 'S4'];
 
-function build(_variant: string, parameters: Parameters): Built {
-  const switched = optionsOf(SWITCHES.map(({ name }) => parameters[name] ?? 0));
+function build(_variant: string, parameters: Parameters): Cluster {
+  const switched = getSettingOptions(SWITCHES.map(({ name }) => parameters[name] ?? 0));
   const options = {
     servers: SERVERS,
     electionTimeout: { low: ms(50), high: ms(100) },
@@ -90,15 +90,15 @@ function build(_variant: string, parameters: Parameters): Built {
       rules: [{ type: 'latency', latency: { shape: 'uniform', low: ms(1), high: ms(8) } }],
     },
     script: [],
-    claims: [...(isExact(switched) ? [IS_CURRENT] : []), ...safety()],
+    claims: [...(isLinearizable(switched) ? [IS_CURRENT] : []), ...safety()],
     ends: ms(2500),
   };
 }
 
-const MODEL = anyModel(registerModel);
+const MODEL = toAnyModel(registerModel);
 
 /** Operator commands are not part of the register's history. */
-const IS_CURRENT = aboutHistory(READS_ARE_CURRENT, (operations) =>
+const IS_CURRENT = historyClaim(READS_ARE_CURRENT, (operations) =>
   judgeHistory(
     MODEL,
     operations.filter(({ key }) => key !== MEMBERS),
@@ -120,7 +120,7 @@ const TRANSFERS = [
 ];
 
 /** Leases depend on clocks, and without sessions a command may be executed twice. */
-function isExact({ reads, sessions = true }: ReturnType<typeof optionsOf>): boolean {
+function isLinearizable({ reads, sessions = true }: ReturnType<typeof getSettingOptions>): boolean {
   return reads !== 'lease' && sessions;
 }
 

@@ -7,16 +7,16 @@ import { ratio } from '../../sim-core/base/integers.ts';
 import type { NodeId } from '../../sim-core/base/names.ts';
 import { ms, type Micros } from '../../sim-core/base/time.ts';
 import { SWARM_KINDS } from '../../sim-core/network/swarm.ts';
-import { STANDING_STILL, THAT_NODE } from '../../sim-core/network/faults.ts';
+import { FROZEN_CLOCK_PPM, THAT_NODE } from '../../sim-core/network/faults.ts';
 import type {
   Fault,
   Intervention,
   MessageName,
   Rule,
   TimerName,
-  Wall,
+  Partition,
 } from '../../sim-core/run/spec.ts';
-import type { Pick } from './pick.ts';
+import type { Picker } from './pick.ts';
 
 /** The possible targets in a run. */
 export interface RunContents {
@@ -28,129 +28,134 @@ export interface RunContents {
   readonly ends: Micros;
 }
 
-type Maker = (heard: RunContents, pick: Pick) => readonly Intervention[];
+type FaultGenerator = (contents: RunContents, pick: Picker) => readonly Intervention[];
 
 /** Generates a few faults and edits. Each generator is used at most once, to avoid conflicts. */
-export function randomFaults(heard: RunContents, pick: Pick): Intervention[] {
-  const count = 1 + pick.below(MOST);
-  const kinds = Array.from({ length: count }, () => pick(MAKERS));
-  const made = [...new Set(kinds)].flatMap((make) => make(heard, pick));
-  return made.toSorted((a, b) => momentOf(a) - momentOf(b));
+export function randomFaults(contents: RunContents, pick: Picker): Intervention[] {
+  const count = 1 + pick.below(MAX_KINDS);
+  const kinds = Array.from({ length: count }, () => pick(GENERATORS));
+  const generated = [...new Set(kinds)].flatMap((make) => make(contents, pick));
+  return generated.toSorted((a, b) => getTime(a) - getTime(b));
 }
 
-const MOST = 4;
-const LONGEST_DELAY_MICROS = 1_000_000;
+const MAX_KINDS = 4;
+const MAX_DELAY_MICROS = 1_000_000;
 const EFFECTS = ['send', 'reply', 'persist', 'setTimer', 'broadcast'] as const;
 
-const MAKERS: readonly Maker[] = [
-  onMessage,
-  onMessage,
-  onTimer,
+const GENERATORS: readonly FaultGenerator[] = [
+  editMessage,
+  editMessage,
+  editTimer,
   swarm,
   swarm,
-  downtime,
-  standstill,
-  wall,
-  jam,
-  clocks,
+  randomCrash,
+  randomPause,
+  randomPartition,
+  randomClog,
+  randomClockFaults,
   slowDisk,
-  weather,
+  randomConditions,
   nemesis,
-  boundary,
+  crashAfterEffect,
   liveness,
 ];
 
-function momentOf(one: Intervention): Micros {
+function getTime(one: Intervention): Micros {
   return 'at' in one ? one.at : 0;
 }
 
-function onMessage({ messages, ends }: RunContents, pick: Pick): Intervention[] {
+function editMessage({ messages, ends }: RunContents, pick: Picker): Intervention[] {
   if (messages.length === 0) return [];
   const message = pick(messages);
   return [
     pick<Intervention>([
       { do: 'drop', ...message },
-      { do: 'delay', by: 1 + pick.below(LONGEST_DELAY_MICROS), ...message },
+      { do: 'delay', by: 1 + pick.below(MAX_DELAY_MICROS), ...message },
       { do: 'duplicate', ...message },
       { do: 'last', ...message },
       { do: 'deliver', at: pick.below(ends + 1), ...message },
-      { do: 'loseReplies', ...stretch(ends, pick), to: message.to },
+      { do: 'loseReplies', ...pickInterval(ends, pick), to: message.to },
     ]),
   ];
 }
 
-function onTimer({ timers, ends }: RunContents, pick: Pick): Intervention[] {
+function editTimer({ timers, ends }: RunContents, pick: Picker): Intervention[] {
   if (timers.length === 0) return [];
   const [one, other] = [pick(timers), pick(timers)];
   const hurry: Intervention = { do: 'hurry', at: pick.below(ends + 1), ...one };
-  const isOne = JSON.stringify(one) === JSON.stringify(other);
-  return [isOne ? hurry : pick<Intervention>([hurry, { do: 'collide', timers: [one, other] }])];
+  const isSame = JSON.stringify(one) === JSON.stringify(other);
+  return [isSame ? hurry : pick<Intervention>([hurry, { do: 'collide', timers: [one, other] }])];
 }
 
-function swarm({ ends }: RunContents, pick: Pick): Intervention[] {
+function swarm({ ends }: RunContents, pick: Picker): Intervention[] {
   const some = SWARM_KINDS.filter(() => pick([true, false]));
   const kinds = some.length > 0 ? some : [pick(SWARM_KINDS)];
   const on = ratio(1 + pick.below(4), 4);
   return [{ do: 'swarm', kinds, on, until: 1 + pick.below(ends + 1) }];
 }
 
-function downtime({ nodes, ends }: RunContents, pick: Pick): Intervention[] {
+function randomCrash({ nodes, ends }: RunContents, pick: Picker): Intervention[] {
   const node = pick(nodes);
   const unsynced = pick(['lost', 'torn'] as const);
-  // Empty disks are rare, because they void the guarantees (`promises.ts`).
+  // Empty disks are rare, because they void the guarantees (`guarantees.ts`).
   const disk = pick.below(4) === 0 ? ({ disk: 'empty' } as const) : {};
-  return fromTo(ends, pick, { type: 'crash', node, unsynced }, { type: 'restart', node, ...disk });
+  return faultInterval(
+    ends,
+    pick,
+    { type: 'crash', node, unsynced },
+    { type: 'restart', node, ...disk },
+  );
 }
 
-function standstill({ nodes, ends }: RunContents, pick: Pick): Intervention[] {
+function randomPause({ nodes, ends }: RunContents, pick: Picker): Intervention[] {
   const node = pick(nodes);
-  return fromTo(ends, pick, { type: 'pause', node }, { type: 'resume', node });
+  return faultInterval(ends, pick, { type: 'pause', node }, { type: 'resume', node });
 }
 
-function wall({ nodes, ends }: RunContents, pick: Pick): Intervention[] {
-  const [one, two, ...rest] = shuffled(nodes, pick);
+function randomPartition({ nodes, ends }: RunContents, pick: Picker): Intervention[] {
+  const [one, two, ...rest] = shuffle(nodes, pick);
   if (one === undefined || two === undefined) return [];
   const [left, right] = [[one], [two, ...rest]];
-  const ofThree: readonly Wall[] = [
+  const ofThree: readonly Partition[] = [
     { type: 'bridge', node: one, sides: [[two], rest] },
     { type: 'majorityRing', ring: nodes },
   ];
-  const walls: readonly Wall[] = [
+  const partitions: readonly Partition[] = [
     { type: 'groups', groups: [left, right] },
     { type: 'oneWay', from: left, to: right },
     { type: 'isolate', node: one },
     ...(rest.length > 0 ? ofThree : []),
   ];
-  return fromTo(ends, pick, { type: 'partition', wall: pick(walls) }, { type: 'heal' });
+  return faultInterval(ends, pick, { type: 'partition', wall: pick(partitions) }, { type: 'heal' });
 }
 
-function jam({ nodes, ends }: RunContents, pick: Pick): Intervention[] {
+function randomClog({ nodes, ends }: RunContents, pick: Picker): Intervention[] {
   const [from, to] = [pick(nodes), pick(nodes)];
   return pick([
-    fromTo(ends, pick, { type: 'clog', from }, { type: 'unclog', from }),
-    fromTo(ends, pick, { type: 'clog', from, to }, { type: 'unclog' }),
+    faultInterval(ends, pick, { type: 'clog', from }, { type: 'unclog', from }),
+    faultInterval(ends, pick, { type: 'clog', from, to }, { type: 'unclog' }),
     [fault(pick.below(ends + 1), { type: 'swizzle', nodes, over: 1 + pick.below(ends) })],
     from === to ? [] : [fault(pick.below(ends + 1), { type: 'reset', between: [from, to] })],
   ]);
 }
 
-function clocks({ nodes, ends }: RunContents, pick: Pick): Intervention[] {
+function randomClockFaults({ nodes, ends }: RunContents, pick: Picker): Intervention[] {
   const node = pick(nodes);
   const by = pick.below(ms(2000)) - ms(1000);
-  const ppm = pick.below(4) === 0 ? STANDING_STILL : pick.below(200_001) - 100_000;
+  const ppm = pick.below(4) === 0 ? FROZEN_CLOCK_PPM : pick.below(200_001) - 100_000;
   return [
     fault(pick.below(ends + 1), { type: 'clockStep', node, by }),
     fault(pick.below(ends + 1), { type: 'clockDrift', node, ppm }),
   ];
 }
 
-function slowDisk({ nodes, ends }: RunContents, pick: Pick): Intervention[] {
+function slowDisk({ nodes, ends }: RunContents, pick: Picker): Intervention[] {
   const low = pick.below(ms(20));
   const range = { low, high: low + pick.below(ms(50)) };
   return [fault(pick.below(ends + 1), { type: 'slowSync', node: pick(nodes), range })];
 }
 
-function weather({ ends }: RunContents, pick: Pick): Intervention[] {
+function randomConditions({ ends }: RunContents, pick: Picker): Intervention[] {
   const by = { low: ms(1), high: ms(1) + pick.below(ms(100)) };
   const chance = ratio(pick.below(40), 100);
   const rules: readonly Rule[] = [
@@ -163,13 +168,18 @@ function weather({ ends }: RunContents, pick: Pick): Intervention[] {
     { type: 'latency', latency: { shape: 'bimodal', usual: by, tail: by, chance } },
   ];
   const some = rules.filter(() => pick([true, false]));
-  return fromTo(ends, pick, { type: 'weather', rules: some }, { type: 'weather', rules: [] });
+  return faultInterval(
+    ends,
+    pick,
+    { type: 'weather', rules: some },
+    { type: 'weather', rules: [] },
+  );
 }
 
 const WHEN_FULL = ['drop newest', 'drop oldest', 'block sender'] as const;
 
 /** Crashes a node on a certain kind of event, and restarts it. */
-function nemesis({ messages, nodes }: RunContents, pick: Pick): Intervention[] {
+function nemesis({ messages, nodes }: RunContents, pick: Picker): Intervention[] {
   const type = messages.length === 0 ? 'nothing' : pick(messages).type;
   const kind = pick(['deliver', 'send', 'persist'] as const);
   const what = kind === 'persist' ? { kind } : { kind, type };
@@ -188,14 +198,14 @@ function nemesis({ messages, nodes }: RunContents, pick: Pick): Intervention[] {
   ];
 }
 
-function boundary({ parts }: RunContents, pick: Pick): Intervention[] {
+function crashAfterEffect({ parts }: RunContents, pick: Picker): Intervention[] {
   if (parts.length === 0) return [];
   const crashAfter = { ...pick(parts), effect: pick(EFFECTS), n: pick.below(10) };
   return [{ do: 'crashAfter', crashAfter, unsynced: pick(['lost', 'torn'] as const) }];
 }
 
-function liveness({ nodes, ends }: RunContents, pick: Pick): Intervention[] {
-  const core = shuffled(nodes, pick).slice(0, (nodes.length >> 1) + 1);
+function liveness({ nodes, ends }: RunContents, pick: Picker): Intervention[] {
+  const core = shuffle(nodes, pick).slice(0, (nodes.length >> 1) + 1);
   return [fault(pick.below(ends + 1), { type: 'liveness', core })];
 }
 
@@ -203,18 +213,21 @@ function fault(at: Micros, what: Fault): Intervention {
   return { do: 'fault', at, fault: what };
 }
 
-function fromTo(ends: Micros, pick: Pick, begins: Fault, over: Fault): Intervention[] {
-  const { from, until } = stretch(ends, pick);
+function faultInterval(ends: Micros, pick: Picker, begins: Fault, over: Fault): Intervention[] {
+  const { from, until } = pickInterval(ends, pick);
   return [fault(from, begins), fault(until, over)];
 }
 
-function stretch(ends: Micros, pick: Pick): { readonly from: Micros; readonly until: Micros } {
+function pickInterval(
+  ends: Micros,
+  pick: Picker,
+): { readonly from: Micros; readonly until: Micros } {
   const from = pick.below(ends + 1);
   return { from, until: from + 1 + pick.below(ends + 1) };
 }
 
-function shuffled<T>(things: readonly T[], pick: Pick): T[] {
-  const rest = [...things];
+function shuffle<T>(items: readonly T[], pick: Picker): T[] {
+  const rest = [...items];
   const order: T[] = [];
   while (rest.length > 0) order.push(...rest.splice(pick.below(rest.length), 1));
   return order;

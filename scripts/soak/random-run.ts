@@ -1,12 +1,12 @@
 /** Checks of one random run: its guarantees, and its replay from a link. */
-import { canonical, type Loose } from '../../sim-core/base/json.ts';
-import { LONGEST_LINK, parseLink, writeLink } from '../../sim-core/run/link.ts';
+import { canonical, type LooseJson } from '../../sim-core/base/json.ts';
+import { MAX_LINK_LENGTH, parseLink, writeLink } from '../../sim-core/run/link.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
-import { builtOf, runBuilt, type RunResult } from '../../sim-core/run/run.ts';
+import { buildCluster, runCluster, type RunResult } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
-import { brokenPromises } from './promises.ts';
+import { findBrokenGuarantees } from './guarantees.ts';
 
 export interface RandomRun {
   /** The link that reproduces the run. */
@@ -17,24 +17,24 @@ export interface RandomRun {
 }
 
 /** Runs a spec, replays it from its link, and checks its guarantees. */
-export function trySpec(
+export function checkSpec(
   scenarios: readonly Scenario[],
   scenario: Scenario,
   spec: RunSpec,
 ): RandomRun {
   const bare = writeLink({ spec, view: {} });
   try {
-    const built = builtOf(scenario, spec);
-    const first = runBuilt(built, spec);
-    const link = linkOf(first);
-    const promises = brokenPromises(scenario.lesson, spec, built.script, first.verdicts);
-    const broken = promises.map(
+    const built = buildCluster(scenario, spec);
+    const first = runCluster(built, spec);
+    const link = createLink(first);
+    const violations = findBrokenGuarantees(scenario.lesson, spec, built.script, first.verdicts);
+    const broken = violations.map(
       ({ claim, sentence }) => `Guarantee ${claim} was violated: ${sentence}`,
     );
     return {
       link,
       events: first.events,
-      wrong: [...differencesOf(first, link, scenarios), ...broken],
+      wrong: [...checkReplay(first, link, scenarios), ...broken],
     };
   } catch (error) {
     return { link: bare, events: 0, wrong: [`Uncaught error: ${String(error)}`] };
@@ -42,32 +42,33 @@ export function trySpec(
 }
 
 /** Replays the run from its link with recording on, which must not change the result. */
-function differencesOf(
+function checkReplay(
   first: RunResult,
   link: string,
   scenarios: readonly Scenario[],
 ): readonly string[] {
-  if (link.length > LONGEST_LINK) return []; // The page reports that such a run cannot be shared.
+  // The page reports that such a run cannot be shared.
+  if (link.length > MAX_LINK_LENGTH) return [];
   const parsed = parseLink(link);
   if (!parsed.ok) return [`The link was rejected: ${parsed.error}`];
   const prepared = prepareRun(scenarios, parsed.value.spec);
   if (!prepared.ok) return [`The link was rejected: ${prepared.error}`];
   const { built, spec } = prepared.value;
-  if (textOf(spec) !== textOf(first.spec)) return ['The link parses to a different spec.'];
-  const second = runBuilt(built, spec, { record: true });
+  if (serialize(spec) !== serialize(first.spec)) return ['The link parses to a different spec.'];
+  const second = runCluster(built, spec, { record: true });
   const wrong: string[] = [];
   if (second.fingerprint !== first.fingerprint) {
     wrong.push(`The replay has fingerprint ${second.fingerprint} instead of ${first.fingerprint}.`);
   }
-  if (textOf(second.verdicts) !== textOf(first.verdicts))
+  if (serialize(second.verdicts) !== serialize(first.verdicts))
     wrong.push('The replay has different verdicts.');
   return wrong;
 }
 
-function linkOf({ spec, fingerprint }: RunResult): string {
+function createLink({ spec, fingerprint }: RunResult): string {
   return writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
 }
 
-function textOf(value: object): string {
-  return canonical(value as Loose);
+function serialize(value: object): string {
+  return canonical(value as LooseJson);
 }

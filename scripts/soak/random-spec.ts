@@ -8,20 +8,20 @@ import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
-import type { Pick } from './pick.ts';
+import type { Picker } from './pick.ts';
 import { randomFaults, type RunContents } from './random-faults.ts';
 
 /** Half of the specs get no extra faults, so that the variant's own expectations can apply. */
-export function randomSpec(scenario: Scenario, pick: Pick): RunSpec {
-  const spec = calmSpec(scenario.lesson, pick);
-  return pick([true, false]) ? spec : struck(scenario, spec, pick);
+export function randomSpec(scenario: Scenario, pick: Picker): RunSpec {
+  const spec = randomPlainSpec(scenario.lesson, pick);
+  return pick([true, false]) ? spec : withRandomFaults(scenario, spec, pick);
 }
 
 /** Generates a spec with only the lesson's own faults. */
-export function calmSpec(lesson: Lesson, pick: Pick): RunSpec {
+export function randomPlainSpec(lesson: Lesson, pick: Picker): RunSpec {
   // Text parameters keep their defaults, because random text is meaningless to a lesson.
   const numbers = lesson.parameters.filter((one) => one.unit !== 'text');
-  const turned = numbers.map(({ name, least, most, usual }): [string, number] => [
+  const values = numbers.map(({ name, least, most, usual }): [string, number] => [
     name,
     pick([usual, least + pick.below(most - least + 1)]),
   ]);
@@ -30,24 +30,24 @@ export function calmSpec(lesson: Lesson, pick: Pick): RunSpec {
     scenario: lesson.id,
     variant: pick(lesson.variants).id,
     // Omit default values, as a link does.
-    parameters: Object.fromEntries(turned.filter(([name, value]) => usual.get(name) !== value)),
+    parameters: Object.fromEntries(values.filter(([name, value]) => usual.get(name) !== value)),
     seed: pick.below(2 ** 32),
     interventions: [],
   };
 }
 
 /** Adds random faults to a spec, unless they conflict. */
-function struck(scenario: Scenario, spec: RunSpec, pick: Pick): RunSpec {
-  const heard = hear(scenario, spec);
-  if (heard === null) return spec;
-  const odd = { ...spec, interventions: randomFaults(heard, pick) };
-  return prepareRun([scenario], odd).ok ? odd : spec;
+function withRandomFaults(scenario: Scenario, spec: RunSpec, pick: Picker): RunSpec {
+  const contents = scanRun(scenario, spec);
+  if (contents === null) return spec;
+  const faulty = { ...spec, interventions: randomFaults(contents, pick) };
+  return prepareRun([scenario], faulty).ok ? faulty : spec;
 }
 
 /**
  * Lists the fault targets in a run. Returns null if the run throws, which the soak reports later.
  */
-export function hear(scenario: Scenario, spec: RunSpec): RunContents | null {
+export function scanRun(scenario: Scenario, spec: RunSpec): RunContents | null {
   const nodes = new Set<string>();
   const parts = new Map<string, RunContents['parts'][number]>();
   const messages: RunContents['messages'][number][] = [];

@@ -2,9 +2,9 @@
 import { assert } from '../../sim-core/base/assert.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
-import { learnedCharts } from '../../sim-core/testing/learned.ts';
-import { walk, type Parting } from '../../sim-core/testing/walk.ts';
-import { pickWith } from './pick.ts';
+import { learnMachines } from '../../sim-core/testing/learned.ts';
+import { walk, type Divergence } from '../../sim-core/testing/walk.ts';
+import { createPicker } from './pick.ts';
 import { randomSpec } from './random-spec.ts';
 
 export interface Walks {
@@ -17,43 +17,47 @@ export interface Walks {
   /**
    * Advances the state machine with the fewest steps by one batch. Returns a divergence, or null.
    */
-  next(): { readonly machine: string; readonly parting: Parting } | null;
+  next(): { readonly machine: string; readonly parting: Divergence } | null;
 }
 
 /** Steps per batch. The reference stepper's results are memoized within a batch. */
-const STRETCH = 10_000;
+const BATCH_STEPS = 10_000;
 
 /** Number of random runs per scenario from which the state machines' inputs are learned. */
-const RUNS_HEARD = 60;
+const TRAINING_RUNS = 60;
 
 /** Returns each variant's default spec, followed by random specs. */
-export function specsToHear(scenario: Scenario, seed: number): RunSpec[] {
+export function listTrainingSpecs(scenario: Scenario, seed: number): RunSpec[] {
   const { id, variants } = scenario.lesson;
   const plain = variants.map(({ id: variant }) => {
     return { scenario: id, variant, parameters: {}, seed, interventions: [] };
   });
-  const odd = Array.from({ length: RUNS_HEARD }, (_, n) =>
-    randomSpec(scenario, pickWith(seed, `heard ${n}`)),
+  const random = Array.from({ length: TRAINING_RUNS }, (_, n) =>
+    randomSpec(scenario, createPicker(seed, `heard ${n}`)),
   );
-  return [...plain, ...odd];
+  return [...plain, ...random];
 }
 
 /** @param heard the runs of each scenario from which its machines' inputs are learned */
-export function startWalks(heard: ReadonlyMap<Scenario, readonly RunSpec[]>, seed: number): Walks {
-  const charts = [...heard]
-    .flatMap(([scenario, specs]) => learnedCharts(scenario, specs))
-    .map((chart) => ({ ...chart, steps: 0, turn: 0 }));
-  const behind = () => charts.reduce((least, one) => (one.steps < least.steps ? one : least));
+export function startWalks(
+  training: ReadonlyMap<Scenario, readonly RunSpec[]>,
+  seed: number,
+): Walks {
+  const machines = [...training]
+    .flatMap(([scenario, specs]) => learnMachines(scenario, specs))
+    .map((machine) => ({ ...machine, steps: 0, turn: 0 }));
+  const findLagging = () =>
+    machines.reduce((least, one) => (one.steps < least.steps ? one : least));
   return {
-    machines: charts.length,
-    minSteps: () => behind().steps,
-    steps: () => charts.reduce((sum, { steps }) => sum + steps, 0),
+    machines: machines.length,
+    minSteps: () => findLagging().steps,
+    steps: () => machines.reduce((sum, { steps }) => sum + steps, 0),
     next() {
-      const chart = behind();
-      const walker = chart.walkers[chart.turn++ % chart.walkers.length];
+      const machine = findLagging();
+      const walker = machine.walkers[machine.turn++ % machine.walkers.length];
       assert(walker !== undefined, 'a state machine belongs to a variant');
-      const { divergence } = walk(walker, STRETCH, seed + chart.steps);
-      chart.steps += STRETCH;
+      const { divergence } = walk(walker, BATCH_STEPS, seed + machine.steps);
+      machine.steps += BATCH_STEPS;
       return divergence && { machine: walker.name, parting: divergence };
     },
   };

@@ -1,5 +1,5 @@
 /** Selects the tiers and stages that the runner's arguments name. */
-import { ok, wrong, type Result } from '../../sim-core/base/result.ts';
+import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { Tier } from './stages.ts';
 
 export function selectTiers(args: readonly string[], all: readonly Tier[]): Result<Tier[]> {
@@ -9,7 +9,7 @@ export function selectTiers(args: readonly string[], all: readonly Tier[]): Resu
   const names = tiers.flatMap(({ stages }) => stages.map(({ name }) => name));
   const unknown = words.find((word) => !names.some((name) => name.includes(word)));
   if (unknown !== undefined) {
-    return wrong(`No stage matches “${unknown}”. The stages are: ${names.join(', ')}.`);
+    return err(`No stage matches “${unknown}”. The stages are: ${names.join(', ')}.`);
   }
   const isNamed = (name: string): boolean =>
     words.length === 0 || words.some((word) => name.includes(word));

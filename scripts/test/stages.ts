@@ -4,13 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findBrowser } from '../browser.ts';
 import { runCommand, tool, type ToolCommand } from '../command.ts';
-import {
-  ONE_FAILED,
-  tallyOfCheck,
-  tallyOfPlaywright,
-  tallyOfVitest,
-  type TestCounts,
-} from './tally.ts';
+import { ONE_FAILED, countCheck, countPlaywright, countVitest, type TestCounts } from './tally.ts';
 
 export interface Tier {
   readonly name: 'quick' | 'slow';
@@ -70,8 +64,8 @@ function check(name: string, command: ToolCommand): Stage {
   return {
     name,
     async run() {
-      const ended = await runCommand(command);
-      return { tally: tallyOfCheck(ended), output: ended.output };
+      const result = await runCommand(command);
+      return { tally: countCheck(result), output: result.output };
     },
   };
 }
@@ -79,19 +73,19 @@ function check(name: string, command: ToolCommand): Stage {
 async function runVitest(projects: string): Promise<Outcome> {
   return withReportFile(async (file) => {
     const reports = ['--reporter=minimal', '--reporter=json', `--outputFile.json=${file}`];
-    const ended = await runCommand(
+    const result = await runCommand(
       tool('vitest', 'run', projects, '--no-color', '--update=none', ...reports),
     );
-    const tally = tallyOfVitest(ended, contentOf(file));
-    return { tally, output: ended.output, sentence: measuredIn(ended.output) };
+    const tally = countVitest(result, readIfExists(file));
+    return { tally, output: result.output, sentence: extractMeasurements(result.output) };
   });
 }
 
 /** Extracts measurements, which are shown even on success. Tests print them as `Label: numbers`. */
-function measuredIn(output: string): string {
+function extractMeasurements(output: string): string {
   const frame = /^\s*(?:RUN|Test Files|Tests|Start at|Duration|JSON report)\b/;
-  const said = output.split('\n').filter((line) => line.trim() !== '' && !frame.test(line));
-  return said.filter((line) => /^(?!\w*Error)[A-Z][^:]*: .*\d/.test(line)).join('\n');
+  const lines = output.split('\n').filter((line) => line.trim() !== '' && !frame.test(line));
+  return lines.filter((line) => /^(?!\w*Error)[A-Z][^:]*: .*\d/.test(line)).join('\n');
 }
 
 async function runBrowserTests(...filters: readonly string[]): Promise<Outcome> {
@@ -101,9 +95,9 @@ async function runBrowserTests(...filters: readonly string[]): Promise<Outcome> 
   return withReportFile(async (file) => {
     const env = { LIGHTCONE_BROWSER, PLAYWRIGHT_JSON_OUTPUT_NAME: file };
     const playwright = tool('playwright', 'test', '--reporter=dot,json', ...filters);
-    const ended = await runCommand({ ...playwright, env });
-    const tally = tallyOfPlaywright(ended, contentOf(file));
-    return { tally, output: ended.output, sentence: browser.sentence };
+    const result = await runCommand({ ...playwright, env });
+    const tally = countPlaywright(result, readIfExists(file));
+    return { tally, output: result.output, sentence: browser.sentence };
   });
 }
 
@@ -117,6 +111,6 @@ async function withReportFile<T>(task: (file: string) => Promise<T>): Promise<T>
   }
 }
 
-function contentOf(file: string): string | null {
+function readIfExists(file: string): string | null {
   return existsSync(file) ? readFileSync(file, 'utf8') : null;
 }

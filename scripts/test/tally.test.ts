@@ -1,18 +1,18 @@
 /** Counting of test reports, especially when a runner fails without naming a test. */
 import { describe, expect, it } from 'vitest';
-import { add, inWords, NONE, tallyOfCheck, tallyOfPlaywright, tallyOfVitest } from './tally.ts';
+import { add, formatCounts, NONE, countCheck, countPlaywright, countVitest } from './tally.ts';
 
-const well = { code: 0 };
-const badly = { code: 1 };
+const success = { code: 0 };
+const failure = { code: 1 };
 
 describe('a check', () => {
   it('counts as one', () => {
-    expect(inWords(tallyOfCheck(well))).toBe('1 passed, 0 failed');
-    expect(inWords(tallyOfCheck(badly))).toBe('0 passed, 1 failed');
+    expect(formatCounts(countCheck(success))).toBe('1 passed, 0 failed');
+    expect(formatCounts(countCheck(failure))).toBe('0 passed, 1 failed');
   });
 
   it('fails if it was killed', () => {
-    expect(tallyOfCheck({ code: null }).failed).toBe(1);
+    expect(countCheck({ code: null }).failed).toBe(1);
   });
 });
 
@@ -29,23 +29,23 @@ describe("Vitest's report", () => {
 
   it('counts each test', () => {
     const text = report({ numPassedTests: 7, numFailedTests: 2 });
-    expect(inWords(tallyOfVitest(badly, text))).toBe('7 passed, 2 failed');
+    expect(formatCounts(countVitest(failure, text))).toBe('7 passed, 2 failed');
   });
 
   it('counts skipped tests', () => {
     const text = report({ numPassedTests: 7, numPendingTests: 1, numTodoTests: 1 });
-    expect(inWords(tallyOfVitest(well, text))).toBe('7 passed, 0 failed, 2 skipped');
+    expect(formatCounts(countVitest(success, text))).toBe('7 passed, 0 failed, 2 skipped');
   });
 
   it('counts a file that does not load as one failed', () => {
     const broken = { status: 'failed', assertionResults: [] };
     const text = report({ numPassedTests: 3 }, [broken]);
-    expect(inWords(tallyOfVitest(badly, text))).toBe('3 passed, 1 failed');
+    expect(formatCounts(countVitest(failure, text))).toBe('3 passed, 1 failed');
   });
 
   it('does not count a failed test twice for its file', () => {
     const file = { status: 'failed', assertionResults: [{ status: 'failed' }] };
-    expect(tallyOfVitest(badly, report({ numFailedTests: 1 }, [file])).failed).toBe(1);
+    expect(countVitest(failure, report({ numFailedTests: 1 }, [file])).failed).toBe(1);
   });
 });
 
@@ -55,7 +55,7 @@ describe("Playwright's report", () => {
 
   it('counts each test, and a flaky one as failed', () => {
     const text = report({ expected: 5, unexpected: 1, flaky: 1, skipped: 1 });
-    expect(inWords(tallyOfPlaywright(badly, text))).toBe('5 passed, 2 failed, 1 skipped');
+    expect(formatCounts(countPlaywright(failure, text))).toBe('5 passed, 2 failed, 1 skipped');
   });
 });
 
@@ -64,17 +64,17 @@ describe('a runner that crashes', () => {
     ['without a report', null],
     ['in the middle of its report', '{"stats": {'],
   ])('%s counts as one failure', (_, text) => {
-    expect(inWords(tallyOfVitest(badly, text))).toBe('0 passed, 1 failed');
-    expect(inWords(tallyOfPlaywright(badly, text))).toBe('0 passed, 1 failed');
+    expect(formatCounts(countVitest(failure, text))).toBe('0 passed, 1 failed');
+    expect(formatCounts(countPlaywright(failure, text))).toBe('0 passed, 1 failed');
   });
 
   it('fails even with exit code 0', () => {
-    expect(tallyOfVitest(well, null).failed).toBe(1);
+    expect(countVitest(success, null).failed).toBe(1);
   });
 
   it('fails even if its report has no failures', () => {
     const text = JSON.stringify({ stats: { expected: 9, unexpected: 0, flaky: 0, skipped: 0 } });
-    expect(inWords(tallyOfPlaywright(badly, text))).toBe('9 passed, 1 failed');
+    expect(formatCounts(countPlaywright(failure, text))).toBe('9 passed, 1 failed');
   });
 });
 

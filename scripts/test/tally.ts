@@ -20,40 +20,40 @@ export function add(a: TestCounts, b: TestCounts): TestCounts {
 }
 
 /** Formats counts as `12 passed, 1 failed`. Skipped tests are mentioned only if there are any. */
-export function inWords({ passed, failed, skipped }: TestCounts): string {
-  const words = `${passed} passed, ${failed} failed`;
-  return skipped === 0 ? words : `${words}, ${skipped} skipped`;
+export function formatCounts({ passed, failed, skipped }: TestCounts): string {
+  const text = `${passed} passed, ${failed} failed`;
+  return skipped === 0 ? text : `${text}, ${skipped} skipped`;
 }
 
 /** Counts a command as a single check. */
-export function tallyOfCheck({ code }: Pick<CommandResult, 'code'>): TestCounts {
+export function countCheck({ code }: Pick<CommandResult, 'code'>): TestCounts {
   return code === 0 ? ONE_PASSED : ONE_FAILED;
 }
 
 /** Parses Vitest's report, which has one entry per file, each with one entry per test. */
-export function tallyOfVitest(
-  ended: Pick<CommandResult, 'code'>,
+export function countVitest(
+  result: Pick<CommandResult, 'code'>,
   report: string | null,
 ): TestCounts {
   const parsed = parse<VitestReport>(report);
   if (!parsed) return ONE_FAILED;
-  return honest(ended, {
+  return withExitCode(result, {
     passed: parsed.numPassedTests,
     // A file that fails to load has no tests, but counts as a failure.
-    failed: parsed.numFailedTests + parsed.testResults.filter(brokeBeforeItsTests).length,
+    failed: parsed.numFailedTests + parsed.testResults.filter(hasFailedToLoad).length,
     skipped: parsed.numPendingTests + parsed.numTodoTests,
   });
 }
 
 /** Parses Playwright's report. Retries are off, so a flaky test cannot hide. */
-export function tallyOfPlaywright(
-  ended: Pick<CommandResult, 'code'>,
+export function countPlaywright(
+  result: Pick<CommandResult, 'code'>,
   report: string | null,
 ): TestCounts {
   const parsed = parse<PlaywrightReport>(report);
   if (!parsed) return ONE_FAILED;
   const { expected, unexpected, flaky, skipped } = parsed.stats;
-  return honest(ended, { passed: expected, failed: unexpected + flaky, skipped });
+  return withExitCode(result, { passed: expected, failed: unexpected + flaky, skipped });
 }
 
 interface VitestReport {
@@ -78,14 +78,14 @@ interface PlaywrightReport {
   };
 }
 
-function brokeBeforeItsTests({ status, assertionResults }: VitestFile): boolean {
+function hasFailedToLoad({ status, assertionResults }: VitestFile): boolean {
   return status === 'failed' && assertionResults.every((test) => test.status !== 'failed');
 }
 
 /**
  * Counts one failure if the runner failed without naming a test (it was killed, or ran nothing).
  */
-function honest({ code }: Pick<CommandResult, 'code'>, tally: TestCounts): TestCounts {
+function withExitCode({ code }: Pick<CommandResult, 'code'>, tally: TestCounts): TestCounts {
   return code !== 0 && tally.failed === 0 ? { ...tally, failed: 1 } : tally;
 }
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { expect, it } from 'vitest';
 import { ROOT, tool } from '../command.ts';
-import { repository } from '../tidy/repository.ts';
+import { readRepository } from '../tidy/repository.ts';
 import { selectTiers } from './select.ts';
 import { TIERS } from './stages.ts';
 
@@ -14,7 +14,7 @@ it('puts every Vitest file into exactly one project, by its name', () => {
   const found = listed.map(({ file, projectName }) => {
     return `${projectName.replace('-isolated', '')} ${relative(ROOT, file).replaceAll(sep, '/')}`;
   });
-  const expected = repository()
+  const expected = readRepository()
     .filter(({ path }) => /\.test\.tsx?$/.test(path) && !path.startsWith('e2e/'))
     .map(({ path }) => `${path.includes('.slow.test.') ? 'slow' : 'quick'} ${path}`);
   expect(found.toSorted()).toEqual(expected.toSorted());

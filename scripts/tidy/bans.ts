@@ -16,7 +16,7 @@ export interface Ban {
   readonly example: readonly [path: string, source: string];
 }
 
-export function bans(path: string, source: string): readonly Finding[] {
+export function checkBans(path: string, source: string): readonly Finding[] {
   return BANS.filter((ban) => ban.appliesTo(path)).flatMap((ban) =>
     [...source.matchAll(ban.pattern)]
       .filter(({ index }) => isInScope(ban, path, source, index))
@@ -35,38 +35,38 @@ function isInScope({ scope }: Ban, path: string, source: string, index: number):
 }
 
 /** The loaders of scenarios and challenges. */
-const LOADS = /^scenarios\/(?:challenges\/)?load\.ts$/;
+const LOADERS = /^scenarios\/(?:challenges\/)?load\.ts$/;
 
-const inEngine = (path: string) =>
+const isEngineFile = (path: string) =>
   isSource(path) && !isTest(path) && /^(?:sim-core|scenarios)\//.test(path);
-const inTests = (path: string) => isSource(path) && (isTest(path) || path.startsWith('e2e/'));
-const onPage = (path: string) =>
+const isTestFile = (path: string) => isSource(path) && (isTest(path) || path.startsWith('e2e/'));
+const isPageFile = (path: string) =>
   isSource(path) && !isTest(path) && /^(?:sim-core|scenarios|app)\//.test(path);
-const anywhere = (path: string) => path !== 'package-lock.json';
+const isAnyFile = (path: string) => path !== 'package-lock.json';
 
 /** Joins two halves of a string, so that this file does not violate its own bans. */
-const halves = (first: string, second: string) => first + second;
+const joinHalves = (first: string, second: string) => first + second;
 
 export const BANS: readonly Ban[] = [
   {
     sentence: 'its last bits differ between JavaScript engines; use multiplication',
     pattern: /\*\*/g,
     scope: 'code',
-    appliesTo: inEngine,
+    appliesTo: isEngineFile,
     example: ['sim-core/base/a.ts', 'const a = 2 ** b;'],
   },
   {
     sentence: 'lint cannot check an alias of Math; call its functions by name',
     pattern: /\bMath\b(?!\.)/g,
     scope: 'code',
-    appliesTo: inEngine,
+    appliesTo: isEngineFile,
     example: ['sim-core/base/a.ts', 'const maths = Math;'],
   },
   {
     sentence: 'the result depends on the machine’s locale; compare code units',
     pattern: /\blocaleCompare\b|\btoLocale\w*/g,
     scope: 'code',
-    appliesTo: inEngine,
+    appliesTo: isEngineFile,
     example: ['scenarios/a.ts', 'names.sort((a, b) => a.localeCompare(b));'],
   },
   {
@@ -74,28 +74,28 @@ export const BANS: readonly Ban[] = [
     pattern: /\basync\b|\bawait\b|\bPromise\b|\bset(?:Interval|Immediate)\b|\bqueueMicrotask\b/g,
     scope: 'code',
     // Only the loaders are asynchronous, and they finish before a run starts.
-    appliesTo: (path) => inEngine(path) && !LOADS.test(path),
+    appliesTo: (path) => isEngineFile(path) && !LOADERS.test(path),
     example: ['sim-core/kernel/a.ts', 'export async function run() {}'],
   },
   {
     sentence: 'the engine does no I/O and uses no host APIs',
     pattern: /\bdeclare (?!.*unique symbol)|\bstructuredClone\b|\bprocess\.(?!\w+\s*=)|\bfetch\(/g,
     scope: 'code',
-    appliesTo: inEngine,
+    appliesTo: isEngineFile,
     example: ['sim-core/kernel/a.ts', 'const copy = structuredClone(state);'],
   },
   {
     sentence: 'state machines are pure; only kernel/stepper.ts creates an actor',
     pattern: /\bcreateActor\b/g,
     scope: 'code',
-    appliesTo: (path) => inEngine(path) && path !== 'sim-core/kernel/stepper.ts',
+    appliesTo: (path) => isEngineFile(path) && path !== 'sim-core/kernel/stepper.ts',
     example: ['sim-core/protocols/a/a.ts', 'const actor = createActor(machine);'],
   },
   {
     sentence: 'state machines are pure; do not start an actor',
     pattern: /\.start\(\)/g,
     scope: 'code',
-    appliesTo: inEngine,
+    appliesTo: isEngineFile,
     example: ['sim-core/kernel/stepper.ts', 'createActor(machine).start();'],
   },
   {
@@ -103,7 +103,7 @@ export const BANS: readonly Ban[] = [
     pattern:
       /\binvoke:\s*\[?\{\s*src\b|\bspawnChild\b|\bspawn\(|\bfrom(?:Promise|Callback|Observable)\b/g,
     scope: 'code',
-    appliesTo: inEngine,
+    appliesTo: isEngineFile,
     example: ['sim-core/protocols/a/a.machine.ts', 'const calling = { invoke: { src: ask } };'],
   },
   {
@@ -111,49 +111,49 @@ export const BANS: readonly Ban[] = [
     pattern: /\b(?:ox|es)lint-(?:disable|enable)/g,
     scope: 'comments',
     appliesTo: isSource,
-    example: ['cli/a.ts', halves('// oxlint-dis', 'able')],
+    example: ['cli/a.ts', joinHalves('// oxlint-dis', 'able')],
   },
   {
     sentence: 'finish the work, or file an issue',
     pattern: /\b(?:TO[D]O|FIX[M]E|XX[X]|HA[C]K)\b/g,
     scope: 'comments',
-    appliesTo: anywhere,
-    example: ['README.md', halves('TO', 'DO: explain')],
+    appliesTo: isAnyFile,
+    example: ['README.md', joinHalves('TO', 'DO: explain')],
   },
   {
     sentence: 'never log an error and continue; return a Result, or assert',
     pattern: /\bconsole\b/g,
     scope: 'code',
-    appliesTo: onPage,
+    appliesTo: isPageFile,
     example: ['app/a.ts', "console.log('here');"],
   },
   {
     sentence: 'every test must run; fix it or delete it',
     pattern: /\b(?:test|it|describe)(?:\.\w+)*\.(?:only|skip|skipIf|runIf|todo|fixme|fails)\b/g,
     scope: 'code',
-    appliesTo: inTests,
-    example: ['e2e/a.test.ts', halves('test.sk', "ip('later', () => {});")],
+    appliesTo: isTestFile,
+    example: ['e2e/a.test.ts', joinHalves('test.sk', "ip('later', () => {});")],
   },
   {
     sentence: 'tests must not sleep; wait for a visible result or for data-idle',
     pattern: /\bwaitForTimeout\b|\bsetTimeout\b/g,
     scope: 'code',
-    appliesTo: inTests,
+    appliesTo: isTestFile,
     example: ['e2e/a.test.ts', 'await page.waitForTimeout(100);'],
   },
   {
     sentence: 'waiting for an idle network is a sleep; wait for data-idle',
     pattern: /\bnetworkidle\b/g,
     scope: 'everything',
-    appliesTo: inTests,
+    appliesTo: isTestFile,
     example: ['e2e/a.test.ts', "await page.waitForLoadState('networkidle');"],
   },
   {
     sentence: 'this path is specific to one machine',
     pattern: /(?<![\w.])\/(?:home|Users|root|work)\/[\w.-]+/g,
     scope: 'everything',
-    appliesTo: anywhere,
-    example: ['README.md', halves('see /ho', 'me/someone/notes')],
+    appliesTo: isAnyFile,
+    example: ['README.md', joinHalves('see /ho', 'me/someone/notes')],
   },
   {
     sentence: 'the lock file must not name a registry; npm uses the configured one',

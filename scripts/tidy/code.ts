@@ -43,14 +43,14 @@ export function extractCode(path: string, source: string): string {
   const parsed = parseFile(path, source);
   if (parsed.code !== undefined) return parsed.code;
   const characters = source.split('');
-  const blank = ({ start, end }: Span): void => {
+  const erase = ({ start, end }: Span): void => {
     for (let i = start; i < end; i++) if (characters[i] !== '\n') characters[i] = ' ';
   };
-  parsed.comments.forEach(blank);
+  parsed.comments.forEach(erase);
   visit(path, source, {
-    Literal: (node) => (typeof node.value === 'string' || 'regex' in node) && blank(node),
-    TemplateElement: blank,
-    JSXText: blank,
+    Literal: (node) => (typeof node.value === 'string' || 'regex' in node) && erase(node),
+    TemplateElement: erase,
+    JSXText: erase,
   });
   return (parsed.code = characters.join(''));
 }

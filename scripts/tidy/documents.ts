@@ -4,21 +4,21 @@ import type { Finding } from './finding.ts';
 import type { File } from './repository.ts';
 
 /** Checks only the documents in the repository root. */
-export function documents(files: readonly File[]): readonly Finding[] {
+export function checkDocuments(files: readonly File[]): readonly Finding[] {
   const paths = new Set(files.map(({ path }) => path));
   const manifest = files.find(({ path }) => path === 'package.json')?.source ?? '{}';
   const { scripts = {} } = JSON.parse(manifest) as { scripts?: Readonly<Record<string, string>> };
   const searches: readonly Search[] = [
     {
       pattern: NAMED_FILE,
-      isKnown: (name) => isThere(name, paths),
+      isKnown: (name) => pathExists(name, paths),
       sentence: 'no such file',
     },
     { pattern: COMMAND, isKnown: (name) => name in scripts, sentence: 'no such command' },
   ];
   return files
     .filter(({ path }) => /^[A-Z]+\.md$/.test(path))
-    .flatMap((file) => searches.flatMap((search) => missing(file, search)));
+    .flatMap((file) => searches.flatMap((search) => findMissing(file, search)));
 }
 
 /** A path in backticks, such as `sim-core/kernel/step.ts`. `my-` and `<…>` are placeholders. */
@@ -26,7 +26,7 @@ const NAMED_FILE = /`((?:[\w.-]+\/)+[\w.-]+\.(?:tsx?|css|json|md|html))`/g;
 const COMMAND = /\bnpm (?:run (?:-s )?)(\w+)/g;
 
 /** True if the path exists, relative to the root or to any folder. */
-function isThere(name: string, paths: ReadonlySet<string>): boolean {
+function pathExists(name: string, paths: ReadonlySet<string>): boolean {
   if (paths.has(name) || /(?:^|\/)my-/.test(name)) return true;
   return [...paths].some((path) => path.endsWith(`/${name}`));
 }
@@ -37,7 +37,7 @@ interface Search {
   readonly sentence: string;
 }
 
-function missing({ path, source }: File, { pattern, isKnown, sentence }: Search): Finding[] {
+function findMissing({ path, source }: File, { pattern, isKnown, sentence }: Search): Finding[] {
   return [...source.matchAll(pattern)]
     .filter(([, name = '']) => !isKnown(name))
     .map((match) => ({

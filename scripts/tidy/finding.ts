@@ -9,7 +9,7 @@ export interface Finding {
 /** A rule is a pure function, so a test can pass it an example. Paths are relative and use `/`. */
 export type TidyRule = (path: string, source: string) => readonly Finding[];
 
-export function inWords({ path, line, sentence }: Finding): string {
+export function formatFinding({ path, line, sentence }: Finding): string {
   return line === 0 ? `${path}: ${sentence}` : `${path}:${line}: ${sentence}`;
 }
 

@@ -13,7 +13,7 @@ export interface Import {
   readonly line: number;
 }
 
-export function importsOf(path: string, source: string): readonly Import[] {
+export function parseImports(path: string, source: string): readonly Import[] {
   // Keyed by position: the parser lists a specifier again for each name that is re-exported.
   const found = new Map<number, Import>();
   const add = ({ value, start }: { value: string; start: number }, isType: boolean): void => {

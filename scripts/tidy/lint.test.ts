@@ -56,7 +56,7 @@ describe('lint', () => {
     ['app/k.ts', 'const a = 1;', 'no-unused-vars'],
   ];
 
-  const said = new Map<string, string>();
+  const messages = new Map<string, string>();
 
   beforeAll(async () => {
     for (const [path, source] of MISTAKES) {
@@ -73,12 +73,12 @@ describe('lint', () => {
     const { diagnostics } = JSON.parse((await runCommand(lint)).output) as Report;
     for (const { filename, code, message, help } of diagnostics) {
       const path = filename.replaceAll('\\', '/').split('/').slice(-2).join('/');
-      said.set(path, `${said.get(path) ?? ''}${code} ${message} ${help ?? ''}\n`);
+      messages.set(path, `${messages.get(path) ?? ''}${code} ${message} ${help ?? ''}\n`);
     }
   });
 
-  it.each(MISTAKES)('in %s catches %s', (path, _, sentence) => {
-    expect(said.get(path)).toContain(sentence);
+  it.each(MISTAKES)('in %s catches %s', (path, _, message) => {
+    expect(messages.get(path)).toContain(message);
   });
 });
 

@@ -2,14 +2,14 @@
 import type { Finding } from './finding.ts';
 import { isSource, isTest } from './finding.ts';
 
-export function names(path: string, source: string): readonly Finding[] {
+export function checkNames(path: string, source: string): readonly Finding[] {
   if (!isSource(path)) return [];
   const found = (sentence: string): Finding => ({ path, line: 0, sentence });
   const name = path.split('/').at(-1) ?? '';
   const findings: Finding[] = [];
-  if (DRAWER.test(name))
+  if (GENERIC_NAME.test(name))
     findings.push(found('generic file name: name the file after its contents'));
-  if (/^index\.tsx?$/.test(name) && !DOOR.test(path)) {
+  if (/^index\.tsx?$/.test(name) && !ENTRY_POINT.test(path)) {
     findings.push(found('no barrel files: import from the defining module'));
   }
   if (!isTest(path) && !/^\s*\/[*/]/.test(source)) {
@@ -18,7 +18,7 @@ export function names(path: string, source: string): readonly Finding[] {
   return findings;
 }
 
-const DRAWER = /^(?:utils?|helpers?|types|common|misc|shared)\.tsx?$/;
+const GENERIC_NAME = /^(?:utils?|helpers?|types|common|misc|shared)\.tsx?$/;
 
 /** The only allowed index files: the entry points of a protocol, the engine and the package. */
-const DOOR = /^(?:sim-core\/(?:protocols\/[^/]+\/)?|package\/)index\.ts$/;
+const ENTRY_POINT = /^(?:sim-core\/(?:protocols\/[^/]+\/)?|package\/)index\.ts$/;

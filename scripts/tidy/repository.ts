@@ -9,14 +9,14 @@ export interface File {
   readonly source: string;
 }
 
-export function repository(root: string = ROOT): readonly File[] {
-  return pathsUnder(root, '').map((path) => ({
+export function readRepository(root: string = ROOT): readonly File[] {
+  return listPaths(root, '').map((path) => ({
     path,
     source: readFileSync(join(root, path), 'utf8'),
   }));
 }
 
-const NOT_OURS = new Set([
+const IGNORED = new Set([
   '.git',
   '.cache',
   'dist',
@@ -29,13 +29,13 @@ const NOT_OURS = new Set([
 
 const TEXT = /\.(?:tsx?|m?js|css|html|md|json|svg|txt|ya?ml|webmanifest)$|\/run$|^LICENSE$|rc$/;
 
-function pathsUnder(root: string, folder: string): string[] {
+function listPaths(root: string, folder: string): string[] {
   return readdirSync(join(root, folder), { withFileTypes: true })
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-    .filter((entry) => !NOT_OURS.has(entry.name))
+    .filter((entry) => !IGNORED.has(entry.name))
     .flatMap((entry) => {
       const path = folder === '' ? entry.name : `${folder}/${entry.name}`;
-      if (entry.isDirectory()) return pathsUnder(root, path);
+      if (entry.isDirectory()) return listPaths(root, path);
       return TEXT.test(path) ? [path] : [];
     });
 }

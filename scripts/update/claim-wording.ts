@@ -2,7 +2,7 @@
  * A family's `claims.txt`: the page's wording of each claim when it holds and when it is violated.
  * Authors use it to check that a new claim reads well.
  */
-import { verdictWords } from '../../app/words/claim-words.ts';
+import { describeVerdict } from '../../app/words/claim-words.ts';
 import type { Family } from '../../sim-core/run/family.ts';
 
 export function claimWordingPath({ id }: Family): string {
@@ -13,7 +13,7 @@ export function printClaimWording({ lessons, guide }: Family): string {
   const kinds = new Map(lessons.flatMap(({ claims }) => claims.map((one) => [one.name, one.kind])));
   const entries = [...kinds].map(([claim, kind]) => {
     const [holds, violated] = (['holds', 'violated'] as const).map((outcome) =>
-      verdictWords({
+      describeVerdict({
         claim,
         kind,
         outcome,

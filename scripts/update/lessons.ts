@@ -1,8 +1,8 @@
 /** Rewrites the files that come from running a lesson: goldens, fingerprints and search results. */
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { FAMILIES } from '../../scenarios/families.ts';
-import { mistakesIn } from '../../sim-core/run/check-family.ts';
-import { isNamed } from '../../sim-core/run/named-lessons.ts';
+import { validateFamily } from '../../sim-core/run/validate-family.ts';
+import { isNamed } from '../../sim-core/run/select-lessons.ts';
 import {
   computeFingerprints,
   describeChanges,
@@ -28,7 +28,7 @@ export function findMistakes(): string[] {
     if (misnamed.length > 0) return misnamed;
     if (repeated.length > 0) return repeated;
     const own = SCENARIOS.filter((scenario) => scenario.family === family);
-    return mistakesIn(family, own, FAMILIES.slice(0, index));
+    return validateFamily(family, own, FAMILIES.slice(0, index));
   });
 }
 

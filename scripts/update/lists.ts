@@ -93,7 +93,7 @@ function printScenarios(family: string, unsorted: readonly string[]): string {
   const rows = searched.map((name) => `'${family}/${name}': ${toIdentifier(name, 'Search')}`);
   return `/** The family's scenarios with their stored search results. ${GENERATED}. */
 import { scenariosOf } from '../../sim-core/run/scenario.ts';
-import type { SearchedLessons } from '../../sim-core/run/searched.ts';
+import type { SearchedLessons } from '../../sim-core/run/stored-search.ts';
 import { FAMILY } from './family.ts';
 ${printImports(names, 'scenario', 'Scenario')}
 ${imports.join('')}

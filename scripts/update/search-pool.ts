@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { coresGranted } from '../../cli/cores-granted.ts';
+import { countAvailableCores } from '../../cli/available-cores.ts';
 import type { SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
 import { bundle } from '../bundle.ts';
 
@@ -22,7 +22,7 @@ export async function openSearchPool(): Promise<SearchPool> {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-search-'));
   const script = join(folder, 'worker.mjs');
   writeFileSync(script, code);
-  const cores = coresGranted();
+  const cores = countAvailableCores();
   const workers = new Set<Worker>();
   const idle: Worker[] = [];
   const waiting: (() => void)[] = [];

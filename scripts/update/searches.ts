@@ -1,8 +1,8 @@
 /** Each lesson's `searched.json`: the stored result of model checking its minimal models. */
 import { isDeepStrictEqual } from 'node:util';
-import { isToFail, type SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
-import { isVacuous, type Footing } from '../../sim-core/run/footing.ts';
-import { footingsOf } from '../../sim-core/run/footings.ts';
+import { isExpectedToFail, type SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
+import { isVacuous, type Coverage } from '../../sim-core/run/coverage.ts';
+import { computeCoverage } from '../../sim-core/run/claim-coverage.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import { formatSource, writeFiles } from './files.ts';
 import { openSearchPool } from './search-pool.ts';
@@ -16,7 +16,7 @@ export async function searchLessons(
   mode: 'compare' | 'write',
 ): Promise<boolean> {
   const pool = await openSearchPool();
-  const footings: Footing[] = [];
+  const coverages: Coverage[] = [];
   let isConsistent = true;
   let unchallenged = 0;
   const searchOne = async (scenario: Scenario): Promise<void> => {
@@ -25,9 +25,9 @@ export async function searchLessons(
     const isStale = mode === 'compare' && !isDeepStrictEqual(searched, scenario.searched);
     const stale = `The stored result differs. Run “npm run update -- ${id}”.`;
     const problems = [...differences, ...(isStale ? [stale] : [])];
-    footings.push(...reportSearch({ ...scenario, searched }));
+    coverages.push(...reportSearch({ ...scenario, searched }));
     unchallenged += countUnchallenged(scenario, searched);
-    for (const problem of problems) say(`  ✕ ${problem}`);
+    for (const problem of problems) print(`  ✕ ${problem}`);
     if (problems.length > 0) isConsistent = false;
     if (mode === 'write') await writeSearch(id, searched);
   };
@@ -36,20 +36,21 @@ export async function searchLessons(
   } finally {
     await pool.close();
   }
-  const vacuous = footings.filter(isVacuous).length;
-  const checked = footings.filter((one) => one.on !== 'seeds' && !isVacuous(one)).length;
-  const sampled = footings.length - checked - vacuous;
+  const vacuous = coverages.filter(isVacuous).length;
+  const checked = coverages.filter((one) => one.on !== 'seeds' && !isVacuous(one)).length;
+  const sampled = coverages.length - checked - vacuous;
   const others = `${vacuous} are not exercised, and ${sampled} are sampled`;
-  say(
-    `${checked} of ${footings.length} safety claims that should hold are model-checked; ${others}.`,
+  print(
+    `${checked} of ${coverages.length} safety claims that should hold are model-checked; ` +
+      `${others}.`,
   );
-  say(`${unchallenged} of the unexercised claims have no variant that is meant to violate them.`);
+  print(`${unchallenged} of the unexercised claims have no variant that is meant to violate them.`);
   return isConsistent;
 }
 
 function countUnchallenged({ lesson }: Scenario, searched: SearchedLesson['searched']): number {
   const idle = Object.values(searched).flatMap((one) => one.idle ?? []);
-  return idle.filter((claim) => !isToFail(lesson, claim)).length;
+  return idle.filter((claim) => !isExpectedToFail(lesson, claim)).length;
 }
 
 /** Long searches start first, so that no core is left alone with one at the end. */
@@ -60,19 +61,21 @@ export function largestFirst(scenarios: readonly Scenario[]): Scenario[] {
 }
 
 /** Prints the state counts, and the reason for each claim that was not model-checked. */
-function reportSearch(scenario: Scenario): Footing[] {
+function reportSearch(scenario: Scenario): Coverage[] {
   const { lesson, searched = {} } = scenario;
   const states = Object.values(searched).map((one) => one.states);
-  say(`${lesson.id}: ${states.length > 0 ? `${states.join(', ')} states` : 'no search'}`);
-  const footings = lesson.variants.flatMap(({ id }) => Object.entries(footingsOf(scenario, id)));
+  print(`${lesson.id}: ${states.length > 0 ? `${states.join(', ')} states` : 'no search'}`);
+  const coverages = lesson.variants.flatMap(({ id }) =>
+    Object.entries(computeCoverage(scenario, id)),
+  );
   const sampled = new Map<string, Set<string>>();
-  for (const [claim, footing] of footings) {
-    if (footing.on !== 'seeds' && !isVacuous(footing)) continue;
-    const why = footing.on === 'seeds' ? footing.why : 'Not exercised.';
+  for (const [claim, coverage] of coverages) {
+    if (coverage.on !== 'seeds' && !isVacuous(coverage)) continue;
+    const why = coverage.on === 'seeds' ? coverage.why : 'Not exercised.';
     sampled.set(why, (sampled.get(why) ?? new Set<string>()).add(claim));
   }
-  for (const [why, claims] of sampled) say(`  – ${[...claims].join(', ')}. ${why}`);
-  return footings.map(([, footing]) => footing);
+  for (const [why, claims] of sampled) print(`  – ${[...claims].join(', ')}. ${why}`);
+  return coverages.map(([, coverage]) => coverage);
 }
 
 /** One line per variant where it fits. A lesson without a minimal model has no file. */
@@ -83,6 +86,6 @@ async function writeSearch(lesson: string, searched: SearchedLesson['searched'])
   writeFiles(new Map([[path, isEmpty ? null : await formatSource(path, json)]]));
 }
 
-function say(line: string): void {
+function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }

@@ -2,8 +2,8 @@
  * Assertions. A broken invariant is a bug in Lightcone, so it throws and only the outermost
  * boundary catches it. For invalid user input, see `result.ts`.
  */
-export function assert(condition: boolean, claim: string): asserts condition {
-  if (!condition) throw new Error(`Broken invariant: ${claim}`);
+export function assert(condition: boolean, message: string): asserts condition {
+  if (!condition) throw new Error(`Broken invariant: ${message}`);
 }
 
 /** Ends an exhaustive switch. An unhandled case is a compile error. */

@@ -11,7 +11,7 @@ import { hashText } from './hash.ts';
 import type { NodeId } from './names.ts';
 
 /** Size of the id space. */
-export const IDS = 65_536;
+export const ID_COUNT = 65_536;
 
 /** A node and its id on the circle. */
 export type Peer = { readonly node: NodeId; readonly id: number };
@@ -20,31 +20,31 @@ export type Peer = { readonly node: NodeId; readonly id: number };
 export type Arc = { readonly after: number; readonly upto: number };
 
 /** Hashes an alias, or the name of a node without an explicit id, onto the circle. */
-export function idOf(name: string): number {
+export function hashToId(name: string): number {
   return hashText(name) >>> 16;
 }
 
 /** Returns the next id clockwise. */
 export function nextId(id: number): number {
-  return (id + 1) % IDS;
+  return (id + 1) % ID_COUNT;
 }
 
-export function isOn({ after, upto }: Arc, id: number): boolean {
+export function isOnArc({ after, upto }: Arc, id: number): boolean {
   return after < upto ? after < id && id <= upto : after < id || id <= upto;
 }
 
 /** True if either arc ends inside the other. */
-export function overlap(one: Arc, other: Arc): boolean {
-  return isOn(one, other.upto) || isOn(other, one.upto);
+export function arcsOverlap(one: Arc, other: Arc): boolean {
+  return isOnArc(one, other.upto) || isOnArc(other, one.upto);
 }
 
 /** True if `id` is strictly between the bounds. Such a node is a closer neighbour for both. */
 export function isBetween(id: number, after: number, before: number): boolean {
-  return id !== before && isOn({ after, upto: before }, id);
+  return id !== before && isOnArc({ after, upto: before }, id);
 }
 
 /** Sorts peers clockwise starting at `from`. The first peer owns that id. */
-export function clockwise(peers: readonly Peer[], from: number): Peer[] {
-  const inOrder = [...peers].sort((a, b) => a.id - b.id);
-  return [...inOrder.filter(({ id }) => id >= from), ...inOrder.filter(({ id }) => id < from)];
+export function sortClockwise(peers: readonly Peer[], from: number): Peer[] {
+  const sorted = [...peers].sort((a, b) => a.id - b.id);
+  return [...sorted.filter(({ id }) => id >= from), ...sorted.filter(({ id }) => id < from)];
 }

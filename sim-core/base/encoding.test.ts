@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { encodingOf } from './encoding.ts';
+import { detectBomEncoding } from './encoding.ts';
 
 test.each([
   [[], 'utf-8'],
@@ -10,5 +10,5 @@ test.each([
   [[0x7b, 0, 0x22, 0], 'utf-16le'],
   [[0, 0x7b, 0, 0x22], 'utf-16be'],
 ] as const)('%j is %s', (bytes, encoding) => {
-  expect(encodingOf(Uint8Array.from(bytes))).toBe(encoding);
+  expect(detectBomEncoding(Uint8Array.from(bytes))).toBe(encoding);
 });

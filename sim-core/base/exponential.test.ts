@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { exponential } from './exponential.ts';
 import { LOG2 } from './log2-table.ts';
-import { keyedLuck } from './luck.ts';
+import { keyedRng } from './rng.ts';
 
 describe('the log2 table', () => {
   it('matches the rounded logarithm', () => {
@@ -27,8 +27,8 @@ describe('an exponential duration', () => {
   it('never increases with the draw', () => {
     fc.assert(
       fc.property(u32, u32, fc.nat(10_000_000), (a, b, mean) => {
-        const [few, many] = [Math.min(a, b), Math.max(a, b)];
-        expect(exponential(mean, few)).toBeGreaterThanOrEqual(exponential(mean, many));
+        const [smaller, larger] = [Math.min(a, b), Math.max(a, b)];
+        expect(exponential(mean, smaller)).toBeGreaterThanOrEqual(exponential(mean, larger));
       }),
     );
   });
@@ -55,9 +55,9 @@ describe('an exponential duration', () => {
   });
 
   it('has the requested mean', () => {
-    const luck = keyedLuck(3);
+    const rng = keyedRng(3);
     let sum = 0;
-    for (let n = 0; n < 20_000; n++) sum += exponential(10_000, luck.u32('test', 'mean', n));
+    for (let n = 0; n < 20_000; n++) sum += exponential(10_000, rng.u32('test', 'mean', n));
     expect(Math.abs(sum / 20_000 - 10_000)).toBeLessThan(283); // four standard errors
   });
 });

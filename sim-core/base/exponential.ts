@@ -13,22 +13,22 @@ const LN2 = 45426;
 /**
  * Durations are capped at 16 times the mean. The probability of exceeding that is 1 in 9 million.
  */
-const LONGEST = 16;
+const MAX_MEANS = 16;
 
 /**
  * Returns an exponentially distributed duration in microseconds, at most 16 times the mean.
  * @param mean at most 2^32 microseconds (71 minutes)
  */
 export function exponential(mean: Micros, draw: number): Micros {
-  const log2 = log2Of(draw);
+  const log2 = fixedLog2(draw);
   const minusLog2 = 32 * 65536 - log2; // 16.16 fixed point, from 0 to 32
   const minusLn = Math.floor((minusLog2 * LN2) / 65536); // 16.16
   const length = Math.floor((mean * minusLn) / 65536);
-  return Math.min(length, mean * LONGEST);
+  return Math.min(length, mean * MAX_MEANS);
 }
 
 /** Returns log2(draw + 1) in 16.16 fixed point. */
-function log2Of(draw: number): number {
+function fixedLog2(draw: number): number {
   if (draw === 0xffffffff) return 32 * 65536;
   const value = draw + 1;
   const highest = 31 - Math.clz32(value);

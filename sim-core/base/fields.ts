@@ -10,21 +10,21 @@ export function isObject(value: Json | undefined): value is Fields {
 }
 
 /** Returns the fields of an object. Any other value has none. */
-export function fieldsOf(value: Json): Fields {
+export function getFields(value: Json): Fields {
   return isObject(value) ? value : {};
 }
 
 /** Parses an integer string such as "1". Returns any other value unchanged. */
-export function asWhole<Value>(value: Value): Value | number {
-  const isWritten = typeof value === 'string' && /^\s*-?\d+\s*$/.test(value);
-  return isWritten && Number.isSafeInteger(Number(value)) ? Number(value) : value;
+export function coerceInteger<Value>(value: Value): Value | number {
+  const isIntegerText = typeof value === 'string' && /^\s*-?\d+\s*$/.test(value);
+  return isIntegerText && Number.isSafeInteger(Number(value)) ? Number(value) : value;
 }
 
 /**
  * Matches a keyword regardless of case and spaces, so `OK` and ` ok ` become `ok`. Returns any
  * other value unchanged.
  */
-export function asWord<Value>(value: Value, words: readonly string[]): Value | string {
+export function coerceKeyword<Value>(value: Value, words: readonly string[]): Value | string {
   if (typeof value !== 'string' || words.includes(value)) return value;
   const plain = value.trim().toLowerCase();
   return words.find((word) => word.toLowerCase() === plain) ?? value;
@@ -35,7 +35,7 @@ export function asWord<Value>(value: Value, words: readonly string[]): Value | s
  * unknown fields are treated as the author's notes and passed to `ignore`.
  * @param ours all field names that the format uses anywhere in the file
  */
-export function wrongField(
+export function findMisspeltField(
   fields: Fields,
   known: readonly string[],
   ours: readonly string[],
@@ -51,12 +51,20 @@ export function wrongField(
 }
 
 /** Returns an error message for the first field not in `known`, or null. */
-export function strangeField(has: string, fields: Fields, known: readonly string[]): string | null {
-  const strange = Object.keys(fields).find((field) => !known.includes(field));
-  return strange === undefined ? null : strangeWords(has, strange, known);
+export function checkUnknownFields(
+  prefix: string,
+  fields: Fields,
+  known: readonly string[],
+): string | null {
+  const unknownField = Object.keys(fields).find((field) => !known.includes(field));
+  return unknownField === undefined ? null : describeUnknownField(prefix, unknownField, known);
 }
 
 /** Returns an error message for an unknown field, with the three nearest known names. */
-export function strangeWords(has: string, strange: string, known: readonly string[]): string {
-  return `${has} ${quoted(strange)}. ${suggest(strange, known)}`.trimEnd();
+export function describeUnknownField(
+  prefix: string,
+  unknownField: string,
+  known: readonly string[],
+): string {
+  return `${prefix} ${quoted(unknownField)}. ${suggest(unknownField, known)}`.trimEnd();
 }

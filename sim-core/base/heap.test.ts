@@ -4,10 +4,10 @@ import { Heap } from './heap.ts';
 
 it('behaves like a sorted list under any sequence of operations', () => {
   fc.assert(
-    fc.property(fc.array(fc.option(fc.integer(), { nil: null })), (story) => {
+    fc.property(fc.array(fc.option(fc.integer(), { nil: null })), (operations) => {
       const heap = new Heap<number>((a, b) => a - b);
       let sorted: number[] = [];
-      for (const number of story) {
+      for (const number of operations) {
         // Null means take.
         if (number === null) expect(heap.take()).toBe(sorted.shift());
         else {

@@ -17,15 +17,15 @@ export class Heap<T> {
 
   add(item: T): void {
     const { items, compare } = this;
-    let place = items.length;
+    let index = items.length;
     items.push(item);
-    while (place > 0) {
-      const parent = (place - 1) >> 1;
+    while (index > 0) {
+      const parent = (index - 1) >> 1;
       if (compare(items[parent]!, item) <= 0) break;
-      items[place] = items[parent]!;
-      place = parent;
+      items[index] = items[parent]!;
+      index = parent;
     }
-    items[place] = item;
+    items[index] = item;
   }
 
   /** Removes and returns the smallest item. */
@@ -43,15 +43,15 @@ export class Heap<T> {
   /** Sifts an item down from the root. */
   private sink(item: T): void {
     const { items, compare } = this;
-    let place = 0;
+    let index = 0;
     for (;;) {
-      let child = 2 * place + 1;
+      let child = 2 * index + 1;
       if (child >= items.length) break;
       if (child + 1 < items.length && compare(items[child + 1]!, items[child]!) < 0) child++;
       if (compare(item, items[child]!) <= 0) break;
-      items[place] = items[child]!;
-      place = child;
+      items[index] = items[child]!;
+      index = child;
     }
-    items[place] = item;
+    items[index] = item;
   }
 }

@@ -26,8 +26,8 @@ export function ratio(num: number, of: number): Ratio {
 }
 
 /** True with the given probability, for a uniform 32-bit draw. */
-export function happens(chance: Ratio, draw: number): boolean {
-  return draw < Math.floor((chance.num * TWO_TO_32) / chance.of);
+export function isDrawHit(probability: Ratio, draw: number): boolean {
+  return draw < Math.floor((probability.num * TWO_TO_32) / probability.of);
 }
 
 /** Returns the upper 32 bits of the product of two unsigned 32-bit integers. */
@@ -43,18 +43,18 @@ export function multiplyHigh(a: number, b: number): number {
 }
 
 /** Maps a 32-bit draw to an integer from 0 to `count` - 1 by multiply and shift, not `%`. */
-export function below(count: number, draw: number): number {
+export function uniformBelow(count: number, draw: number): number {
   assert(Number.isInteger(count) && count > 0 && count <= TWO_TO_32, 'a count fits 32 bits');
   return count === TWO_TO_32 ? draw : multiplyHigh(draw, count);
 }
 
 /** Maps a 32-bit draw to a uniform duration in an inclusive range. */
-export function between(range: Range, draw: number): Micros {
+export function uniformBetween(range: Range, draw: number): Micros {
   assert(range.low <= range.high, 'a range goes from low to high');
-  return range.low + below(range.high - range.low + 1, draw);
+  return range.low + uniformBelow(range.high - range.low + 1, draw);
 }
 
 /** Returns the majority size: 2 of 3, 3 of 4. Any two majorities intersect. */
-export function majorityOf(count: number): number {
+export function majoritySize(count: number): number {
   return Math.floor(count / 2) + 1;
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../base/json.ts';
-import { DEEPEST, readJson, readJsonLog } from './json-text.ts';
+import { MAX_DEPTH, readJson, readJsonLog } from './json-text.ts';
 
 describe('valid JSON', () => {
   it('parses like JSON.parse', () => {
@@ -16,14 +16,14 @@ describe('valid JSON', () => {
 
   it('agrees with JSON.parse after one character is changed or removed', () => {
     fc.assert(
-      fc.property(anyJson, fc.nat(), fc.constantFrom(...LETTERS), (value, place, letter) => {
+      fc.property(anyJson, fc.nat(), fc.constantFrom(...CHARACTERS), (value, index, character) => {
         const text = JSON.stringify(value);
-        const at = place % text.length;
-        const changed = text.slice(0, at) + letter + text.slice(at + 1);
-        const found = readJson(changed);
-        if (found.ok && MILDER.test(changed)) return;
-        if (found.ok) expect(found.value.value).toEqual(parsed(changed));
-        else if (!STRICTER.test(found.error)) expect(parsed(changed)).toBe(undefined);
+        const at = index % text.length;
+        const changed = text.slice(0, at) + character + text.slice(at + 1);
+        const result = readJson(changed);
+        if (result.ok && LENIENT_SYNTAX.test(changed)) return;
+        if (result.ok) expect(result.value.value).toEqual(tryParse(changed));
+        else if (!STRICT_ERRORS.test(result.error)) expect(tryParse(changed)).toBe(undefined);
       }),
       { numRuns: 600 },
     );
@@ -39,12 +39,12 @@ describe('valid JSON', () => {
     expect(read('["\\ud800"]')).toEqual(['\ud800']);
   });
 
-  it.each([DEEPEST, DEEPEST - 1])('may be nested %i deep', (depth) => {
+  it.each([MAX_DEPTH, MAX_DEPTH - 1])('may be nested %i deep', (depth) => {
     expect(readJson(nested(depth)).ok).toBe(true);
   });
 
   it('may have more sibling containers than the depth limit', () => {
-    const wide = Array.from({ length: DEEPEST }, () => [[], { a: {} }]);
+    const wide = Array.from({ length: MAX_DEPTH }, () => [[], { a: {} }]);
     expect(read(JSON.stringify(wide))).toEqual(wide);
   });
 });
@@ -89,8 +89,8 @@ describe('invalid JSON is rejected with its position', () => {
     ['[\0]', 'Line 1, column 2: unexpected NUL character: the file may be corrupt.'],
     ['[1] /* one', 'Line 1, column 5: unterminated comment: “*/” is missing.'],
     ['{"a": 1, "a": 2}', 'Line 1, column 10: duplicate field “a”.'],
-    ['{}\n{}', `Line 2, column 1: ${NOTHING_MORE}`],
-    ['01', `Line 1, column 2: ${NOTHING_MORE}`],
+    ['{}\n{}', `Line 2, column 1: ${TRAILING_CONTENT}`],
+    ['01', `Line 1, column 2: ${TRAILING_CONTENT}`],
     ['[1.]', 'Line 1, column 2: a number must end with a digit.'],
     ['["a', 'Line 1, column 2: unterminated string: the closing quote must be on the same line.'],
     [
@@ -103,15 +103,15 @@ describe('invalid JSON is rejected with its position', () => {
     ['[1e999]', 'Line 1, column 2: “1e999” is too large for a number: put it in quotes.'],
     ['9007199254740993', /^Line 1, column 1: “9007199254740993” is too large for a number/],
     ['\u00a0[]', /^Line 1, column 1: unexpected no-break space/],
-  ])('%j', (text, sentence) => {
+  ])('%j', (text, message) => {
     expect(readJson(text)).toEqual({
       ok: false,
-      error: typeof sentence === 'string' ? sentence : expect.stringMatching(sentence),
+      error: typeof message === 'string' ? message : expect.stringMatching(message),
     });
   });
 });
 
-it.each([DEEPEST + 1, 100_000])('rejects nesting %i deep', (depth) => {
+it.each([MAX_DEPTH + 1, 100_000])('rejects nesting %i deep', (depth) => {
   expect(readJson(nested(depth))).toEqual({
     ok: false,
     error: 'Line 1, column 65: lists and objects can be nested at most 64 deep.',
@@ -124,32 +124,33 @@ it('reports the first error, however deeply the rest is nested', () => {
 });
 
 it('reports the line of each event in a log', () => {
-  const found = readJsonLog('{\n"other": [\n0],\n"events": [\n{"events": [1]},\n\n 2, 3]}', {
+  const result = readJsonLog('{\n"other": [\n0],\n"events": [\n{"events": [1]},\n\n 2, 3]}', {
     times: [],
     values: [],
   });
-  expect(found.ok && [0, 1, 2].map(found.value.lineOf)).toEqual([5, 7, 7]);
+  expect(result.ok && [0, 1, 2].map(result.value.lineOf)).toEqual([5, 7, 7]);
 });
 
-const NOTHING_MORE = 'unexpected content after the end: a file must contain one list or object.';
+const TRAILING_CONTENT =
+  'unexpected content after the end: a file must contain one list or object.';
 
 /** Syntax that `readJson` accepts and `JSON.parse` rejects. */
-const MILDER = /\/[/*]|,\s*[\]},]|^\ufeff/;
+const LENIENT_SYNTAX = /\/[/*]|,\s*[\]},]|^\ufeff/;
 
 /** Errors for texts that `JSON.parse` accepts. */
-const STRICTER = /duplicate field|too large for a number|nested at most/;
+const STRICT_ERRORS = /duplicate field|too large for a number|nested at most/;
 
-const LETTERS = [...'{}[]",:-+.eE019tfn\\u/*\' \t\n\r', '', '//', '/**/', '\ufeff'];
+const CHARACTERS = [...'{}[]",:-+.eE019tfn\\u/*\' \t\n\r', '', '//', '/**/', '\ufeff'];
 
 const anyJson = fc.jsonValue({ maxDepth: 4 }) as fc.Arbitrary<Json>;
 
 function read(text: string): Json {
-  const found = readJson(text);
-  expect(found).toMatchObject({ ok: true });
-  return found.ok ? found.value.value : null;
+  const result = readJson(text);
+  expect(result).toMatchObject({ ok: true });
+  return result.ok ? result.value.value : null;
 }
 
-function parsed(text: string): unknown {
+function tryParse(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

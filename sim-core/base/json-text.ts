@@ -11,10 +11,10 @@
 import { printParseErrorCode, visit, type JSONVisitor } from 'jsonc-parser';
 import type { Json } from './json.ts';
 import { quoted } from './quoted.ts';
-import { ok, wrong, type Result } from './result.ts';
+import { ok, err, type Result } from './result.ts';
 
 /** Maximum nesting depth of lists and objects. */
-export const DEEPEST = 64;
+export const MAX_DEPTH = 64;
 
 export interface JsonText {
   readonly value: Json;
@@ -33,16 +33,16 @@ export interface LogSyntax {
   readonly values: readonly string[];
 }
 
-export function readJson(written: string): Result<JsonText> {
-  return parse(new Visitor(withoutBom(written), null, false));
+export function readJson(source: string): Result<JsonText> {
+  return parse(new Visitor(withoutBom(source), null, false));
 }
 
 /**
  * Reads an event log: an object with a list of `events`, a list, or a sequence of objects such as
  * JSON Lines. A sequence is returned as a list.
  */
-export function readJsonLog(written: string, syntax: LogSyntax): Result<JsonText> {
-  const text = withoutBom(written);
+export function readJsonLog(source: string, syntax: LogSyntax): Result<JsonText> {
+  const text = withoutBom(source);
   const visitor = new Visitor(text, syntax, false);
   const single = parse(visitor);
   return visitor.hasSecondObject ? parse(new Visitor(`[\n${text}\n]`, syntax, true)) : single;
@@ -57,7 +57,7 @@ function parse(visitor: Visitor): Result<JsonText> {
   try {
     visit(text, visitor, { allowTrailingComma: true });
   } catch (problem) {
-    if (problem instanceof Refusal) return wrong(problem.message);
+    if (problem instanceof JsonSyntaxError) return err(problem.message);
     throw problem;
   }
   const value = JSON.parse(applyEdits(text, edits)) as Json;
@@ -82,7 +82,7 @@ interface Edit {
 }
 
 /** Position of a token. The line and column are 0-based. */
-type Place = [offset: number, length: number, line: number, column: number];
+type TokenPosition = [offset: number, length: number, line: number, column: number];
 
 /**
  * Visits the tokens in order and throws at the first error. Otherwise the parser would recover and
@@ -113,43 +113,43 @@ class Visitor implements JSONVisitor {
     private readonly isSequence: boolean,
   ) {}
 
-  readonly onObjectBegin = (...place: Place): void => this.enter(new Set(), place);
-  readonly onArrayBegin = (...place: Place): void => this.enter(null, place);
+  readonly onObjectBegin = (...position: TokenPosition): void => this.enter(new Set(), position);
+  readonly onArrayBegin = (...position: TokenPosition): void => this.enter(null, position);
   readonly onObjectEnd = (): void => this.leave();
   readonly onArrayEnd = (): void => this.leave();
   readonly onComment = (offset: number, length: number): void => {
     this.edits.push({ offset, length });
   };
-  readonly onSeparator = (sign: string, offset: number): void => {
-    if (sign === ',') this.comma = offset;
+  readonly onSeparator = (separator: string, offset: number): void => {
+    if (separator === ',') this.comma = offset;
   };
 
-  readonly onObjectProperty = (name: string, ...place: Place): void => {
+  readonly onObjectProperty = (name: string, ...position: TokenPosition): void => {
     this.comma = null;
     const names = this.open.at(-1);
-    if (names?.has(name)) this.reject(`duplicate field ${quoted(name)}`, place);
+    if (names?.has(name)) this.reject(`duplicate field ${quoted(name)}`, position);
     names?.add(name);
     const { length: depth } = this.open;
     if (depth === 1) this.field = name;
     if (depth === 1 || depth === this.eventDepth() + 1) this.innerField = name;
   };
 
-  readonly onLiteralValue = (value: Json, ...place: Place): void => {
-    this.begin(place);
+  readonly onLiteralValue = (value: Json, ...position: TokenPosition): void => {
+    this.begin(position);
     this.isAfterGroup = false;
     if (typeof value !== 'number') return;
-    const [offset, length] = place;
-    const written = this.text.slice(offset, offset + length);
-    if (this.isReadAsText(value, written)) {
-      this.edits.push({ offset, length, content: `"${written}"` });
-    } else if (!isKept(value, written)) {
-      this.reject(`${quoted(written)} is too large for a number: put it in quotes`, place);
+    const [offset, length] = position;
+    const source = this.text.slice(offset, offset + length);
+    if (this.isReadAsText(value, source)) {
+      this.edits.push({ offset, length, content: `"${source}"` });
+    } else if (!isRepresentable(value, source)) {
+      this.reject(`${quoted(source)} is too large for a number: put it in quotes`, position);
     }
   };
 
-  readonly onError = (code: number, ...place: Place): void => {
-    if (this.skipExtraComma(place)) return;
-    const [offset] = place;
+  readonly onError = (code: number, ...position: TokenPosition): void => {
+    if (this.skipExtraComma(position)) return;
+    const [offset] = position;
     const name = printParseErrorCode(code);
     if (name === 'EndOfFileExpected') {
       const next = this.text.slice(offset, offset + 100);
@@ -160,27 +160,28 @@ class Visitor implements JSONVisitor {
         this.edits.push({ offset, length: 0, content: ',' });
         return;
       }
-      if (this.isTruncated(place)) throw new Refusal(describeTruncation(this.lines.at(-1) ?? 1));
+      if (this.isTruncated(position))
+        throw new JsonSyntaxError(describeTruncation(this.lines.at(-1) ?? 1));
     }
-    this.reject(PROBLEMS[name] ?? this.describeToken(place), place);
+    this.reject(PARSE_ERRORS[name] ?? this.describeToken(position), position);
   };
 
-  private isReadAsText(value: number, written: string): boolean {
+  private isReadAsText(value: number, source: string): boolean {
     if (this.syntax === null) return false;
-    if (Number.isSafeInteger(value) && !/[.e]/i.test(written)) return false;
+    if (Number.isSafeInteger(value) && !/[.e]/i.test(source)) return false;
     if (this.syntax.times.includes(this.innerField)) return true;
-    return !isKept(value, written) && !this.syntax.values.includes(this.innerField);
+    return !isRepresentable(value, source) && !this.syntax.values.includes(this.innerField);
   }
 
   /** True if the error means that a sequence ends inside its last object. */
-  private isTruncated([offset, length]: Place): boolean {
+  private isTruncated([offset, length]: TokenPosition): boolean {
     const end = this.text.slice(0, -1).trimEnd().length;
     if (offset >= end) return true;
     return this.open.length > 1 && offset + length >= end && this.text[offset] !== '}';
   }
 
   /** Removes a repeated comma that cannot indicate a missing primitive. True if it did. */
-  private skipExtraComma([offset]: Place): boolean {
+  private skipExtraComma([offset]: TokenPosition): boolean {
     const isBetween = this.isAfterGroup || this.open.at(-1) instanceof Set;
     if (this.text[offset] !== ',' || this.comma === null || !isBetween) return false;
     // Inside an object, the parser reports the same comma twice.
@@ -190,16 +191,16 @@ class Visitor implements JSONVisitor {
   }
 
   /** Describes a token that is not JSON, typically syntax from another language. */
-  private describeToken([offset]: Place): string {
+  private describeToken([offset]: TokenPosition): string {
     const [word = ''] = /^(?:[\w-]+|[^])/.exec(this.text.slice(offset, offset + 40)) ?? [];
-    const instead = Object.hasOwn(INSTEAD, word) ? INSTEAD[word] : undefined;
-    return instead ?? (/^\w/.test(word) ? `${quoted(word)} should be in double quotes` : NO_JSON);
+    const hint = Object.hasOwn(SYNTAX_HINTS, word) ? SYNTAX_HINTS[word] : undefined;
+    return hint ?? (/^\w/.test(word) ? `${quoted(word)} should be in double quotes` : INVALID_JSON);
   }
 
-  private enter(names: Set<string> | null, place: Place): void {
-    this.begin(place);
-    if (this.open.length === DEEPEST) {
-      this.reject(`lists and objects can be nested at most ${DEEPEST} deep`, place);
+  private enter(names: Set<string> | null, position: TokenPosition): void {
+    this.begin(position);
+    if (this.open.length === MAX_DEPTH) {
+      this.reject(`lists and objects can be nested at most ${MAX_DEPTH} deep`, position);
     }
     if (this.open.length === 0) this.isObjectRoot = names !== null;
     this.open.push(names);
@@ -213,7 +214,7 @@ class Visitor implements JSONVisitor {
   }
 
   /** Marks the start of a value, and records its line if it is an event of a log. */
-  private begin([, , line]: Place): void {
+  private begin([, , line]: TokenPosition): void {
     this.comma = null;
     if (this.open.length === this.eventDepth()) this.lines.push(this.lineNumber(line));
   }
@@ -228,9 +229,11 @@ class Visitor implements JSONVisitor {
     return this.isSequence ? line : line + 1;
   }
 
-  private reject(what: string, [offset, , line, column]: Place): never {
+  private reject(message: string, [offset, , line, column]: TokenPosition): never {
     const end = offset < this.text.length ? '' : ', but the input ends here';
-    throw new Refusal(`Line ${this.lineNumber(line)}, column ${column + 1}: ${what}${end}.`);
+    throw new JsonSyntaxError(
+      `Line ${this.lineNumber(line)}, column ${column + 1}: ${message}${end}.`,
+    );
   }
 }
 
@@ -242,30 +245,30 @@ function describeTruncation(line: number): string {
 }
 
 /** Aborts the scan. Caught in `parse`. */
-class Refusal extends Error {}
+class JsonSyntaxError extends Error {}
 
-const NO_JSON = 'invalid JSON: names and strings need double quotes';
-const NO_NUMBER = 'JSON does not support this number: omit it or use null';
+const INVALID_JSON = 'invalid JSON: names and strings need double quotes';
+const INVALID_NUMBER = 'JSON does not support this number: omit it or use null';
 
 /** Error messages for syntax from other languages. */
-const INSTEAD: Readonly<Record<string, string>> = {
+const SYNTAX_HINTS: Readonly<Record<string, string>> = {
   '#': 'comments must start with “//”, not “#”',
   "'": 'names and strings need double quotes, not single quotes',
   '\0': 'unexpected NUL character: the file may be corrupt',
   '\u00a0': 'unexpected no-break space: use a normal space',
-  NaN: NO_NUMBER,
-  Infinity: NO_NUMBER,
-  '-Infinity': NO_NUMBER,
+  NaN: INVALID_NUMBER,
+  Infinity: INVALID_NUMBER,
+  '-Infinity': INVALID_NUMBER,
   None: 'use null instead of None',
   undefined: 'use null instead of undefined',
   True: 'use true instead of True',
   False: 'use false instead of False',
 };
 
-const NO_ESCAPE = 'invalid escape sequence in a string';
+const INVALID_ESCAPE = 'invalid escape sequence in a string';
 
 /** Error messages by the parser's error name. Other errors get `INVALID_JSON`. */
-const PROBLEMS: Readonly<Record<string, string>> = {
+const PARSE_ERRORS: Readonly<Record<string, string>> = {
   PropertyNameExpected: 'a field name in double quotes was expected',
   ValueExpected: 'a value was expected',
   ColonExpected: '“:” was expected after the field name',
@@ -276,14 +279,14 @@ const PROBLEMS: Readonly<Record<string, string>> = {
   UnexpectedEndOfComment: 'unterminated comment: “*/” is missing',
   UnexpectedEndOfString: 'unterminated string: the closing quote must be on the same line',
   UnexpectedEndOfNumber: 'a number must end with a digit',
-  InvalidUnicode: NO_ESCAPE,
-  InvalidEscapeCharacter: NO_ESCAPE,
+  InvalidUnicode: INVALID_ESCAPE,
+  InvalidEscapeCharacter: INVALID_ESCAPE,
   InvalidCharacter: 'a string must not contain control characters',
 };
 
 /** False if parsing the number lost integer digits or overflowed to infinity. */
-function isKept(number: number, written: string): boolean {
-  const isWhole = /^-?\d+$/.test(written);
-  const hasDigits = !isWhole || Number.isSafeInteger(number) || String(number) === written;
+function isRepresentable(number: number, source: string): boolean {
+  const isInteger = /^-?\d+$/.test(source);
+  const hasDigits = !isInteger || Number.isSafeInteger(number) || String(number) === source;
   return Number.isFinite(number) && hasDigits;
 }

@@ -15,7 +15,7 @@ describe('the canonical text of a value', () => {
   it('does not depend on field order', () => {
     fc.assert(
       fc.property(json, (value) => {
-        expect(canonical(builtBackwards(value))).toBe(canonical(value));
+        expect(canonical(reverseFields(value))).toBe(canonical(value));
       }),
     );
   });
@@ -53,9 +53,9 @@ const json = fc
   .jsonValue({ maxDepth: 4, noUnicodeString: false })
   .map((value) => JSON.parse(JSON.stringify(value)) as Json);
 
-function builtBackwards(value: Json): Json {
-  if (Array.isArray(value)) return value.map(builtBackwards);
+function reverseFields(value: Json): Json {
+  if (Array.isArray(value)) return value.map(reverseFields);
   if (typeof value !== 'object' || value === null) return value;
-  const fields = Object.entries(value).map(([key, field]) => [key, builtBackwards(field)] as const);
+  const fields = Object.entries(value).map(([key, field]) => [key, reverseFields(field)] as const);
   return Object.fromEntries(fields.toReversed());
 }

@@ -14,10 +14,14 @@ export type Json =
   | { readonly [key: string]: Json };
 
 /** JSON that may contain `undefined`. Undefined fields are omitted. */
-export type Loose = Json | undefined | readonly Loose[] | { readonly [key: string]: Loose };
+export type LooseJson =
+  | Json
+  | undefined
+  | readonly LooseJson[]
+  | { readonly [key: string]: LooseJson };
 
 /** Returns the canonical text of a value. Throws on NaN and infinity. */
-export function canonical(value: Loose): string {
+export function canonical(value: LooseJson): string {
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value === 'number') {
     assert(Number.isFinite(value), 'data must contain finite numbers only');
@@ -29,53 +33,53 @@ export function canonical(value: Loose): string {
 }
 
 /** Converts a list to a multiset: the count of each item, keyed by its canonical text. */
-export function bag(items: readonly Loose[]): { readonly [text: string]: number } {
+export function toMultiset(items: readonly LooseJson[]): { readonly [text: string]: number } {
   const counts = new Map<string, number>();
   for (const text of items.map(canonical)) counts.set(text, (counts.get(text) ?? 0) + 1);
   return Object.fromEntries(counts);
 }
 
-function canonicalList(list: readonly Loose[]): string {
+function canonicalList(list: readonly LooseJson[]): string {
   let text = '';
   for (const item of list) text += text === '' ? canonical(item) : `,${canonical(item)}`;
   return `[${text}]`;
 }
 
-function canonicalObject(object: { readonly [key: string]: Loose }): string {
+function canonicalObject(object: { readonly [key: string]: LooseJson }): string {
   let text = '';
-  for (const key of inOrder(Object.keys(object))) {
+  for (const key of sortKeys(Object.keys(object))) {
     const field = object[key];
     if (field === undefined) continue;
-    text += text === '' ? quoted(key) : `,${quoted(key)}`;
+    text += text === '' ? quoteKey(key) : `,${quoteKey(key)}`;
     text += canonical(field);
   }
   return `{${text}}`;
 }
 
 /** Sorts in place. Insertion sort is fastest for typical objects, which have few fields. */
-function inOrder(keys: string[]): string[] {
+function sortKeys(keys: string[]): string[] {
   if (keys.length > 16) return keys.sort(compareNames);
   for (let i = 1; i < keys.length; i++) {
     const key = keys[i] ?? '';
-    let place = i;
-    for (; place > 0 && (keys[place - 1] ?? '') > key; place--) keys[place] = keys[place - 1] ?? '';
-    keys[place] = key;
+    let index = i;
+    for (; index > 0 && (keys[index - 1] ?? '') > key; index--) keys[index] = keys[index - 1] ?? '';
+    keys[index] = key;
   }
   return keys;
 }
 
 /** Cache of serialized field names, such as `"term":`. */
-const QUOTED = new Map<string, string>();
-const MOST_QUOTED = 1000;
+const KEY_CACHE = new Map<string, string>();
+const MAX_CACHED_KEYS = 1000;
 
-function quoted(key: string): string {
-  const known = QUOTED.get(key);
-  if (known !== undefined) return known;
+function quoteKey(key: string): string {
+  const cached = KEY_CACHE.get(key);
+  if (cached !== undefined) return cached;
   const text = `${JSON.stringify(key)}:`;
-  if (QUOTED.size < MOST_QUOTED) QUOTED.set(key, text);
+  if (KEY_CACHE.size < MAX_CACHED_KEYS) KEY_CACHE.set(key, text);
   return text;
 }
 
-function isList(value: object): value is readonly Loose[] {
+function isList(value: object): value is readonly LooseJson[] {
   return Array.isArray(value);
 }

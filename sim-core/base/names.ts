@@ -11,8 +11,8 @@ export function compareNames(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-export function sortedByName<T extends { readonly name: string }>(things: readonly T[]): T[] {
-  return [...things].sort((a, b) => compareNames(a.name, b.name));
+export function sortedByName<T extends { readonly name: string }>(items: readonly T[]): T[] {
+  return [...items].sort((a, b) => compareNames(a.name, b.name));
 }
 
 export function address(node: NodeId, part: string): Address {

@@ -3,15 +3,15 @@
  * not a bug, so it is parsed at the boundary and does not throw. The error is a message for the
  * user, or the data to build one.
  */
-export type Result<T, Wrong = string> =
+export type Result<T, E = string> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly error: Wrong };
+  | { readonly ok: false; readonly error: E };
 
 export function ok<T>(value: T): Result<T, never> {
   return { ok: true, value };
 }
 
 /** @param error the error message for the user, as a complete sentence */
-export function wrong(error: string): { readonly ok: false; readonly error: string } {
+export function err(error: string): { readonly ok: false; readonly error: string } {
   return { ok: false, error };
 }

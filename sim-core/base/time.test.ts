@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { START, at, timeWords, later, ms, seconds } from './time.ts';
+import { START, at, formatTime, later, ms, seconds } from './time.ts';
 
 describe('an instant', () => {
   it.each([-1, 0.5, NaN, Infinity, 2 ** 53])('cannot be %d microseconds', (micros) => {
@@ -25,16 +25,16 @@ describe('a duration', () => {
     [12_400, '12.4 ms'],
     [12_040, '12.04 ms'],
     [60_000_000, '60 s'],
-  ])('of %i µs is formatted as %s', (micros, words) => {
-    expect(timeWords(micros)).toBe(words);
+  ])('of %i µs is formatted as %s', (micros, text) => {
+    expect(formatTime(micros)).toBe(text);
   });
 
   it('is formatted without rounding', () => {
     fc.assert(
       fc.property(fc.nat({ max: 2 ** 31 - 1 }), (micros) => {
-        const [words = '', unit] = timeWords(micros).split(' ');
-        expect(Math.round(Number(words) * (unit === 's' ? 1_000_000 : 1000))).toBe(micros);
-        expect(words).toMatch(/^\d+(\.\d{0,5}[1-9])?$/);
+        const [text = '', unit] = formatTime(micros).split(' ');
+        expect(Math.round(Number(text) * (unit === 's' ? 1_000_000 : 1000))).toBe(micros);
+        expect(text).toMatch(/^\d+(\.\d{0,5}[1-9])?$/);
         expect(unit).toBe(micros < 10_000_000 ? 'ms' : 's');
       }),
     );

@@ -39,13 +39,13 @@ export function seconds(count: number): Micros {
 }
 
 /** Formats a time without rounding: "12.4 ms", or "60.061 s" from ten seconds up. */
-export function timeWords(micros: Micros): string {
-  return micros < seconds(10) ? `${decimal(micros, 3)} ms` : `${decimal(micros, 6)} s`;
+export function formatTime(micros: Micros): string {
+  return micros < seconds(10) ? `${formatDecimal(micros, 3)} ms` : `${formatDecimal(micros, 6)} s`;
 }
 
 /** Formats an integer with its last `digits` digits after the decimal point. */
-function decimal(whole: number, digits: number): string {
-  const padded = String(whole).padStart(digits + 1, '0');
+function formatDecimal(integer: number, digits: number): string {
+  const padded = String(integer).padStart(digits + 1, '0');
   const rest = padded.slice(-digits).replace(/0+$/, '');
   return `${padded.slice(0, -digits)}${rest === '' ? '' : `.${rest}`}`;
 }

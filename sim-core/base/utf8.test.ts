@@ -42,7 +42,9 @@ describe('decoding arbitrary bytes', () => {
   it('matches TextDecoder except for the number of U+FFFD', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 24 }), (bytes) => {
-        expect(once(decodeUtf8(bytes))).toBe(once(platform.decode(bytes)));
+        expect(collapseReplacements(decodeUtf8(bytes))).toBe(
+          collapseReplacements(platform.decode(bytes)),
+        );
       }),
       { numRuns: 2000 },
     );
@@ -53,7 +55,9 @@ describe('decoding arbitrary bytes', () => {
     fc.assert(
       fc.property(nearly, (bytes) => {
         const text = decodeUtf8(Uint8Array.from(bytes));
-        expect(once(text)).toBe(once(platform.decode(Uint8Array.from(bytes))));
+        expect(collapseReplacements(text)).toBe(
+          collapseReplacements(platform.decode(Uint8Array.from(bytes))),
+        );
         expect(text).not.toMatch(/\p{Cs}/u);
       }),
       { numRuns: 3000 },
@@ -68,6 +72,6 @@ const NEAR_EDGES = [
   0xf4, 0xf5, 0xff,
 ];
 
-function once(text: string): string {
+function collapseReplacements(text: string): string {
   return text.replace(/\ufffd+/g, '\ufffd');
 }

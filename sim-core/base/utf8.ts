@@ -45,30 +45,30 @@ function tail(bits: number): number {
 
 export function decodeUtf8(bytes: Uint8Array, from = 0, until = bytes.length): string {
   const parts: string[] = [];
-  let place = from;
-  while (place < until) {
-    const { point, length } = pointAt(bytes, place, until);
+  let offset = from;
+  while (offset < until) {
+    const { point, length } = decodeCodePoint(bytes, offset, until);
     parts.push(String.fromCodePoint(point));
-    place += length;
+    offset += length;
   }
   return parts.join('');
 }
 
 /** Decodes the code point at an offset. An invalid sequence gives U+FFFD with length 1. */
-function pointAt(bytes: Uint8Array, place: number, until: number) {
-  const first = bytes[place]!;
+function decodeCodePoint(bytes: Uint8Array, offset: number, until: number) {
+  const first = bytes[offset]!;
   if (first < 0x80) return { point: first, length: 1 };
   const length = first >= 0xf0 && first < 0xf5 ? 4 : first >= 0xe0 ? 3 : first >= 0xc2 ? 2 : 0;
-  if (length === 0 || first >= 0xf5 || place + length > until) return bad;
+  if (length === 0 || first >= 0xf5 || offset + length > until) return INVALID;
   let point = first & (0xff >> (length + 1));
   for (let i = 1; i < length; i++) {
-    const next = bytes[place + i]!;
-    if ((next & 0xc0) !== 0x80) return bad;
+    const next = bytes[offset + i]!;
+    if ((next & 0xc0) !== 0x80) return INVALID;
     point = (point << 6) | (next & 0x3f);
   }
   const overlong = point < (length === 2 ? 0x80 : length === 3 ? 0x800 : 0x10000);
   const forbidden = (point >= 0xd800 && point <= 0xdfff) || point > 0x10ffff;
-  return overlong || forbidden ? bad : { point, length };
+  return overlong || forbidden ? INVALID : { point, length };
 }
 
-const bad = { point: REPLACEMENT, length: 1 };
+const INVALID = { point: REPLACEMENT, length: 1 };

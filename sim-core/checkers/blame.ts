@@ -9,25 +9,25 @@
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from './history.ts';
 import type { AnyModel } from './models/all.ts';
-import { lookingAhead } from './search/ahead.ts';
-import { chainsInTime } from './search/chains.ts';
-import { problemOf, tellingOperations } from './search/problem.ts';
+import { createLookaheadProblem } from './search/lookahead.ts';
+import { buildRealTimeChains } from './search/chains.ts';
+import { createProblem, filterInformative } from './search/problem.ts';
 import { search } from './search/search.ts';
 
 /** Number of operations before the culprit that are candidates. */
-const MOST_TRIED = 24;
+const MAX_CANDIDATES = 24;
 
 /** Numbers of candidates to remove together. */
-const SOME = [2, 4, 8, 16, MOST_TRIED];
+const BATCH_SIZES = [2, 4, 8, 16, MAX_CANDIDATES];
 
 /** Longer histories are not searched repeatedly. */
-const MOST_SEARCHED = 3000;
+const MAX_OPERATIONS = 3000;
 
 /** Step budgets per search. A short plain search goes first, because lookahead has a setup cost. */
-const FEW = 10_000;
+const QUICK_BUDGET = 10_000;
 const BUDGET = 100_000;
 
-export interface BlameQuestion {
+export interface BlameInput {
   readonly model: AnyModel;
   readonly culprit: HistoryOperation;
   readonly history: readonly HistoryOperation[];
@@ -40,35 +40,35 @@ export interface BlameQuestion {
  * history linearizable. If several must be removed, returns the latest mutation among the
  * candidates. Returns null if no removal helps.
  */
-export function blamedFor(blaming: BlameQuestion): HistoryOperation | null {
-  const { model, culprit } = blaming;
-  const known = untilReturn(blaming);
-  if (known.length > MOST_SEARCHED) return null;
-  const before = known.filter(({ ended }) => ended < culprit.begun);
-  const tried = before.toSorted((a, b) => b.ended - a.ended).slice(0, MOST_TRIED);
-  const isExplainedWithout = (gone: readonly HistoryOperation[]): boolean => {
-    const left = known.filter((one) => !gone.includes(one));
-    const searched = { model, operations: left, initial: blaming.initial };
-    const chains = chainsInTime(left);
-    const { answer } = search(problemOf(searched, chains), FEW);
+export function findBlamed(input: BlameInput): HistoryOperation | null {
+  const { model, culprit } = input;
+  const prefix = truncateAtReturn(input);
+  if (prefix.length > MAX_OPERATIONS) return null;
+  const before = prefix.filter(({ ended }) => ended < culprit.begun);
+  const candidates = before.toSorted((a, b) => b.ended - a.ended).slice(0, MAX_CANDIDATES);
+  const isLinearizableWithout = (removed: readonly HistoryOperation[]): boolean => {
+    const remaining = prefix.filter((one) => !removed.includes(one));
+    const searchInput = { model, operations: remaining, initial: input.initial };
+    const chains = buildRealTimeChains(remaining);
+    const { answer } = search(createProblem(searchInput, chains), QUICK_BUDGET);
     if (answer !== 'gave up') return answer === 'yes';
-    return search(lookingAhead(searched, chains), BUDGET).answer === 'yes';
+    return search(createLookaheadProblem(searchInput, chains), BUDGET).answer === 'yes';
   };
-  const alone = tried.find((one) => isExplainedWithout([one]));
-  if (alone) return alone;
-  const isEnough = SOME.some((count) => isExplainedWithout(tried.slice(0, count)));
-  return isEnough ? (tried.find((one) => isChange(model, one)) ?? null) : null;
+  const single = candidates.find((one) => isLinearizableWithout([one]));
+  if (single) return single;
+  const isEnough = BATCH_SIZES.some((count) => isLinearizableWithout(candidates.slice(0, count)));
+  return isEnough ? (candidates.find((one) => isMutation(model, one)) ?? null) : null;
 }
 
-function isChange(model: AnyModel, { name, outcome }: HistoryOperation): boolean {
+function isMutation(model: AnyModel, { name, outcome }: HistoryOperation): boolean {
   return outcome !== 'fail' && !model.operations[name]?.reads;
 }
 
 /**
  * Returns the object's history up to the culprit's return. Operations still open become pending.
  */
-function untilReturn({ model, culprit, history }: BlameQuestion): HistoryOperation[] {
-  const own = tellingOperations(model, history).filter(({ key, begun }) => {
+function truncateAtReturn({ model, culprit, history }: BlameInput): HistoryOperation[] {
+  const own = filterInformative(model, history).filter(({ key, begun }) => {
     return key === culprit.key && begun < culprit.ended;
   });
   return own.map((one) => (one.ended > culprit.ended ? { ...one, ended: Infinity } : one));

@@ -11,7 +11,7 @@
 import type { Json } from '../base/json.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Evidence } from './evidence.ts';
-import type { Memory, NEEDS_TIME } from './memory.ts';
+import type { ClaimMemory, NEEDS_TIME } from './memory.ts';
 
 /**
  * *always*: true at every moment. *never*: true at no moment. *eventually*: true at some moment, or
@@ -28,13 +28,13 @@ export interface Claim {
   /** The document, line or section that the property comes from. */
   readonly source: string;
   /** For a claim about a write conflict: how its outcome classifies the conflict. */
-  readonly conflict?: ConflictSign;
+  readonly conflict?: ConflictRule;
   /** For a claim about a history: the model that the operations are checked against. */
   readonly historyModel?: HistoryModel;
   /** Creates a monitor for one run. */
   monitor(): Monitor;
   /** State for model checking. If omitted, the model checker never merges two runs. */
-  readonly memory?: Memory | typeof NEEDS_TIME;
+  readonly memory?: ClaimMemory | typeof NEEDS_TIME;
 }
 
 export interface HistoryModel {
@@ -45,7 +45,7 @@ export interface HistoryModel {
 }
 
 /** A claim without its monitor, as a catalogue lists it. @public */
-export type ClaimWords = Omit<Claim, 'monitor' | 'memory'>;
+export type ClaimInfo = Omit<Claim, 'monitor' | 'memory'>;
 
 /**
  * Outcomes of a conflict. *refused*: an error reported it. *noticed*: some client could see it.
@@ -56,7 +56,7 @@ export type ConflictOutcome = 'silent' | 'noticed' | 'refused';
 /**
  * The conflict outcome `is` applies if the claim has the outcome `when` and its premise was met.
  */
-interface ConflictSign {
+interface ConflictRule {
   readonly is: ConflictOutcome;
   readonly when: Judgement['outcome'];
 }
@@ -106,7 +106,7 @@ export function isExercised({
 }
 
 /** Creates monitors for several claims. Pass every event to `see`, then call `verdicts`. */
-export function judge(claims: readonly Claim[]) {
+export function createMonitors(claims: readonly Claim[]) {
   const monitors = claims.map((claim) => ({ claim, monitor: claim.monitor() }));
   return {
     see(event: TraceEvent): void {
@@ -122,16 +122,16 @@ export function judge(claims: readonly Claim[]) {
 }
 
 /** Returns the worst conflict outcome that the verdicts indicate, or null if there is none. */
-export function conflictOf(
+export function classifyConflict(
   claims: readonly Pick<Claim, 'name' | 'conflict'>[],
   verdicts: readonly Verdict[],
 ): ConflictOutcome | null {
-  const signs = verdicts.flatMap(({ claim, outcome, premises }) => {
-    const sign = claims.find(({ name }) => name === claim)?.conflict;
-    return sign && sign.when === outcome && premises > 0 ? [sign.is] : [];
+  const outcomes = verdicts.flatMap(({ claim, outcome, premises }) => {
+    const rule = claims.find(({ name }) => name === claim)?.conflict;
+    return rule && rule.when === outcome && premises > 0 ? [rule.is] : [];
   });
-  const worst: readonly ConflictOutcome[] = ['silent', 'noticed', 'refused'];
-  return worst.find((conflict) => signs.includes(conflict)) ?? null;
+  const worstFirst: readonly ConflictOutcome[] = ['silent', 'noticed', 'refused'];
+  return worstFirst.find((conflict) => outcomes.includes(conflict)) ?? null;
 }
 
 /** @public */

@@ -11,14 +11,14 @@ export interface Evidence {
   readonly kind: 'orders';
   /** Key of the object that the operations belong to, or '' for all objects. */
   readonly key: string;
-  readonly orders: readonly OrderShown[];
+  readonly orders: readonly EvidenceOrder[];
 }
 
 /** An order, drawn as a path through the operations' bars. */
-export interface OrderShown {
+export interface EvidenceOrder {
   readonly steps: readonly PlacedOperation[];
   /** Null if the order is complete. */
-  readonly stuck: Stuck | null;
+  readonly stuck: StuckOperation | null;
 }
 
 /** One operation of an order. */
@@ -33,7 +33,7 @@ export interface PlacedOperation {
   readonly point?: number;
 }
 
-export interface Stuck extends Pick<PlacedOperation, 'begun' | 'words'> {
+export interface StuckOperation extends Pick<PlacedOperation, 'begun' | 'words'> {
   /** Describes the state that rules the operation out: "car holds 2". */
   readonly because: string;
 }

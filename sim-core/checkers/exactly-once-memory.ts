@@ -8,28 +8,28 @@ import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { holds, unknown, violated, type Judgement, type Monitor, type RunEnd } from './claim.ts';
-import { asData } from './kept.ts';
-import type { Memory } from './memory.ts';
-import { stated } from './stated.ts';
+import { serializeState } from './monitor-state.ts';
+import type { ClaimMemory } from './memory.ts';
+import { readFact } from './stated.ts';
 
 /** Outcomes of a request that violate the claim. */
-export interface Forbidden {
+export interface ForbiddenOutcomes {
   readonly twice?: 'in one server’s life' | 'anywhere';
   readonly lost?: true;
   readonly earlyReply?: true;
 }
 
-export function requestsMemory(forbidden: Forbidden): Memory {
+export function createRequestMemory(forbidden: ForbiddenOutcomes): ClaimMemory {
   const { lost, earlyReply } = forbidden;
   const messages = ['begin', 'end', 'send', 'duplicate', 'deliver', 'lose', 'recalled'] as const;
   return {
     eventKinds: ['executed', 'crash', ...(lost || earlyReply ? messages : [])],
-    monitor: () => new RequestsById(forbidden),
+    monitor: () => new RequestMonitor(forbidden),
   };
 }
 
 /** A request that has been issued but not executed. */
-type Asked = {
+type PendingRequest = {
   readonly client: NodeId;
   /** The client's last call: its node and number while it is open, otherwise how it ended. */
   call: readonly [NodeId, number] | 'unknown' | 'answered' | null;
@@ -38,8 +38,8 @@ type Asked = {
   inFlight: number;
 };
 
-class RequestsById implements Monitor {
-  private readonly asked = new Map<string, Asked>();
+class RequestMonitor implements Monitor {
+  private readonly asked = new Map<string, PendingRequest>();
   /** Requests that were executed or got a cached reply. */
   private readonly done = new Set<string>();
   /** Requests executed by each server since its last crash. The key '' stands for any server. */
@@ -47,12 +47,12 @@ class RequestsById implements Monitor {
   private isBroken = false;
   private executions = 0;
 
-  constructor(private readonly forbidden: Forbidden) {}
+  constructor(private readonly forbidden: ForbiddenOutcomes) {}
 
   see(event: TraceEvent): void {
     const { kind, node, request } = event;
-    const executed = stated(event, 'executed');
-    const done = executed ?? stated(event, 'recalled');
+    const executed = readFact(event, 'executed');
+    const done = executed ?? readFact(event, 'recalled');
     if (executed) this.execute(node, executed.request);
     if (done) this.finish(done.request);
     else if (kind === 'crash') this.executed.delete(node);
@@ -62,8 +62,8 @@ class RequestsById implements Monitor {
 
   state(): Json {
     if (this.isBroken) return 'violated';
-    const { asked, done, executed } = this;
-    return asData({ asked, done, executed });
+    const { asked: pending, done, executed } = this;
+    return serializeState({ asked: pending, done, executed });
   }
 
   verdict({ cut }: RunEnd): Judgement {
@@ -72,18 +72,18 @@ class RequestsById implements Monitor {
     const premises = Math.max(this.done.size, this.executions);
     if (missing.length === 0) return holds('No request was mishandled.', premises);
     const sentence = 'A request was never executed.';
-    const mayCome = cut || missing.every(({ inFlight }) => inFlight > 0);
-    return mayCome ? unknown(sentence) : violated(sentence, []);
+    const mayArrive = cut || missing.every(({ inFlight }) => inFlight > 0);
+    return mayArrive ? unknown(sentence) : violated(sentence, []);
   }
 
   private execute(node: NodeId, request: string): void {
     const { twice } = this.forbidden;
     if (!twice) return;
     this.executions++;
-    const where = twice === 'anywhere' ? '' : node;
-    const before = this.executed.get(where) ?? new Set();
+    const scope = twice === 'anywhere' ? '' : node;
+    const before = this.executed.get(scope) ?? new Set();
     if (before.has(request)) this.isBroken = true;
-    this.executed.set(where, before.add(request));
+    this.executed.set(scope, before.add(request));
   }
 
   private finish(request: string): void {
@@ -94,28 +94,30 @@ class RequestsById implements Monitor {
   /** Message events other than `send` are recorded on the receiver's lane. */
   private follow({ kind, node, peer, request, n }: TraceEvent): void {
     const [from, to] = kind === 'send' || kind === 'begin' ? [node, peer] : [peer, node];
-    const setsOut = kind === 'send' || kind === 'duplicate';
-    if (!this.asked.has(request) && (setsOut || kind === 'begin')) {
+    const isDeparture = kind === 'send' || kind === 'duplicate';
+    if (!this.asked.has(request) && (isDeparture || kind === 'begin')) {
       this.asked.set(request, { client: from, call: null, hasReply: false, inFlight: 0 });
     }
-    const asked = this.asked.get(request);
-    if (!asked) return;
-    if (kind === 'begin') asked.call = [node, n];
-    else if (from !== asked.client && to === asked.client) asked.hasReply ||= kind === 'deliver';
-    else asked.inFlight = Math.max(0, asked.inFlight + (setsOut ? 1 : -1));
+    const pending = this.asked.get(request);
+    if (!pending) return;
+    if (kind === 'begin') pending.call = [node, n];
+    else if (from !== pending.client && to === pending.client)
+      pending.hasReply ||= kind === 'deliver';
+    else pending.inFlight = Math.max(0, pending.inFlight + (isDeparture ? 1 : -1));
   }
 
   /** A failure that the client reports on its own does not count as a reply. */
   private end({ node, n, why }: TraceEvent): void {
-    for (const asked of this.asked.values()) {
-      if (!Array.isArray(asked.call) || asked.call[0] !== node || asked.call[1] !== n) continue;
-      asked.call = why === 'info' ? 'unknown' : 'answered';
-      const isTold = why === 'ok' || (why === 'fail' && asked.hasReply);
-      if (isTold && this.forbidden.earlyReply) this.isBroken = true;
+    for (const pending of this.asked.values()) {
+      if (!Array.isArray(pending.call) || pending.call[0] !== node || pending.call[1] !== n)
+        continue;
+      pending.call = why === 'info' ? 'unknown' : 'answered';
+      const hasReply = why === 'ok' || (why === 'fail' && pending.hasReply);
+      if (hasReply && this.forbidden.earlyReply) this.isBroken = true;
     }
   }
 }
 
-function isMissing({ call, hasReply }: Asked): boolean {
+function isMissing({ call, hasReply }: PendingRequest): boolean {
   return call === null ? !hasReply : call !== 'answered';
 }

@@ -1,19 +1,19 @@
 /** Descriptions of operations. An operation without a response has no result to mention. */
 import { expect, it } from 'vitest';
-import { nounWords, pastWords } from './explain.ts';
+import { describeOperation, describePast } from './explain.ts';
 import type { HistoryOperation } from './history.ts';
 import { MODELS } from './models/all.ts';
 
 const entry = MODELS.find(({ name }) => name === 'entry-store')!;
-const called = (change: Partial<HistoryOperation>): HistoryOperation => {
-  const answered = { outcome: 'ok', value: null, error: '', request: 'A:1' } as const;
+const createOperation = (change: Partial<HistoryOperation>): HistoryOperation => {
+  const response = { outcome: 'ok', value: null, error: '', request: 'A:1' } as const;
   const when = { begun: 1, ended: 2, point: 2 } as const;
   return {
     node: 'A',
     key: 'car',
     name: 'get',
     args: { alias: 'car' },
-    ...answered,
+    ...response,
     ...when,
     ...change,
   } as HistoryOperation;
@@ -41,6 +41,6 @@ it.each<[string, string, Partial<HistoryOperation>]>([
     { name: 'get_stream', args: { offset: 9 }, outcome: 'fail', error: 'out_of_bounds' },
   ],
 ])('describes an operation as “%s” and as “%s”', (past, noun, change) => {
-  expect(pastWords(entry, called(change))).toBe(past);
-  expect(nounWords(entry, called(change))).toBe(noun);
+  expect(describePast(entry, createOperation(change))).toBe(past);
+  expect(describeOperation(entry, createOperation(change))).toBe(noun);
 });

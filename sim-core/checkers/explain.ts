@@ -3,40 +3,41 @@
  */
 import type { Json } from '../base/json.ts';
 import type { Judgement } from './claim.ts';
-import type { OrderShown, PlacedOperation } from './evidence.ts';
+import type { EvidenceOrder, PlacedOperation } from './evidence.ts';
 import type { HistoryOperation } from './history.ts';
 import type { AnyModel } from './models/all.ts';
 import type { OperationModel } from './models/model.ts';
-import { inOrder } from './stated.ts';
+import { toWitness } from './stated.ts';
 
 /**
  * Describes an operation in the past tense: "B read 1", "B's put of sedan failed
  * (alias_already_exists)", "A's get found nothing (alias_not_found)".
  */
-export function pastWords(model: AnyModel, operation: HistoryOperation): string {
+export function describePast(model: AnyModel, operation: HistoryOperation): string {
   const { name, outcome, error } = operation;
   const node = formatClient(operation.node);
-  const { past, object, refusals = [] } = wordsOf(model, name);
-  const isSilent = saysNothing(model, operation);
-  const noun = nounOf(model, operation);
+  const { past, object, refusals = [] } = getOperationModel(model, name);
+  const hasNoResult = lacksResult(model, operation);
+  const noun = formatNoun(model, operation);
   if (outcome === 'fail') {
-    if (isSilent && refusals.includes(error)) return `${node}'s ${noun} found nothing (${error})`;
+    if (hasNoResult && refusals.includes(error))
+      return `${node}'s ${noun} found nothing (${error})`;
     return `${node}'s ${noun} failed (${error})`;
   }
-  const what = isSilent ? `${node} called ${name}` : `${node} ${past} ${object(operation)}`;
+  const what = hasNoResult ? `${node} called ${name}` : `${node} ${past} ${object(operation)}`;
   return outcome === 'info' ? `${what} (outcome unknown)` : what;
 }
 
 /** Describes the operation: "A's write of 2". */
-export function ownerWords(model: AnyModel, operation: HistoryOperation): string {
-  return `${formatClient(operation.node)}'s ${nounWords(model, operation)}`;
+export function describeWithClient(model: AnyModel, operation: HistoryOperation): string {
+  return `${formatClient(operation.node)}'s ${describeOperation(model, operation)}`;
 }
 
 /** Describes an operation as a noun: "write of 2", "put of sedan (alias_already_exists)". */
-export function nounWords(model: AnyModel, operation: HistoryOperation): string {
+export function describeOperation(model: AnyModel, operation: HistoryOperation): string {
   const { outcome, error } = operation;
   const ending = outcome === 'info' ? ' (outcome unknown)' : error === '' ? '' : ` (${error})`;
-  return `${nounOf(model, operation)}${ending}`;
+  return `${formatNoun(model, operation)}${ending}`;
 }
 
 /** History files often identify clients by number, which would read like a value. */
@@ -44,37 +45,41 @@ function formatClient(node: string): string {
   return /^\d+$/.test(node) ? `process ${node}` : node;
 }
 
-function nounOf(model: AnyModel, operation: HistoryOperation): string {
-  const { noun = operation.name, object, hasParentheses } = wordsOf(model, operation.name);
-  if (saysNothing(model, operation)) return noun;
+function formatNoun(model: AnyModel, operation: HistoryOperation): string {
+  const {
+    noun = operation.name,
+    object,
+    hasParentheses,
+  } = getOperationModel(model, operation.name);
+  if (lacksResult(model, operation)) return noun;
   return hasParentheses ? `${noun}(${object(operation)})` : `${noun} of ${object(operation)}`;
 }
 
 /** True if the operation is described by its result, but failed or has an unknown outcome. */
-function saysNothing(model: AnyModel, { name, outcome }: HistoryOperation): boolean {
-  const { takes, isNamedByAnswer } = wordsOf(model, name);
+function lacksResult(model: AnyModel, { name, outcome }: HistoryOperation): boolean {
+  const { takes, isNamedByAnswer } = getOperationModel(model, name);
   return outcome !== 'ok' && (isNamedByAnswer ?? Object.keys(takes).length === 0);
 }
 
-function wordsOf({ operations }: AnyModel, name: string): OperationModel {
+function getOperationModel({ operations }: AnyModel, name: string): OperationModel {
   return operations[name] ?? { takes: {}, past: `did ${name} with`, object: () => 'it' };
 }
 
 /** Describes an object's state: "car holds sedan", or "the register holds 1" if it has no key. */
-export function stateWords({ name, noun = name }: AnyModel, key: string, words: string): string {
-  return `${key === '' ? `the ${noun}` : key} ${words}`;
+export function describeState({ name, noun = name }: AnyModel, key: string, text: string): string {
+  return `${key === '' ? `the ${noun}` : key} ${text}`;
 }
 
 /** Maximum length of a drawn order. Longer orders are unreadable. */
-const MOST_DRAWN = 5000;
+const MAX_DRAWN = 5000;
 
 /** Maximum number of operations that a witness highlights in the diagram. */
-export const MOST_LIT = 12;
+export const MAX_HIGHLIGHTED = 12;
 
 /** Returns the initial state of the object with this key. */
-export type InitialOf = (key: string) => Json;
+export type InitialStateLookup = (key: string) => Json;
 
-export interface ShownOrder {
+export interface CandidateOrder {
   readonly order: readonly HistoryOperation[];
   /** The operation that cannot come next, and a description of its object's state. */
   readonly stuck: { readonly operation: HistoryOperation; readonly because: string } | null;
@@ -83,41 +88,41 @@ export interface ShownOrder {
 }
 
 /** Builds evidence by replaying each order that is short enough to draw. */
-export function evidenceOf(
+export function buildEvidence(
   model: AnyModel,
   key: string,
-  orders: readonly ShownOrder[],
-  initialOf: InitialOf,
+  orders: readonly CandidateOrder[],
+  getInitial: InitialStateLookup,
 ): Pick<Judgement, 'evidence'> {
-  const short = orders.filter(({ order }) => order.length <= MOST_DRAWN);
+  const short = orders.filter(({ order }) => order.length <= MAX_DRAWN);
   if (short.length === 0) return {};
-  const shown = short.map((each) => pathOf(model, each, initialOf));
-  return { evidence: { kind: 'orders', key, orders: shown } };
+  const replayed = short.map((each) => replayOrder(model, each, getInitial));
+  return { evidence: { kind: 'orders', key, orders: replayed } };
 }
 
-function pathOf(
+function replayOrder(
   model: AnyModel,
-  { order, stuck, isActual }: ShownOrder,
-  initialOf: InitialOf,
-): OrderShown {
+  { order, stuck, isActual }: CandidateOrder,
+  getInitial: InitialStateLookup,
+): EvidenceOrder {
   const states = new Map<string, Json>();
   const steps = order.map((operation): PlacedOperation => {
     const { key, begun, point } = operation;
-    const before = states.has(key) ? (states.get(key) ?? null) : initialOf(key);
+    const before = states.has(key) ? (states.get(key) ?? null) : getInitial(key);
     const after = model.apply(before, operation)?.state ?? before;
     states.set(key, after);
-    const leaves = stateWords(model, key, model.words(after));
-    const placed = { begun, words: ownerWords(model, operation), leaves };
+    const leaves = describeState(model, key, model.words(after));
+    const placed = { begun, words: describeWithClient(model, operation), leaves };
     return isActual ? { ...placed, point } : placed;
   });
   if (stuck === null) return { steps, stuck };
   const { operation, because } = stuck;
-  const words = ownerWords(model, operation);
-  return { steps, stuck: { begun: operation.begun, words, because } };
+  const text = describeWithClient(model, operation);
+  return { steps, stuck: { begun: operation.begun, words: text, because } };
 }
 
 /** Returns the index of each operation's end, or of its start if it never ended, in order. */
-export function witnessOf(operations: readonly HistoryOperation[]): number[] {
+export function buildWitness(operations: readonly HistoryOperation[]): number[] {
   const events = operations.map(({ begun, ended }) => (Number.isFinite(ended) ? ended : begun));
-  return inOrder(events);
+  return toWitness(events);
 }

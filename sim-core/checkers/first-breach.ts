@@ -1,50 +1,50 @@
 /** Safety claims that check each event and report the first violation. */
 import { assert } from '../base/assert.ts';
-import { count } from '../base/numbers-in-words.ts';
-import { holds, type Claim, type ClaimWords, type Judgement } from './claim.ts';
-import { beginLook, memoryOf, type Looking } from './look.ts';
+import { count } from '../base/format.ts';
+import { holds, type Claim, type ClaimInfo, type Judgement } from './claim.ts';
+import { startObserver, getObserverMemory, type ObserverFactory } from './observer.ts';
 
 /** The result of checking one event. Null if the claim does not apply to the event. */
-export type Breach = 'fine' | Judgement | null;
+export type EventCheck = 'fine' | Judgement | null;
 
 /**
  * @param fine the verdict if the claim holds: a phrase that gets a count appended ("A rank adopted
  * a newer root, 3 times."), or a function from the count to the sentence
- * @param looking creates the observer for one run
+ * @param createObserver creates the observer for one run
  * @public
  */
 export function firstBreach(
-  words: ClaimWords,
-  fine: string | ((times: number) => string),
-  looking: Looking<Breach>,
+  info: ClaimInfo,
+  onSuccess: string | ((times: number) => string),
+  createObserver: ObserverFactory<EventCheck>,
 ): Claim {
   return {
-    ...words,
-    ...memoryOf(looking),
+    ...info,
+    ...getObserverMemory(createObserver),
     monitor() {
       let premises = 0;
-      let broken: Judgement | null = null;
-      const look = beginLook(looking, () => broken);
+      let violation: Judgement | null = null;
+      const observer = startObserver(createObserver, () => violation);
       return {
-        ...look,
+        ...observer,
         see(event) {
           // An outside family is not type-checked, and any other value would count as `fine`.
-          const found = look.see(event) ?? null;
-          if (found === null) return;
+          const result = observer.see(event) ?? null;
+          if (result === null) return;
           premises++;
-          if (found === 'fine') return;
+          if (result === 'fine') return;
           assert(
-            typeof found === 'object',
-            `${words.name} should return 'fine', violated(…) or null`,
+            typeof result === 'object',
+            `${info.name} should return 'fine', violated(…) or null`,
           );
-          broken ??= found;
+          violation ??= result;
         },
         verdict() {
-          if (broken) return { ...broken, premises };
+          if (violation) return { ...violation, premises };
           if (premises === 0) return holds('The situation did not arise in this run.', 0);
-          if (typeof fine !== 'string') return holds(fine(premises), premises);
-          const often = premises === 1 ? '' : `, ${count(premises, 'time')}`;
-          return holds(`${fine}${often}.`, premises);
+          if (typeof onSuccess !== 'string') return holds(onSuccess(premises), premises);
+          const suffix = premises === 1 ? '' : `, ${count(premises, 'time')}`;
+          return holds(`${onSuccess}${suffix}.`, premises);
         },
       };
     },

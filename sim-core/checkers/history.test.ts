@@ -1,20 +1,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyGossip } from '../testing/gossip.ts';
-import { watch } from '../testing/tiny.ts';
-import { watchTwice } from '../testing/twice.ts';
-import { spansOf } from '../trace/spans.ts';
-import { holds, judge, unknown, violated, type Claim } from './claim.ts';
-import { gatherHistory } from './history.ts';
+import { runTiny } from '../testing/tiny.ts';
+import { runTinyTwice } from '../testing/twice.ts';
+import { computeSpans } from '../trace/spans.ts';
+import { holds, createMonitors, unknown, violated, type Claim } from './claim.ts';
+import { createHistoryRecorder } from './history.ts';
 
 describe('a history', () => {
   it('recorded during the run matches the operations in the trace', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
-        const { events, trace } = watchTwice(tiny);
-        const history = gatherHistory();
+        const { events, trace } = runTinyTwice(tiny);
+        const history = createHistoryRecorder();
         const ended = events.flatMap((event) => history.see(event) ?? []);
-        const spans = spansOf(trace).operations;
+        const spans = computeSpans(trace).operations;
         expect(history.operations.map(({ node, begun }) => [node, begun])).toEqual(
           spans.map(({ node, begun }) => [node, begun]),
         );
@@ -30,14 +30,14 @@ describe('a history', () => {
   it('leaves a call with an unknown outcome open forever', () => {
     const [tiny] = fc.sample(anyGossip(3), 1);
     const silent = { ...tiny!, network: { links: 'unordered', rules: [] } as const };
-    const walled = [
+    const partitioned = [
       {
         at: 0,
         fault: { type: 'partition', wall: { type: 'groups', groups: [['A'], ['B'], ['C']] } },
       },
     ] as const;
-    const history = gatherHistory();
-    for (const event of watch({ ...silent, script: walled }).events) history.see(event);
+    const history = createHistoryRecorder();
+    for (const event of runTiny({ ...silent, script: partitioned }).events) history.see(event);
     const { operations } = history;
     expect(operations.length).toBeGreaterThan(0);
     const unknowns = operations.filter(({ outcome }) => outcome === 'info');
@@ -49,7 +49,7 @@ describe('a history', () => {
 
 describe('monitors for several claims', () => {
   const [tiny] = fc.sample(anyGossip(2), 1);
-  const { events } = watch(tiny!);
+  const { events } = runTiny(tiny!);
 
   it('see every event, including facts, and return one verdict each', () => {
     const seen: number[] = [];
@@ -67,9 +67,9 @@ describe('monitors for several claims', () => {
         verdict: ({ events: count, cut }) => holds(`${count} ${cut}`, count, [1]),
       }),
     };
-    const court = judge([claim]);
-    for (const event of events) court.see(event);
-    expect(court.verdicts({ events: events.length, cut: false })).toEqual([
+    const monitors = createMonitors([claim]);
+    for (const event of events) monitors.see(event);
+    expect(monitors.verdicts({ events: events.length, cut: false })).toEqual([
       {
         claim: 'sees-everything',
         kind: 'always',

@@ -2,7 +2,7 @@
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { OperationOutcome, TraceEvent } from '../trace/event.ts';
-import { asData, byKey, type Keepable } from './kept.ts';
+import { serializeState, projectMap, type MonitorState } from './monitor-state.ts';
 
 export interface HistoryOperation {
   readonly node: NodeId;
@@ -25,7 +25,7 @@ export interface HistoryOperation {
   point: number;
 }
 
-export interface History {
+export interface HistoryRecorder {
   readonly operations: readonly HistoryOperation[];
   /** Records the event. Returns the operation that the event ends, if any. */
   see(event: TraceEvent): HistoryOperation | null;
@@ -35,28 +35,33 @@ export interface History {
    * Returns all operations by node. Each lists the operations that ended before it began, and its
    * position in its own node's execution order. Execution order across nodes is omitted.
    */
-  fullState(among?: Compared): Json;
+  fullState(scope?: ComparisonScope): Json;
 }
 
 /** The operations that each operation is compared with. */
-export type Compared = 'all' | 'those of its node';
+export type ComparisonScope = 'all' | 'those of its node';
 
-export function gatherHistory(): History {
+export function createHistoryRecorder(): HistoryRecorder {
   const operations: HistoryOperation[] = [];
   const open = new Map<string, HistoryOperation>();
   const byRequest = new Map<string, HistoryOperation>();
   return {
     operations,
     state: () =>
-      asData(byKey(open, ({ name, key, args, request }) => ({ name, key, args, request }))),
-    fullState: (among = 'all') =>
-      asData([byKey(open, (one) => placeOf(one, operations)), byNode(operations, among)]),
+      serializeState(
+        projectMap(open, ({ name, key, args, request }) => ({ name, key, args, request })),
+      ),
+    fullState: (scope = 'all') =>
+      serializeState([
+        projectMap(open, (one) => findIndexInNode(one, operations)),
+        groupByNode(operations, scope),
+      ]),
     see(event) {
       if (event.kind === 'fact') {
-        const asked = POINTS.has(event.type) ? byRequest.get(event.request) : undefined;
+        const requested = POINTS.has(event.type) ? byRequest.get(event.request) : undefined;
         // Only the first execution counts, so that the checker can detect the effects of later
         // ones.
-        if (asked && asked.point < 0) asked.point = event.index;
+        if (requested && requested.point < 0) requested.point = event.index;
         return null;
       }
       const id = `${event.node} ${event.n}`;
@@ -79,13 +84,16 @@ export function hasReply({ outcome }: HistoryOperation): boolean {
   return outcome === 'ok' || outcome === 'fail';
 }
 
-function byNode(operations: readonly HistoryOperation[], among: Compared): Keepable {
-  const nodes = new Map<NodeId, Keepable[]>();
+function groupByNode(
+  operations: readonly HistoryOperation[],
+  scope: ComparisonScope,
+): MonitorState {
+  const nodes = new Map<NodeId, MonitorState[]>();
   for (const operation of operations) {
     const { node, name, key, args, request, outcome, value, error, begun, point } = operation;
     const own = operations.filter((one) => one.node === node);
-    const before = (among === 'all' ? operations : own).filter(({ ended }) => ended < begun);
-    const after = new Set(before.map((one) => `${one.node} ${placeOf(one, operations)}`));
+    const before = (scope === 'all' ? operations : own).filter(({ ended }) => ended < begun);
+    const after = new Set(before.map((one) => `${one.node} ${findIndexInNode(one, operations)}`));
     const done = own.filter((one) => 0 <= one.point && one.point <= point).length;
     const kept = { name, key, args, request, outcome, value, error, after, done };
     nodes.set(node, [...(nodes.get(node) ?? []), kept]);
@@ -94,7 +102,10 @@ function byNode(operations: readonly HistoryOperation[], among: Compared): Keepa
 }
 
 /** Returns the operation's index among the operations of its node. */
-function placeOf(operation: HistoryOperation, operations: readonly HistoryOperation[]): number {
+function findIndexInNode(
+  operation: HistoryOperation,
+  operations: readonly HistoryOperation[],
+): number {
   return operations.filter(({ node }) => node === operation.node).indexOf(operation);
 }
 

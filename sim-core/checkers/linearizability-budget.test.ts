@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { drawn } from '../testing/drawing.ts';
+import { parseDrawing } from '../testing/drawing.ts';
 import { checkLinearizability } from './linearizability.ts';
-import { anyModel } from './models/all.ts';
+import { toAnyModel } from './models/all.ts';
 import { register } from './models/register.ts';
 
 const NO = 'not linearizable';
-const model = anyModel(register);
+const model = toAnyModel(register);
 
 describe('the step budget', () => {
   // Twelve concurrent writes, and a reader that sees the value change more than twelve times.
@@ -13,11 +13,11 @@ describe('the step budget', () => {
   const turns = Array.from({ length: 15 }, (_, i) => `|- r${i % 3} -|`).join(' ');
   const hard = [...writes.map((line) => `${line} ${'-'.repeat(150)}|`), `M      ${turns}`];
   const drawing = hard.join('\n');
-  const LITTLE = { budget: 500, initial: { x: '0' } };
+  const SMALL_BUDGET = { budget: 500, initial: { x: '0' } };
 
   it('gives "unknown" with search statistics when it is too small', () => {
-    const history = drawn(drawing);
-    const gaveUp = checkLinearizability(model, history, LITTLE);
+    const history = parseDrawing(drawing);
+    const gaveUp = checkLinearizability(model, history, SMALL_BUDGET);
     expect(gaveUp).toMatchObject({ answer: 'unknown', key: 'x' });
     if (gaveUp.answer !== 'unknown') return;
     const [longest] = gaveUp.longest;
@@ -30,32 +30,34 @@ describe('the step budget', () => {
   });
 
   it('gives the same result every time', () => {
-    const ask = () => checkLinearizability(model, drawn(drawing), LITTLE);
-    expect(ask()).toEqual(ask());
+    const check = () => checkLinearizability(model, parseDrawing(drawing), SMALL_BUDGET);
+    expect(check()).toEqual(check());
   });
 
   it('gives a definite result when it is large enough', () => {
-    const { initial } = LITTLE;
+    const { initial } = SMALL_BUDGET;
     const fewer = drawing.slice(0, drawing.indexOf('|- r2')).trimEnd();
-    expect(checkLinearizability(model, drawn(drawing), { initial }).answer).toBe(NO);
-    expect(checkLinearizability(model, drawn(fewer), { initial }).answer).toBe('linearizable');
+    expect(checkLinearizability(model, parseDrawing(drawing), { initial }).answer).toBe(NO);
+    expect(checkLinearizability(model, parseDrawing(fewer), { initial }).answer).toBe(
+      'linearizable',
+    );
   });
 
   it('does not hide a violation on another key', () => {
-    const beside = `${drawing}\nN  |- y:w1 -|  |- y:r2 -|`;
-    expect(checkLinearizability(model, drawn(beside), LITTLE)).toMatchObject({
+    const withOtherKey = `${drawing}\nN  |- y:w1 -|  |- y:r2 -|`;
+    expect(checkLinearizability(model, parseDrawing(withOtherKey), SMALL_BUDGET)).toMatchObject({
       answer: NO,
       key: 'y',
     });
     const fine = `${drawing}\nN  |- y:w1 -|  |- y:r1 -|`;
-    expect(checkLinearizability(model, drawn(fine), LITTLE)).toMatchObject({
+    expect(checkLinearizability(model, parseDrawing(fine), SMALL_BUDGET)).toMatchObject({
       answer: 'unknown',
       key: 'x',
     });
   });
 
   it('covers all keys, so two hard keys get half each', () => {
-    const history = drawn(drawing).flatMap((one) => {
+    const history = parseDrawing(drawing).flatMap((one) => {
       const [begun, ended] = [2 * one.begun, 2 * one.ended];
       return [
         { ...one, begun, ended },
@@ -69,8 +71,8 @@ describe('the step budget', () => {
   });
 
   it('leaves enough for the other keys when one key is hard', () => {
-    const beside = `${drawing}\nN  |- y:w1 -|  |- y:w1 -|  |- y:w2 -|  |- y:r1 -|`;
-    expect(checkLinearizability(model, drawn(beside), LITTLE)).toMatchObject({
+    const withOtherKey = `${drawing}\nN  |- y:w1 -|  |- y:w1 -|  |- y:w2 -|  |- y:r1 -|`;
+    expect(checkLinearizability(model, parseDrawing(withOtherKey), SMALL_BUDGET)).toMatchObject({
       answer: NO,
       key: 'y',
     });

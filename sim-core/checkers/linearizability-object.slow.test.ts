@@ -2,11 +2,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyHistory, SMALL, type HistoryStyle } from '../testing/any-history.ts';
-import { culpritOf, explains, isLinearizable, keepsRealTime } from '../testing/brute-force.ts';
-import { initialOf } from './linearizability.ts';
-import { ObjectJudge } from './linearizability-object.ts';
+import {
+  findCulprit,
+  isLinearization,
+  isLinearizable,
+  respectsRealTime,
+} from '../testing/brute-force.ts';
+import { getInitialState } from './linearizability.ts';
+import { ObjectChecker } from './linearizability-object.ts';
 import { MODELS } from './models/all.ts';
-import { tellingOperations } from './search/problem.ts';
+import { filterInformative } from './search/problem.ts';
 
 const models = MODELS.map((model) => [model.name, model] as const);
 
@@ -24,33 +29,33 @@ describe.each(models)('a %s checked without the first search', (_, model) => {
     const answers = new Set<string>();
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
       const objects = { model, initial };
-      const operations = tellingOperations(model, history);
-      const begins = initialOf(model, 'x', { initial });
-      const judge = new ObjectJudge({
+      const operations = filterInformative(model, history);
+      const initialState = getInitialState(model, 'x', { initial });
+      const checker = new ObjectChecker({
         ...objects,
         key: 'x',
         operations,
         isPart: false,
-        initial: begins,
+        initial: initialState,
       });
-      const first = judge.firstPass(0, 0);
-      const judged = first.answer === 'unknown' ? judge.retry(Infinity) : first;
-      expect(judged.answer).toBe(
+      const first = checker.firstPass(0, 0);
+      const result = first.answer === 'unknown' ? checker.retry(Infinity) : first;
+      expect(result.answer).toBe(
         isLinearizable(objects, history) ? 'linearizable' : 'not linearizable',
       );
-      answers.add(judged.answer);
-      if (judged.answer === 'linearizable') {
-        expect(explains(objects, judged.order, operations)).toBe(true);
+      answers.add(result.answer);
+      if (result.answer === 'linearizable') {
+        expect(isLinearization(objects, result.order, operations)).toBe(true);
       }
-      if (judged.answer !== 'not linearizable') return;
-      const { culprit, longest } = judged;
+      if (result.answer !== 'not linearizable') return;
+      const { culprit, longest } = result;
       // A partition of a set may fail later than the whole set does.
-      const ended = culpritOf(objects, operations)?.ended ?? Infinity;
+      const ended = findCulprit(objects, operations)?.ended ?? Infinity;
       if (model.name === 'set') expect(ended).toBeLessThanOrEqual(culprit.ended);
       else expect(ended).toBe(culprit.ended);
       expect(operations).toContain(culprit);
       for (const { order } of longest) {
-        expect(keepsRealTime([...order, culprit])).toBe(true);
+        expect(respectsRealTime([...order, culprit])).toBe(true);
         for (const one of order) expect(operations).toContain(one);
       }
     });

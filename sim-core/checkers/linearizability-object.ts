@@ -13,18 +13,23 @@
 import { assert } from '../base/assert.ts';
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from './history.ts';
-import type { GivenUp, KeyOrder, Linearizability, PartialOrder } from './linearizability.ts';
-import { glimpsesOf } from './linearizability-parts.ts';
+import type {
+  UndecidedSearch,
+  KeyOrder,
+  LinearizabilityResult,
+  PartialOrder,
+} from './linearizability.ts';
+import { projectPartitions } from './linearizability-parts.ts';
 import type { AnyModel } from './models/all.ts';
 import { isList } from './models/model.ts';
-import { lookingAhead } from './search/ahead.ts';
-import { chainsInTime } from './search/chains.ts';
-import { problemOf } from './search/problem.ts';
+import { createLookaheadProblem } from './search/lookahead.ts';
+import { buildRealTimeChains } from './search/chains.ts';
+import { createProblem } from './search/problem.ts';
 import { search, type Problem, type SearchResult } from './search/search.ts';
-import { plainCalls, type Clash, type PlainCalls, type QuickAnswer } from './unique/calls.ts';
-import { answerOfNothing } from './unique/nothing.ts';
-import { explainQueue } from './unique/queues.ts';
-import { explainRegister } from './unique/registers.ts';
+import { toPlainCalls, type Conflict, type PlainCalls, type QuickResult } from './unique/calls.ts';
+import { findImpossibleResult } from './unique/impossible-result.ts';
+import { checkQueue } from './unique/queues.ts';
+import { checkRegister } from './unique/registers.ts';
 
 /** The history of an object, or of one partition of it. */
 export interface ObjectHistory {
@@ -36,44 +41,47 @@ export interface ObjectHistory {
   readonly initial: Json;
 }
 
-export type Judged =
+export type ObjectResult =
   | ({ readonly answer: 'linearizable' } & KeyOrder)
-  | Exclude<Linearizability, { answer: 'linearizable' }>;
+  | Exclude<LinearizabilityResult, { answer: 'linearizable' }>;
 
-export const OWN = 'the store’s own order';
+export const STORE_ORDER = 'the store’s own order';
 
 /** Step budget for explaining a history that is already known not to be linearizable. */
-const TO_SHOW = 200_000;
+const EXPLANATION_BUDGET = 200_000;
 
 /** Longer histories are not bisected, because that searches them repeatedly. */
-const MOST_HALVED = 3000;
+const MAX_BISECTED = 3000;
 
-export class ObjectJudge {
+export class ObjectChecker {
   /** Search steps used so far. */
   steps = 0;
   private readonly storeOrder: HistoryOperation[] | null;
 
   constructor(private readonly object: ObjectHistory) {
-    this.storeOrder = storesOrder(object.operations);
+    this.storeOrder = getStoreOrder(object.operations);
   }
 
   /**
-   * @param share the budget for replaying the store's execution order
+   * @param replayBudget the budget for replaying the store's execution order
    * @param budget the budget for the search, in steps
    */
-  firstPass(share: number, budget: number): Judged {
+  firstPass(replayBudget: number, budget: number): ObjectResult {
     const { model, key, operations, initial } = this.object;
-    if (this.storeOrder && explains(model, { initial, budget: share }, this.storeOrder)) {
-      return { answer: 'linearizable', key, order: this.storeOrder, method: OWN };
+    if (
+      this.storeOrder &&
+      isValidOrder(model, { initial, budget: replayBudget }, this.storeOrder)
+    ) {
+      return { answer: 'linearizable', key, order: this.storeOrder, method: STORE_ORDER };
     }
-    const register = plainCalls(model, operations, ['write', 'read']);
-    const quick = quickly(this.object, register);
+    const register = toPlainCalls(model, operations, ['write', 'read']);
+    const quick = checkWithoutSearch(this.object, register);
     if (quick?.order) {
       return { answer: 'linearizable', key, order: quick.order, method: 'unique values' };
     }
-    const searched = { model, operations, initial, ...(register ? { kinds: register.kinds } : {}) };
-    const problem = problemOf(searched, chainsInTime(operations));
-    const found = this.search(problem, quick ? Math.min(budget, TO_SHOW) : budget);
+    const input = { model, operations, initial, ...(register ? { kinds: register.kinds } : {}) };
+    const problem = createProblem(input, buildRealTimeChains(operations));
+    const found = this.search(problem, quick ? Math.min(budget, EXPLANATION_BUDGET) : budget);
     if (found.answer === 'yes') return this.accept(found);
     if (found.answer === 'gave up') {
       // More steps can help even if this search ran out of memory, because lookahead needs less.
@@ -95,7 +103,7 @@ export class ObjectJudge {
   }
 
   /** Searches again from the start, with lookahead. */
-  retry(budget: number): Judged {
+  retry(budget: number): ObjectResult {
     const { operations } = this.object;
     const bad = this.findBadPartition(budget);
     if (bad) return bad;
@@ -108,18 +116,18 @@ export class ObjectJudge {
   /**
    * For an object with whole-object reads, finds a partition that is not linearizable by itself.
    */
-  private findBadPartition(budget: number): Judged | null {
+  private findBadPartition(budget: number): ObjectResult | null {
     const { model, operations } = this.object;
-    for (const part of glimpsesOf(model, operations)) {
-      const judge = new ObjectJudge({ ...this.object, operations: part, isPart: true });
-      const judged = judge.firstPass(budget, Math.min(budget, TO_SHOW));
-      this.steps += judge.steps;
-      if (judged.answer !== 'not linearizable') continue;
-      const [culprit = judged.culprit] = this.restoreOriginals([judged.culprit]);
-      const longest = judged.longest.map(({ order, state }) => {
+    for (const part of projectPartitions(model, operations)) {
+      const checker = new ObjectChecker({ ...this.object, operations: part, isPart: true });
+      const result = checker.firstPass(budget, Math.min(budget, EXPLANATION_BUDGET));
+      this.steps += checker.steps;
+      if (result.answer !== 'not linearizable') continue;
+      const [culprit = result.culprit] = this.restoreOriginals([result.culprit]);
+      const longest = result.longest.map(({ order, state }) => {
         return { order: this.restoreOriginals(order), state };
       });
-      return { ...judged, culprit, longest };
+      return { ...result, culprit, longest };
     }
     return null;
   }
@@ -132,7 +140,7 @@ export class ObjectJudge {
 
   private ahead(operations: readonly HistoryOperation[]) {
     const { model, initial } = this.object;
-    return lookingAhead({ model, operations, initial }, chainsInTime(operations));
+    return createLookaheadProblem({ model, operations, initial }, buildRealTimeChains(operations));
   }
 
   private search(problem: Problem, budget: number): SearchResult {
@@ -141,19 +149,26 @@ export class ObjectJudge {
     return found;
   }
 
-  private accept({ order }: SearchResult): Judged {
+  private accept({ order }: SearchResult): ObjectResult {
     const { key, operations } = this.object;
-    return { answer: 'linearizable', key, order: placed(operations, order), method: 'search' };
+    return {
+      answer: 'linearizable',
+      key,
+      order: selectOperations(operations, order),
+      method: 'search',
+    };
   }
 
   /** Builds the refutation for a known conflict, with a partial order if one is found quickly. */
-  private refute(clash: Clash): Judged {
+  private refute(clash: Conflict): ObjectResult {
     const { key, operations } = this.object;
     const culprit = this.findCulprit() ?? clash.culprit;
     const against = culprit === clash.culprit ? clash.against : null;
-    const before = untilEndOf(culprit, operations).filter((one) => one.begun !== culprit.begun);
-    const found = search(this.ahead(before), TO_SHOW);
-    const order = this.restoreOriginals(placed(before, found.order));
+    const before = truncateAtReturn(culprit, operations).filter(
+      (one) => one.begun !== culprit.begun,
+    );
+    const found = search(this.ahead(before), EXPLANATION_BUDGET);
+    const order = this.restoreOriginals(selectOperations(before, found.order));
     const longest = found.answer === 'yes' ? [this.partial(order, culprit)] : [];
     return {
       answer: 'not linearizable',
@@ -171,15 +186,15 @@ export class ObjectJudge {
    */
   private findCulprit(): HistoryOperation | null {
     const { operations } = this.object;
-    if (operations.length > MOST_HALVED) return null;
+    if (operations.length > MAX_BISECTED) return null;
     const ended = operations.filter((one) => one.ended !== Infinity);
     ended.sort((a, b) => a.ended - b.ended);
     let [low, high] = [0, ended.length - 1];
     while (low < high) {
       const middle = (low + high) >>> 1;
       const last = ended[middle];
-      const known = last ? untilEndOf(last, operations) : [];
-      const { answer } = search(this.ahead(known), TO_SHOW);
+      const known = last ? truncateAtReturn(last, operations) : [];
+      const { answer } = search(this.ahead(known), EXPLANATION_BUDGET);
       if (answer === 'gave up') return null;
       if (answer === 'yes') low = middle + 1;
       else high = middle;
@@ -187,11 +202,13 @@ export class ObjectJudge {
     return ended[high] ?? null;
   }
 
-  private stuck({ due: number, longest }: SearchResult): Pick<GivenUp, 'due' | 'longest'> {
+  private stuck({ due: number, longest }: SearchResult): Pick<UndecidedSearch, 'due' | 'longest'> {
     const { operations } = this.object;
     const due = operations[number];
     assert(due !== undefined, 'an incomplete order must have a due operation');
-    const orders = longest.map(({ order }) => this.partial(placed(operations, order), due));
+    const orders = longest.map(({ order }) =>
+      this.partial(selectOperations(operations, order), due),
+    );
     return { due, longest: orders };
   }
 
@@ -205,14 +222,14 @@ export class ObjectJudge {
     return { order, state: model.words(state, isPart ? due : null) };
   }
 
-  private giveUp(found: SearchResult): Judged {
+  private giveUp(found: SearchResult): ObjectResult {
     const { key, operations } = this.object;
     const { due, longest } = this.stuck(found);
-    const tried: GivenUp['stats'] = {
+    const tried: UndecidedSearch['stats'] = {
       steps: this.steps,
       operations: operations.length,
       placed: longest[0]?.order.length ?? 0,
-      open: chainsInTime(operations).first.length,
+      open: buildRealTimeChains(operations).first.length,
       triedStoreOrder: this.storeOrder !== null,
       isFull: found.isFull,
     };
@@ -221,7 +238,7 @@ export class ObjectJudge {
 }
 
 /** Returns the history up to the return of `last`. Operations still open become pending. */
-function untilEndOf(
+function truncateAtReturn(
   last: HistoryOperation,
   operations: readonly HistoryOperation[],
 ): HistoryOperation[] {
@@ -230,7 +247,7 @@ function untilEndOf(
 }
 
 /** Looks up operations by index. */
-export function placed(
+export function selectOperations(
   operations: readonly HistoryOperation[],
   numbers: Iterable<number>,
 ): HistoryOperation[] {
@@ -243,17 +260,17 @@ export function placed(
 }
 
 /** Returns the store's execution order, or null if a completed operation has no execution point. */
-function storesOrder(operations: readonly HistoryOperation[]): HistoryOperation[] | null {
+function getStoreOrder(operations: readonly HistoryOperation[]): HistoryOperation[] | null {
   if (operations.some(({ point, ended }) => point < 0 && ended !== Infinity)) return null;
-  const told = operations.filter(({ point }) => point >= 0);
-  return told.sort((a, b) => a.point - b.point);
+  const executed = operations.filter(({ point }) => point >= 0);
+  return executed.sort((a, b) => a.point - b.point);
 }
 
 /**
  * True if the order respects real time and is legal for the model. Also returns false if the states
  * grow so large that the replay would cost more than a search.
  */
-function explains(
+function isValidOrder(
   model: AnyModel,
   { initial, budget }: { readonly initial: Json; readonly budget: number },
   order: readonly HistoryOperation[],
@@ -272,10 +289,13 @@ function explains(
   return true;
 }
 
-function quickly(object: ObjectHistory, register: PlainCalls | null): QuickAnswer | null {
+function checkWithoutSearch(
+  object: ObjectHistory,
+  register: PlainCalls | null,
+): QuickResult | null {
   const { model, operations, initial } = object;
-  if (register?.isUnique) return explainRegister(register.calls, initial);
-  const queue = register ? null : plainCalls(model, operations, ['enqueue', 'dequeue', 'empty']);
-  const known = queue && isList(initial) ? explainQueue(queue.calls, initial) : null;
-  return known ?? answerOfNothing(object);
+  if (register?.isUnique) return checkRegister(register.calls, initial);
+  const queue = register ? null : toPlainCalls(model, operations, ['enqueue', 'dequeue', 'empty']);
+  const known = queue && isList(initial) ? checkQueue(queue.calls, initial) : null;
+  return known ?? findImpossibleResult(object);
 }

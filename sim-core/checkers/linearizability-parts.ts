@@ -8,16 +8,16 @@ import type { HistoryOperation } from './history.ts';
 import type { AnyModel } from './models/all.ts';
 
 /** Maximum of partitions times operations. Larger histories are not projected. */
-const MOST_GLIMPSES = 2_000_000;
+const MAX_PROJECTIONS = 2_000_000;
 
 /** Yields the projected history of each partition. Yields nothing without whole-object reads. */
-export function* glimpsesOf(
+export function* projectPartitions(
   model: AnyModel,
   operations: readonly HistoryOperation[],
 ): Generator<readonly HistoryOperation[]> {
   if (!model.project) return;
-  const parts = groupsBy(operations, (operation) => model.part?.(operation) ?? null);
-  if (!parts.has(null) || parts.size * operations.length > MOST_GLIMPSES) return;
+  const parts = groupBy(operations, (operation) => model.part?.(operation) ?? null);
+  if (!parts.has(null) || parts.size * operations.length > MAX_PROJECTIONS) return;
   for (const [part, [about]] of parts) {
     if (part === null || !about) continue;
     yield operations.flatMap((one) => {
@@ -29,21 +29,21 @@ export function* glimpsesOf(
 }
 
 /** Splits the operations by partition, unless one of them reads the whole object. */
-export function partsOf(
+export function splitPartitions(
   model: AnyModel,
   operations: readonly HistoryOperation[],
 ): (readonly HistoryOperation[])[] {
-  const parts = groupsBy(operations, (operation) => model.part?.(operation) ?? null);
+  const parts = groupBy(operations, (operation) => model.part?.(operation) ?? null);
   return parts.has(null) ? [operations] : [...parts.values()];
 }
 
-export function groupsBy<Key, Operation>(
+export function groupBy<Key, Operation>(
   operations: readonly Operation[],
-  keyOf: (operation: Operation) => Key,
+  getKey: (operation: Operation) => Key,
 ): Map<Key, Operation[]> {
   const groups = new Map<Key, Operation[]>();
   for (const operation of operations) {
-    const key = keyOf(operation);
+    const key = getKey(operation);
     const group = groups.get(key);
     if (group) group.push(operation);
     else groups.set(key, [operation]);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../base/json.ts';
-import { drawn } from '../testing/drawing.ts';
+import { parseDrawing } from '../testing/drawing.ts';
 import { checkLinearizability } from './linearizability.ts';
-import { anyModel, type AnyModel } from './models/all.ts';
+import { toAnyModel, type AnyModel } from './models/all.ts';
 import { counter } from './models/counter.ts';
 import { entryStore } from './models/entry-store.ts';
 import { keyValue } from './models/key-value.ts';
@@ -319,7 +319,7 @@ describe('the result', () => {
       A  |------- w1 -------|
       B     |- r0 -|  |- r1 -|
     `;
-    expect(found(REGISTER, drawing)).toMatchObject({
+    expect(runChecker(REGISTER, drawing)).toMatchObject({
       answer: YES,
       keys: [{ key: 'x', order: [{ value: '0' }, { name: 'write' }, { value: '1' }] }],
     });
@@ -330,7 +330,7 @@ describe('the result', () => {
       A  |- w1 -|   |---- w2 ----|
       B                |- r0 -|
     `;
-    const bad = found(REGISTER, drawing);
+    const bad = runChecker(REGISTER, drawing);
     expect(bad).toMatchObject({ answer: NO, key: 'x', culprit: { name: 'read', value: '0' } });
     if (bad.answer !== NO) return;
     expect(bad.states.toSorted()).toEqual(['holds 1', 'holds 2']);
@@ -344,33 +344,33 @@ describe('the result', () => {
       A  |- a:w1 -|  |- b:w1 -|  |- c:w1 -|
       B                                      |- c:r2 -|  |- b:r2 -|
     `;
-    expect(found(REGISTER, drawing)).toMatchObject({ answer: NO, key: 'b' });
+    expect(runChecker(REGISTER, drawing)).toMatchObject({ answer: NO, key: 'b' });
   });
 });
 
-interface Object {
+interface TestObject {
   readonly model: AnyModel;
   readonly initial?: Json;
 }
 
-const REGISTER: Object = { model: anyModel(register), initial: '0' };
-const CAS: Object = { model: anyModel(casRegister), initial: '0' };
-const QUEUE: Object = { model: anyModel(queue) };
-const SET: Object = { model: anyModel(set) };
-const MUTEX: Object = { model: anyModel(mutex) };
-const COUNTER: Object = { model: anyModel(counter) };
-const TEXT: Object = { model: anyModel(keyValue) };
-const ENTRY: Object = { model: anyModel(entryStore) };
+const REGISTER: TestObject = { model: toAnyModel(register), initial: '0' };
+const CAS: TestObject = { model: toAnyModel(casRegister), initial: '0' };
+const QUEUE: TestObject = { model: toAnyModel(queue) };
+const SET: TestObject = { model: toAnyModel(set) };
+const MUTEX: TestObject = { model: toAnyModel(mutex) };
+const COUNTER: TestObject = { model: toAnyModel(counter) };
+const TEXT: TestObject = { model: toAnyModel(keyValue) };
+const ENTRY: TestObject = { model: toAnyModel(entryStore) };
 
-function check(object: Object) {
-  const answer = (drawing: string) => expect(found(object, drawing).answer, drawing);
+function check(object: TestObject) {
+  const answer = (drawing: string) => expect(runChecker(object, drawing).answer, drawing);
   return {
     accepts: (drawing: string) => answer(drawing).toBe(YES),
     refuses: (drawing: string) => answer(drawing).toBe(NO),
   };
 }
 
-function found({ model, initial: begins }: Object, drawing: string) {
+function runChecker({ model, initial: begins }: TestObject, drawing: string) {
   const initial = begins === undefined ? {} : { x: begins };
-  return checkLinearizability(model, drawn(drawing), { initial });
+  return checkLinearizability(model, parseDrawing(drawing), { initial });
 }

@@ -19,16 +19,16 @@
  */
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from './history.ts';
-import { ObjectJudge, OWN, type Judged } from './linearizability-object.ts';
-import { groupsBy, partsOf } from './linearizability-parts.ts';
-import { merged } from './merged.ts';
+import { ObjectChecker, STORE_ORDER, type ObjectResult } from './linearizability-object.ts';
+import { groupBy, splitPartitions } from './linearizability-parts.ts';
+import { mergeOrders } from './merge-orders.ts';
 import type { AnyModel } from './models/all.ts';
-import { tellingOperations, USUAL_BUDGET } from './search/problem.ts';
+import { filterInformative, DEFAULT_BUDGET } from './search/problem.ts';
 
-export type Linearizability =
+export type LinearizabilityResult =
   | { readonly answer: 'linearizable'; readonly keys: readonly KeyOrder[] }
   | ({ readonly answer: 'not linearizable' } & Refutation)
-  | ({ readonly answer: 'unknown' } & GivenUp);
+  | ({ readonly answer: 'unknown' } & UndecidedSearch);
 
 /** A linearization of all operations on one key. */
 export interface KeyOrder {
@@ -61,7 +61,7 @@ export interface PartialOrder {
   readonly state: string;
 }
 
-export interface GivenUp {
+export interface UndecidedSearch {
   readonly key: string;
   /** The operation that must come next in the orders that got furthest. */
   readonly due: HistoryOperation;
@@ -91,95 +91,99 @@ export interface LinearizabilityOptions {
 }
 
 /** The checkers for one key: one per partition if no operation reads the whole object. */
-interface KeyJudge {
+interface KeyChecker {
   readonly key: string;
-  readonly parts: readonly ObjectJudge[];
-  readonly results: Judged[];
+  readonly parts: readonly ObjectChecker[];
+  readonly results: ObjectResult[];
 }
 
 /** The first pass gets 1/20 of an object's budget, up to a fixed maximum. */
-const FIRST_LOOK = 20;
-const LONGEST_LOOK = 1_000_000;
+const FIRST_PASS_DIVISOR = 20;
+const MAX_FIRST_PASS = 1_000_000;
 
 /** @param history operations in order of invocation */
 export function checkLinearizability(
   model: AnyModel,
   history: readonly HistoryOperation[],
   options: LinearizabilityOptions = {},
-): Linearizability {
-  const keys = [...groupsBy(tellingOperations(model, history), ({ key }) => key)].map(
-    ([key, operations]): KeyJudge => {
-      const initial = initialOf(model, key, options);
-      const parts = partsOf(model, operations);
+): LinearizabilityResult {
+  const keys = [...groupBy(filterInformative(model, history), ({ key }) => key)].map(
+    ([key, operations]): KeyChecker => {
+      const initial = getInitialState(model, key, options);
+      const parts = splitPartitions(model, operations);
       const isPart = parts.length > 1;
-      const judges = parts.map((part) => {
-        return new ObjectJudge({ model, key, operations: part, isPart, initial });
+      const checkers = parts.map((part) => {
+        return new ObjectChecker({ model, key, operations: part, isPart, initial });
       });
-      return { key, parts: judges, results: [] };
+      return { key, parts: checkers, results: [] };
     },
   );
-  const budget = options.budget ?? USUAL_BUDGET;
-  const share = Math.floor(budget / Math.max(1, partsIn(keys)));
-  const look = Math.min(LONGEST_LOOK, Math.floor(share / FIRST_LOOK));
+  const budget = options.budget ?? DEFAULT_BUDGET;
+  const perPart = Math.floor(budget / Math.max(1, countParts(keys)));
+  const firstPassBudget = Math.min(MAX_FIRST_PASS, Math.floor(perPart / FIRST_PASS_DIVISOR));
   for (const { key, parts, results } of keys) {
-    for (const part of parts) results.push(part.firstPass(share, look));
-    const whole = judgementOfParts(key, results);
+    for (const part of parts) results.push(part.firstPass(perPart, firstPassBudget));
+    const whole = combineResults(key, results);
     if (whole.answer === 'not linearizable') return whole;
   }
-  const refuted = inRounds(keys, budget);
+  const refuted = searchInRounds(keys, budget);
   if (refuted) return refuted;
-  const wholes = keys.map(({ key, results }) => judgementOfParts(key, results));
-  const unknown = wholes.find(({ answer }) => answer === 'unknown');
+  const keyResults = keys.map(({ key, results }) => combineResults(key, results));
+  const unknown = keyResults.find(({ answer }) => answer === 'unknown');
   if (unknown?.answer === 'unknown') return unknown;
-  const orders = wholes.flatMap((whole) => (whole.answer === 'linearizable' ? [whole] : []));
+  const orders = keyResults.flatMap((whole) => (whole.answer === 'linearizable' ? [whole] : []));
   return { answer: 'linearizable', keys: orders };
 }
 
 /** Each round searches from the start, so it is only worthwhile with a much larger budget. */
-function inRounds(keys: readonly KeyJudge[], budget: number): Linearizability | null {
+function searchInRounds(keys: readonly KeyChecker[], budget: number): LinearizabilityResult | null {
   const spent = (): number => {
     return keys.reduce((sum, { parts }) => parts.reduce((all, { steps }) => all + steps, sum), 0);
   };
   for (let last = 0; ;) {
-    const count = keys.reduce((sum, { results }) => sum + results.filter(isOpen).length, 0);
-    const share = Math.floor((budget - spent()) / Math.max(1, count));
-    if (count === 0 || share < 1 || share < 2 * last) return null;
-    last = share;
+    const count = keys.reduce((sum, { results }) => sum + results.filter(canRetry).length, 0);
+    const perPart = Math.floor((budget - spent()) / Math.max(1, count));
+    if (count === 0 || perPart < 1 || perPart < 2 * last) return null;
+    last = perPart;
     for (const { key, parts, results } of keys) {
-      parts.forEach((part, place) => {
-        if (results[place] && isOpen(results[place])) results[place] = part.retry(share);
+      parts.forEach((part, index) => {
+        if (results[index] && canRetry(results[index])) results[index] = part.retry(perPart);
       });
-      const whole = judgementOfParts(key, results);
+      const whole = combineResults(key, results);
       if (whole.answer === 'not linearizable') return whole;
     }
   }
 }
 
 /** True if more steps may decide the result. */
-function isOpen(judged: Judged): boolean {
-  return judged.answer === 'unknown' && !judged.stats.isFull;
+function canRetry(results: ObjectResult): boolean {
+  return results.answer === 'unknown' && !results.stats.isFull;
 }
 
-function partsIn(keys: readonly KeyJudge[]): number {
+function countParts(keys: readonly KeyChecker[]): number {
   return keys.reduce((sum, { parts }) => sum + parts.length, 0);
 }
 
 /** Combines the partitions' results. Of several violations, the earliest is reported. */
-function judgementOfParts(key: string, parts: readonly Judged[]): Judged {
+function combineResults(key: string, parts: readonly ObjectResult[]): ObjectResult {
   const [only] = parts;
   if (only && parts.length === 1) return only;
   const bad = parts.filter((one) => one.answer === 'not linearizable');
   const [first] = bad.sort((a, b) => a.culprit.ended - b.culprit.ended);
   const unknown = parts.find(({ answer }) => answer === 'unknown');
   const orders = parts.flatMap((one) => (one.answer === 'linearizable' ? [one.order] : []));
-  const way = parts.every((one) => one.answer === 'linearizable' && one.method === OWN)
-    ? OWN
+  const method = parts.every((one) => one.answer === 'linearizable' && one.method === STORE_ORDER)
+    ? STORE_ORDER
     : 'search';
-  return first ?? unknown ?? { answer: 'linearizable', key, order: merged(orders), method: way };
+  return first ?? unknown ?? { answer: 'linearizable', key, order: mergeOrders(orders), method };
 }
 
 /** Returns the state of an object before its first operation. */
-export function initialOf(model: AnyModel, key: string, { initial }: LinearizabilityOptions): Json {
+export function getInitialState(
+  model: AnyModel,
+  key: string,
+  { initial }: LinearizabilityOptions,
+): Json {
   const first = initial && Object.hasOwn(initial, key) ? (initial[key] ?? null) : model.initial;
   return model.normal?.(first) ?? first;
 }

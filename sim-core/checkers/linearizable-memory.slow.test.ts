@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { canonical, type Json } from '../base/json.ts';
 import type { Instant } from '../base/time.ts';
 import { anyHistory, SMALL } from '../testing/any-history.ts';
-import { MemoryTrial } from '../testing/memory-laws.ts';
+import { MemoryChecker } from '../testing/memory-checker.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { HistoryOperation } from './history.ts';
 import { checkLinearizability } from './linearizability.ts';
 import { linearizableMemory } from './linearizable-memory.ts';
 import { linearizable } from './linearizable.ts';
-import { recall } from './memory.ts';
-import { anyModel, MODELS } from './models/all.ts';
+import { replayClaim } from './memory.ts';
+import { toAnyModel, MODELS } from './models/all.ts';
 import { register } from './models/register.ts';
 
 const WORDS = { name: 'linearizable', kind: 'always', sentence: '', source: '' } as const;
@@ -25,11 +25,11 @@ describe.each(MODELS)('the online monitor for a $name', (model) => {
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
       const claim = linearizable(WORDS, model, { initial });
       const memory = linearizableMemory(model, { initial });
-      const events = eventsOf(history);
-      const { outcome } = recall(claim, memory, events, false);
+      const events = toEvents(history);
+      const { outcome } = replayClaim(claim, memory, events, false);
       const { answer } = checkLinearizability(model, history, { initial });
       expect(outcome).toBe(answer === 'linearizable' ? 'holds' : 'violated');
-      expect(new MemoryTrial(claim, memory).findProblem(events, false)).toBeNull();
+      expect(new MemoryChecker(claim, memory).findProblem(events, false)).toBeNull();
       outcomes.add(outcome);
     });
     fc.assert(property, { numRuns: 200 });
@@ -38,10 +38,10 @@ describe.each(MODELS)('the online monitor for a $name', (model) => {
 });
 
 describe('the monitor state for a register', () => {
-  const model = anyModel(register);
-  const keptOf = (...history: readonly Call[]) => {
+  const model = toAnyModel(register);
+  const getState = (...history: readonly Call[]) => {
     const claim = linearizable(WORDS, model);
-    return recall(claim, linearizableMemory(model, {}), eventsOf(history), true).state;
+    return replayClaim(claim, linearizableMemory(model, {}), toEvents(history), true).state;
   };
   const write = (node: string, value: number, begun: number, ended: number): Call => {
     const told = { outcome: 'ok', value: null, error: '' } as const;
@@ -49,26 +49,28 @@ describe('the monitor state for a register', () => {
   };
 
   it('excludes overwritten values', () => {
-    expect(keptOf(write('A', 1, 0, 1), write('B', 2, 2, 3))).toEqual(keptOf(write('A', 2, 0, 1)));
+    expect(getState(write('A', 1, 0, 1), write('B', 2, 2, 3))).toEqual(
+      getState(write('A', 2, 0, 1)),
+    );
   });
 
   it('records which values an open read could have seen', () => {
     const read: Call = { ...write('B', 0, 0, Infinity), name: 'read', args: {}, outcome: 'info' };
-    const after = (value: number) => keptOf(read, write('A', value, 1, 2), write('A', 3, 3, 4));
+    const after = (value: number) => getState(read, write('A', value, 1, 2), write('A', 3, 3, 4));
     expect(after(1)).not.toEqual(after(2));
   });
 
   it('includes both values of two concurrent writes, whichever began first', () => {
-    const kept = keptOf(write('A', 1, 0, 2), write('B', 2, 1, 3));
-    expect(keptOf(write('A', 1, 1, 3), write('B', 2, 0, 2))).toEqual(kept);
-    expect(keptOf(write('A', 1, 0, 1), write('B', 2, 2, 3))).not.toEqual(kept);
+    const kept = getState(write('A', 1, 0, 2), write('B', 2, 1, 3));
+    expect(getState(write('A', 1, 1, 3), write('B', 2, 0, 2))).toEqual(kept);
+    expect(getState(write('A', 1, 0, 1), write('B', 2, 2, 3))).not.toEqual(kept);
   });
 });
 
 type Call = Omit<HistoryOperation, 'process' | 'request' | 'point'>;
 
 /** Half of the calls with an unknown outcome end at once with `info`. The rest stay open. */
-function eventsOf(history: readonly Call[]): TraceEvent[] {
+function toEvents(history: readonly Call[]): TraceEvent[] {
   const events = history.flatMap((call, n) => {
     const { node, name, key, args, begun, ended, outcome, value, error } = call;
     const told = (kind: 'begin' | 'end', index: number, why: string, data: Json): TraceEvent => ({

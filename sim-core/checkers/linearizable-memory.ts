@@ -16,26 +16,27 @@
  */
 import { canonical, type Json } from '../base/json.ts';
 import { holds, violated, type Monitor } from './claim.ts';
-import { gatherHistory, hasReply, type HistoryOperation } from './history.ts';
-import { asData, byKey, inAnyOrder } from './kept.ts';
-import { initialOf, type LinearizabilityOptions } from './linearizability.ts';
-import type { Memory } from './memory.ts';
+import { createHistoryRecorder, hasReply, type HistoryOperation } from './history.ts';
+import { serializeState, projectMap, countValues } from './monitor-state.ts';
+import { getInitialState, type LinearizabilityOptions } from './linearizability.ts';
+import type { ClaimMemory } from './memory.ts';
 import type { AnyModel } from './models/all.ts';
-import { same, type ModelCall } from './models/model.ts';
-import { tellingOperations } from './search/problem.ts';
+import { isEqualJson, type ModelCall } from './models/model.ts';
+import { filterInformative } from './search/problem.ts';
 
 export function linearizableMemory(
   model: AnyModel,
   options: LinearizabilityOptions,
-): Required<Omit<Memory, 'isAboutTheEnd'>> {
-  return { eventKinds: ['begin', 'end'], monitor: () => monitorOf(model, options) };
+): Required<Omit<ClaimMemory, 'isAboutTheEnd'>> {
+  return { eventKinds: ['begin', 'end'], monitor: () => createMonitor(model, options) };
 }
 
-function monitorOf(model: AnyModel, options: LinearizabilityOptions): Monitor {
-  const history = gatherHistory();
-  const objects = new Map<string, Places>();
-  const objectOf = (key: string): Places => {
-    const object = objects.get(key) ?? new Places(model, initialOf(model, key, options));
+function createMonitor(model: AnyModel, options: LinearizabilityOptions): Monitor {
+  const history = createHistoryRecorder();
+  const objects = new Map<string, Configurations>();
+  const getObject = (key: string): Configurations => {
+    const object =
+      objects.get(key) ?? new Configurations(model, getInitialState(model, key, options));
     objects.set(key, object);
     return object;
   };
@@ -46,10 +47,10 @@ function monitorOf(model: AnyModel, options: LinearizabilityOptions): Monitor {
       const call = event.kind === 'begin' ? history.operations.at(-1) : ended;
       if (!call) return;
       const id = `${event.node} ${event.n}`;
-      if (ended) objectOf(call.key).end(id, call);
-      else objectOf(call.key).begin(id, call);
+      if (ended) getObject(call.key).end(id, call);
+      else getObject(call.key).begin(id, call);
     },
-    state: () => (isStuck() ? 'violated' : asData(objects)),
+    state: () => (isStuck() ? 'violated' : serializeState(objects)),
     verdict: () =>
       isStuck()
         ? violated('No order of the calls explains every response.', [])
@@ -60,7 +61,7 @@ function monitorOf(model: AnyModel, options: LinearizabilityOptions): Monitor {
   };
 }
 
-interface Place {
+interface Configuration {
   readonly state: Json;
   /** For each open call that has taken effect, the state that it was applied to. */
   readonly met: ReadonlyMap<string, Json>;
@@ -69,8 +70,8 @@ interface Place {
 }
 
 /** All possible configurations of one object. */
-class Places {
-  private places: readonly Place[];
+class Configurations {
+  private places: readonly Configuration[];
   /** Calls that are still open, and calls that ended with an unknown outcome. */
   private readonly open = new Map<string, ModelCall>();
   private readonly unanswered = new Map<string, ModelCall>();
@@ -92,57 +93,60 @@ class Places {
   }
 
   end(id: string, call: HistoryOperation): void {
-    const isTelling = tellingOperations(this.model, [call]).length > 0;
-    const isUnknown = isTelling && call.outcome === 'info';
+    const isInformative = filterInformative(this.model, [call]).length > 0;
+    const isUnknown = isInformative && call.outcome === 'info';
     this.open.delete(id);
     if (isUnknown) this.unanswered.set(id, call);
-    const left = this.places.flatMap((place) => {
-      const met = place.met.get(id);
-      if (met === undefined) return isUnknown || !isTelling ? [place] : [];
-      const others = new Map([...place.met].filter(([other]) => other !== id));
-      if (isUnknown) return [{ ...place, met: others, spent: [...place.spent, id] }];
-      return isTelling && this.model.apply(met, call) ? [{ ...place, met: others }] : [];
+    const remaining = this.places.flatMap((config) => {
+      const met = config.met.get(id);
+      if (met === undefined) return isUnknown || !isInformative ? [config] : [];
+      const others = new Map([...config.met].filter(([other]) => other !== id));
+      if (isUnknown) return [{ ...config, met: others, spent: [...config.spent, id] }];
+      return isInformative && this.model.apply(met, call) ? [{ ...config, met: others }] : [];
     });
-    this.expand(left);
+    this.expand(remaining);
   }
 
   state(): Json {
-    const asked = ({ name, args }: ModelCall) => ({ name, args });
-    return asData({
-      open: byKey(this.open, asked),
-      unanswered: byKey(this.unanswered, asked),
-      places: inAnyOrder(this.places.map((place) => ({ ...place, spent: new Set(place.spent) }))),
+    const invocation = ({ name, args }: ModelCall) => ({ name, args });
+    return serializeState({
+      open: projectMap(this.open, invocation),
+      unanswered: projectMap(this.unanswered, invocation),
+      places: countValues(
+        this.places.map((config) => ({ ...config, spent: new Set(config.spent) })),
+      ),
     });
   }
 
   /** Expands the configurations. One that differs only by having spent more calls is redundant. */
-  private expand(first: readonly Place[]): void {
-    const found = new Map<string, readonly Place[]>();
+  private expand(first: readonly Configuration[]): void {
+    const found = new Map<string, readonly Configuration[]>();
     const queue = [...first];
-    for (const place of queue) {
-      const text = canonical([place.state, asData(place.met)]);
-      const alike = found.get(text) ?? [];
-      if (alike.some((other) => spendsNoMore(other, place))) continue;
-      found.set(text, [...alike.filter((other) => !spendsNoMore(place, other)), place]);
-      queue.push(...this.successors(place));
+    for (const config of queue) {
+      const text = canonical([config.state, serializeState(config.met)]);
+      const similar = found.get(text) ?? [];
+      if (similar.some((other) => spendsNoMore(other, config))) continue;
+      found.set(text, [...similar.filter((other) => !spendsNoMore(config, other)), config]);
+      queue.push(...this.successors(config));
     }
     this.places = [...found.values()].flat();
   }
 
   /** Yields the configurations in which one more call has taken effect. */
-  private *successors(place: Place): Generator<Place> {
-    const { state, met, spent } = place;
+  private *successors(config: Configuration): Generator<Configuration> {
+    const { state, met, spent } = config;
     for (const [id, call] of this.open) {
       const next = met.has(id) ? null : this.model.apply(state, call);
       if (next) yield { state: next.state, met: new Map(met).set(id, state), spent };
     }
     for (const [id, call] of this.unanswered) {
       const next = spent.includes(id) ? null : this.model.apply(state, call);
-      if (next && !same(next.state, state)) yield { state: next.state, met, spent: [...spent, id] };
+      if (next && !isEqualJson(next.state, state))
+        yield { state: next.state, met, spent: [...spent, id] };
     }
   }
 }
 
-function spendsNoMore(one: Place, other: Place): boolean {
+function spendsNoMore(one: Configuration, other: Configuration): boolean {
   return one.spent.every((id) => other.spent.includes(id));
 }

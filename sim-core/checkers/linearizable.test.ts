@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { drawn } from '../testing/drawing.ts';
+import { parseDrawing } from '../testing/drawing.ts';
 import { judgeHistory } from './linearizable.ts';
 import type { LinearizabilityOptions } from './linearizability.ts';
 import { MODELS, type AnyModel } from './models/all.ts';
@@ -82,25 +82,25 @@ describe('a violation is described with the operation that it conflicts with', (
         'up to that point.',
     ],
   ])('%s', (_, name, drawing, sentence) => {
-    expect(judge(name, drawing).sentence).toBe(sentence);
+    expect(check(name, drawing).sentence).toBe(sentence);
   });
 });
 
 describe('a judgement', () => {
   it('describes a failed cas by a numbered process on an object without a key', () => {
-    const calls = drawn('A |- w1 -| |- c1>2! -|');
+    const calls = parseDrawing('A |- w1 -| |- c1>2! -|');
     const history = calls.map((call) => ({ ...call, node: '1', key: '' }));
-    expect(judgeHistory(modelOf('cas-register'), history).sentence).toMatch(
+    expect(judgeHistory(findModel('cas-register'), history).sentence).toMatch(
       /^process 1's cas\(1 → 2\) failed \(mismatch\).*, but the register holds 1 /,
     );
   });
   it('lists a short order, and gives only the length of a long one', () => {
-    const few = judge('register', 'A |- w1 -| |- r1 -|');
+    const few = check('register', 'A |- w1 -| |- r1 -|');
     const order = "A's write of 1, A's read of 1";
     expect(few.sentence).toBe(`One order of the calls explains every response: ${order}.`);
-    const many = judge('register', `A ${'|- w1 -| '.repeat(20)}`);
+    const many = check('register', `A ${'|- w1 -| '.repeat(20)}`);
     expect(many.sentence).toBe('One order of the 20 calls explains every response.');
-    expect(judge('register', '').sentence).toBe(
+    expect(check('register', '').sentence).toBe(
       'No call got a response, so there is nothing to check.',
     );
   });
@@ -109,7 +109,7 @@ describe('a judgement', () => {
     const crowd = 'ABCDEFGH'
       .split('')
       .map((name, i) => `${name} |- w${i % 3} --------------------|`);
-    const { outcome, sentence, witness } = judge(
+    const { outcome, sentence, witness } = check(
       'register',
       [...crowd, 'R  |- r1 -||- r2 -||- r1 -|'].join('\n'),
       { budget: 40 },
@@ -127,7 +127,7 @@ describe('a judgement', () => {
   });
 
   it('includes each partial order and the operation that cannot come next', () => {
-    const { evidence } = judge(
+    const { evidence } = check(
       'register',
       `A |- w1 -|
        B |- w2 -|
@@ -140,33 +140,33 @@ describe('a judgement', () => {
   });
 
   it('includes execution points only for the store’s own order', () => {
-    const history = drawn('A |- w1 -| |- r1 -|');
+    const history = parseDrawing('A |- w1 -| |- r1 -|');
     const points = history.map((one) => ({ ...one, point: one.begun + 1 }));
-    const pointsOf = (operations: typeof history) =>
-      judgeHistory(modelOf('register'), operations).evidence?.orders.map(({ steps }) =>
+    const getPoints = (operations: typeof history) =>
+      judgeHistory(findModel('register'), operations).evidence?.orders.map(({ steps }) =>
         steps.map(({ point }) => point),
       );
-    expect(pointsOf(points)).toEqual([points.map(({ point }) => point)]);
-    expect(pointsOf(history)).toEqual([[undefined, undefined]]);
+    expect(getPoints(points)).toEqual([points.map(({ point }) => point)]);
+    expect(getPoints(history)).toEqual([[undefined, undefined]]);
   });
 
   it('omits orders that are too long to draw', () => {
-    const [first] = drawn('A |- w1 -|');
+    const [first] = parseDrawing('A |- w1 -|');
     const long = Array.from({ length: 6000 }, (_, n) => ({
       ...first!,
       begun: 2 * n,
       ended: 2 * n + 1,
     }));
-    const judgement = judgeHistory(modelOf('register'), long);
+    const judgement = judgeHistory(findModel('register'), long);
     expect(judgement.outcome).toBe('holds');
     expect(judgement.evidence).toBeUndefined();
   });
 });
 
-function judge(name: string, drawing: string, options: LinearizabilityOptions = {}) {
-  return judgeHistory(modelOf(name), drawn(drawing), options);
+function check(name: string, drawing: string, options: LinearizabilityOptions = {}) {
+  return judgeHistory(findModel(name), parseDrawing(drawing), options);
 }
 
-function modelOf(name: string): AnyModel {
+function findModel(name: string): AnyModel {
   return MODELS.find((model) => model.name === (name === 'text' ? 'key-value' : name))!;
 }

@@ -1,50 +1,50 @@
 /** Linearizability as a claim. Checks a run's history and produces a sentence and evidence. */
 import { unreachable } from '../base/assert.ts';
-import { aboutHistory } from './about-history.ts';
-import { blamedFor } from './blame.ts';
-import { holds, unknown, violated, type Claim, type ClaimWords, type Judgement } from './claim.ts';
+import { historyClaim } from './history-claim.ts';
+import { findBlamed } from './blame.ts';
+import { holds, unknown, violated, type Claim, type ClaimInfo, type Judgement } from './claim.ts';
 import {
-  evidenceOf,
-  MOST_LIT,
-  nounWords,
-  ownerWords,
-  pastWords,
-  stateWords,
-  witnessOf,
+  buildEvidence,
+  MAX_HIGHLIGHTED,
+  describeOperation,
+  describeWithClient,
+  describePast,
+  describeState,
+  buildWitness,
 } from './explain.ts';
-import type { InitialOf, ShownOrder } from './explain.ts';
+import type { InitialStateLookup, CandidateOrder } from './explain.ts';
 import { hasReply, type HistoryOperation } from './history.ts';
 import {
   checkLinearizability,
-  initialOf,
-  type GivenUp,
+  getInitialState,
+  type UndecidedSearch,
   type KeyOrder,
   type PartialOrder,
-  type Linearizability,
+  type LinearizabilityResult,
   type LinearizabilityOptions,
   type Refutation,
 } from './linearizability.ts';
-import { OWN } from './linearizability-object.ts';
+import { STORE_ORDER } from './linearizability-object.ts';
 import { linearizableMemory } from './linearizable-memory.ts';
 import type { AnyModel } from './models/all.ts';
-import { tellingApart } from './models/shown.ts';
-import { count, grouped } from '../base/numbers-in-words.ts';
+import { withQuotedStrings } from './models/format-value.ts';
+import { count, formatNumber } from '../base/format.ts';
 
 /** Maximum length of an order that the verdict lists in full. */
-const MOST_TOLD = 8;
+const MAX_LISTED = 8;
 
 /** Maximum number of states that the verdict lists. */
-const MOST_STATES = 3;
+const MAX_STATES = 3;
 
 /** @param model the sequential model that the operations are checked against */
 export function linearizable(
-  words: ClaimWords,
+  info: ClaimInfo,
   model: AnyModel,
   options: LinearizabilityOptions = {},
 ): Claim {
   const historyModel = { model: model.name, initial: options.initial ?? {} };
-  return aboutHistory(
-    { ...words, historyModel },
+  return historyClaim(
+    { ...info, historyModel },
     (operations) => judgeHistory(model, operations, options),
     linearizableMemory(model, options),
   );
@@ -61,92 +61,100 @@ export function judgeHistory(
   operations: readonly HistoryOperation[],
   options: LinearizabilityOptions = {},
 ): HistoryJudgement {
-  const spoken = tellingApart(model, operations, options.initial);
-  const found = checkLinearizability(spoken, operations, options);
-  const initial: InitialOf = (key) => initialOf(model, key, options);
-  const judgement = judgementOf({ model: spoken, result: found, initial, operations });
+  const quotingModel = withQuotedStrings(model, operations, options.initial);
+  const result = checkLinearizability(quotingModel, operations, options);
+  const initial: InitialStateLookup = (key) => getInitialState(model, key, options);
+  const judgement = toJudgement({ model: quotingModel, result, initial, operations });
   // Without a reply that constrains the order, every history is linearizable.
   const isVacuous =
     judgement.outcome === 'holds' && (judgement.premises === 0 || !operations.some(hasReply));
   return { ...judgement, premises: isVacuous ? 0 : operations.length };
 }
 
-interface Judged {
+interface CheckedHistory {
   readonly model: AnyModel;
-  readonly result: Linearizability;
-  readonly initial: InitialOf;
+  readonly result: LinearizabilityResult;
+  readonly initial: InitialStateLookup;
   readonly operations: readonly HistoryOperation[];
 }
 
-function judgementOf({ model, result, initial, operations }: Judged): HistoryJudgement {
+function toJudgement({ model, result, initial, operations }: CheckedHistory): HistoryJudgement {
   switch (result.answer) {
     case 'linearizable':
-      return explained(model, result.keys, initial);
+      return reportValid(model, result.keys, initial);
     case 'not linearizable':
-      return refuted(model, result, initial, operations);
+      return reportViolation(model, result, initial, operations);
     case 'unknown':
-      return undecided(model, result, initial);
+      return reportUnknown(model, result, initial);
     default:
       return unreachable(result);
   }
 }
 
-function explained(model: AnyModel, keys: readonly KeyOrder[], initial: InitialOf): Judgement {
+function reportValid(
+  model: AnyModel,
+  keys: readonly KeyOrder[],
+  initial: InitialStateLookup,
+): Judgement {
   const all = keys.flatMap(({ order }) => order);
-  const witness = witnessOf(all.length <= MOST_LIT ? all : all.slice(-1));
+  const witness = buildWitness(all.length <= MAX_HIGHLIGHTED ? all : all.slice(-1));
   const orders = keys.map(({ order, method }) => ({
     order,
     stuck: null,
-    isActual: method === OWN,
+    isActual: method === STORE_ORDER,
   }));
   const key = keys.length === 1 ? (keys[0]?.key ?? '') : '';
   const drawn = all.length === 0 ? [] : orders;
   return {
-    ...holds(explainedWords(model, keys, all), all.length, witness),
-    ...evidenceOf(model, key, drawn, initial),
+    ...holds(describeValid(model, keys, all), all.length, witness),
+    ...buildEvidence(model, key, drawn, initial),
   };
 }
 
-function explainedWords(
+function describeValid(
   model: AnyModel,
   keys: readonly KeyOrder[],
   all: readonly HistoryOperation[],
 ): string {
   if (all.length === 0) return 'No call got a response, so there is nothing to check.';
   if (keys.length > 1) {
-    const calls = `${grouped(all.length)} calls on ${count(keys.length, 'object')}`;
+    const calls = `${formatNumber(all.length)} calls on ${count(keys.length, 'object')}`;
     return `For each object, one order explains every response (${calls}).`;
   }
-  if (all.length > MOST_TOLD)
-    return `One order of the ${grouped(all.length)} calls explains every response.`;
-  const told = all.map((operation) => ownerWords(model, operation)).join(', ');
-  return `One order of the calls explains every response: ${told}.`;
+  if (all.length > MAX_LISTED)
+    return `One order of the ${formatNumber(all.length)} calls explains every response.`;
+  const list = all.map((operation) => describeWithClient(model, operation)).join(', ');
+  return `One order of the calls explains every response: ${list}.`;
 }
 
-function refuted(
+function reportViolation(
   model: AnyModel,
   refutation: Refutation,
-  initial: InitialOf,
+  initial: InitialStateLookup,
   history: readonly HistoryOperation[],
 ): Judgement {
   const { culprit, key, longest, conflictsWith } = refutation;
-  const blamed = conflictsWith ?? blamedFor({ model, culprit, history, initial: initial(key) });
+  const blamed = conflictsWith ?? findBlamed({ model, culprit, history, initial: initial(key) });
   const around = (longest[0]?.order ?? []).filter(({ ended }) => ended > culprit.begun);
-  const witness = witnessOf([...(blamed ? [blamed] : []), ...around.slice(-MOST_LIT), culprit]);
+  const witness = buildWitness([
+    ...(blamed ? [blamed] : []),
+    ...around.slice(-MAX_HIGHLIGHTED),
+    culprit,
+  ]);
   return {
-    ...violated(refutedWords(model, refutation, blamed), witness),
-    ...evidenceOf(model, key, stuckAt(model, culprit, longest), initial),
+    ...violated(describeViolation(model, refutation, blamed), witness),
+    ...buildEvidence(model, key, toStuckOrders(model, culprit, longest), initial),
   };
 }
 
 /** Pairs each partial order with the operation that cannot come next. */
-function stuckAt(
+function toStuckOrders(
   model: AnyModel,
   operation: HistoryOperation,
   orders: readonly PartialOrder[],
-): ShownOrder[] {
+): CandidateOrder[] {
   return orders.map(({ order, state }) => {
-    return { order, stuck: { operation, because: stateWords(model, operation.key, state) } };
+    return { order, stuck: { operation, because: describeState(model, operation.key, state) } };
   });
 }
 
@@ -154,55 +162,57 @@ function stuckAt(
  * Describes a violation: "B read 1 after A's write of 2 had returned, but x holds 2 in every valid
  * order up to that point."
  */
-function refutedWords(
+function describeViolation(
   model: AnyModel,
   { culprit, key, states }: Refutation,
   blamed: HistoryOperation | null,
 ): string {
-  let what = pastWords(model, culprit);
+  let what = describePast(model, culprit);
   if (blamed !== null && blamed.ended < culprit.begun) {
     const isOwn = blamed.node === culprit.node;
-    const earlier = isOwn ? `its own ${nounWords(model, blamed)}` : ownerWords(model, blamed);
+    const earlier = isOwn
+      ? `its own ${describeOperation(model, blamed)}`
+      : describeWithClient(model, blamed);
     what += ` after ${earlier} had returned`;
   }
-  if (states.length === 0 || states.length > MOST_STATES) {
+  if (states.length === 0 || states.length > MAX_STATES) {
     return `${what}; no order of these operations allows it.`;
   }
-  const state = stateWords(model, key, states.join(' or '));
+  const state = describeState(model, key, states.join(' or '));
   return `${what}, but ${state} in every valid order up to that point.`;
 }
 
 /** Factor by which a second attempt should increase the budget. */
-const MORE = 10;
+const RETRY_FACTOR = 10;
 
 /** Suggests ways to get a result. Unique values help because each identifies its write. */
-function helpWords(model: AnyModel, key: string, isFull: boolean): string {
-  const ways = [
+function suggestRemedies(model: AnyModel, key: string, isFull: boolean): string {
+  const remedies = [
     ...(isFull ? [] : ['more steps']),
     ...(model.plain ? ['a unique value for each write'] : []),
     `a shorter history${key === '' ? '' : ` of ${key}`}`,
   ];
   const full = isFull ? 'The search ran out of memory. ' : '';
-  return `${full}What could help: ${ways.join(', or ')}.`;
+  return `${full}What could help: ${remedies.join(', or ')}.`;
 }
 
-function undecided(
+function reportUnknown(
   model: AnyModel,
-  { key, due, longest, stats }: GivenUp,
-  initial: InitialOf,
+  { key, due, longest, stats }: UndecidedSearch,
+  initial: InitialStateLookup,
 ): HistoryJudgement {
   const { steps, operations, placed, open, triedStoreOrder, isFull } = stats;
-  const calls = `the ${grouped(operations)} calls${key === '' ? '' : ` on ${key}`}`;
-  const far = `ordered ${grouped(placed)} of them, with up to ${open} open at once`;
+  const calls = `the ${formatNumber(operations)} calls${key === '' ? '' : ` on ${key}`}`;
+  const progress = `ordered ${formatNumber(placed)} of them, with up to ${open} open at once`;
   const sentence = [
     `The checker could not decide whether ${calls} are linearizable.`,
     ...(triedStoreOrder ? ['The store’s own execution order is not valid.'] : []),
-    `${grouped(steps)} search steps ${far}.`,
-    helpWords(model, key, isFull),
+    `${formatNumber(steps)} search steps ${progress}.`,
+    suggestRemedies(model, key, isFull),
   ].join(' ');
   return {
     ...unknown(sentence, [due.begun]),
-    ...(isFull ? {} : { mayNeed: MORE * steps }),
-    ...evidenceOf(model, key, stuckAt(model, due, longest), initial),
+    ...(isFull ? {} : { mayNeed: RETRY_FACTOR * steps }),
+    ...buildEvidence(model, key, toStuckOrders(model, due, longest), initial),
   };
 }

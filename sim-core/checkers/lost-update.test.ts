@@ -1,23 +1,23 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { event, judged, type Said } from '../testing/told.ts';
-import type { ClaimWords } from './claim.ts';
+import { event, judgeEvents, type EventBuilder } from '../testing/event-builder.ts';
+import type { ClaimInfo } from './claim.ts';
 import { lostUpdate } from './lost-update.ts';
 
-const WORDS: ClaimWords = {
+const WORDS: ClaimInfo = {
   name: 'update-lost',
   kind: 'never',
   sentence: 'An update is lost.',
   source: 'Gray and Reuter, Transaction Processing, 1993, 7.6',
 };
 
-const verdict = (story: readonly Said[]) => judged(lostUpdate(WORDS), story);
+const verdict = (story: readonly EventBuilder[]) => judgeEvents(lostUpdate(WORDS), story);
 
-function reads(who: string, version: number, key = 'x'): Said {
+function reads(who: string, version: number, key = 'x'): EventBuilder {
   return event('fact', { type: 'read', request: `${who}#1`, data: { key, version } });
 }
 
-function writes(who: string, version: number, key = 'x'): Said {
+function writes(who: string, version: number, key = 'x'): EventBuilder {
   const data = { store: 'file', key, version, value: 0 };
   return event('fact', { type: 'committed', request: `${who}#1`, data });
 }
@@ -33,7 +33,7 @@ describe('an update', () => {
     });
   });
 
-  it.each<[string, Said[]]>([
+  it.each<[string, EventBuilder[]]>([
     ['clients that take turns', [reads('A', 1), writes('A', 2), reads('B', 2), writes('B', 3)]],
     [
       'writes to different keys',
@@ -50,7 +50,7 @@ describe('an update', () => {
     // Each client reads, and later writes the value that it read plus one.
     fc.assert(
       fc.property(fc.shuffledSubarray([0, 0, 1, 1, 2, 2], { minLength: 6 }), (turns) => {
-        const [seen, story] = [new Map<number, number>(), [] as Said[]];
+        const [seen, story] = [new Map<number, number>(), [] as EventBuilder[]];
         let [version, held] = [1, 0];
         for (const who of turns) {
           const name = 'ABC'[who] ?? '';

@@ -2,11 +2,11 @@
  * Measures, for lessons about cost. A claim says whether a run was correct, and a measure gives a
  * number for it: messages sent, time until the last node was notified, or duplicated work.
  */
-import { count } from '../base/numbers-in-words.ts';
-import { timeWords } from '../base/time.ts';
+import { count } from '../base/format.ts';
+import { formatTime } from '../base/time.ts';
 import type { TraceEvent } from '../trace/event.ts';
 
-export interface MeasureWords {
+export interface MeasureInfo {
   /** A short hyphenated id, such as `messages-sent`. */
   readonly name: string;
   /** A column heading, such as "Time until the last node knew". */
@@ -17,7 +17,7 @@ export interface MeasureWords {
   readonly otherwise?: string;
 }
 
-export interface Measure extends MeasureWords {
+export interface Measure extends MeasureInfo {
   /** Creates a gauge for one run. */
   gauge(): Gauge;
 }
@@ -29,46 +29,46 @@ interface Gauge {
 }
 
 /** The value of a measure in one run. */
-export interface Measured extends MeasureWords {
+export interface Measurement extends MeasureInfo {
   readonly value: number | null;
 }
 
 /** Creates gauges for several measures. Pass every event to `see`, then call `measured`. */
-export function gaugeAll(measures: readonly Measure[]) {
-  const gauges = measures.map(({ gauge, ...words }) => ({ words, gauge: gauge() }));
+export function createGauges(measures: readonly Measure[]) {
+  const gauges = measures.map(({ gauge, ...info }) => ({ words: info, gauge: gauge() }));
   return {
     see(event: TraceEvent): void {
       for (const { gauge } of gauges) gauge.see(event);
     },
-    measured: (): readonly Measured[] =>
+    measured: (): readonly Measurement[] =>
       gauges.map(({ words, gauge }) => ({ ...words, value: gauge.value() })),
   };
 }
 
 /** Formats a measurement: "12.4 ms", "45 messages", "nothing to measure". */
-export function measuredWords({
+export function formatMeasurement({
   value,
   unit,
   otherwise = 'nothing to measure',
-}: Pick<Measured, 'value' | 'unit' | 'otherwise'>): string {
+}: Pick<Measurement, 'value' | 'unit' | 'otherwise'>): string {
   if (value === null) return otherwise;
-  return unit === 'µs' ? timeWords(value) : count(value, unit);
+  return unit === 'µs' ? formatTime(value) : count(value, unit);
 }
 
 /** Disables a measure for a variant that is not comparable. @param why a two-word reason */
-export function leftOut(measure: Measure, why: string): Measure {
+export function notApplicable(measure: Measure, why: string): Measure {
   return { ...measure, otherwise: why, gauge: () => ({ see: () => undefined, value: () => null }) };
 }
 
 /** Counts the matching events. */
-export function howMany(words: MeasureWords, isMeant: (event: TraceEvent) => boolean): Measure {
+export function eventCount(info: MeasureInfo, matches: (event: TraceEvent) => boolean): Measure {
   return {
-    ...words,
+    ...info,
     gauge() {
       let times = 0;
       return {
         see(event) {
-          if (isMeant(event)) times++;
+          if (matches(event)) times++;
         },
         value: () => times,
       };
@@ -77,13 +77,13 @@ export function howMany(words: MeasureWords, isMeant: (event: TraceEvent) => boo
 }
 
 /** Measures from the first `begins` event to the last `ends` event, in microseconds. */
-export function howLong(
-  words: Omit<MeasureWords, 'unit'>,
+export function timeBetween(
+  info: Omit<MeasureInfo, 'unit'>,
   begins: (event: TraceEvent) => boolean,
   ends: (event: TraceEvent) => boolean,
 ): Measure {
   return {
-    ...words,
+    ...info,
     unit: 'µs',
     gauge() {
       let [first, last] = [-1, -1];
@@ -100,18 +100,18 @@ export function howLong(
 
 /** Measures the longest latency of the matching operations, in microseconds. */
 export function longestWait(
-  words: Omit<MeasureWords, 'unit'>,
-  isMeant: (event: TraceEvent) => boolean,
+  info: Omit<MeasureInfo, 'unit'>,
+  matches: (event: TraceEvent) => boolean,
 ): Measure {
   return {
-    ...words,
+    ...info,
     unit: 'µs',
     gauge() {
       const begun = new Map<string, number>();
       let longest: number | null = null;
       return {
         see(event) {
-          if (!isMeant(event)) return;
+          if (!matches(event)) return;
           const operation = `${event.node}#${event.n}`;
           if (event.kind === 'begin') begun.set(operation, event.at);
           const since = event.kind === 'end' ? begun.get(operation) : undefined;

@@ -11,7 +11,7 @@ import type { EventKind, FactName, TraceEvent } from '../trace/event.ts';
 import type { Claim, Judgement, Monitor } from './claim.ts';
 import { findStateMethod, getEventKinds } from './deprecated-fields.ts';
 
-export interface Memory {
+export interface ClaimMemory {
   /** Event kinds and fact names that the monitor receives. `fact` matches all facts. */
   readonly eventKinds: readonly (EventKind | FactName)[];
   /**
@@ -27,19 +27,19 @@ export interface Memory {
 export const NEEDS_TIME = 'needs time';
 
 /** Returns the claim, marked as depending on elapsed time. */
-export function aboutTime(claim: Claim): Claim {
+export function timeDependent(claim: Claim): Claim {
   return { ...claim, memory: NEEDS_TIME };
 }
 
 /** Returns the claim, marked to be checked only at the end of a run. */
-export function aboutTheEnd(claim: Claim): Claim {
+export function checkedAtEnd(claim: Claim): Claim {
   const { memory } = claim;
   if (memory === undefined || memory === NEEDS_TIME) return claim;
   return { ...claim, memory: { ...memory, isAboutTheEnd: true } };
 }
 
 /** True if a claim with this memory receives the event. */
-export function isLookedAt(memory: Memory, { kind, type }: TraceEvent): boolean {
+export function isObserved(memory: ClaimMemory, { kind, type }: TraceEvent): boolean {
   return getEventKinds(memory).some((one) => one === kind || (kind === 'fact' && one === type));
 }
 
@@ -48,13 +48,13 @@ export function isLookedAt(memory: Memory, { kind, type }: TraceEvent): boolean 
  * sequence number of a message, timer or write. Operations keep their numbers.
  * @param index the event's index among the events that the claim receives
  */
-export function timeless(event: TraceEvent, index: number): TraceEvent {
+export function normalizeEvent(event: TraceEvent, index: number): TraceEvent {
   const n = event.kind === 'begin' || event.kind === 'end' ? event.n : 0;
   return { ...event, index, at: 0 as Instant, cause: -1, n, copy: 0 };
 }
 
 /** A claim's result for a list of events. */
-export interface Recalled extends Pick<Judgement, 'outcome' | 'premises'> {
+export interface ReplayResult extends Pick<Judgement, 'outcome' | 'premises'> {
   /** The monitor's state, or undefined if it has no `state()` method. */
   readonly state: Json | undefined;
 }
@@ -64,20 +64,20 @@ export interface Recalled extends Pick<Judgement, 'outcome' | 'premises'> {
  * @param events the events that the claim observes
  * @param cut true if the run could continue
  */
-export function recall(
+export function replayClaim(
   claim: Claim,
-  memory: Memory,
+  memory: ClaimMemory,
   events: readonly TraceEvent[],
   cut: boolean,
-): Recalled {
+): ReplayResult {
   const monitor = memory.monitor?.() ?? claim.monitor();
-  events.forEach((event, index) => monitor.see(timeless(event, index)));
+  events.forEach((event, index) => monitor.see(normalizeEvent(event, index)));
   const state = findStateMethod(monitor)?.();
   const { outcome, premises } = monitor.verdict({ events: events.length, cut });
   return { state, outcome, premises };
 }
 
 /** True if the claim declares that a violation is final, however the run continues. */
-export function isSettledOnTheWay({ memory }: Claim): boolean {
+export function isViolationFinal({ memory }: Claim): boolean {
   return typeof memory === 'object' && !memory.isAboutTheEnd;
 }

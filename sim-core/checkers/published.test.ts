@@ -1,7 +1,7 @@
 /** Small histories from papers and from other checkers' tests, with their published results. */
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../base/json.ts';
-import { drawn } from '../testing/drawing.ts';
+import { parseDrawing } from '../testing/drawing.ts';
 import { checkLinearizability } from './linearizability.ts';
 import { MODELS, type AnyModel } from './models/all.ts';
 import { checkSequential } from './sequential.ts';
@@ -19,7 +19,7 @@ describe('Herlihy and Wing', () => {
   });
 
   it('H2: the second value is dequeued while the first is still queued', () => {
-    expectNot(
+    expectNotLinearizable(
       'queue',
       `
       A  |- e1 -|      |-- d2 --|
@@ -39,7 +39,7 @@ describe('Herlihy and Wing', () => {
   });
 
   it('H4: one value is dequeued twice', () => {
-    expectNot(
+    expectNotLinearizable(
       'queue',
       `
       A  |- e1 -|    |-- d2 --|
@@ -54,14 +54,14 @@ describe('Herlihy and Wing', () => {
       A  |- p:e1 -|            |- q:e1 -|            |- p:d2 -|
       B            |- q:e2 -|            |- p:e2 -|            |- q:d1 -|
     `;
-    const history = drawn(drawing);
+    const history = parseDrawing(drawing);
     const only = (key: string) => history.filter((operation) => operation.key === key);
-    const model = modelOf('queue');
+    const model = findModel('queue');
     expect(checkSequential(model, only('p')).answer).toBe('sequentially consistent');
     expect(checkSequential(model, only('q')).answer).toBe('sequentially consistent');
     expect(checkSequential(model, history).answer).toBe('not sequentially consistent');
     // Linearizability is local, so one of the two queues already violates it.
-    expectNot('queue', drawing);
+    expectNotLinearizable('queue', drawing);
   });
 });
 
@@ -83,8 +83,8 @@ describe('Wing and Gong', () => {
 describe('Lowe', () => {
   it('11 concurrent writes have 39,916,800 orders but only thousands of configurations', () => {
     const writers = 'ABCDEFGHIJK'.split('').map((name) => `${name}  |------ w1 ------|`);
-    const history = drawn([...writers, 'L                         |- r2 -|'].join('\n'));
-    const found = checkLinearizability(modelOf('register'), history);
+    const history = parseDrawing([...writers, 'L                         |- r2 -|'].join('\n'));
+    const found = checkLinearizability(findModel('register'), history);
     expect(found.answer).toBe('not linearizable');
   });
 });
@@ -93,7 +93,7 @@ describe('Lowe', () => {
 // return of its operations to the latest invocation. It is forward if the return comes first.
 describe('Gibbons and Korach', () => {
   it('two forward zones may not overlap', () => {
-    expectNot(
+    expectNotLinearizable(
       'register',
       `
       A  |- w1 -|
@@ -120,7 +120,7 @@ describe('Gibbons and Korach', () => {
       A  |- w1 -|              |- r1 -|
       B           |-- w2 --|
     `;
-    expectNot('register', drawing);
+    expectNotLinearizable('register', drawing);
     expectLinearizable('register', drawing.replace('         |-- w2', '|-- w2 ---------'));
     expectLinearizable('register', drawing.replace('w2 --|', 'w2 ---------|'));
   });
@@ -135,11 +135,13 @@ describe('Lamport', () => {
   `;
 
   it('it is not sequentially consistent for both to find the other’s flag clear', () => {
-    expect(sequential('register', both)).toBe('not sequentially consistent');
+    expect(checkSequentially('register', both)).toBe('not sequentially consistent');
   });
 
   it('it is sequentially consistent for only one to find it clear', () => {
-    expect(sequential('register', both.replace('b:r ', 'b:r1'))).toBe('sequentially consistent');
+    expect(checkSequentially('register', both.replace('b:r ', 'b:r1'))).toBe(
+      'sequentially consistent',
+    );
   });
 });
 
@@ -151,8 +153,8 @@ describe('Attiya and Welch', () => {
       A  |- w1 -|
       B            |- r -|  |- r1 -|
     `;
-    expect(sequential('register', drawing)).toBe('sequentially consistent');
-    expectNot('register', drawing);
+    expect(checkSequentially('register', drawing)).toBe('sequentially consistent');
+    expectNotLinearizable('register', drawing);
   });
 
   it('stale local reads of each other’s writes are not sequentially consistent', () => {
@@ -160,7 +162,7 @@ describe('Attiya and Welch', () => {
       A  |- x:w1 -|  |- y:r -|   |- y:r1 -|
       B  |- y:w1 -|  |- x:r -|   |- x:r1 -|
     `;
-    expect(sequential('register', drawing)).toBe('not sequentially consistent');
+    expect(checkSequentially('register', drawing)).toBe('not sequentially consistent');
   });
 });
 
@@ -181,7 +183,7 @@ describe('Porcupine', () => {
       B    |- r200 -|
       C                |---- r0 ----|
     `;
-    expectNot('register', drawing, '0');
+    expectNotLinearizable('register', drawing, '0');
   });
 
   it('a set is read while it grows, and never contains an element twice', () => {
@@ -192,14 +194,14 @@ describe('Porcupine', () => {
     `;
     expectLinearizable('set', drawing);
     expectLinearizable('set', drawing.replace('m100,110 -', 'm100 -----'));
-    expectNot('set', drawing.replace('m100,110 -', 'm100,100,110'));
+    expectNotLinearizable('set', drawing.replace('m100,110 -', 'm100,100,110'));
   });
 });
 
 // Knossos' tests of its cas-register.
 describe('Knossos', () => {
   it('rethink-fail-minimal: the culprit is the read of 3, not the valid read after it', () => {
-    const found = expectNot(
+    const found = expectNotLinearizable(
       'cas-register',
       `
       A  |- w0 -|
@@ -212,7 +214,7 @@ describe('Knossos', () => {
   });
 
   it('cas-failure: only the write of 2 can follow the last valid read of 0', () => {
-    const found = expectNot(
+    const found = expectNotLinearizable(
       'cas-register',
       `
       A  |--- w2 ---|
@@ -225,7 +227,7 @@ describe('Knossos', () => {
   });
 
   it('immediate-failure: a read returns the value of a failed write', () => {
-    expectNot(
+    expectNotLinearizable(
       'cas-register',
       `
       A  |------ r3 ------|
@@ -247,36 +249,36 @@ describe('Jepsen', () => {
       A  |- w1 -|  |- c1>2 -|
       B                        |- r1 -|
     `;
-    const found = expectNot('cas-register', drawing);
+    const found = expectNotLinearizable('cas-register', drawing);
     expect(found).toMatchObject({ culprit: { node: 'B' }, states: ['holds 2'] });
     // Program order is preserved, so the read is merely stale.
-    expect(sequential('cas-register', drawing)).toBe('sequentially consistent');
+    expect(checkSequentially('cas-register', drawing)).toBe('sequentially consistent');
   });
 });
 
-function modelOf(name: string): AnyModel {
+function findModel(name: string): AnyModel {
   return MODELS.find((model) => model.name === name)!;
 }
 
-function expectLinearizable(name: string, drawing: string, begins?: Json): void {
-  expect(judged(name, drawing, begins).answer, drawing).toBe('linearizable');
-  expect(sequential(name, drawing, begins), drawing).toBe('sequentially consistent');
+function expectLinearizable(name: string, drawing: string, initial?: Json): void {
+  expect(check(name, drawing, initial).answer, drawing).toBe('linearizable');
+  expect(checkSequentially(name, drawing, initial), drawing).toBe('sequentially consistent');
 }
 
-function expectNot(name: string, drawing: string, begins?: Json) {
-  const found = judged(name, drawing, begins);
+function expectNotLinearizable(name: string, drawing: string, initial?: Json) {
+  const found = check(name, drawing, initial);
   expect(found.answer, drawing).toBe('not linearizable');
   return found;
 }
 
-function judged(name: string, drawing: string, begins?: Json) {
-  return checkLinearizability(modelOf(name), drawn(drawing), beginning(begins));
+function check(name: string, drawing: string, initial?: Json) {
+  return checkLinearizability(findModel(name), parseDrawing(drawing), toOptions(initial));
 }
 
-function sequential(name: string, drawing: string, begins?: Json): string {
-  return checkSequential(modelOf(name), drawn(drawing), beginning(begins)).answer;
+function checkSequentially(name: string, drawing: string, initial?: Json): string {
+  return checkSequential(findModel(name), parseDrawing(drawing), toOptions(initial)).answer;
 }
 
-function beginning(begins?: Json) {
-  return { initial: begins === undefined ? {} : { x: begins } };
+function toOptions(initial?: Json) {
+  return { initial: initial === undefined ? {} : { x: initial } };
 }

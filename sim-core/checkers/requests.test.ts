@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyGossip } from '../testing/gossip.ts';
-import { watch } from '../testing/tiny.ts';
-import { begins, delivers, doubles, executes, loses, sends } from '../testing/posted.ts';
-import type { Said } from '../testing/told.ts';
-import { Requests } from './requests.ts';
+import { runTiny } from '../testing/tiny.ts';
+import { begins, delivers, duplicates, executes, loses, sends } from '../testing/request-events.ts';
+import type { EventBuilder } from '../testing/event-builder.ts';
+import { RequestLedger } from './requests.ts';
 
 describe('the request ledger', () => {
   it('distinguishes requests from replies by their direction', () => {
@@ -29,7 +29,7 @@ describe('the request ledger', () => {
     const [record] = ledger([
       sends('A', 'S', 'A#1'),
       delivers(0, 'S'),
-      doubles(0, 'A', 'S', 'A#1'),
+      duplicates(0, 'A', 'S', 'A#1'),
       loses(0, 'partition', 1),
     ]);
     expect(record?.copies.map(({ sent, fate, why }) => [sent, fate, why])).toEqual([
@@ -46,8 +46,8 @@ describe('the request ledger', () => {
   it('agrees with the event counts of random gossip runs', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
-        const { events } = watch(tiny);
-        const requests = new Requests();
+        const { events } = runTiny(tiny);
+        const requests = new RequestLedger();
         for (const event of events) requests.see(event);
         for (const { request, copies, executed, client, operation } of requests.all) {
           const about = events.filter((event) => event.request === request);
@@ -56,11 +56,11 @@ describe('the request ledger', () => {
           expect(copies.filter(({ fate }) => fate === 'delivered').length).toBe(of('deliver'));
           expect(copies.filter(({ fate }) => fate === 'lost').length).toBe(of('lose'));
           // A talker executes a request every time that it is delivered.
-          const came = copies.filter(
+          const delivered = copies.filter(
             ({ direction, fate }) => direction === 'out' && fate === 'delivered',
           );
           expect(executed.map(({ trigger }) => trigger)).toEqual(
-            came.toSorted((a, b) => a.decided - b.decided),
+            delivered.toSorted((a, b) => a.decided - b.decided),
           );
           expect(operation?.node).toBe(client);
         }
@@ -70,8 +70,8 @@ describe('the request ledger', () => {
   });
 });
 
-function ledger(told: readonly Said[]) {
-  const requests = new Requests();
-  told.forEach((said, index) => void requests.see(said(index)));
+function ledger(builders: readonly EventBuilder[]) {
+  const requests = new RequestLedger();
+  builders.forEach((build, index) => void requests.see(build(index)));
   return requests.all;
 }

@@ -13,8 +13,8 @@
 import type { NodeId } from '../base/names.ts';
 import type { Instant } from '../base/time.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { gatherHistory, type HistoryOperation } from './history.ts';
-import { stated } from './stated.ts';
+import { createHistoryRecorder, type HistoryOperation } from './history.ts';
+import { readFact } from './stated.ts';
 
 export interface RequestRecord {
   readonly request: string;
@@ -65,10 +65,10 @@ interface Crash {
   readonly lives: number;
 }
 
-export class Requests {
+export class RequestLedger {
   private readonly records = new Map<string, RequestRecord>();
   private readonly crashes = new Map<NodeId, Crash>();
-  private readonly history = gatherHistory();
+  private readonly history = createHistoryRecorder();
   /** The copies of each message, by send event and copy number. */
   private readonly copies = new Map<number, Map<number, RequestCopy>>();
   /** For each event, the message whose delivery led to it within the node. */
@@ -124,7 +124,7 @@ export class Requests {
     if (request === '') return;
     const record = this.record(request);
     record.operation = this.history.operations.at(-1) ?? null;
-    ask(record, node, index);
+    setClient(record, node, index);
   }
 
   /** A duplicate is recorded on the receiver's lane, with the original send as its cause. */
@@ -134,14 +134,14 @@ export class Requests {
     const isSent = kind === 'send';
     const [from, to] = isSent ? [event.node, event.peer] : [event.peer, event.node];
     const record = this.record(request);
-    ask(record, from, index);
-    const way = from === record.client ? 'out' : to === record.client ? 'back' : 'on';
+    setClient(record, from, index);
+    const direction = from === record.client ? 'out' : to === record.client ? 'back' : 'on';
     const sent = isSent ? index : cause;
     const undecided = { fate: 'underway', decided: index, at, why: '' } as const;
-    const made: RequestCopy = { event: index, sent, from, to, direction: way, ...undecided };
-    record.copies.push(made);
+    const created: RequestCopy = { event: index, sent, from, to, direction, ...undecided };
+    record.copies.push(created);
     const copies = this.copies.get(sent) ?? new Map<number, RequestCopy>();
-    this.copies.set(sent, copies.set(copy, made));
+    this.copies.set(sent, copies.set(copy, created));
   }
 
   private decide({ kind, cause, copy, index, at, why }: TraceEvent): void {
@@ -154,8 +154,8 @@ export class Requests {
 
   /** Follows a message within a node, as it is taken, processed and passed to another part. */
   private follow({ kind, cause, index }: TraceEvent): void {
-    const because = FOLLOWS.has(kind) ? this.trigger.get(cause) : undefined;
-    if (because) this.trigger.set(index, because);
+    const trigger = FOLLOWS.has(kind) ? this.trigger.get(cause) : undefined;
+    if (trigger) this.trigger.set(index, trigger);
   }
 
   private crash({ node, index, at }: TraceEvent): void {
@@ -168,18 +168,18 @@ export class Requests {
 
   /** A step that handles one request may report a fact about a different request. */
   private addExecution(event: TraceEvent): RequestRecord | null {
-    const executed = stated(event, 'executed');
-    const done = executed ?? stated(event, 'recalled');
+    const executed = readFact(event, 'executed');
+    const done = executed ?? readFact(event, 'recalled');
     if (done === null) return null;
     const record = this.record(done.request);
     const { node, index, cause } = event;
-    const because = this.trigger.get(cause) ?? null;
-    const isAboutIt = because !== null && record.copies.includes(because);
+    const trigger = this.trigger.get(cause) ?? null;
+    const isSameRequest = trigger !== null && record.copies.includes(trigger);
     (executed ? record.executed : record.recalled).push({
       node,
       life: this.countCrashes(node),
       event: index,
-      trigger: isAboutIt ? because : null,
+      trigger: isSameRequest ? trigger : null,
     });
     return record;
   }
@@ -187,7 +187,7 @@ export class Requests {
 
 const FOLLOWS: ReadonlySet<string> = new Set(['take', 'step', 'call', 'open', 'deliver']);
 
-function ask(record: RequestRecord, client: NodeId, event: number): void {
+function setClient(record: RequestRecord, client: NodeId, event: number): void {
   if (record.asked >= 0) return;
   record.client = client;
   record.asked = event;

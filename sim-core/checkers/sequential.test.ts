@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { anyHistory, LARGE, SMALL, type AnyHistory } from '../testing/any-history.ts';
+import { anyHistory, LARGE, SMALL, type GeneratedHistory } from '../testing/any-history.ts';
 import {
   isLegal,
   isSequentiallyConsistent,
-  keepsPrograms,
+  respectsProgramOrder,
   mayHaveHappened,
-  type Objects,
+  type ModelSetup,
 } from '../testing/brute-force.ts';
-import { drawn } from '../testing/drawing.ts';
+import { parseDrawing } from '../testing/drawing.ts';
 import type { HistoryOperation } from './history.ts';
 import { MODELS, type AnyModel } from './models/all.ts';
-import { checkSequential, type Sequential } from './sequential.ts';
+import { checkSequential, type SequentialResult } from './sequential.ts';
 
 const YES = 'sequentially consistent';
 const NO = 'not sequentially consistent';
@@ -89,13 +89,13 @@ describe.each(models)('agrees with brute force on small histories of a %s', (_, 
     ['wrong execution points', { ...SMALL, points: 'wrong' }, 30],
   ] as const)('with %s', (_name, style, numRuns) => {
     let violated = 0;
-    const property = fc.property(anyHistory(model, style), (made) => {
-      const { history, initial } = made;
+    const property = fc.property(anyHistory(model, style), (generated) => {
+      const { history, initial } = generated;
       const found = checkSequential(model, history, { initial });
-      const is = isSequentiallyConsistent({ model, initial }, history);
-      expect(found.answer).toBe(is ? YES : NO);
-      expectEvidence({ model, initial }, made, found);
-      if (!is) violated++;
+      const isValid = isSequentiallyConsistent({ model, initial }, history);
+      expect(found.answer).toBe(isValid ? YES : NO);
+      expectEvidence({ model, initial }, generated, found);
+      if (!isValid) violated++;
     });
     fc.assert(property, { numRuns });
     expect(violated).toBeGreaterThan(0);
@@ -115,21 +115,21 @@ it.each(models)('finds an order for 200 executed operations on three keys of a %
 
 describe('for a client with concurrent calls', () => {
   it('those calls are unordered', () => {
-    const [late, early] = drawn(`
+    const [late, early] = parseDrawing(`
       A  |---- w1 ----|
       B     |- r -|
     `);
     const one = [late!, { ...early!, node: 'A' }];
-    expect(checkSequential(modelOf('register'), one).answer).toBe(YES);
+    expect(checkSequential(findModel('register'), one).answer).toBe(YES);
   });
 
   it('a call with an unknown outcome precedes nothing', () => {
-    const history = drawn(`
+    const history = parseDrawing(`
       A            |- y:w2? -|
       B  |- w1 -|
       C                |- y:r -|  |- r -|
     `).map((one) => (one.node === 'C' ? { ...one, node: 'A' } : one));
-    expect(checkSequential(modelOf('register'), history).answer).toBe(YES);
+    expect(checkSequential(findModel('register'), history).answer).toBe(YES);
   });
 
   it('the result agrees with brute force', () => {
@@ -137,8 +137,8 @@ describe('for a client with concurrent calls', () => {
     const style = { ...SMALL, keys: 2, operations: { min: 5, max: 6 } };
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
       const two = history.map((one) => (one.node === 'B' ? { ...one, node: 'A' } : one));
-      const is = isSequentiallyConsistent({ model, initial }, two);
-      expect(checkSequential(model, two, { initial }).answer).toBe(is ? YES : NO);
+      const isValid = isSequentiallyConsistent({ model, initial }, two);
+      expect(checkSequential(model, two, { initial }).answer).toBe(isValid ? YES : NO);
     });
     fc.assert(property, { numRuns: 150 });
   });
@@ -147,41 +147,45 @@ describe('for a client with concurrent calls', () => {
 it('gives up deterministically when its budget is used up', () => {
   const writers = 'ABCDEFGHIJ'.split('').map((name, i) => `${name} |- w${i} -| |- w${i} -|`);
   const reads = '01234567890123456789012'.split('').map((value) => `|- r${value} -|`);
-  const history = drawn([...writers, `K ${reads.join(' ')}`].join('\n'));
-  const ask = () => checkSequential(modelOf('register'), history, { budget: 50 });
+  const history = parseDrawing([...writers, `K ${reads.join(' ')}`].join('\n'));
+  const ask = () => checkSequential(findModel('register'), history, { budget: 50 });
   expect(ask()).toMatchObject({ answer: 'unknown', operations: 43 });
   expect(ask()).toEqual(ask());
 });
 
 function check(name: string, drawing: string) {
-  return expect(checkSequential(modelOf(name), drawn(drawing)).answer, drawing);
+  return expect(checkSequential(findModel(name), parseDrawing(drawing)).answer, drawing);
 }
 
-function modelOf(name: string): AnyModel {
+function findModel(name: string): AnyModel {
   return MODELS.find((model) => model.name === name)!;
 }
 
 /** Checks the evidence as well as the outcome. */
-function expectEvidence(objects: Objects, { history }: AnyHistory, found: Sequential): void {
+function expectEvidence(
+  objects: ModelSetup,
+  { history }: GeneratedHistory,
+  found: SequentialResult,
+): void {
   if (found.answer === YES) return expectOrder(objects, history, found.order);
   const happened = history.filter((one) => mayHaveHappened(objects, one));
   expect(found.longest.length).toBeGreaterThan(0);
   for (const { order, next } of found.longest) {
-    expect(keepsPrograms(order) && isLegal(objects, order)).toBe(true);
+    expect(respectsProgramOrder(order) && isLegal(objects, order)).toBe(true);
     // Each client with remaining operations has a next one, which is impossible.
-    const left = happened.filter((one) => one.outcome !== 'info' && !order.includes(one));
-    expect(left.length).toBeGreaterThan(0);
+    const remaining = happened.filter((one) => one.outcome !== 'info' && !order.includes(one));
+    expect(remaining.length).toBeGreaterThan(0);
     const due = next.filter(({ outcome }) => outcome !== 'info');
-    expect(new Set(due.map(clientOf))).toEqual(new Set(left.map(clientOf)));
+    expect(new Set(due.map(getClient))).toEqual(new Set(remaining.map(getClient)));
     for (const one of due) {
-      expect(left.filter((other) => other.node === one.node)[0]).toBe(one);
+      expect(remaining.filter((other) => other.node === one.node)[0]).toBe(one);
       expect(isLegal(objects, [...order, one])).toBe(false);
     }
   }
 }
 
 function expectOrder(
-  objects: Objects,
+  objects: ModelSetup,
   history: readonly HistoryOperation[],
   order: readonly HistoryOperation[],
 ): void {
@@ -190,10 +194,10 @@ function expectOrder(
   expect(known.every((one) => order.includes(one))).toBe(true);
   expect(order.every((one) => happened.includes(one))).toBe(true);
   expect(new Set(order).size).toBe(order.length);
-  expect(keepsPrograms(order)).toBe(true);
+  expect(respectsProgramOrder(order)).toBe(true);
   expect(isLegal(objects, order)).toBe(true);
 }
 
-function clientOf({ node }: HistoryOperation): string {
+function getClient({ node }: HistoryOperation): string {
   return node;
 }

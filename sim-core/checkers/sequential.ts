@@ -16,23 +16,23 @@
  * linearizable history is sequentially consistent, so linearizability is checked first.
  */
 import type { Json } from '../base/json.ts';
-import { stateWords } from './explain.ts';
+import { describeState } from './explain.ts';
 import type { HistoryOperation } from './history.ts';
 import {
   checkLinearizability,
-  initialOf,
+  getInitialState,
   type LinearizabilityOptions,
   type PartialOrder,
 } from './linearizability.ts';
-import { placed } from './linearizability-object.ts';
-import { merged } from './merged.ts';
+import { selectOperations } from './linearizability-object.ts';
+import { mergeOrders } from './merge-orders.ts';
 import type { AnyModel } from './models/all.ts';
-import { chainsByClient } from './search/chains.ts';
-import { problemOf, tellingOperations, USUAL_BUDGET } from './search/problem.ts';
+import { buildClientChains } from './search/chains.ts';
+import { createProblem, filterInformative, DEFAULT_BUDGET } from './search/problem.ts';
 import { search } from './search/search.ts';
 import type { Apply } from './search/states.ts';
 
-export type Sequential =
+export type SequentialResult =
   | { readonly answer: 'sequentially consistent'; readonly order: readonly HistoryOperation[] }
   | {
       readonly answer: 'not sequentially consistent';
@@ -56,27 +56,31 @@ export function checkSequential(
   model: AnyModel,
   history: readonly HistoryOperation[],
   options: LinearizabilityOptions = {},
-): Sequential {
-  const operations = tellingOperations(model, history);
-  const inTime = checkLinearizability(model, operations, options);
-  if (inTime.answer === 'linearizable') {
+): SequentialResult {
+  const operations = filterInformative(model, history);
+  const realTime = checkLinearizability(model, operations, options);
+  if (realTime.answer === 'linearizable') {
     return {
       answer: 'sequentially consistent',
-      order: merged(inTime.keys.map(({ order }) => order)),
+      order: mergeOrders(realTime.keys.map(({ order }) => order)),
     };
   }
   const initial: Json = {};
-  const apply = oneByOne(model, options);
-  const problem = problemOf({ model, operations, initial }, chainsByClient(operations), apply);
-  const found = search(problem, options.budget ?? USUAL_BUDGET);
-  const orderOf = (numbers: Iterable<number>) => placed(operations, numbers);
+  const apply = applyByKey(model, options);
+  const problem = createProblem(
+    { model, operations, initial },
+    buildClientChains(operations),
+    apply,
+  );
+  const found = search(problem, options.budget ?? DEFAULT_BUDGET);
+  const toOrder = (numbers: Iterable<number>) => selectOperations(operations, numbers);
   if (found.answer === 'yes') {
-    return { answer: 'sequentially consistent', order: orderOf(found.order) };
+    return { answer: 'sequentially consistent', order: toOrder(found.order) };
   }
   const longest = found.longest.map((partial): StuckOrder => {
-    const order = orderOf(partial.order);
-    const state = wordsOf(model, problem.states.get(partial.state));
-    return { order, state, next: nextOf(operations, order) };
+    const order = toOrder(partial.order);
+    const state = describeObjects(model, problem.states.get(partial.state));
+    return { order, state, next: findNextOperations(operations, order) };
   });
   if (found.answer === 'no') return { answer: 'not sequentially consistent', longest };
   return { answer: 'unknown', longest, steps: found.steps, operations: operations.length };
@@ -85,14 +89,14 @@ export function checkSequential(
 /** The combined state of all objects, by key. */
 type Objects = { readonly [key: string]: Json };
 
-function oneByOne(model: AnyModel, options: LinearizabilityOptions): Apply {
+function applyByKey(model: AnyModel, options: LinearizabilityOptions): Apply {
   return (state, operation) => {
     // The cast is safe: the function receives only the empty state and states that it returned.
     const objects = state as Objects;
     const { key } = operation;
     const before = Object.hasOwn(objects, key) ? objects[key] : undefined;
     const next = model.apply(
-      before === undefined ? initialOf(model, key, options) : before,
+      before === undefined ? getInitialState(model, key, options) : before,
       operation,
     );
     if (next === null) return null;
@@ -100,12 +104,12 @@ function oneByOne(model: AnyModel, options: LinearizabilityOptions): Apply {
   };
 }
 
-function wordsOf(model: AnyModel, state: Json): string {
+function describeObjects(model: AnyModel, state: Json): string {
   const objects = Object.entries(state as Objects);
-  return objects.map(([key, value]) => stateWords(model, key, model.words(value))).join(', ');
+  return objects.map(([key, value]) => describeState(model, key, model.words(value))).join(', ');
 }
 
-function nextOf(
+function findNextOperations(
   operations: readonly HistoryOperation[],
   order: readonly HistoryOperation[],
 ): HistoryOperation[] {

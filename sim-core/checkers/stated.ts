@@ -2,18 +2,21 @@
 import type { Fact, FactName, TraceEvent } from '../trace/event.ts';
 
 /** The fields of the fact with this name. */
-export type Stated<Name extends FactName> = Omit<Extract<Fact, { readonly fact: Name }>, 'fact'>;
+export type FactFields<Name extends FactName> = Omit<
+  Extract<Fact, { readonly fact: Name }>,
+  'fact'
+>;
 
 /** Returns the event's fields if it is a fact with this name, or else null. @public */
-export function stated<Name extends FactName>(
+export function readFact<Name extends FactName>(
   { kind, type, data }: TraceEvent,
   name: Name,
-): Stated<Name> | null {
+): FactFields<Name> | null {
   // The cast is safe because the recorder took the name and the fields from the same union.
-  return kind === 'fact' && type === name ? (data as unknown as Stated<Name>) : null;
+  return kind === 'fact' && type === name ? (data as unknown as FactFields<Name>) : null;
 }
 
 /** Sorts and deduplicates event indexes, as a witness requires. */
-export function inOrder(events: Iterable<number>): number[] {
+export function toWitness(events: Iterable<number>): number[] {
   return [...new Set(events)].sort((a, b) => a - b);
 }

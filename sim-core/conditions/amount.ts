@@ -10,23 +10,23 @@ export type Amount = {
 const INT = /^[+-]?\d+(?:_\d+)*$/;
 
 /** Parses an integer with an optional trailing %. Returns null if `int` would reject it. */
-export function amountIn(text: string): Amount | null {
+export function parseAmount(text: string): Amount | null {
   const percent = text.endsWith('%');
-  const digits = inAscii(trimmed(percent ? text.slice(0, -1) : text));
+  const digits = toAsciiDigits(strip(percent ? text.slice(0, -1) : text));
   if (!INT.test(digits)) return null;
   // Any amount above the number of peers means all of them, so clamping changes nothing.
   const read = Number(digits.replaceAll('_', ''));
-  const amount = Math.max(-MOST, Math.min(MOST, read)) + 0;
+  const amount = Math.max(-MAX_AMOUNT, Math.min(MAX_AMOUNT, read)) + 0;
   return percent ? { amount, percent } : { amount };
 }
 
-const MOST = 1_000_000_000;
+const MAX_AMOUNT = 1_000_000_000;
 
 /**
  * Converts digits to ASCII. `int` accepts the digits of every script, ２ as well as 2. Unicode
  * encodes each script's digits consecutively, from 0 to 9.
  */
-function inAscii(text: string): string {
+function toAsciiDigits(text: string): string {
   return text.replaceAll(/\p{Nd}/gu, (digit) => {
     const code = digit.codePointAt(0) ?? 0;
     let zero = code;
@@ -40,20 +40,20 @@ function isDigit(code: number): boolean {
 }
 
 /** Strips the characters that Python treats as white space from both ends. */
-function trimmed(text: string): string {
-  const signs = [...text];
-  const first = signs.findIndex((sign) => !isBlank(sign));
+function strip(text: string): string {
+  const chars = [...text];
+  const first = chars.findIndex((char) => !isSpace(char));
   return first < 0
     ? ''
-    : signs.slice(first, signs.findLastIndex((sign) => !isBlank(sign)) + 1).join('');
+    : chars.slice(first, chars.findLastIndex((char) => !isSpace(char)) + 1).join('');
 }
 
 /**
  * True for Python's white space. Unlike JavaScript's, it excludes the byte order mark and includes
  * the separators U+001C to U+001F and U+0085.
  */
-function isBlank(sign: string): boolean {
-  const code = sign.charCodeAt(0);
+function isSpace(char: string): boolean {
+  const code = char.charCodeAt(0);
   const isSeparator = (code >= 0x1c && code <= 0x1f) || code === 0x85;
-  return isSeparator || (sign !== '\ufeff' && sign.trim() === '');
+  return isSeparator || (char !== '\ufeff' && char.trim() === '');
 }

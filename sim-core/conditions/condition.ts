@@ -12,13 +12,13 @@
  */
 import type { Json } from '../base/json.ts';
 import { ok, type Result } from '../base/result.ts';
-import { amountIn, type Amount } from './amount.ts';
+import { parseAmount, type Amount } from './amount.ts';
 
 /**
  * An event as written in Python. A JSON array stands for a tuple, and `{ list: [...] }` for a list.
  * Typed text that Python could not parse is `{ unreadable: '(a:x:1' }`.
  */
-export type EventWritten = Json;
+export type EventExpression = Json;
 
 export type Condition = Unit | Group;
 
@@ -51,76 +51,76 @@ const OPERATIONS: Readonly<Record<string, Group['operation']>> = {
 };
 
 /** Parses an event as the original does at registration, with the same errors. */
-export function conditionOf(event: EventWritten): Result<Condition, TableError> {
-  if (typeof event === 'string') return unitOf(event);
+export function parseCondition(event: EventExpression): Result<Condition, TableError> {
+  if (typeof event === 'string') return parseUnit(event);
   const { unreadable } = (event ?? {}) as { readonly unreadable?: string };
-  if (unreadable !== undefined) return crashed('SyntaxError', unreadable, 'cannot be parsed');
-  return Array.isArray(event) ? groupOf(event as readonly Json[]) : refused(event, NO_EVENT);
+  if (unreadable !== undefined) return crash('SyntaxError', unreadable, 'cannot be parsed');
+  return Array.isArray(event) ? parseGroup(event as readonly Json[]) : reject(event, NOT_AN_EVENT);
 }
 
-export function unitsOf(condition: Condition): readonly Unit[] {
-  return 'unit' in condition ? [condition] : condition.parts.flatMap(unitsOf);
+export function listUnits(condition: Condition): readonly Unit[] {
+  return 'unit' in condition ? [condition] : condition.parts.flatMap(listUnits);
 }
 
-const NO_EVENT = 'is neither a string nor a tuple';
+const NOT_AN_EVENT = 'is neither a string nor a tuple';
 
-function groupOf(tuple: readonly Json[]): Result<Condition, TableError> {
+function parseGroup(tuple: readonly Json[]): Result<Condition, TableError> {
   const last = tuple.at(-1);
   if (last === undefined) {
-    return crashed('IndexError', tuple, 'is empty: it must end with an operator');
+    return crash('IndexError', tuple, 'is empty: it must end with an operator');
   }
   const name = typeof last === 'string' && Object.hasOwn(OPERATIONS, last) ? last : '';
   const operation = OPERATIONS[name];
   if (!operation)
-    return refused(last, 'is not an operator: a tuple must end with AND, &&, OR or ||');
+    return reject(last, 'is not an operator: a tuple must end with AND, &&, OR or ||');
   const parts: Condition[] = [];
   for (const part of tuple.slice(0, -1)) {
-    const made = partOf(part);
-    if (!made.ok) return made;
-    parts.push(made.value);
+    const parsed = parsePart(part);
+    if (!parsed.ok) return parsed;
+    parts.push(parsed.value);
   }
   return ok({ operation, parts });
 }
 
 /** The original treats every non-tuple element of a tuple as a string and splits it at colons. */
-function partOf(part: Json): Result<Condition, TableError> {
-  if (typeof part === 'string' || Array.isArray(part)) return conditionOf(part);
-  return crashed('AttributeError', part, 'is not a string');
+function parsePart(part: Json): Result<Condition, TableError> {
+  if (typeof part === 'string' || Array.isArray(part)) return parseCondition(part);
+  return crash('AttributeError', part, 'is not a string');
 }
 
-function unitOf(unit: string): Result<Unit, TableError> {
+function parseUnit(unit: string): Result<Unit, TableError> {
   const [source = '', tag = '', amount = '', ...more] = unit.split(':');
   if (unit.split(':').length < 3 || more.length > 0) {
-    return refused(unit, 'does not have three parts, as in source:tag:amount');
+    return reject(unit, 'does not have three parts, as in source:tag:amount');
   }
-  if (amount === '') return crashed('IndexError', unit, 'has no amount');
-  const read = amountIn(amount);
-  if (!read) return refused(amount, 'is neither a whole number nor a percentage');
-  return ok({ unit, source, tag, ...read });
+  if (amount === '') return crash('IndexError', unit, 'has no amount');
+  const parsed = parseAmount(amount);
+  if (!parsed) return reject(amount, 'is neither a whole number nor a percentage');
+  return ok({ unit, source, tag, ...parsed });
 }
 
-function refused(about: Json, why: string): Result<never, TableError> {
+function reject(about: Json, why: string): Result<never, TableError> {
   const error = 'ConditionalEventSyntaxError';
-  return { ok: false, error: { error, code: 1008, about: said(about), why } };
+  return { ok: false, error: { error, code: 1008, about: formatPython(about), why } };
 }
 
-function crashed(error: string, about: Json, why: string): Result<never, TableError> {
-  return { ok: false, error: { error, about: said(about), why } };
+function crash(error: string, about: Json, why: string): Result<never, TableError> {
+  return { ok: false, error: { error, about: formatPython(about), why } };
 }
 
 /** Formats a value as Python would print it. */
-function said(value: Json): string {
+function formatPython(value: Json): string {
   if (typeof value === 'string') return value;
   if (value === null) return 'None';
   if (Array.isArray(value)) {
-    return `(${value.map((one: Json) => quoted(one)).join(', ')}${value.length === 1 ? ',' : ''})`;
+    return `(${value.map((one: Json) => quote(one)).join(', ')}${value.length === 1 ? ',' : ''})`;
   }
   if (typeof value === 'boolean') return value ? 'True' : 'False';
   if (typeof value !== 'object') return String(value);
   const { list } = value as { readonly list?: readonly Json[] };
-  return list ? `[${list.map(quoted).join(', ')}]` : JSON.stringify(value);
+  return list ? `[${list.map(quote).join(', ')}]` : JSON.stringify(value);
 }
 
-function quoted(value: Json): string {
-  return typeof value === 'string' ? `"${value}"` : said(value);
+function quote(value: Json): string {
+  return typeof value === 'string' ? `"${value}"` : formatPython(value);
 }

@@ -15,10 +15,10 @@ import type { Json } from '../base/json.ts';
 import { compareNames } from '../base/names.ts';
 import { ok, type Result } from '../base/result.ts';
 import {
-  conditionOf,
-  unitsOf,
+  parseCondition,
+  listUnits,
   type Condition,
-  type EventWritten,
+  type EventExpression,
   type TableError,
   type Unit,
 } from './condition.ts';
@@ -26,7 +26,7 @@ import {
 /** Names of the proxy's peers, by type. */
 export type Peers = { readonly [type: string]: readonly string[] };
 
-export interface Sent {
+export interface TableMessage {
   readonly source: string;
   readonly tag: Json;
 }
@@ -48,7 +48,7 @@ export type Rules = {
   readonly unknown: 'KeyError' | 'PeersMissError';
 };
 
-export const USUAL_RULES: Rules = {
+export const DEFAULT_RULES: Rules = {
   sources: 'in the name',
   rounds: 'down',
   cuts: true,
@@ -58,20 +58,20 @@ export const USUAL_RULES: Rules = {
 
 /** The documented behaviour: a source can name a single peer, and amounts are not capped. */
 export const DOCUMENTED: Rules = {
-  ...USUAL_RULES,
+  ...DEFAULT_RULES,
   sources: 'longest prefix',
   rounds: 'up',
   cuts: false,
 };
 
-export type Table<Message extends Sent> = {
+export type Table<Message extends TableMessage> = {
   readonly peers: Peers;
   readonly rules: Rules;
   /** Events in registration order. */
-  readonly events: readonly Registered<Message>[];
+  readonly events: readonly RegisteredEvent<Message>[];
 };
 
-export type Registered<Message extends Sent> = {
+export type RegisteredEvent<Message extends TableMessage> = {
   /** Name of the event's handler. */
   readonly name: string;
   readonly condition: Condition;
@@ -85,34 +85,34 @@ export interface Batch<Message> {
   readonly messages: readonly Message[];
 }
 
-export function emptyTable<Message extends Sent>(
+export function emptyTable<Message extends TableMessage>(
   peers: Peers,
-  rules: Rules = USUAL_RULES,
+  rules: Rules = DEFAULT_RULES,
 ): Table<Message> {
   return { peers, rules, events: [] };
 }
 
 /** `register_event_handler`. Fails as the original does, in which case nothing is registered. */
-export function register<Message extends Sent>(
+export function register<Message extends TableMessage>(
   table: Table<Message>,
   name: string,
-  event: EventWritten,
+  event: EventExpression,
 ): Result<Table<Message>, TableError> {
-  const read = conditionOf(event);
-  if (!read.ok) return read;
-  const condition = read.value;
-  const queues = Object.fromEntries(unitsOf(condition).map(({ unit }) => [unit, []]));
+  const parsed = parseCondition(event);
+  if (!parsed.ok) return parsed;
+  const condition = parsed.value;
+  const queues = Object.fromEntries(listUnits(condition).map(({ unit }) => [unit, []]));
   return ok({ ...table, events: [...table.events, { name, condition, queues }] });
 }
 
 /** `push`. Queues the message under every matching unit of every event. */
-export function push<Message extends Sent>(
+export function push<Message extends TableMessage>(
   table: Table<Message>,
   message: Message,
 ): Table<Message> {
-  const fits = fitting(table, message);
+  const matches = createMatcher(table, message);
   const events = table.events.map((event) => {
-    const units = unitsOf(event.condition).filter(fits);
+    const units = listUnits(event.condition).filter(matches);
     if (units.length === 0) return event;
     const queues: Record<string, readonly Message[]> = { ...event.queues };
     for (const unit of new Set(units.map(({ unit }) => unit))) {
@@ -124,11 +124,16 @@ export function push<Message extends Sent>(
 }
 
 /** True if some condition matches the message. */
-export function isWanted<Message extends Sent>(table: Table<Message>, message: Message): boolean {
-  return table.events.some(({ condition }) => unitsOf(condition).some(fitting(table, message)));
+export function isWanted<Message extends TableMessage>(
+  table: Table<Message>,
+  message: Message,
+): boolean {
+  return table.events.some(({ condition }) =>
+    listUnits(condition).some(createMatcher(table, message)),
+  );
 }
 
-export interface Asked<Message extends Sent> {
+export interface PollResult<Message extends TableMessage> {
   readonly table: Table<Message>;
   readonly batches: readonly Batch<Message>[];
   /** The error that aborted the call. Batches that were taken before it are lost. */
@@ -136,22 +141,22 @@ export interface Asked<Message extends Sent> {
 }
 
 /** `get`. Checks each event once and takes at most one batch from each. */
-export function ask<Message extends Sent>(table: Table<Message>): Asked<Message> {
+export function poll<Message extends TableMessage>(table: Table<Message>): PollResult<Message> {
   const events = [...table.events];
   const batches: Batch<Message>[] = [];
-  for (const [place, event] of table.events.entries()) {
-    const needs = needsOf(table, event.condition);
+  for (const [index, event] of table.events.entries()) {
+    const needs = computeNeeds(table, event.condition);
     if (!needs.ok) return { table: { ...table, events }, batches: [], error: needs.error };
-    const { messages, queues } = taken(event, needs.value, table.rules);
+    const { messages, queues } = takeBatch(event, needs.value, table.rules);
     if (messages.length === 0) continue;
-    events[place] = { ...event, queues };
+    events[index] = { ...event, queues };
     batches.push({ name: event.name, messages });
   }
   return { table: { ...table, events }, batches, error: null };
 }
 
 /** `clear`. Empties all queues. Messages that arrive afterwards count, however late they are. */
-export function clear<Message extends Sent>(table: Table<Message>): Table<Message> {
+export function clear<Message extends TableMessage>(table: Table<Message>): Table<Message> {
   const events = table.events.map((event) => {
     const units = Object.keys(event.queues);
     return { ...event, queues: Object.fromEntries(units.map((unit) => [unit, []])) };
@@ -160,28 +165,28 @@ export function clear<Message extends Sent>(table: Table<Message>): Table<Messag
 }
 
 /** Returns the number of messages that a unit needs, or the error that computing it raises. */
-export function needOf(
-  { peers, rules }: Pick<Table<Sent>, 'peers' | 'rules'>,
+export function computeNeed(
+  { peers, rules }: Pick<Table<TableMessage>, 'peers' | 'rules'>,
   { source, amount, percent }: Unit,
 ): Result<number, TableError> {
-  const behind = peersBehind(peers, source, rules);
-  if (behind === null) return noType(source, peers, rules);
+  const peerCount = countPeers(peers, source, rules);
+  if (peerCount === null) return unknownTypeError(source, peers, rules);
   // An uncapped absolute amount does not depend on the number of peers.
-  if (behind === 0 && (rules.cuts || percent)) {
+  if (peerCount === 0 && (rules.cuts || percent)) {
     const why = 'has no peers';
     return { ok: false, error: { error: 'PeersMissError', code: 1002, about: source, why } };
   }
-  const whole = amount * behind;
-  const share = rules.rounds === 'up' ? Math.ceil(whole / 100) : Math.floor(whole / 100);
-  const need = percent ? share + 0 : amount;
-  return ok(rules.cuts || percent ? Math.min(need, behind) : need);
+  const whole = amount * peerCount;
+  const rounded = rules.rounds === 'up' ? Math.ceil(whole / 100) : Math.floor(whole / 100);
+  const need = percent ? rounded + 0 : amount;
+  return ok(rules.cuts || percent ? Math.min(need, peerCount) : need);
 }
 
 /**
  * Counts the peers that a percentage refers to. Returns null if the source must be a type and is
  * not.
  */
-function peersBehind(peers: Peers, source: string, { sources }: Rules): number | null {
+function countPeers(peers: Peers, source: string, { sources }: Rules): number | null {
   if (source === '*') return Object.values(peers).flat().length;
   if (sources === 'longest prefix') {
     return Object.values(peers)
@@ -191,7 +196,11 @@ function peersBehind(peers: Peers, source: string, { sources }: Rules): number |
   return Object.hasOwn(peers, source) ? (peers[source]?.length ?? 0) : null;
 }
 
-function noType(source: string, peers: Peers, { unknown }: Rules): Result<never, TableError> {
+function unknownTypeError(
+  source: string,
+  peers: Peers,
+  { unknown }: Rules,
+): Result<never, TableError> {
   const types = Object.keys(peers).sort(compareNames);
   const last = types.pop() ?? 'none';
   const are = types.length === 0 ? 'the only type is' : `the types are ${types.join(', ')} and`;
@@ -201,10 +210,10 @@ function noType(source: string, peers: Peers, { unknown }: Rules): Result<never,
 }
 
 /** Returns the needs by unit text. All are computed first, so one failing unit fails them all. */
-function needsOf(table: Table<Sent>, condition: Condition): Result<Needs, TableError> {
+function computeNeeds(table: Table<TableMessage>, condition: Condition): Result<Needs, TableError> {
   const needs = new Map<string, number>();
-  for (const unit of unitsOf(condition)) {
-    const need = needOf(table, unit);
+  for (const unit of listUnits(condition)) {
+    const need = computeNeed(table, unit);
     if (!need.ok) return need;
     needs.set(unit.unit, need.value);
   }
@@ -214,29 +223,32 @@ function needsOf(table: Table<Sent>, condition: Condition): Result<Needs, TableE
 type Needs = ReadonlyMap<string, number>;
 
 /** Returns the units that satisfy the condition, in written order, or none if it is not met. */
-function ready(condition: Condition, isReady: (unit: string) => boolean): readonly string[] {
+function findReadyUnits(
+  condition: Condition,
+  isReady: (unit: string) => boolean,
+): readonly string[] {
   if ('unit' in condition) return isReady(condition.unit) ? [condition.unit] : [];
-  const parts = condition.parts.map((part) => ready(part, isReady));
+  const parts = condition.parts.map((part) => findReadyUnits(part, isReady));
   if (condition.operation === 'OR') return parts.find(({ length }) => length > 0) ?? [];
   return parts.every(({ length }) => length > 0) ? parts.flat() : [];
 }
 
 /** Takes the event's next batch. A unit that appears twice is taken from twice. */
-function taken<Message extends Sent>(
-  { condition, queues: before }: Registered<Message>,
+function takeBatch<Message extends TableMessage>(
+  { condition, queues: before }: RegisteredEvent<Message>,
   needs: Needs,
   { counts }: Rules,
 ) {
   const queues: Record<string, readonly Message[]> = { ...before };
   const isReady = (unit: string) => {
-    return (needs.get(unit) ?? 0) <= countedIn(queues[unit] ?? [], counts);
+    return (needs.get(unit) ?? 0) <= countQueued(queues[unit] ?? [], counts);
   };
   const messages: Message[] = [];
-  for (const unit of ready(condition, isReady)) {
+  for (const unit of findReadyUnits(condition, isReady)) {
     const waiting = queues[unit] ?? [];
     const need = needs.get(unit) ?? 0;
     // A negative need takes all but the last few messages, as in Python.
-    const batch = (counts === 'senders' ? firstOfEach(waiting) : waiting).slice(0, need);
+    const batch = (counts === 'senders' ? firstPerSender(waiting) : waiting).slice(0, need);
     messages.push(...batch);
     queues[unit] = counts === 'senders' ? without(waiting, batch) : waiting.slice(need);
   }
@@ -244,11 +256,13 @@ function taken<Message extends Sent>(
 }
 
 /** Counts the queued messages, or their senders, towards a unit's need. */
-export function countedIn(waiting: readonly Sent[], counts: Rules['counts']): number {
-  return counts === 'senders' ? firstOfEach(waiting).length : waiting.length;
+export function countQueued(waiting: readonly TableMessage[], counts: Rules['counts']): number {
+  return counts === 'senders' ? firstPerSender(waiting).length : waiting.length;
 }
 
-function firstOfEach<Message extends Sent>(waiting: readonly Message[]): readonly Message[] {
+function firstPerSender<Message extends TableMessage>(
+  waiting: readonly Message[],
+): readonly Message[] {
   const seen = new Set<string>();
   return waiting.filter(({ source }) => !seen.has(source) && seen.add(source));
 }
@@ -259,16 +273,19 @@ function without<Message>(waiting: readonly Message[], batch: readonly Message[]
 }
 
 /** Returns a predicate that is true for the units that match the message. */
-function fitting(table: Table<Sent>, { source, tag }: Sent): (unit: Unit) => boolean {
-  const fits = (unit: Unit) =>
+function createMatcher(
+  table: Table<TableMessage>,
+  { source, tag }: TableMessage,
+): (unit: Unit) => boolean {
+  const matches = (unit: Unit) =>
     (unit.tag === '*' || unit.tag === tag) && isFrom(table, source, unit.source);
-  if (table.rules.sources !== 'longest prefix') return fits;
-  const units = table.events.flatMap(({ condition }) => unitsOf(condition));
-  const longest = Math.max(-1, ...units.filter(fits).map((unit) => weight(unit.source)));
-  return (unit) => fits(unit) && weight(unit.source) === longest;
+  if (table.rules.sources !== 'longest prefix') return matches;
+  const units = table.events.flatMap(({ condition }) => listUnits(condition));
+  const longest = Math.max(-1, ...units.filter(matches).map((unit) => prefixLength(unit.source)));
+  return (unit) => matches(unit) && prefixLength(unit.source) === longest;
 }
 
-function isFrom({ peers, rules }: Table<Sent>, sender: string, source: string): boolean {
+function isFrom({ peers, rules }: Table<TableMessage>, sender: string, source: string): boolean {
   if (source === '*') return true;
   switch (rules.sources) {
     case 'in the name':
@@ -281,6 +298,6 @@ function isFrom({ peers, rules }: Table<Sent>, sender: string, source: string): 
 }
 
 /** Prefix length of a source. `*` is the shortest. */
-function weight(source: string): number {
+function prefixLength(source: string): number {
   return source === '*' ? 0 : source.length;
 }

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../base/json.ts';
 import { checkLinearizability } from '../checkers/linearizability.ts';
-import { USUAL_BUDGET } from '../checkers/search/problem.ts';
+import { DEFAULT_BUDGET } from '../checkers/search/problem.ts';
 import { parseHistory } from './history-file.ts';
 
 type Event = { readonly [field: string]: Json };
@@ -16,95 +16,103 @@ const NO = 'not linearizable';
 
 describe('a string', () => {
   const letters = [...'abcdefghijklmn'];
-  const append = calling('append', 'value');
-  const got = answered('get');
+  const append = callFactory('append', 'value');
+  const got = readerCall('get');
   test.each([
     ['a possible order', ['nmlkjihgfedcba'], YES],
     ['a letter that was never appended', ['abcdzefghijklmn'], NO],
     ['a missing letter', ['abcdefghijklm'], NO],
     ['two different orders', ['abcdefghijklmn', 'bacdefghijklmn'], NO],
   ])('with concurrent appends: %s', (_, texts, answer) => {
-    expect(judged('key-value', [...atOnce(append, letters), ...texts.flatMap(got)])).toBe(answer);
+    expect(
+      checkEvents('key-value', [...concurrently(append, letters), ...texts.flatMap(got)]),
+    ).toBe(answer);
   });
 
   test.each([
     ['each letter as often as it was appended', 'aabbaabb', YES],
     ['one letter too often', 'aabbaaab', NO],
   ])('with repeated appends: %s', (_, text, answer) => {
-    expect(judged('key-value', [...atOnce(append, [...'abababab']), ...got(text)])).toBe(answer);
+    expect(checkEvents('key-value', [...concurrently(append, [...'abababab']), ...got(text)])).toBe(
+      answer,
+    );
   });
 
   test('with some appends that never completed', () => {
-    const some = letters.flatMap((one, place) =>
-      place % 3 ? atOnce(append, [one]) : [append(one, place)],
+    const some = letters.flatMap((one, index) =>
+      index % 3 ? concurrently(append, [one]) : [append(one, index)],
     );
     // g may take effect late, but not before it was invoked. k was acknowledged.
-    expect(judged('key-value', [...some, ...got('bcdefhiklgn')])).toBe(YES);
-    expect(judged('key-value', [...some, ...got('bcgdefhikln')])).toBe(NO);
-    expect(judged('key-value', [...some, ...got('bcdefhiln')])).toBe(NO);
+    expect(checkEvents('key-value', [...some, ...got('bcdefhiklgn')])).toBe(YES);
+    expect(checkEvents('key-value', [...some, ...got('bcgdefhikln')])).toBe(NO);
+    expect(checkEvents('key-value', [...some, ...got('bcdefhiln')])).toBe(NO);
   });
 
   test('with a put that is concurrent with appends', () => {
     const put = { process: 'p', type: 'invoke', operation: 'put', args: { value: 'z' } };
-    const all = [put, ...atOnce(append, letters.slice(0, 10)), { process: 'p', type: 'ok' }];
-    expect(judged('key-value', [...all, ...got('zgfedcba')])).toBe(YES);
-    expect(judged('key-value', [...all, ...got('zgfed'), ...got('zgfedc')])).toBe(NO);
+    const all = [put, ...concurrently(append, letters.slice(0, 10)), { process: 'p', type: 'ok' }];
+    expect(checkEvents('key-value', [...all, ...got('zgfedcba')])).toBe(YES);
+    expect(checkEvents('key-value', [...all, ...got('zgfed'), ...got('zgfedc')])).toBe(NO);
   });
 });
 
 describe('a queue', () => {
-  const enqueue = calling('enqueue', 'value');
-  const taken = answered('dequeue');
+  const enqueue = callFactory('enqueue', 'value');
+  const taken = readerCall('dequeue');
   const twice = [0, 1, 2, 3, 4, 5, 6, 0, 1, 2, 3, 4, 5, 6];
   test.each([
     ['in a possible order', [6, 0, 3, 0, 1, 2, 6, 5, 4, 1, 2, 3, 4, 5], YES],
     ['with one value three times', [6, 0, 3, 0, 1, 2, 6, 5, 4, 1, 2, 3, 4, 0], NO],
     ['with a value that was never enqueued', [6, 0, 3, 0, 1, 2, 6, 5, 4, 1, 2, 3, 4, 7], NO],
   ])('with equal values enqueued concurrently, dequeued %s', (_, order, answer) => {
-    expect(judged('queue', [...atOnce(enqueue, twice), ...order.flatMap(taken)])).toBe(answer);
+    expect(checkEvents('queue', [...concurrently(enqueue, twice), ...order.flatMap(taken)])).toBe(
+      answer,
+    );
   });
 
   test('with dequeues that never completed', () => {
-    const lost = twice.slice(0, 9).map((_, place) => call(`lost ${place}`, 'dequeue'));
-    const one = twice.flatMap((_, place) => atOnce(enqueue, [place]));
-    expect(judged('queue', [...one, ...lost, ...[3, 7, 8].flatMap(taken)])).toBe(YES);
-    expect(judged('queue', [...one, ...lost, ...[3, 7, 2].flatMap(taken)])).toBe(NO);
+    const lost = twice.slice(0, 9).map((_, index) => call(`lost ${index}`, 'dequeue'));
+    const one = twice.flatMap((_, index) => concurrently(enqueue, [index]));
+    expect(checkEvents('queue', [...one, ...lost, ...[3, 7, 8].flatMap(taken)])).toBe(YES);
+    expect(checkEvents('queue', [...one, ...lost, ...[3, 7, 2].flatMap(taken)])).toBe(NO);
   });
 });
 
 describe('a set', () => {
-  const add = calling('add', 'element');
-  const remove = calling('remove', 'element');
-  const read = answered('read');
+  const add = callFactory('add', 'element');
+  const remove = callFactory('remove', 'element');
+  const read = readerCall('read');
   const elements = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13];
 
   test('with many adds that never completed', () => {
     const lost = elements.map((one) => add(one + 50, one));
-    const known = elements.flatMap((one) => atOnce(add, [one]));
-    expect(judged('set', [...lost, ...known, ...read([...elements, 50])])).toBe(YES);
-    expect(judged('set', [...lost, ...known, ...read(elements.slice(1))])).toBe(NO);
+    const known = elements.flatMap((one) => concurrently(add, [one]));
+    expect(checkEvents('set', [...lost, ...known, ...read([...elements, 50])])).toBe(YES);
+    expect(checkEvents('set', [...lost, ...known, ...read(elements.slice(1))])).toBe(NO);
   });
 
   test('with removals that may take effect but cannot be undone', () => {
-    const all = [...atOnce(add, elements), ...elements.map((one) => remove(one, one + 20))];
+    const all = [...concurrently(add, elements), ...elements.map((one) => remove(one, one + 20))];
     const [fewer, fewest] = [elements.slice(2), elements.slice(5)];
-    expect(judged('set', [...all, ...read(fewer), ...read(fewest)])).toBe(YES);
-    expect(judged('set', [...all, ...read(fewest), ...read(fewer)])).toBe(NO);
+    expect(checkEvents('set', [...all, ...read(fewer), ...read(fewest)])).toBe(YES);
+    expect(checkEvents('set', [...all, ...read(fewest), ...read(fewer)])).toBe(NO);
   });
 });
 
 describe('a single value', () => {
-  const read = answered('read');
-  const pairs = Array.from({ length: 30 }, (_, place) => [place % 6, (5 * place + 1) % 6] as const);
+  const read = readerCall('read');
+  const pairs = Array.from({ length: 30 }, (_, index) => [index % 6, (5 * index + 1) % 6] as const);
 
   test('in a register with many unfinished compare-and-swaps', () => {
-    const [first, second] = [1, 2].map((value) => atOnce(calling('write', 'value'), [value]));
-    const swaps = pairs.map(([from, to], place) => {
-      return { ...call(`lost ${place}`, 'cas'), args: { from: from + 2, to: to + 2 } };
+    const [first, second] = [1, 2].map((value) =>
+      concurrently(callFactory('write', 'value'), [value]),
+    );
+    const swaps = pairs.map(([from, to], index) => {
+      return { ...call(`lost ${index}`, 'cas'), args: { from: from + 2, to: to + 2 } };
     });
     const all = [...first!, ...second!, ...swaps];
-    expect(judged('cas-register', [...all, ...read(3)])).toBe(YES);
-    expect(judged('cas-register', [...all, ...read(1)])).toBe(NO);
+    expect(checkEvents('cas-register', [...all, ...read(3)])).toBe(YES);
+    expect(checkEvents('cas-register', [...all, ...read(1)])).toBe(NO);
   });
 
   test('in a mutex with many possible owners', () => {
@@ -112,16 +120,16 @@ describe('a single value', () => {
       { ...call(`a ${owner}`, 'acquire'), args: { owner } },
       { ...call(`r ${owner}`, 'release'), args: { owner } },
     ]);
-    const mine = (owner: Json) => atOnce(calling('acquire', 'owner'), [owner]);
-    expect(judged('mutex', [...lost, ...mine('A')])).toBe(YES);
-    expect(judged('mutex', [...lost, ...mine('A'), ...mine('B')])).toBe(NO);
+    const mine = (owner: Json) => concurrently(callFactory('acquire', 'owner'), [owner]);
+    expect(checkEvents('mutex', [...lost, ...mine('A')])).toBe(YES);
+    expect(checkEvents('mutex', [...lost, ...mine('A'), ...mine('B')])).toBe(NO);
   });
 
   test('in a counter with many unfinished adds', () => {
-    const lost = pairs.map((_, place) => calling('add', 'by')(4 + 6 * (place % 5), place));
-    const all = [...lost, ...atOnce(calling('add', 'by'), [2])];
-    expect(judged('counter', [...all, ...read(26)])).toBe(YES);
-    expect(judged('counter', [...all, ...read(27)])).toBe(NO);
+    const lost = pairs.map((_, index) => callFactory('add', 'by')(4 + 6 * (index % 5), index));
+    const all = [...lost, ...concurrently(callFactory('add', 'by'), [2])];
+    expect(checkEvents('counter', [...all, ...read(26)])).toBe(YES);
+    expect(checkEvents('counter', [...all, ...read(27)])).toBe(NO);
   });
 });
 
@@ -131,49 +139,53 @@ test('budget that one key does not need goes to the other keys', () => {
     { ...call('other', 'get'), key: `other ${key}` },
     { process: 'other', type: 'ok', value: '' },
   ]).flat();
-  const all = [...atOnce(calling('append', 'value'), letters), ...answered('get')('ihgfedcba')];
-  expect(judged('key-value', [...all, ...others])).toBe(YES);
+  const all = [
+    ...concurrently(callFactory('append', 'value'), letters),
+    ...readerCall('get')('ihgfedcba'),
+  ];
+  expect(checkEvents('key-value', [...all, ...others])).toBe(YES);
 });
 
 test('a key that exhausts the budget does not starve the other keys', () => {
   const pieces = Array.from({ length: 40 }, (_, n) => 'ab'.repeat(1 + (n % 9)) + 'a'.repeat(n % 2));
-  const hard = [...atOnce(calling('append', 'value'), pieces)];
-  const all = [...hard, ...answered('get')(`${pieces.join('')}abababa`)];
-  expect(judged('key-value', all)).toBe('unknown');
-  const letters = atOnce(calling('append', 'value'), [...'abcdefghijklmn']);
-  const wrong = [...letters, ...answered('get')('abcdefghijklm')].map((one) => {
+  const hard = [...concurrently(callFactory('append', 'value'), pieces)];
+  const all = [...hard, ...readerCall('get')(`${pieces.join('')}abababa`)];
+  expect(checkEvents('key-value', all)).toBe('unknown');
+  const letters = concurrently(callFactory('append', 'value'), [...'abcdefghijklmn']);
+  const wrong = [...letters, ...readerCall('get')('abcdefghijklm')].map((one) => {
     return { ...one, process: `other ${String(one['process'])}`, key: 'other' };
   });
-  expect(judged('key-value', [...all, ...wrong])).toBe(NO);
+  expect(checkEvents('key-value', [...all, ...wrong])).toBe(NO);
 });
 
-function judged(model: string, events: readonly Event[]): string {
+function checkEvents(model: string, events: readonly Event[]): string {
   const text = JSON.stringify({ format: 'lightcone-history', version: 1, model, events });
   const history = parseHistory(text);
   if (!history.ok) return history.error;
   const { operations } = history.value;
-  return checkLinearizability(history.value.model, operations, { budget: USUAL_BUDGET / 4 }).answer;
+  return checkLinearizability(history.value.model, operations, { budget: DEFAULT_BUDGET / 4 })
+    .answer;
 }
 
 function call(process: string, operation: string): Event {
   return { process, type: 'invoke', operation };
 }
 
-type Calling = (value: Json, place: number) => Event;
+type CallFactory = (value: Json, index: number) => Event;
 
-function calling(operation: string, field: string): Calling {
-  return (value, place) => ({
-    ...call(`${operation} ${value} ${place}`, operation),
+function callFactory(operation: string, field: string): CallFactory {
+  return (value, index) => ({
+    ...call(`${operation} ${value} ${index}`, operation),
     args: { [field]: value },
   });
 }
 
 /** Returns concurrent calls: all begin before the first one ends. */
-function atOnce(calling: Calling, values: Values): Event[] {
-  const begun = values.map((value, place) => calling(value, place));
+function concurrently(callFactory: CallFactory, values: Values): Event[] {
+  const begun = values.map((value, index) => callFactory(value, index));
   return [...begun, ...begun.map(({ process = '' }) => ({ process, type: 'ok' }))];
 }
 
-function answered(operation: string): (value: Json) => Event[] {
+function readerCall(operation: string): (value: Json) => Event[] {
   return (value) => [call('reader', operation), { process: 'reader', type: 'ok', value }];
 }

@@ -5,7 +5,7 @@
 import { isObject, type Fields } from '../base/fields.ts';
 import { readJsonLog, type JsonText, type LogSyntax } from '../base/json-text.ts';
 import type { Json } from '../base/json.ts';
-import { ok, wrong, type Result } from '../base/result.ts';
+import { ok, err, type Result } from '../base/result.ts';
 
 export interface FileLayout extends LogSyntax {
   /** Defaults for the fields that a header may omit. */
@@ -35,14 +35,14 @@ export function readEventFile(text: string, layout: FileLayout): Result<JsonText
   const header: Fields = start === 1 ? items[0] : {};
   const events: readonly Json[] = items.slice(start);
   if (Array.isArray(header['events']) && header['events'].length > 0) {
-    return wrong(
+    return err(
       `The object on line ${lineOf(0)} has its own “events”, so it should be the whole file. ` +
         'Put each such object in a separate file.',
     );
   }
   const misplaced = events.findIndex((event) => isHeader(event) && hasAny(event, ['format']));
   if (misplaced >= 0) {
-    return wrong(`Line ${lineOf(start + misplaced)}: only the first line may be a header.`);
+    return err(`Line ${lineOf(start + misplaced)}: only the first line may be a header.`);
   }
   return ok({
     value: { ...layout.defaults, ...header, events },

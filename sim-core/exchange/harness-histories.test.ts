@@ -1,7 +1,7 @@
 /** Histories in the forms that test harnesses write. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { anyModel } from '../checkers/models/all.ts';
+import { toAnyModel } from '../checkers/models/all.ts';
 import { register } from '../checkers/models/register.ts';
 import { parseHistory, type HistoryFile } from './history-file.ts';
 
@@ -121,8 +121,8 @@ describe('JSON Lines', () => {
 
   it.each([1, 4])('are read without a header, given a model: %i lines', (length) => {
     const text = LINES.slice(0, length).join('\n');
-    const found = parseHistory(text, { model: anyModel(register) });
-    expect(found.ok && found.value.operations.length).toBe(Math.ceil(length / 2));
+    const result = parseHistory(text, { model: toAnyModel(register) });
+    expect(result.ok && result.value.operations.length).toBe(Math.ceil(length / 2));
     expect(findError(text)).toMatch(/names no model.*--model/);
   });
 
@@ -163,12 +163,12 @@ function addFields(object: string | undefined, fields: string): string {
 }
 
 function read(text: string): HistoryFile {
-  const found = parseHistory(text);
-  if (!found.ok) throw new Error(found.error);
-  return found.value;
+  const result = parseHistory(text);
+  if (!result.ok) throw new Error(result.error);
+  return result.value;
 }
 
 function findError(text: string): string {
-  const found = parseHistory(text);
-  return found.ok ? '' : found.error;
+  const result = parseHistory(text);
+  return result.ok ? '' : result.error;
 }

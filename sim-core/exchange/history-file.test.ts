@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../base/json.ts';
 import { MODELS } from '../checkers/models/all.ts';
-import { findModel, LONGEST_HISTORY, MOST_EVENTS, parseHistory } from './history-file.ts';
+import { findModel, MAX_HISTORY_BYTES, MAX_EVENTS, parseHistory } from './history-file.ts';
 
 type Event = { readonly [field: string]: Json };
 
@@ -22,13 +22,13 @@ describe('a history', () => {
       { ...A, ...done, operation: 'write', time: 12 },
       { process: '7', ...returned(1), key: '' },
     ];
-    const found = parseHistory(file(events));
+    const result = parseHistory(file(events));
     const common = { process: 0, key: '', request: '', point: -1, error: '' };
     const [first, second] = [
       { ...common, node: 'A', name: 'write', args: { value: 1 }, value: null },
       { ...common, node: '7', name: 'read', args: {}, value: 1 },
     ];
-    expect(found).toMatchObject({
+    expect(result).toMatchObject({
       ok: true,
       value: {
         operations: [
@@ -48,7 +48,7 @@ describe('a history', () => {
       { ...A, ...done },
     ];
     const open = { ended: Infinity, outcome: 'info' };
-    expect(operationsOf(events)).toMatchObject([
+    expect(parseOperations(events)).toMatchObject([
       { process: 0, ...open, error: 'timeout' },
       { process: 1, ended: 4, outcome: 'ok' },
       { node: 'B', process: 0, ...open, error: '' },
@@ -61,19 +61,19 @@ describe('a history', () => {
       { ...A, ...cas },
       { ...A, type: 'fail', error: 'mismatch' },
     ];
-    const found = parseHistory(file(events, { model: 'cas-register' }));
+    const result = parseHistory(file(events, { model: 'cas-register' }));
     const operation = { ended: 1, outcome: 'fail', error: 'mismatch' };
-    expect(found).toMatchObject({ ok: true, value: { operations: [operation] } });
+    expect(result).toMatchObject({ ok: true, value: { operations: [operation] } });
   });
 
   it('may have no events', () => {
-    expect(operationsOf([])).toEqual([]);
+    expect(parseOperations([])).toEqual([]);
   });
 
   it("prefers the caller's model to its own", () => {
     const queue = findModel('queue');
-    const found = parseHistory(file([]), queue.ok ? { model: queue.value } : {});
-    expect(found.ok && found.value.model.name).toBe('queue');
+    const result = parseHistory(file([]), queue.ok ? { model: queue.value } : {});
+    expect(result.ok && result.value.model.name).toBe('queue');
   });
 
   it("prefers the caller's initial values to its own", () => {
@@ -89,14 +89,14 @@ describe('a history', () => {
       { ...A, ...returned(null) },
     ]);
     const initial = '"initial": {"__proto__": 5}';
-    const found = parseHistory(file(events).replace('"model"', `${initial}, "model"`));
-    expect(found.ok && found.value.operations.map(({ key }) => key)).toEqual([
+    const result = parseHistory(file(events).replace('"model"', `${initial}, "model"`));
+    expect(result.ok && result.value.operations.map(({ key }) => key)).toEqual([
       '__proto__',
       'constructor',
       'toString',
     ]);
-    expect(found.ok && found.value.initial['toString']).toBe(undefined);
-    expect(found.ok && Object.entries(found.value.initial)).toEqual([['__proto__', 5]]);
+    expect(result.ok && result.value.initial['toString']).toBe(undefined);
+    expect(result.ok && Object.entries(result.value.initial)).toEqual([['__proto__', 5]]);
   });
 
   it('may contain a lone surrogate', () => {
@@ -104,7 +104,7 @@ describe('a history', () => {
       { ...A, ...write('\ud800') },
       { ...A, ...done },
     ];
-    expect(operationsOf(events)).toMatchObject([{ args: { value: '\ud800' } }]);
+    expect(parseOperations(events)).toMatchObject([{ args: { value: '\ud800' } }]);
   });
 });
 
@@ -114,46 +114,49 @@ describe('an invalid history is rejected:', () => {
     ['[]', 'A history must be an object, not this list.'],
     ['{}', '“format” is missing. It must be “lightcone-history”.'],
     ['{"format": "jepsen"}', /must be “lightcone-history”, not “jepsen”\.$/],
-    [head({ version: undefined }), '“version” is missing. It must be 1.'],
-    [head({ version: 2 }), 'The “version” of a history must be 1, not 2.'],
+    [historyText({ version: undefined }), '“version” is missing. It must be 1.'],
+    [historyText({ version: 2 }), 'The “version” of a history must be 1, not 2.'],
     [
-      head({ modle: 'set' }),
+      historyText({ modle: 'set' }),
       'A history has no field “modle”. Did you mean model, format or events?',
     ],
     [
-      head({ model: 'regster' }),
+      historyText({ model: 'regster' }),
       'Unknown model “regster”. Did you mean register, counter or cas-register?',
     ],
-    [head({ model: 'bank' }), /^Unknown model “bank”\. Did you mean \S+, \S+ or \S+\?$/],
-    [head({ model: 3 }), 'The “model” of a history must be a name, not 3.'],
-    [head({ model: undefined }), /^The history names no model\. The models are register/],
-    [head({ events: {} }), 'The “events” of a history must be a list, not this object.'],
-    [head({ events: undefined }), 'The history has no “events”.'],
+    [historyText({ model: 'bank' }), /^Unknown model “bank”\. Did you mean \S+, \S+ or \S+\?$/],
+    [historyText({ model: 3 }), 'The “model” of a history must be a name, not 3.'],
+    [historyText({ model: undefined }), /^The history names no model\. The models are register/],
+    [historyText({ events: {} }), 'The “events” of a history must be a list, not this object.'],
+    [historyText({ events: undefined }), 'The history has no “events”.'],
     [
-      head({ initial: [1] }),
+      historyText({ initial: [1] }),
       '“initial” must be an object that maps keys to initial values, not this list.',
     ],
     [
-      head({ model: 'counter', initial: { hits: 'none' } }),
+      historyText({ model: 'counter', initial: { hits: 'none' } }),
       'The “initial” value of “hits” is invalid: the model counter cannot hold “none”.',
     ],
     [
-      head({ events: Array.from({ length: MOST_EVENTS + 1 }, () => 0) }),
+      historyText({ events: Array.from({ length: MAX_EVENTS + 1 }, () => 0) }),
       'This history has 200001 events. The limit is 200000.',
     ],
     [
-      head({}).padEnd(LONGEST_HISTORY + 1),
+      historyText({}).padEnd(MAX_HISTORY_BYTES + 1),
       'This history is larger than the limit of 16777216 bytes.',
     ],
     [
       file([{ ...A, ...write(1) }]).replace('1}', '1e999}'),
       /^Line 3, column .*“1e999” is too large/,
     ],
-    [head({ events: nested(100_000) }), /lists and objects can be nested at most 64 deep\.$/],
-  ])('%.60s', (text, sentence) => {
+    [
+      historyText({ events: nested(100_000) }),
+      /lists and objects can be nested at most 64 deep\.$/,
+    ],
+  ])('%.60s', (text, message) => {
     expect(parseHistory(text === 'nothing' ? '' : text)).toEqual({
       ok: false,
-      error: typeof sentence === 'string' ? sentence : expect.stringMatching(sentence),
+      error: typeof message === 'string' ? message : expect.stringMatching(message),
     });
   });
 });
@@ -333,8 +336,8 @@ describe('an invalid event is rejected with its position:', () => {
       { ...A, type: 'invoke', ...invocation },
       { ...A, type: 'ok', ...completion },
     ];
-    const found = parseHistory(file(events, { model }));
-    expect(found.ok ? '' : found.error.replace(/^Event [01], on line [34]: /, '')).toBe(problem);
+    const result = parseHistory(file(events, { model }));
+    expect(result.ok ? '' : result.error.replace(/^Event [01], on line [34]: /, '')).toBe(problem);
   });
 });
 
@@ -363,9 +366,9 @@ it('never throws, and rejects invalid events with a message', () => {
   const model = fc.constantFrom(...MODELS.map(({ name }) => name));
   fc.assert(
     fc.property(fc.array(event, { maxLength: 4 }), model, (events, name) => {
-      const found = parseHistory(file(events, { model: name }));
-      if (found.ok) expect(found.value.operations.length).toBeLessThanOrEqual(events.length);
-      else expect(found.error).toMatch(/^Event \d, on line \d+: .*[.?]$/);
+      const result = parseHistory(file(events, { model: name }));
+      if (result.ok) expect(result.value.operations.length).toBeLessThanOrEqual(events.length);
+      else expect(result.error).toMatch(/^Event \d, on line \d+: .*[.?]$/);
     }),
     { numRuns: 300 },
   );
@@ -373,26 +376,26 @@ it('never throws, and rejects invalid events with a message', () => {
 
 /** Returns a history with one event per line, starting on line 3. */
 function file(events: readonly Json[], more: Event = {}): string {
-  const { events: _none, ...others } = JSON.parse(head(more));
+  const { events: _none, ...others } = JSON.parse(historyText(more));
   const lines = events.map((event) => JSON.stringify(event));
   return `${JSON.stringify(others).slice(0, -1)},\n"events": [\n${lines.join(',\n')}\n]}`;
 }
 
-function head(more: { readonly [field: string]: unknown }): string {
-  const usual = { format: 'lightcone-history', version: 1, model: 'register', events: [] };
+function historyText(more: { readonly [field: string]: unknown }): string {
+  const defaults = { format: 'lightcone-history', version: 1, model: 'register', events: [] };
   const deep = more['events'];
   const text = JSON.stringify({
-    ...usual,
+    ...defaults,
     ...more,
     ...(typeof deep === 'string' ? { events: 0 } : {}),
   });
   return typeof deep === 'string' ? text.replace('"events":0', `"events":${deep}`) : text;
 }
 
-function operationsOf(events: readonly Json[]) {
-  const found = parseHistory(file(events));
-  expect(found).toMatchObject({ ok: true });
-  return found.ok ? found.value.operations : [];
+function parseOperations(events: readonly Json[]) {
+  const result = parseHistory(file(events));
+  expect(result).toMatchObject({ ok: true });
+  return result.ok ? result.value.operations : [];
 }
 
 function nested(depth: number): string {

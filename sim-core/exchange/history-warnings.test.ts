@@ -21,9 +21,9 @@ describe('an error name', () => {
     ['mutex', { operation: 'release' }, 'NotHeld', 'not_held'],
     ['mutex', { operation: 'acquire' }, 'hold', 'held'],
     ['entry-store', { operation: 'get' }, 'not-found', 'alias_not_found'],
-  ])('is corrected in %s: %j, %s', (model, invocation, error, meant) => {
+  ])('is corrected in %s: %j, %s', (model, invocation, error, intended) => {
     const [warning] = review(model, [[invocation, fail(error)]]).warnings;
-    expect(warning).toMatch(new RegExp(`^Event 1: .*“${error}”.* Did you mean “${meant}”\\?$`));
+    expect(warning).toMatch(new RegExp(`^Event 1: .*“${error}”.* Did you mean “${intended}”\\?$`));
   });
 
   it('that the model lists as a failure without effect needs no warning', () => {
@@ -68,8 +68,8 @@ describe('an error name', () => {
     [CAS, { type: 'info', error: 'missmatch' }],
     [WRITE, fail('anything')],
   ])('needs no warning: %j, %j', (...call) => {
-    const found = review('cas-register', [call, [READ, returns(null)]]);
-    expect(found).toEqual({ exercised: true, warnings: [] });
+    const result = review('cas-register', [call, [READ, returns(null)]]);
+    expect(result).toEqual({ exercised: true, warnings: [] });
   });
 });
 

@@ -4,7 +4,7 @@
  * logged as `fail` can invent one. A history without results is linearizable but proves nothing.
  */
 import { nearest } from '../base/nearest.ts';
-import { count } from '../base/numbers-in-words.ts';
+import { count } from '../base/format.ts';
 import { quoted } from '../base/quoted.ts';
 import type { Judgement } from '../checkers/claim.ts';
 import type { HistoryOperation } from '../checkers/history.ts';
@@ -55,7 +55,7 @@ function explainUnexercised(operations: readonly HistoryOperation[]): string {
     : 'every operation is unfinished, has an unknown outcome, or failed without effect';
 }
 
-const MOST_ERROR_WARNINGS = 8;
+const MAX_ERROR_WARNINGS = 8;
 
 /** Returns one warning for each pair of operation name and error, at its first occurrence. */
 function warnOfUnknownErrors(model: AnyModel, dropped: readonly HistoryOperation[]): string[] {
@@ -70,12 +70,12 @@ function warnOfUnknownErrors(model: AnyModel, dropped: readonly HistoryOperation
   }
   const suspects = [...groups.values()].flatMap((group) => {
     const { error } = group.first;
-    const meant = findIntendedError(error, listRefusals(model, group.first));
-    return meant === null && isInfrastructureError(error) ? [] : [{ ...group, meant }];
+    const intended = findIntendedError(error, listRefusals(model, group.first));
+    return intended === null && isInfrastructureError(error) ? [] : [{ ...group, meant: intended }];
   });
   // Likely misspellings come first, so that the limit does not hide them.
   suspects.sort((a, b) => Number(a.meant === null) - Number(b.meant === null));
-  const warnings = suspects.slice(0, MOST_ERROR_WARNINGS).map(({ first, times, meant }) => {
+  const warnings = suspects.slice(0, MAX_ERROR_WARNINGS).map(({ first, times, meant }) => {
     const known = listRefusals(model, first).map(quoted).join(' or ');
     const advice =
       meant === null

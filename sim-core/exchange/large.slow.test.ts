@@ -1,7 +1,7 @@
 /** Reading and checking histories of the maximum size. `npm run bench -- checkers` times them. */
 import { describe, expect, it } from 'vitest';
 import { JUDGE_LARGE } from '../testing/large-histories.ts';
-import { MOST_EVENTS } from './history-file.ts';
+import { MAX_EVENTS } from './history-file.ts';
 
 describe('a history with the maximum number of events', () => {
   it('is not exercised if all outcomes are unknown', () => {
@@ -21,7 +21,7 @@ describe('a history with the maximum number of events', () => {
     const { outcome, sentence, witness } = JUDGE_LARGE.readOfNothingWritten();
     expect({ outcome, last: witness.at(-1) }).toEqual({
       outcome: 'violated',
-      last: MOST_EVENTS - 1,
+      last: MAX_EVENTS - 1,
     });
     expect(sentence).toMatch(/^R read 7; no order of these operations allows it\./);
   });
@@ -30,13 +30,13 @@ describe('a history with the maximum number of events', () => {
     const { outcome, sentence, witness } = JUDGE_LARGE.lastCallWrong();
     expect({ outcome, last: witness.at(-1) }).toEqual({
       outcome: 'violated',
-      last: MOST_EVENTS - 1,
+      last: MAX_EVENTS - 1,
     });
     expect(sentence).toMatch(/^B read 1, but the register holds 0 in every valid order/);
   });
 
   it('holds with many unfinished calls and as many by one other client', () => {
-    const clients = Math.floor(MOST_EVENTS / 3);
+    const clients = Math.floor(MAX_EVENTS / 3);
     const found = JUDGE_LARGE.clientsThatNeverReturn();
     expect(found).toMatchObject({ outcome: 'holds', premises: 2 * clients });
   });

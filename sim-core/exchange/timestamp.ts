@@ -13,7 +13,7 @@ export interface Timestamp {
 const DECIMALS = 24;
 export const TICKS_PER_UNIT = BigInt(`1${'0'.repeat(DECIMALS)}`);
 
-export const TIMESTAMP_WORDS = 'a number or an ISO 8601 date and time';
+export const TIMESTAMP_DESCRIPTION = 'a number or an ISO 8601 date and time';
 
 /** Accepts a number, a number as text, or an ISO 8601 date and time. Returns null otherwise. */
 export function parseTimestamp(value: Json): Timestamp | null {
@@ -22,13 +22,13 @@ export function parseTimestamp(value: Json): Timestamp | null {
   }
   if (typeof value !== 'string' && typeof value !== 'number') return null;
   const text = String(value).trim();
-  if (text.length > LONGEST) return null;
+  if (text.length > MAX_LENGTH) return null;
   const number = parseDecimal(text);
   const ticks = number ?? parseDate(text);
   return ticks === null ? null : { ticks, isDate: number === null };
 }
 
-const LONGEST = 100;
+const MAX_LENGTH = 100;
 const DECIMAL = /^([+-]?)(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([+-]?\d{1,3}))?$/i;
 
 function parseDecimal(text: string): bigint | null {

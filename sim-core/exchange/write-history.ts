@@ -17,23 +17,25 @@ export function writeHistory(
   historyModel: HistoryModel | null,
 ): string {
   const events = run.filter(({ kind }) => kind === 'begin' || kind === 'end');
-  const nameOf = processNames(events);
-  const lines = events.map((event) => `    ${JSON.stringify(written(event, nameOf(event)))}`);
+  const getProcess = processNames(events);
+  const lines = events.map(
+    (event) => `    ${JSON.stringify(toHistoryEvent(event, getProcess(event)))}`,
+  );
   return [
     '{',
     `  "format": "${FORMAT}",`,
     `  "version": ${VERSION},`,
-    ...headOf(historyModel),
+    ...formatHeader(historyModel),
     lines.length === 0 ? '  "events": []' : `  "events": [\n${lines.join(',\n')}\n  ]`,
     '}',
   ].join('\n');
 }
 
-function headOf(historyModel: HistoryModel | null): string[] {
+function formatHeader(historyModel: HistoryModel | null): string[] {
   if (historyModel === null) return [];
   const { model, initial } = historyModel;
-  const begins = Object.keys(initial).length > 0;
-  const first = begins ? [`  "initial": ${JSON.stringify(initial)},`] : [];
+  const hasInitial = Object.keys(initial).length > 0;
+  const first = hasInitial ? [`  "initial": ${JSON.stringify(initial)},`] : [];
   return [`  "model": ${JSON.stringify(model)},`, ...first];
 }
 
@@ -50,25 +52,26 @@ function processNames(events: readonly TraceEvent[]): (event: TraceEvent) => str
 }
 
 /** The data of a `begin` or `end` event. */
-interface Said {
+interface OperationData {
   readonly key?: string;
   readonly args?: Fields;
   readonly value?: Json;
   readonly error?: string;
 }
 
-function written({ kind, type, why, data, at }: TraceEvent, process: string): Fields {
-  const said = data as Said; // The kernel writes this shape, and `history.ts` reads it.
+function toHistoryEvent({ kind, type, why, data, at }: TraceEvent, process: string): Fields {
+  // The kernel writes this shape, and `history.ts` reads it.
+  const operation = data as OperationData;
   if (kind === 'begin') {
-    const { key = '', args = {} } = said;
-    return { process, type: 'invoke', operation: type, key, args: besidesKey(args, key), time: at };
+    const { key = '', args = {} } = operation;
+    return { process, type: 'invoke', operation: type, key, args: omitAlias(args, key), time: at };
   }
-  const value = said.value === undefined ? {} : { value: said.value };
-  const error = said.error ? { error: said.error } : {};
+  const value = operation.value === undefined ? {} : { value: operation.value };
+  const error = operation.error ? { error: operation.error } : {};
   return { process, type: why, operation: type, ...value, ...error, time: at };
 }
 
 /** Omits `alias` if it equals the key. A store's requests name their entry as `alias`. */
-function besidesKey({ alias, ...args }: Fields, key: string): Fields {
+function omitAlias({ alias, ...args }: Fields, key: string): Fields {
   return alias === undefined || alias === key ? args : { alias, ...args };
 }

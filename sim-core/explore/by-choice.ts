@@ -5,29 +5,29 @@
 import type { ChoiceRow } from '../run/check-row.ts';
 import type { Lesson, NumberParameter } from '../run/lesson.ts';
 import type { Settings } from '../run/spec.ts';
-import { NEVER, type Tally } from './tally.ts';
+import { NO_OUTCOMES, type Tally } from './tally.ts';
 
 /** Returns the parameter settings to run: the defaults first, then each other choice. */
 export function settingsToCheck(lesson: Lesson): readonly Settings[] {
-  const parameter = chosenIn(lesson);
-  const others = parameter ? valuesOf(parameter).filter((one) => one !== parameter.usual) : [];
+  const parameter = findTableParameter(lesson);
+  const others = parameter ? listValues(parameter).filter((one) => one !== parameter.usual) : [];
   return [{}, ...others.map((value) => ({ [parameter?.name ?? '']: value }))];
 }
 
 /** @param tallies one variant's tallies, one for each of `settingsToCheck` */
 export function choiceRows(lesson: Lesson, tallies: readonly Tally[]): readonly ChoiceRow[] {
-  const parameter = chosenIn(lesson);
+  const parameter = findTableParameter(lesson);
   if (!parameter || !lesson.outcomes) return [];
   const { name, usual } = parameter;
   const { claim } = lesson.outcomes;
   const settings = settingsToCheck(lesson);
-  return valuesOf(parameter).map((value, place) => {
+  return listValues(parameter).map((value, index) => {
     const tally = tallies[settings.findIndex((one) => (one[name] ?? usual) === value)];
-    const { violated } = tally?.claims[claim] ?? NEVER;
+    const { violated } = tally?.claims[claim] ?? NO_OUTCOMES;
     return {
       parameter: name,
       value,
-      choice: parameter.choices?.[place] ?? '',
+      choice: parameter.choices?.[index] ?? '',
       runs: tally?.runs ?? 0,
       violated: violated.times,
       first: violated.first,
@@ -35,12 +35,12 @@ export function choiceRows(lesson: Lesson, tallies: readonly Tally[]): readonly 
   });
 }
 
-function chosenIn({ parameters, outcomes }: Lesson): NumberParameter | undefined {
+function findTableParameter({ parameters, outcomes }: Lesson): NumberParameter | undefined {
   return parameters
     .filter((one) => one.unit !== 'text')
     .find(({ name }) => name === outcomes?.parameter);
 }
 
-function valuesOf({ least, most }: NumberParameter): readonly number[] {
-  return Array.from({ length: most - least + 1 }, (_, place) => least + place);
+function listValues({ least, most }: NumberParameter): readonly number[] {
+  return Array.from({ length: most - least + 1 }, (_, index) => least + index);
 }

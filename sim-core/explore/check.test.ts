@@ -5,19 +5,19 @@ import type { Verdict } from '../checkers/claim.ts';
 import type { Expectation } from '../run/lesson.ts';
 import { checkRows } from './check.ts';
 import { judgeRow } from './expectations.ts';
-import { NO_RUNS, addTallies, tallyOf, tallyRuns, type Tally } from './tally.ts';
+import { NO_RUNS, addTallies, tallyVerdicts, tallyRuns, type Tally } from './tally.ts';
 
 const [scenario] = SCENARIOS;
 if (!scenario) throw new Error('there must be a scenario');
 const { lesson } = scenario;
 
 /** Checks a tally with the given numbers of violated and unknown runs. The remaining runs hold. */
-function judged(expectation: Expectation, runs: number, violated: number, unknown = 0) {
+function checkTally(expectation: Expectation, runs: number, violated: number, unknown = 0) {
   let tally = NO_RUNS;
   for (let seed = 1; seed <= runs; seed++) {
     const outcome =
       seed <= violated ? 'violated' : seed <= violated + unknown ? 'unknown' : 'holds';
-    tally = addTallies(tally, tallyOf(seed, [verdict('a', outcome)]));
+    tally = addTallies(tally, tallyVerdicts(seed, [verdict('a', outcome)]));
   }
   const none = { times: 0, first: null };
   const outcomes = tally.claims['a'] ?? { holds: none, violated: none, unknown: none, tested: 0 };
@@ -28,7 +28,7 @@ function verdict(claim: string, outcome: Verdict['outcome'], premises = 1): Verd
   return { claim, outcome, kind: 'always', sentence: '', witness: [], premises };
 }
 
-function share(num: number, of: number): Expectation {
+function sometimes(num: number, of: number): Expectation {
   return { is: 'sometimes', share: { num, of } };
 }
 
@@ -41,15 +41,15 @@ const judgements: readonly (readonly [Expectation, readonly number[], boolean, R
   [breaks, [1, 1], true, /^Violated in the only run, as scripted\.$/],
   [breaks, [200, 199], false, /in 199 of 200 runs, but not with seed 200 \(/],
   [breaks, [200, 199, 1], false, /not with seed 200/],
-  [share(5, 100), [99, 0], true, /too few runs to tell/],
-  [share(5, 100), [100, 0], false, /^Not violated in 100 runs \(expected about 5%\)\.$/],
-  [share(5, 100), [1, 1], true, /^Violated in 1 of 1 run \(expected about 5%\)/],
-  [share(5, 100), [399, 399], true, /^Violated in 399/],
-  [share(5, 100), [400, 40], true, /40 of 400 runs .*, first with seed 1\./],
-  [share(5, 100), [400, 41], false, /more than twice the expected rate/],
-  [share(5, 100), [400, 10], true, /expected about 5%/],
-  [share(5, 100), [400, 9], false, /less than half the expected rate/],
-  [share(1, 4000), [200, 0], true, /expected about 1 in 4000/],
+  [sometimes(5, 100), [99, 0], true, /too few runs to tell/],
+  [sometimes(5, 100), [100, 0], false, /^Not violated in 100 runs \(expected about 5%\)\.$/],
+  [sometimes(5, 100), [1, 1], true, /^Violated in 1 of 1 run \(expected about 5%\)/],
+  [sometimes(5, 100), [399, 399], true, /^Violated in 399/],
+  [sometimes(5, 100), [400, 40], true, /40 of 400 runs .*, first with seed 1\./],
+  [sometimes(5, 100), [400, 41], false, /more than twice the expected rate/],
+  [sometimes(5, 100), [400, 10], true, /expected about 5%/],
+  [sometimes(5, 100), [400, 9], false, /less than half the expected rate/],
+  [sometimes(1, 4000), [200, 0], true, /expected about 1 in 4000/],
   [always, [0, 0], false, /no runs/],
 ];
 
@@ -57,18 +57,18 @@ test.each(judgements)(
   '%j with %j runs, violated and unknown',
   (expectation, counts, ok, sentence) => {
     const [runs = 0, violated = 0, unknown = 0] = counts;
-    const judgement = judged(expectation, runs, violated, unknown);
+    const judgement = checkTally(expectation, runs, violated, unknown);
     expect(judgement).toEqual({ ok, sentence: expect.stringMatching(sentence) });
   },
 );
 
 test('a race whose premise was never met is reported as not exercised', () => {
-  const tally = addTallies(tallyOf(1, [verdict('a', 'holds', 0)]), NO_RUNS);
-  const judgementOf = (expectation: Expectation, runs: number) =>
+  const tally = addTallies(tallyVerdicts(1, [verdict('a', 'holds', 0)]), NO_RUNS);
+  const checkRuns = (expectation: Expectation, runs: number) =>
     judgeRow(expectation, { ...tally.claims['a'], holds: { times: runs, first: 1 } }, runs);
   const sentence = expect.stringMatching(/^Not exercised: .* The expected rate is 10%\.$/);
-  expect(judgementOf(share(10, 100), 100)).toEqual({ ok: false, sentence });
-  expect(judgementOf(share(10, 100), 20)).toEqual({ ok: true, sentence });
+  expect(checkRuns(sometimes(10, 100), 100)).toEqual({ ok: false, sentence });
+  expect(checkRuns(sometimes(10, 100), 20)).toEqual({ ok: true, sentence });
 });
 
 describe('the sum of tallies', () => {
@@ -76,14 +76,16 @@ describe('the sum of tallies', () => {
   const run = fc.record({ a: outcome, b: outcome });
   const runs = fc
     .array(run, { minLength: 1, maxLength: 30 })
-    .map((runs) => runs.map(({ a, b }, i) => tallyOf(i + 1, [verdict('a', a), verdict('b', b)])));
+    .map((runs) =>
+      runs.map(({ a, b }, i) => tallyVerdicts(i + 1, [verdict('a', a), verdict('b', b)])),
+    );
   const sum = (tallies: readonly Tally[]) => tallies.reduce(addTallies, NO_RUNS);
 
   test('does not depend on how the seeds are split or ordered', () => {
     fc.assert(
       fc.property(runs, fc.nat(), (tallies, cut) => {
-        const place = cut % tallies.length;
-        const [early, late] = [tallies.slice(0, place), tallies.slice(place)];
+        const index = cut % tallies.length;
+        const [early, late] = [tallies.slice(0, index), tallies.slice(index)];
         expect(addTallies(sum(late), sum(early))).toEqual(sum(tallies));
       }),
     );
@@ -98,7 +100,7 @@ describe('a claim whose premise was never met', () => {
   /** Returns the rows of two runs, given how often each claim's premise was met in each run. */
   const rowsFor = (first: readonly [number, number], second: readonly [number, number]) => {
     const tallies = [first, second].map(([a, b], i) =>
-      tallyOf(i + 1, [verdict(listed, 'holds', a), verdict(other, 'holds', b)]),
+      tallyVerdicts(i + 1, [verdict(listed, 'holds', a), verdict(other, 'holds', b)]),
     );
     return checkRows(lesson, variant, tallies.reduce(addTallies, NO_RUNS));
   };
@@ -136,8 +138,8 @@ describe('a check of a scenario', () => {
         return tallyRuns(scenario, { variant: id, parameters: {} }, seeds);
       });
       const rows = checkRows(lesson, id, addTallies(a!, b!));
-      const asked = lesson.claims.map(({ name }) => name).filter((name) => expectations[name]);
-      expect(rows.map(({ claim }) => claim)).toEqual(asked);
+      const expected = lesson.claims.map(({ name }) => name).filter((name) => expectations[name]);
+      expect(rows.map(({ claim }) => claim)).toEqual(expected);
       expect(rows.filter(({ ok }) => !ok)).toEqual([]);
       expect(rows.every(({ runs }) => runs === 6)).toBe(true);
     }
@@ -145,7 +147,7 @@ describe('a check of a scenario', () => {
 
   test('has a failing row if a run hit its bound', () => {
     const variant = lesson.variants[0]?.id ?? '';
-    const cut = tallyOf(5, [verdict('run-is-bounded', 'violated')]);
+    const cut = tallyVerdicts(5, [verdict('run-is-bounded', 'violated')]);
     const rows = checkRows(lesson, variant, cut);
     expect(rows.at(-1)).toMatchObject({ claim: 'run-is-bounded', expect: 'holds', ok: false });
     expect(rows.at(-1)?.sentence).toMatch(/first with seed 5/);

@@ -6,7 +6,7 @@ import { unreachable } from '../base/assert.ts';
 import type { Expectation, Lesson } from '../run/lesson.ts';
 import type { CheckRow } from '../run/check-row.ts';
 import { judgeRow } from './expectations.ts';
-import { NEVER, type Outcomes, type Tally } from './tally.ts';
+import { NO_OUTCOMES, type Outcomes, type Tally } from './tally.ts';
 
 /**
  * Compares a variant's tally with its expectations, in the lesson's order. The variant fails if
@@ -14,29 +14,29 @@ import { NEVER, type Outcomes, type Tally } from './tally.ts';
  */
 export function checkRows(lesson: Lesson, variant: string, tally: Tally): CheckRow[] {
   const expect = lesson.variants.find(({ id }) => id === variant)?.expect ?? {};
-  const asked = lesson.claims.map(({ name }) => name).filter((name) => expect[name]);
+  const listed = lesson.claims.map(({ name }) => name).filter((name) => expect[name]);
   // A run that hits its bound violates a claim that no lesson lists and that must always hold.
-  const unlisted = Object.keys(tally.claims).filter((name) => !asked.includes(name));
-  const rows = [...asked, ...unlisted].map((claim) => {
+  const unlisted = Object.keys(tally.claims).filter((name) => !listed.includes(name));
+  const rows = [...listed, ...unlisted].map((claim) => {
     const expectation = expect[claim] ?? { is: 'holds' };
-    const outcomes = tally.claims[claim] ?? NEVER;
-    return rowOf({ scenario: lesson.id, variant, claim }, expectation, outcomes, tally.runs);
+    const outcomes = tally.claims[claim] ?? NO_OUTCOMES;
+    return createRow({ scenario: lesson.id, variant, claim }, expectation, outcomes, tally.runs);
   });
   const isTested = rows.some(({ tested }) => tested > 0);
   return isTested ? rows : rows.map((row) => ({ ...row, ok: false }));
 }
 
 /** Compares one expectation with the outcomes of `runs` runs. */
-export function rowOf(
-  whose: Pick<CheckRow, 'scenario' | 'variant' | 'claim'>,
+export function createRow(
+  subject: Pick<CheckRow, 'scenario' | 'variant' | 'claim'>,
   expectation: Expectation,
   outcomes: Outcomes,
   runs: number,
 ): CheckRow {
   return {
-    ...whose,
+    ...subject,
     expect: expectation.is,
-    stated: statedShare(expectation),
+    stated: getExpectedRate(expectation),
     runs,
     violated: outcomes.violated.times,
     unknown: outcomes.unknown.times,
@@ -47,7 +47,7 @@ export function rowOf(
   };
 }
 
-function statedShare(expectation: Expectation): number {
+function getExpectedRate(expectation: Expectation): number {
   switch (expectation.is) {
     case 'holds':
       return 0;

@@ -20,9 +20,9 @@ interface Draw {
 }
 
 /** @param run executes the run with the given recorder */
-export function drawsOf<Judged extends { readonly events: number }>(
-  run: (recorder: Recorder) => Judged,
-): { readonly draws: Draws; readonly judged: Judged } {
+export function recordDraws<RunOutcome extends { readonly events: number }>(
+  run: (recorder: Recorder) => RunOutcome,
+): { readonly draws: Draws; readonly judged: RunOutcome } {
   const events: number[] = [];
   const domains: Set<string>[] = [];
   /** Nested by domain, key and counter, which avoids building a string for each draw. */
@@ -31,9 +31,9 @@ export function drawsOf<Judged extends { readonly events: number }>(
   const judged = run({
     event: ({ index }) => void (next = index + 1),
     draw(domain, key, counter, value) {
-      const counted = within(within(drawn, domain), key);
+      const counted = getOrCreate(getOrCreate(drawn, domain), key);
       if (counted.has(counter)) return;
-      const event = Math.max(events.at(-1) ?? 0, AFTER_ITS_EVENT.has(domain) ? next - 1 : next);
+      const event = Math.max(events.at(-1) ?? 0, DRAWN_AFTER_EVENT.has(domain) ? next - 1 : next);
       if (event !== events.at(-1)) events.push(event);
       (domains[events.length - 1] ??= new Set()).add(domain);
       counted.set(counter, { value, eventIndex: events.length - 1 });
@@ -54,7 +54,7 @@ export function drawsOf<Judged extends { readonly events: number }>(
  * Durations that are drawn after their start is recorded: those of a message, a write or a new
  * connection. All other draws come before the event that shows them.
  */
-const AFTER_ITS_EVENT: ReadonlySet<string> = new Set([
+const DRAWN_AFTER_EVENT: ReadonlySet<string> = new Set([
   'offset',
   'tail',
   'latency',
@@ -64,7 +64,10 @@ const AFTER_ITS_EVENT: ReadonlySet<string> = new Set([
   'connect',
 ]);
 
-function within<Key, Value>(maps: Map<string, Map<Key, Value>>, name: string): Map<Key, Value> {
+function getOrCreate<Key, Value>(
+  maps: Map<string, Map<Key, Value>>,
+  name: string,
+): Map<Key, Value> {
   const map = maps.get(name) ?? new Map<Key, Value>();
   maps.set(name, map);
   return map;

@@ -4,24 +4,24 @@ import { scenario as counter } from '../../scenarios/store/counter/scenario.ts';
 import { withChoices } from '../../scenarios/testing/with-choices.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { run } from '../run/run.ts';
-import { lessonRows, lotsOf } from './lesson-rows.ts';
+import { lessonRows, listBatches } from './lesson-rows.ts';
 import { tallyRuns } from './tally.ts';
 
 const SEEDS = 8;
 const variants = ['get-and-update', 'compare-and-swap'];
 
-function rowsOf(scenario: Scenario) {
-  const lots = lotsOf(scenario.lesson, variants).map((lot) => {
-    return { ...lot, tally: tallyRuns(scenario, lot, { first: 1, last: SEEDS }) };
+function computeRows(scenario: Scenario) {
+  const batches = listBatches(scenario.lesson, variants).map((batch) => {
+    return { ...batch, tally: tallyRuns(scenario, batch, { first: 1, last: SEEDS }) };
   });
-  return lessonRows(scenario.lesson, lots);
+  return lessonRows(scenario.lesson, batches);
 }
 
 it('runs each variant with defaults and with each other choice of the table', () => {
-  expect(lotsOf(counter.lesson, variants)).toEqual(
+  expect(listBatches(counter.lesson, variants)).toEqual(
     variants.map((variant) => ({ variant, parameters: {} })),
   );
-  expect(lotsOf(withChoices.lesson, variants)).toEqual(
+  expect(listBatches(withChoices.lesson, variants)).toEqual(
     variants.flatMap((variant) => [
       { variant, parameters: {} },
       { variant, parameters: { start: 0 } },
@@ -31,16 +31,16 @@ it('runs each variant with defaults and with each other choice of the table', ()
 });
 
 it('counts the runs that violate the table’s claim for each choice', () => {
-  const rows = rowsOf(withChoices);
-  const told = rows.filter(({ choices }) => choices);
-  expect(told.map(({ claim, variant }) => [claim, variant])).toEqual(
+  const rows = computeRows(withChoices);
+  const withTable = rows.filter(({ choices }) => choices);
+  expect(withTable.map(({ claim, variant }) => [claim, variant])).toEqual(
     variants.map((variant) => ['update-lost', variant]),
   );
-  for (const { variant, choices = [], violated } of told) {
+  for (const { variant, choices = [], violated } of withTable) {
     expect(choices.map(({ choice }) => choice)).toEqual(['together', 'as usual', 'far apart']);
     expect(choices[1]?.violated).toBe(violated);
     for (const { value, ...row } of choices) {
-      const seeds = Array.from({ length: SEEDS }, (_, place) => place + 1).filter((seed) => {
+      const seeds = Array.from({ length: SEEDS }, (_, index) => index + 1).filter((seed) => {
         const spec = { scenario: withChoices.lesson.id, variant, interventions: [], seed };
         const { verdicts } = run(withChoices, { ...spec, parameters: { start: value } });
         return verdicts.some((one) => one.claim === 'update-lost' && one.outcome === 'violated');
@@ -48,11 +48,13 @@ it('counts the runs that violate the table’s claim for each choice', () => {
       expect(row).toMatchObject({ runs: SEEDS, violated: seeds.length, first: seeds[0] ?? null });
     }
   }
-  expect(told[0]?.choices?.[0]?.violated).toBeGreaterThan(told[0]?.choices?.[2]?.violated ?? 0);
+  expect(withTable[0]?.choices?.[0]?.violated).toBeGreaterThan(
+    withTable[0]?.choices?.[2]?.violated ?? 0,
+  );
 });
 
 it('adds choices to the rows only if the lesson has a table', () => {
-  const plain = rowsOf(counter);
+  const plain = computeRows(counter);
   expect(plain.filter((row) => 'choices' in row)).toEqual([]);
-  expect(rowsOf(withChoices).map(({ choices: _, ...row }) => row)).toEqual(plain);
+  expect(computeRows(withChoices).map(({ choices: _, ...row }) => row)).toEqual(plain);
 });

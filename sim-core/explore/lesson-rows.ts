@@ -10,34 +10,34 @@ import { pairRows } from './pairs.ts';
 import { NO_RUNS, type Tally } from './tally.ts';
 
 /** A batch of runs that differ only in their seeds. */
-export interface Lot {
+export interface RunBatch {
   readonly variant: string;
   readonly parameters: Settings;
 }
 
-export interface TalliedLot extends Lot {
+export interface TalliedBatch extends RunBatch {
   readonly tally: Tally;
 }
 
 /**
  * Lists each variant with default parameters, then with each other choice of the lesson's table.
  */
-export function lotsOf(lesson: Lesson, variants: readonly string[]): readonly Lot[] {
+export function listBatches(lesson: Lesson, variants: readonly string[]): readonly RunBatch[] {
   const settings = settingsToCheck(lesson);
   return variants.flatMap((variant) => settings.map((parameters) => ({ variant, parameters })));
 }
 
 /** Returns the rows for each variant's claims, followed by the rows for paired claims. */
-export function lessonRows(lesson: Lesson, lots: readonly TalliedLot[]): readonly CheckRow[] {
-  const variants = [...new Set(lots.map(({ variant }) => variant))];
-  const talliesOf = (variant: string): readonly Tally[] =>
-    lots.filter((lot) => lot.variant === variant).map(({ tally }) => tally);
+export function lessonRows(lesson: Lesson, batches: readonly TalliedBatch[]): readonly CheckRow[] {
+  const variants = [...new Set(batches.map(({ variant }) => variant))];
+  const getTallies = (variant: string): readonly Tally[] =>
+    batches.filter((batch) => batch.variant === variant).map(({ tally }) => tally);
   const rows = variants.flatMap((variant) => {
-    const tallies = talliesOf(variant);
+    const tallies = getTallies(variant);
     return checkRows(lesson, variant, tallies[0] ?? NO_RUNS).map((row) => {
       const isInTable = row.claim === lesson.outcomes?.claim;
       return isInTable ? { ...row, choices: choiceRows(lesson, tallies) } : row;
     });
   });
-  return [...rows, ...pairRows(lesson, (variant) => talliesOf(variant)[0] ?? null)];
+  return [...rows, ...pairRows(lesson, (variant) => getTallies(variant)[0] ?? null)];
 }

@@ -1,8 +1,8 @@
 /**
  * Scheduling limits of a minimal model: which steps are disabled, eager, or taken only when idle.
  */
-import { isNamedIn, type NameTest } from '../kernel/orders.ts';
-import type { Smallest } from '../run/scenario.ts';
+import { matchNames, type NameTest } from '../kernel/enumerate-interleavings.ts';
+import type { MinimalModel } from '../run/scenario.ts';
 
 export interface Limits {
   readonly disabled: NameTest;
@@ -10,6 +10,10 @@ export interface Limits {
   readonly whenIdle: NameTest;
 }
 
-export function limitsOf({ disabled, eager = [], whenIdle = [] }: Smallest): Limits {
-  return { disabled: isNamedIn(disabled), eager: isNamedIn(eager), whenIdle: isNamedIn(whenIdle) };
+export function getLimits({ disabled, eager = [], whenIdle = [] }: MinimalModel): Limits {
+  return {
+    disabled: matchNames(disabled),
+    eager: matchNames(eager),
+    whenIdle: matchNames(whenIdle),
+  };
 }

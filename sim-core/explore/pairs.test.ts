@@ -21,7 +21,7 @@ const lesson: Lesson = {
 
 /** Returns a tally of runs with these values, starting at seed 1. */
 function tally(...values: readonly number[]): Tally {
-  const bySeed = new Map(values.map((value, place) => [place + 1, value]));
+  const bySeed = new Map(values.map((value, index) => [index + 1, value]));
   return { ...NO_RUNS, runs: values.length, measured: { sent: bySeed } };
 }
 

@@ -17,14 +17,14 @@
 import { assert } from '../base/assert.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import { standardStepper } from '../kernel/stepper.ts';
-import { builtOf, runBuilt } from '../run/run.ts';
-import type { Built, Scenario } from '../run/scenario.ts';
+import { buildCluster, runCluster } from '../run/run.ts';
+import type { Cluster, Scenario } from '../run/scenario.ts';
 import type { Intervention, RunSpec } from '../run/spec.ts';
-import { pastsOfSendings } from '../trace/causality.ts';
+import { computeSendPasts } from '../trace/causality.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { openTrace, type Trace } from '../trace/trace.ts';
-import type { Spent, Stepwise } from './stepwise.ts';
-import { turnedByDelay, turnedInSteps } from './turn-round.ts';
+import type { WorkProgress, Stepwise } from './stepwise.ts';
+import { swapByDelay, swapInSteps } from './swap-deliveries.ts';
 
 /** Two deliveries at one node, as event indices. */
 export interface Race {
@@ -42,7 +42,7 @@ export interface DecisiveRace extends Race {
   readonly changed: readonly Pick<Verdict, 'claim' | 'outcome' | 'sentence' | 'premises'>[];
 }
 
-export interface Races extends Spent {
+export interface RaceReport extends WorkProgress {
   /** Total number of races in the run. */
   readonly races: number;
   /**
@@ -57,61 +57,71 @@ export interface Races extends Spent {
   readonly decisive: readonly DecisiveRace[];
 }
 
-/** @param most event budget for all runs; no further race is tried once it is spent */
-export function turnRaces(scenario: Scenario, spec: RunSpec, most = Infinity): Stepwise<Races> {
-  const built = builtOf(scenario, spec);
+/** @param maxEvents event budget for all runs; no further race is tried once it is spent */
+export function exploreRaces(
+  scenario: Scenario,
+  spec: RunSpec,
+  maxEvents = Infinity,
+): Stepwise<RaceReport> {
+  const cluster = buildCluster(scenario, spec);
   const stepper = standardStepper();
-  const own = runBuilt(built, spec, { stepper, record: true });
-  assert(own.trace !== null, 'a recorded run must have a trace');
-  const trace = openTrace(own.trace);
-  const { all, ...counts } = racesIn(trace, built);
-  const found = { events: 0, tried: 0, unturned: 0, decisive: [] as DecisiveRace[] };
-  const isOver = (): boolean => found.tried === counts.races || found.events >= most;
+  const original = runCluster(cluster, spec, { stepper, record: true });
+  assert(original.trace !== null, 'a recorded run must have a trace');
+  const trace = openTrace(original.trace);
+  const { all, ...counts } = findRaces(trace, cluster);
+  const progress = { events: 0, tried: 0, unturned: 0, decisive: [] as DecisiveRace[] };
+  const isOver = (): boolean => progress.tried === counts.races || progress.events >= maxEvents;
 
-  const { followed } = own;
-  const turning = (race: Race): readonly Intervention[] =>
+  const { followed } = original;
+  const getInterventions = (race: Race): readonly Intervention[] =>
     followed
-      ? turnedInSteps({ built, spec, followed }, trace, race)
-      : turnedByDelay(spec, trace, race);
+      ? swapInSteps({ built: cluster, spec, followed }, trace, race)
+      : swapByDelay(spec, trace, race);
 
-  function turn(race: Race): void {
-    const interventions = turning(race);
+  function tryRace(race: Race): void {
+    const interventions = getInterventions(race);
     const recorder = watchOrder(trace, race);
     const options = { stepper, recorder, skipFingerprint: true, skipPayloadText: true };
-    const { verdicts, events } = runBuilt(built, { ...spec, interventions }, options);
-    found.tried++;
-    found.events += events;
-    const changed = changesOf(own.verdicts, verdicts);
-    if (!recorder.isTurned()) found.unturned++;
+    const { verdicts, events } = runCluster(cluster, { ...spec, interventions }, options);
+    progress.tried++;
+    progress.events += events;
+    const changed = findChangedVerdicts(original.verdicts, verdicts);
+    if (!recorder.isTurned()) progress.unturned++;
     else if (changed.length > 0) {
-      found.decisive.push({ ...race, between: inputsBetween(trace, race), interventions, changed });
+      progress.decisive.push({
+        ...race,
+        between: countInputsBetween(trace, race),
+        interventions,
+        changed,
+      });
     }
   }
 
   return {
     advance() {
       const race = isOver() ? undefined : all.next().value;
-      if (race) turn(race);
+      if (race) tryRace(race);
       return !isOver();
     },
-    report: () => ({ ...counts, ...found, decisive: [...found.decisive], isOver: isOver() }),
+    report: () => ({ ...counts, ...progress, decisive: [...progress.decisive], isOver: isOver() }),
   };
 }
 
-export interface RacesIn extends Pick<Races, 'races' | 'inLine'> {
+export interface RaceList extends Pick<RaceReport, 'races' | 'inLine'> {
   /** Adjacent pairs first, then pairs with one delivery between them, and so on. */
   readonly all: Generator<Race, undefined>;
 }
 
 /** Counts and enumerates the races of a run in O(events × lanes + pairs). */
-export function racesIn(trace: Trace, { network }: Pick<Built, 'network'>): RacesIn {
-  const isInLine = ({ first, second }: Race): boolean =>
+export function findRaces(trace: Trace, { network }: Pick<Cluster, 'network'>): RaceList {
+  const isOnOrderedLink = ({ first, second }: Race): boolean =>
     network.links === 'ordered' && trace.peerLane(first) === trace.peerLane(second);
-  const arrivals = arrivalsIn(trace);
+  const arrivals = listArrivals(trace);
   const counts = { races: 0, inLine: 0 };
-  for (const pair of pairsOf(trace, arrivals)) counts[isInLine(pair) ? 'inLine' : 'races']++;
-  function* all(): RacesIn['all'] {
-    for (const pair of pairsOf(trace, arrivals)) if (!isInLine(pair)) yield pair;
+  for (const pair of listPairs(trace, arrivals))
+    counts[isOnOrderedLink(pair) ? 'inLine' : 'races']++;
+  function* all(): RaceList['all'] {
+    for (const pair of listPairs(trace, arrivals)) if (!isOnOrderedLink(pair)) yield pair;
   }
   return { ...counts, all: all() };
 }
@@ -126,13 +136,13 @@ interface Arrival {
   readonly lastKnown: number;
 }
 
-function arrivalsIn(trace: Trace): readonly Arrival[] {
-  const pasts = pastsOfSendings(trace);
-  const lines = trace.nodes.map((): number[] => []);
+function listArrivals(trace: Trace): readonly Arrival[] {
+  const pasts = computeSendPasts(trace);
+  const arrivalsByLane = trace.nodes.map((): number[] => []);
   const arrivals: Arrival[] = [];
   for (let event = 0; event < trace.length; event++) {
     const [lane, sent] = [trace.lane(event), trace.cause(event)];
-    const line = lines[lane];
+    const line = arrivalsByLane[lane];
     if (!line || trace.kind(event) !== 'deliver' || trace.kind(sent) !== 'send') continue;
     arrivals.push({
       event,
@@ -145,13 +155,13 @@ function arrivalsIn(trace: Trace): readonly Arrival[] {
   return arrivals;
 }
 
-function* pairsOf(trace: Trace, arrivals: readonly Arrival[]): Generator<Race> {
-  let left = arrivals;
-  for (let back = 1; left.length > 0; back++) {
-    left = left.filter(
+function* listPairs(trace: Trace, arrivals: readonly Arrival[]): Generator<Race> {
+  let remaining = arrivals;
+  for (let back = 1; remaining.length > 0; back++) {
+    remaining = remaining.filter(
       ({ nodeArrivals, index, lastKnown }) => (nodeArrivals[index - back] ?? -1) > lastKnown,
     );
-    for (const { event: second, nodeArrivals, index } of left) {
+    for (const { event: second, nodeArrivals, index } of remaining) {
       const first = nodeArrivals[index - back] ?? -1;
       // A duplicate is created when its original arrives, so the two do not race.
       if (trace.cause(first) !== trace.cause(second)) yield { first, second };
@@ -162,12 +172,12 @@ function* pairsOf(trace: Trace, arrivals: readonly Arrival[]): Generator<Race> {
 /** Returns a recorder that detects whether both messages arrived, in swapped order. */
 function watchOrder(trace: Trace, race: Race) {
   const awaited = [trace.event(race.second), trace.event(race.first)];
-  let came = 0;
+  let arrived = 0;
   return {
     event(event: TraceEvent): void {
-      if (event.kind === 'deliver' && isSameMessage(event, awaited[came])) came++;
+      if (event.kind === 'deliver' && isSameMessage(event, awaited[arrived])) arrived++;
     },
-    isTurned: () => came === awaited.length,
+    isTurned: () => arrived === awaited.length,
   };
 }
 
@@ -176,13 +186,16 @@ function isSameMessage(one: TraceEvent, other: TraceEvent | undefined): boolean 
   return one.type === other.type && one.node === other.node && one.peer === other.peer;
 }
 
-function changesOf(before: readonly Verdict[], after: readonly Verdict[]): DecisiveRace['changed'] {
+function findChangedVerdicts(
+  before: readonly Verdict[],
+  after: readonly Verdict[],
+): DecisiveRace['changed'] {
   return after
     .filter((now) => before.some((was) => was.claim === now.claim && was.outcome !== now.outcome))
     .map(({ claim, outcome, sentence, premises }) => ({ claim, outcome, sentence, premises }));
 }
 
-function inputsBetween(trace: Trace, { first, second }: Race): number {
+function countInputsBetween(trace: Trace, { first, second }: Race): number {
   let inputs = 0;
   for (let event = first + 1; event < second; event++) {
     const isInput = trace.kind(event) === 'deliver' || trace.kind(event) === 'timerFired';

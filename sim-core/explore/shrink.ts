@@ -8,22 +8,22 @@
  * (`shrink/fewer-faults.ts`).
  */
 import { suggest } from '../base/nearest.ts';
-import { allOf } from '../base/numbers-in-words.ts';
+import { formatList } from '../base/format.ts';
 import { quoted } from '../base/quoted.ts';
-import { ok, wrong, type Result } from '../base/result.ts';
+import { ok, err, type Result } from '../base/result.ts';
 import type { Claim, Verdict } from '../checkers/claim.ts';
 import type { Step } from '../kernel/interventions.ts';
 import { isObservation } from '../run/observation.ts';
-import { builtOf, runBuilt, type RunResult } from '../run/run.ts';
+import { buildCluster, runCluster, type RunResult } from '../run/run.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { RunSpec } from '../run/spec.ts';
-import { stepsIn } from '../run/steps-in.ts';
-import { stepsOf } from '../run/steps.ts';
-import { FewerFaults, toItsEnd } from './shrink/fewer-faults.ts';
-import { FewerSteps } from './shrink/fewer-steps.ts';
-import { readsBetter } from './shrink/reading.ts';
-import { sparedVariants } from './shrink/spared.ts';
-import { stepOf, traceOf, Trials, type Failure, type Work } from './shrink/trials.ts';
+import { extractSteps } from '../run/extract-steps.ts';
+import { findSteps } from '../run/steps.ts';
+import { FaultShrinker, followToEnd } from './shrink/fewer-faults.ts';
+import { StepShrinker } from './shrink/fewer-steps.ts';
+import { isMoreReadable } from './shrink/readability.ts';
+import { findSafeVariants } from './shrink/safe-variants.ts';
+import { getStep, getTrace, Trials, type Failure, type Work } from './shrink/trials.ts';
 
 export interface ShrinkOptions {
   /**
@@ -38,10 +38,10 @@ export interface ShrinkOptions {
   readonly seeds?: number;
 }
 
-export const USUAL_SEEDS = 10;
+export const DEFAULT_SEEDS = 10;
 
 /** Plain data, so a worker can post it. */
-export interface Shrunk {
+export interface ShrinkReport {
   readonly claim: string;
   /** The best run so far. It is step-driven and violates the claim. */
   readonly spec: RunSpec;
@@ -60,130 +60,143 @@ export interface Shrunk {
   readonly progress: number;
 }
 
-export interface Shrinking {
+export interface ShrinkTask {
   /** Works for a few milliseconds. Returns false when done. */
   advance(): boolean;
-  report(): Shrunk;
+  report(): ShrinkReport;
 }
 
 /** Event budgets for the first seed and for the final polish, whatever the number of seeds. */
-const FOR_THE_FIRST = 200_000;
-const FOR_POLISH = 50_000;
+const FIRST_SEED_BUDGET = 200_000;
+const POLISH_BUDGET = 50_000;
 /** Event budget for finding and shrinking each further seed. */
-const FOR_A_SEED = 27_000;
-const AT_A_TIME = 5000;
+const SEED_BUDGET = 27_000;
+const EVENTS_PER_ADVANCE = 5000;
 
 /**
  * Starts shrinking the run of a validated spec. Returns an error if the run violates no claim, does
  * not violate the given claim, or no longer violates it as a step-driven run.
  */
-export function shrinking(
+export function startShrinking(
   scenario: Scenario,
   spec: RunSpec,
-  { claim: asked, seeds = USUAL_SEEDS }: ShrinkOptions = {},
-): Result<Shrinking> {
-  const built = builtOf(scenario, spec);
+  { claim: requested, seeds = DEFAULT_SEEDS }: ShrinkOptions = {},
+): Result<ShrinkTask> {
+  const cluster = buildCluster(scenario, spec);
   // A run that merely lacks an observation has not failed.
-  const claims = built.claims.filter(({ name, kind }) => {
+  const claims = cluster.claims.filter(({ name, kind }) => {
     const isAbsence = kind === 'eventually' && isObservation(scenario.lesson, spec.variant, name);
-    return !isAbsence || asked !== undefined;
+    return !isAbsence || requested !== undefined;
   });
-  const claim = violatedClaim(claims, runBuilt(built, spec).verdicts, asked);
+  const claim = findViolatedClaim(claims, runCluster(cluster, spec).verdicts, requested);
   if (!claim.ok) return claim;
-  const trials = new Trials(built, claim.value, sparedVariants(scenario, spec, claim.value.name));
-  const long = trials.run(spec, { record: true });
+  const trials = new Trials(
+    cluster,
+    claim.value,
+    findSafeVariants(scenario, spec, claim.value.name),
+  );
+  const original = trials.run(spec, { record: true });
   const first =
-    long && ((trials.needsTime ? null : fewerSteps(trials, long)) ?? fewerFaults(trials, long));
-  if (!long || !first) return wrong(notBySteps(claim.value.name));
+    original &&
+    ((trials.needsTime ? null : createStepShrinker(trials, original)) ??
+      createFaultShrinker(trials, original));
+  if (!original || !first) return err(describeUnshrinkable(claim.value.name));
   // A step-driven run has the same order with every seed.
-  return ok(new Shrinker(trials, long, first, stepsOf(spec) ? 1 : seeds));
+  return ok(new Shrinker(trials, original, first, findSteps(spec) ? 1 : seeds));
 }
 
 /** Runs the work to completion. */
-export function shrink(scenario: Scenario, spec: RunSpec, options?: ShrinkOptions): Result<Shrunk> {
-  const begun = shrinking(scenario, spec, options);
-  if (!begun.ok) return begun;
-  while (begun.value.advance());
-  return ok(begun.value.report());
+export function shrink(
+  scenario: Scenario,
+  spec: RunSpec,
+  options?: ShrinkOptions,
+): Result<ShrinkReport> {
+  const started = startShrinking(scenario, spec, options);
+  if (!started.ok) return started;
+  while (started.value.advance());
+  return ok(started.value.report());
 }
 
-type OneSeed = FewerSteps | FewerFaults;
+type SeedShrinker = StepShrinker | FaultShrinker;
 
-class Shrinker implements Shrinking {
+class Shrinker implements ShrinkTask {
   private readonly work = this.shrinkAll();
-  private readonly before: Shrunk['before'];
+  private readonly before: ShrinkReport['before'];
   private best: Failure;
   /** The shrinker that found the best failure. */
-  private leader: OneSeed;
+  private leader: SeedShrinker;
   private seedsTried = 1;
   private isDone = false;
 
   constructor(
     private readonly trials: Trials,
-    private readonly long: RunResult,
-    first: OneSeed,
-    private readonly mostSeeds: number,
+    private readonly original: RunResult,
+    first: SeedShrinker,
+    private readonly maxSeeds: number,
   ) {
     this.leader = first;
     this.best = first.best;
-    this.before = { events: long.events, steps: stepsIn(traceOf(long)).length };
+    this.before = { events: original.events, steps: extractSteps(getTrace(original)).length };
   }
 
   advance(): boolean {
-    const until = this.trials.spent + AT_A_TIME;
+    const until = this.trials.spent + EVENTS_PER_ADVANCE;
     while (!this.isDone && this.trials.spent < until) this.isDone = this.work.next().done === true;
     return !this.isDone;
   }
 
-  report(): Shrunk {
-    const { trials, long, best, before, seedsTried } = this;
+  report(): ShrinkReport {
+    const { trials, original, best, before, seedsTried } = this;
     const { spec, pieces, events, verdict } = best;
     const origins = pieces.map(({ origin }) => origin).filter((origin) => origin >= 0);
-    const most = FOR_THE_FIRST + FOR_POLISH + FOR_A_SEED * (this.mostSeeds - 1);
-    const share = Math.max(trials.spent / most, (seedsTried - 1) / this.mostSeeds);
+    const budget = FIRST_SEED_BUDGET + POLISH_BUDGET + SEED_BUDGET * (this.maxSeeds - 1);
+    const fraction = Math.max(trials.spent / budget, (seedsTried - 1) / this.maxSeeds);
     return {
       claim: verdict.claim,
       spec,
-      steps: pieces.map(stepOf),
+      steps: pieces.map(getStep),
       events,
       before,
       seed: spec.seed,
       seedsTried,
-      keptEvents: spec.seed === long.spec.seed ? origins.sort((a, b) => a - b) : [],
-      limit: this.leader instanceof FewerFaults ? limitOf(trials, best) : null,
-      progress: this.isDone ? 1 : Math.min(0.99, share),
+      keptEvents: spec.seed === original.spec.seed ? origins.sort((a, b) => a - b) : [],
+      limit: this.leader instanceof FaultShrinker ? describeLimit(trials, best) : null,
+      progress: this.isDone ? 1 : Math.min(0.99, fraction),
     };
   }
 
   private *shrinkAll(): Work {
-    const { trials, long, mostSeeds } = this;
-    const isTrue = yield* this.upTo(FOR_THE_FIRST, this.leader, 'shrink');
-    const isLate = this.leader instanceof FewerSteps && isTrue && trials.isMerelyLate(this.best);
+    const { trials, original, maxSeeds } = this;
+    const isGenuine = yield* this.upTo(FIRST_SEED_BUDGET, this.leader, 'shrink');
+    const isLate =
+      this.leader instanceof StepShrinker && isGenuine && trials.isMerelyLate(this.best);
     trials.needsTime ||= isLate;
-    const ended = isTrue && !isLate ? null : toItsEnd(trials, long);
+    const ended = isGenuine && !isLate ? null : followToEnd(trials, original);
     if (ended) {
       // The claim turns out to depend on the end of the run or on time.
-      this.leader = new FewerFaults(trials, long, ended);
+      this.leader = new FaultShrinker(trials, original, ended);
       this.best = ended;
-      yield* this.upTo(trials.spent + FOR_POLISH, this.leader, 'shrink');
+      yield* this.upTo(trials.spent + POLISH_BUDGET, this.leader, 'shrink');
     }
-    const until = Math.max(trials.spent, FOR_THE_FIRST) + FOR_A_SEED * (mostSeeds - 1);
-    for (let seed = 1; this.seedsTried < mostSeeds && trials.spent < until; seed++) {
-      const one = seed === long.spec.seed ? null : this.otherSeed({ ...long.spec, seed });
+    const until = Math.max(trials.spent, FIRST_SEED_BUDGET) + SEED_BUDGET * (maxSeeds - 1);
+    for (let seed = 1; this.seedsTried < maxSeeds && trials.spent < until; seed++) {
+      const one = seed === original.spec.seed ? null : this.otherSeed({ ...original.spec, seed });
       yield;
       if (one === null) continue;
       this.seedsTried++;
       yield* this.upTo(until, one, 'shrink');
     }
-    yield* this.upTo(trials.spent + FOR_POLISH, this.leader, 'polish');
+    yield* this.upTo(trials.spent + POLISH_BUDGET, this.leader, 'polish');
   }
 
   /** Returns null if the run with this seed does not fail in the same way. */
-  private otherSeed(spec: RunSpec): OneSeed | null {
+  private otherSeed(spec: RunSpec): SeedShrinker | null {
     const { trials, leader } = this;
-    const long = trials.run(spec) && trials.run(spec, { record: true });
-    if (long === null) return null;
-    return leader instanceof FewerFaults ? fewerFaults(trials, long) : fewerSteps(trials, long);
+    const original = trials.run(spec) && trials.run(spec, { record: true });
+    if (original === null) return null;
+    return leader instanceof FaultShrinker
+      ? createFaultShrinker(trials, original)
+      : createStepShrinker(trials, original);
   }
 
   /**
@@ -191,13 +204,13 @@ class Shrinker implements Shrinking {
    * earlier failure, which has the run's own seed. Returns false if the steps fail only because the
    * run was stopped.
    */
-  private *upTo(spent: number, one: OneSeed, task: 'shrink' | 'polish'): Work<boolean> {
+  private *upTo(spent: number, one: SeedShrinker, task: 'shrink' | 'polish'): Work<boolean> {
     const work = one[task]();
     for (let isOver = false; !isOver; yield) {
       isOver = this.trials.spent >= spent || work.next().done === true;
-      if (one.best === this.best || !readsBetter(one.best, this.best)) continue;
+      if (one.best === this.best || !isMoreReadable(one.best, this.best)) continue;
       if (this.leader.spared.some((variant) => !one.spared.includes(variant))) continue;
-      if (one instanceof FewerSteps && !this.trials.isPermanent(one.best)) return false;
+      if (one instanceof StepShrinker && !this.trials.isPermanent(one.best)) return false;
       this.best = one.best;
       this.leader = one;
     }
@@ -206,53 +219,53 @@ class Shrinker implements Shrinking {
 }
 
 /** Returns null if the run's steps do not violate the claim. */
-function fewerFaults(trials: Trials, long: RunResult): FewerFaults | null {
-  const failure = toItsEnd(trials, long);
-  return failure && new FewerFaults(trials, long, failure);
+function createFaultShrinker(trials: Trials, original: RunResult): FaultShrinker | null {
+  const failure = followToEnd(trials, original);
+  return failure && new FaultShrinker(trials, original, failure);
 }
 
 /**
  * Returns null if the run's steps do not violate the claim, or do so only at the end of the run.
  */
-function fewerSteps(trials: Trials, long: RunResult): FewerSteps | null {
-  const trace = traceOf(long);
-  const pieces = stepsIn(trace).map(({ step, event }) => ({ step, origin: event }));
+function createStepShrinker(trials: Trials, original: RunResult): StepShrinker | null {
+  const trace = getTrace(original);
+  const pieces = extractSteps(trace).map(({ step, event }) => ({ step, origin: event }));
   // A swarm's slow links and a manual delivery across a partition leave no event of their own.
-  const toTheLetter = pieces.map(({ step, origin }) => {
+  const exactSteps = pieces.map(({ step, origin }) => {
     const isPassed = 'take' in step && trace.kind(origin) === 'deliver';
     const fate = isPassed ? ({ fate: 'deliver' } as const) : {};
     return { origin, step: { ...fate, ...step, at: trace.at(origin) } };
   });
-  const failure = trials.follow(long.spec, pieces) ?? trials.follow(long.spec, toTheLetter);
-  return failure && new FewerSteps(trials, failure);
+  const failure = trials.follow(original.spec, pieces) ?? trials.follow(original.spec, exactSteps);
+  return failure && new StepShrinker(trials, failure);
 }
 
-function violatedClaim(
+function findViolatedClaim(
   claims: readonly Claim[],
   verdicts: readonly Verdict[],
-  asked: string | undefined,
+  requested: string | undefined,
 ): Result<Claim> {
-  const broken = claims.filter(({ name }) =>
+  const violated = claims.filter(({ name }) =>
     verdicts.some(({ claim, outcome }) => claim === name && outcome === 'violated'),
   );
   const claim =
-    asked === undefined
-      ? (broken.find(({ kind }) => kind !== 'eventually') ?? broken[0])
-      : broken.find(({ name }) => name === asked);
+    requested === undefined
+      ? (violated.find(({ kind }) => kind !== 'eventually') ?? violated[0])
+      : violated.find(({ name }) => name === requested);
   if (claim) return ok(claim);
   const names = claims.map(({ name }) => name);
-  if (asked !== undefined && !names.includes(asked)) {
-    const hint = suggest(asked, names);
-    return wrong(`This run has no claim ${quoted(asked)}. ${hint}`);
+  if (requested !== undefined && !names.includes(requested)) {
+    const hint = suggest(requested, names);
+    return err(`This run has no claim ${quoted(requested)}. ${hint}`);
   }
-  if (broken.length === 0) return wrong(NOTHING_FAILS);
-  const others = allOf(broken.map(({ name }) => name));
-  return wrong(`This run does not violate ${asked}. It violates ${others}.`);
+  if (violated.length === 0) return err(NOTHING_FAILS);
+  const others = formatList(violated.map(({ name }) => name));
+  return err(`This run does not violate ${requested}. It violates ${others}.`);
 }
 
 export const NOTHING_FAILS = 'This run violates no claim, so there is nothing to shrink.';
 
-function notBySteps(claim: string): string {
+function describeUnshrinkable(claim: string): string {
   const why = 'timers never fire early and messages never beat their latency';
   return (
     `This run cannot be shrunk. It does not violate ${claim} when replayed as steps, where ` +
@@ -260,11 +273,11 @@ function notBySteps(claim: string): string {
   );
 }
 
-function limitOf({ needsTime }: Trials, { spec }: Failure): string {
+function describeLimit({ needsTime }: Trials, { spec }: Failure): string {
   const why = needsTime
     ? 'This claim depends on elapsed time, and delaying messages makes any run slow'
     : 'This claim depends on how the run ends, and any run that is stopped early violates it';
-  const then = stepsOf(spec)?.goesOn
+  const then = findSteps(spec)?.goesOn
     ? ' After the last step, the run continues normally to its end.'
     : '';
   return `${why}. So only faults were removed, and everything else happens on time.${then}`;

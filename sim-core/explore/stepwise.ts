@@ -14,14 +14,14 @@ export interface Stepwise<Report> {
  * Progress of work that is bounded by a number of events, so that every machine finds the same
  * result.
  */
-export interface Spent {
+export interface WorkProgress {
   /** Total number of events in all runs so far. */
   readonly events: number;
   readonly isOver: boolean;
 }
 
 /** Runs the work to completion and returns its report. */
-export function finished<Report>(work: Stepwise<Report>): Report {
+export function runToCompletion<Report>(work: Stepwise<Report>): Report {
   while (work.advance());
   return work.report();
 }

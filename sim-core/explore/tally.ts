@@ -3,7 +3,7 @@
  * order. Each range gives a tally, and the sum of the tallies does not depend on the split.
  */
 import { isExercised, type Verdict } from '../checkers/claim.ts';
-import { runner } from '../run/run.ts';
+import { createSeedRunner } from '../run/run.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { RunSpec } from '../run/spec.ts';
 
@@ -33,9 +33,14 @@ export interface OutcomeCount {
   readonly first: number | null;
 }
 
-const NOT_MET: OutcomeCount = { times: 0, first: null };
+const ZERO_COUNT: OutcomeCount = { times: 0, first: null };
 
-export const NEVER: Outcomes = { holds: NOT_MET, violated: NOT_MET, unknown: NOT_MET, tested: 0 };
+export const NO_OUTCOMES: Outcomes = {
+  holds: ZERO_COUNT,
+  violated: ZERO_COUNT,
+  unknown: ZERO_COUNT,
+  tested: 0,
+};
 export const NO_RUNS: Tally = { runs: 0, claims: {}, measured: {} };
 
 /** Runs a variant with every seed in a range. Omitted parameters take their defaults. */
@@ -46,13 +51,13 @@ export function tallyRuns(
 ): Tally {
   const { id } = scenario.lesson;
   const spec = { scenario: id, variant, parameters, seed: first, interventions: [] };
-  const runSeed = runner(scenario, spec, { skipFingerprint: true });
+  const runSeed = createSeedRunner(scenario, spec, { skipFingerprint: true });
   const measures = scenario.lesson.measures ?? [];
   const measured = Object.fromEntries(measures.map(({ name }) => [name, new Map()]));
   let tally = NO_RUNS;
   for (let seed = first; seed <= last; seed++) {
     const result = runSeed(seed);
-    tally = addTallies(tally, tallyOf(seed, result.verdicts));
+    tally = addTallies(tally, tallyVerdicts(seed, result.verdicts));
     for (const { name, value } of result.measured) {
       if (value !== null) measured[name]?.set(seed, value);
     }
@@ -61,11 +66,11 @@ export function tallyRuns(
 }
 
 /** Returns the tally of one run. */
-export function tallyOf(seed: number, verdicts: readonly Verdict[]): Tally {
+export function tallyVerdicts(seed: number, verdicts: readonly Verdict[]): Tally {
   const claims = verdicts.map((verdict) => {
     const { claim, outcome } = verdict;
     const tested = isExercised(verdict) ? 1 : 0;
-    return [claim, { ...NEVER, [outcome]: { times: 1, first: seed }, tested }] as const;
+    return [claim, { ...NO_OUTCOMES, [outcome]: { times: 1, first: seed }, tested }] as const;
   });
   return { runs: 1, claims: Object.fromEntries(claims), measured: {} };
 }
@@ -73,11 +78,11 @@ export function tallyOf(seed: number, verdicts: readonly Verdict[]): Tally {
 export function addTallies(a: Tally, b: Tally): Tally {
   const claims: Record<string, Outcomes> = { ...a.claims };
   for (const [claim, outcomes] of Object.entries(b.claims)) {
-    const before = claims[claim] ?? NEVER;
+    const before = claims[claim] ?? NO_OUTCOMES;
     claims[claim] = {
-      holds: addMet(before.holds, outcomes.holds),
-      violated: addMet(before.violated, outcomes.violated),
-      unknown: addMet(before.unknown, outcomes.unknown),
+      holds: addCounts(before.holds, outcomes.holds),
+      violated: addCounts(before.violated, outcomes.violated),
+      unknown: addCounts(before.unknown, outcomes.unknown),
       tested: before.tested + outcomes.tested,
     };
   }
@@ -88,7 +93,7 @@ export function addTallies(a: Tally, b: Tally): Tally {
   return { runs: a.runs + b.runs, claims, measured };
 }
 
-function addMet(a: OutcomeCount, b: OutcomeCount): OutcomeCount {
+function addCounts(a: OutcomeCount, b: OutcomeCount): OutcomeCount {
   if (a.first === null) return b;
   if (b.first === null) return a;
   return { times: a.times + b.times, first: Math.min(a.first, b.first) };

@@ -27,8 +27,8 @@ export function newClock(): Clock {
 
 /** Returns the monotonic clock's reading at a true time. */
 export function monotonic({ since, reading, ppm }: Clock, now: Instant): Micros {
-  const passed = now - since;
-  return ppm === 0 ? reading + passed : reading + passed + Math.floor((passed * ppm) / MILLION);
+  const elapsed = now - since;
+  return ppm === 0 ? reading + elapsed : reading + elapsed + Math.floor((elapsed * ppm) / MILLION);
 }
 
 /** Returns the wall clock's reading at a true time. */
@@ -47,12 +47,12 @@ export function timeWhenClockReads(clock: Clock, micros: Micros): Instant {
   return moment;
 }
 
-export function stepped(clock: Clock, by: Micros): Clock {
+export function stepClock(clock: Clock, by: Micros): Clock {
   return { ...clock, offset: clock.offset + by };
 }
 
 /** Changes the drift from `now` on. Throws if the clock would stop or run backwards. */
-export function drifting(clock: Clock, ppm: number, now: Instant): Clock {
+export function withDrift(clock: Clock, ppm: number, now: Instant): Clock {
   assert(Number.isInteger(ppm) && ppm > -MILLION, 'a drifting clock must still run forwards');
   return { ...clock, since: now, reading: monotonic(clock, now), ppm };
 }

@@ -4,7 +4,7 @@ import { ms } from '../base/time.ts';
 import { crash, heal, partition, restart, type Fault } from '../network/faults.ts';
 import type { Network, Rule } from '../network/rules.ts';
 import { pal } from '../network/testing/pals.ts';
-import { inShort, watch } from '../testing/tiny.ts';
+import { formatEvents, runTiny } from '../testing/tiny.ts';
 import type { Intervention } from './interventions.ts';
 import { at, type TimedFault } from './script.ts';
 
@@ -16,16 +16,16 @@ describe('a connection', () => {
   it('that was never used does not break', () => {
     const reset: Fault = { type: 'reset', between: ['A', 'B'] };
     const by: Intervention = { do: 'fault', at: 5, fault: reset };
-    const run = watch({ nodes: [pal('A'), pal('B')], network, interventions: [by] });
-    expect(inShort(run.events, 'linkDown', 'linkUp')).toEqual([]);
+    const run = runTiny({ nodes: [pal('A'), pal('B')], network, interventions: [by] });
+    expect(formatEvents(run.events, 'linkDown', 'linkUp')).toEqual([]);
     expect(run.outcome.acted.size).toBe(0);
   });
 
   it('to a crashed node reconnects when the node restarts', () => {
     const nodes = [pal('A', ['5 B a', '30 B b']), pal('B')];
     const script = [at(ms(1), crash('B')), at(ms(20), restart('B'))];
-    const { events } = watch({ nodes, network, script });
-    expect(inShort(events, 'lose', 'linkUp', 'deliver')).toEqual([
+    const { events } = runTiny({ nodes, network, script });
+    expect(formatEvents(events, 'lose', 'linkUp', 'deliver')).toEqual([
       '5000 B/album lose a reset',
       '20000 A/ linkUp',
       '20000 B/ linkUp',
@@ -35,8 +35,8 @@ describe('a connection', () => {
 
   it('to a crashed node is reported as broken to the first sender', () => {
     const nodes = [pal('A', ['5 B a', '6 B b']), pal('B')];
-    const { events } = watch({ nodes, network, script: [at(ms(1), crash('B'))] });
-    expect(inShort(events, 'linkDown', 'lose')).toEqual([
+    const { events } = runTiny({ nodes, network, script: [at(ms(1), crash('B'))] });
+    expect(formatEvents(events, 'linkDown', 'lose')).toEqual([
       '5000 A/ linkDown',
       '5000 B/album lose a reset',
       '6000 B/album lose b reset',
@@ -53,8 +53,8 @@ describe('a connection', () => {
       at(ms(3), restart('A')),
       at(ms(9), restart('B')),
     ];
-    const { events } = watch({ nodes, network, script });
-    expect(inShort(events, 'linkDown', 'linkUp')).toEqual([
+    const { events } = runTiny({ nodes, network, script });
+    expect(formatEvents(events, 'linkDown', 'linkUp')).toEqual([
       '1000 B/ linkDown',
       '9000 A/ linkUp',
       '9000 B/ linkUp',
@@ -63,28 +63,28 @@ describe('a connection', () => {
 
   it('records why it broke, so that the light cone is complete', () => {
     const nodes = [pal('A', ['0 B a']), pal('B')];
-    const { events } = watch({ nodes, network, script: [at(ms(1), crash('B'))] });
+    const { events } = runTiny({ nodes, network, script: [at(ms(1), crash('B'))] });
     const [down] = events.filter(({ kind }) => kind === 'linkDown');
     expect(events[down?.cause ?? -1]?.kind).toBe('crash');
-    const told = events.find(({ type }) => type === 'link.down');
-    expect(events[told?.cause ?? -1]).toBe(down);
+    const notification = events.find(({ type }) => type === 'link.down');
+    expect(events[notification?.cause ?? -1]).toBe(down);
   });
 
   it('breaks after stalling for the full timeout, and no sooner', () => {
-    const patience: Rule = { type: 'connection', connect: { low: 0, high: 0 }, patience: ms(20) };
-    const held: Network = { links: 'ordered', rules: [slow, patience] };
+    const timeout: Rule = { type: 'connection', connect: { low: 0, high: 0 }, patience: ms(20) };
+    const held: Network = { links: 'ordered', rules: [slow, timeout] };
     const nodes = [pal('A', ['0 B a', '30 B b']), pal('B', ['9 A c'])];
-    const falls = (time: number) => {
+    const healAt = (time: number) => {
       const script = [at(ms(1), partition(['A'], ['B'])), at(ms(time), heal())];
-      return inShort(watch({ nodes, network: held, script }).events, 'linkDown', 'deliver');
+      return formatEvents(runTiny({ nodes, network: held, script }).events, 'linkDown', 'deliver');
     };
     // The message is held from 5 ms on.
-    expect(falls(24)).toEqual([
+    expect(healAt(24)).toEqual([
       '24000 A/album deliver c',
       '24000 B/album deliver a',
       '35000 B/album deliver b',
     ]);
-    expect(falls(26)).toEqual([
+    expect(healAt(26)).toEqual([
       '25000 A/ linkDown',
       '25000 B/ linkDown',
       '35000 B/album deliver b',
@@ -92,16 +92,16 @@ describe('a connection', () => {
   });
 
   it('that resumes in one direction can still time out in the other', () => {
-    const patience: Rule = { type: 'connection', connect: { low: 0, high: 0 }, patience: ms(20) };
-    const held: Network = { links: 'ordered', rules: [slow, patience] };
+    const timeout: Rule = { type: 'connection', connect: { low: 0, high: 0 }, patience: ms(20) };
+    const held: Network = { links: 'ordered', rules: [slow, timeout] };
     const nodes = [pal('A', ['0 B a']), pal('B', ['9 A c'])];
     const script: TimedFault[] = [
       at(0, { type: 'clog', from: 'A' }),
       at(0, { type: 'clog', from: 'B' }),
       at(ms(20), { type: 'unclog', from: 'A' }),
     ];
-    const { events } = watch({ nodes, network: held, script });
-    expect(inShort(events, 'delay', 'linkDown', 'deliver', 'lose')).toEqual([
+    const { events } = runTiny({ nodes, network: held, script });
+    expect(formatEvents(events, 'delay', 'linkDown', 'deliver', 'lose')).toEqual([
       '5000 B/album delay a clog',
       '14000 A/album delay c clog',
       '20000 B/album deliver a',
@@ -114,21 +114,21 @@ describe('a connection', () => {
 
 describe('liveness mode', () => {
   it('immediately reconnects a broken connection in the core', () => {
-    const slowly: Rule = {
+    const slowConnect: Rule = {
       type: 'connection',
       connect: { low: ms(500), high: ms(500) },
       patience: 1,
     };
-    const { events } = watch({
+    const { events } = runTiny({
       nodes: [pal('A', ['0 B,C a', '60 B,C b']), pal('B'), pal('C')],
-      network: { links: 'ordered', rules: [slow, slowly] },
+      network: { links: 'ordered', rules: [slow, slowConnect] },
       script: [
         at(ms(10), { type: 'reset', between: ['A', 'B'] }),
         at(ms(10), { type: 'reset', between: ['A', 'C'] }),
         at(ms(30), { type: 'liveness', core: ['B', 'A'] }),
       ],
     });
-    expect(inShort(events, 'linkUp', 'deliver', 'lose')).toEqual([
+    expect(formatEvents(events, 'linkUp', 'deliver', 'lose')).toEqual([
       '5000 B/album deliver a',
       '5000 C/album deliver a',
       '30000 A/ linkUp',
@@ -141,7 +141,7 @@ describe('liveness mode', () => {
   });
 
   it('ignores interventions on messages', () => {
-    const { events, outcome } = watch({
+    const { events, outcome } = runTiny({
       nodes: [pal('A', ['0 B a', '20 B a']), pal('B')],
       network: { links: 'unordered', rules: [slow] },
       script: [at(ms(10), { type: 'liveness', core: ['A', 'B'] })],
@@ -149,7 +149,7 @@ describe('liveness mode', () => {
         ...({ do: 'drop', from: 'A', to: 'B', type: 'a', n, copy: 0 } as const),
       })),
     });
-    expect(inShort(events, 'deliver', 'lose')).toEqual([
+    expect(formatEvents(events, 'deliver', 'lose')).toEqual([
       '5000 B/album lose a you',
       '25000 B/album deliver a',
     ]);
@@ -158,12 +158,12 @@ describe('liveness mode', () => {
 
   it('delivers held messages in the core and unblocks their senders', () => {
     const full: Rule = { type: 'capacity', messages: 1, whenFull: 'block sender' };
-    const { events } = watch({
+    const { events } = runTiny({
       nodes: [pal('A', ['0 B a', '1 B b', '2 B c']), pal('B')],
       network: { links: 'unordered', rules: [slow, full] },
       script: [at(0, { type: 'clog' }), at(ms(30), { type: 'liveness', core: ['B', 'A'] })],
     });
-    expect(inShort(events, 'deliver')).toEqual([
+    expect(formatEvents(events, 'deliver')).toEqual([
       '30000 B/album deliver a',
       '35000 B/album deliver b',
       '35000 B/album deliver c',

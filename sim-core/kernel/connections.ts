@@ -8,23 +8,23 @@
  *        ^                                                                |
  *        +------ connect time <---- both ends running, no partition ------+
  */
-import { between } from '../base/integers.ts';
+import { uniformBetween } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';
 import { later, type Instant } from '../base/time.ts';
-import { connectionSettingsOf, type ConnectionSettings } from '../network/link-behaviour.ts';
-import { separates } from '../network/walls.ts';
-import type { AgendaEntry } from './agenda.ts';
-import { lose, recordLink, remove, unblockAll } from './flights.ts';
+import { findConnectionSettings, type ConnectionSettings } from '../network/link-behaviour.ts';
+import { separates } from '../network/partitions.ts';
+import type { QueueEntry } from './event-queue.ts';
+import { recordLoss, recordLink, removeFlight, unblockAll } from './flights.ts';
 import type { PendingAction } from './perform.ts';
 import {
   isInHealedCore,
-  knownLink,
-  underwayOn,
+  findLink,
+  listInFlight,
   type ConnectionState,
   type LinkState,
 } from './links.ts';
-import { CLASS } from './order.ts';
-import { linkInput } from './inbox.ts';
+import { ACTION_CLASS } from './scheduler.ts';
+import { deliverLinkInput } from './inbox.ts';
 import type { NodeState, World } from './world.ts';
 
 /** A timer for a reconnect or a stall timeout. */
@@ -43,17 +43,17 @@ export interface ConnectionTimer {
  * @param cause the sending step
  */
 export function isConnected(world: World, { from, to }: LinkState, cause: number): boolean {
-  const [a, b] = inOrder(from, to);
-  const place = a.index * world.nodes.length + b.index;
+  const [a, b] = sortPair(from, to);
+  const index = a.index * world.nodes.length + b.index;
   const { connections } = world.transport;
-  const known = connections[place];
-  if (known !== undefined) return known.up;
-  const made = (connections[place] = newConnection(a, b));
-  if (!made.up) {
+  const existing = connections[index];
+  if (existing !== undefined) return existing.up;
+  const created = (connections[index] = newConnection(a, b));
+  if (!created.up) {
     const down = recordLink(world, 'linkDown', [from, to], cause);
-    linkInput(world, from, 'link.down', { peer: to.name, cause: down });
+    deliverLinkInput(world, from, 'link.down', { peer: to.name, cause: down });
   }
-  return made.up;
+  return created.up;
 }
 
 /** Breaks the connection between two nodes for a fault. Returns false if none is up. */
@@ -63,7 +63,7 @@ export function breakConnection(
   cause: number,
 ): boolean {
   const [one, other] = [world.byName.get(a), world.byName.get(b)];
-  const connection = one && other ? connectionOf(world, one, other) : undefined;
+  const connection = one && other ? findConnection(world, one, other) : undefined;
   if (!connection?.up) return false;
   sever(world, connection, cause);
   return true;
@@ -71,13 +71,13 @@ export function breakConnection(
 
 /** Breaks the connection that carries a link. */
 export function severLink(world: World, { from, to }: LinkState, cause: number): void {
-  const connection = connectionOf(world, from, to);
+  const connection = findConnection(world, from, to);
   if (connection?.up) sever(world, connection, cause);
 }
 
 /** Breaks all connections of a crashed node. */
 export function severAll(world: World, node: NodeState, cause: number): void {
-  for (const connection of everyConnection(world)) {
+  for (const connection of listConnections(world)) {
     if (!connection.ends.includes(node)) continue;
     cancel(connection, 'connecting');
     if (connection.up) sever(world, connection, cause);
@@ -86,41 +86,41 @@ export function severAll(world: World, node: NodeState, cause: number): void {
 
 /** Retries all broken connections, for example after a restart or a heal. */
 export function reconnect(world: World, cause: number): void {
-  for (const connection of everyConnection(world)) tryAgain(world, connection, cause);
+  for (const connection of listConnections(world)) scheduleReconnect(world, connection, cause);
 }
 
 /** Reconnects the core immediately when liveness mode starts. */
 export function reconnectCore(world: World, cause: number): void {
-  for (const connection of everyConnection(world)) {
+  for (const connection of listConnections(world)) {
     if (!isInHealedCore(world, ...connection.ends)) continue;
     cancel(connection, 'connecting');
     cancel(connection, 'stallTimer');
-    tryAgain(world, connection, cause);
+    scheduleReconnect(world, connection, cause);
   }
 }
 
 /** Completes a reconnect after the connect time. */
 export function connect(world: World, { connection, cause }: ConnectionTimer): void {
   connection.connecting = null;
-  if (connection.up || !mayConnect(world, connection)) return;
+  if (connection.up || !canConnect(world, connection)) return;
   connection.up = true;
-  const ups = sidesOf(connection).map((side) => recordLink(world, 'linkUp', side, cause));
-  sidesOf(connection).forEach(([node, peer], i) => {
-    linkInput(world, node, 'link.up', { peer: peer.name, cause: ups[i] ?? cause });
+  const ups = getSides(connection).map((side) => recordLink(world, 'linkUp', side, cause));
+  getSides(connection).forEach(([node, peer], i) => {
+    deliverLinkInput(world, node, 'link.up', { peer: peer.name, cause: ups[i] ?? cause });
   });
 }
 
 /** Starts the stall timeout when the first message of an ordered link is held. */
 export function markStalled(world: World, link: LinkState, event: number): void {
   link.stalled ??= { since: world.now, event };
-  const connection = connectionOf(world, link.from, link.to);
+  const connection = findConnection(world, link.from, link.to);
   if (connection) armStallTimer(world, connection);
 }
 
 /** Clears the stall when traffic on the link resumes. */
 export function clearStall(world: World, link: LinkState): void {
   link.stalled = null;
-  const connection = connectionOf(world, link.from, link.to);
+  const connection = findConnection(world, link.from, link.to);
   if (!connection || longestStall(world, connection)) return;
   cancel(connection, 'stallTimer');
 }
@@ -129,7 +129,7 @@ export function clearStall(world: World, link: LinkState): void {
 export function onStallTimeout(world: World, { connection }: ConnectionTimer): void {
   connection.stallTimer = null;
   const stall = longestStall(world, connection);
-  const { patience } = contractIn(world, connection);
+  const { patience } = getSettings(world, connection);
   if (!stall || patience === null) return;
   if (stall.since + patience <= world.now) sever(world, connection, stall.event);
   else armStallTimer(world, connection);
@@ -138,32 +138,32 @@ export function onStallTimeout(world: World, { connection }: ConnectionTimer): v
 function sever(world: World, connection: ConnectionState, cause: number): void {
   connection.up = false;
   cancel(connection, 'stallTimer');
-  const sides = sidesOf(connection).filter(([node]) => node.running);
+  const sides = getSides(connection).filter(([node]) => node.running);
   const downs = sides.map((side) => recordLink(world, 'linkDown', side, cause));
-  for (const link of linksOf(world, connection)) {
-    for (const flight of underwayOn(link)) {
-      remove(world, flight);
-      lose(world, flight, 'reset');
+  for (const link of getLinks(world, connection)) {
+    for (const flight of listInFlight(link)) {
+      removeFlight(world, flight);
+      recordLoss(world, flight, 'reset');
     }
     link.stalled = null;
     link.freeAt = world.now;
     unblockAll(world, link);
   }
-  tryAgain(world, connection, cause < 0 ? (downs[0] ?? -1) : cause);
+  scheduleReconnect(world, connection, cause < 0 ? (downs[0] ?? -1) : cause);
   sides.forEach(([node, peer], i) => {
-    linkInput(world, node, 'link.down', { peer: peer.name, cause: downs[i] ?? cause });
+    deliverLinkInput(world, node, 'link.down', { peer: peer.name, cause: downs[i] ?? cause });
   });
 }
 
-function tryAgain(world: World, connection: ConnectionState, cause: number): void {
-  if (connection.up || connection.connecting !== null || !mayConnect(world, connection)) return;
-  const { connect: range } = contractIn(world, connection);
+function scheduleReconnect(world: World, connection: ConnectionState, cause: number): void {
+  if (connection.up || connection.connecting !== null || !canConnect(world, connection)) return;
+  const { connect: range } = getSettings(world, connection);
   const n = connection.tries++;
   const length =
     range.low === range.high
       ? range.low
-      : between(range, world.choices.u32('connect', connection.name, n));
-  connection.connecting = planned(world, later(world.now, length), {
+      : uniformBetween(range, world.choices.u32('connect', connection.name, n));
+  connection.connecting = scheduleTimer(world, later(world.now, length), {
     happens: 'connect',
     connection,
     name: `connect ${connection.name}`,
@@ -173,10 +173,10 @@ function tryAgain(world: World, connection: ConnectionState, cause: number): voi
 
 function armStallTimer(world: World, connection: ConnectionState): void {
   const stall = longestStall(world, connection);
-  const { patience } = contractIn(world, connection);
+  const { patience } = getSettings(world, connection);
   if (!stall || patience === null || connection.stallTimer !== null) return;
   const end = later(stall.since, patience);
-  connection.stallTimer = planned(world, end > world.now ? end : world.now, {
+  connection.stallTimer = scheduleTimer(world, end > world.now ? end : world.now, {
     happens: 'stallTimeout',
     connection,
     name: `stall timeout ${connection.name} ${connection.stallTimers++}`,
@@ -184,11 +184,15 @@ function armStallTimer(world: World, connection: ConnectionState): void {
   });
 }
 
-function planned(world: World, at: Instant, what: ConnectionTimer): AgendaEntry<PendingAction> {
+function scheduleTimer(
+  world: World,
+  at: Instant,
+  what: ConnectionTimer,
+): QueueEntry<PendingAction> {
   const [a, b] = what.connection.ends;
-  const entry: AgendaEntry<PendingAction> = {
+  const entry: QueueEntry<PendingAction> = {
     at,
-    class: CLASS.delivery,
+    class: ACTION_CLASS.delivery,
     target: a.index,
     source: b.index,
     // Connection changes are ordered before deliveries at the same instant.
@@ -208,34 +212,33 @@ function cancel(connection: ConnectionState, what: 'connecting' | 'stallTimer'):
   connection[what] = null;
 }
 
-function mayConnect(world: World, { ends: [a, b] }: ConnectionState): boolean {
+function canConnect(world: World, { ends: [a, b] }: ConnectionState): boolean {
   if (!a.running || !b.running) return false;
   if (isInHealedCore(world, a, b)) return true;
   return !world.partitions.some(
-    (wall) => separates(wall, a.name, b.name) || separates(wall, b.name, a.name),
+    (partition) => separates(partition, a.name, b.name) || separates(partition, b.name, a.name),
   );
 }
 
 /** Returns the stall of the direction that has been held longer. */
 function longestStall(world: World, connection: ConnectionState): LinkState['stalled'] {
-  const [one = null, other = null] = linksOf(world, connection).map(({ stalled }) => stalled);
+  const [one = null, other = null] = getLinks(world, connection).map(({ stalled }) => stalled);
   if (one === null || other === null) return one ?? other;
   return one.since <= other.since ? one : other;
 }
 
-function contractIn(world: World, { ends: [a, b] }: ConnectionState): ConnectionSettings {
+function getSettings(world: World, { ends: [a, b] }: ConnectionState): ConnectionSettings {
   const rules = isInHealedCore(world, a, b) ? [] : world.rules;
-  return connectionSettingsOf(rules, a.name, b.name);
+  return findConnectionSettings(rules, a.name, b.name);
 }
 
-function linksOf(world: World, { ends: [a, b] }: ConnectionState): LinkState[] {
-  const both =
-    a === b ? [knownLink(world, a, a)] : [knownLink(world, a, b), knownLink(world, b, a)];
+function getLinks(world: World, { ends: [a, b] }: ConnectionState): LinkState[] {
+  const both = a === b ? [findLink(world, a, a)] : [findLink(world, a, b), findLink(world, b, a)];
   return both.filter((link) => link !== undefined);
 }
 
 /** Returns each end paired with its peer. A loopback connection has no ends to notify. */
-function sidesOf({ ends: [a, b] }: ConnectionState): (readonly [NodeState, NodeState])[] {
+function getSides({ ends: [a, b] }: ConnectionState): (readonly [NodeState, NodeState])[] {
   if (a === b) return [];
   return [
     [a, b],
@@ -244,23 +247,27 @@ function sidesOf({ ends: [a, b] }: ConnectionState): (readonly [NodeState, NodeS
 }
 
 /** Replaces the connection between two nodes with a new one. Used to restore a saved world. */
-export function putConnection(world: World, one: NodeState, other: NodeState): ConnectionState {
-  const [a, b] = inOrder(one, other);
+export function restoreConnection(world: World, one: NodeState, other: NodeState): ConnectionState {
+  const [a, b] = sortPair(one, other);
   const connection = { ...newConnection(a, b), up: true };
   world.transport.connections[a.index * world.nodes.length + b.index] = connection;
   return connection;
 }
 
-function connectionOf(world: World, one: NodeState, other: NodeState): ConnectionState | undefined {
-  const [a, b] = inOrder(one, other);
+function findConnection(
+  world: World,
+  one: NodeState,
+  other: NodeState,
+): ConnectionState | undefined {
+  const [a, b] = sortPair(one, other);
   return world.transport.connections[a.index * world.nodes.length + b.index];
 }
 
-export function everyConnection({ transport }: World): ConnectionState[] {
+export function listConnections({ transport }: World): ConnectionState[] {
   return transport.connections.filter((connection) => connection !== undefined);
 }
 
-function inOrder(one: NodeState, other: NodeState): [NodeState, NodeState] {
+function sortPair(one: NodeState, other: NodeState): [NodeState, NodeState] {
   return one.index <= other.index ? [one, other] : [other, one];
 }
 
@@ -268,7 +275,7 @@ function newConnection(a: NodeState, b: NodeState): ConnectionState {
   return {
     name: `${a.name}<>${b.name}`,
     ends: [a, b],
-    up: !isDead(a) && !isDead(b),
+    up: !isCrashed(a) && !isCrashed(b),
     tries: 0,
     stallTimers: 0,
     connecting: null,
@@ -280,6 +287,6 @@ function newConnection(a: NodeState, b: NodeState): ConnectionState {
  * True if the node has crashed. A node that has not started yet does not count, because it starts
  * before any message arrives.
  */
-export function isDead({ running, lives }: NodeState): boolean {
+export function isCrashed({ running, lives }: NodeState): boolean {
   return !running && lives > 0;
 }

@@ -6,22 +6,22 @@
  *     changed    term   vote   [first, log]        torn    nothing | term | term, vote | all
  */
 import { assert } from '../base/assert.ts';
-import { below, between } from '../base/integers.ts';
+import { uniformBelow, uniformBetween } from '../base/integers.ts';
 import { canonical, type Json } from '../base/json.ts';
 import { later } from '../base/time.ts';
-import { draftForPart, draftForStep, record, tally } from './emit.ts';
-import { count, resumeSynced } from './inbox.ts';
-import { CLASS } from './order.ts';
+import { draftForPart, draftForStep, record, countEvent } from './emit.ts';
+import { nextCount, resumeSynced } from './inbox.ts';
+import { ACTION_CLASS } from './scheduler.ts';
 import type { Part } from './part.ts';
-import { recordNodeState } from './reading.ts';
+import { recordNodeState } from './record-state.ts';
 import { readState } from './stepper.ts';
-import type { Image, NodeState, PartState, StepContext, World } from './world.ts';
+import type { DiskImage, NodeState, PartState, StepContext, World } from './world.ts';
 
 /** A write that has not been synced yet. */
 export interface PendingSync {
   readonly happens: 'synced';
   readonly part: PartState;
-  readonly image: Image;
+  readonly image: DiskImage;
   /** The `persist` event. */
   readonly persistEvent: number;
   /** Event index of the waiting step. */
@@ -36,24 +36,25 @@ export interface PendingSync {
  * Writes the durable fields. Returns true if the step can continue immediately, either because the
  * disk has no latency or because the step has locks and changed nothing.
  */
-export function persist(world: World, asking: StepContext): boolean {
-  const { node, part } = asking;
+export function persist(world: World, stepContext: StepContext): boolean {
+  const { node, part } = stepContext;
   const { low, high } = node.sync;
-  const image = imageOf(part);
-  const asked = world.recorder
-    ? record(world, draftForStep(world, asking, 'persist', ''))
-    : tally(world);
+  const image = getDurableImage(part);
+  const persistEvent = world.recorder
+    ? record(world, draftForStep(world, stepContext, 'persist', ''))
+    : countEvent(world);
   if (high === 0) {
     part.durable = image;
     return true;
   }
-  if (asking.locks !== null && isWritten(part, image)) return true;
+  if (stepContext.locks !== null && isWritten(part, image)) return true;
   part.unsynced = [...part.unsynced, image];
-  const n = count(node, 'sync');
-  const micros = low === high ? low : between(node.sync, world.choices.u32('sync', node.name, n));
+  const n = nextCount(node, 'sync');
+  const micros =
+    low === high ? low : uniformBetween(node.sync, world.choices.u32('sync', node.name, n));
   world.queue.add({
     at: later(world.now, micros),
-    class: CLASS.timer,
+    class: ACTION_CLASS.timer,
     target: node.index,
     source: part.index,
     seq: n,
@@ -63,8 +64,8 @@ export function persist(world: World, asking: StepContext): boolean {
       happens: 'synced',
       part,
       image,
-      persistEvent: asked,
-      step: asking.step,
+      persistEvent,
+      step: stepContext.step,
       n,
       life: node.lives,
       name: `synced ${node.name} ${n}`,
@@ -75,12 +76,15 @@ export function persist(world: World, asking: StepContext): boolean {
 }
 
 /** Completes a write and unblocks its step. The disk syncs even while the process is paused. */
-export function synced(world: World, { part, image, persistEvent, step, n }: PendingSync): void {
+export function completeSync(
+  world: World,
+  { part, image, persistEvent, step, n }: PendingSync,
+): void {
   // A sync also covers all earlier writes.
-  const place = part.unsynced.indexOf(image);
-  if (place >= 0) {
+  const index = part.unsynced.indexOf(image);
+  if (index >= 0) {
     part.durable = image;
-    part.unsynced = part.unsynced.slice(place + 1);
+    part.unsynced = part.unsynced.slice(index + 1);
   }
   const event = draftForPart(part, world, 'synced', '');
   event.cause = persistEvent;
@@ -90,17 +94,17 @@ export function synced(world: World, { part, image, persistEvent, step, n }: Pen
 }
 
 /** Applies a crash to a part's unsynced write, which is either lost or torn. */
-export function leaveOnDisk(world: World, part: PartState, how: 'lost' | 'torn'): void {
+export function applyCrashToDisk(world: World, part: PartState, mode: 'lost' | 'torn'): void {
   const { durable, node } = part;
   const unsynced = part.unsynced.at(-1);
   part.unsynced = [];
-  if (unsynced === undefined || how === 'lost') return;
+  if (unsynced === undefined || mode === 'lost') return;
   const before = durable ?? part.blank ?? {};
-  const changed = writesOf(part.spec, (field) => differs(before[field], unsynced[field]));
-  const draw = world.choices.u32('torn', part.address, count(node, `torn ${part.address}`));
-  const kept = changed.slice(0, below(changed.length + 1, draw)).flat();
-  if (kept.length === 0) return;
-  const torn = kept.map((field): [string, Json] => [field, unsynced[field] ?? null]);
+  const changed = listWrites(part.spec, (field) => differs(before[field], unsynced[field]));
+  const draw = world.choices.u32('torn', part.address, nextCount(node, `torn ${part.address}`));
+  const written = changed.slice(0, uniformBelow(changed.length + 1, draw)).flat();
+  if (written.length === 0) return;
+  const torn = written.map((field): [string, Json] => [field, unsynced[field] ?? null]);
   part.durable = { ...before, ...Object.fromEntries(torn) };
 }
 
@@ -108,18 +112,18 @@ export function leaveOnDisk(world: World, part: PartState, how: 'lost' | 'torn')
  * Returns the atomic writes in order. Each is one field, or one record at the position of its first
  * changed field.
  */
-function writesOf({ durable, records = [] }: Part, isChanged: (field: string) => boolean) {
-  const together = (field: string) => records.find((record) => record.includes(field)) ?? [field];
-  return [...new Set(durable.filter(isChanged).map(together))];
+function listWrites({ durable, records = [] }: Part, isChanged: (field: string) => boolean) {
+  const findRecord = (field: string) => records.find((record) => record.includes(field)) ?? [field];
+  return [...new Set(durable.filter(isChanged).map(findRecord))];
 }
 
 /** Erases a node's disk, including the data of instances that may be reopened. */
-export function wipe({ parts, opened }: NodeState): void {
+export function wipeDisk({ parts, opened }: NodeState): void {
   for (const part of [...parts, ...opened.values()]) part.durable = null;
 }
 
 /** True if the image equals the latest synced or pending write. */
-function isWritten({ unsynced, durable, blank, spec }: PartState, image: Image): boolean {
+function isWritten({ unsynced, durable, blank, spec }: PartState, image: DiskImage): boolean {
   const last = unsynced.at(-1) ?? durable ?? blank ?? {};
   return !spec.durable.some((field) => differs(last[field], image[field]));
 }
@@ -129,7 +133,7 @@ function differs(a: Json | undefined, b: Json | undefined): boolean {
 }
 
 /** Returns the durable fields of the state machine's context. */
-export function imageOf({ snapshot, spec }: PartState): Image {
+export function getDurableImage({ snapshot, spec }: PartState): DiskImage {
   assert(snapshot !== null, 'a part must start before it persists');
   const { context } = readState(snapshot);
   const image: Record<string, Json> = {};

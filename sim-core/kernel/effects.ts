@@ -101,8 +101,8 @@ export type Effect =
   | { readonly type: 'fact'; readonly params: readonly Fact[] }
   | { readonly type: 'note'; readonly params: string }
   | { readonly type: 'exit'; readonly params: number }
-  | { readonly type: 'setTimer'; readonly params: ChartTimer }
-  | { readonly type: 'clearTimer'; readonly params: ChartTimer };
+  | { readonly type: 'setTimer'; readonly params: MachineTimer }
+  | { readonly type: 'clearTimer'; readonly params: MachineTimer };
 
 /** A message to several receivers. It is always sent in name order. */
 export interface Broadcast extends Omit<Outgoing, 'to'> {
@@ -110,7 +110,7 @@ export interface Broadcast extends Omit<Outgoing, 'to'> {
 }
 
 /** A delayed transition (its key is the path of the waiting state) or a keyed timer. */
-export interface ChartTimer {
+export interface MachineTimer {
   readonly name: string;
   readonly key: string;
   /** The input type that the timer fires. */

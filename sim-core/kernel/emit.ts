@@ -8,12 +8,12 @@ import { canonical, type Json } from '../base/json.ts';
 import type { EventKind, TraceEvent } from './event.ts';
 import type { OpenOperation, PartState, StepContext, World } from './world.ts';
 
-export type Draft = { -readonly [Field in keyof TraceEvent]: TraceEvent[Field] };
+export type DraftEvent = { -readonly [Field in keyof TraceEvent]: TraceEvent[Field] };
 
 /**
  * Creates an event at the current time with empty fields. It is not counted until it is recorded.
  */
-export function draft(world: World, kind: EventKind, type: string, cause: number): Draft {
+export function draft(world: World, kind: EventKind, type: string, cause: number): DraftEvent {
   return {
     index: world.events,
     at: world.now,
@@ -34,7 +34,12 @@ export function draft(world: World, kind: EventKind, type: string, cause: number
 }
 
 /** Creates a draft event for a part. */
-export function draftForPart(part: PartState, world: World, kind: EventKind, type: string): Draft {
+export function draftForPart(
+  part: PartState,
+  world: World,
+  kind: EventKind,
+  type: string,
+): DraftEvent {
   const event = draft(world, kind, type, -1);
   event.node = part.node.name;
   event.part = part.name;
@@ -44,32 +49,32 @@ export function draftForPart(part: PartState, world: World, kind: EventKind, typ
 /** Creates a draft event caused by a step. */
 export function draftForStep(
   world: World,
-  asking: StepContext,
+  stepContext: StepContext,
   kind: EventKind,
   type: string,
-): Draft {
-  const event = draftForPart(asking.part, world, kind, type);
-  event.cause = asking.step;
-  event.request = asking.request;
+): DraftEvent {
+  const event = draftForPart(stepContext.part, world, kind, type);
+  event.cause = stepContext.step;
+  event.request = stepContext.request;
   return event;
 }
 
 /** Sets a draft's data and its canonical text. */
-export function setData(event: Draft, data: Json): Draft {
+export function setData(event: DraftEvent, data: Json): DraftEvent {
   event.data = data;
   event.text = canonical(data);
   return event;
 }
 
 /** Records a draft and returns its index. */
-export function record(world: World, event: Draft, entered?: readonly string[]): number {
+export function record(world: World, event: DraftEvent, entered?: readonly string[]): number {
   world.events++;
   world.recorder?.event(event, entered);
   return event.index;
 }
 
 /** Counts an event without recording it, and returns its index. */
-export function tally(world: World): number {
+export function countEvent(world: World): number {
   return world.events++;
 }
 

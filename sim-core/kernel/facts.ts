@@ -80,14 +80,14 @@ export type Fact =
       readonly behind?: 'writers' | 'earlier requests';
       /** The resource is a pool, so a release by any holder can unblock this party. */
       readonly pool?: true;
-    } & Share)
+    } & ResourceAccess)
   /** The party now holds the resource. */
-  | ({ readonly fact: 'holds' } & Share)
+  | ({ readonly fact: 'holds' } & ResourceAccess)
   /**
    * The party releases the resource or withdraws its request. With `again`, it only withdraws the
    * repeated request.
    */
-  | ({ readonly fact: 'releases'; readonly again?: true } & Share)
+  | ({ readonly fact: 'releases'; readonly again?: true } & ResourceAccess)
   /**
    * A thread blocks until this request gets a reply. `of` names the party that owes the reply, as
    * that party names itself in its own facts. That is a node, or one of its threads (`by`) if only
@@ -146,7 +146,7 @@ export interface OnBehalf {
 }
 
 /** Access to a resource, either shared or exclusive. */
-interface Share {
+interface ResourceAccess {
   readonly resource: string;
   readonly mode: 'shared' | 'exclusive';
   readonly by?: string;

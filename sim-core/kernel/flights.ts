@@ -3,21 +3,21 @@
  * ordered link only the first message is in the event queue, and the others wait behind it.
  */
 import type { Instant } from '../base/time.ts';
-import type { AgendaEntry } from './agenda.ts';
-import { draft, draftForPart, record, setData, tally, type Draft } from './emit.ts';
+import type { QueueEntry } from './event-queue.ts';
+import { draft, draftForPart, record, setData, countEvent, type DraftEvent } from './emit.ts';
 import type { EventKind, Reason } from './event.ts';
 import type { PendingAction } from './perform.ts';
 import { resumeStep } from './inbox.ts';
-import { takeOff, type BlockedSender, type Flight, type LinkState } from './links.ts';
-import { CLASS } from './order.ts';
+import { unlinkFlight, type BlockedSender, type Flight, type LinkState } from './links.ts';
+import { ACTION_CLASS } from './scheduler.ts';
 import type { NodeState, PartState, World } from './world.ts';
 
 /** Schedules a message's arrival. */
-export function planArrival(world: World, flight: Flight, at: Instant): void {
+export function scheduleArrival(world: World, flight: Flight, at: Instant): void {
   const { link } = flight;
-  const entry: AgendaEntry<PendingAction> = {
+  const entry: QueueEntry<PendingAction> = {
     at,
-    class: CLASS.delivery,
+    class: ACTION_CLASS.delivery,
     target: link.to.index,
     source: link.from.index,
     seq: flight.seq,
@@ -37,43 +37,43 @@ export function cancelArrival(flight: Flight): void {
 }
 
 /** Removes a message from its link, schedules the next one and unblocks waiting senders. */
-export function leave(world: World, flight: Flight): void {
+export function leaveLink(world: World, flight: Flight): void {
   const { link } = flight;
   const wasFirst = link.first === flight;
-  remove(world, flight);
+  removeFlight(world, flight);
   if (link.behaviour.ordered && wasFirst && link.first !== null) {
     const { due } = link.first;
-    planArrival(world, link.first, due > world.now ? due : world.now);
+    scheduleArrival(world, link.first, due > world.now ? due : world.now);
   }
   if (link.waiting.length > 0) makeRoom(world, link);
 }
 
 /** Removes a message without scheduling the next one, for when the whole link is emptied. */
-export function remove(world: World, flight: Flight): void {
+export function removeFlight(world: World, flight: Flight): void {
   cancelArrival(flight);
-  takeOff(flight);
-  if (world.transport.heldToLast.length > 0) forget(world, flight);
+  unlinkFlight(flight);
+  if (world.transport.heldToLast.length > 0) releaseWaiters(world, flight);
 }
 
 /** Stops held messages from waiting for this one. Any that waited only for it arrive now. */
-export function forget(world: World, flight: Flight): void {
+export function releaseWaiters(world: World, flight: Flight): void {
   const { heldToLast } = world.transport;
   for (const last of [...heldToLast]) {
     last.awaits.delete(flight);
     if (last.flight !== flight && last.awaits.size > 0) continue;
     heldToLast.splice(heldToLast.indexOf(last), 1);
-    if (!last.flight.gone && last.flight !== flight) planArrival(world, last.flight, world.now);
+    if (!last.flight.gone && last.flight !== flight) scheduleArrival(world, last.flight, world.now);
   }
 }
 
 /** Records the loss of a message that is already off its link, and returns the event index. */
-export function lose(world: World, flight: Flight, why: Reason): number {
-  return world.recorder ? recordTransit(world, flight, 'lose', why) : tally(world);
+export function recordLoss(world: World, flight: Flight, why: Reason): number {
+  return world.recorder ? recordTransit(world, flight, 'lose', why) : countEvent(world);
 }
 
 /** Records a delay of `by` microseconds, or an indefinite one if `by` is null. */
 export function recordDelay(world: World, flight: Flight, why: Reason, by: number | null): number {
-  if (!world.recorder) return tally(world);
+  if (!world.recorder) return countEvent(world);
   return record(world, setData(draftForTransit(world, flight, 'delay', why), { by }));
 }
 
@@ -131,7 +131,7 @@ function unblockSender(world: World, link: LinkState, waiter: BlockedSender | un
   resumeStep(world, thread);
 }
 
-function draftForTransit(world: World, flight: Flight, kind: EventKind, why: string): Draft {
+function draftForTransit(world: World, flight: Flight, kind: EventKind, why: string): DraftEvent {
   const { link } = flight;
   const event = draft(world, kind, flight.type, flight.sent);
   event.node = link.to.name;

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { watch } from '../testing/tiny.ts';
-import { chartOf, reply, send, update } from './chart.ts';
+import { runTiny } from '../testing/tiny.ts';
+import { defineMachine, reply, send, update } from './machine.ts';
 import type { TraceEvent } from './event.ts';
-import { frozen, frozenEvents } from './frozen.ts';
+import { freezeStepper, freezeRecorder } from './frozen.ts';
 import { defineNode, definePart, type PartInput } from './part.ts';
-import { standardStepper, type ChartState, type Stepper } from './stepper.ts';
+import { standardStepper, type MachineState, type Stepper } from './stepper.ts';
 
 type Entry = { words: string[] };
 type Book = { log: Entry[]; kept: { deep: number } };
 type Write = { readonly type: 'write'; readonly entry: Entry };
 
-const book = chartOf<Book, Write>()();
+const book = defineMachine<Book, Write>()();
 const self = { node: 'A', part: 'book' };
 const input: PartInput = { self, peers: ['A'], restored: null, key: '', opened: {} };
 const write = (word: string) => ({ type: 'write', entry: { words: [word] } });
 
 /** Creates a machine that applies this rule on `write`. */
-function bookThat(rule: (context: Book, input: Write) => Partial<Book>) {
+function createBook(rule: (context: Book, input: Write) => Partial<Book>) {
   return book.createMachine({
     context: () => ({ log: [], kept: { deep: 1 } }),
     on: {
@@ -25,7 +25,7 @@ function bookThat(rule: (context: Book, input: Write) => Partial<Book>) {
   });
 }
 
-const appends = bookThat(({ log }, { entry }) => ({ log: [...log, entry] }));
+const appends = createBook(({ log }, { entry }) => ({ log: [...log, entry] }));
 
 function isFrozenDeep(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return true;
@@ -34,11 +34,11 @@ function isFrozenDeep(value: unknown): boolean {
 
 describe('the frozen stepper', () => {
   it('deep-freezes contexts, effects and inputs', () => {
-    const stepper = frozen(standardStepper());
-    const begun = stepper.start(appends, input);
+    const stepper = freezeStepper(standardStepper());
+    const started = stepper.start(appends, input);
     const written = write('word');
-    const next = stepper.step(appends, begun.state, written);
-    expect(isFrozenDeep(begun.state.context)).toBe(true);
+    const next = stepper.step(appends, started.state, written);
+    expect(isFrozenDeep(started.state.context)).toBe(true);
     expect(isFrozenDeep(next.state.context)).toBe(true);
     expect(isFrozenDeep(written)).toBe(true);
     expect(next.effects.length).toBe(1);
@@ -50,34 +50,34 @@ describe('the frozen stepper', () => {
     ['a nested context field', ({ kept }) => ((kept.deep = 2), {})],
     ['its input', (_, { entry }) => (entry.words.push('more'), {})],
   ])('throws if a rule mutates %s', (_, rule) => {
-    const stepper = frozen(standardStepper());
-    const machine = bookThat(rule);
+    const stepper = freezeStepper(standardStepper());
+    const machine = createBook(rule);
     const { state } = stepper.start(machine, input);
     expect(() => stepper.step(machine, state, write('word'))).toThrow(TypeError);
   });
 
   it('does not traverse data that a step left unchanged', () => {
-    const stepper = frozen(standardStepper());
+    const stepper = freezeStepper(standardStepper());
     let { state } = stepper.start(appends, input);
     for (let n = 0; n < 1000; n++) state = stepper.step(appends, state, write(`${n}`)).state;
-    const reads = readsWhile(state, () => stepper.step(appends, state, write('last')));
+    const reads = countReads(state, () => stepper.step(appends, state, write('last')));
     expect(reads).toBe(0);
   });
 
   it('otherwise behaves like the wrapped stepper', () => {
     const stepper: Stepper = standardStepper();
     const plain = stepper.step(appends, stepper.start(appends, input).state, write('a'));
-    const cold = frozen(standardStepper());
-    const next = cold.step(appends, cold.start(appends, input).state, write('a'));
+    const freezing = freezeStepper(standardStepper());
+    const next = freezing.step(appends, freezing.start(appends, input).state, write('a'));
     expect(next.state.context).toEqual(plain.state.context);
     expect(next.effects.map(({ type }) => type)).toEqual(plain.effects.map(({ type }) => type));
-    const ignored = cold.step(appends, next.state, { type: 'nonsense' });
+    const ignored = freezing.step(appends, next.state, { type: 'nonsense' });
     expect(ignored.state).toBe(next.state);
   });
 });
 
 /** Counts the property reads on the first log entry during `act`. */
-function readsWhile(state: ChartState, act: () => void): number {
+function countReads(state: MachineState, act: () => void): number {
   const { log } = state.context as Book;
   let reads = 0;
   const watched = new Proxy(log[0]!, {
@@ -104,9 +104,11 @@ it('a recorder cannot mutate an event', () => {
   const nodes = [
     defineNode('A', 'all', [definePart({ name: 'book', machine, timers: {}, durable: [] })]),
   ];
-  const { events } = watch({ nodes });
+  const { events } = runTiny({ nodes });
   expect(events.length).toBeGreaterThan(2);
   expect(events.every(isFrozenDeep)).toBe(true);
-  const spoiler = frozenEvents({ event: (event) => void Object.assign(event, { at: 0 }) });
-  expect(() => spoiler.event({ ...events[0] } as TraceEvent)).toThrow(TypeError);
+  const mutatingRecorder = freezeRecorder({
+    event: (event) => void Object.assign(event, { at: 0 }),
+  });
+  expect(() => mutatingRecorder.event({ ...events[0] } as TraceEvent)).toThrow(TypeError);
 });

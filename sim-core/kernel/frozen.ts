@@ -5,38 +5,38 @@
  */
 import { assert } from '../base/assert.ts';
 import type { Recorder } from './recorder.ts';
-import type { Stepped, Stepper } from './stepper.ts';
+import type { StepResult, Stepper } from './stepper.ts';
 
 /** Wraps a stepper to deep-freeze all inputs, states and effects. */
-export function frozen(stepper: Stepper): Stepper {
+export function freezeStepper(stepper: Stepper): Stepper {
   return {
     ...stepper,
-    start: (machine, input) => freezeStepped(stepper.start(machine, deepFreeze(input))),
-    step: (machine, state, input) => freezeStepped(stepper.step(machine, state, deepFreeze(input))),
+    start: (machine, input) => freezeResult(stepper.start(machine, deepFreeze(input))),
+    step: (machine, state, input) => freezeResult(stepper.step(machine, state, deepFreeze(input))),
   };
 }
 
 /** Wraps a recorder to freeze its events, so that neither it nor the kernel can mutate them. */
-export function frozenEvents(recorder: Recorder): Recorder {
+export function freezeRecorder(recorder: Recorder): Recorder {
   return {
     ...recorder,
     event: (event, entered) => recorder.event(deepFreeze(event), entered),
   };
 }
 
-function freezeStepped(stepped: Stepped): Stepped {
+function freezeResult(result: StepResult): StepResult {
   // Actors spawned in an `assign` appear only at run time. `validate-machine.ts` catches the rest.
-  const actors = Object.keys(stepped.state.children);
+  const actors = Object.keys(result.state.children);
   assert(
     actors.length === 0,
-    `state machine "${stepped.state.machine.id}" spawned an actor: ${actors[0]}`,
+    `state machine "${result.state.machine.id}" spawned an actor: ${actors[0]}`,
   );
-  deepFreeze(stepped.state.value);
-  deepFreeze(stepped.state.context);
-  for (const effect of stepped.effects) {
+  deepFreeze(result.state.value);
+  deepFreeze(result.state.context);
+  for (const effect of result.effects) {
     if ('params' in effect) deepFreeze(effect.params);
   }
-  return stepped;
+  return result;
 }
 
 /**

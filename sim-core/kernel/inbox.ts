@@ -3,7 +3,7 @@
  * woken threads in the order in which they were woken.
  */
 import type { NodeId } from '../base/names.ts';
-import { takes } from './stepper.ts';
+import { handlesInput } from './stepper.ts';
 import type { Mail, NodeState, SuspendedStep, ThreadState, World } from './world.ts';
 
 /** Puts an input into a thread's inbox. */
@@ -39,24 +39,24 @@ export function resumeSynced(world: World, thread: ThreadState, step: number): v
 }
 
 /** Delivers a connection input to the parts of a node that handle it. */
-export function linkInput(
+export function deliverLinkInput(
   world: World,
   node: NodeState,
   type: 'link.down' | 'link.up',
   { peer, cause }: { readonly peer: NodeId; readonly cause: number },
 ): void {
   for (const part of node.parts) {
-    if (!takes(part.spec.machine, type)) continue;
-    receive(world, part.thread, { part, input: { type, peer }, type, cause, ...UNASKED });
+    if (!handlesInput(part.spec.machine, type)) continue;
+    receive(world, part.thread, { part, input: { type, peer }, type, cause, ...NO_REPLY });
   }
 }
 
 /** Mail fields for an input that expects no reply. */
-const UNASKED = { replyTo: null, request: '', timer: null } as const;
+const NO_REPLY = { replyTo: null, request: '', timer: null } as const;
 
 /** Returns and increments a named per-node counter, starting at 0. */
-export function count(node: NodeState, what: string): number {
-  const n = node.counters.get(what) ?? 0;
-  node.counters.set(what, n + 1);
+export function nextCount(node: NodeState, name: string): number {
+  const n = node.counters.get(name) ?? 0;
+  node.counters.set(name, n + 1);
   return n;
 }

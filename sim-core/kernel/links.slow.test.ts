@@ -5,8 +5,8 @@ import { ms } from '../base/time.ts';
 import { crash, type Fault } from '../network/faults.ts';
 import type { Network, Rule, WhenFull } from '../network/rules.ts';
 import { pal, type Letter } from '../network/testing/pals.ts';
-import { inShort, watch, type Watched } from '../testing/tiny.ts';
-import { watchTwice } from '../testing/twice.ts';
+import { formatEvents, runTiny, type ObservedRun } from '../testing/tiny.ts';
+import { runTinyTwice } from '../testing/twice.ts';
 import type { TraceEvent } from './event.ts';
 import { at } from './script.ts';
 
@@ -27,23 +27,23 @@ describe('a link with limited capacity', () => {
         links,
         fc.integer({ min: 1, max: 4 }),
         anyLetters,
-        (full, link, most, letters) => {
-          const capacity: Rule = { type: 'capacity', messages: most, whenFull: full };
+        (full, link, limit, letters) => {
+          const capacity: Rule = { type: 'capacity', messages: limit, whenFull: full };
           const nodes = [pal('A', letters), pal('B')];
-          const { events } = watchTwice({
+          const { events } = runTinyTwice({
             nodes,
             network: { links: link, rules: [slow, capacity] },
           });
-          let underway = 0;
+          let inFlight = 0;
           for (const { kind, peer } of events.filter(
             ({ kind }) => kind === 'send' || kind === 'deliver' || kind === 'lose',
           )) {
             const out = kind === 'send' ? peer === 'B' : peer === 'A';
-            if (out) underway += kind === 'send' ? 1 : -1;
+            if (out) inFlight += kind === 'send' ? 1 : -1;
             // The send is recorded before the loss of the message that it evicts.
-            expect(underway).toBeLessThanOrEqual(full === 'block sender' ? most : most + 1);
+            expect(inFlight).toBeLessThanOrEqual(full === 'block sender' ? limit : limit + 1);
           }
-          expect(underway).toBe(0);
+          expect(inFlight).toBe(0);
         },
       ),
     );
@@ -54,11 +54,13 @@ describe('a link with limited capacity', () => {
       fc.property(links, fc.integer({ min: 1, max: 4 }), anyLetters, (links, messages, letters) => {
         const capacity: Rule = { type: 'capacity', messages, whenFull: 'block sender' };
         const nodes = [pal('A', letters), pal('B')];
-        const held = watchTwice({ nodes, network: { links, rules: [slow, capacity] } });
-        const free = watch({ nodes, network: { links, rules: [slow] } });
-        expect(typesOf(held, 'send')).toEqual(typesOf(free, 'send'));
-        expect(typesOf(held, 'deliver').toSorted()).toEqual(typesOf(free, 'deliver').toSorted());
-        expect(typesOf(held, 'blocked')).toHaveLength(typesOf(held, 'unblocked').length);
+        const held = runTinyTwice({ nodes, network: { links, rules: [slow, capacity] } });
+        const free = runTiny({ nodes, network: { links, rules: [slow] } });
+        expect(eventTypes(held, 'send')).toEqual(eventTypes(free, 'send'));
+        expect(eventTypes(held, 'deliver').toSorted()).toEqual(
+          eventTypes(free, 'deliver').toSorted(),
+        );
+        expect(eventTypes(held, 'blocked')).toHaveLength(eventTypes(held, 'unblocked').length);
       }),
     );
   });
@@ -68,8 +70,8 @@ describe('a link with limited capacity', () => {
     const network: Network = { links: 'ordered', rules: [slow, capacity] };
     const nodes = [pal('A', ['0 B a', '1 B b', '2 B c']), pal('B')];
     const reset: Fault = { type: 'reset', between: ['A', 'B'] };
-    const broken = watch({ nodes, network, script: [at(ms(3), reset)] });
-    expect(inShort(broken.events, 'send', 'lose', 'deliver')).toEqual([
+    const broken = runTiny({ nodes, network, script: [at(ms(3), reset)] });
+    expect(formatEvents(broken.events, 'send', 'lose', 'deliver')).toEqual([
       '0 A/pen send a',
       '3000 B/album lose a reset',
       // The sender resumes before the reconnect, even though reconnecting takes no time.
@@ -78,8 +80,8 @@ describe('a link with limited capacity', () => {
       '3000 A/pen send c',
       '3000 B/album lose c reset',
     ]);
-    const dead = watch({ nodes, network, script: [at(ms(3), crash('A'))] });
-    expect(inShort(dead.events, 'send', 'deliver')).toEqual(['0 A/pen send a']);
+    const crashed = runTiny({ nodes, network, script: [at(ms(3), crash('A'))] });
+    expect(formatEvents(crashed.events, 'send', 'deliver')).toEqual(['0 A/pen send a']);
   });
 });
 
@@ -89,7 +91,7 @@ describe('a link with limited bandwidth', () => {
       fc.property(anyLetters, fc.integer({ min: 1, max: 9 }), (letters, kilobytes) => {
         const bandwidth: Rule = { type: 'bandwidth', bytesPerSecond: kilobytes * 1000 };
         const nodes = [pal('A', letters), pal('B')];
-        const { events } = watchTwice({
+        const { events } = runTinyTwice({
           nodes,
           network: { links: 'unordered', rules: [bandwidth] },
         });
@@ -106,7 +108,7 @@ describe('a link with limited bandwidth', () => {
 
   it('unblocks a sender when a rule change makes room', () => {
     const full: Rule = { type: 'capacity', messages: 1, whenFull: 'block sender' };
-    const run = watch({
+    const run = runTiny({
       nodes: [pal('A', ['5 B a*3']), pal('B')],
       network: { links: 'unordered', rules: [slow] },
       script: [
@@ -116,7 +118,7 @@ describe('a link with limited bandwidth', () => {
         at(ms(90), { type: 'unclog' }),
       ],
     });
-    expect(inShort(run.events, 'send', 'blocked', 'unblocked')).toEqual([
+    expect(formatEvents(run.events, 'send', 'blocked', 'unblocked')).toEqual([
       '5000 A/pen send a',
       '5000 A/pen blocked full',
       '20000 A/pen unblocked full',
@@ -129,12 +131,12 @@ describe('a link with limited bandwidth', () => {
     const rules: Rule[] = [{ type: 'bandwidth', bytesPerSecond: 1000 }];
     const nodes = [pal('A', ['0 B a*9', '8 B z']), pal('B')];
     const reset: Fault = { type: 'reset', between: ['A', 'B'] };
-    const run = watch({
+    const run = runTiny({
       nodes,
       network: { links: 'ordered', rules },
       script: [at(ms(7), reset)],
     });
-    expect(inShort(run.events, 'deliver')).toEqual([
+    expect(formatEvents(run.events, 'deliver')).toEqual([
       '3000 B/album deliver a',
       '6000 B/album deliver a',
       '11000 B/album deliver z',
@@ -142,6 +144,6 @@ describe('a link with limited bandwidth', () => {
   });
 });
 
-function typesOf({ events }: Watched, kind: TraceEvent['kind']): string[] {
+function eventTypes({ events }: ObservedRun, kind: TraceEvent['kind']): string[] {
   return events.filter((event) => event.kind === kind).map(({ type }) => type);
 }

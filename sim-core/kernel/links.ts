@@ -4,18 +4,18 @@
  */
 import { assert } from '../base/assert.ts';
 import type { Instant, Micros } from '../base/time.ts';
-import type { LinkConditions } from '../network/fate.ts';
-import { withoutFaults, behaviourOf, type LinkBehaviour } from '../network/link-behaviour.ts';
+import type { LinkConditions } from '../network/delivery-outcome.ts';
+import { withoutFaults, resolveBehaviour, type LinkBehaviour } from '../network/link-behaviour.ts';
 import {
   indexInterventions,
-  interventionOn,
+  findIntervention,
   mayIntervene,
   type InterventionIndex,
 } from '../network/intervention-index.ts';
 import type { MessageName, NetworkIntervention } from '../network/interventions.ts';
-import { concerns } from '../network/rules.ts';
-import { separates } from '../network/walls.ts';
-import type { AgendaEntry } from './agenda.ts';
+import { matchesLink } from '../network/rules.ts';
+import { separates } from '../network/partitions.ts';
+import type { QueueEntry } from './event-queue.ts';
 import type { Payload } from './effects.ts';
 import type { PendingAction } from './perform.ts';
 import { isInputType } from './stepper.ts';
@@ -53,7 +53,7 @@ export interface Flight {
   /** True once the message has been delivered or lost. */
   gone: boolean;
   /** The scheduled arrival. Null while the message is held or queued behind another. */
-  entry: AgendaEntry<PendingAction> | null;
+  entry: QueueEntry<PendingAction> | null;
   /** Neighbours in the link's list, in send order. */
   before: Flight | null;
   after: Flight | null;
@@ -62,7 +62,7 @@ export interface Flight {
 /**
  * Counter for messages of one type on one link. Counting per link and type means that dropping one
  * message changes nothing outside its future light cone, not even a timestamp
- * (`scenarios/laws.slow.test.ts`).
+ * (`scenarios/properties.slow.test.ts`).
  */
 export interface TypeCounter {
   /** The RNG key, such as `A>B:ping`. */
@@ -118,8 +118,8 @@ export interface ConnectionState {
   tries: number;
   /** Number of stall timers armed so far. */
   stallTimers: number;
-  connecting: AgendaEntry<PendingAction> | null;
-  stallTimer: AgendaEntry<PendingAction> | null;
+  connecting: QueueEntry<PendingAction> | null;
+  stallTimer: QueueEntry<PendingAction> | null;
 }
 
 /** A message that must arrive last, and the messages that it waits for. */
@@ -141,26 +141,26 @@ export function newTransport(): Transport {
 }
 
 /** Returns the link from one node to another, creating or refreshing it as needed. */
-export function linkBetween(world: World, from: NodeState, to: NodeState): LinkState {
-  const place = from.index * world.nodes.length + to.index;
-  const link = (world.transport.links[place] ??= newLink(world, from, to));
-  refresh(world, link);
+export function getLink(world: World, from: NodeState, to: NodeState): LinkState {
+  const index = from.index * world.nodes.length + to.index;
+  const link = (world.transport.links[index] ??= newLink(world, from, to));
+  refreshLink(world, link);
   return link;
 }
 
 /** Returns the link if it has ever been used. */
-export function knownLink(world: World, from: NodeState, to: NodeState): LinkState | undefined {
+export function findLink(world: World, from: NodeState, to: NodeState): LinkState | undefined {
   return world.transport.links[from.index * world.nodes.length + to.index];
 }
 
 /** Returns all used links, sorted by the names of their ends. */
-export function everyLink({ transport }: World): LinkState[] {
+export function listLinks({ transport }: World): LinkState[] {
   return transport.links.filter((link) => link !== undefined);
 }
 
-export function counterFor(link: LinkState, type: string): TypeCounter {
-  const known = link.kinds.get(type);
-  if (known !== undefined) return known;
+export function getTypeCounter(link: LinkState, type: string): TypeCounter {
+  const existing = link.kinds.get(type);
+  if (existing !== undefined) return existing;
   assert(isInputType(type), `a message must have a valid input type: "${type}"`);
   const kind: TypeCounter = { key: `${link.name}:${type}`, count: 0, copies: null };
   link.kinds.set(type, kind);
@@ -168,7 +168,7 @@ export function counterFor(link: LinkState, type: string): TypeCounter {
 }
 
 /** Recomputes a link's cached conditions if the rules, partitions, clogs or core have changed. */
-export function refresh(world: World, link: LinkState): void {
+export function refreshLink(world: World, link: LinkState): void {
   const { rules, partitions, clogs, core } = world;
   const { cachedFor } = link;
   if (
@@ -180,15 +180,20 @@ export function refresh(world: World, link: LinkState): void {
   ) {
     return;
   }
-  const ends = endsOf(link);
-  const calm = isInHealedCore(world, link.from, link.to);
+  const ends = getEndpoints(link);
+  const isHealed = isInHealedCore(world, link.from, link.to);
   if (cachedFor === null || cachedFor.rules !== rules || cachedFor.core !== core) {
     const { network } = world.spec;
-    link.behaviour = behaviourOf(network.links, calm ? withoutFaults(network.rules) : rules, ends);
+    link.behaviour = resolveBehaviour(
+      network.links,
+      isHealed ? withoutFaults(network.rules) : rules,
+      ends,
+    );
     link.offset = null;
   }
-  link.partitioned = !calm && partitions.some((wall) => separates(wall, ends.from, ends.to));
-  link.clogged = !calm && clogs.some((clog) => concerns(clog, ends));
+  link.partitioned =
+    !isHealed && partitions.some((partition) => separates(partition, ends.from, ends.to));
+  link.clogged = !isHealed && clogs.some((clog) => matchesLink(clog, ends));
   link.cachedFor = { rules, partitions, clogs, core };
 }
 
@@ -198,7 +203,7 @@ export function isInHealedCore({ core }: World, a: NodeState, b: NodeState): boo
 }
 
 /** Returns the index of message interventions, building it on first use. */
-function interventionsIn({ spec, transport }: World): InterventionIndex {
+function getInterventionIndex({ spec, transport }: World): InterventionIndex {
   return (transport.interventions ??= indexInterventions(
     spec.interventions.filter(
       (one) =>
@@ -212,17 +217,17 @@ function interventionsIn({ spec, transport }: World): InterventionIndex {
 }
 
 /** Returns the next intervention for a message that would arrive now, or null. */
-export function interventionOnFlight(world: World, flight: Flight): NetworkIntervention | null {
+export function nextFlightIntervention(world: World, flight: Flight): NetworkIntervention | null {
   const { reply, applied } = flight;
-  return interventionOn(
-    interventionsIn(world),
+  return findIntervention(
+    getInterventionIndex(world),
     { ...messageName(flight), reply, applied },
     world.now,
   );
 }
 
 /** Appends a message to its link's in-flight list. */
-export function append(flight: Flight): void {
+export function appendFlight(flight: Flight): void {
   const { link } = flight;
   flight.before = link.last;
   if (link.last === null) link.first = flight;
@@ -232,7 +237,7 @@ export function append(flight: Flight): void {
 }
 
 /** Removes a message from its link's in-flight list. */
-export function takeOff(flight: Flight): void {
+export function unlinkFlight(flight: Flight): void {
   const { link, before, after } = flight;
   if (before === null) link.first = after;
   else before.after = after;
@@ -245,7 +250,7 @@ export function takeOff(flight: Flight): void {
 }
 
 /** Returns a link's in-flight messages in send order. */
-export function underwayOn(link: LinkState): Flight[] {
+export function listInFlight(link: LinkState): Flight[] {
   const flights: Flight[] = [];
   for (let flight = link.first; flight !== null; flight = flight.after) flights.push(flight);
   return flights;
@@ -255,7 +260,7 @@ export function messageName({ link, type, n, copy }: Flight): MessageName {
   return { from: link.from.name, to: link.to.name, type, n, copy };
 }
 
-function endsOf({ from, to }: LinkState): { readonly from: string; readonly to: string } {
+function getEndpoints({ from, to }: LinkState): { readonly from: string; readonly to: string } {
   return { from: from.name, to: to.name };
 }
 
@@ -270,8 +275,8 @@ function newLink(world: World, from: NodeState, to: NodeState): LinkState {
     first: null,
     last: null,
     inFlight: 0,
-    mayIntervene: mayIntervene(interventionsIn(world), from.name, to.name),
-    behaviour: behaviourOf(world.spec.network.links, [], ends),
+    mayIntervene: mayIntervene(getInterventionIndex(world), from.name, to.name),
+    behaviour: resolveBehaviour(world.spec.network.links, [], ends),
     partitioned: false,
     clogged: false,
     offset: null,

@@ -1,19 +1,19 @@
 /** Tests of valid and invalid names for messages, nodes, parts, timers and fields. */
 import { describe, expect, it } from 'vitest';
-import { watch } from '../testing/tiny.ts';
-import { call, chartOf, send, update } from './chart.ts';
+import { runTiny } from '../testing/tiny.ts';
+import { call, defineMachine, send, update } from './machine.ts';
 import type { Payload } from './effects.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from './part.ts';
 import { referenceStepper } from './stepper.ts';
 
 const SOON = { low: 1, high: 1 };
 
-interface Heard {
+interface ReceivedInput {
   readonly type: string;
   readonly from: string;
 }
 
-const listening = chartOf<{ readonly got: string }, Heard>()().createMachine({
+const listening = defineMachine<{ readonly got: string }, ReceivedInput>()().createMachine({
   context: { got: '' },
   on: {
     '*': { actions: update(({ got }, { type, from }) => ({ got: `${got} ${from}:${type}` })) },
@@ -21,8 +21,8 @@ const listening = chartOf<{ readonly got: string }, Heard>()().createMachine({
 });
 
 /** Creates two nodes, where A sends one message to B. */
-function writing(type: string, payload: Payload = {}): NodeSpec[] {
-  const machine = chartOf<Record<never, never>, Heard>()('soon').createMachine({
+function createSender(type: string, payload: Payload = {}): NodeSpec[] {
+  const machine = defineMachine<Record<never, never>, ReceivedInput>()('soon').createMachine({
     context: {},
     initial: 'waiting',
     states: {
@@ -47,9 +47,9 @@ describe('a message', () => {
   it.each(['constructor', '__proto__', 'toString', 'hasOwnProperty', 'ключ 😀', '12', 'a>b:c'])(
     'named %s works like any other',
     (type) => {
-      const run = watch({ nodes: writing(type) });
+      const run = runTiny({ nodes: createSender(type) });
       expect(run.states.at(-1)?.text).toContain(JSON.stringify(` A:${type}`));
-      const reference = watch({ nodes: writing(type), stepper: referenceStepper() });
+      const reference = runTiny({ nodes: createSender(type), stepper: referenceStepper() });
       expect(reference.fingerprint).toBe(run.fingerprint);
     },
   );
@@ -57,33 +57,33 @@ describe('a message', () => {
   it.each(['', '*', 'xstate.stop', 'xstate.init', 'xstate.after.soon.pen.waiting'])(
     'cannot be named “%s”, which XState reserves',
     (type) => {
-      expect(() => watch({ nodes: writing(type) })).toThrow('must have a valid input type');
+      expect(() => runTiny({ nodes: createSender(type) })).toThrow('must have a valid input type');
     },
   );
 
   it.each(['type', 'from', 'request', 'replyTo'])('cannot have a field named %s', (field) => {
-    const nodes = writing('hello', { [field]: 'x' });
-    expect(() => watch({ nodes })).toThrow('a payload must not have a field called type, from');
+    const nodes = createSender('hello', { [field]: 'x' });
+    expect(() => runTiny({ nodes })).toThrow('a payload must not have a field called type, from');
   });
 
   it('keeps fields named after Object.prototype properties', () => {
     const payload = JSON.parse('{"__proto__": 1, "constructor": 2}') as Payload;
-    const { events } = watch({ nodes: writing('hello', payload) });
-    const told = events.find(({ kind }) => kind === 'deliver');
-    expect(told?.text).toBe('{"__proto__":1,"constructor":2}');
+    const { events } = runTiny({ nodes: createSender('hello', payload) });
+    const delivery = events.find(({ kind }) => kind === 'deliver');
+    expect(delivery?.text).toBe('{"__proto__":1,"constructor":2}');
   });
 });
 
 it('a call cannot use a reserved type or field name', () => {
-  const calling = (type: string, payload: Payload): NodeSpec[] => {
-    const machine = chartOf<Record<never, never>, Heard>()().createMachine({
+  const createCaller = (type: string, payload: Payload): NodeSpec[] => {
+    const machine = defineMachine<Record<never, never>, ReceivedInput>()().createMachine({
       context: {},
       entry: call(() => ({ part: 'ear', type, payload })),
     });
     return [defineNode('A', 'all', [definePart({ ...part('mouth'), machine }), part('ear')])];
   };
-  expect(() => watch({ nodes: calling('xstate.stop', {}) })).toThrow('valid input type');
-  expect(() => watch({ nodes: calling('hello', { from: 'C' }) })).toThrow(
+  expect(() => runTiny({ nodes: createCaller('xstate.stop', {}) })).toThrow('valid input type');
+  expect(() => runTiny({ nodes: createCaller('hello', { from: 'C' }) })).toThrow(
     'the payload of a call must not',
   );
 });
@@ -103,7 +103,7 @@ describe('names must be unambiguous:', () => {
 });
 
 it('a world without nodes ends immediately', () => {
-  const { outcome, events } = watch({ nodes: [] });
+  const { outcome, events } = runTiny({ nodes: [] });
   expect(outcome.ended).toBe('quiet');
   expect(events).toEqual([]);
 });

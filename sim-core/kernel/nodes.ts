@@ -5,12 +5,12 @@ import type { NodeSpec, Part } from './part.ts';
 import { mayBlock } from './stepper.ts';
 import type { NodeState, PartState, ThreadState, WorldSpec } from './world.ts';
 
-export function newNode(spec: NodeSpec, place: number, { disks }: WorldSpec): NodeState {
+export function newNode(spec: NodeSpec, index: number, { disks }: WorldSpec): NodeState {
   const threads: ThreadState[] = [];
   const node: NodeState = {
     name: spec.name,
     spec,
-    index: place,
+    index,
     parts: [],
     threads,
     running: false,

@@ -9,8 +9,8 @@ import type { Json } from '../base/json.ts';
 import { sortedByName, type NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
 import type { Payload } from './effects.ts';
-import { refuseImpure } from './refuse.ts';
-import { isInputType, statesOf, type Input } from './stepper.ts';
+import { validateMachine } from './validate-machine.ts';
+import { isInputType, listStates, type Input } from './stepper.ts';
 
 /** The range of a timer's duration. The kernel draws from it, never the state machine. */
 export type TimerRange = Range | ((context: { readonly [field: string]: Json }) => Range);
@@ -127,7 +127,7 @@ export function definePart(part: Part): Part {
     new Set(recorded).size === recorded.length,
     `${part.name}: a field must not be in two records`,
   );
-  refuseImpure(part.name, part.machine, Object.keys(part.timers));
+  validateMachine(part.name, part.machine, Object.keys(part.timers));
   return declareDelays(part);
 }
 
@@ -137,7 +137,7 @@ export function definePart(part: Part): Part {
  */
 function declareDelays(part: Part): Part {
   const { machine } = part;
-  const awaited = statesOf(machine.root).flatMap(({ after }) =>
+  const awaited = listStates(machine.root).flatMap(({ after }) =>
     after.map(({ delay }) => String(delay)),
   );
   const undeclared = awaited.filter((name) => machine.implementations.delays[name] === undefined);

@@ -1,25 +1,38 @@
 /** Tests of a step's effects: messages, calls, replies, persistence, facts and notes. */
 import { describe, expect, it } from 'vitest';
 import type { AnyStateMachine } from 'xstate';
-import { inShort, watch } from '../testing/tiny.ts';
-import { broadcast, call, chartOf, fact, note, persist, reply, send, update } from './chart.ts';
+import { formatEvents, runTiny } from '../testing/tiny.ts';
+import {
+  broadcast,
+  call,
+  defineMachine,
+  fact,
+  note,
+  persist,
+  reply,
+  send,
+  update,
+} from './machine.ts';
 import { defineNode, definePart } from './part.ts';
 
-type Word = { readonly type: string };
-type Nothing = Record<never, never>;
-const words = chartOf<Nothing, Word>()();
-const quiet = words.createMachine({ context: {} });
+type AnyInput = { readonly type: string };
+type EmptyContext = Record<never, never>;
+const anyMachine = defineMachine<EmptyContext, AnyInput>()();
+const quiet = anyMachine.createMachine({ context: {} });
 
 describe('calls between parts', () => {
   it('are handled in FIFO order before anything else happens', () => {
-    const first = words.createMachine({
+    const first = anyMachine.createMachine({
       context: {},
-      entry: [to('b', '1'), to('b', '2'), to('c', '3')],
+      entry: [callPart('b', '1'), callPart('b', '2'), callPart('c', '3')],
     });
-    const second = words.createMachine({ context: {}, on: { 1: { actions: to('c', '4') } } });
-    const node = nodeOf('A', { a: first, b: second, c: quiet });
-    const { events } = watch({ nodes: [node, nodeOf('B', { x: quiet })] });
-    expect(inShort(events, 'start', 'step')).toEqual([
+    const second = anyMachine.createMachine({
+      context: {},
+      on: { 1: { actions: callPart('c', '4') } },
+    });
+    const node = createNode('A', { a: first, b: second, c: quiet });
+    const { events } = runTiny({ nodes: [node, createNode('B', { x: quiet })] });
+    expect(formatEvents(events, 'start', 'step')).toEqual([
       '0 A/ start',
       '0 A/a step start',
       '0 A/b step start',
@@ -34,16 +47,16 @@ describe('calls between parts', () => {
   });
 
   it('carry the caller and the payload', () => {
-    const caller = words.createMachine({
+    const caller = anyMachine.createMachine({
       context: {},
       entry: call(() => ({ part: 'b', type: 'hello', payload: { answer: 42 } })),
     });
-    const callee = chartOf<{ got: string }, Word & { from: string; answer: number }>()();
+    const callee = defineMachine<{ got: string }, AnyInput & { from: string; answer: number }>()();
     const listener = callee.createMachine({
       context: { got: '' },
       on: { hello: { actions: update((_, { from, answer }) => ({ got: `${from} ${answer}` })) } },
     });
-    const run = watch({ nodes: [nodeOf('A', { a: caller, b: listener })] });
+    const run = runTiny({ nodes: [createNode('A', { a: caller, b: listener })] });
     expect(run.states.at(-1)?.text).toContain('"got":"a 42"');
     const [called, taken] = run.events.filter(
       ({ kind, type }) => kind === 'call' || type === 'hello',
@@ -53,68 +66,68 @@ describe('calls between parts', () => {
 
   it('may number zero or more per effect', () => {
     const several = ['1', '2'].map((type) => ({ part: 'b', type }));
-    const caller = words.createMachine({
+    const caller = anyMachine.createMachine({
       context: {},
       entry: [call(() => []), call(() => several)],
     });
-    const { events } = watch({ nodes: [nodeOf('A', { a: caller, b: quiet })] });
+    const { events } = runTiny({ nodes: [createNode('A', { a: caller, b: quiet })] });
     const calls = events.filter(({ kind }) => kind === 'call');
     expect(calls.map(({ peerPart, type }) => `${peerPart} ${type}`)).toEqual(['b 1', 'b 2']);
   });
 
   it('throw if the part does not exist', () => {
-    const caller = words.createMachine({ context: {}, entry: to('nobody', 'hello') });
-    expect(() => watch({ nodes: [nodeOf('A', { a: caller })] })).toThrow('A/nobody');
+    const caller = anyMachine.createMachine({ context: {}, entry: callPart('nobody', 'hello') });
+    expect(() => runTiny({ nodes: [createNode('A', { a: caller })] })).toThrow('A/nobody');
   });
 });
 
 describe('a message', () => {
   it('is broadcast in name order', () => {
-    const tell = broadcast(() => ({ to: ['c/x', 'B/x', 'a/x'], type: 'hello' }));
-    const herald = words.createMachine({ context: {}, entry: tell });
-    const nodes = ['a', 'B', 'c'].map((name) => nodeOf(name, { x: quiet }));
-    const { events } = watch({ nodes: [...nodes, nodeOf('Z', { herald })] });
+    const broadcastHello = broadcast(() => ({ to: ['c/x', 'B/x', 'a/x'], type: 'hello' }));
+    const herald = anyMachine.createMachine({ context: {}, entry: broadcastHello });
+    const nodes = ['a', 'B', 'c'].map((name) => createNode(name, { x: quiet }));
+    const { events } = runTiny({ nodes: [...nodes, createNode('Z', { herald })] });
     const sent = events.filter(({ kind }) => kind === 'send').map(({ peer }) => peer);
     expect(sent).toEqual(['B', 'a', 'c']);
   });
 
   it('gets a reply at its sender, with the same request id', () => {
     const ask = (request: string) =>
-      words.createMachine({
+      anyMachine.createMachine({
         context: {},
         entry: send(() => ({ to: 'S/desk', type: 'ask', request })),
       });
-    const desk = words.createMachine({
+    const desk = anyMachine.createMachine({
       context: {},
       on: { ask: { actions: reply(() => ({ type: 'answer' })) } },
     });
-    const clients = [nodeOf('A', { a: ask('A#1') }), nodeOf('B', { b: ask('B#1') })];
-    const { events } = watch({ nodes: [...clients, nodeOf('S', { desk })] });
-    const answers = events.filter(({ kind, type }) => kind === 'deliver' && type === 'answer');
-    expect(answers.map(({ node, part, request }) => `${node}/${part} ${request}`)).toEqual([
+    const clients = [createNode('A', { a: ask('A#1') }), createNode('B', { b: ask('B#1') })];
+    const { events } = runTiny({ nodes: [...clients, createNode('S', { desk })] });
+    const replies = events.filter(({ kind, type }) => kind === 'deliver' && type === 'answer');
+    expect(replies.map(({ node, part, request }) => `${node}/${part} ${request}`)).toEqual([
       'A/a A#1',
       'B/b B#1',
     ]);
   });
 
   it('can be replied to, but a call cannot', () => {
-    const back = words.createMachine({
+    const back = anyMachine.createMachine({
       context: {},
       on: { hello: { actions: reply(() => ({ type: 'answer' })) } },
     });
-    const front = words.createMachine({ context: {}, entry: to('back', 'hello') });
-    expect(() => watch({ nodes: [nodeOf('A', { front, back })] })).toThrow('only a message');
+    const front = anyMachine.createMachine({ context: {}, entry: callPart('back', 'hello') });
+    expect(() => runTiny({ nodes: [createNode('A', { front, back })] })).toThrow('only a message');
   });
 
   it.each([
     ['nobody/x', 'nobody'],
     ['A/nothing', 'A/nothing'],
   ])('to %s has no receiver', (address, missing) => {
-    const lost = words.createMachine({
+    const lost = anyMachine.createMachine({
       context: {},
       entry: send(() => ({ to: address, type: 'hello' })),
     });
-    expect(() => watch({ nodes: [nodeOf('A', { lost })] })).toThrow(
+    expect(() => runTiny({ nodes: [createNode('A', { lost })] })).toThrow(
       `existing receiver: ${missing}`,
     );
   });
@@ -123,23 +136,26 @@ describe('a message', () => {
 describe('the disk', () => {
   it('has the durable fields as of the last persist, and no others', () => {
     type Count = { readonly kept: number; readonly lost: number };
-    const chart = chartOf<Count, Word>()();
+    const machineSetup = defineMachine<Count, AnyInput>()();
     const more = update(({ kept, lost }: Count) => ({ kept: kept + 1, lost: lost + 1 }));
-    const counter = chart.createMachine({
+    const counter = machineSetup.createMachine({
       context: { kept: 0, lost: 0 },
       on: { 1: { actions: [more, persist()] }, 2: { actions: more } },
     });
-    const program = words.createMachine({ context: {}, entry: [to('disk', '1'), to('disk', '2')] });
+    const program = anyMachine.createMachine({
+      context: {},
+      entry: [callPart('disk', '1'), callPart('disk', '2')],
+    });
     const disk = definePart({ name: 'disk', machine: counter, timers: {}, durable: ['kept'] });
-    const node = defineNode('A', 'all', [disk, partOf('program', program)]);
-    const durable = watch({ nodes: [node] }).states.map(({ text }) => durableOf(text));
+    const node = defineNode('A', 'all', [disk, createPart('program', program)]);
+    const durable = runTiny({ nodes: [node] }).states.map(({ text }) => parseDurable(text));
     expect(durable).toEqual([null, null, { kept: 1 }, { kept: 1 }]);
   });
 });
 
 describe('facts and notes', () => {
   it('are recorded in the order that the state machine lists them', () => {
-    const speaker = words.createMachine({
+    const speaker = anyMachine.createMachine({
       context: {},
       entry: [
         fact(() => ({ fact: 'executed', request: 'A#1' })),
@@ -151,9 +167,9 @@ describe('facts and notes', () => {
         ]),
       ],
     });
-    const { events } = watch({ nodes: [nodeOf('A', { speaker })] });
-    const told = events.filter(({ kind }) => kind === 'fact' || kind === 'note');
-    expect(told.map(({ type, text }) => `${type}: ${text}`)).toEqual([
+    const { events } = runTiny({ nodes: [createNode('A', { speaker })] });
+    const recorded = events.filter(({ kind }) => kind === 'fact' || kind === 'note');
+    expect(recorded.map(({ type, text }) => `${type}: ${text}`)).toEqual([
       'executed: {"request":"A#1"}',
       ': "that was that"',
       'recalled: {"request":"A#1"}',
@@ -164,29 +180,32 @@ describe('facts and notes', () => {
 
 describe('replies', () => {
   it('may number zero or more per step', () => {
-    const asking = (type: string) =>
-      words.createMachine({ context: {}, entry: send(() => ({ to: 'S/desk', type })) });
-    const answers = ['A/x', 'B/x'].map((to) => ({ to, type: 'told' }));
-    const desk = words.createMachine({
+    const createSender = (type: string) =>
+      anyMachine.createMachine({ context: {}, entry: send(() => ({ to: 'S/desk', type })) });
+    const replies = ['A/x', 'B/x'].map((callPart) => ({ to: callPart, type: 'told' }));
+    const desk = anyMachine.createMachine({
       context: {},
-      on: { 1: { actions: reply(() => []) }, 2: { actions: reply(() => answers) } },
+      on: { 1: { actions: reply(() => []) }, 2: { actions: reply(() => replies) } },
     });
-    const nodes = [nodeOf('A', { x: asking('1') }), nodeOf('B', { x: asking('2') })];
-    const { events } = watch({ nodes: [...nodes, nodeOf('S', { desk })] });
-    const told = events.filter(({ kind, node }) => kind === 'send' && node === 'S');
-    expect(told.map(({ peer }) => peer)).toEqual(['A', 'B']);
+    const nodes = [
+      createNode('A', { x: createSender('1') }),
+      createNode('B', { x: createSender('2') }),
+    ];
+    const { events } = runTiny({ nodes: [...nodes, createNode('S', { desk })] });
+    const recorded = events.filter(({ kind, node }) => kind === 'send' && node === 'S');
+    expect(recorded.map(({ peer }) => peer)).toEqual(['A', 'B']);
   });
 });
 
 describe('parts that share a state machine', () => {
   it('are each given their own options when they start', () => {
-    const chart = chartOf<{ name: string }, Word>()();
-    const machine = chart.createMachine({
+    const machineSetup = defineMachine<{ name: string }, AnyInput>()();
+    const machine = machineSetup.createMachine({
       context: ({ input: { opened } }) => ({ name: String(opened['name']) }),
     });
     const part = definePart({ name: 'x', machine, timers: {}, durable: [] });
     const named = (name: string) => defineNode(name, 'all', [{ ...part, options: { name } }]);
-    const { states } = watch({ nodes: [named('A'), named('B')] });
+    const { states } = runTiny({ nodes: [named('A'), named('B')] });
     expect(states.map(({ text }) => /"name":"(\w)"/.exec(text)?.[1])).toEqual(['A', 'B']);
   });
 });
@@ -194,13 +213,13 @@ describe('parts that share a state machine', () => {
 describe('a fact about a parked request', () => {
   it('is attributed to that request', () => {
     const read = { fact: 'read', key: 'car', version: 3 } as const;
-    const store = words.createMachine({
+    const store = anyMachine.createMachine({
       context: {},
       entry: fact(() => [read, { ...read, for: 'A#7' }]),
     });
-    const { events } = watch({ nodes: [nodeOf('A', { store })] });
-    const told = events.filter(({ kind }) => kind === 'fact');
-    expect(told.map(({ request, text }) => `${request} ${text}`)).toEqual([
+    const { events } = runTiny({ nodes: [createNode('A', { store })] });
+    const recorded = events.filter(({ kind }) => kind === 'fact');
+    expect(recorded.map(({ request, text }) => `${request} ${text}`)).toEqual([
       ' {"key":"car","version":3}',
       'A#7 {"key":"car","version":3}',
     ]);
@@ -213,30 +232,33 @@ describe('a node', () => {
     ['with a slash in its name', () => defineNode('a/b', 'all', [])],
     [
       'with two parts of the same name',
-      () => defineNode('A', 'all', [partOf('x', quiet), partOf('x', quiet)]),
+      () => defineNode('A', 'all', [createPart('x', quiet), createPart('x', quiet)]),
     ],
-    ['with the name of another node', () => watch({ nodes: [nodeOf('A', {}), nodeOf('A', {})] })],
+    [
+      'with the name of another node',
+      () => runTiny({ nodes: [createNode('A', {}), createNode('A', {})] }),
+    ],
   ])('%s is rejected', (_, define) => {
     expect(define).toThrow('Broken invariant');
   });
 });
 
-function to(part: string, type: string) {
+function callPart(part: string, type: string) {
   return call(() => ({ part, type }));
 }
 
-function nodeOf(name: string, machines: Readonly<Record<string, AnyStateMachine>>) {
+function createNode(name: string, machines: Readonly<Record<string, AnyStateMachine>>) {
   return defineNode(
     name,
     'all',
-    Object.entries(machines).map(([part, m]) => partOf(part, m)),
+    Object.entries(machines).map(([part, m]) => createPart(part, m)),
   );
 }
 
-function partOf(name: string, machine: AnyStateMachine) {
+function createPart(name: string, machine: AnyStateMachine) {
   return definePart({ name, machine, timers: {}, durable: [] });
 }
 
-function durableOf(text: string): unknown {
+function parseDurable(text: string): unknown {
   return (JSON.parse(text) as { parts: { disk: { durable: unknown } } }).parts.disk.durable;
 }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { gossips } from '../testing/gossip.ts';
-import { watch } from '../testing/tiny.ts';
-import { chartOf } from './chart.ts';
+import { runTiny } from '../testing/tiny.ts';
+import { defineMachine } from './machine.ts';
 import { defineNode, definePart } from './part.ts';
-import { watcherFor, type Pattern } from './pattern.ts';
+import { createMatcher, type Pattern } from './pattern.ts';
 import { when } from './script.ts';
 
-const { events } = watch({
+const { events } = runTiny({
   nodes: gossips(['A', 'B'], 3),
   network: {
     links: 'unordered',
@@ -53,8 +53,8 @@ describe('a pattern finds', () => {
   });
 
   it('its event only once', () => {
-    const watcher = watcherFor({ kind: 'deliver', nth: 2 });
-    expect(events.filter((event) => watcher(event)).length).toBe(1);
+    const matcher = createMatcher({ kind: 'deliver', nth: 2 });
+    expect(events.filter((event) => matcher(event)).length).toBe(1);
   });
 });
 
@@ -62,7 +62,7 @@ describe('a state pattern', () => {
   const jump = { type: 'clockStep', node: 'A', by: 1 } as const;
   /** Returns the steps that enter this state, according to the trace. */
   function entries(state: string): number[] {
-    const { trace } = watch({ nodes: gossips(['A', 'B'], 3) });
+    const { trace } = runTiny({ nodes: gossips(['A', 'B'], 3) });
     const valueAt = (event: number) =>
       trace.stateAt(0, event)?.parts.find(({ name }) => name === 'mouth')?.value;
     return Array.from({ length: trace.length }, (_, event) => event).filter(
@@ -79,13 +79,13 @@ describe('a state pattern', () => {
     expect(moments.length).toBeGreaterThan(1);
     moments.forEach((moment, n) => {
       const script = [when({ kind: 'step', node: 'A', enters: state, nth: n + 1 }, jump)];
-      const { events: all } = watch({ nodes: gossips(['A', 'B'], 3), script });
+      const { events: all } = runTiny({ nodes: gossips(['A', 'B'], 3), script });
       expect(all.find(({ kind }) => kind === 'clock')?.cause).toBe(moment);
     });
   });
 
   it('matches nested states by path', () => {
-    const nested = chartOf<Record<never, never>, { type: 'go' }>()('nap').createMachine({
+    const nested = defineMachine<Record<never, never>, { type: 'go' }>()('nap').createMachine({
       context: {},
       initial: 'out',
       states: {
@@ -97,7 +97,7 @@ describe('a state pattern', () => {
     const part = definePart({ name: 'a', machine: nested, timers, durable: [] });
     const waits = ['out', 'in', 'in.first', 'in.second', 'second'];
     const script = waits.map((enters) => when({ kind: 'step', enters }, jump));
-    const { events: all } = watch({ nodes: [defineNode('A', 'all', [part])], script });
+    const { events: all } = runTiny({ nodes: [defineNode('A', 'all', [part])], script });
     const times = all.filter(({ kind }) => kind === 'clock').map(({ at }) => Number(at));
     expect(times).toEqual([0, 1000, 1000, 2000]);
   });
@@ -105,6 +105,6 @@ describe('a state pattern', () => {
 
 /** The index of the event that the pattern matches, or -1. */
 function find(pattern: Pattern): number {
-  const matches = watcherFor(pattern);
+  const matches = createMatcher(pattern);
   return events.find((event) => matches(event))?.index ?? -1;
 }

@@ -2,7 +2,7 @@
  * Event patterns. A pattern identifies the n-th matching event, optionally after another pattern.
  * Stories, fault triggers and searches all use patterns.
  */
-import { fieldsOf } from '../base/fields.ts';
+import { getFields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
 import type { EventKind, TraceEvent } from './event.ts';
 
@@ -30,7 +30,7 @@ export interface Pattern {
 }
 
 /** Called with each event and, for a step, the states that it entered. */
-export type PatternWatcher = (event: TraceEvent, entered?: readonly string[]) => boolean;
+export type PatternMatcher = (event: TraceEvent, entered?: readonly string[]) => boolean;
 
 const NONE: readonly string[] = [];
 
@@ -38,33 +38,36 @@ const NONE: readonly string[] = [];
  * Creates a matcher that is called with a run's events in order. It returns true exactly once, for
  * the event that the pattern identifies.
  */
-export function watcherFor(pattern: Pattern): PatternWatcher {
-  const length = lengthOf(pattern);
+export function createMatcher(pattern: Pattern): PatternMatcher {
+  const length = countRequiredMatches(pattern);
   let counted = 0;
   return (event, entered) => {
-    return counted < length && isCounted(pattern, counted, event, entered) && ++counted === length;
+    return (
+      counted < length && isNextMatch(pattern, counted, event, entered) && ++counted === length
+    );
   };
 }
 
 /** Returns the number of matches that a pattern needs, including those of its `after` chain. */
-export function lengthOf({ nth = 1, after }: Pattern): number {
-  return after ? nth + lengthOf(after) : nth;
+export function countRequiredMatches({ nth = 1, after }: Pattern): number {
+  return after ? nth + countRequiredMatches(after) : nth;
 }
 
 /** True if the event is the pattern's next match, given `counted` matches so far. */
-export function isCounted(
+export function isNextMatch(
   pattern: Pattern,
   counted: number,
   event: TraceEvent,
   entered: readonly string[] = NONE,
 ): boolean {
   const { after } = pattern;
-  if (after && counted < lengthOf(after)) return isCounted(after, counted, event, entered);
-  return looksLike(pattern, event, entered);
+  if (after && counted < countRequiredMatches(after))
+    return isNextMatch(after, counted, event, entered);
+  return matchesFields(pattern, event, entered);
 }
 
 /** True if the event matches the pattern's fields, ignoring `nth` and `after`. */
-export function looksLike(
+export function matchesFields(
   pattern: Pattern,
   event: TraceEvent,
   entered: readonly string[] = NONE,
@@ -83,7 +86,7 @@ export function looksLike(
 
 /** Also searches `args`, so that a pattern can match an operation's arguments. */
 function hasFields(data: Json, wanted: { readonly [field: string]: Json }): boolean {
-  const fields = fieldsOf(data);
-  const args = fieldsOf(fields['args'] ?? null);
+  const fields = getFields(data);
+  const args = getFields(fields['args'] ?? null);
   return Object.entries(wanted).every(([name, value]) => (fields[name] ?? args[name]) === value);
 }

@@ -5,18 +5,18 @@ import { unreachable } from '../base/assert.ts';
 import { messageKey } from '../network/interventions.ts';
 import type { Fault } from '../network/faults.ts';
 import type { Rule } from '../network/rules.ts';
-import { synced, type PendingSync } from './disk.ts';
+import { completeSync, type PendingSync } from './disk.ts';
 import { deliverThreadCall, type ThreadCall } from './thread-calls.ts';
 import type { Intervention } from './interventions.ts';
-import { restart, start } from './life.ts';
-import type { ChosenFate } from './order.ts';
-import { runWokenThreads, serviceDone } from './reactor.ts';
-import { planTriggered } from './steering.ts';
-import { endSwarm, intervene, strike } from './strike.ts';
-import { fire, type TimerSlot } from './timers.ts';
+import { restart, start } from './lifecycle.ts';
+import type { ChosenOutcome } from './scheduler.ts';
+import { runWokenThreads, completeService } from './reactor.ts';
+import { scheduleTriggered } from './fault-schedule.ts';
+import { endSwarm, intervene, injectFault } from './inject-fault.ts';
+import { fireTimer, type TimerSlot } from './timers.ts';
 import { connect, onStallTimeout, type ConnectionTimer } from './connections.ts';
 import { messageName, type Flight } from './links.ts';
-import { arrive, arriveAs } from './transport.ts';
+import { arrive, arriveWithOutcome } from './transport.ts';
 import type { NodeState, ThreadState, World } from './world.ts';
 
 export type PendingAction =
@@ -76,68 +76,73 @@ interface SwarmEnd {
   readonly name: string;
 }
 
-export function perform(world: World, what: PendingAction): void {
-  switch (what.happens) {
+export function perform(world: World, action: PendingAction): void {
+  switch (action.happens) {
     case 'deliver':
-      arrive(world, what);
+      arrive(world, action);
       break;
     case 'timer':
-      fire(world, what);
+      fireTimer(world, action);
       break;
     case 'start':
-      start(world, what.node);
+      start(world, action.node);
       break;
     case 'respawn':
-      if (what.life === what.node.lives) restart(world, what.node, what.cause);
+      if (action.life === action.node.lives) restart(world, action.node, action.cause);
       break;
     case 'threadCall':
-      deliverThreadCall(world, what);
+      deliverThreadCall(world, action);
       break;
     case 'served':
     case 'synced':
-      finish(world, what);
+      completeWork(world, action);
       break;
     case 'connect':
-      connect(world, what);
+      connect(world, action);
       break;
     case 'stallTimeout':
-      onStallTimeout(world, what);
+      onStallTimeout(world, action);
       break;
     case 'fault':
-      if (strike(world, what.fault, what.cause) && what.by) world.faultSchedule.acted.add(what.by);
+      if (injectFault(world, action.fault, action.cause) && action.by)
+        world.faultSchedule.acted.add(action.by);
       break;
     case 'intervention':
-      intervene(world, what.intervention);
+      intervene(world, action.intervention);
       break;
     case 'swarmEnd':
-      endSwarm(world, what.rules);
+      endSwarm(world, action.rules);
       break;
     default:
-      unreachable(what);
+      unreachable(action);
   }
   runWokenThreads(world);
-  if (world.faultSchedule.due.length > 0) planTriggered(world);
+  if (world.faultSchedule.due.length > 0) scheduleTriggered(world);
 }
 
 /** Like `perform`, but with a chosen delivery outcome for a message. */
-export function performWithFate(world: World, what: PendingAction, fate: ChosenFate): void {
-  if (what.happens !== 'deliver') return perform(world, what);
-  arriveAs(world, what, fate);
+export function performWithOutcome(
+  world: World,
+  action: PendingAction,
+  outcome: ChosenOutcome,
+): void {
+  if (action.happens !== 'deliver') return perform(world, action);
+  arriveWithOutcome(world, action, outcome);
   runWokenThreads(world);
-  if (world.faultSchedule.due.length > 0) planTriggered(world);
+  if (world.faultSchedule.due.length > 0) scheduleTriggered(world);
 }
 
 /** Returns an action's name. Names contain no time and are unique among pending actions. */
-export function nameOf(what: PendingAction): string {
-  switch (what.happens) {
+export function getActionName(action: PendingAction): string {
+  switch (action.happens) {
     case 'start':
-      return `start ${what.node.name}`;
+      return `start ${action.node.name}`;
     case 'deliver':
-      return messageKey(messageName(what));
+      return messageKey(messageName(action));
     case 'timer':
-      return `${what.label} ${what.times - 1}`;
+      return `${action.label} ${action.times - 1}`;
     default:
-      return what.name;
+      return action.name;
   }
 }
 
@@ -145,10 +150,10 @@ export function nameOf(what: PendingAction): string {
  * Completes a service time or a disk sync, unless the process has crashed since. A pause defers the
  * end of a service time.
  */
-function finish(world: World, what: PendingService | PendingSync): void {
-  const { node } = what.happens === 'synced' ? what.part : what.thread;
-  if (what.life !== node.lives) return;
-  if (what.happens === 'synced') synced(world, what);
-  else if (node.paused) node.late.push(what);
-  else serviceDone(world, what.thread, what.taken);
+function completeWork(world: World, action: PendingService | PendingSync): void {
+  const { node } = action.happens === 'synced' ? action.part : action.thread;
+  if (action.life !== node.lives) return;
+  if (action.happens === 'synced') completeSync(world, action);
+  else if (node.paused) node.late.push(action);
+  else completeService(world, action.thread, action.taken);
 }

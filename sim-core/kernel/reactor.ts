@@ -8,18 +8,18 @@
  *
  * Calls between the thread's own parts bypass the inbox and are handled before the next input.
  */
-import { between } from '../base/integers.ts';
+import { uniformBetween } from '../base/integers.ts';
 import { later } from '../base/time.ts';
-import { carryOut, carryOn } from './carry-out.ts';
+import { runEffects, resumeEffects } from './run-effects.ts';
 import { monotonic, wallClock } from './clock.ts';
-import { imageOf } from './disk.ts';
+import { getDurableImage } from './disk.ts';
 import type { Effect, Payload } from './effects.ts';
-import { draftForPart, exceededBound, record, setData, tally } from './emit.ts';
-import { count, wake } from './inbox.ts';
-import { CLASS } from './order.ts';
+import { draftForPart, exceededBound, record, setData, countEvent } from './emit.ts';
+import { nextCount, wake } from './inbox.ts';
+import { ACTION_CLASS } from './scheduler.ts';
 import { isRandomReading, type Locks, type Readings } from './part.ts';
-import { recordBlocking, recordNodeState } from './reading.ts';
-import { awaits, statesEntered, type ChartState, type Input } from './stepper.ts';
+import { recordBlocking, recordNodeState } from './record-state.ts';
+import { isAwaitedInput, statesEntered, type MachineState, type Input } from './stepper.ts';
 import type {
   Mail,
   PartState,
@@ -42,13 +42,13 @@ export function runWokenThreads(world: World): void {
 
 /** Handles inputs until none remain or the thread blocks. */
 function takeInputs(world: World, thread: ThreadState): void {
-  if (thread.waiting?.freed && !thread.node.paused) goOn(world, thread, thread.waiting);
+  if (thread.waiting?.freed && !thread.node.paused) continueStep(world, thread, thread.waiting);
   // Parts can call each other in a cycle forever, so the loop also checks the run's bounds.
   while (isFree(thread) && exceededBound(world) === null) {
     const synced = thread.syncing.length > 0 && thread.syncing.find(({ freed }) => freed);
     if (synced) {
       thread.syncing = thread.syncing.filter((rest) => rest !== synced);
-      goOn(world, thread, synced);
+      continueStep(world, thread, synced);
       continue;
     }
     const starting = thread.starts.shift();
@@ -58,12 +58,12 @@ function takeInputs(world: World, thread: ThreadState): void {
     }
     const call = thread.calls.shift();
     if (call) {
-      take(world, call, call.cause);
+      handleInput(world, call, call.cause);
       continue;
     }
-    const mail = nextIn(thread);
+    const mail = takeNextMail(thread);
     if (!mail) break;
-    begin(world, thread, mail);
+    serveInput(world, thread, mail);
   }
 }
 
@@ -71,29 +71,33 @@ function takeInputs(world: World, thread: ThreadState): void {
  * Resumes a suspended step after a disk sync or when a link has room. The resulting node state is
  * attributed to the latest event.
  */
-function goOn(world: World, thread: ThreadState, rest: RestOfStep): void {
+function continueStep(world: World, thread: ThreadState, rest: RestOfStep): void {
   const { node } = thread;
   const { lives } = node;
   const last = world.events - 1;
   thread.waiting = null;
-  carryOn(world, rest);
+  resumeEffects(world, rest);
   if (node.lives === lives) recordNodeState(world, last, node);
 }
 
 /** Takes the step after an input's service time has elapsed. */
-export function serviceDone(world: World, thread: ThreadState, taken: number): void {
+export function completeService(world: World, thread: ThreadState, taken: number): void {
   const mail = thread.busy;
   if (!mail) return;
   thread.busy = null;
-  take(world, mail, taken);
+  handleInput(world, mail, taken);
   wake(world, thread);
 }
 
 /** Returns the clock readings and random number that the part declares for this input type. */
-function readings(world: World, { spec, node, address }: PartState, type: string): Readings | null {
-  const reads = ofType(spec.reads, type);
+function takeReadings(
+  world: World,
+  { spec, node, address }: PartState,
+  type: string,
+): Readings | null {
+  const reads = getOwn(spec.reads, type);
   if (!reads) return null;
-  const n = count(node, `reads ${address} ${type}`);
+  const n = nextCount(node, `reads ${address} ${type}`);
   const { now, choices } = world;
   const field = reads.find(isRandomReading);
   return {
@@ -104,7 +108,7 @@ function readings(world: World, { spec, node, address }: PartState, type: string
 }
 
 /** Looks up an own property, because a message type may be `constructor`. */
-function ofType<T>(byType: Readonly<Record<string, T>> | undefined, type: string): T | undefined {
+function getOwn<T>(byType: Readonly<Record<string, T>> | undefined, type: string): T | undefined {
   return byType && Object.hasOwn(byType, type) ? byType[type] : undefined;
 }
 
@@ -113,18 +117,20 @@ function isFree({ node, busy, waiting }: ThreadState): boolean {
 }
 
 /** Removes and returns the first input that the thread can handle now. */
-function nextIn({ inbox, blocking, syncing }: ThreadState): Mail | undefined {
+function takeNextMail({ inbox, blocking, syncing }: ThreadState): Mail | undefined {
   if (blocking.length + syncing.length === 0) return inbox.shift();
-  const place = inbox.findIndex((mail) => isLetIn(blocking, mail) && !isLocked(syncing, mail));
-  return place < 0 ? undefined : inbox.splice(place, 1)[0];
+  const index = inbox.findIndex((mail) => isAwaited(blocking, mail) && !isLocked(syncing, mail));
+  return index < 0 ? undefined : inbox.splice(index, 1)[0];
 }
 
 /** True if the thread is not blocked, or if a blocking part awaits this input. */
-function isLetIn(blocking: ThreadState['blocking'], mail: Mail): boolean {
+function isAwaited(blocking: ThreadState['blocking'], mail: Mail): boolean {
   if (blocking.length === 0) return true;
   const { part } = mail;
-  const isAsked = blocking.some((one) => one.part === part);
-  return isAsked && part.snapshot !== null && awaits(part.snapshot, inputOf(mail));
+  const isBlockingPart = blocking.some((one) => one.part === part);
+  return (
+    isBlockingPart && part.snapshot !== null && isAwaitedInput(part.snapshot, getAwaitedInput(mail))
+  );
 }
 
 /** True if a step that waits for the disk holds a lock that this input needs. */
@@ -132,32 +138,34 @@ function isLocked(syncing: ThreadState['syncing'], { part, input }: Mail): boole
   const { locks } = part.spec;
   if (!locks || syncing.length === 0) return false;
   const held = syncing.filter(({ stepContext }) => stepContext.part === part);
-  const asked = locks(input);
+  const requested = locks(input);
   return held.some(
-    ({ stepContext }) => stepContext.locks !== null && overlap(stepContext.locks, asked),
+    ({ stepContext }) => stepContext.locks !== null && locksOverlap(stepContext.locks, requested),
   );
 }
 
-function overlap(held: Locks, asked: Locks): boolean {
-  if (held === 'all') return asked.length > 0;
-  return asked === 'all' ? held.length > 0 : asked.some((name) => held.includes(name));
+function locksOverlap(held: Locks, requested: Locks): boolean {
+  if (held === 'all') return requested.length > 0;
+  return requested === 'all' ? held.length > 0 : requested.some((name) => held.includes(name));
 }
 
-/** Returns the input as an `awaits` rule sees it, where a timer appears under its own name. */
-function inputOf({ input, type, timer }: Mail): Input {
+/**
+ * Returns the input as an `isAwaitedInput` rule sees it, where a timer appears under its own name.
+ */
+function getAwaitedInput({ input, type, timer }: Mail): Input {
   return timer ? { type, key: timer.key } : input;
 }
 
 /** Handles an input immediately, or starts its service time. */
-function begin(world: World, thread: ThreadState, mail: Mail): void {
-  const range = ofType(mail.part.spec.service, mail.type);
-  if (!range) return take(world, mail, mail.cause);
+function serveInput(world: World, thread: ThreadState, mail: Mail): void {
+  const range = getOwn(mail.part.spec.service, mail.type);
+  if (!range) return handleInput(world, mail, mail.cause);
   const { node } = thread;
   const { address } = mail.part;
   const key = `${address}:${mail.type}`;
-  const n = count(node, `service ${key}`);
+  const n = nextCount(node, `service ${key}`);
   const { low, high } = range;
-  const micros = low === high ? low : between(range, world.choices.u32('service', key, n));
+  const micros = low === high ? low : uniformBetween(range, world.choices.u32('service', key, n));
   const event = draftForPart(mail.part, world, 'take', mail.type);
   event.cause = mail.cause;
   event.n = n;
@@ -166,7 +174,7 @@ function begin(world: World, thread: ThreadState, mail: Mail): void {
   thread.busy = mail;
   world.queue.add({
     at: later(world.now, micros),
-    class: CLASS.timer,
+    class: ACTION_CLASS.timer,
     target: node.index,
     source: mail.part.index,
     seq: n,
@@ -178,14 +186,14 @@ function begin(world: World, thread: ThreadState, mail: Mail): void {
 }
 
 /** Steps the part's state machine with an input. */
-function take(world: World, mail: Mail, cause: number): void {
+function handleInput(world: World, mail: Mail, cause: number): void {
   const { part, replyTo, request, timer } = mail;
   if (timer) timer.fired = null;
   if (part.snapshot === null) return; // The instance has been closed.
-  const told = part.spec.reads ? readings(world, part, mail.type) : null;
-  const input = told ? { ...mail.input, ...told } : mail.input;
+  const readValues = part.spec.reads ? takeReadings(world, part, mail.type) : null;
+  const input = readValues ? { ...mail.input, ...readValues } : mail.input;
   const { state, effects } = world.spec.stepper.step(part.spec.machine, part.snapshot, input);
-  const step = tellStep(world, part, { type: mail.type, cause, readValues: told, state });
+  const step = recordStep(world, part, { type: mail.type, cause, readValues, state });
   part.snapshot = state;
   const locks = part.spec.locks?.(input) ?? null;
   afterStep(world, { node: part.node, part, step, replyTo, request, locks }, effects);
@@ -194,47 +202,51 @@ function take(world: World, mail: Mail, cause: number): void {
 /** Starts a part's state machine. */
 function startPart(world: World, { part, cause, key, opened }: PendingStart): void {
   const { node, spec } = part;
-  const told = spec.reads ? readings(world, part, 'start') : null;
+  const readValues = spec.reads ? takeReadings(world, part, 'start') : null;
   const { state, effects } = world.spec.stepper.start(spec.machine, {
     self: { node: node.name, part: part.name },
     peers: world.peers,
-    restored: restoredTo(part, key),
+    restored: getRestoredFields(part, key),
     ...(node.lives > 0 ? { lives: node.lives } : {}),
     key,
     opened,
-    ...told,
+    ...readValues,
   });
-  const step = tellStep(world, part, { type: 'start', cause, readValues: told, state });
+  const step = recordStep(world, part, { type: 'start', cause, readValues, state });
   part.snapshot = state;
-  if (part.durable === null && spec.durable.length > 0) part.blank = imageOf(part);
+  if (part.durable === null && spec.durable.length > 0) part.blank = getDurableImage(part);
   afterStep(world, { node, part, step, replyTo: null, request: '', locks: null }, effects);
 }
 
 /** Returns the disk image after a crash, which may be empty, or null at the first start. */
-function restoredTo({ node, durable }: PartState, key: string): Payload | null {
+function getRestoredFields({ node, durable }: PartState, key: string): Payload | null {
   return durable ?? (node.lives > 0 && key === '' ? {} : null);
 }
 
 /** Runs a step's effects and records the resulting state. */
-function afterStep(world: World, asking: StepContext, effects: readonly Effect[]): void {
-  const { node, part, step } = asking;
+function afterStep(world: World, stepContext: StepContext, effects: readonly Effect[]): void {
+  const { node, part, step } = stepContext;
   const { lives } = node;
-  if (effects.length > 0) carryOut(world, asking, effects);
+  if (effects.length > 0) runEffects(world, stepContext, effects);
   if (node.lives !== lives) return; // The crash has already recorded the node's state.
   if (part.mayBlock) recordBlocking(world, part, step);
   if (world.recorder?.settled) recordNodeState(world, step, node);
 }
 
-interface Step {
+interface StepRecord {
   readonly type: string;
   readonly cause: number;
   readonly readValues: Readings | null;
   /** The state machine's next state. */
-  readonly state: ChartState;
+  readonly state: MachineState;
 }
 
-function tellStep(world: World, part: PartState, { type, cause, readValues, state }: Step): number {
-  if (!world.recorder) return tally(world);
+function recordStep(
+  world: World,
+  part: PartState,
+  { type, cause, readValues, state }: StepRecord,
+): number {
+  if (!world.recorder) return countEvent(world);
   const event = draftForPart(part, world, 'step', type);
   event.cause = cause;
   if (readValues) setData(event, readValues);

@@ -33,7 +33,7 @@ export interface PartReading {
 }
 
 /** Combines several recorders into one. */
-export function combined(recorders: readonly Recorder[]): Recorder {
+export function combineRecorders(recorders: readonly Recorder[]): Recorder {
   const draws = recorders.filter((recorder) => recorder.draw);
   const settles = recorders.filter((recorder) => recorder.settled);
   const all: Recorder = {

@@ -4,41 +4,41 @@ import type { Micros } from '../base/time.ts';
 import { restart } from '../network/faults.ts';
 import { asks, programPart, waits } from '../protocols/program/index.ts';
 import { storeClient, storeServer } from '../protocols/store/index.ts';
-import { insist } from '../protocols/store/programs/insist.ts';
-import { watch, type Tiny } from '../testing/tiny.ts';
+import { retryWrite } from '../protocols/store/programs/retry-write.ts';
+import { runTiny, type TinyWorld } from '../testing/tiny.ts';
 import { defineNode, type NodeSpec } from './part.ts';
 import { at, type ScriptedFault } from './script.ts';
 
-const dies = at(5, { type: 'crash', node: 'server' });
+const serverCrash = at(5, { type: 'crash', node: 'server' });
 
-type Asking = Partial<Tiny> & { readonly more?: readonly NodeSpec[] };
+type RetryOptions = Partial<TinyWorld> & { readonly more?: readonly NodeSpec[] };
 
 /** Client A writes to a crashed server with a 1 ms timeout and keeps retrying. */
-function asking(script: readonly ScriptedFault[], { more = [], ...rest }: Asking = {}) {
+function runRetries(script: readonly ScriptedFault[], { more = [], ...rest }: RetryOptions = {}) {
   const insistence = { alias: 'car', content: 'roadster', write: 'update' } as const;
-  const program = insist({ ...insistence, onSilence: 'write again', think: 0 });
-  const patience: Micros = 1000;
+  const program = retryWrite({ ...insistence, onSilence: 'write again', think: 0 });
+  const timeout: Micros = 1000;
   const nodes = [
-    storeClient('A', 'server', [program], patience),
+    storeClient('A', 'server', [program], timeout),
     storeServer('server', {}),
     ...more,
   ];
   const latency = { shape: 'fixed', micros: 10 } as const;
   const network = { links: 'unordered', rules: [{ type: 'latency', latency }] } as const;
-  return watch({ nodes, network, script, ...rest }).outcome;
+  return runTiny({ nodes, network, script, ...rest }).outcome;
 }
 
 describe('a run whose results keep repeating', () => {
   it('is cut off after a few hundred repeats', () => {
-    const { ended, bound, events } = asking([dies]);
+    const { ended, bound, events } = runRetries([serverCrash]);
     expect(ended).toBe('repeats');
     expect(bound).toBeGreaterThan(0);
     expect(events).toBeLessThan(9000);
   });
 
   it('continues while something else is scheduled, and may then finish', () => {
-    const returns = at(30_000_000, restart('server'));
-    expect(asking([dies, returns])).toMatchObject({ ended: 'quiet' });
+    const serverRestart = at(30_000_000, restart('server'));
+    expect(runRetries([serverCrash, serverRestart])).toMatchObject({ ended: 'quiet' });
   });
 
   it('continues while another node is active, however many steps it takes', () => {
@@ -53,7 +53,7 @@ describe('a run whose results keep repeating', () => {
       states: { ...Object.fromEntries(steps), 40: {} },
     });
     const worker = defineNode('worker', 'workers', [program]);
-    const { ended, at: end } = asking([dies], { more: [worker] });
+    const { ended, at: end } = runRetries([serverCrash], { more: [worker] });
     expect(ended).toBe('repeats');
     expect(end).toBeGreaterThan(40 * 2_000_000);
   });
@@ -74,10 +74,13 @@ describe('a run whose results keep repeating', () => {
       },
     });
     const writer = storeClient('W', 'server', [program], 400_000);
-    expect(asking([dies], { more: [writer] }).at).toBeGreaterThan(60_000_000);
+    expect(runRetries([serverCrash], { more: [writer] }).at).toBeGreaterThan(60_000_000);
   });
 
   it('continues to its planned end', () => {
-    expect(asking([dies], { ends: 2_000_000 })).toMatchObject({ ended: 'planned', at: 2_000_000 });
+    expect(runRetries([serverCrash], { ends: 2_000_000 })).toMatchObject({
+      ended: 'planned',
+      at: 2_000_000,
+    });
   });
 });

@@ -15,7 +15,7 @@ import type { NodeId } from '../base/names.ts';
 import type { TraceEvent } from './event.ts';
 import type { World } from './world.ts';
 
-export interface Repeats {
+export interface RepeatDetector {
   /** All operation results so far, each with its node. */
   readonly results: Set<string>;
   /** True if the last result was a repeat. */
@@ -27,10 +27,10 @@ export interface Repeats {
   count: number;
   from: Instant;
   /** Nodes whose last result was a repeat. */
-  readonly pollers: Map<NodeId, Asker>;
+  readonly pollers: Map<NodeId, Poller>;
 }
 
-interface Asker {
+interface Poller {
   /** Number of consecutive repeated results. */
   readonly old: number;
   /** Number of timers fired since the last result. */
@@ -40,12 +40,12 @@ interface Asker {
 /**
  * Timers allowed between two results: one to retry, one for the reply, and some to find a server.
  */
-const TO_ASK = 5;
+const MAX_TIMERS_PER_POLL = 5;
 
 /** Number of repeats after which a node's next timer is assumed to be just another poll. */
-const MANY = 20;
+const MIN_POLLS = 20;
 
-export function newRepeats(): Repeats {
+export function newRepeatDetector(): RepeatDetector {
   return { results: new Set(), isRepeating: false, count: 0, from: START, pollers: new Map() };
 }
 
@@ -53,17 +53,17 @@ export function newRepeats(): Repeats {
  * Notes the result of an operation. A success without a return value always counts as new.
  * @param key the key that the operation accessed
  */
-export function noteAnswer(world: World, event: TraceEvent, key: string, value?: Json): void {
+export function noteResult(world: World, event: TraceEvent, key: string, value?: Json): void {
   const { spec, repeats, now } = world;
   // These runs end by other means.
   if (spec.ends !== undefined || spec.order) return;
   const { node, type, why, text } = event;
-  const said = `${node} ${type} ${key} ${why} ${text}`;
+  const result = `${node} ${type} ${key} ${why} ${text}`;
   const isDone = why === 'ok' && (value ?? null) === null;
-  if (isDone || !repeats.results.has(said)) {
-    repeats.results.add(said);
+  if (isDone || !repeats.results.has(result)) {
+    repeats.results.add(result);
     repeats.pollers.delete(node);
-    beginAnew(repeats);
+    resetRepeats(repeats);
     return;
   }
   repeats.pollers.set(node, { old: (repeats.pollers.get(node)?.old ?? 0) + 1, fired: 0 });
@@ -71,15 +71,15 @@ export function noteAnswer(world: World, event: TraceEvent, key: string, value?:
     repeats.isRepeating = true;
     repeats.from = world.queue.latest() ?? now;
   } else if (repeats.from < now && ++repeats.count >= spec.bounds.repeats) {
-    if (!onlyAsks(world)) beginAnew(repeats);
+    if (!isOnlyPolling(world)) resetRepeats(repeats);
   }
 }
 
 /** True if all armed timers belong to nodes that have long been polling without a new result. */
-function onlyAsks({ queue, repeats }: World): boolean {
+function isOnlyPolling({ queue, repeats }: World): boolean {
   return queue.pending().every(({ action }) => {
     if (action.happens !== 'timer') return true;
-    return (repeats.pollers.get(action.part.node.name)?.old ?? 0) >= MANY;
+    return (repeats.pollers.get(action.part.node.name)?.old ?? 0) >= MIN_POLLS;
   });
 }
 
@@ -88,12 +88,12 @@ function onlyAsks({ queue, repeats }: World): boolean {
  */
 export function noteTimer({ repeats }: World, node: NodeId): void {
   if (!repeats.isRepeating) return;
-  const { old, fired } = repeats.pollers.get(node) ?? { old: 0, fired: TO_ASK };
-  if (fired >= TO_ASK) beginAnew(repeats);
+  const { old, fired } = repeats.pollers.get(node) ?? { old: 0, fired: MAX_TIMERS_PER_POLL };
+  if (fired >= MAX_TIMERS_PER_POLL) resetRepeats(repeats);
   else repeats.pollers.set(node, { old, fired: fired + 1 });
 }
 
-function beginAnew(repeats: Repeats): void {
+function resetRepeats(repeats: RepeatDetector): void {
   repeats.isRepeating = false;
   repeats.count = 0;
 }

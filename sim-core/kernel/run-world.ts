@@ -6,30 +6,30 @@ import { assert } from '../base/assert.ts';
 import type { Choices } from '../base/choices.ts';
 import { sortedByName } from '../base/names.ts';
 import { START, at, later } from '../base/time.ts';
-import { swarmOf } from '../network/swarm.ts';
-import { Agenda, type AgendaEntry } from './agenda.ts';
-import { calmed, follow } from './by-steps.ts';
+import { drawSwarm } from '../network/swarm.ts';
+import { EventQueue, type QueueEntry } from './event-queue.ts';
+import { withoutRandomFaults, followSteps } from './follow-steps.ts';
 import { closeOperations, draft, exceededBound, record } from './emit.ts';
 import type { Steps } from './interventions.ts';
-import { nameOf, perform, performWithFate, type PendingAction } from './perform.ts';
+import { getActionName, perform, performWithOutcome, type PendingAction } from './perform.ts';
 import { newTransport } from './links.ts';
 import { newNode } from './nodes.ts';
-import { CLASS, type Order } from './order.ts';
-import { newRepeats } from './repeats.ts';
-import { newSteering, planScript, planSwarmEnd } from './steering.ts';
-import { changeRules } from './strike.ts';
+import { ACTION_CLASS, type Scheduler } from './scheduler.ts';
+import { newRepeatDetector } from './repeats.ts';
+import { newFaultSchedule, scheduleScript, scheduleSwarmEnd } from './fault-schedule.ts';
+import { rebuildRules } from './inject-fault.ts';
 import type { Bounds, EndReason, NodeState, RunOutcome, World, WorldSpec } from './world.ts';
 
 /** Runs a world to its end. */
 export function runWorld(spec: WorldSpec): RunOutcome {
   const steps = spec.interventions.find((one) => one.do === 'steps');
-  if (steps) return runBySteps(newWorld(calmed(spec)), steps);
+  if (steps) return runBySteps(newWorld(withoutRandomFaults(spec)), steps);
   const world = newWorld(spec);
   return finish(world, loop(world));
 }
 
 function runBySteps(world: World, steps: Steps): RunOutcome {
-  const { met, ...followed } = follow(world, steps);
+  const { met, ...followed } = followSteps(world, steps);
   if (!followed.taken.includes(null)) world.faultSchedule.acted.add(steps);
   const stopped = followed.pending.length > 0 ? 'steps' : 'quiet';
   return { ...finish(world, met ?? (steps.goesOn ? catchUp(world) : stopped)), followed };
@@ -40,8 +40,8 @@ function runBySteps(world: World, steps: Steps): RunOutcome {
  */
 function catchUp(world: World): EndReason {
   for (;;) {
-    const soonest = world.queue.earliest();
-    if (soonest === null || soonest >= world.now || exceededBound(world)) return loop(world);
+    const earliest = world.queue.earliest();
+    if (earliest === null || earliest >= world.now || exceededBound(world)) return loop(world);
     const next = world.queue.take();
     assert(next !== null, 'the event queue is not empty');
     world.happened++;
@@ -53,7 +53,7 @@ function finish(world: World, ended: EndReason): RunOutcome {
   const { spec } = world;
   if (ended === 'planned') world.now = at(Math.max(world.now, spec.ends ?? 0));
   if (ended === 'quiet' && !spec.order) world.now = at(Math.max(world.now, spec.lasts ?? 0));
-  const bound = isBound(ended) ? cut(world, ended) : -1;
+  const bound = isBound(ended) ? recordBound(world, ended) : -1;
   closeOperations(world);
   const { now, events, happened, faultSchedule } = world;
   return { ended, bound, at: now, events, happened, acted: faultSchedule.acted };
@@ -64,7 +64,7 @@ export function isBound(ended: EndReason): ended is keyof Bounds {
   return ended !== 'quiet' && ended !== 'planned' && ended !== 'order' && ended !== 'steps';
 }
 
-function cut(world: World, why: keyof Bounds): number {
+function recordBound(world: World, why: keyof Bounds): number {
   const event = draft(world, 'bound', '', -1);
   event.why = why;
   return record(world, event);
@@ -73,16 +73,17 @@ function cut(world: World, why: keyof Bounds): number {
 function loop(world: World): EndReason {
   const { order, bounds, ends } = world.spec;
   for (;;) {
-    const soonest = world.queue.earliest();
-    const met = exceededBound(world);
-    if (soonest === null && !order) return met !== null && hasMail(world) ? met : 'quiet';
-    if (met !== null) return met;
+    const earliest = world.queue.earliest();
+    const reachedBound = exceededBound(world);
+    if (earliest === null && !order)
+      return reachedBound !== null && hasMail(world) ? reachedBound : 'quiet';
+    if (reachedBound !== null) return reachedBound;
     if (order) {
       // A scheduler may inject a fault even when nothing is pending.
-      if (!stepInOrder(world, order)) return soonest === null ? 'quiet' : 'order';
-    } else if (soonest !== null) {
-      if (ends !== undefined && soonest > ends) return 'planned';
-      if (soonest > bounds.time) return 'time';
+      if (!stepWithScheduler(world, order)) return earliest === null ? 'quiet' : 'order';
+    } else if (earliest !== null) {
+      if (ends !== undefined && earliest > ends) return 'planned';
+      if (earliest > bounds.time) return 'time';
       step(world);
       if (world.spec.afterStep?.(world) === false) return 'order';
     }
@@ -110,12 +111,12 @@ function step(world: World): void {
 }
 
 /** Performs the scheduler's choice. Time advances by a nominal microsecond per step. */
-function stepInOrder(world: World, order: Order): boolean {
+function stepWithScheduler(world: World, order: Scheduler): boolean {
   const pending = world.queue.pending();
   const chosen = order.next(
     pending.map((entry) => {
       const { at, class: kind, action } = entry;
-      return { at, class: kind, name: (entry.cachedName ??= nameOf(action)) };
+      return { at, class: kind, name: (entry.cachedName ??= getActionName(action)) };
     }),
   );
   if (chosen === null) return false;
@@ -129,19 +130,19 @@ function stepInOrder(world: World, order: Order): boolean {
   assert(next !== undefined, 'a scheduler must choose a pending entry');
   world.queue.remove(next);
   if (typeof chosen === 'number') perform(world, next.action);
-  else performWithFate(world, next.action, chosen.fate);
+  else performWithOutcome(world, next.action, chosen.fate);
   return true;
 }
 
 /** Creates the initial world, with the node starts in the event queue. */
 export function newWorld(spec: WorldSpec): World {
-  const choices = recorded(spec);
+  const choices = recordDraws(spec);
   const names = spec.nodes.map(({ name }) => name);
   const swarms = spec.interventions.flatMap((one) =>
-    one.do === 'swarm' ? [{ ...swarmOf(one, choices, names), until: one.until }] : [],
+    one.do === 'swarm' ? [{ ...drawSwarm(one, choices, names), until: one.until }] : [],
   );
-  const nodes = sortedByName(spec.nodes).map((node, place) => newNode(node, place, spec));
-  const steering = newSteering(
+  const nodes = sortedByName(spec.nodes).map((node, index) => newNode(node, index, spec));
+  const faultSchedule = newFaultSchedule(
     spec,
     swarms.flatMap(({ faults }) => faults),
   );
@@ -151,10 +152,10 @@ export function newWorld(spec: WorldSpec): World {
     byName: new Map(nodes.map((node) => [node.name, node])),
     peers: nodes.map(({ name }) => name),
     addresses: new Map(),
-    queue: new Agenda(spec.ties ? drawnTies(choices, nodes) : null),
+    queue: new EventQueue(spec.ties ? createTieBreaker(choices, nodes) : null),
     awake: [],
     transport: newTransport(),
-    faultSchedule: steering,
+    faultSchedule,
     partitions: [],
     clogs: [],
     rules: [],
@@ -166,23 +167,23 @@ export function newWorld(spec: WorldSpec): World {
     bytes: 0,
     instances: 0,
     happened: 0,
-    repeats: newRepeats(),
-    recorder: steering.wrapRecorder(spec.recorder),
+    repeats: newRepeatDetector(),
+    recorder: faultSchedule.wrapRecorder(spec.recorder),
     choices,
   };
   assert(world.byName.size === nodes.length, 'node names must be unique');
-  changeRules(world);
-  planStarts(world);
-  planScript(world);
-  swarms.forEach((swarm, n) => planSwarmEnd(world, swarm, n));
+  rebuildRules(world);
+  scheduleStarts(world);
+  scheduleScript(world);
+  swarms.forEach((swarm, n) => scheduleSwarmEnd(world, swarm, n));
   return world;
 }
 
-function planStarts(world: World): void {
+function scheduleStarts(world: World): void {
   for (const node of world.nodes) {
     world.queue.add({
       at: START,
-      class: CLASS.start,
+      class: ACTION_CLASS.start,
       target: node.index,
       source: 0,
       seq: 0,
@@ -198,16 +199,16 @@ function planStarts(world: World): void {
  * Draws tie-breaks keyed only by node names and the instant. Faults keep their script order and
  * draw nothing, so a fault that does not apply leaves no trace.
  */
-function drawnTies(choices: Choices, nodes: readonly NodeState[]) {
-  return ({ at, target, source, class: kind }: AgendaEntry<PendingAction>): number => {
-    if (kind === CLASS.fault) return 0;
-    const from = kind === CLASS.delivery ? (nodes[source]?.name ?? '') : String(source);
+function createTieBreaker(choices: Choices, nodes: readonly NodeState[]) {
+  return ({ at, target, source, class: kind }: QueueEntry<PendingAction>): number => {
+    if (kind === ACTION_CLASS.fault) return 0;
+    const from = kind === ACTION_CLASS.delivery ? (nodes[source]?.name ?? '') : String(source);
     return choices.u32('tie', `${nodes[target]?.name ?? ''}<${from}`, at);
   };
 }
 
 /** Wraps the RNG to report every draw to the recorder. */
-function recorded({ choices, recorder }: WorldSpec): Choices {
+function recordDraws({ choices, recorder }: WorldSpec): Choices {
   if (!recorder?.draw) return choices;
   return {
     u32(domain, key, counter) {

@@ -57,9 +57,9 @@ export function at(time: Micros, fault: Fault): TimedFault {
 export function when(
   pattern: Pattern,
   fault: Fault,
-  how: Pick<TriggeredFault, 'after' | 'chance' | 'times'> = {},
+  options: Pick<TriggeredFault, 'after' | 'chance' | 'times'> = {},
 ): TriggeredFault {
-  return { when: pattern, fault, ...how };
+  return { when: pattern, fault, ...options };
 }
 
 /** @public */

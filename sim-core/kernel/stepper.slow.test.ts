@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import type { AnyStateMachine } from 'xstate';
-import { canonical, type Loose } from '../base/json.ts';
-import { clientChart } from '../protocols/store/client.machine.ts';
+import { canonical, type LooseJson } from '../base/json.ts';
+import { clientMachine } from '../protocols/store/client.machine.ts';
 import { OPERATIONS } from '../protocols/store/messages.ts';
 import { increment } from '../protocols/store/programs/increment.ts';
 import { writeThenRead, type Write } from '../protocols/store/programs/write-then-read.ts';
-import { serverChart } from '../protocols/store/server.machine.ts';
+import { serverMachine } from '../protocols/store/server.machine.ts';
 import { walk, type Walker } from '../testing/walk.ts';
-import { chartOf, update, when } from './chart.ts';
+import { defineMachine, update, when } from './machine.ts';
 import type { PartInput } from './part.ts';
 import {
   readState,
   referenceStepper,
   standardStepper,
-  type ChartState,
+  type MachineState,
   type Input,
 } from './stepper.ts';
 
@@ -27,24 +27,24 @@ const writes: readonly Write[] = [
   { type: 'compare_and_swap', comparand: 'roadster' },
   { type: 'get, then compare_and_swap' },
 ];
-const ways = ['update', 'get_update', 'compare_and_swap'] as const;
+const methods = ['update', 'get_update', 'compare_and_swap'] as const;
 
 describe(`over ${STEPS} random steps the standard stepper matches XState for`, () => {
   it.each<[string, AnyStateMachine, Walker['input']]>([
-    ['the server', serverChart({ car: 'roadster' }), requestFor],
-    ['the client library', clientChart('server'), libraryInput],
+    ['the server', serverMachine({ car: 'roadster' }), randomRequest],
+    ['the client library', clientMachine('server'), libraryInput],
     ...writes.map((write): [string, AnyStateMachine, Walker['input']] => [
       `the program that writes by ${write.type}`,
       writeThenRead({ alias: 'car', content: 'sedan', write, think: 0, pause: 0 }).machine,
       programInput,
     ]),
-    ...ways.map((how): [string, AnyStateMachine, Walker['input']] => [
-      `the program that counts by ${how}`,
-      increment('car', how, 0).machine,
+    ...methods.map((method): [string, AnyStateMachine, Walker['input']] => [
+      `the program that counts by ${method}`,
+      increment('car', method, 0).machine,
       programInput,
     ]),
-  ])('%s', (_, machine, inputOf) => {
-    const walker = { name: machine.id, machine, start: () => input, input: inputOf };
+  ])('%s', (_, machine, nextInput) => {
+    const walker = { name: machine.id, machine, start: () => input, input: nextInput };
     const { changes, divergence } = walk(walker, STEPS, 2012);
     expect(divergence).toBeNull();
     expect(changes).toBeGreaterThan(STEPS / 20);
@@ -54,16 +54,16 @@ describe(`over ${STEPS} random steps the standard stepper matches XState for`, (
 describe('a step', () => {
   it('does not mutate the state it is given', () => {
     const stepper = standardStepper();
-    const machine = serverChart({});
+    const machine = serverMachine({});
     const { state } = stepper.start(machine, input);
-    const before = textOf(state);
+    const before = stateText(state);
     stepper.step(machine, state, { type: 'put', alias: 'car', content: 'roadster', from: 'A' });
-    expect(textOf(state)).toBe(before);
+    expect(stateText(state)).toBe(before);
   });
 
   it('produces a snapshot with the same fields as XState’s', () => {
     const stepper = standardStepper();
-    const machine = serverChart({});
+    const machine = serverMachine({});
     const { state } = stepper.start(machine, input);
     const put = { type: 'put', alias: 'car', content: 'roadster', from: 'A' };
     const { state: next } = stepper.step(machine, state, put);
@@ -73,32 +73,33 @@ describe('a step', () => {
 
   it('returns the same state object if the input changes nothing', () => {
     const stepper = standardStepper();
-    const machine = clientChart('server');
+    const machine = clientMachine('server');
     const { state } = stepper.start(machine, input);
     expect(stepper.step(machine, state, { type: 'reply', request: 'A#9' }).state).toBe(state);
   });
 
   it('throws if the state machine was never started', () => {
     const stepper = standardStepper();
-    const { state } = referenceStepper().start(serverChart({}), input);
-    expect(() => stepper.step(serverChart({}), state, { type: 'get' })).toThrow(
+    const { state } = referenceStepper().start(serverMachine({}), input);
+    expect(() => stepper.step(serverMachine({}), state, { type: 'get' })).toThrow(
       'must start before',
     );
   });
 
   it('prefers named transitions to a state’s wildcard', () => {
-    const chart = chartOf<{ said: string }, { type: string }>()();
-    const says = (word: string) => update(({ said }: { said: string }) => ({ said: said + word }));
+    const machineSetup = defineMachine<{ said: string }, { type: string }>()();
+    const append = (word: string) =>
+      update(({ said }: { said: string }) => ({ said: said + word }));
     const isFirst = when(({ said }: { said: string }) => said === '');
-    const machine = chart.createMachine({
+    const machine = machineSetup.createMachine({
       context: { said: '' },
       initial: 'here',
       states: {
         here: {
-          on: { a: { guard: isFirst, actions: says('a') }, '*': { actions: says('*') } },
+          on: { a: { guard: isFirst, actions: append('a') }, '*': { actions: append('*') } },
         },
       },
-      on: { b: { actions: says('b') } },
+      on: { b: { actions: append('b') } },
     });
     for (const stepper of [standardStepper(), referenceStepper()]) {
       let { state } = stepper.start(machine, input);
@@ -111,23 +112,26 @@ describe('a step', () => {
     const rule = update((): { left: number } => {
       throw new Error('a rule that throws');
     });
-    const chart = chartOf<{ left: number }, { type: 'go' }>()();
-    const machine = chart.createMachine({ context: { left: 1 }, on: { go: { actions: rule } } });
+    const machineSetup = defineMachine<{ left: number }, { type: 'go' }>()();
+    const machine = machineSetup.createMachine({
+      context: { left: 1 },
+      on: { go: { actions: rule } },
+    });
     const stepper = standardStepper();
     const { state } = stepper.start(machine, input);
     expect(() => stepper.step(machine, state, { type: 'go' })).toThrow('a rule that throws');
   });
 });
 
-function textOf(state: ChartState): string {
-  return canonical(readState(state) as unknown as Loose);
+function stateText(state: MachineState): string {
+  return canonical(readState(state) as unknown as LooseJson);
 }
 
 const self = { node: 'A', part: 'store' };
 const peers = ['A', 'B', 'server'];
 const input: PartInput = { self, peers, restored: null, key: '', opened: {} };
 
-function requestFor(draw: (count: number) => number): Input {
+function randomRequest(draw: (count: number) => number): Input {
   const one = <T>(list: readonly T[]): T => list[draw(list.length)]!;
   const fields = { alias: one(aliases), content: one(contents), comparand: one(contents) };
   return { type: one(OPERATIONS), ...fields, from: 'A', request: `A#${draw(5)}` };

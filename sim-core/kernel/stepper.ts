@@ -22,9 +22,9 @@ import {
 import { assert } from '../base/assert.ts';
 import type { Json } from '../base/json.ts';
 import type { Address, NodeId } from '../base/names.ts';
-import type { ChartTimer, Effect, KeyedTimer, Payload } from './effects.ts';
+import type { MachineTimer, Effect, KeyedTimer, Payload } from './effects.ts';
 import type { PartInput } from './part.ts';
-import { fastPathOf, type FastPath } from './short-way.ts';
+import { compileFastPath, type FastPath } from './fast-path.ts';
 
 /** False for input types that XState reserves. */
 export function isInputType(type: string): boolean {
@@ -45,16 +45,16 @@ export interface Input {
 }
 
 /** An opaque snapshot of a state machine's active states and context. Never store it in a trace. */
-export type ChartState = AnyMachineSnapshot;
+export type MachineState = AnyMachineSnapshot;
 
 export interface Stepper {
-  start(machine: AnyStateMachine, input: PartInput): Stepped;
+  start(machine: AnyStateMachine, input: PartInput): StepResult;
   /** Returns the same state object if the input changes nothing. */
-  step(machine: AnyStateMachine, state: ChartState, input: Input): Stepped;
+  step(machine: AnyStateMachine, state: MachineState, input: Input): StepResult;
 }
 
-export interface Stepped {
-  readonly state: ChartState;
+export interface StepResult {
+  readonly state: MachineState;
   /** In the order in which the state machine lists them. */
   readonly effects: readonly Effect[];
 }
@@ -63,38 +63,38 @@ export function referenceStepper(): Stepper {
   return {
     start(machine, input) {
       const [state, actions] = initialTransition(machine, input);
-      return stepped(state, actions);
+      return toStepResult(state, actions);
     },
     step(machine, before, input) {
       const [state, actions] = transition(machine, before, input);
-      return stepped(state, actions);
+      return toStepResult(state, actions);
     },
   };
 }
 
 export function standardStepper(): Stepper {
   const scopes = new Map<AnyStateMachine, Scope>();
-  const scopeOf = (machine: AnyStateMachine, input: PartInput): Scope => {
-    const known = scopes.get(machine);
-    if (known) return known;
+  const getScope = (machine: AnyStateMachine, input: PartInput): Scope => {
+    const cached = scopes.get(machine);
+    if (cached) return cached;
     const scope = inertScope(machine, input);
     scopes.set(machine, scope);
     return scope;
   };
   return {
     start(machine, input) {
-      const { scope, collected } = scopeOf(machine, input);
+      const { scope, collected } = getScope(machine, input);
       collected.length = 0;
-      return stepped(machine.getInitialSnapshot(scope, input), collected);
+      return toStepResult(machine.getInitialSnapshot(scope, input), collected);
     },
     step(machine, before, input) {
-      const known = scopes.get(machine);
-      assert(known !== undefined, 'a state machine must start before it steps');
-      const { scope, collected, fastPath } = known;
-      const short = fastPath === null ? null : fastPath(before, input);
-      if (short !== null) return short;
+      const cached = scopes.get(machine);
+      assert(cached !== undefined, 'a state machine must start before it steps');
+      const { scope, collected, fastPath } = cached;
+      const fastResult = fastPath === null ? null : fastPath(before, input);
+      if (fastResult !== null) return fastResult;
       collected.length = 0;
-      return stepped(machine.transition(before, input, scope), collected);
+      return toStepResult(machine.transition(before, input, scope), collected);
     },
   };
 }
@@ -103,7 +103,7 @@ export function standardStepper(): Stepper {
 export interface RawMicrostep {
   readonly input: string;
   readonly taken: readonly unknown[];
-  readonly state: ChartState;
+  readonly state: MachineState;
 }
 
 /** A step to explain. If `before` is null, the step is the state machine's start. */
@@ -111,12 +111,12 @@ export interface StepToExplain {
   readonly machine: AnyStateMachine;
   /** The input that the state machine was started with. */
   readonly partInput: PartInput;
-  readonly before: ChartState | null;
+  readonly before: MachineState | null;
   readonly input: Input | null;
 }
 
 /** Replays a step under XState's inspection and returns the transitions of each microstep. */
-export function rawMicrostepsOf({
+export function replayMicrosteps({
   machine,
   partInput,
   before,
@@ -146,33 +146,38 @@ interface Scope {
 function inertScope(
   machine: AnyStateMachine,
   input: PartInput,
-  see?: (step: RawMicrostep) => void,
+  onMicrostep?: (step: RawMicrostep) => void,
 ): Scope {
   const collected: ExecutableActionObject[] = [];
-  const options = see ? { inspect: (told: InspectionEvent) => seeStep(told, see) } : {};
+  const options = onMicrostep
+    ? { inspect: (inspection: InspectionEvent) => reportMicrostep(inspection, onMicrostep) }
+    : {};
   const self = createActor(machine, { input, id: 'part', ...options });
-  const nothing = () => {};
+  const noop = () => {};
   const scope = {
     self,
     id: 'part',
     sessionId: 'part',
     system: self.system,
-    logger: nothing,
-    defer: nothing,
-    stopChild: nothing,
-    emit: nothing,
+    logger: noop,
+    defer: noop,
+    stopChild: noop,
+    emit: noop,
     actionExecutor: (action: ExecutableActionObject) => void collected.push(action),
   };
-  return { scope, collected, fastPath: fastPathOf(machine, translate) };
+  return { scope, collected, fastPath: compileFastPath(machine, translate) };
 }
 
-function seeStep(told: InspectionEvent, see: (step: RawMicrostep) => void): void {
-  if (told.type !== '@xstate.microstep') return;
-  const { event, snapshot, _transitions: taken } = told;
-  see({ input: event.type, taken, state: snapshot as ChartState });
+function reportMicrostep(
+  inspection: InspectionEvent,
+  onMicrostep: (step: RawMicrostep) => void,
+): void {
+  if (inspection.type !== '@xstate.microstep') return;
+  const { event, snapshot, _transitions: taken } = inspection;
+  onMicrostep({ input: event.type, taken, state: snapshot as MachineState });
 }
 
-function stepped(state: ChartState, actions: readonly ExecutableActionObject[]): Stepped {
+function toStepResult(state: MachineState, actions: readonly ExecutableActionObject[]): StepResult {
   if (state.status === 'error') throw state.error;
   if (actions.length === 0) return { state, effects: NONE };
   const effects: Effect[] = [];
@@ -193,11 +198,13 @@ function translate(action: { readonly type: string; readonly params: unknown }):
   switch (action.type) {
     case 'xstate.raise': {
       const { event, id, delay } = action.params as RaiseParams;
-      return delay === undefined ? null : { type: 'setTimer', params: timerOf(id, event.type) };
+      return delay === undefined
+        ? null
+        : { type: 'setTimer', params: parseDelayId(id, event.type) };
     }
     case 'xstate.cancel': {
       const { sendId } = action.params as { readonly sendId: string };
-      return { type: 'clearTimer', params: timerOf(sendId, sendId) };
+      return { type: 'clearTimer', params: parseDelayId(sendId, sendId) };
     }
     case 'setTimer':
     case 'clearTimer': {
@@ -220,15 +227,15 @@ interface RaiseParams {
 const AFTER = 'xstate.after.';
 
 /** Cache of parsed delay ids. Each state machine has only a few. */
-const DELAYS = new Map<string, ChartTimer>();
+const DELAYS = new Map<string, MachineTimer>();
 
 /**
  * Parses a delay id. `xstate.after.timeout.store.waiting` is the timer `timeout` of the state
  * `store.waiting`.
  */
-function timerOf(id: string, fires: string): ChartTimer {
-  const known = DELAYS.get(id);
-  if (known) return known;
+function parseDelayId(id: string, fires: string): MachineTimer {
+  const cached = DELAYS.get(id);
+  if (cached) return cached;
   assert(id.startsWith(AFTER), 'only `after` may delay an input');
   const dot = id.indexOf('.', AFTER.length);
   const timer = { name: id.slice(AFTER.length, dot), key: id.slice(dot + 1), fires };
@@ -237,7 +244,7 @@ function timerOf(id: string, fires: string): ChartTimer {
 }
 
 /** True if any state handles this input type, by name or by a prefix such as `link.*`. */
-export function takes(machine: AnyStateMachine, type: string): boolean {
+export function handlesInput(machine: AnyStateMachine, type: string): boolean {
   return machine.events.some((name: string) =>
     name.endsWith('.*') ? type.startsWith(name.slice(0, -1)) : name === type,
   );
@@ -248,57 +255,60 @@ const BLOCKING = 'blocking';
 
 /** True if the machine has a blocking state. */
 export function mayBlock(machine: AnyStateMachine): boolean {
-  return statesOf(machine.root).some(({ tags }) => tags.includes(BLOCKING));
+  return listStates(machine.root).some(({ tags }) => tags.includes(BLOCKING));
 }
 
 /** Returns a state and all its descendants. */
-export function statesOf(node: AnyStateNode): AnyStateNode[] {
-  return [node, ...Object.values(node.states).flatMap((child) => statesOf(child as AnyStateNode))];
+export function listStates(node: AnyStateNode): AnyStateNode[] {
+  return [
+    node,
+    ...Object.values(node.states).flatMap((child) => listStates(child as AnyStateNode)),
+  ];
 }
 
-export function isBlocking(state: ChartState): boolean {
+export function isBlocking(state: MachineState): boolean {
   return state.hasTag(BLOCKING);
 }
 
 /** A blocking state's rule for which inputs it accepts. */
-type Awaits = (context: Payload, input: Input) => boolean;
+type AwaitsRule = (context: Payload, input: Input) => boolean;
 
 /** True if the current blocking state accepts this input. */
-export function awaits(state: ChartState, input: Input): boolean {
+export function isAwaitedInput(state: MachineState, input: Input): boolean {
   const metas = Object.values(state.getMeta()) as readonly (
-    | { readonly awaits?: Awaits }
+    | { readonly awaits?: AwaitsRule }
     | undefined
   )[];
   return metas.some((meta) => meta?.awaits?.(state.context as Payload, input) ?? false);
 }
 
 /** Returns the paths of the states that are active in `after` but not in `before`. */
-export function statesEntered(before: ChartState | null, after: ChartState): readonly string[] {
+export function statesEntered(before: MachineState | null, after: MachineState): readonly string[] {
   const [was, is] = [before?.value as Json | undefined, after.value as Json];
-  if (was === is) return NOWHERE;
-  const left = was === undefined ? NOWHERE : pathsOf(was);
-  return pathsOf(is).filter((path) => !left.includes(path));
+  if (was === is) return NO_PATHS;
+  const left = was === undefined ? NO_PATHS : listPaths(was);
+  return listPaths(is).filter((path) => !left.includes(path));
 }
 
-const NOWHERE: readonly string[] = [];
+const NO_PATHS: readonly string[] = [];
 
 /** `{ serving: { busy: 'reading' } }` gives serving, serving.busy and serving.busy.reading. */
-function pathsOf(value: Json): readonly string[] {
+function listPaths(value: Json): readonly string[] {
   if (typeof value === 'string') return [value];
   const regions = value as { readonly [state: string]: Json };
   return Object.entries(regions).flatMap(([state, within]) => [
     state,
-    ...pathsOf(within).map((path) => `${state}.${path}`),
+    ...listPaths(within).map((path) => `${state}.${path}`),
   ]);
 }
 
 /** Returns the ids of the states that each history state would restore. */
-export function historyOf({ historyValue }: ChartState): Json {
-  const kept = Object.entries(historyValue as Record<string, readonly AnyStateNode[]>);
-  return Object.fromEntries(kept.map(([id, states]) => [id, states.map((state) => state.id)]));
+export function readHistory({ historyValue }: MachineState): Json {
+  const entries = Object.entries(historyValue as Record<string, readonly AnyStateNode[]>);
+  return Object.fromEntries(entries.map(([id, states]) => [id, states.map((state) => state.id)]));
 }
 
 /** Returns a state's value and context as plain data. Nothing else of it may leave the kernel. */
-export function readState(state: ChartState): { value: Json; context: Payload } {
+export function readState(state: MachineState): { value: Json; context: Payload } {
   return { value: state.value as Json, context: state.context as Payload };
 }

@@ -1,4 +1,4 @@
-import { holdToStories } from '../testing/stories.ts';
-import { tell } from './testing/story.ts';
+import { testStories } from '../testing/stories.ts';
+import { runStory } from './testing/story.ts';
 
-holdToStories(new URL('./testdata/', import.meta.url), tell);
+testStories(new URL('./testdata/', import.meta.url), runStory);

@@ -3,8 +3,8 @@
  * in between. They take no time, are never lost and keep their order.
  */
 import { draftForPart, record } from './emit.ts';
-import { CLASS } from './order.ts';
-import { count, receive } from './inbox.ts';
+import { ACTION_CLASS } from './scheduler.ts';
+import { nextCount, receive } from './inbox.ts';
 import type { Mail, World } from './world.ts';
 
 /** An in-flight call from one thread to another. */
@@ -19,11 +19,11 @@ export interface ThreadCall {
 
 export function callThread(world: World, mail: Mail): void {
   const { node } = mail.part;
-  const n = count(node, 'thread call');
+  const n = nextCount(node, 'thread call');
   const name = `call ${node.name} ${n}`;
   world.queue.add({
     at: world.now,
-    class: CLASS.delivery,
+    class: ACTION_CLASS.delivery,
     target: node.index,
     source: node.index,
     seq: n,

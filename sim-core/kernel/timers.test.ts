@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { AnyStateMachine } from 'xstate';
-import { inShort, watch, type Tiny } from '../testing/tiny.ts';
-import { chartOf, send, update, when } from './chart.ts';
+import { formatEvents, runTiny, type TinyWorld } from '../testing/tiny.ts';
+import { defineMachine, send, update, when } from './machine.ts';
 import { defineNode, definePart, type TimerRange } from './part.ts';
 import { at } from './script.ts';
 
 type Context = { readonly rounds: number };
 type Input = { readonly type: 'poke' };
 
-const chart = chartOf<Context, Input>()('doze', 'nap');
+const machineSetup = defineMachine<Context, Input>()('doze', 'nap');
 const once = update(({ rounds }: Context) => ({ rounds: rounds + 1 }));
 const isFresh = when(({ rounds }: Context) => rounds === 0);
 const FIXED = { low: 1000, high: 1000 };
@@ -16,24 +16,24 @@ const TIMERS = ['timerSet', 'timerFired', 'timerCancelled'] as const;
 
 describe('a timer', () => {
   it('is set on entry and fires after its duration', () => {
-    const run = watch(sleeper({ after: { doze: 'awake' } }));
-    expect(inShort(run.events, ...TIMERS, 'step')).toEqual([
+    const run = runTiny(sleeper({ after: { doze: 'awake' } }));
+    expect(formatEvents(run.events, ...TIMERS, 'step')).toEqual([
       '0 A/bed step start',
       '0 A/bed timerSet doze',
       '1000 A/bed timerFired doze',
       '1000 A/bed step doze',
     ]);
-    expect(run.states.map(({ text }) => timersIn(text))).toEqual([['bed/doze'], []]);
+    expect(run.states.map(({ text }) => parseTimers(text))).toEqual([['bed/doze'], []]);
   });
 
   it('is cancelled on exit and never fires', () => {
-    const run = watch(poked(sleeper({ after: { doze: 'awake' }, on: { poke: 'awake' } })));
-    expect(inShort(run.events, ...TIMERS)).toEqual([
+    const run = runTiny(withPoke(sleeper({ after: { doze: 'awake' }, on: { poke: 'awake' } })));
+    expect(formatEvents(run.events, ...TIMERS)).toEqual([
       '0 A/bed timerSet doze',
       '500 A/bed timerCancelled doze',
     ]);
     expect(run.outcome.ended).toBe('quiet');
-    expect(timersIn(run.states.at(-1)?.text)).toEqual([]);
+    expect(parseTimers(run.states.at(-1)?.text)).toEqual([]);
   });
 
   it('with zero duration fires immediately, however slow the clock', () => {
@@ -41,14 +41,14 @@ describe('a timer', () => {
     const doze: TimerRange = ({ rounds }) => (rounds === 0 ? FIXED : { low: 0, high: 0 });
     const bed = sleeper({ after: { doze: 'awake' }, on: { poke: again } }, { doze, nap: FIXED });
     const script = [at(0, { type: 'clockDrift', node: 'A', ppm: -500_000 })];
-    const { events } = watch({ ...poked(bed, 501), script });
-    expect(inShort(events, 'timerFired')).toEqual(['501 A/bed timerFired doze']);
+    const { events } = runTiny({ ...withPoke(bed, 501), script });
+    expect(formatEvents(events, 'timerFired')).toEqual(['501 A/bed timerFired doze']);
   });
 
   it('restarts when its state is re-entered', () => {
     const again = { target: 'asleep', reenter: true, guard: isFresh, actions: once };
-    const run = watch(poked(sleeper({ after: { doze: 'awake' }, on: { poke: again } })));
-    expect(inShort(run.events, ...TIMERS)).toEqual([
+    const run = runTiny(withPoke(sleeper({ after: { doze: 'awake' }, on: { poke: again } })));
+    expect(formatEvents(run.events, ...TIMERS)).toEqual([
       '0 A/bed timerSet doze',
       '500 A/bed timerCancelled doze',
       '500 A/bed timerSet doze',
@@ -59,17 +59,17 @@ describe('a timer', () => {
   });
 
   it('keeps running when an input does not change the state', () => {
-    const run = watch(
-      poked(sleeper({ after: { doze: 'awake' }, on: { poke: { actions: once } } })),
+    const run = runTiny(
+      withPoke(sleeper({ after: { doze: 'awake' }, on: { poke: { actions: once } } })),
     );
-    expect(inShort(run.events, ...TIMERS)).toEqual([
+    expect(formatEvents(run.events, ...TIMERS)).toEqual([
       '0 A/bed timerSet doze',
       '1000 A/bed timerFired doze',
     ]);
   });
 
   it('has its setting as cause, and causes the resulting step', () => {
-    const { events } = watch(sleeper({ after: { doze: 'awake' } }));
+    const { events } = runTiny(sleeper({ after: { doze: 'awake' } }));
     const [set, fired] = events.filter(({ kind }) => kind === 'timerSet' || kind === 'timerFired');
     expect(fired?.cause).toBe(set?.index);
     expect(events.at(-1)).toMatchObject({ kind: 'step', type: 'doze', cause: fired?.index });
@@ -77,8 +77,8 @@ describe('a timer', () => {
 
   it('does not cancel another timer of the same state', () => {
     const both = { after: { doze: { actions: once }, nap: 'awake' } };
-    const run = watch(sleeper(both, { doze: FIXED, nap: { low: 3000, high: 3000 } }));
-    expect(inShort(run.events, 'timerFired', 'timerCancelled')).toEqual([
+    const run = runTiny(sleeper(both, { doze: FIXED, nap: { low: 3000, high: 3000 } }));
+    expect(formatEvents(run.events, 'timerFired', 'timerCancelled')).toEqual([
       '1000 A/bed timerFired doze',
       '3000 A/bed timerFired nap',
     ]);
@@ -88,63 +88,68 @@ describe('a timer', () => {
 describe('a timer’s duration', () => {
   it('is keyed by node, part, timer, state and count', () => {
     const again = { target: 'asleep', reenter: true, guard: isFresh, actions: once };
-    const run = watch(
+    const run = runTiny(
       sleeper({ after: { doze: again } }, { doze: { low: 0, high: 9 }, nap: FIXED }),
     );
     expect(run.draws).toEqual(['timer A/bed:doze@bed.asleep 0', 'timer A/bed:doze@bed.asleep 1']);
   });
 
   it('is not drawn if the range has one value', () => {
-    expect(watch(sleeper({ after: { doze: 'awake' } })).draws).toEqual([]);
+    expect(runTiny(sleeper({ after: { doze: 'awake' } })).draws).toEqual([]);
   });
 
   it('stays within its range and covers all of it across seeds', () => {
     const range = { low: 3, high: 6 };
     const lengths = Array.from({ length: 60 }, (_, seed) => {
-      const tiny = sleeper({ after: { doze: 'awake' } }, { doze: range, nap: FIXED });
-      return watch({ ...tiny, seed }).events.find(({ kind }) => kind === 'timerFired')?.at;
+      const config = sleeper({ after: { doze: 'awake' } }, { doze: range, nap: FIXED });
+      return runTiny({ ...config, seed }).events.find(({ kind }) => kind === 'timerFired')?.at;
     });
     expect(new Set(lengths)).toEqual(new Set([3, 4, 5, 6]));
   });
 
   it('is computed from the context after the step', () => {
-    const ofRounds: TimerRange = ({ rounds }) => ({
+    const rangeByRounds: TimerRange = ({ rounds }) => ({
       low: 1000 * Number(rounds),
       high: 1000 * Number(rounds),
     });
-    const tiny = sleeper({ entry: once, after: { doze: 'awake' } }, { doze: ofRounds, nap: FIXED });
-    expect(inShort(watch(tiny).events, 'timerFired')).toEqual(['1000 A/bed timerFired doze']);
+    const config = sleeper(
+      { entry: once, after: { doze: 'awake' } },
+      { doze: rangeByRounds, nap: FIXED },
+    );
+    expect(formatEvents(runTiny(config).events, 'timerFired')).toEqual([
+      '1000 A/bed timerFired doze',
+    ]);
   });
 });
 
-type Config = NonNullable<Parameters<typeof chart.createMachine>[0]['states']>[string];
+type Config = NonNullable<Parameters<typeof machineSetup.createMachine>[0]['states']>[string];
 
 /** Creates node A with this `asleep` state and these timers. */
 function sleeper(
   asleep: Config,
   timers: Readonly<Record<string, TimerRange>> = { doze: FIXED, nap: FIXED },
-): Tiny {
-  const machine = chart.createMachine({
+): TinyWorld {
+  const machine = machineSetup.createMachine({
     id: 'bed',
     context: { rounds: 0 },
     initial: 'asleep',
     states: { asleep, awake: {} },
   });
-  return { nodes: [nodeOf('A', 'bed', machine, timers)] };
+  return { nodes: [createNode('A', 'bed', machine, timers)] };
 }
 
 /** Adds node B, which pokes A after 0.5 ms by default. */
-function poked(tiny: Tiny, micros = 500): Tiny {
-  const machine = chartOf<Record<never, never>, Input>()().createMachine({
+function withPoke(config: TinyWorld, micros = 500): TinyWorld {
+  const machine = defineMachine<Record<never, never>, Input>()().createMachine({
     context: {},
     entry: send(() => ({ to: 'A/bed', type: 'poke' })),
   });
   const latency = { type: 'latency', latency: { shape: 'fixed', micros } } as const;
-  const nodes = [...tiny.nodes, nodeOf('B', 'finger', machine, {})];
+  const nodes = [...config.nodes, createNode('B', 'finger', machine, {})];
   return { nodes, network: { links: 'unordered', rules: [latency] } };
 }
 
-function nodeOf(
+function createNode(
   name: string,
   part: string,
   machine: AnyStateMachine,
@@ -153,6 +158,6 @@ function nodeOf(
   return defineNode(name, 'all', [definePart({ name: part, machine, timers, durable: [] })]);
 }
 
-function timersIn(text = '{}'): unknown {
+function parseTimers(text = '{}'): unknown {
   return (JSON.parse(text) as { timers: unknown }).timers;
 }

@@ -4,16 +4,16 @@
  * a pause makes them late.
  */
 import { assert } from '../base/assert.ts';
-import { between } from '../base/integers.ts';
+import { uniformBetween } from '../base/integers.ts';
 import type { Instant, Micros } from '../base/time.ts';
 import { later } from '../base/time.ts';
-import type { AgendaEntry } from './agenda.ts';
+import type { QueueEntry } from './event-queue.ts';
 import { monotonic, timeWhenClockReads } from './clock.ts';
-import type { ChartTimer } from './effects.ts';
-import { draftForPart, record, setData, tally } from './emit.ts';
+import type { MachineTimer } from './effects.ts';
+import { draftForPart, record, setData, countEvent } from './emit.ts';
 import type { PendingAction } from './perform.ts';
 import type { TimerName } from './interventions.ts';
-import { CLASS } from './order.ts';
+import { ACTION_CLASS } from './scheduler.ts';
 import { receive } from './inbox.ts';
 import { noteTimer } from './repeats.ts';
 import { readState } from './stepper.ts';
@@ -34,7 +34,7 @@ export interface TimerSlot {
   /** Number of times that the timer has been set. */
   times: number;
   /** Its entry in the event queue while it is running. */
-  entry: AgendaEntry<PendingAction> | null;
+  entry: QueueEntry<PendingAction> | null;
   /** Its input, after it has fired and until the input is handled. */
   fired: Mail | null;
   /** The latest `timerSet` event. */
@@ -43,31 +43,31 @@ export interface TimerSlot {
   due: Micros;
 }
 
-export function setTimer(world: World, asking: StepContext, timer: ChartTimer): void {
-  const { part } = asking;
-  const slot = slotOf(part, timer);
+export function setTimer(world: World, stepContext: StepContext, timer: MachineTimer): void {
+  const { part } = stepContext;
+  const slot = getSlot(part, timer);
   if (isArmed(slot)) clearSlot(world, slot);
-  const length = drawLength(world, slot);
+  const length = drawDuration(world, slot);
   const n = slot.times++;
   slot.fires = timer.fires;
-  slot.set = tellSet(world, asking.step, slot, { n, length });
+  slot.set = recordSet(world, stepContext.step, slot, { n, length });
   slot.due = monotonic(part.node.clock, world.now) + length;
   armWhenDue(world, slot);
-  if (world.faultSchedule.collisions.length > 0) collide(world, slot);
+  if (world.faultSchedule.collisions.length > 0) applyCollisions(world, slot);
 }
 
 /** Clearing a timer that has fired or was never set does nothing. */
-export function clearTimer(world: World, { part }: StepContext, timer: ChartTimer): void {
+export function clearTimer(world: World, { part }: StepContext, timer: MachineTimer): void {
   const slot = part.timers.get(timer.name)?.get(timer.key);
   if (slot && isArmed(slot)) clearSlot(world, slot);
 }
 
 /** Fires a timer. Its input goes through the inbox like a message. */
-export function fire(world: World, slot: TimerSlot): void {
+export function fireTimer(world: World, slot: TimerSlot): void {
   const { part, name, fires, key } = slot;
   slot.entry = null;
   noteTimer(world, part.node.name);
-  const cause = tellFired(world, slot);
+  const cause = recordFired(world, slot);
   const input = fires === name ? { type: name, key } : { type: fires };
   const mail: Mail = { part, input, type: name, cause, replyTo: null, request: '', timer: slot };
   slot.fired = mail;
@@ -84,19 +84,19 @@ export function dropTimers(part: PartState): void {
 }
 
 /** Reschedules a node's timers after its clock drift has changed. */
-export function replan(world: World, node: NodeState): void {
+export function rescheduleTimers(world: World, node: NodeState): void {
   for (const part of node.parts) {
     for (const slot of armedTimers(part)) {
       if (slot.entry === null) continue;
       slot.entry.cancelled = true;
       armWhenDue(world, slot);
-      if (world.faultSchedule.collisions.length > 0) collide(world, slot);
+      if (world.faultSchedule.collisions.length > 0) applyCollisions(world, slot);
     }
   }
 }
 
 /** Fires an armed timer now. Returns false if that setting of the timer is not armed. */
-export function hurry(world: World, name: TimerName): boolean {
+export function fireEarly(world: World, name: TimerName): boolean {
   const slot = findArmed(world, name);
   if (!slot?.entry) return false;
   slot.entry.cancelled = true;
@@ -111,7 +111,7 @@ export function armedTimers(part: PartState): TimerSlot[] {
 }
 
 /** Returns `part/timer`, or `part/timer#key` for a keyed timer. */
-export function labelOf({ part, name, key, fires }: TimerSlot): string {
+export function timerLabel({ part, name, key, fires }: TimerSlot): string {
   return fires === name && key !== '' ? `${part.name}/${name}#${key}` : `${part.name}/${name}`;
 }
 
@@ -119,11 +119,11 @@ function isArmed({ entry, fired }: TimerSlot): boolean {
   return entry !== null || fired !== null;
 }
 
-function slotOf(part: PartState, { name, key, fires }: ChartTimer): TimerSlot {
+function getSlot(part: PartState, { name, key, fires }: MachineTimer): TimerSlot {
   let keys = part.timers.get(name);
   if (!keys) part.timers.set(name, (keys = new Map()));
-  const known = keys.get(key);
-  if (known) return known;
+  const existing = keys.get(key);
+  if (existing) return existing;
   const slot: TimerSlot = {
     happens: 'timer',
     part,
@@ -142,13 +142,15 @@ function slotOf(part: PartState, { name, key, fires }: ChartTimer): TimerSlot {
   return slot;
 }
 
-function drawLength(world: World, slot: TimerSlot): Micros {
+function drawDuration(world: World, slot: TimerSlot): Micros {
   const { part, name, rngKey, times } = slot;
   const range = part.spec.timers[name];
   assert(range !== undefined && part.snapshot !== null, `a timer must have a range: ${name}`);
   const { low, high } =
     typeof range === 'function' ? range(readState(part.snapshot).context) : range;
-  return low === high ? low : between({ low, high }, world.choices.u32('timer', rngKey, times));
+  return low === high
+    ? low
+    : uniformBetween({ low, high }, world.choices.u32('timer', rngKey, times));
 }
 
 /**
@@ -162,9 +164,9 @@ function armWhenDue(world: World, slot: TimerSlot): void {
 
 function arm(world: World, slot: TimerSlot, moment: Instant): void {
   const { part } = slot;
-  const entry: AgendaEntry<PendingAction> = {
+  const entry: QueueEntry<PendingAction> = {
     at: moment,
-    class: CLASS.timer,
+    class: ACTION_CLASS.timer,
     target: part.node.index,
     source: part.index,
     seq: slot.times - 1,
@@ -179,10 +181,10 @@ function arm(world: World, slot: TimerSlot, moment: Instant): void {
 
 function clearSlot(world: World, slot: TimerSlot): void {
   if (slot.entry) slot.entry.cancelled = true;
-  if (slot.fired) takeBack(slot.part, slot.fired);
+  if (slot.fired) removeFromInbox(slot.part, slot.fired);
   slot.entry = null;
   slot.fired = null;
-  if (!world.recorder) return void tally(world);
+  if (!world.recorder) return void countEvent(world);
   const event = draftForPart(slot.part, world, 'timerCancelled', slot.name);
   event.peerPart = slot.key;
   event.cause = slot.set;
@@ -190,18 +192,18 @@ function clearSlot(world: World, slot: TimerSlot): void {
 }
 
 /** Removes a fired timer's input from the inbox before it is handled. */
-function takeBack({ thread }: PartState, fired: Mail): void {
-  const place = thread.inbox.indexOf(fired);
-  if (place >= 0) thread.inbox.splice(place, 1);
+function removeFromInbox({ thread }: PartState, fired: Mail): void {
+  const index = thread.inbox.indexOf(fired);
+  if (index >= 0) thread.inbox.splice(index, 1);
 }
 
-function tellSet(
+function recordSet(
   world: World,
   cause: number,
   slot: TimerSlot,
   { n, length }: { readonly n: number; readonly length: Micros },
 ): number {
-  if (!world.recorder) return tally(world);
+  if (!world.recorder) return countEvent(world);
   const event = draftForPart(slot.part, world, 'timerSet', slot.name);
   event.peerPart = slot.key;
   event.cause = cause;
@@ -209,16 +211,18 @@ function tellSet(
   return record(world, setData(event, { length }));
 }
 
-function tellFired(world: World, slot: TimerSlot): number {
-  if (!world.recorder) return tally(world);
+function recordFired(world: World, slot: TimerSlot): number {
+  if (!world.recorder) return countEvent(world);
   const event = draftForPart(slot.part, world, 'timerFired', slot.name);
   event.peerPart = slot.key;
   event.cause = slot.set;
   return record(world, event);
 }
 
-/** Applies `collide` interventions by moving the later timer to the earlier one's instant. */
-function collide(world: World, slot: TimerSlot): void {
+/**
+ * Applies `applyCollisions` interventions by moving the later timer to the earlier one's instant.
+ */
+function applyCollisions(world: World, slot: TimerSlot): void {
   if (world.core !== null) return;
   for (const intent of world.faultSchedule.collisions) {
     const [one, other] = intent.timers.map((name) => findArmed(world, name));

@@ -2,16 +2,22 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ratio } from '../base/integers.ts';
-import { HIGHEST_SEED, keyedLuck } from '../base/luck.ts';
+import { MAX_SEED, keyedRng } from '../base/rng.ts';
 import { ms } from '../base/time.ts';
 import { heal, oneWay, type Fault } from '../network/faults.ts';
 import type { Network, Rule } from '../network/rules.ts';
 import { pal } from '../network/testing/pals.ts';
-import { inShort, INSTANT, watch, type Tiny, type Watched } from '../testing/tiny.ts';
-import { watchTwice } from '../testing/twice.ts';
+import {
+  formatEvents,
+  INSTANT,
+  runTiny,
+  type TinyWorld,
+  type ObservedRun,
+} from '../testing/tiny.ts';
+import { runTinyTwice } from '../testing/twice.ts';
 import type { TraceEvent } from './event.ts';
 import type { Intervention } from './interventions.ts';
-import type { Chosen, Pending } from './order.ts';
+import type { SchedulerChoice, PendingEntry } from './scheduler.ts';
 import { at } from './script.ts';
 import { standardStepper } from './stepper.ts';
 import { runWorld } from './run-world.ts';
@@ -22,16 +28,16 @@ const slow: Rule = { type: 'latency', latency: { shape: 'fixed', micros: ms(5) }
 describe('under any faults, a message', () => {
   it('is delivered once, lost once or still in flight', () => {
     fc.assert(
-      fc.property(anyTrouble(), (tiny) => {
-        const { events } = watchTwice(tiny);
+      fc.property(anyWorld(), (config) => {
+        const { events } = runTinyTwice(config);
         const ends = new Map<string, string[]>();
-        for (const event of events.filter(isFate)) {
-          const name = nameOf(event);
+        for (const event of events.filter(isFinalEvent)) {
+          const name = messageId(event);
           ends.set(name, [...(ends.get(name) ?? []), event.kind]);
         }
         for (const [name, kinds] of ends) expect([name, kinds]).toEqual([name, [kinds[0]]]);
         const begun = events.filter(({ kind }) => kind === 'send' || kind === 'duplicate');
-        const sent = new Set(begun.map(nameOf));
+        const sent = new Set(begun.map(messageId));
         for (const name of ends.keys()) expect(sent).toContain(name);
       }),
       { numRuns: 30 },
@@ -40,14 +46,14 @@ describe('under any faults, a message', () => {
 
   it('keeps its order on a connection', () => {
     fc.assert(
-      fc.property(anyTrouble('ordered'), (tiny) => {
-        const { events } = watchTwice(tiny);
+      fc.property(anyWorld('ordered'), (config) => {
+        const { events } = runTinyTwice(config);
         const sent = events.filter(({ kind }) => kind === 'send');
-        const place = new Map(sent.map((event, index) => [event.index, index]));
+        const sendIndex = new Map(sent.map((event, index) => [event.index, index]));
         const links = new Map<string, number>();
         for (const event of events.filter(({ kind, copy }) => kind === 'deliver' && copy === 0)) {
           const link = `${event.peer}>${event.node}`;
-          const mine = place.get(event.cause) ?? -1;
+          const mine = sendIndex.get(event.cause) ?? -1;
           expect(mine).toBeGreaterThan(links.get(link) ?? -1);
           links.set(link, mine);
         }
@@ -58,9 +64,9 @@ describe('under any faults, a message', () => {
 
   it('is not delivered over a broken connection or to a crashed node', () => {
     fc.assert(
-      fc.property(anyTrouble(), (tiny) => {
+      fc.property(anyWorld(), (config) => {
         const down = new Set<string>();
-        for (const { kind, node, peer } of watchTwice(tiny).events) {
+        for (const { kind, node, peer } of runTinyTwice(config).events) {
           if (kind === 'crash') down.add(node);
           if (kind === 'restart') down.delete(node);
           if (kind === 'linkDown') down.add(`${node}-${peer}`);
@@ -76,19 +82,19 @@ describe('under any faults, a message', () => {
 
   it('has the same outcome without a recorder', () => {
     fc.assert(
-      fc.property(anyTrouble(), (tiny) => {
-        const { outcome } = watchTwice(tiny);
-        const unseen = runWorld({
-          nodes: tiny.nodes,
-          network: tiny.network ?? INSTANT,
-          script: tiny.script ?? [],
-          interventions: tiny.interventions ?? [],
+      fc.property(anyWorld(), (config) => {
+        const { outcome } = runTinyTwice(config);
+        const unrecorded = runWorld({
+          nodes: config.nodes,
+          network: config.network ?? INSTANT,
+          script: config.script ?? [],
+          interventions: config.interventions ?? [],
           bounds: BOUNDS,
-          choices: keyedLuck(tiny.seed ?? 1),
+          choices: keyedRng(config.seed ?? 1),
           stepper: standardStepper(),
           recorder: null,
         });
-        expect(unseen).toEqual(outcome);
+        expect(unrecorded).toEqual(outcome);
       }),
       { numRuns: 30 },
     );
@@ -101,13 +107,13 @@ describe('an intervention', () => {
   it('delivers a held message exactly once', () => {
     const deliver: Intervention = { do: 'deliver', at: ms(8), ...a };
     for (const links of ['ordered', 'unordered'] as const) {
-      const run = watch({
+      const run = runTiny({
         nodes: [pal('A', ['0 B a', '1 B b']), pal('B')],
         network: { links, rules: [slow] },
         script: [at(0, { type: 'clog' }), at(ms(20), { type: 'unclog' })],
         interventions: [deliver],
       });
-      expect(inShort(run.events, 'deliver')).toEqual([
+      expect(formatEvents(run.events, 'deliver')).toEqual([
         '8000 B/album deliver a',
         '20000 B/album deliver b',
       ]);
@@ -117,20 +123,20 @@ describe('an intervention', () => {
 
   it('cannot deliver a message before it is sent or after it has arrived', () => {
     for (const time of [0, 12]) {
-      const run = watch({
+      const run = runTiny({
         nodes: [pal('A', ['1 B a']), pal('B')],
         network: { links: 'unordered', rules: [slow] },
         interventions: [{ do: 'deliver', at: ms(time), ...a }],
       });
       expect(run.outcome.acted.size).toBe(0);
-      expect(inShort(run.events, 'deliver')).toEqual(['6000 B/album deliver a']);
+      expect(formatEvents(run.events, 'deliver')).toEqual(['6000 B/album deliver a']);
     }
   });
 
   it('makes two last messages wait for the others, then for each other', () => {
     const last = (from: string): Intervention => ({ do: 'last', ...a, from });
     const nodes = ['A', 'C', 'D'].map((name, i) => pal(name, [`${i} B a`, `${i + 4} B b`]));
-    const run = watch({
+    const run = runTiny({
       nodes: [...nodes, pal('B')],
       network: { links: 'unordered', rules: [slow] },
       interventions: [last('A'), last('C')],
@@ -147,13 +153,13 @@ describe('an intervention', () => {
   });
 
   it('does not make a last message wait for held messages', () => {
-    const run = watch({
+    const run = runTiny({
       nodes: [pal('A', ['0 B a']), pal('C', ['0 B b']), pal('D', ['1 B c']), pal('B')],
       network: { links: 'unordered', rules: [slow] },
       script: [at(0, { type: 'clog', from: 'C' }), at(ms(6) - 1, { type: 'clog', from: 'D' })],
       interventions: [{ do: 'last', ...a }],
     });
-    expect(inShort(run.events, 'deliver', 'delay')).toEqual([
+    expect(formatEvents(run.events, 'deliver', 'delay')).toEqual([
       '5000 B/album delay a you',
       '5000 B/album delay b clog',
       '6000 B/album delay c clog',
@@ -163,17 +169,17 @@ describe('an intervention', () => {
 
   it('drops every reply in its interval, and no other message', () => {
     const replyLoss: Intervention = { do: 'loseReplies', from: ms(10), until: ms(25), to: 'A' };
-    const run = watch({
+    const run = runTiny({
       nodes: [pal('A', ['0 B ask', '5 B ask', '12 B ask', '16 B ask']), pal('B', ['6 A x'])],
       network: { links: 'unordered', rules: [slow] },
       interventions: [replyLoss],
     });
-    expect(inShort(run.events, 'lose')).toEqual([
+    expect(formatEvents(run.events, 'lose')).toEqual([
       '10000 A/pen lose answer you',
       '15000 A/pen lose answer you',
       '22000 A/pen lose answer you',
     ]);
-    expect(inShort(run.events, 'deliver').filter((line) => line.includes('A/'))).toEqual([
+    expect(formatEvents(run.events, 'deliver').filter((line) => line.includes('A/'))).toEqual([
       '11000 A/album deliver x',
       '26000 A/pen deliver answer',
     ]);
@@ -192,18 +198,18 @@ describe('when the scheduler chooses delivery outcomes', () => {
     const intervention: Intervention = { do: 'drop', from: 'A', to: 'B', type: 'a', n: 0, copy: 0 };
     for (const links of ['ordered', 'unordered'] as const) {
       const network: Network = { links, rules: everything };
-      const run = chosen({ nodes, network, interventions: [intervention] }, {});
-      expect(typesOf(run, 'deliver')).toEqual(['a', 'b']);
+      const run = runWithOutcomes({ nodes, network, interventions: [intervention] }, {});
+      expect(eventTypes(run, 'deliver')).toEqual(['a', 'b']);
       expect(run.draws.filter((draw) => !draw.startsWith('timer'))).toEqual([]);
     }
   });
 
   it('losing a message breaks an ordered link but not a datagram link', () => {
     const lose = { 'A>B:a#0~0': 'lose' } as const;
-    const alone = chosen({ nodes, network: { links: 'unordered', rules: [] } }, lose);
-    expect(typesOf(alone, 'lose', 'deliver')).toEqual(['a', 'b']);
-    const broken = chosen({ nodes, network: { links: 'ordered', rules: [] } }, lose);
-    expect(typesOf(broken, 'deliver')).toEqual([]);
+    const alone = runWithOutcomes({ nodes, network: { links: 'unordered', rules: [] } }, lose);
+    expect(eventTypes(alone, 'lose', 'deliver')).toEqual(['a', 'b']);
+    const broken = runWithOutcomes({ nodes, network: { links: 'ordered', rules: [] } }, lose);
+    expect(eventTypes(broken, 'deliver')).toEqual([]);
     expect(broken.events.filter(({ kind }) => kind === 'lose').map(({ why }) => why)).toEqual([
       'loss',
       'reset',
@@ -212,15 +218,15 @@ describe('when the scheduler chooses delivery outcomes', () => {
 
   it('a duplicate becomes a separate entry', () => {
     const network: Network = { links: 'unordered', rules: [] };
-    const run = chosen({ nodes, network }, { 'A>B:a#0~0': 'duplicate' });
-    expect(typesOf(run, 'deliver').toSorted()).toEqual(['a', 'a', 'b']);
+    const run = runWithOutcomes({ nodes, network }, { 'A>B:a#0~0': 'duplicate' });
+    expect(eventTypes(run, 'deliver').toSorted()).toEqual(['a', 'a', 'b']);
   });
 });
 
 // Random worlds.
 
 const links = fc.constantFrom('ordered', 'unordered');
-function anyTrouble(kind?: Network['links']): fc.Arbitrary<Tiny> {
+function anyWorld(kind?: Network['links']): fc.Arbitrary<TinyWorld> {
   const names = ['A', 'B', 'C'];
   const node = fc.constantFrom(...names);
   const someEnds = { requiredKeys: ['type'] } satisfies { requiredKeys: ['type'] };
@@ -288,7 +294,7 @@ function anyTrouble(kind?: Network['links']): fc.Arbitrary<Tiny> {
       rules: fc.array(rule, { maxLength: 4 }),
       faults: fc.array(fc.tuple(fc.nat(ms(70)), fault), { maxLength: 8 }),
       interventions: fc.array(intervention, { maxLength: 4 }),
-      seed: fc.integer({ min: 0, max: HIGHEST_SEED }),
+      seed: fc.integer({ min: 0, max: MAX_SEED }),
     })
     .map(({ mail, kind, rules, faults, interventions, seed }) => ({
       nodes: names.map((name, i) => pal(name, mail[i])),
@@ -301,23 +307,26 @@ function anyTrouble(kind?: Network['links']): fc.Arbitrary<Tiny> {
 }
 
 /** Always takes the earliest entry, and applies the given outcomes to the named messages. */
-function chosen(tiny: Tiny, fates: Readonly<Record<string, 'lose' | 'duplicate'>>): Watched {
-  const next = (pending: readonly Pending[]): Chosen | null => {
+function runWithOutcomes(
+  config: TinyWorld,
+  outcomes: Readonly<Record<string, 'lose' | 'duplicate'>>,
+): ObservedRun {
+  const next = (pending: readonly PendingEntry[]): SchedulerChoice | null => {
     const [first] = pending;
-    return first ? { entry: 0, fate: fates[first.name] ?? 'deliver' } : null;
+    return first ? { entry: 0, fate: outcomes[first.name] ?? 'deliver' } : null;
   };
-  return watch({ ...tiny, order: { next } });
+  return runTiny({ ...config, order: { next } });
 }
 
-function isFate({ kind }: TraceEvent): boolean {
+function isFinalEvent({ kind }: TraceEvent): boolean {
   return kind === 'deliver' || kind === 'lose';
 }
 
 /** Identifies the message copy that an event refers to. */
-function nameOf({ kind, node, peer, type, n, copy }: TraceEvent): string {
+function messageId({ kind, node, peer, type, n, copy }: TraceEvent): string {
   return `${kind === 'send' ? `${node}>${peer}` : `${peer}>${node}`} ${type} ${n} ${copy}`;
 }
 
-function typesOf({ events }: Watched, ...kinds: readonly TraceEvent['kind'][]): string[] {
+function eventTypes({ events }: ObservedRun, ...kinds: readonly TraceEvent['kind'][]): string[] {
   return events.filter(({ kind }) => kinds.includes(kind)).map(({ type }) => type);
 }

@@ -14,14 +14,14 @@ import { later, type Instant, type Micros } from '../base/time.ts';
 import { utf8Length } from '../base/utf8.ts';
 import {
   drawOffset,
-  fateOf,
-  luckKey,
+  decideOutcome,
+  messageRngKey,
   transmissionTime,
-  travelTime,
-  type Fate,
-} from '../network/fate.ts';
+  drawTravelTime,
+  type DeliveryOutcome,
+} from '../network/delivery-outcome.ts';
 import type { NetworkIntervention, MessageName } from '../network/interventions.ts';
-import type { AddressedMessage } from './carry-out.ts';
+import type { AddressedMessage } from './run-effects.ts';
 import {
   clearStall,
   isConnected,
@@ -31,33 +31,33 @@ import {
   severAll,
   severLink,
 } from './connections.ts';
-import { draft, estimateBytes, record, tally } from './emit.ts';
+import { draft, estimateBytes, record, countEvent } from './emit.ts';
 import type { Reason } from './event.ts';
 import {
   blockSender,
   cancelArrival,
-  forget,
-  leave,
-  lose,
+  releaseWaiters,
+  leaveLink,
+  recordLoss,
   makeRoom,
-  planArrival,
+  scheduleArrival,
   recordDelay,
   recordTransit,
-  remove,
+  removeFlight,
 } from './flights.ts';
 import {
-  append,
-  counterFor,
-  everyLink,
-  interventionOnFlight,
-  knownLink,
-  linkBetween,
-  refresh,
-  underwayOn,
+  appendFlight,
+  getTypeCounter,
+  listLinks,
+  nextFlightIntervention,
+  findLink,
+  getLink,
+  refreshLink,
+  listInFlight,
   type Flight,
   type LinkState,
 } from './links.ts';
-import type { ChosenFate } from './order.ts';
+import type { ChosenOutcome } from './scheduler.ts';
 import { receive } from './inbox.ts';
 import type { Mailbox, NodeState, PartState, World } from './world.ts';
 
@@ -65,13 +65,13 @@ import type { Mailbox, NodeState, PartState, World } from './world.ts';
  * Sends a message. Returns false without sending if a full link blocks the sender. The thread then
  * resumes when there is room.
  */
-export function post(
+export function postMessage(
   world: World,
   part: PartState,
   message: AddressedMessage,
   cause: number,
 ): boolean {
-  const link = linkBetween(world, part.node, message.to.node);
+  const link = getLink(world, part.node, message.to.node);
   const { ordered, capacity } = link.behaviour;
   const isUp = !ordered || isConnected(world, link, cause);
   const isFull = isUp && capacity !== null && link.inFlight >= capacity.messages;
@@ -81,9 +81,9 @@ export function post(
   }
   const flight = newFlight(world, link, part, message);
   world.bytes += estimateBytes(message.payload);
-  flight.sent = world.recorder ? tellSent(world, flight, cause) : tally(world);
-  if (!isUp) lose(world, flight, 'reset');
-  else if (isFull && capacity.whenFull === 'drop newest') lose(world, flight, 'full');
+  flight.sent = world.recorder ? recordSend(world, flight, cause) : countEvent(world);
+  if (!isUp) recordLoss(world, flight, 'reset');
+  else if (isFull && capacity.whenFull === 'drop newest') recordLoss(world, flight, 'full');
   else {
     if (isFull) dropOldest(world, link);
     depart(world, flight);
@@ -95,23 +95,23 @@ export function post(
 export function arrive(world: World, flight: Flight): void {
   const { link } = flight;
   flight.entry = null;
-  refresh(world, link);
+  refreshLink(world, link);
   const intervention =
-    link.mayIntervene && world.core === null ? interventionOnFlight(world, flight) : null;
-  const fate = fateOf(link, intervention, world.choices, flight);
-  switch (fate.type) {
+    link.mayIntervene && world.core === null ? nextFlightIntervention(world, flight) : null;
+  const outcome = decideOutcome(link, intervention, world.choices, flight);
+  switch (outcome.type) {
     case 'pass':
     case 'duplicate':
-      return land(world, flight, fate, intervention);
+      return deliverFlight(world, flight, outcome, intervention);
     case 'lose':
-      if (fate.why === 'you') noteIntervention(world, flight, intervention);
-      return getLost(world, flight, fate.why);
+      if (outcome.why === 'you') noteIntervention(world, flight, intervention);
+      return dropFlight(world, flight, outcome.why);
     case 'reset':
       noteIntervention(world, flight, intervention);
-      return breakAt(world, flight, 'you');
+      return dropAndReset(world, flight, 'you');
     case 'delay':
-      if (fate.why === 'you') noteIntervention(world, flight, intervention);
-      return keepBack(world, flight, fate.why, fate.by);
+      if (outcome.why === 'you') noteIntervention(world, flight, intervention);
+      return delayFlight(world, flight, outcome.why, outcome.by);
     case 'last':
       noteIntervention(world, flight, intervention);
       return awaitOthers(world, flight);
@@ -119,16 +119,17 @@ export function arrive(world: World, flight: Flight): void {
 }
 
 /** Applies an outcome chosen by the scheduler, bypassing rules and interventions. */
-export function arriveAs(world: World, flight: Flight, fate: ChosenFate): void {
+export function arriveWithOutcome(world: World, flight: Flight, outcome: ChosenOutcome): void {
   flight.entry = null;
-  refresh(world, flight.link);
-  if (fate !== 'lose') return land(world, flight, fate === 'deliver' ? PASS : DOUBLED, null);
-  if (flight.link.behaviour.ordered) return breakAt(world, flight, 'loss');
-  getLost(world, flight, 'loss');
+  refreshLink(world, flight.link);
+  if (outcome !== 'lose')
+    return deliverFlight(world, flight, outcome === 'deliver' ? PASS : DUPLICATE, null);
+  if (flight.link.behaviour.ordered) return dropAndReset(world, flight, 'loss');
+  dropFlight(world, flight, 'loss');
 }
 
-const PASS: Fate = { type: 'pass' };
-const DOUBLED: Fate = { type: 'duplicate', why: '' };
+const PASS: DeliveryOutcome = { type: 'pass' };
+const DUPLICATE: DeliveryOutcome = { type: 'duplicate', why: '' };
 
 /**
  * Delivers a message now for an intervention, ignoring partitions and clogs. On an ordered link,
@@ -136,43 +137,43 @@ const DOUBLED: Fate = { type: 'duplicate', why: '' };
  */
 export function deliverNow(world: World, name: MessageName): boolean {
   const [from, to] = [world.byName.get(name.from), world.byName.get(name.to)];
-  const link = from && to ? knownLink(world, from, to) : undefined;
-  const flight = link && find(link, name);
+  const link = from && to ? findLink(world, from, to) : undefined;
+  const flight = link && findFlight(link, name);
   if (!link || !flight) return false;
-  refresh(world, link);
-  const before = link.behaviour.ordered ? underwayOn(link) : [flight];
+  refreshLink(world, link);
+  const before = link.behaviour.ordered ? listInFlight(link) : [flight];
   for (const one of before) {
     if (flight.gone) break;
     if (one.gone) continue;
     cancelArrival(one);
-    land(world, one, PASS, null);
+    deliverFlight(world, one, PASS, null);
   }
   return true;
 }
 
 /** Releases the messages that only the partitions were holding, and reconnects. */
-export function wallsFell(world: World, cause: number): void {
-  for (const link of everyLink(world)) release(world, link);
+export function partitionsHealed(world: World, cause: number): void {
+  for (const link of listLinks(world)) release(world, link);
   reconnect(world, cause);
 }
 
 /** Releases the messages on links that are no longer clogged. */
 export function clogsChanged(world: World): void {
-  for (const link of everyLink(world)) release(world, link);
+  for (const link of listLinks(world)) release(world, link);
 }
 
 /** Unblocks waiting senders on links whose capacity has grown. */
 export function rulesChanged(world: World): void {
-  for (const link of everyLink(world)) {
+  for (const link of listLinks(world)) {
     if (link.waiting.length === 0) continue;
-    refresh(world, link);
+    refreshLink(world, link);
     makeRoom(world, link);
   }
 }
 
 /** Releases all messages and senders within the core when liveness mode starts. */
 export function healCore(world: World, cause: number): void {
-  for (const link of everyLink(world)) {
+  for (const link of listLinks(world)) {
     release(world, link);
     makeRoom(world, link);
   }
@@ -180,8 +181,8 @@ export function healCore(world: World, cause: number): void {
 }
 
 /** Breaks a crashed node's connections and forgets its blocked senders. */
-export function nodeDied(world: World, node: NodeState, cause: number): void {
-  for (const link of everyLink(world)) if (link.from === node) link.waiting.length = 0;
+export function nodeCrashed(world: World, node: NodeState, cause: number): void {
+  for (const link of listLinks(world)) if (link.from === node) link.waiting.length = 0;
   severAll(world, node, cause);
 }
 
@@ -197,8 +198,8 @@ function newFlight(
   part: PartState,
   { to, type, payload, request, replyTo, reply }: AddressedMessage,
 ): Flight {
-  const kind = counterFor(link, type);
-  const isRead = world.recorder !== null && !world.spec.skipPayloadText;
+  const kind = getTypeCounter(link, type);
+  const needsText = world.recorder !== null && !world.spec.skipPayloadText;
   return {
     happens: 'deliver',
     link,
@@ -212,7 +213,7 @@ function newFlight(
     copy: 0,
     request,
     payload,
-    text: isRead || link.behaviour.bytesPerSecond !== null ? canonical(payload) : '',
+    text: needsText || link.behaviour.bytesPerSecond !== null ? canonical(payload) : '',
     sent: -1,
     seq: link.sent++,
     rngKey: kind.key,
@@ -227,7 +228,7 @@ function newFlight(
   };
 }
 
-function tellSent(world: World, flight: Flight, cause: number): number {
+function recordSend(world: World, flight: Flight, cause: number): number {
   const { link } = flight;
   const event = draft(world, 'send', flight.type, cause);
   event.node = link.from.name;
@@ -245,18 +246,18 @@ function tellSent(world: World, flight: Flight, cause: number): number {
 function depart(world: World, flight: Flight): void {
   const { link } = flight;
   const { behaviour } = link;
-  append(flight);
+  appendFlight(flight);
   link.offset ??= drawOffset(behaviour, world.choices, link.name);
-  const travels = link.offset + travelTime(behaviour, world.choices, flight);
-  flight.due = later(leavesAt(world, flight), travels);
-  if (!behaviour.ordered || link.first === flight) planArrival(world, flight, flight.due);
+  const latency = link.offset + drawTravelTime(behaviour, world.choices, flight);
+  flight.due = later(transmit(world, flight), latency);
+  if (!behaviour.ordered || link.first === flight) scheduleArrival(world, flight, flight.due);
 }
 
 /**
  * Returns the time at which transmission ends. A link transmits one message at a time. A message's
  * size is its canonical payload plus its type.
  */
-function leavesAt(world: World, { link, text, type }: Flight): Instant {
+function transmit(world: World, { link, text, type }: Flight): Instant {
   const { bytesPerSecond } = link.behaviour;
   if (bytesPerSecond === null) return world.now;
   const begins = link.freeAt > world.now ? link.freeAt : world.now;
@@ -268,77 +269,84 @@ function leavesAt(world: World, { link, text, type }: Flight): Instant {
 }
 
 function dropOldest(world: World, link: LinkState): void {
-  if (link.first !== null) getLost(world, link.first, 'full');
+  if (link.first !== null) dropFlight(world, link.first, 'full');
 }
 
-function getLost(world: World, flight: Flight, why: Reason): void {
-  lose(world, flight, why);
-  leave(world, flight);
+function dropFlight(world: World, flight: Flight, why: Reason): void {
+  recordLoss(world, flight, why);
+  leaveLink(world, flight);
 }
 
 // Delivery.
 
 /** Delivers a message to its node, or drops it if the node is down or the instance is closed. */
-function land(
+function deliverFlight(
   world: World,
   flight: Flight,
-  fate: Fate,
+  outcome: DeliveryOutcome,
   intervention: NetworkIntervention | null,
 ): void {
   const { link } = flight;
   if (link.stalled !== null) clearStall(world, link);
-  const part = link.to.running ? partOf(link.to, flight.toPart) : null;
-  if (part === null) return getLost(world, flight, link.to.running ? 'closed' : 'down');
-  const cause = world.recorder ? recordTransit(world, flight, 'deliver', '') : tally(world);
-  if (fate.type === 'duplicate') {
-    if (fate.why === 'you') noteIntervention(world, flight, intervention);
-    double(world, flight, fate.why);
+  const part = link.to.running ? findReceiver(link.to, flight.toPart) : null;
+  if (part === null) return dropFlight(world, flight, link.to.running ? 'closed' : 'down');
+  const cause = world.recorder ? recordTransit(world, flight, 'deliver', '') : countEvent(world);
+  if (outcome.type === 'duplicate') {
+    if (outcome.why === 'you') noteIntervention(world, flight, intervention);
+    duplicateFlight(world, flight, outcome.why);
   }
   // After duplicating, so that the copy takes the room before a blocked sender does.
-  leave(world, flight);
+  leaveLink(world, flight);
   const { type, payload, replyTo, request } = flight;
   // Spread the payload last. The opposite order is 50 times slower in V8.
   const input = {
     type,
     from: link.from.name,
     request,
-    replyTo: addressOf(replyTo, flight.fromPart),
+    replyTo: formatAddress(replyTo, flight.fromPart),
     ...payload,
   };
   receive(world, part.thread, { part, input, type, cause, replyTo, request, timer: null });
 }
 
 /** Returns the receiving part, or null for an instance that is not open. */
-function partOf(node: NodeState, name: string): PartState | null {
+function findReceiver(node: NodeState, name: string): PartState | null {
   for (const part of node.parts) if (part.name === name) return part;
   assert(name.includes('#'), `a message must have an existing receiver: ${node.name}/${name}`);
   return null;
 }
 
-function addressOf({ node, part }: Mailbox, sender: PartState): string {
+function formatAddress({ node, part }: Mailbox, sender: PartState): string {
   return node === sender.node && part === sender.name ? sender.address : `${node.name}/${part}`;
 }
 
 /** Sends a duplicate of a message that has just arrived, with its own latency. */
-function double(world: World, flight: Flight, why: '' | 'you'): void {
+function duplicateFlight(world: World, flight: Flight, why: '' | 'you'): void {
   const copies = (flight.kind.copies ??= new Map());
   const copy = (copies.get(flight.n) ?? 0) + 1;
   copies.set(flight.n, copy);
-  const luck = luckKey(flight.kind.key, copy, 0);
-  const afresh = { attempts: 0, applied: 0, held: false, gone: false, before: null, after: null };
-  const twin = { ...flight, copy, rngKey: luck, ...afresh };
-  if (world.recorder) recordTransit(world, twin, 'duplicate', why);
-  else tally(world);
-  depart(world, twin);
+  const rngKey = messageRngKey(flight.kind.key, copy, 0);
+  const resetFields = {
+    attempts: 0,
+    applied: 0,
+    held: false,
+    gone: false,
+    before: null,
+    after: null,
+  };
+  const duplicate = { ...flight, copy, rngKey, ...resetFields };
+  if (world.recorder) recordTransit(world, duplicate, 'duplicate', why);
+  else countEvent(world);
+  depart(world, duplicate);
 }
 
 /** An ordered link cannot lose a single message, so dropping one breaks the connection. */
-function breakAt(world: World, flight: Flight, why: 'you' | 'loss'): void {
-  remove(world, flight);
-  severLink(world, flight.link, lose(world, flight, why));
+function dropAndReset(world: World, flight: Flight, why: 'you' | 'loss'): void {
+  removeFlight(world, flight);
+  severLink(world, flight.link, recordLoss(world, flight, why));
 }
 
-function keepBack(
+function delayFlight(
   world: World,
   flight: Flight,
   why: 'retransmission' | 'partition' | 'clog' | 'you',
@@ -347,23 +355,25 @@ function keepBack(
   const { link } = flight;
   if (why === 'retransmission') {
     flight.attempts++;
-    flight.rngKey = luckKey(flight.kind.key, flight.copy, flight.attempts);
+    flight.rngKey = messageRngKey(flight.kind.key, flight.copy, flight.attempts);
   }
   const event = recordDelay(world, flight, why, by);
-  if (by !== null) return planArrival(world, flight, later(world.now, by));
+  if (by !== null) return scheduleArrival(world, flight, later(world.now, by));
   flight.held = true;
   if (link.behaviour.ordered) markStalled(world, link, event);
   if (world.transport.heldToLast.length === 0) return;
-  for (const one of link.behaviour.ordered ? underwayOn(link) : [flight]) forget(world, one);
+  for (const one of link.behaviour.ordered ? listInFlight(link) : [flight])
+    releaseWaiters(world, one);
 }
 
 /** Releases held messages that nothing blocks any longer, in send order. */
 function release(world: World, link: LinkState): void {
-  refresh(world, link);
+  refreshLink(world, link);
   const { ordered } = link.behaviour;
   if (link.clogged || (ordered && link.partitioned)) return;
   if (link.stalled !== null) clearStall(world, link);
-  for (const flight of underwayOn(link)) if (flight.held) planArrival(world, flight, world.now);
+  for (const flight of listInFlight(link))
+    if (flight.held) scheduleArrival(world, flight, world.now);
 }
 
 // Interventions.
@@ -383,21 +393,21 @@ function noteIntervention(
  * themselves waiting to be last.
  */
 function awaitOthers(world: World, flight: Flight): void {
-  const awaits = everyLink(world).flatMap((link) => rivalsOn(link, flight));
+  const awaits = listLinks(world).flatMap((link) => listCompetingFlights(link, flight));
   if (awaits.length === 0) return arrive(world, flight);
   recordDelay(world, flight, 'you', null);
   world.transport.heldToLast.push({ flight, awaits: new Set(awaits) });
 }
 
-function rivalsOn(link: LinkState, flight: Flight): Flight[] {
+function listCompetingFlights(link: LinkState, flight: Flight): Flight[] {
   if (link.to !== flight.link.to) return [];
   const { ordered } = link.behaviour;
-  if (!ordered) return underwayOn(link).filter(({ entry }) => entry !== null);
-  return link === flight.link || link.first?.entry === null ? [] : underwayOn(link);
+  if (!ordered) return listInFlight(link).filter(({ entry }) => entry !== null);
+  return link === flight.link || link.first?.entry === null ? [] : listInFlight(link);
 }
 
-function find(link: LinkState, { type, n, copy }: MessageName): Flight | undefined {
-  return underwayOn(link).find(
+function findFlight(link: LinkState, { type, n, copy }: MessageName): Flight | undefined {
+  return listInFlight(link).find(
     (flight) => flight.type === type && flight.n === n && flight.copy === copy,
   );
 }

@@ -5,23 +5,23 @@ import type { AnyStateMachine } from 'xstate';
 import { compareNames } from '../base/names.ts';
 import { ms } from '../base/time.ts';
 import { anyGossip } from '../testing/gossip.ts';
-import { inShort, watch, type Tiny } from '../testing/tiny.ts';
-import { watchTwice } from '../testing/twice.ts';
-import { buffersOf, type TraceData } from '../trace/columns.ts';
-import { begin, call, chartOf, end, send } from './chart.ts';
+import { formatEvents, runTiny, type TinyWorld } from '../testing/tiny.ts';
+import { runTinyTwice } from '../testing/twice.ts';
+import { getBuffers, type TraceData } from '../trace/columns.ts';
+import { begin, call, defineMachine, end, send } from './machine.ts';
 import { defineNode, definePart, type NodeSpec } from './part.ts';
 
-type Word = { readonly type: string };
-type Nothing = Record<never, never>;
-const words = chartOf<Nothing, Word>()('soon');
+type AnyInput = { readonly type: string };
+type EmptyContext = Record<never, never>;
+const machineSetup = defineMachine<EmptyContext, AnyInput>()('soon');
 
 describe('the same spec', () => {
   it('gives the same run', () => {
     fc.assert(
-      fc.property(anyGossip(), (tiny) => {
-        const [one, other] = [watch(tiny), watch(tiny)];
+      fc.property(anyGossip(), (config) => {
+        const [one, other] = [runTiny(config), runTiny(config)];
         expect(other.fingerprint).toBe(one.fingerprint);
-        expect(bytesOf(other.trace.data)).toBe(bytesOf(one.trace.data));
+        expect(serializeTrace(other.trace.data)).toBe(serializeTrace(one.trace.data));
       }),
       { numRuns: 12 },
     );
@@ -29,19 +29,21 @@ describe('the same spec', () => {
 
   it('with its nodes in another order gives the same run except for lanes', () => {
     fc.assert(
-      fc.property(anyGossip(), (tiny) => {
-        const one = watchTwice(tiny);
-        const other = watch({ ...tiny, nodes: tiny.nodes.toReversed() });
+      fc.property(anyGossip(), (config) => {
+        const one = runTinyTwice(config);
+        const other = runTiny({ ...config, nodes: config.nodes.toReversed() });
         expect(other.fingerprint).toBe(one.fingerprint);
-        expect(bytesOf(withoutLanes(other.trace.data))).toBe(bytesOf(withoutLanes(one.trace.data)));
+        expect(serializeTrace(withoutLanes(other.trace.data))).toBe(
+          serializeTrace(withoutLanes(one.trace.data)),
+        );
       }),
       { numRuns: 12 },
     );
   });
 
   it('with another seed gives another run', () => {
-    const [tiny] = fc.sample(anyGossip(), 1);
-    const prints = [1, 2, 3, 4].map((seed) => watch({ ...tiny!, seed }).fingerprint);
+    const [config] = fc.sample(anyGossip(), 1);
+    const prints = [1, 2, 3, 4].map((seed) => runTiny({ ...config!, seed }).fingerprint);
     expect(new Set(prints).size).toBe(4);
   });
 });
@@ -49,11 +51,11 @@ describe('the same spec', () => {
 describe('a run', () => {
   it('never goes back in time, and numbers its events from 0', () => {
     fc.assert(
-      fc.property(anyGossip(), (tiny) => {
-        const { events, outcome } = watchTwice(tiny);
+      fc.property(anyGossip(), (config) => {
+        const { events, outcome } = runTinyTwice(config);
         const disordered = events.filter(
-          ({ index, cause, at }, place) =>
-            index !== place || cause >= index || at < (events[place - 1]?.at ?? 0),
+          ({ index, cause, at }, position) =>
+            index !== position || cause >= index || at < (events[position - 1]?.at ?? 0),
         );
         expect(disordered).toEqual([]);
         expect(outcome.events).toBe(events.length);
@@ -63,19 +65,19 @@ describe('a run', () => {
   });
 
   it('ends when the event queue is empty', () => {
-    const run = watch({ nodes: [nodeOf('A', words.createMachine({ context: {} }))] });
+    const run = runTiny({ nodes: [createNode('A', machineSetup.createMachine({ context: {} }))] });
     expect(run.outcome).toMatchObject({ ended: 'quiet', at: 0, events: 2, happened: 1 });
-    expect(inShort(run.events, 'bound')).toEqual([]);
+    expect(formatEvents(run.events, 'bound')).toEqual([]);
   });
 
   it('delivers no message before the receiver has started', () => {
-    const early = words.createMachine({
+    const early = machineSetup.createMachine({
       context: {},
       entry: send(() => ({ to: 'Z/all', type: 'hello' })),
     });
-    const late = words.createMachine({ context: {} });
-    const { events } = watch({ nodes: [nodeOf('A', early), nodeOf('Z', late)] });
-    expect(inShort(events, 'start', 'deliver')).toEqual([
+    const late = machineSetup.createMachine({ context: {} });
+    const { events } = runTiny({ nodes: [createNode('A', early), createNode('Z', late)] });
+    expect(formatEvents(events, 'start', 'deliver')).toEqual([
       '0 A/ start',
       '0 Z/ start',
       '0 Z/all deliver hello',
@@ -83,13 +85,13 @@ describe('a run', () => {
   });
 
   it('ends with a bound event at its time limit', () => {
-    const run = watch({ ...forEver(), bounds: { time: ms(10) } });
+    const run = runTiny({ ...endlessWorld(), bounds: { time: ms(10) } });
     expect(run.outcome).toMatchObject({ ended: 'time', at: ms(10) });
     expect(run.events.at(-1)).toMatchObject({ kind: 'bound', why: 'time', node: '', cause: -1 });
   });
 
   it('ends with a bound event at its event limit', () => {
-    const run = watch({ ...forEver(), bounds: { events: 50 } });
+    const run = runTiny({ ...endlessWorld(), bounds: { events: 50 } });
     expect(run.outcome.ended).toBe('events');
     expect(run.events.at(-1)).toMatchObject({ kind: 'bound', why: 'events' });
     expect(run.events.length).toBeGreaterThan(50);
@@ -97,46 +99,46 @@ describe('a run', () => {
   });
 
   it('ends with a bound event at its byte limit', () => {
-    const run = watch({ ...forEver(), bounds: { bytes: 200 } });
+    const run = runTiny({ ...endlessWorld(), bounds: { bytes: 200 } });
     expect(run.outcome.ended).toBe('bytes');
     expect(run.events.at(-1)).toMatchObject({ kind: 'bound', why: 'bytes' });
   });
 
   it('ends even if two parts call each other in a cycle', () => {
     const next = (part: string) => call(() => ({ part, type: 'next' }));
-    const one = words.createMachine({
+    const one = machineSetup.createMachine({
       context: {},
       entry: next('b'),
       on: { next: { actions: next('b') } },
     });
-    const two = words.createMachine({ context: {}, on: { next: { actions: next('a') } } });
-    const parts = [partOf('a', one), partOf('b', two)];
-    const run = watch({ nodes: [defineNode('A', 'all', parts)], bounds: { events: 50 } });
+    const two = machineSetup.createMachine({ context: {}, on: { next: { actions: next('a') } } });
+    const parts = [createPart('a', one), createPart('b', two)];
+    const run = runTiny({ nodes: [defineNode('A', 'all', parts)], bounds: { events: 50 } });
     expect(run.outcome.ended).toBe('events');
   });
 });
 
 describe('an operation', () => {
   it('is recorded with its number, arguments and result', () => {
-    const run = watch({ nodes: [nodeOf('A', caller(['ok']))] });
-    const told = run.events.filter(({ kind }) => kind === 'begin' || kind === 'end');
-    expect(told.map(({ kind, type, n, why, text }) => [kind, type, n, why, text])).toEqual([
+    const run = runTiny({ nodes: [createNode('A', caller(['ok']))] });
+    const recorded = run.events.filter(({ kind }) => kind === 'begin' || kind === 'end');
+    expect(recorded.map(({ kind, type, n, why, text }) => [kind, type, n, why, text])).toEqual([
       ['begin', 'get', 0, '', '{"args":{"alias":"car"},"key":"car","process":0}'],
       ['end', 'get', 0, 'ok', '{"value":"ok"}'],
     ]);
   });
 
   it('whose outcome is unknown is followed by a new process', () => {
-    const run = watch({ nodes: [nodeOf('A', caller(['ok', 'info', 'fail', 'info', 'ok']))] });
+    const run = runTiny({ nodes: [createNode('A', caller(['ok', 'info', 'fail', 'info', 'ok']))] });
     const begun = run.events.filter(({ kind }) => kind === 'begin');
     expect(begun.map(({ data }) => (data as { process: number }).process)).toEqual([0, 0, 1, 1, 2]);
     expect(begun.map(({ n }) => n)).toEqual([0, 1, 2, 3, 4]);
   });
 
   it('still open at the end of the run ends as info', () => {
-    const open = words.createMachine({ context: {}, entry: begin(get) });
-    const run = watch({ nodes: [nodeOf('A', open), nodeOf('B', open)] });
-    expect(inShort(run.events, 'begin', 'end', 'bound')).toEqual([
+    const open = machineSetup.createMachine({ context: {}, entry: begin(get) });
+    const run = runTiny({ nodes: [createNode('A', open), createNode('B', open)] });
+    expect(formatEvents(run.events, 'begin', 'end', 'bound')).toEqual([
       '0 A/all begin get',
       '0 B/all begin get',
       '0 A/all end get info',
@@ -145,26 +147,29 @@ describe('an operation', () => {
   });
 
   it('still open at a bound ends after the bound event', () => {
-    const { nodes } = forEver();
-    const open = words.createMachine({ context: {}, entry: begin(get) });
-    const run = watch({ nodes: [...nodes, nodeOf('C', open)], bounds: { time: ms(10) } });
-    expect(inShort(run.events.slice(-2), 'bound', 'end')).toEqual([
+    const { nodes } = endlessWorld();
+    const open = machineSetup.createMachine({ context: {}, entry: begin(get) });
+    const run = runTiny({ nodes: [...nodes, createNode('C', open)], bounds: { time: ms(10) } });
+    expect(formatEvents(run.events.slice(-2), 'bound', 'end')).toEqual([
       '10000 / bound time',
       '10000 C/all end get info',
     ]);
   });
 
   it('cannot overlap another, or end without having begun', () => {
-    const twice = words.createMachine({ context: {}, entry: [begin(get), begin(get)] });
-    expect(() => watch({ nodes: [nodeOf('A', twice)] })).toThrow('one operation at a time');
-    const never = words.createMachine({ context: {}, entry: end(() => ({ outcome: 'ok' })) });
-    expect(() => watch({ nodes: [nodeOf('A', never)] })).toThrow('must begin before it ends');
+    const twice = machineSetup.createMachine({ context: {}, entry: [begin(get), begin(get)] });
+    expect(() => runTiny({ nodes: [createNode('A', twice)] })).toThrow('one operation at a time');
+    const never = machineSetup.createMachine({
+      context: {},
+      entry: end(() => ({ outcome: 'ok' })),
+    });
+    expect(() => runTiny({ nodes: [createNode('A', never)] })).toThrow('must begin before it ends');
   });
 });
 
 /** Node A wakes up every millisecond and sends itself a message. */
-function forEver(): Tiny {
-  const machine = words.createMachine({
+function endlessWorld(): TinyWorld {
+  const machine = machineSetup.createMachine({
     context: {},
     initial: 'asleep',
     states: {
@@ -174,7 +179,7 @@ function forEver(): Tiny {
       },
     },
   });
-  return { nodes: [nodeOf('A', machine)] };
+  return { nodes: [createNode('A', machine)] };
 }
 
 /** Begins and ends one operation for each outcome, in order. */
@@ -183,32 +188,32 @@ function caller(outcomes: readonly ('ok' | 'fail' | 'info')[]): AnyStateMachine 
     begin(get),
     end(() => ({ outcome, value: outcome })),
   ]);
-  return words.createMachine({ context: {}, entry: steps });
+  return machineSetup.createMachine({ context: {}, entry: steps });
 }
 
 function get() {
   return { operation: 'get', key: 'car', args: { alias: 'car' } };
 }
 
-function nodeOf(name: string, machine: AnyStateMachine): NodeSpec {
-  return defineNode(name, 'all', [partOf('all', machine)]);
+function createNode(name: string, machine: AnyStateMachine): NodeSpec {
+  return defineNode(name, 'all', [createPart('all', machine)]);
 }
 
-function partOf(name: string, machine: AnyStateMachine) {
+function createPart(name: string, machine: AnyStateMachine) {
   const soon = { low: 1000, high: 1000 };
   return definePart({ name, machine, timers: { soon }, durable: [] });
 }
 
 /** Normalises the lane order, the only thing that may depend on how nodes were listed. */
 function withoutLanes({ nodes, states, ...rest }: TraceData): TraceData {
-  const inOrder = nodes.toSorted((a, b) => compareNames(a.name, b.name));
-  const place = (lane: number) => inOrder.findIndex(({ name }) => name === nodes[lane]?.name);
-  return { ...rest, nodes: inOrder, states: { ...states, node: states.node.map(place) } };
+  const sorted = nodes.toSorted((a, b) => compareNames(a.name, b.name));
+  const position = (lane: number) => sorted.findIndex(({ name }) => name === nodes[lane]?.name);
+  return { ...rest, nodes: sorted, states: { ...states, node: states.node.map(position) } };
 }
 
 /** Serializes a whole trace as one string. */
-function bytesOf(data: TraceData): string {
+function serializeTrace(data: TraceData): string {
   const names = JSON.stringify([data.nodes, data.places, data.types, data.length, data.ends]);
-  const columns = buffersOf(data).map((buffer) => Buffer.from(buffer as ArrayBuffer));
+  const columns = getBuffers(data).map((buffer) => Buffer.from(buffer as ArrayBuffer));
   return `${names} ${columns.map((column) => column.toString('base64')).join(' ')}`;
 }

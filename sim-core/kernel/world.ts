@@ -4,21 +4,21 @@ import type { Range } from '../base/integers.ts';
 import type { Json } from '../base/json.ts';
 import type { Address, NodeId } from '../base/names.ts';
 import type { Instant, Micros } from '../base/time.ts';
-import type { Between, Network, Rule } from '../network/rules.ts';
-import type { Wall } from '../network/walls.ts';
-import type { Agenda } from './agenda.ts';
+import type { LinkFilter, Network, Rule } from '../network/rules.ts';
+import type { Partition } from '../network/partitions.ts';
+import type { EventQueue } from './event-queue.ts';
 import type { Clock } from './clock.ts';
 import type { Effect, Payload } from './effects.ts';
 import type { PendingAction, PendingService } from './perform.ts';
 import type { Intervention, Step } from './interventions.ts';
 import type { Transport } from './links.ts';
-import type { Order } from './order.ts';
+import type { Scheduler } from './scheduler.ts';
 import type { Locks, NodeSpec, Part } from './part.ts';
 import type { Recorder } from './recorder.ts';
-import type { Repeats } from './repeats.ts';
+import type { RepeatDetector } from './repeats.ts';
 import type { ScriptedFault } from './script.ts';
-import type { Steering } from './steering.ts';
-import type { ChartState, Input, Stepper } from './stepper.ts';
+import type { FaultSchedule } from './fault-schedule.ts';
+import type { MachineState, Input, Stepper } from './stepper.ts';
 import type { TimerSlot } from './timers.ts';
 
 /** Hard limits on a run. A run that reaches one ends with a `bound` event. */
@@ -57,7 +57,7 @@ export interface WorldSpec {
   readonly ties?: boolean;
   readonly choices: Choices;
   /** Picks the next entry. Defaults to the earliest. */
-  readonly order?: Order;
+  readonly order?: Scheduler;
   /** True if a step whose name matches nothing takes the earliest entry of the same kind. */
   readonly fuzzySteps?: boolean;
   readonly stepper: Stepper;
@@ -78,15 +78,15 @@ export interface World {
   readonly peers: readonly NodeId[];
   /** Cache of resolved addresses. */
   readonly addresses: Map<Address, Mailbox>;
-  readonly queue: Agenda<PendingAction>;
+  readonly queue: EventQueue<PendingAction>;
   /** Threads to run after the current action. */
   readonly awake: ThreadState[];
   readonly transport: Transport;
-  readonly faultSchedule: Steering;
+  readonly faultSchedule: FaultSchedule;
   /** Active partitions. */
-  partitions: readonly Wall[];
+  partitions: readonly Partition[];
   /** Clogged links. */
-  clogs: readonly Between[];
+  clogs: readonly LinkFilter[];
   /** Active rules: the current network conditions, then swarms, then the network's own. */
   rules: readonly Rule[];
   weather: readonly Rule[];
@@ -102,7 +102,7 @@ export interface World {
   instances: number;
   /** Number of queue entries performed. */
   happened: number;
-  readonly repeats: Repeats;
+  readonly repeats: RepeatDetector;
   /** Passes events to the spec's recorder and to fault triggers. Null if there are neither. */
   readonly recorder: Recorder | null;
   /** The RNG, wrapped to report every draw to the recorder. */
@@ -210,19 +210,19 @@ export interface PartState {
   readonly index: number;
   /** True if the state machine has a blocking state. */
   readonly mayBlock: boolean;
-  snapshot: ChartState | null;
+  snapshot: MachineState | null;
   /** The durable fields on disk. */
-  durable: Image | null;
+  durable: DiskImage | null;
   /** Initial values of the durable fields, before anything was written. */
-  blank: Image | null;
+  blank: DiskImage | null;
   /** Pending writes, oldest first. Only a part with `locks` can have more than one. */
-  unsynced: readonly Image[];
+  unsynced: readonly DiskImage[];
   /** Timers by name, then by key. Their counters are never reset. */
   readonly timers: Map<string, Map<string, TimerSlot>>;
   operation: OpenOperation | null;
 }
 
-export type Image = { readonly [field: string]: Json };
+export type DiskImage = { readonly [field: string]: Json };
 
 /** A client operation that has begun but not ended. */
 export interface OpenOperation {
@@ -264,10 +264,10 @@ export interface RunOutcome {
   /** Interventions that took effect. The others changed nothing. */
   readonly acted: ReadonlySet<Intervention>;
   /** Present for a run that follows explicit steps. */
-  readonly followed?: Followed;
+  readonly followed?: FollowedSteps;
 }
 
-export interface Followed {
+export interface FollowedSteps {
   /** One item per step, until a bound was reached. Null for a step that matched nothing. */
   readonly taken: readonly (TakenStep | null)[];
   /** Names of the actions pending after the last step, earliest first. */

@@ -7,18 +7,18 @@
 import type { Range } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
-import type { Between, Rule } from './rules.ts';
-import type { DrawnWall, Wall } from './walls.ts';
+import type { LinkFilter, Rule } from './rules.ts';
+import type { RandomPartition, Partition } from './partitions.ts';
 
 export type Fault =
   /** Starts a partition, which lasts until the next heal. */
-  | { readonly type: 'partition'; readonly wall: Wall | DrawnWall }
+  | { readonly type: 'partition'; readonly wall: Partition | RandomPartition }
   /** Heals all partitions. */
   | { readonly type: 'heal' }
   /** Holds the messages on these links without losing any. */
-  | ({ readonly type: 'clog' } & Between)
+  | ({ readonly type: 'clog' } & LinkFilter)
   /** Removes the clogs with exactly these ends, or all clogs if no end is given. */
-  | ({ readonly type: 'unclog' } & Between)
+  | ({ readonly type: 'unclog' } & LinkFilter)
   /**
    * Swizzle-clogging (FoundationDB). Nodes are clogged one by one, in both directions and in random
    * order, then unclogged in another order. The whole sequence takes `over`.
@@ -62,7 +62,7 @@ export type Fault =
  * The `ppm` of a frozen clock, as in a virtual machine during migration. At a thousandth of normal
  * speed, no timer fires.
  */
-export const STANDING_STILL = -999_000;
+export const FROZEN_CLOCK_PPM = -999_000;
 
 /** Placeholders for the node and peer of the event that triggered a `when`. */
 export const THAT_NODE = '$node';

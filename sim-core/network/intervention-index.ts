@@ -42,7 +42,7 @@ export function indexInterventions(
  * Returns the next intervention for a message that would arrive now. Dropping takes priority over
  * duplicating.
  */
-export function interventionOn(
+export function findIntervention(
   interventions: InterventionIndex,
   envelope: Envelope,
   now: Micros,
@@ -50,7 +50,7 @@ export function interventionOn(
   const own = interventions.onMessages.get(messageKey(envelope))?.[envelope.applied] ?? null;
   if (own !== null && own.do !== 'duplicate') return own;
   const replyLoss = envelope.reply
-    ? interventions.onReplies.find((one) => takes(one, envelope, now))
+    ? interventions.onReplies.find((one) => dropsReply(one, envelope, now))
     : null;
   return replyLoss ?? own;
 }
@@ -63,6 +63,6 @@ export function mayIntervene(interventions: InterventionIndex, from: string, to:
   );
 }
 
-function takes({ from, until, to }: LoseReplies, envelope: Envelope, now: Micros): boolean {
+function dropsReply({ from, until, to }: LoseReplies, envelope: Envelope, now: Micros): boolean {
   return from <= now && now < until && (to ?? envelope.to) === envelope.to;
 }

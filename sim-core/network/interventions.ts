@@ -43,8 +43,8 @@ export type NetworkIntervention = MessageIntervention | LoseReplies;
 
 /** Returns text such as "put 1 from A to server", counting from 1. */
 export function describeMessage({ from, to, type, n, copy }: MessageName): string {
-  const which = copy === 0 ? '' : `, copy ${copy}`;
-  return `${type} ${n + 1}${which} from ${from} to ${to}`;
+  const copyText = copy === 0 ? '' : `, copy ${copy}`;
+  return `${type} ${n + 1}${copyText} from ${from} to ${to}`;
 }
 
 /** Returns a unique string key for a message. */

@@ -1,11 +1,11 @@
 /** Link behaviour: the rules that apply to a link, resolved once instead of per message. */
 import type { Range } from '../base/integers.ts';
 import type { Micros } from '../base/time.ts';
-import { concerns, type Between, type Latency, type LinkKind, type Rule } from './rules.ts';
+import { matchesLink, type LinkFilter, type Latency, type LinkKind, type Rule } from './rules.ts';
 
 type RuleOf<Type extends Rule['type']> = Extract<Rule, { readonly type: Type }>;
 
-type Odds = RuleOf<'loss' | 'duplication'>;
+type ArrivalRule = RuleOf<'loss' | 'duplication'>;
 
 export interface LinkBehaviour {
   readonly ordered: boolean;
@@ -13,7 +13,7 @@ export interface LinkBehaviour {
   readonly offset: Range | null;
   readonly reordering: readonly RuleOf<'reordering'>[];
   /** Loss and duplication rules, evaluated in order on arrival. */
-  readonly arrivalRules: readonly Odds[];
+  readonly arrivalRules: readonly ArrivalRule[];
   readonly bytesPerSecond: number | null;
   readonly capacity: RuleOf<'capacity'> | null;
 }
@@ -25,20 +25,24 @@ export interface ConnectionSettings {
   readonly patience: Micros | null;
 }
 
-type Ends = Required<Between>;
+type LinkEnds = Required<LinkFilter>;
 
 /** Resolves a link's behaviour. For each kind of rule, the first match applies. */
-export function behaviourOf(links: LinkKind, rules: readonly Rule[], link: Ends): LinkBehaviour {
-  const concerning = rules.filter((rule) => concerns(rule, link));
+export function resolveBehaviour(
+  links: LinkKind,
+  rules: readonly Rule[],
+  link: LinkEnds,
+): LinkBehaviour {
+  const matching = rules.filter((rule) => matchesLink(rule, link));
   const all = <Type extends Rule['type']>(type: Type) =>
-    concerning.filter((rule): rule is RuleOf<Type> => rule.type === type);
+    matching.filter((rule): rule is RuleOf<Type> => rule.type === type);
   const ordered = links === 'ordered';
   return {
     ordered,
     latency: all('latency')[0]?.latency ?? null,
     offset: all('offset')[0]?.range ?? null,
-    reordering: ordered ? [] : all('reordering').filter(isOn),
-    arrivalRules: concerning.filter((rule) => isOdds(rule, ordered)),
+    reordering: ordered ? [] : all('reordering').filter(isEnabled),
+    arrivalRules: matching.filter((rule) => isArrivalRule(rule, ordered)),
     bytesPerSecond: all('bandwidth')[0]?.bytesPerSecond ?? null,
     capacity: all('capacity')[0] ?? null,
   };
@@ -48,7 +52,7 @@ export function behaviourOf(links: LinkKind, rules: readonly Rule[], link: Ends)
  * Finds the connection rule for either direction. Without one, connecting takes no time and the
  * connection never times out.
  */
-export function connectionSettingsOf(
+export function findConnectionSettings(
   rules: readonly Rule[],
   a: string,
   b: string,
@@ -56,7 +60,7 @@ export function connectionSettingsOf(
   const rule = rules.find(
     (one): one is RuleOf<'connection'> =>
       one.type === 'connection' &&
-      (concerns(one, { from: a, to: b }) || concerns(one, { from: b, to: a })),
+      (matchesLink(one, { from: a, to: b }) || matchesLink(one, { from: b, to: a })),
   );
   return rule ?? { connect: { low: 0, high: 0 }, patience: null };
 }
@@ -69,11 +73,11 @@ export function withoutFaults(rules: readonly Rule[]): Rule[] {
 }
 
 /** An ordered link never duplicates messages. */
-function isOdds(rule: Rule, ordered: boolean): rule is Odds {
-  return (rule.type === 'loss' || (rule.type === 'duplication' && !ordered)) && isOn(rule);
+function isArrivalRule(rule: Rule, ordered: boolean): rule is ArrivalRule {
+  return (rule.type === 'loss' || (rule.type === 'duplication' && !ordered)) && isEnabled(rule);
 }
 
 /** A rule with probability zero must not draw. */
-function isOn({ chance }: RuleOf<'reordering' | 'loss' | 'duplication'>): boolean {
+function isEnabled({ chance }: RuleOf<'reordering' | 'loss' | 'duplication'>): boolean {
   return chance.num > 0;
 }

@@ -22,7 +22,7 @@ export type Latency =
     };
 
 /** Selects links by their ends. An omitted end matches every node. */
-export interface Between {
+export interface LinkFilter {
   readonly from?: NodeId;
   readonly to?: NodeId;
 }
@@ -31,26 +31,30 @@ export interface Between {
 export type WhenFull = 'drop newest' | 'drop oldest' | 'block sender';
 
 export type Rule =
-  | ({ readonly type: 'latency'; readonly latency: Latency } & Between)
+  | ({ readonly type: 'latency'; readonly latency: Latency } & LinkFilter)
   /** Permanent extra latency, drawn once per link. */
-  | ({ readonly type: 'offset'; readonly range: Range } & Between)
-  | ({ readonly type: 'loss'; readonly chance: Ratio } & Between)
-  | ({ readonly type: 'duplication'; readonly chance: Ratio } & Between)
+  | ({ readonly type: 'offset'; readonly range: Range } & LinkFilter)
+  | ({ readonly type: 'loss'; readonly chance: Ratio } & LinkFilter)
+  | ({ readonly type: 'duplication'; readonly chance: Ratio } & LinkFilter)
   /** Delays a datagram by `by` with this probability, so that later ones overtake it. */
-  | ({ readonly type: 'reordering'; readonly chance: Ratio; readonly by: Range } & Between)
+  | ({ readonly type: 'reordering'; readonly chance: Ratio; readonly by: Range } & LinkFilter)
   /** Messages are transmitted one at a time at this rate. */
-  | ({ readonly type: 'bandwidth'; readonly bytesPerSecond: number } & Between)
+  | ({ readonly type: 'bandwidth'; readonly bytesPerSecond: number } & LinkFilter)
   /** Maximum number of in-flight messages on a link, including those that are waiting. */
   | ({
       readonly type: 'capacity';
       readonly messages: number;
       readonly whenFull: WhenFull;
-    } & Between)
+    } & LinkFilter)
   /**
    * For ordered links, the time to reconnect after a reset (`connect`) and the stall timeout after
    * which the connection breaks (`patience`).
    */
-  | ({ readonly type: 'connection'; readonly connect: Range; readonly patience: Micros } & Between);
+  | ({
+      readonly type: 'connection';
+      readonly connect: Range;
+      readonly patience: Micros;
+    } & LinkFilter);
 
 /**
  * `unordered` links carry datagrams, each with its own delivery outcome. `ordered` links behave
@@ -66,8 +70,8 @@ export interface Network {
 }
 
 /** True if a rule applies to this link. */
-export function concerns(
-  { from, to }: Between,
+export function matchesLink(
+  { from, to }: LinkFilter,
   link: { readonly from: NodeId; readonly to: NodeId },
 ): boolean {
   return (from ?? link.from) === link.from && (to ?? link.to) === link.to;

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ratio } from '../base/integers.ts';
-import { HIGHEST_SEED, keyedLuck } from '../base/luck.ts';
+import { MAX_SEED, keyedRng } from '../base/rng.ts';
 import { seconds } from '../base/time.ts';
 import type { Fault } from './faults.ts';
-import { SWARM_KINDS, swarmOf, type Swarm, type SwarmKind } from './swarm.ts';
+import { SWARM_KINDS, drawSwarm, type Swarm, type SwarmKind } from './swarm.ts';
 
 const NODES = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const all: Swarm = { kinds: SWARM_KINDS, on: ratio(1, 1), until: seconds(10) };
@@ -17,8 +17,8 @@ describe('a swarm', () => {
         fc.shuffledSubarray(NODES, { minLength: 5 }),
         fc.shuffledSubarray([...SWARM_KINDS], { minLength: SWARM_KINDS.length }),
         (seed, nodes, kinds) => {
-          const drawn = swarmOf({ ...all, kinds }, keyedLuck(seed), nodes);
-          expect(drawn).toEqual(swarmOf(all, keyedLuck(seed), NODES));
+          const drawn = drawSwarm({ ...all, kinds }, keyedRng(seed), nodes);
+          expect(drawn).toEqual(drawSwarm(all, keyedRng(seed), NODES));
         },
       ),
     );
@@ -28,25 +28,25 @@ describe('a swarm', () => {
     const apart: SwarmKind[] = ['partition', 'clock', 'slowSync', 'clog'];
     for (const kind of apart) {
       const kinds = SWARM_KINDS.filter((other) => other !== kind);
-      const without = swarmOf({ ...all, kinds }, keyedLuck(3), NODES);
-      const { faults, rules } = swarmOf(all, keyedLuck(3), NODES);
-      const others = faults.filter(({ fault }) => kindOf(fault) !== kind);
+      const without = drawSwarm({ ...all, kinds }, keyedRng(3), NODES);
+      const { faults, rules } = drawSwarm(all, keyedRng(3), NODES);
+      const others = faults.filter(({ fault }) => swarmKind(fault) !== kind);
       expect(without).toEqual({ rules, faults: others });
     }
   });
 
   it('makes only one draw for a disabled kind', () => {
-    const asked: string[] = [];
-    const luck = { u32: (_: string, key: string) => asked.push(key) && 0xffffffff };
-    const drawn = swarmOf({ ...all, on: ratio(1, 2) }, luck, NODES);
+    const keys: string[] = [];
+    const rng = { u32: (_: string, key: string) => keys.push(key) && 0xffffffff };
+    const drawn = drawSwarm({ ...all, on: ratio(1, 2) }, rng, NODES);
     expect(drawn).toEqual({ rules: [], faults: [] });
-    expect(asked).toEqual([...SWARM_KINDS]);
+    expect(keys).toEqual([...SWARM_KINDS]);
   });
 
   it('lists its faults in time order, with none after its end', () => {
     fc.assert(
       fc.property(seed, fc.integer({ min: 1, max: seconds(60) }), (seed, until) => {
-        const { faults } = swarmOf({ ...all, until }, keyedLuck(seed), NODES);
+        const { faults } = drawSwarm({ ...all, until }, keyedRng(seed), NODES);
         const times = faults.map(({ at }) => at);
         expect(times).toEqual(times.toSorted((a, b) => a - b));
         for (const time of times) {
@@ -62,21 +62,22 @@ describe('a swarm', () => {
     fc.assert(
       fc.property(seed, (seed) => {
         const broken = new Set<string>();
-        for (const { fault } of swarmOf(all, keyedLuck(seed), NODES).faults) happen(fault, broken);
+        for (const { fault } of drawSwarm(all, keyedRng(seed), NODES).faults)
+          applyFault(fault, broken);
         expect([...broken]).toEqual([]);
       }),
     );
   });
 
   it('affects only the listed nodes', () => {
-    const some = swarmOf({ ...all, nodes: ['S2', 'S4'] }, keyedLuck(5), NODES).faults;
+    const some = drawSwarm({ ...all, nodes: ['S2', 'S4'] }, keyedRng(5), NODES).faults;
     expect(some.length).toBeGreaterThan(0);
     expect(JSON.stringify(some)).not.toMatch(/S[135]/);
   });
 
   it('varies in intensity between seeds', () => {
     const runs = Array.from({ length: 60 }, (_, seed) =>
-      swarmOf({ ...all, kinds: ['crash', 'loss'] }, keyedLuck(seed), NODES),
+      drawSwarm({ ...all, kinds: ['crash', 'loss'] }, keyedRng(seed), NODES),
     );
     const crashes = runs.map(
       ({ faults }) => faults.filter(({ fault }) => fault.type === 'crash').length,
@@ -88,7 +89,7 @@ describe('a swarm', () => {
   });
 });
 
-const seed = fc.integer({ min: 0, max: HIGHEST_SEED });
+const seed = fc.integer({ min: 0, max: MAX_SEED });
 
 const OPPOSITES = {
   crash: 'restart',
@@ -98,8 +99,8 @@ const OPPOSITES = {
 } as const;
 
 /** Tracks the active faults and fails on one that does not apply. */
-function happen(fault: Fault, broken: Set<string>): void {
-  const name = nameOf(fault);
+function applyFault(fault: Fault, broken: Set<string>): void {
+  const name = faultKey(fault);
   if (fault.type in OPPOSITES) {
     if (fault.type === 'crash' || fault.type === 'pause') {
       expect(broken.has(`crash ${fault.node}`) || broken.has(`pause ${fault.node}`)).toBe(false);
@@ -111,7 +112,7 @@ function happen(fault: Fault, broken: Set<string>): void {
   }
 }
 
-function nameOf(fault: Fault): string {
+function faultKey(fault: Fault): string {
   switch (fault.type) {
     case 'crash':
     case 'restart':
@@ -130,7 +131,7 @@ function nameOf(fault: Fault): string {
   }
 }
 
-function kindOf({ type }: Fault): SwarmKind {
+function swarmKind({ type }: Fault): SwarmKind {
   switch (type) {
     case 'partition':
     case 'heal':

@@ -8,13 +8,13 @@
  */
 import type { Choices } from '../base/choices.ts';
 import { exponential } from '../base/exponential.ts';
-import { below, between, happens, ratio, type Ratio } from '../base/integers.ts';
+import { uniformBelow, uniformBetween, isDrawHit, ratio, type Ratio } from '../base/integers.ts';
 import { compareNames, type NodeId } from '../base/names.ts';
 import { ms, type Micros } from '../base/time.ts';
-import { drawnWall } from './drawn-wall.ts';
+import { drawPartition } from './random-partition.ts';
 import type { Fault } from './faults.ts';
 import type { Rule } from './rules.ts';
-import type { DrawnWall } from './walls.ts';
+import type { RandomPartition } from './partitions.ts';
 
 export const SWARM_KINDS = [
   'loss',
@@ -54,20 +54,20 @@ interface TimedFault {
 }
 
 /** Upper limit on the drawn number of episodes to aim for, per enabled kind. */
-const MOST = 6;
+const MAX_FREQUENCY = 6;
 
 /** Draws a swarm's rules and faults for these nodes. */
-export function swarmOf(swarm: Swarm, choices: Choices, nodes: readonly NodeId[]): SwarmPlan {
+export function drawSwarm(swarm: Swarm, choices: Choices, nodes: readonly NodeId[]): SwarmPlan {
   const draw: Draw = (key, n) => choices.u32('swarm', key, n);
   const on = new Set(
-    SWARM_KINDS.filter((kind) => swarm.kinds.includes(kind) && happens(swarm.on, draw(kind, 0))),
+    SWARM_KINDS.filter((kind) => swarm.kinds.includes(kind) && isDrawHit(swarm.on, draw(kind, 0))),
   );
   const names = [...(swarm.nodes ?? nodes)].sort(compareNames);
-  const plan: Plan = { swarm, draw, on, names };
+  const plan: SwarmContext = { swarm, draw, on, names };
   const faults = [
     ...(on.has('partition') ? partitions(plan, choices) : []),
     ...(on.has('clog') ? names.flatMap((node) => clogs(plan, node)) : []),
-    ...names.flatMap((node) => deathsAndSleep(plan, node)),
+    ...names.flatMap((node) => crashesAndPauses(plan, node)),
     ...(on.has('clock') ? names.flatMap((node) => clocks(plan, node)) : []),
     ...(on.has('slowSync') ? names.flatMap((node) => slowDisk(plan, node)) : []),
   ];
@@ -76,7 +76,7 @@ export function swarmOf(swarm: Swarm, choices: Choices, nodes: readonly NodeId[]
 
 type Draw = (key: string, n: number) => number;
 
-interface Plan {
+interface SwarmContext {
   readonly swarm: Swarm;
   readonly draw: Draw;
   readonly on: ReadonlySet<SwarmKind>;
@@ -87,20 +87,21 @@ interface Plan {
  * Intensities follow the VOPR's network: up to a third lost, up to half duplicated, and a mean
  * latency of 30 to 100 ms.
  */
-function networkRules({ on, draw }: Plan): Rule[] {
-  const percent = (kind: SwarmKind, most: number) => ratio(1 + below(most, draw(kind, 1)), 100);
+function networkRules({ on, draw }: SwarmContext): Rule[] {
+  const percent = (kind: SwarmKind, max: number) =>
+    ratio(1 + uniformBelow(max, draw(kind, 1)), 100);
   const rules: Rule[] = [];
   if (on.has('loss')) rules.push({ type: 'loss', chance: percent('loss', 30) });
   if (on.has('duplication')) {
     rules.push({ type: 'duplication', chance: percent('duplication', 50) });
   }
   if (on.has('reordering')) {
-    const by = { low: 0, high: ms(1 + below(100, draw('reordering', 2))) };
+    const by = { low: 0, high: ms(1 + uniformBelow(100, draw('reordering', 2))) };
     rules.push({ type: 'reordering', chance: percent('reordering', 30), by });
   }
   if (on.has('slowness')) {
-    const least = between({ low: 0, high: ms(30) }, draw('slowness', 1));
-    const mean = between({ low: ms(30), high: ms(100) }, draw('slowness', 2));
+    const least = uniformBetween({ low: 0, high: ms(30) }, draw('slowness', 1));
+    const mean = uniformBetween({ low: ms(30), high: ms(100) }, draw('slowness', 2));
     rules.push({ type: 'latency', latency: { shape: 'exponential', least, mean } });
   }
   return rules;
@@ -116,28 +117,28 @@ interface Episode {
  * Draws consecutive fault episodes. Their mean frequency and duration are drawn first. The last
  * episode ends no later than the swarm.
  */
-function episodes({ draw, swarm: { until } }: Plan, key: string): Episode[] {
-  const often = 1 + below(MOST, draw(`${key} often`, 0));
-  const gap = Math.floor(until / (often + 1));
-  const lasts = Math.floor((gap * (1 + below(4, draw(`${key} lasts`, 0)))) / 4);
-  const found: Episode[] = [];
+function drawEpisodes({ draw, swarm: { until } }: SwarmContext, key: string): Episode[] {
+  const frequency = 1 + uniformBelow(MAX_FREQUENCY, draw(`${key} often`, 0));
+  const gap = Math.floor(until / (frequency + 1));
+  const meanDuration = Math.floor((gap * (1 + uniformBelow(4, draw(`${key} lasts`, 0)))) / 4);
+  const result: Episode[] = [];
   let now = 0;
-  for (let n = 0; n < 2 * MOST; n++) {
+  for (let n = 0; n < 2 * MAX_FREQUENCY; n++) {
     const from = now + 1 + exponential(gap, draw(`${key} begins`, n));
     if (from >= until) break;
-    now = Math.min(until, from + 1 + exponential(lasts, draw(`${key} ends`, n)));
-    found.push({ n, from, until: now });
+    now = Math.min(until, from + 1 + exponential(meanDuration, draw(`${key} ends`, n)));
+    result.push({ n, from, until: now });
   }
-  return found;
+  return result;
 }
 
 /** Converts each episode into a fault at its start and a fault at its end. */
-function strikes(
-  found: readonly Episode[],
-  both: (episode: Episode) => [Fault, Fault],
+function toTimedFaults(
+  result: readonly Episode[],
+  createFaults: (episode: Episode) => [Fault, Fault],
 ): TimedFault[] {
-  return found.flatMap((episode) => {
-    const [begins, ends] = both(episode);
+  return result.flatMap((episode) => {
+    const [begins, ends] = createFaults(episode);
     return [
       { at: episode.from, fault: begins },
       { at: episode.until, fault: ends },
@@ -145,30 +146,33 @@ function strikes(
   });
 }
 
-function partitions(plan: Plan, choices: Choices): TimedFault[] {
+function partitions(plan: SwarmContext, choices: Choices): TimedFault[] {
   const { names, draw } = plan;
   const shapes = shapesFor(names.length);
   if (shapes.length === 0) return [];
-  return strikes(episodes(plan, 'partition'), ({ n }) => {
-    const shape = shapes[below(shapes.length, draw('partition shape', n))] ?? 'isolate';
-    const drawn: DrawnWall = { type: 'drawn', shape, of: names };
-    const from = names[below(names.length, draw('partition from', n))] ?? '';
-    const wall = shape === 'reaches' ? { ...drawn, node: from } : drawn;
-    return [{ type: 'partition', wall: drawnWall(wall, choices, 'swarm', n) }, { type: 'heal' }];
+  return toTimedFaults(drawEpisodes(plan, 'partition'), ({ n }) => {
+    const shape = shapes[uniformBelow(shapes.length, draw('partition shape', n))] ?? 'isolate';
+    const drawn: RandomPartition = { type: 'drawn', shape, of: names };
+    const from = names[uniformBelow(names.length, draw('partition from', n))] ?? '';
+    const partition = shape === 'reaches' ? { ...drawn, node: from } : drawn;
+    return [
+      { type: 'partition', wall: drawPartition(partition, choices, 'swarm', n) },
+      { type: 'heal' },
+    ];
   });
 }
 
 /** A majority ring needs four nodes. With three, every node would still reach all the others. */
-function shapesFor(nodes: number): DrawnWall['shape'][] {
+function shapesFor(nodes: number): RandomPartition['shape'][] {
   if (nodes < 2) return [];
   if (nodes === 2) return ['isolate', 'reaches'];
-  const small: DrawnWall['shape'][] = ['isolate', 'reaches', 'halves', 'bridge'];
+  const small: RandomPartition['shape'][] = ['isolate', 'reaches', 'halves', 'bridge'];
   return nodes === 3 ? small : [...small, 'majorityRing'];
 }
 
-function clogs(plan: Plan, node: NodeId): TimedFault[] {
-  return strikes(episodes(plan, `clog ${node}`), ({ n }) => {
-    const out = below(2, plan.draw(`clog ${node} way`, n)) === 0;
+function clogs(plan: SwarmContext, node: NodeId): TimedFault[] {
+  return toTimedFaults(drawEpisodes(plan, `clog ${node}`), ({ n }) => {
+    const out = uniformBelow(2, plan.draw(`clog ${node} way`, n)) === 0;
     const link = out ? { from: node } : { to: node };
     return [
       { type: 'clog', ...link },
@@ -178,18 +182,19 @@ function clogs(plan: Plan, node: NodeId): TimedFault[] {
 }
 
 /** Crashes and pauses share a node's episodes, because a crashed process cannot be paused. */
-function deathsAndSleep(plan: Plan, node: NodeId): TimedFault[] {
+function crashesAndPauses(plan: SwarmContext, node: NodeId): TimedFault[] {
   const { on, draw } = plan;
-  const [dies, sleeps] = [on.has('crash'), on.has('pause')];
-  if (!dies && !sleeps) return [];
-  return strikes(episodes(plan, `process ${node}`), ({ n }) => {
-    const crashes = dies && (!sleeps || below(2, draw(`process ${node} which`, n)) === 0);
+  const [canCrash, canPause] = [on.has('crash'), on.has('pause')];
+  if (!canCrash && !canPause) return [];
+  return toTimedFaults(drawEpisodes(plan, `process ${node}`), ({ n }) => {
+    const crashes =
+      canCrash && (!canPause || uniformBelow(2, draw(`process ${node} which`, n)) === 0);
     if (!crashes)
       return [
         { type: 'pause', node },
         { type: 'resume', node },
       ];
-    const unsynced = below(2, draw(`crash ${node} torn`, n)) === 0 ? 'torn' : 'lost';
+    const unsynced = uniformBelow(2, draw(`crash ${node} torn`, n)) === 0 ? 'torn' : 'lost';
     return [
       { type: 'crash', node, unsynced },
       { type: 'restart', node },
@@ -198,9 +203,9 @@ function deathsAndSleep(plan: Plan, node: NodeId): TimedFault[] {
 }
 
 /** Draws an initial offset of up to 0.5 s, and a drift of up to 500 ppm until the swarm ends. */
-function clocks({ draw, swarm: { until } }: Plan, node: NodeId): TimedFault[] {
-  const by = below(ms(1000) + 1, draw(`clock ${node}`, 0)) - ms(500);
-  const ppm = below(1001, draw(`clock ${node}`, 1)) - 500;
+function clocks({ draw, swarm: { until } }: SwarmContext, node: NodeId): TimedFault[] {
+  const by = uniformBelow(ms(1000) + 1, draw(`clock ${node}`, 0)) - ms(500);
+  const ppm = uniformBelow(1001, draw(`clock ${node}`, 1)) - 500;
   return [
     { at: 0, fault: { type: 'clockStep', node, by } },
     { at: 0, fault: { type: 'clockDrift', node, ppm } },
@@ -208,9 +213,9 @@ function clocks({ draw, swarm: { until } }: Plan, node: NodeId): TimedFault[] {
   ];
 }
 
-function slowDisk({ draw, swarm: { until } }: Plan, node: NodeId): TimedFault[] {
-  const low = between({ low: 0, high: ms(5) }, draw(`slowSync ${node}`, 0));
-  const more = between({ low: 0, high: ms(45) }, draw(`slowSync ${node}`, 1));
+function slowDisk({ draw, swarm: { until } }: SwarmContext, node: NodeId): TimedFault[] {
+  const low = uniformBetween({ low: 0, high: ms(5) }, draw(`slowSync ${node}`, 0));
+  const more = uniformBetween({ low: 0, high: ms(45) }, draw(`slowSync ${node}`, 1));
   return [
     { at: 0, fault: { type: 'slowSync', node, range: { low, high: low + more } } },
     { at: until, fault: { type: 'slowSync', node, range: { low: 0, high: 0 } } },

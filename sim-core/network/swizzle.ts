@@ -8,7 +8,7 @@
  */
 import type { Choices } from '../base/choices.ts';
 import type { Micros } from '../base/time.ts';
-import { drawnOrder } from './drawn-order.ts';
+import { shuffleNodes } from './random-order.ts';
 import type { Fault } from './faults.ts';
 
 export interface SwizzleStep {
@@ -18,18 +18,18 @@ export interface SwizzleStep {
 }
 
 /** Draws the steps of a run's n-th swizzle. The last step is at the end of its duration. */
-export function swizzleOf(
+export function drawSwizzle(
   { nodes, over }: Extract<Fault, { readonly type: 'swizzle' }>,
   choices: Choices,
   n: number,
 ): SwizzleStep[] {
-  const order = (key: string) => drawnOrder(nodes, choices, { domain: 'swizzle', key, n });
-  const [shut, opened] = [order('clog'), order('unclog')];
-  const steps = 2 * shut.length;
+  const order = (key: string) => shuffleNodes(nodes, choices, { domain: 'swizzle', key, n });
+  const [clogged, unclogged] = [order('clog'), order('unclog')];
+  const steps = 2 * clogged.length;
   return [
-    ...shut.flatMap((node, i) => bothWays('clog', node, Math.floor((over * i) / steps))),
-    ...opened.flatMap((node, i) =>
-      bothWays('unclog', node, Math.floor((over * (shut.length + i + 1)) / steps)),
+    ...clogged.flatMap((node, i) => bothWays('clog', node, Math.floor((over * i) / steps))),
+    ...unclogged.flatMap((node, i) =>
+      bothWays('unclog', node, Math.floor((over * (clogged.length + i + 1)) / steps)),
     ),
   ];
 }

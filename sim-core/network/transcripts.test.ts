@@ -4,7 +4,7 @@ import { ratio } from '../base/integers.ts';
 import { ms } from '../base/time.ts';
 import type { Intervention } from '../kernel/interventions.ts';
 import { at } from '../kernel/script.ts';
-import { watch, type Tiny } from '../testing/tiny.ts';
+import { runTiny, type TinyWorld } from '../testing/tiny.ts';
 import { transcript } from '../trace/transcript.ts';
 import { crash, heal, isolate, oneWay, partition, pause, restart, resume } from './faults.ts';
 import type { Fault } from './faults.ts';
@@ -30,7 +30,7 @@ const busy = ['A', 'B', 'C'].map((name, i) => {
 
 const ping = { from: 'A', to: 'B', type: 'ping', n: 0, copy: 0 };
 
-const STORIES: Readonly<Record<string, Tiny>> = {
+const STORIES: Readonly<Record<string, TinyWorld>> = {
   // Rules.
   'latency-bimodal': datagrams([pal('A', ['0 B ping*6']), pal('B')], {
     rules: [
@@ -197,40 +197,49 @@ const STORIES: Readonly<Record<string, Tiny>> = {
   },
 
   // Interventions.
-  'hand-drop': intervened('unordered', { do: 'drop', ...ping }),
-  'hand-drop-connected': intervened('ordered', { do: 'drop', ...ping }),
-  'hand-delay': intervened('ordered', { do: 'delay', by: ms(7), ...ping }),
-  'hand-duplicate': intervened('ordered', { do: 'duplicate', ...ping }),
-  'hand-deliver': intervened('unordered', { do: 'deliver', at: ms(2), ...ping, n: 1 }),
-  'hand-deliver-connected': intervened('ordered', { do: 'deliver', at: ms(2), ...ping, n: 1 }),
-  'hand-last': intervened('unordered', { do: 'last', ...ping }),
-  'hand-lose-replies': intervened('unordered', { do: 'loseReplies', from: ms(13), until: ms(16) }),
+  'hand-drop': withIntervention('unordered', { do: 'drop', ...ping }),
+  'hand-drop-connected': withIntervention('ordered', { do: 'drop', ...ping }),
+  'hand-delay': withIntervention('ordered', { do: 'delay', by: ms(7), ...ping }),
+  'hand-duplicate': withIntervention('ordered', { do: 'duplicate', ...ping }),
+  'hand-deliver': withIntervention('unordered', { do: 'deliver', at: ms(2), ...ping, n: 1 }),
+  'hand-deliver-connected': withIntervention('ordered', {
+    do: 'deliver',
+    at: ms(2),
+    ...ping,
+    n: 1,
+  }),
+  'hand-last': withIntervention('unordered', { do: 'last', ...ping }),
+  'hand-lose-replies': withIntervention('unordered', {
+    do: 'loseReplies',
+    from: ms(13),
+    until: ms(16),
+  }),
 };
 
 // The golden file is the expectation. `vitest -u` rewrites it, and the diff shows the change in
 // behaviour.
 it.each(Object.entries(STORIES))('%s matches its transcript', async (name, story) => {
-  const { trace, outcome } = watch(story);
-  const idle = (story.interventions ?? []).filter((one) => !outcome.acted.has(one));
-  const told = [
+  const { trace, outcome } = runTiny(story);
+  const unapplied = (story.interventions ?? []).filter((one) => !outcome.acted.has(one));
+  const lines = [
     ...transcript(trace, { all: true })
       .split('\n')
       .filter((line) => !NOISE.test(line)),
-    ...idle.map(({ do: intervention }) => `no longer applies: ${intervention}`),
+    ...unapplied.map(({ do: intervention }) => `no longer applies: ${intervention}`),
   ];
-  await expect(`${told.join('\n')}\n`).toMatchFileSnapshot(`testdata/${name}.txt`);
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`testdata/${name}.txt`);
 });
 
 /** Filters out node starts, the senders' internal events and the steps that follow deliveries. */
 const NOISE = /^ +0\.000  \w +(?:\w+: )?start\b|  \w +pen: |  \w +album: (?!link)/;
 
 /** A sends two pings, C sends one slightly later, and then A sends a request. */
-function intervened(links: LinkKind, intervention: Intervention): Tiny {
+function withIntervention(links: LinkKind, intervention: Intervention): TinyWorld {
   const nodes = [pal('A', ['0 B ping', '1 B ping', '5 B ask']), pal('B'), pal('C', ['4 B ping'])];
   return { ...on(links)(nodes, { rules: [slow] }), interventions: [intervention] };
 }
 
-interface Trouble {
+interface NetworkSetup {
   readonly rules: readonly Rule[];
   /** Times are in milliseconds. */
   readonly faults?: readonly (readonly [number, Fault])[];
@@ -238,7 +247,10 @@ interface Trouble {
 }
 
 function on(links: LinkKind) {
-  return (nodes: Tiny['nodes'], { rules, faults = [], seed = 1 }: Trouble): Tiny => ({
+  return (
+    nodes: TinyWorld['nodes'],
+    { rules, faults = [], seed = 1 }: NetworkSetup,
+  ): TinyWorld => ({
     seed,
     nodes,
     network: { links, rules },

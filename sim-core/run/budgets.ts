@@ -1,6 +1,6 @@
 /** Fault budgets for model checking. Without these limits the state space would be infinite. */
 import type { NodeId } from '../base/names.ts';
-import { allOf, timesWords } from '../base/numbers-in-words.ts';
+import { formatList, formatTimes } from '../base/format.ts';
 
 export interface Budgets {
   /**
@@ -29,40 +29,46 @@ export const NO_FAULTS: Budgets = {
 };
 
 /** "at most 1 crash, no message loss, raft/electionTimeout fires at most once per node" */
-export function budgetWords({ timeouts, crashes, mortal, losses, duplicates }: Budgets): string {
+export function describeBudgets({
+  timeouts,
+  crashes,
+  mortal,
+  losses,
+  duplicates,
+}: Budgets): string {
   const of = crashes > 0 && mortal !== null ? ` (of ${mortal.join(' or ')})` : '';
   return [
-    `${atMost(crashes, 'crash', 'crashes')}${of}`,
-    atMost(losses, 'message loss', 'message losses'),
-    ...(duplicates > 0 ? [atMost(duplicates, 'duplicate', 'duplicates')] : []),
-    ...timeoutWords(timeouts),
+    `${describeLimit(crashes, 'crash', 'crashes')}${of}`,
+    describeLimit(losses, 'message loss', 'message losses'),
+    ...(duplicates > 0 ? [describeLimit(duplicates, 'duplicate', 'duplicates')] : []),
+    ...describeTimerBudgets(timeouts),
   ].join(', ');
 }
 
-function atMost(most: number, one: string, many: string): string {
-  return most === 0 ? `no ${one}` : `at most ${most} ${most === 1 ? one : many}`;
+function describeLimit(max: number, singular: string, plural: string): string {
+  return max === 0 ? `no ${singular}` : `at most ${max} ${max === 1 ? singular : plural}`;
 }
 
-function timeoutWords(timeouts: Budgets['timeouts']): string[] {
+function describeTimerBudgets(timeouts: Budgets['timeouts']): string[] {
   const { '*': others, ...named } = timeouts;
   const limits = [...new Set(Object.values(named))].sort((a, b) => a - b);
-  const words = limits.map((most) => {
-    const timers = Object.keys(named).filter((timer) => named[timer] === most);
-    return often(most, timers.sort());
+  const words = limits.map((max) => {
+    const timers = Object.keys(named).filter((timer) => named[timer] === max);
+    return describeTimerLimit(max, timers.sort());
   });
   if (others === undefined) return words.length > 0 ? words : ['every timer may fire'];
-  return [...words, ofOthers(others, words.length > 0 ? 'other timer' : 'timer')];
+  return [...words, describeDefaultLimit(others, words.length > 0 ? 'other timer' : 'timer')];
 }
 
-function often(most: number, timers: readonly string[]): string {
-  const run = timers.length === 1 ? 'fires' : 'fire';
-  if (most === 0) return `${allOf(timers)} never ${run}`;
-  const areOfNodes = timers.every((timer) => timer.split('/').length === 3);
-  const each = !areOfNodes ? ' per node' : timers.length > 1 ? ' each' : '';
-  return `${allOf(timers)} ${run} at most ${timesWords(most)}${each}`;
+function describeTimerLimit(max: number, timers: readonly string[]): string {
+  const verb = timers.length === 1 ? 'fires' : 'fire';
+  if (max === 0) return `${formatList(timers)} never ${verb}`;
+  const areNodeSpecific = timers.every((timer) => timer.split('/').length === 3);
+  const each = !areNodeSpecific ? ' per node' : timers.length > 1 ? ' each' : '';
+  return `${formatList(timers)} ${verb} at most ${formatTimes(max)}${each}`;
 }
 
-function ofOthers(most: number, timer: string): string {
-  if (most === 0) return `no ${timer} fires`;
-  return `each ${timer} fires at most ${timesWords(most)} per node`;
+function describeDefaultLimit(max: number, timer: string): string {
+  if (max === 0) return `no ${timer} fires`;
+  return `each ${timer} fires at most ${formatTimes(max)} per node`;
 }

@@ -2,7 +2,7 @@
  * Results of checking a lesson's expectations over many seeds, as plain data for the page and the
  * terminal.
  */
-import type { Footing } from './footing.ts';
+import type { Coverage } from './coverage.ts';
 
 /** One row per scenario, variant and claim. */
 export interface CheckRow {
@@ -24,7 +24,7 @@ export interface CheckRow {
   readonly ok: boolean;
   readonly sentence: string;
   /** Coverage of a safety claim (*never* or *always*) that held as expected. */
-  readonly footing?: Footing;
+  readonly footing?: Coverage;
   /** One row per choice. Present only for the claim of the lesson's outcome table. */
   readonly choices?: readonly ChoiceRow[];
 }

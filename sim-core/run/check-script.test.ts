@@ -5,7 +5,7 @@ import { at, crashAfter, when, type ScriptedFault } from '../kernel/script.ts';
 import { THAT_NODE, crash, isolate, partition, pause, restart, resume } from '../network/faults.ts';
 import { checkInterventions, checkScript } from './check-script.ts';
 
-const cast = ['S1', 'S2', 'S3'].map((name) => ({
+const nodes = ['S1', 'S2', 'S3'].map((name) => ({
   name,
   parts: [{ name: 'raft', timers: { electionTimeout: null, heartbeat: null } }],
 }));
@@ -24,7 +24,7 @@ describe('a script', () => {
     [crashAfter('S1', 'raft', 'persist'), at(ms(900), restart('S1'))],
     [at(1, { type: 'liveness', core: ['S1'] }), at(2, restart('S1'))],
   ])('is accepted if it is consistent', (...script) => {
-    expect(checkScript(script, cast)).toEqual({ ok: true, value: script });
+    expect(checkScript(script, nodes)).toEqual({ ok: true, value: script });
   });
 
   test.each<readonly [string, readonly ScriptedFault[]]>([
@@ -66,7 +66,7 @@ describe('a script', () => {
     ],
     ['The time of a fault, in microseconds, should be a whole number', [at(-1, crash('S1'))]],
   ])('is rejected: %s', (sentence, script) => {
-    expect(checkScript(script, cast)).toEqual({
+    expect(checkScript(script, nodes)).toEqual({
       ok: false,
       error: expect.stringContaining(sentence),
     });
@@ -81,7 +81,7 @@ describe('interventions', () => {
       { do: 'fault', at: ms(2), fault: restart('S1') },
       { do: 'loseReplies', from: 1, until: 2, to: 'S1' },
     ];
-    expect(checkInterventions(all, cast, [at(ms(1), crash('S1'))])).toEqual({
+    expect(checkInterventions(all, nodes, [at(ms(1), crash('S1'))])).toEqual({
       ok: true,
       value: all,
     });
@@ -112,8 +112,8 @@ describe('interventions', () => {
       { do: 'fault', at: ms(2), fault: crash('S1') },
     ],
   ])('are rejected: %s', (sentence, one) => {
-    const answer = checkInterventions([one], cast, [at(ms(1), crash('S1'))]);
-    expect(answer).toEqual({ ok: false, error: expect.stringContaining(sentence) });
+    const result = checkInterventions([one], nodes, [at(ms(1), crash('S1'))]);
+    expect(result).toEqual({ ok: false, error: expect.stringContaining(sentence) });
   });
 
   test('are not checked for conflicts on nodes that random faults can affect', () => {
@@ -124,7 +124,7 @@ describe('interventions', () => {
       until: ms(9),
     };
     const restarted: Intervention = { do: 'fault', at: ms(5), fault: restart('S1') };
-    expect(checkInterventions([swarm, restarted], cast).ok).toBe(true);
-    expect(checkInterventions([{ ...swarm, nodes: ['S2'] }, restarted], cast).ok).toBe(false);
+    expect(checkInterventions([swarm, restarted], nodes).ok).toBe(true);
+    expect(checkInterventions([{ ...swarm, nodes: ['S2'] }, restarted], nodes).ok).toBe(false);
   });
 });

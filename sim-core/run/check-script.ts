@@ -8,16 +8,16 @@
 import { compareNames, type NodeId } from '../base/names.ts';
 import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
-import { ok, wrong, type Result } from '../base/result.ts';
-import { timeWords, type Micros } from '../base/time.ts';
+import { ok, err, type Result } from '../base/result.ts';
+import { formatTime, type Micros } from '../base/time.ts';
 import type { Intervention, TimerName } from '../kernel/interventions.ts';
 import type { ScriptedFault, TimedFault } from '../kernel/script.ts';
 import { THAT_NODE, THAT_PEER, type Fault } from '../network/faults.ts';
-import type { Between } from '../network/rules.ts';
-import { nodesOf } from '../network/walls.ts';
+import type { LinkFilter } from '../network/rules.ts';
+import { listPartitionNodes } from '../network/partitions.ts';
 import { parseScripted } from './schema.ts';
 
-import { describeFault, describeIntervention, describeScripted } from './words.ts';
+import { describeFault, describeIntervention, describeScripted } from './describe-fault.ts';
 
 /** The nodes of a run, with their parts and the timers of each part. */
 export type RunNodes = readonly {
@@ -31,16 +31,17 @@ export type RunNodes = readonly {
 /** Validates a scenario's own fault script. */
 export function checkScript(
   script: readonly ScriptedFault[],
-  cast: RunNodes,
+  runNodes: RunNodes,
 ): Result<readonly ScriptedFault[]> {
   for (const one of script) {
     const parsed = parseScripted(one);
     if (!parsed.ok) return parsed;
-    const problem = strangerIn(namedBy(one), cast) ?? partProblem(one, cast);
-    if (problem !== null) return wrong(`The fault “${describeScripted(one)}” names ${problem}`);
+    const problem =
+      findUnknownNode(getScriptedNodes(one), runNodes) ?? findPartProblem(one, runNodes);
+    if (problem !== null) return err(`The fault “${describeScripted(one)}” names ${problem}`);
   }
-  const clash = clashIn(script);
-  return clash === null ? ok(script) : wrong(clash.sentence);
+  const conflict = findConflict(script);
+  return conflict === null ? ok(script) : err(conflict.sentence);
 }
 
 /**
@@ -49,94 +50,94 @@ export function checkScript(
  */
 export function checkInterventions(
   interventions: readonly Intervention[],
-  cast: RunNodes,
+  runNodes: RunNodes,
   script: readonly ScriptedFault[] = [],
 ): Result<readonly Intervention[]> {
-  const misfit = findMisfit(interventions, cast, script);
-  return misfit === null ? ok(interventions) : wrong(misfit.sentence);
+  const invalid = findInvalidEdit(interventions, runNodes, script);
+  return invalid === null ? ok(interventions) : err(invalid.sentence);
 }
 
-export interface Misfit {
+export interface InvalidEdit {
   /** Null if the script contradicts itself. */
   readonly intervention: Intervention | null;
   readonly sentence: string;
 }
 
 /** Finds the first intervention that names something unknown, or contradicts another fault. */
-export function findMisfit(
+export function findInvalidEdit(
   interventions: readonly Intervention[],
-  cast: RunNodes,
+  runNodes: RunNodes,
   script: readonly ScriptedFault[],
-): Misfit | null {
+): InvalidEdit | null {
   for (const one of interventions) {
-    const problem = problemWith(one, cast);
+    const problem = findProblem(one, runNodes);
     if (problem === null) continue;
     const sentence = `The intervention “${describeIntervention(one)}” names ${problem}`;
     return { intervention: one, sentence };
   }
-  const clash = clashIn([...script, ...interventions.filter(isScripted)], interventions);
-  if (clash === null) return null;
-  const [intervention = null] = clash.faults.flatMap((fault) => {
+  const conflict = findConflict([...script, ...interventions.filter(isScripted)], interventions);
+  if (conflict === null) return null;
+  const [intervention = null] = conflict.faults.flatMap((fault) => {
     return interventions.filter((one) => one.do === 'fault' && one.fault === fault);
   });
-  return { intervention, sentence: clash.sentence };
+  return { intervention, sentence: conflict.sentence };
 }
 
-type ScriptedHand = Extract<Intervention, { readonly do: 'fault' | 'when' | 'crashAfter' }>;
+type ScriptedIntervention = Extract<Intervention, { readonly do: 'fault' | 'when' | 'crashAfter' }>;
 
-function isScripted(one: Intervention): one is ScriptedHand {
+function isScripted(one: Intervention): one is ScriptedIntervention {
   return one.do === 'fault' || one.do === 'when' || one.do === 'crashAfter';
 }
 
-function problemWith(one: Intervention, cast: RunNodes): string | null {
+function findProblem(one: Intervention, runNodes: RunNodes): string | null {
   switch (one.do) {
     case 'fault':
     case 'when':
     case 'crashAfter':
-      return strangerIn(namedBy(one), cast) ?? partProblem(one, cast);
+      return findUnknownNode(getScriptedNodes(one), runNodes) ?? findPartProblem(one, runNodes);
     case 'hurry':
-      return timerProblem(one, cast);
+      return findTimerProblem(one, runNodes);
     case 'collide':
-      return timerProblem(one.timers[0], cast) ?? timerProblem(one.timers[1], cast);
+      return findTimerProblem(one.timers[0], runNodes) ?? findTimerProblem(one.timers[1], runNodes);
     case 'swarm':
-      return strangerIn(one.nodes ?? [], cast);
+      return findUnknownNode(one.nodes ?? [], runNodes);
     case 'steps':
-      return strangerIn(
-        one.steps.flatMap((step) => ('fault' in step ? nodesIn(step.fault) : [])),
-        cast,
+      return findUnknownNode(
+        one.steps.flatMap((step) => ('fault' in step ? getFaultNodes(step.fault) : [])),
+        runNodes,
       );
     case 'loseReplies':
-      return strangerIn(one.to === undefined ? [] : [one.to], cast);
+      return findUnknownNode(one.to === undefined ? [] : [one.to], runNodes);
     default:
-      return strangerIn([one.from, one.to], cast);
+      return findUnknownNode([one.from, one.to], runNodes);
   }
 }
 
 /** Describes the first unknown node with suggestions, or returns null if all nodes exist. */
-function strangerIn(named: readonly NodeId[], cast: RunNodes): string | null {
-  const names = cast.map(({ name }) => name);
-  const stranger = named.find((name) => !names.includes(name));
-  return stranger === undefined ? null : unknownName(stranger, 'node', names);
+function findUnknownNode(named: readonly NodeId[], runNodes: RunNodes): string | null {
+  const names = runNodes.map(({ name }) => name);
+  const unknown = named.find((name) => !names.includes(name));
+  return unknown === undefined ? null : describeUnknown(unknown, 'node', names);
 }
 
-function partProblem(one: ScriptedFault, cast: RunNodes): string | null {
+function findPartProblem(one: ScriptedFault, runNodes: RunNodes): string | null {
   if (!('crashAfter' in one)) return null;
   const { node, part } = one.crashAfter;
-  return unknownPart(node, part, cast);
+  return findUnknownPart(node, part, runNodes);
 }
 
-function timerProblem(timer: TimerName, cast: RunNodes): string | null {
+function findTimerProblem(timer: TimerName, runNodes: RunNodes): string | null {
   const { node, part, timer: name } = timer;
-  const problem = strangerIn([node], cast) ?? unknownPart(node, part, cast);
+  const problem = findUnknownNode([node], runNodes) ?? findUnknownPart(node, part, runNodes);
   if (problem !== null) return problem;
-  const known = partOf(node, part, cast)?.timers ?? {};
-  return Object.hasOwn(known, name) ? null : unknownName(name, 'timer', Object.keys(known));
+  const known = findPart(node, part, runNodes)?.timers ?? {};
+  return Object.hasOwn(known, name) ? null : describeUnknown(name, 'timer', Object.keys(known));
 }
 
-function unknownPart(node: NodeId, part: string, cast: RunNodes): string | null {
-  if (partOf(node, part, cast)) return null;
-  const parts = cast.find(({ name }) => name === node)?.parts ?? [];
-  return unknownName(
+function findUnknownPart(node: NodeId, part: string, runNodes: RunNodes): string | null {
+  if (findPart(node, part, runNodes)) return null;
+  const parts = runNodes.find(({ name }) => name === node)?.parts ?? [];
+  return describeUnknown(
     part,
     'part',
     parts.map(({ name }) => name),
@@ -144,43 +145,43 @@ function unknownPart(node: NodeId, part: string, cast: RunNodes): string | null 
 }
 
 /** Finds a part. An instance such as `watcher#7` belongs to the part named before the `#`. */
-function partOf(node: NodeId, part: string, cast: RunNodes) {
+function findPart(node: NodeId, part: string, runNodes: RunNodes) {
   const [kind = ''] = part.split('#');
-  return cast.find(({ name }) => name === node)?.parts.find(({ name }) => name === kind);
+  return runNodes.find(({ name }) => name === node)?.parts.find(({ name }) => name === kind);
 }
 
-function unknownName(name: string, what: string, names: readonly string[]): string {
+function describeUnknown(name: string, what: string, names: readonly string[]): string {
   return `the unknown ${what} ${quoted(name)}. ${suggest(name, names)}`.trimEnd();
 }
 
 /** Lists the nodes that a scripted fault names, except placeholders that its trigger fills in. */
-function namedBy(one: ScriptedFault): readonly NodeId[] {
+function getScriptedNodes(one: ScriptedFault): readonly NodeId[] {
   if ('crashAfter' in one) return [one.crashAfter.node];
-  const named = nodesIn(one.fault);
+  const named = getFaultNodes(one.fault);
   if ('at' in one) return named;
   const given = new Set<NodeId>([THAT_NODE, THAT_PEER]);
-  return [...named, ...nodesOfPattern(one.when)].filter((name) => !given.has(name));
+  return [...named, ...getPatternNodes(one.when)].filter((name) => !given.has(name));
 }
 
-function nodesOfPattern({ node, peer, after }: Extract<ScriptedFault, { when: unknown }>['when']) {
+function getPatternNodes({ node, peer, after }: Extract<ScriptedFault, { when: unknown }>['when']) {
   const own: NodeId[] = [node, peer].filter((name) => name !== undefined);
-  if (after !== undefined) own.push(...nodesOfPattern(after));
+  if (after !== undefined) own.push(...getPatternNodes(after));
   return own;
 }
 
-function nodesIn(fault: Fault): readonly NodeId[] {
+function getFaultNodes(fault: Fault): readonly NodeId[] {
   switch (fault.type) {
     case 'partition':
-      return nodesOf(fault.wall);
+      return listPartitionNodes(fault.wall);
     case 'clog':
     case 'unclog':
-      return endsOf(fault);
+      return getEndpoints(fault);
     case 'swizzle':
       return fault.nodes;
     case 'reset':
       return fault.between;
     case 'weather':
-      return fault.rules.flatMap(endsOf);
+      return fault.rules.flatMap(getEndpoints);
     case 'liveness':
       return fault.core;
     case 'heal':
@@ -190,70 +191,73 @@ function nodesIn(fault: Fault): readonly NodeId[] {
   }
 }
 
-function endsOf({ from, to }: Between): readonly NodeId[] {
+function getEndpoints({ from, to }: LinkFilter): readonly NodeId[] {
   return [from, to].filter((name) => name !== undefined);
 }
 
 // Faults that change whether a node is running.
 
-type LifeFault = Extract<Fault, { readonly type: 'crash' | 'restart' | 'pause' | 'resume' }>;
+type LifecycleFault = Extract<Fault, { readonly type: 'crash' | 'restart' | 'pause' | 'resume' }>;
 
-interface Stroke {
+interface TimedLifecycleFault {
   readonly at: Micros;
-  readonly fault: LifeFault;
+  readonly fault: LifecycleFault;
 }
 
 /** A node's status and the fault that caused it. */
-interface Life {
+interface NodeStatus {
   readonly is: 'running' | 'down' | 'paused';
-  readonly since: Stroke | null;
+  readonly since: TimedLifecycleFault | null;
 }
 
-interface Clash {
+interface Conflict {
   readonly sentence: string;
   /** The fault that cannot happen, then the earlier one that prevents it. */
   readonly faults: readonly Fault[];
 }
 
 /** Finds the first timed fault that cannot happen. */
-function clashIn(
+function findConflict(
   script: readonly ScriptedFault[],
   interventions: readonly Intervention[] = [],
-): Clash | null {
-  const unforeseen = unforeseenIn(script, interventions);
-  const lives = new Map<NodeId, Life>();
-  for (const stroke of strokesOf(script)) {
-    const { node } = stroke.fault;
-    if (unforeseen === 'all' || unforeseen.has(node)) continue;
-    const life = lives.get(node) ?? { is: 'running', since: null };
-    const sentence = clashOf(stroke, life);
+): Conflict | null {
+  const unpredictable = findUnpredictableNodes(script, interventions);
+  const statuses = new Map<NodeId, NodeStatus>();
+  for (const timedFault of sortLifecycleFaults(script)) {
+    const { node } = timedFault.fault;
+    if (unpredictable === 'all' || unpredictable.has(node)) continue;
+    const status = statuses.get(node) ?? { is: 'running', since: null };
+    const sentence = describeConflict(timedFault, status);
     if (sentence !== null) {
-      return { sentence, faults: [stroke.fault, ...(life.since ? [life.since.fault] : [])] };
+      return {
+        sentence,
+        faults: [timedFault.fault, ...(status.since ? [status.since.fault] : [])],
+      };
     }
-    lives.set(node, { is: AFTER[stroke.fault.type], since: stroke });
+    statuses.set(node, { is: STATUS_AFTER[timedFault.fault.type], since: timedFault });
   }
   return null;
 }
 
-const AFTER: Readonly<Record<LifeFault['type'], Life['is']>> = {
+const STATUS_AFTER: Readonly<Record<LifecycleFault['type'], NodeStatus['is']>> = {
   crash: 'down',
   restart: 'running',
   pause: 'paused',
   resume: 'running',
 };
 
-function strokesOf(script: readonly ScriptedFault[]): readonly Stroke[] {
+function sortLifecycleFaults(script: readonly ScriptedFault[]): readonly TimedLifecycleFault[] {
   const timed = script.filter((one): one is TimedFault => 'at' in one);
-  const strokes = timed.flatMap(({ at, fault }) => (isLifeFault(fault) ? [{ at, fault }] : []));
-  return strokes.sort((a, b) => a.at - b.at || compareNames(a.fault.node, b.fault.node));
+  const faults = timed.flatMap(({ at, fault }) => (isLifecycleFault(fault) ? [{ at, fault }] : []));
+  return faults.sort((a, b) => a.at - b.at || compareNames(a.fault.node, b.fault.node));
 }
 
-function isLifeFault(fault: Fault): fault is LifeFault {
-  return Object.hasOwn(AFTER, fault.type);
+function isLifecycleFault(fault: Fault): fault is LifecycleFault {
+  return Object.hasOwn(STATUS_AFTER, fault.type);
 }
 
 /** Finds the nodes that may crash or pause at a time that is not known before the run. */
-function unforeseenIn(
+function findUnpredictableNodes(
   script: readonly ScriptedFault[],
   interventions: readonly Intervention[],
 ): 'all' | ReadonlySet<NodeId> {
@@ -263,22 +267,25 @@ function unforeseenIn(
   for (const one of script) {
     if ('crashAfter' in one) nodes.add(one.crashAfter.node);
     else if (one.fault.type === 'liveness') for (const node of one.fault.core) nodes.add(node);
-    else if ('when' in one && isLifeFault(one.fault)) nodes.add(one.fault.node);
+    else if ('when' in one && isLifecycleFault(one.fault)) nodes.add(one.fault.node);
   }
   return nodes.has(THAT_NODE) || nodes.has(THAT_PEER) ? 'all' : nodes;
 }
 
-function clashOf({ at, fault }: Stroke, { is, since }: Life): string | null {
+function describeConflict(
+  { at, fault }: TimedLifecycleFault,
+  { is, since }: NodeStatus,
+): string | null {
   const { type, node } = fault;
   if (since?.at === at) {
     const both = `${describeFault(since.fault)} and ${describeFault(fault)}`;
     return (
-      `Two faults affect ${node} at ${timeWords(at)}: ${both}. Move one of them to a later ` +
+      `Two faults affect ${node} at ${formatTime(at)}: ${both}. Move one of them to a later ` +
       'time.'
     );
   }
-  const past = since === null ? '' : ` (since ${timeWords(since.at)})`;
-  const cannot = `${node} cannot ${type} at ${timeWords(at)}:`;
+  const past = since === null ? '' : ` (since ${formatTime(since.at)})`;
+  const cannot = `${node} cannot ${type} at ${formatTime(at)}:`;
   if (is === 'down') return type === 'restart' ? null : `${cannot} it is down${past}.`;
   if (type === 'restart') return `${cannot} it has not crashed.`;
   if (type === 'resume') return is === 'paused' ? null : `${cannot} it is not paused.`;

@@ -7,7 +7,7 @@ import { Inflate, deflateSync } from 'fflate';
 /**
  * DEFLATE expands a byte to at most 1,032 bytes, so one chunk exceeds the limit by at most 66 kB.
  */
-const PIECE = 64;
+const CHUNK_SIZE = 64;
 
 export function deflate(bytes: Uint8Array): Uint8Array {
   // The default `mem` depends on a logarithm, whose result differs between JavaScript engines.
@@ -17,25 +17,25 @@ export function deflate(bytes: Uint8Array): Uint8Array {
 /**
  * Returns `damaged` for invalid or truncated input, and `large` if the output exceeds the limit.
  */
-export function inflate(bytes: Uint8Array, most: number): Uint8Array | 'damaged' | 'large' {
+export function inflate(bytes: Uint8Array, maxBytes: number): Uint8Array | 'damaged' | 'large' {
   const chunks: Uint8Array[] = [];
   let size = 0;
   const inflater = new Inflate((chunk) => {
     chunks.push(chunk);
     size += chunk.length;
   });
-  for (let place = 0; place < bytes.length; place += PIECE) {
-    const piece = bytes.subarray(place, place + PIECE);
-    if (!pushed(inflater, piece, place + PIECE >= bytes.length)) return 'damaged';
-    if (size > most) return 'large';
+  for (let offset = 0; offset < bytes.length; offset += CHUNK_SIZE) {
+    const piece = bytes.subarray(offset, offset + CHUNK_SIZE);
+    if (!tryPush(inflater, piece, offset + CHUNK_SIZE >= bytes.length)) return 'damaged';
+    if (size > maxBytes) return 'large';
   }
-  return bytes.length === 0 ? 'damaged' : joined(chunks, size);
+  return bytes.length === 0 ? 'damaged' : concatenate(chunks, size);
 }
 
 /**
  * The library throws on invalid data. Here that is bad input and not a bug, so this returns false.
  */
-function pushed(inflater: Inflate, piece: Uint8Array, last: boolean): boolean {
+function tryPush(inflater: Inflate, piece: Uint8Array, last: boolean): boolean {
   try {
     inflater.push(piece, last);
     return true;
@@ -44,12 +44,12 @@ function pushed(inflater: Inflate, piece: Uint8Array, last: boolean): boolean {
   }
 }
 
-function joined(chunks: readonly Uint8Array[], size: number): Uint8Array {
-  const whole = new Uint8Array(size);
-  let place = 0;
+function concatenate(chunks: readonly Uint8Array[], size: number): Uint8Array {
+  const result = new Uint8Array(size);
+  let offset = 0;
   for (const chunk of chunks) {
-    whole.set(chunk, place);
-    place += chunk.length;
+    result.set(chunk, offset);
+    offset += chunk.length;
   }
-  return whole;
+  return result;
 }

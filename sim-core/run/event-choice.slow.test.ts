@@ -2,21 +2,21 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { standardStepper, type Stepper } from '../kernel/stepper.ts';
-import { handled } from '../kernel/testing/trouble.ts';
+import { anyEditedWorld } from '../kernel/testing/random-worlds.ts';
 import { replayOrder } from '../testing/replay-order.ts';
-import { watch, type Watched } from '../testing/tiny.ts';
-import { choiceOf } from './event-choice.ts';
+import { runTiny, type ObservedRun } from '../testing/tiny.ts';
+import { findChoice } from './event-choice.ts';
 
 it('replaying a run’s choices takes every node through the same states', () => {
   fc.assert(
-    fc.property(handled(), (world) => {
+    fc.property(anyEditedWorld(), (world) => {
       const tiny = { ...world, stepper: withoutClocks(standardStepper()) };
-      const recorded = watch(tiny);
-      const choices = recorded.events.flatMap((event) => choiceOf(recorded.trace, event) ?? []);
+      const recorded = runTiny(tiny);
+      const choices = recorded.events.flatMap((event) => findChoice(recorded.trace, event) ?? []);
       // A crash in the middle of a step cannot be expressed as a choice.
       const script = tiny.script.filter((fault) => 'crashAfter' in fault);
-      const replayed = watch({ ...tiny, script, interventions: [], order: replayOrder(choices) });
-      expect(statesOf(replayed)).toEqual(statesOf(recorded));
+      const replayed = runTiny({ ...tiny, script, interventions: [], order: replayOrder(choices) });
+      expect(getStatesByNode(replayed)).toEqual(getStatesByNode(recorded));
     }),
     { numRuns: 100 },
   );
@@ -33,7 +33,7 @@ function withoutClocks(stepper: Stepper): Stepper {
 }
 
 /** Lists each node's states in order, without consecutive duplicates. */
-function statesOf({ states }: Watched): Record<string, string[]> {
+function getStatesByNode({ states }: ObservedRun): Record<string, string[]> {
   const byNode: Record<string, string[]> = {};
   for (const { node, text } of states) {
     const line = (byNode[node] ??= []);

@@ -3,19 +3,19 @@
  * queue, or a fault.
  */
 import type { Range } from '../base/integers.ts';
-import type { Loose } from '../base/json.ts';
-import { respawnName } from '../kernel/life.ts';
-import type { ScheduledChoice } from '../kernel/order.ts';
+import type { LooseJson } from '../base/json.ts';
+import { respawnName } from '../kernel/lifecycle.ts';
+import type { ScheduledChoice } from '../kernel/scheduler.ts';
 import type { Fault } from '../network/faults.ts';
 import { messageKey } from '../network/interventions.ts';
-import type { Wall } from '../network/walls.ts';
+import type { Partition } from '../network/partitions.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Trace } from '../trace/trace.ts';
 
 /**
  * Returns the choice that caused an event. Most events follow from earlier choices and yield null.
  */
-export function choiceOf(trace: Trace, event: TraceEvent): ScheduledChoice | null {
+export function findChoice(trace: Trace, event: TraceEvent): ScheduledChoice | null {
   const { kind, node, n } = event;
   switch (kind) {
     case 'start':
@@ -23,9 +23,12 @@ export function choiceOf(trace: Trace, event: TraceEvent): ScheduledChoice | nul
     case 'deliver':
       if (event.peer === node && trace.kind(event.cause) === 'call')
         return { take: `call ${node} ${n}` };
-      return { take: messageIn(event), fate: isDoubled(trace, event) ? 'duplicate' : 'deliver' };
+      return {
+        take: getMessageKey(event),
+        fate: isDuplicated(trace, event) ? 'duplicate' : 'deliver',
+      };
     case 'lose':
-      return CHOSEN.has(event.why) ? { take: messageIn(event), fate: 'lose' } : null;
+      return CHOSEN_LOSSES.has(event.why) ? { take: getMessageKey(event), fate: 'lose' } : null;
     case 'timerFired':
       return { take: timerName(event, trace.event(event.cause).n) };
     case 'synced':
@@ -37,22 +40,22 @@ export function choiceOf(trace: Trace, event: TraceEvent): ScheduledChoice | nul
     case 'linkUp':
       return node < event.peer ? { take: `connect ${node}<>${event.peer}` } : null;
     case 'linkDown':
-      return breaks(trace, event)
+      return isReset(trace, event)
         ? { fault: { type: 'reset', between: [node, event.peer] } }
         : null;
     default: {
       if (isRespawned(trace, event)) return { take: respawnName(node) };
-      const fault = faultOf(trace, event);
+      const fault = findFault(trace, event);
       return fault ? { fault } : null;
     }
   }
 }
 
 /** Reasons for a loss that count as a choice, because no earlier event implies them. */
-const CHOSEN: ReadonlySet<string> = new Set(['loss', 'partition', 'you', 'down', 'closed']);
+const CHOSEN_LOSSES: ReadonlySet<string> = new Set(['loss', 'partition', 'you', 'down', 'closed']);
 
 /** Returns the event queue's name for an event's message. */
-export function messageIn({ node, peer, type, n, copy }: TraceEvent): string {
+export function getMessageKey({ node, peer, type, n, copy }: TraceEvent): string {
   return messageKey({ from: peer, to: node, type, n, copy });
 }
 
@@ -65,7 +68,7 @@ function servedName({ node, part, type, n }: TraceEvent): string {
 }
 
 /** True if the delivered copy is also duplicated. The duplication is then the next event. */
-function isDoubled(trace: Trace, { index, cause }: TraceEvent): boolean {
+function isDuplicated(trace: Trace, { index, cause }: TraceEvent): boolean {
   const next = index + 1;
   return next < trace.length && trace.kind(next) === 'duplicate' && trace.cause(next) === cause;
 }
@@ -73,7 +76,7 @@ function isDoubled(trace: Trace, { index, cause }: TraceEvent): boolean {
 /**
  * True for the first of the two events of a connection reset. Ignores resets that a crash caused.
  */
-function breaks(trace: Trace, { index, node, peer, cause }: TraceEvent): boolean {
+function isReset(trace: Trace, { index, node, peer, cause }: TraceEvent): boolean {
   if (cause >= 0 && trace.kind(cause) === 'crash') return false;
   const before = index > 0 ? trace.event(index - 1) : null;
   return !(before?.kind === 'linkDown' && before.node === peer && before.peer === node);
@@ -86,30 +89,30 @@ function isRespawned(trace: Trace, { kind, cause }: TraceEvent): boolean {
 }
 
 /** Returns the fault behind an event. Repairs made by liveness mode are not separate faults. */
-function faultOf(trace: Trace, event: TraceEvent): Fault | null {
+function findFault(trace: Trace, event: TraceEvent): Fault | null {
   const { kind, node, cause } = event;
   if (cause >= 0 && trace.kind(cause) === 'liveness') return null;
-  const said = (event.data ?? {}) as { readonly [field: string]: Loose };
+  const data = (event.data ?? {}) as { readonly [field: string]: LooseJson };
   switch (kind) {
     case 'partition':
-      return { type: 'partition', wall: event.data as unknown as Wall };
+      return { type: 'partition', wall: event.data as unknown as Partition };
     case 'crash':
       // A process that exited by itself does so again in the replay.
-      return 'after' in said || 'exit' in said ? null : ({ type: kind, node, ...said } as Fault);
+      return 'after' in data || 'exit' in data ? null : ({ type: kind, node, ...data } as Fault);
     case 'clock':
-      return { type: 'by' in said ? 'clockStep' : 'clockDrift', node, ...said } as Fault;
+      return { type: 'by' in data ? 'clockStep' : 'clockDrift', node, ...data } as Fault;
     case 'slowSync':
       return { type: kind, node, range: event.data as unknown as Range };
     case 'restart':
     case 'pause':
     case 'resume':
-      return { type: kind, node, ...said } as Fault;
+      return { type: kind, node, ...data } as Fault;
     case 'heal':
     case 'clog':
     case 'unclog':
     case 'weather':
     case 'liveness':
-      return { type: kind, ...said } as Fault;
+      return { type: kind, ...data } as Fault;
     default:
       return null;
   }

@@ -5,16 +5,16 @@
  * All releases so far write `v=2`, so a link does not identify its release. A correction is
  * reported only if it can have changed this particular run.
  */
-import { watcherFor } from '../kernel/pattern.ts';
+import { createMatcher } from '../kernel/pattern.ts';
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
 import { findCorrections, RELEASES, type Correction } from './corrections.ts';
 import { writeLink, type LinkView, type ParsedLink } from './link.ts';
 import { findBug, findNearestSeed, seedsAround, violates, type Bug } from './nearest-seed.ts';
-import { prepareRun, type Prepared } from './prepare.ts';
-import { run, runBuilt, type RunResult } from './run.ts';
+import { prepareRun, type PreparedRun } from './prepare.ts';
+import { run, runCluster, type RunResult } from './run.ts';
 import type { Scenario } from './scenario.ts';
 import type { RunSpec } from './spec.ts';
-import { stepsOf } from './steps.ts';
+import { findSteps } from './steps.ts';
 
 export interface CorrectionReport {
   /** Says that the lesson was corrected, then lists the causes. */
@@ -36,8 +36,11 @@ interface SeedOffer {
 }
 
 /** Returns null if no correction explains anything about the link. */
-export function explainCorrection(link: ParsedLink, prepared: Prepared): CorrectionReport | null {
-  const pieces = explainInPieces(link, prepared);
+export function explainCorrection(
+  link: ParsedLink,
+  prepared: PreparedRun,
+): CorrectionReport | null {
+  const pieces = explainIncrementally(link, prepared);
   for (;;) {
     const piece = pieces.next();
     if (piece.done) return piece.value;
@@ -45,9 +48,9 @@ export function explainCorrection(link: ParsedLink, prepared: Prepared): Correct
 }
 
 /** Like `explainCorrection`, but yields between runs so that a worker can do other work. */
-export function* explainInPieces(
+export function* explainIncrementally(
   link: ParsedLink,
-  prepared: Prepared,
+  prepared: PreparedRun,
 ): Generator<void, CorrectionReport | null> {
   const found = findCauses(link, prepared);
   if (found === null) return null;
@@ -69,7 +72,7 @@ interface Causes {
 }
 
 /** Finds the corrections that explain a link's run, without the search for a seed. */
-export function findCauses(link: ParsedLink, prepared: Prepared): Causes | null {
+export function findCauses(link: ParsedLink, prepared: PreparedRun): Causes | null {
   const { scenario, spec, skipped } = prepared;
   const candidates = findCorrections(spec).filter((one) => mayPredate(link, prepared, one));
   if (candidates.length === 0) return null;
@@ -87,24 +90,31 @@ export function findCauses(link: ParsedLink, prepared: Prepared): Causes | null 
 }
 
 /** Without a fingerprint, only a skipped edit or a former default seed shows that a link is old. */
-function mayPredate(link: ParsedLink, { spec, skipped }: Prepared, { after }: Correction): boolean {
+function mayPredate(
+  link: ParsedLink,
+  { spec, skipped }: PreparedRun,
+  { after }: Correction,
+): boolean {
   if ((link.format ?? ENGINE_FORMAT) !== ENGINE_FORMAT) return false;
   const release = RELEASES[after];
-  if (release?.lacksSteps && stepsOf(spec)) return false;
+  if (release?.lacksSteps && findSteps(spec)) return false;
   if (link.fingerprint !== undefined || skipped.length > 0) return true;
   return release?.seeds[spec.scenario] === spec.seed && link.view.ask !== true;
 }
 
 /** Executes the run and keeps the corrections whose events occur in it. */
 function runWatching(
-  { built, spec }: Prepared,
+  { built, spec }: PreparedRun,
   candidates: readonly Correction[],
 ): { readonly result: RunResult; readonly corrections: readonly Correction[] } {
   const seen = new Set(candidates.filter(({ events }) => events === undefined));
   const watchers = candidates.flatMap((correction) => {
-    return (correction.events ?? []).map((pattern) => ({ correction, sees: watcherFor(pattern) }));
+    return (correction.events ?? []).map((pattern) => ({
+      correction,
+      sees: createMatcher(pattern),
+    }));
   });
-  const result = runBuilt(built, spec, {
+  const result = runCluster(built, spec, {
     recorder: {
       event(event, entered) {
         for (const { correction, sees } of watchers) if (sees(event, entered)) seen.add(correction);
@@ -121,7 +131,7 @@ const EDITED_SEEDS = 2;
  * Detects a current link whose seed, variant or parameter was edited by hand. Its fingerprint then
  * matches a nearby current run.
  */
-function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: Prepared): boolean {
+function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: PreparedRun): boolean {
   const { lesson } = scenario;
   const without = (name: string) => Object.entries(spec.parameters).filter(([key]) => key !== name);
   const changes: readonly Partial<RunSpec>[] = [
@@ -137,7 +147,7 @@ function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: Prepared): bo
     const others = findCorrections({ ...spec, ...change });
     if (!own.every((one) => others.includes(one))) return false;
     const other = prepareRun([scenario], { ...spec, ...change });
-    return other.ok && runBuilt(other.value.built, other.value.spec).fingerprint === fingerprint;
+    return other.ok && runCluster(other.value.built, other.value.spec).fingerprint === fingerprint;
   });
 }
 
@@ -171,7 +181,7 @@ function* findOffer(
         variant: variant.id,
         seed,
         claim,
-        link: linkTo(scenario, { ...attempt, seed }, claim, view),
+        link: writeOfferLink(scenario, { ...attempt, seed }, claim, view),
       },
     };
   }
@@ -182,7 +192,7 @@ function* findOffer(
  * Keeps embed and presentation mode. The question is not asked again, because the offer has
  * revealed the answer and an answer for this seed would not count for a course step.
  */
-function linkTo(scenario: Scenario, spec: RunSpec, claim: string, old: LinkView): string {
+function writeOfferLink(scenario: Scenario, spec: RunSpec, claim: string, old: LinkView): string {
   const frame = Object.entries(old).filter(([name]) => /^(?:embed|theme|present)$/.test(name));
   const view = { claim, ...Object.fromEntries(frame) };
   const { fingerprint } = run(scenario, spec);

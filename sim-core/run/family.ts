@@ -5,7 +5,7 @@
  * lesson runs.
  */
 import type { Guide } from '../trace/guide.ts';
-import type { Lesson, ThemeWords } from './lesson.ts';
+import type { Lesson, ThemeInfo } from './lesson.ts';
 
 /** @public */
 export interface Family {
@@ -22,7 +22,7 @@ export interface Family {
   /** Lessons in teaching order. */
   readonly lessons: readonly Lesson[];
   /** Themes specific to this family. Shared themes are in `scenarios/themes.ts`. */
-  readonly themes?: readonly ThemeWords[];
+  readonly themes?: readonly ThemeInfo[];
   /** Folders of `sim-core/protocols` whose source files are shown to the user. */
   readonly protocols: readonly string[];
   /** Display names and hints for presenting the family's runs. */

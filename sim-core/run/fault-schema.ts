@@ -3,12 +3,12 @@
  * types are defined in `network/`.
  */
 import * as z from 'zod/mini';
-import { STANDING_STILL, type Fault } from '../network/faults.ts';
+import { FROZEN_CLOCK_PPM, type Fault } from '../network/faults.ts';
 import type { Latency, Rule } from '../network/rules.ts';
-import type { DrawnWall, Wall } from '../network/walls.ts';
+import type { RandomPartition, Partition } from '../network/partitions.ts';
 import {
-  MOST_MICROS,
-  asRange,
+  MAX_MICROS,
+  rangeChecks,
   listOf,
   micros,
   node,
@@ -18,17 +18,17 @@ import {
   ratio,
   record,
   unknownKind,
-  whole,
-} from './bounded.ts';
+  integer,
+} from './field-schemas.ts';
 
-const MOST_RULES = 32;
-const MOST_GROUPS = 16;
-const MOST_MESSAGES = 1_000_000;
-const MOST_BYTES_PER_SECOND = 1_000_000_000_000;
+const MAX_RULES = 32;
+const MAX_GROUPS = 16;
+const MAX_MESSAGES = 1_000_000;
+const MAX_BYTES_PER_SECOND = 1_000_000_000_000;
 /** Above this mean, the exponential lookup table would have to round. */
-const LONGEST_MEAN = 4_294_967_295;
+const MAX_MEAN = 4_294_967_295;
 /** A clock may run up to 50% fast. In the other direction it may almost stop. */
-const MOST_DRIFT = 500_000;
+const MAX_DRIFT = 500_000;
 
 const between = (what: string) => ({
   from: z.exactOptional(node(`The sender in ${what}`)),
@@ -43,11 +43,11 @@ const latency: z.ZodMiniType<Latency> = z.discriminatedUnion(
       shape: z.literal('uniform'),
       low: micros('The “low” of a uniform latency'),
       high: micros('The “high” of a uniform latency'),
-    }).check(...asRange('A uniform latency')),
+    }).check(...rangeChecks('A uniform latency')),
     record('An exponential latency', {
       shape: z.literal('exponential'),
       least: micros('The “least” of an exponential latency'),
-      mean: whole('The mean of an exponential latency, in microseconds,', 0, LONGEST_MEAN),
+      mean: integer('The mean of an exponential latency, in microseconds,', 0, MAX_MEAN),
     }),
     record('A bimodal latency', {
       shape: z.literal('bimodal'),
@@ -99,12 +99,12 @@ const rule: z.ZodMiniType<Rule> = z.discriminatedUnion(
     }),
     record('A bandwidth rule', {
       type: z.literal('bandwidth'),
-      bytesPerSecond: whole('The “bytesPerSecond” of a bandwidth rule', 1, MOST_BYTES_PER_SECOND),
+      bytesPerSecond: integer('The “bytesPerSecond” of a bandwidth rule', 1, MAX_BYTES_PER_SECOND),
       ...between('a bandwidth rule'),
     }),
     record('A capacity rule', {
       type: z.literal('capacity'),
-      messages: whole('The “messages” of a capacity rule', 1, MOST_MESSAGES),
+      messages: integer('The “messages” of a capacity rule', 1, MAX_MESSAGES),
       whenFull: oneOf('The “whenFull” of a capacity rule', [
         'drop newest',
         'drop oldest',
@@ -128,17 +128,17 @@ const groups = z
   })
   .check(
     z.minLength(2, { error: 'A partition should have at least two groups.' }),
-    z.maxLength(MOST_GROUPS, { error: `A partition should have at most ${MOST_GROUPS} groups.` }),
-    z.refine(areApart, { error: 'A node cannot be in two groups of a partition.' }),
+    z.maxLength(MAX_GROUPS, { error: `A partition should have at most ${MAX_GROUPS} groups.` }),
+    z.refine(areDisjoint, { error: 'A node cannot be in two groups of a partition.' }),
   );
 
 const sides = z
   .tuple([nodes('A side of a bridge'), nodes('A side of a bridge')], {
     error: 'A bridge should have two sides.',
   })
-  .check(z.refine(areApart, { error: 'A node cannot be on both sides of a bridge.' }));
+  .check(z.refine(areDisjoint, { error: 'A node cannot be on both sides of a bridge.' }));
 
-const drawn = record('A random partition', {
+const randomPartition = record('A random partition', {
   type: z.literal('drawn'),
   shape: oneOf('The shape of a random partition', [
     ...(['isolate', 'halves', 'bridge', 'majorityRing', 'reaches'] as const),
@@ -152,9 +152,9 @@ const drawn = record('A random partition', {
   }),
 );
 
-const WALLS = ['groups', 'oneWay', 'isolate', 'bridge', 'majorityRing', 'drawn'];
+const PARTITION_TYPES = ['groups', 'oneWay', 'isolate', 'bridge', 'majorityRing', 'drawn'];
 
-const wall: z.ZodMiniType<Wall | DrawnWall> = z.discriminatedUnion(
+const partition: z.ZodMiniType<Partition | RandomPartition> = z.discriminatedUnion(
   'type',
   [
     record('A partition into groups', { type: z.literal('groups'), groups }),
@@ -180,9 +180,9 @@ const wall: z.ZodMiniType<Wall | DrawnWall> = z.discriminatedUnion(
       type: z.literal('majorityRing'),
       ring: nodes('The nodes of a majority ring', 3),
     }),
-    drawn,
+    randomPartition,
   ],
-  { error: unknownKind('A partition', 'type', WALLS) },
+  { error: unknownKind('A partition', 'type', PARTITION_TYPES) },
 );
 
 /** The effect of a crash on writes that have not been synced to disk. */
@@ -212,7 +212,7 @@ const FAULTS = [
 export const fault: z.ZodMiniType<Fault> = z.discriminatedUnion(
   'type',
   [
-    record('A partition fault', { type: z.literal('partition'), wall }),
+    record('A partition fault', { type: z.literal('partition'), wall: partition }),
     record('A heal', { type: z.literal('heal') }),
     record('A clog', { type: z.literal('clog'), ...between('a clog') }),
     record('An unclog', { type: z.literal('unclog'), ...between('an unclog') }),
@@ -231,7 +231,7 @@ export const fault: z.ZodMiniType<Fault> = z.discriminatedUnion(
     }),
     record('A change of network conditions', {
       type: z.literal('weather'),
-      rules: listOf('The rules of a change of network conditions', rule, MOST_RULES),
+      rules: listOf('The rules of a change of network conditions', rule, MAX_RULES),
     }),
     record('A crash', {
       type: z.literal('crash'),
@@ -248,12 +248,12 @@ export const fault: z.ZodMiniType<Fault> = z.discriminatedUnion(
     record('A clock step', {
       type: z.literal('clockStep'),
       node: node('The node of a clock step'),
-      by: whole('The “by” of a clock step, in microseconds,', -MOST_MICROS, MOST_MICROS),
+      by: integer('The “by” of a clock step, in microseconds,', -MAX_MICROS, MAX_MICROS),
     }),
     record('A clock drift', {
       type: z.literal('clockDrift'),
       node: node('The node of a clock drift'),
-      ppm: whole('The “ppm” of a clock drift', STANDING_STILL, MOST_DRIFT),
+      ppm: integer('The “ppm” of a clock drift', FROZEN_CLOCK_PPM, MAX_DRIFT),
     }),
     record('A slow sync', {
       type: z.literal('slowSync'),
@@ -269,6 +269,6 @@ export const fault: z.ZodMiniType<Fault> = z.discriminatedUnion(
 );
 
 /** True if no node is in two of the lists. */
-function areApart(lists: readonly (readonly string[])[]): boolean {
+function areDisjoint(lists: readonly (readonly string[])[]): boolean {
   return new Set(lists.flat()).size === lists.flat().length;
 }

@@ -4,36 +4,36 @@
  */
 import type { Verdict } from '../checkers/claim.ts';
 import type { Goal, Lesson } from './lesson.ts';
-import { runBuilt } from './run.ts';
-import type { Built } from './scenario.ts';
+import { runCluster } from './run.ts';
+import type { Cluster } from './scenario.ts';
 import type { RunSpec } from './spec.ts';
-import { watchStory, type StoryWatch } from './story.ts';
+import { watchStory, type StoryWatcher } from './story.ts';
 
-export interface GoalWatch {
-  readonly see: StoryWatch['see'];
+export interface GoalWatcher {
+  readonly see: StoryWatcher['see'];
   /** Call this after the run's claims have been evaluated. */
   isReached(verdicts: readonly Verdict[]): boolean;
 }
 
 /** Returns null if the user has not attempted the challenge. */
-export function watchGoal(lesson: Lesson, spec: RunSpec): GoalWatch | null {
+export function watchGoal(lesson: Lesson, spec: RunSpec): GoalWatcher | null {
   const { goal } = lesson;
-  return goal && isTried(goal, lesson, spec) ? watchFor(goal) : null;
+  return goal && isAttempted(goal, lesson, spec) ? createGoalWatcher(goal) : null;
 }
 
 /** True unless the challenge asks for an edit and the unedited run already solves it. */
-export function needsIntervention({ goal }: Lesson, built: Built, spec: RunSpec): boolean {
+export function needsIntervention({ goal }: Lesson, cluster: Cluster, spec: RunSpec): boolean {
   if (goal?.by !== 'hand') return true;
-  const { see, isReached } = watchFor(goal);
-  const { verdicts } = runBuilt(
-    built,
+  const { see, isReached } = createGoalWatcher(goal);
+  const { verdicts } = runCluster(
+    cluster,
     { ...spec, interventions: [] },
     { recorder: { event: see } },
   );
   return !isReached(verdicts);
 }
 
-function isTried({ by, variant }: Goal, { parameters }: Lesson, spec: RunSpec): boolean {
+function isAttempted({ by, variant }: Goal, { parameters }: Lesson, spec: RunSpec): boolean {
   if (spec.variant !== variant) return false;
   if (by === 'hand') return spec.interventions.length > 0;
   if (by === 'seed') return spec.interventions.length === 0;
@@ -44,7 +44,7 @@ function isTried({ by, variant }: Goal, { parameters }: Lesson, spec: RunSpec): 
   });
 }
 
-function watchFor({ shows = [], keeps = [] }: Goal): GoalWatch {
+function createGoalWatcher({ shows = [], keeps = [] }: Goal): GoalWatcher {
   const { see, found } = watchStory(shows.map((when) => ({ when, text: '' })));
   return {
     see,

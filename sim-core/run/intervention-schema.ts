@@ -12,8 +12,8 @@ import type { Intervention, Step } from '../kernel/interventions.ts';
 import type { Pattern } from '../kernel/pattern.ts';
 import { SWARM_KINDS } from '../network/swarm.ts';
 import {
-  MOST_MICROS,
-  counting,
+  MAX_MICROS,
+  sequenceNumber,
   listOf,
   micros,
   name,
@@ -24,28 +24,28 @@ import {
   record,
   text,
   unknownKind,
-  whole,
-} from './bounded.ts';
+  integer,
+} from './field-schemas.ts';
 import { fault, unsynced } from './fault-schema.ts';
 
-const MOST_COPIES = 1000;
-const MOST_INTERVENTIONS = 100;
+const MAX_COPIES = 1000;
+const MAX_INTERVENTIONS = 100;
 /** Maximum total length of all interventions, in characters of canonical JSON. */
-export const LONGEST_INTERVENTIONS = 65_536;
-const MOST_STEPS = 1000;
+export const MAX_INTERVENTIONS_LENGTH = 65_536;
+const MAX_STEPS = 1000;
 /** Maximum length of a step's `take`, which can hold a node, a part, a timer and its key. */
-const LONGEST_STEP = 300;
-const MOST_TIMES = 1000;
-const MOST_FIELDS = 16;
+const MAX_STEP_LENGTH = 300;
+const MAX_TIMES = 1000;
+const MAX_FIELDS = 16;
 /** Maximum length of a chain of patterns linked by `after`. */
-const DEEPEST_PATTERN = 4;
+const MAX_PATTERN_DEPTH = 4;
 
 const message = {
   from: node('The sender in an intervention'),
   to: node('The receiver in an intervention'),
   type: name('The message type in an intervention'),
-  n: counting('The message number in an intervention'),
-  copy: whole('The copy in an intervention', 0, MOST_COPIES),
+  n: sequenceNumber('The message number in an intervention'),
+  copy: integer('The copy in an intervention', 0, MAX_COPIES),
 };
 
 const timer = {
@@ -53,7 +53,7 @@ const timer = {
   part: name('The part of a timer'),
   timer: name('The name of a timer'),
   key: text('The key of a timer', /^[^\p{Cc}\p{Cs}]*$/u, 'a string'),
-  n: counting('The number of a timer'),
+  n: sequenceNumber('The number of a timer'),
 };
 
 const PATTERN_FIELD = z.union(
@@ -68,14 +68,14 @@ const patternData = z
     error: 'The data of a pattern should be an object.',
   })
   .check(
-    z.refine((fields) => Object.keys(fields).length <= MOST_FIELDS, {
-      error: `The data of a pattern should have at most ${MOST_FIELDS} fields.`,
+    z.refine((fields) => Object.keys(fields).length <= MAX_FIELDS, {
+      error: `The data of a pattern should have at most ${MAX_FIELDS} fields.`,
     }),
   );
 
-const pattern = patternOf(DEEPEST_PATTERN);
+const pattern = createPatternSchema(MAX_PATTERN_DEPTH);
 
-function patternOf(depth: number): z.ZodMiniType<Pattern> {
+function createPatternSchema(depth: number): z.ZodMiniType<Pattern> {
   return record('A pattern', {
     kind: z.enum(EVENT_KINDS, {
       error: ({ input }) =>
@@ -89,11 +89,11 @@ function patternOf(depth: number): z.ZodMiniType<Pattern> {
     enters: z.exactOptional(name('The state that a pattern enters')),
     why: z.exactOptional(name('The “why” of a pattern')),
     data: z.exactOptional(patternData),
-    nth: z.exactOptional(whole('The “nth” of a pattern', 1, 1_000_000)),
+    nth: z.exactOptional(integer('The “nth” of a pattern', 1, 1_000_000)),
     after: z.exactOptional(
       depth > 1
-        ? patternOf(depth - 1)
-        : z.never({ error: `At most ${DEEPEST_PATTERN} patterns can be chained with “after”.` }),
+        ? createPatternSchema(depth - 1)
+        : z.never({ error: `At most ${MAX_PATTERN_DEPTH} patterns can be chained with “after”.` }),
     ),
   });
 }
@@ -110,7 +110,7 @@ const triggered = {
   fault,
   after: z.exactOptional(micros('The “after” of a fault')),
   chance: z.exactOptional(ratio('The probability of a fault')),
-  times: z.exactOptional(whole('The “times” of a fault', 1, MOST_TIMES)),
+  times: z.exactOptional(integer('The “times” of a fault', 1, MAX_TIMES)),
 };
 
 const crashAfter = {
@@ -118,7 +118,7 @@ const crashAfter = {
     node: node('The node of a crash'),
     part: name('The part of a crash'),
     effect: oneOf('The effect after which a node crashes', EFFECTS),
-    n: counting('The number of the effect after which a node crashes'),
+    n: sequenceNumber('The number of the effect after which a node crashes'),
   }),
   unsynced: z.exactOptional(unsynced),
 };
@@ -141,7 +141,7 @@ const swarmKinds = z
     }),
   );
 
-const taken = {
+const takeError = {
   error: ({ input }: { readonly input?: unknown }) =>
     `The “take” of a step should be a name like A>server:put#0~0, not ${quoted(input)}.`,
 };
@@ -149,7 +149,9 @@ const taken = {
 // The refinement narrows the object to the two valid shapes of a step, which justifies the cast.
 const step = record('A step', {
   take: z.exactOptional(
-    z.string(taken).check(z.maxLength(LONGEST_STEP, taken), z.regex(/^[^\p{Cc}\p{Cs}]+$/u, taken)),
+    z
+      .string(takeError)
+      .check(z.maxLength(MAX_STEP_LENGTH, takeError), z.regex(/^[^\p{Cc}\p{Cs}]+$/u, takeError)),
   ),
   fate: z.exactOptional(
     oneOf('The delivery outcome (“fate”) of a step', ['deliver', 'lose', 'duplicate']),
@@ -162,11 +164,11 @@ const step = record('A step', {
   }),
 ) as z.ZodMiniType<Step>;
 
-function switchOfSteps(what: string) {
+function optionalTrue(what: string) {
   return z.exactOptional(z.literal(true, { error: `“${what}” should be true or omitted.` }));
 }
 
-const DEEDS = [
+const INTERVENTION_KINDS = [
   'drop',
   'delay',
   'duplicate',
@@ -188,7 +190,7 @@ const intervention = z.discriminatedUnion(
     record('A drop', { do: z.literal('drop'), ...message }),
     record('A delay', {
       do: z.literal('delay'),
-      by: whole('The delay in an intervention, in microseconds,', 1, MOST_MICROS),
+      by: integer('The delay in an intervention, in microseconds,', 1, MAX_MICROS),
       ...message,
     }),
     record('A duplication', { do: z.literal('duplicate'), ...message }),
@@ -231,30 +233,30 @@ const intervention = z.discriminatedUnion(
     }),
     record('A step-by-step run', {
       do: z.literal('steps'),
-      steps: listOf('The steps', step, MOST_STEPS),
-      smallest: switchOfSteps('smallest'),
-      goesOn: switchOfSteps('goesOn'),
+      steps: listOf('The steps', step, MAX_STEPS),
+      smallest: optionalTrue('smallest'),
+      goesOn: optionalTrue('goesOn'),
     }),
   ],
-  { error: unknownKind('An intervention', 'do', DEEDS) },
+  { error: unknownKind('An intervention', 'do', INTERVENTION_KINDS) },
 );
 
 export const interventions: z.ZodMiniType<readonly Intervention[]> = listOf(
   'The interventions',
   intervention,
-  MOST_INTERVENTIONS,
+  MAX_INTERVENTIONS,
 ).check(
-  z.refine((list) => canonical(list as unknown as Json).length <= LONGEST_INTERVENTIONS, {
-    error: `The interventions should total at most ${LONGEST_INTERVENTIONS} characters.`,
+  z.refine((list) => canonical(list as unknown as Json).length <= MAX_INTERVENTIONS_LENGTH, {
+    error: `The interventions should total at most ${MAX_INTERVENTIONS_LENGTH} characters.`,
   }),
-  z.refine(leavesStepsAlone, {
+  z.refine(isCompatibleWithSteps, {
     error:
       'Steps define the whole run, so the only other intervention allowed with them is a ' +
       'crash after an effect.',
   }),
 );
 
-function leavesStepsAlone(list: readonly Intervention[]): boolean {
+function isCompatibleWithSteps(list: readonly Intervention[]): boolean {
   const others = list.filter((one) => one.do !== 'crashAfter');
   return others.length === 1 || others.every((one) => one.do !== 'steps');
 }

@@ -8,7 +8,7 @@ type Issue = z.core.$ZodIssue;
 type Container = Record<PropertyKey, unknown>;
 
 const NUMBER = /^\s*[-+]?\d+(?:\.\d+)?(?:e[-+]?\d+)?\s*$/i;
-const SWITCH = /^\s*(?:true|false)\s*$/i;
+const BOOLEAN = /^\s*(?:true|false)\s*$/i;
 
 /** Returns a repaired copy. Other mistakes stay in it, for the schema to report. */
 export function repairFor(schema: z.ZodMiniType, input: unknown): unknown {
@@ -24,11 +24,11 @@ export function repairFor(schema: z.ZodMiniType, input: unknown): unknown {
 /** Returns true if it changed something. */
 function repair(root: unknown, issue: Issue): boolean {
   if (issue.code === 'unrecognized_keys') {
-    const record = containerAt(root, issue.path);
+    const record = findContainer(root, issue.path);
     return issue.keys.map((key) => removeNull(record, key)).includes(true);
   }
   const key = issue.path.at(-1);
-  const parent = containerAt(root, issue.path.slice(0, -1));
+  const parent = findContainer(root, issue.path.slice(0, -1));
   if (key === undefined || parent === null) return false;
   const value = parent[key];
   if (typeof value !== 'string') return removeNull(parent, key);
@@ -42,9 +42,9 @@ function unquote(text: string, issue: Issue): number | boolean | null {
   if (expected === 'number' && NUMBER.test(text)) {
     return Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER ? Number(text) : null;
   }
-  const isSwitch =
+  const isBoolean =
     expected === 'boolean' || (issue.code === 'invalid_value' && issue.values.includes(true));
-  return isSwitch && SWITCH.test(text) ? /true/i.test(text) : null;
+  return isBoolean && BOOLEAN.test(text) ? /true/i.test(text) : null;
 }
 
 /** A null in a list is not an omitted field, so it stays. */
@@ -53,8 +53,8 @@ function removeNull(record: Container | null, key: PropertyKey): boolean {
   return Reflect.deleteProperty(record, key);
 }
 
-function containerAt(value: unknown, [key, ...rest]: readonly PropertyKey[]): Container | null {
+function findContainer(value: unknown, [key, ...rest]: readonly PropertyKey[]): Container | null {
   if (typeof value !== 'object' || value === null) return null;
   const container = value as Container; // Any object can be indexed.
-  return key === undefined ? container : containerAt(container[key], rest);
+  return key === undefined ? container : findContainer(container[key], rest);
 }

@@ -3,14 +3,14 @@
  * terminal can use it before anything runs.
  */
 import type { Ratio } from '../base/integers.ts';
-import type { ClaimWords } from '../checkers/claim.ts';
-import type { MeasureWords } from '../checkers/measure.ts';
+import type { ClaimInfo } from '../checkers/claim.ts';
+import type { MeasureInfo } from '../checkers/measure.ts';
 import type { Pattern } from '../kernel/pattern.ts';
 
 /** A lesson's topic, independent of the system: `consensus`. */
 export type Theme = string;
 
-export interface ThemeWords {
+export interface ThemeInfo {
   readonly theme: Theme;
   readonly title: string;
   /** Short subtitle. */
@@ -44,10 +44,10 @@ export interface Lesson {
   readonly variants: readonly Variant[];
   readonly parameters: readonly Parameter[];
   /** Diagram emphasis. If omitted, everything is drawn with equal weight. */
-  readonly picture?: LessonPicture;
-  readonly claims: readonly ClaimWords[];
+  readonly picture?: DiagramOptions;
+  readonly claims: readonly ClaimInfo[];
   /** Measurements that distinguish the variants, for lessons about cost. */
-  readonly measures?: readonly MeasureWords[];
+  readonly measures?: readonly MeasureInfo[];
   readonly pairs?: readonly PairedClaim[];
   readonly outcomes?: OutcomeTable;
 }
@@ -68,7 +68,7 @@ export interface OutcomeTable {
  * The messages and values that the diagram emphasises. The rest is dimmed until the user asks for
  * it.
  */
-export interface LessonPicture {
+export interface DiagramOptions {
   /** Message types to emphasise. Defaults to all. */
   readonly messages?: readonly string[];
   /** Values to write along the lanes: `car = roadster`. */
@@ -127,17 +127,17 @@ export interface LessonCard extends Pick<
   'id' | 'title' | 'alsoCalled' | 'theme' | 'question' | 'source' | 'seed' | 'parameters'
 > {
   readonly variants: readonly Pick<Variant, 'id' | 'title' | 'ends' | 'expect'>[];
-  readonly claims: readonly Pick<ClaimWords, 'name' | 'kind' | 'sentence'>[];
+  readonly claims: readonly Pick<ClaimInfo, 'name' | 'kind' | 'sentence'>[];
 }
 
 /** A parameter as described to programs: its name and valid values. */
 export type ParameterCard = Omit<NumberParameter, 'title'> | Omit<TextParameter, 'title'>;
 
-export function parameterCard({ title: _, ...card }: Parameter): ParameterCard {
+export function toParameterCard({ title: _, ...card }: Parameter): ParameterCard {
   return card;
 }
 
-export function cardOf(lesson: Lesson): LessonCard {
+export function toLessonCard(lesson: Lesson): LessonCard {
   const { id, title, alsoCalled, theme, question, source, seed, parameters, variants, claims } =
     lesson;
   return {
@@ -225,12 +225,12 @@ type NumberUnit =
   | 'choice';
 
 /** Lists the choices with their values: "0 (restarts)". */
-export function choiceWords({ least, choices = [] }: NumberParameter): readonly string[] {
-  return choices.map((name, place) => `${least + place} (${name})`);
+export function describeChoices({ least, choices = [] }: NumberParameter): readonly string[] {
+  return choices.map((name, index) => `${least + index} (${name})`);
 }
 
 /** Returns "60 ms", or the name of a choice. */
-export function settingWords({ least, unit, choices }: NumberParameter, value: number): string {
+export function formatSetting({ least, unit, choices }: NumberParameter, value: number): string {
   return choices?.[value - least] ?? `${value} ${unit}`;
 }
 

@@ -5,13 +5,13 @@ import type { Intervention } from '../kernel/interventions.ts';
 import { crash, heal, partition, restart } from '../network/faults.ts';
 import { anyIntervention } from '../testing/any-intervention.ts';
 import { anyText } from '../testing/any-text.ts';
-import { LONGEST_LINK, RESERVED, parseLink, writeLink, type Link } from './link.ts';
-import { packInterventions, unpackInterventions } from './packed.ts';
+import { MAX_LINK_LENGTH, RESERVED, parseLink, writeLink, type Link } from './link.ts';
+import { packInterventions, unpackInterventions } from './pack-interventions.ts';
 
 const word = fc.stringMatching(/^[A-Za-z0-9]{1,8}(-[a-z0-9]{1,8}){0,3}$/);
 const scenario = fc.stringMatching(/^[a-z0-9]{1,8}(\/[a-z0-9]{1,8}(-[a-z0-9]{1,8}){0,3})?$/);
 const number = (max: number) => fc.integer({ min: 0, max });
-const named = fc
+const parameterName = fc
   .stringMatching(/^[a-z][a-z0-9-]{0,9}$/)
   .filter((name) => !(RESERVED as readonly string[]).includes(name));
 const view = fc.record(
@@ -59,7 +59,7 @@ const link: fc.Arbitrary<Link> = fc.record(
     spec: fc.record({
       scenario,
       variant: word,
-      parameters: fc.dictionary(named, fc.oneof(fc.maxSafeInteger(), anyText), {
+      parameters: fc.dictionary(parameterName, fc.oneof(fc.maxSafeInteger(), anyText), {
         maxKeys: 8,
         noNullPrototype: true,
       }),
@@ -89,10 +89,10 @@ const plainText =
   '#/store/put-versus-update?variant=both-update&seed=7&think=60&at=12&fp=0123456789abcdef&v=1';
 
 /** Asserts that parsing yields a link that round-trips or a readable error, and never throws. */
-function answersWell(text: string): void {
-  const answer = parseLink(text);
-  if (!answer.ok) expect(answer.error).toMatch(/^[“A-Z][^\n]{10,300}[.?]$/);
-  else expect(parseLink(writeLink(answer.value))).toEqual(answer);
+function expectLinkOrError(text: string): void {
+  const result = parseLink(text);
+  if (!result.ok) expect(result.error).toMatch(/^[“A-Z][^\n]{10,300}[.?]$/);
+  else expect(parseLink(writeLink(result.value))).toEqual(result);
 }
 
 describe('a link round-trips', () => {
@@ -100,7 +100,7 @@ describe('a link round-trips', () => {
     fc.assert(
       fc.property(link, (link) => {
         const text = writeLink(link);
-        fc.pre(text.length <= LONGEST_LINK);
+        fc.pre(text.length <= MAX_LINK_LENGTH);
         expect(parseLink(text)).toEqual({ ok: true, value: link });
       }),
     );
@@ -145,8 +145,9 @@ describe('a link round-trips', () => {
   });
 
   test('with tracking fields, and with HTML-escaped ampersands', () => {
-    const hung = '&utm_source=course&utm_medium=mail&utm_source=again&fbclid=IwAR0_x-9&gclid=Cj0';
-    for (const text of [plainText + hung, plainText.replaceAll('&', '&amp;')]) {
+    const tracking =
+      '&utm_source=course&utm_medium=mail&utm_source=again&fbclid=IwAR0_x-9&gclid=Cj0';
+    for (const text of [plainText + tracking, plainText.replaceAll('&', '&amp;')]) {
       expect(parseLink(text)).toEqual({ ok: true, value: plain });
     }
     expect(parseLink(`${plainText}&autm_source=x`)).toMatchObject({ ok: false });
@@ -167,16 +168,16 @@ describe('a link round-trips', () => {
   test('after a chat program percent-encoded its delimiters', () => {
     const host = 'https://example.org/lightcone/';
     const escaped = encodeURIComponent(plainText);
-    const signs = plainText.replace('#', '%23').replace('?', '%3F');
+    const delimiters = plainText.replace('#', '%23').replace('?', '%3F');
     for (const text of [
-      `${host}${signs}`,
-      `${host}${signs.replaceAll('&', '%26').replaceAll('=', '%3D')}`,
+      `${host}${delimiters}`,
+      `${host}${delimiters.replaceAll('&', '%26').replaceAll('=', '%3D')}`,
       `${host}${plainText.replace('#', '%23')}`,
       `${host}${escaped}`,
       `${host}${encodeURIComponent(escaped)}`,
       encodeURIComponent(`${host}${plainText}`),
-      signs,
-      signs.slice('%23'.length),
+      delimiters,
+      delimiters.slice('%23'.length),
       `${host}#${escaped.slice('%23'.length)}`,
       plainText.replaceAll('&', '%26'),
       plainText.replaceAll('=', '%3D'),
@@ -202,8 +203,8 @@ describe('a link round-trips', () => {
 
   test('with one spelling for any order of parameters', () => {
     const spec = { ...plain.spec, parameters: { think: 60, clients: 3 } };
-    const turned = { ...plain.spec, parameters: { clients: 3, think: 60 } };
-    expect(writeLink({ spec, view: {} })).toBe(writeLink({ spec: turned, view: {} }));
+    const reversed = { ...plain.spec, parameters: { clients: 3, think: 60 } };
+    expect(writeLink({ spec, view: {} })).toBe(writeLink({ spec: reversed, view: {} }));
   });
 
   test('with a lone surrogate in the search text replaced', () => {
@@ -217,18 +218,18 @@ describe('a link round-trips', () => {
   });
 
   test('with a different engine format, which the caller checks', () => {
-    const answer = parseLink(plainText.replace('v=1', 'v=7'));
-    expect(answer).toEqual({ ok: true, value: { ...plain, format: 7 } });
+    const result = parseLink(plainText.replace('v=1', 'v=7'));
+    expect(result).toEqual({ ok: true, value: { ...plain, format: 7 } });
   });
 });
 
 describe('any input yields a link or an error message', () => {
   test('random text', () => {
-    fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 300 }), answersWell));
+    fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 300 }), expectLinkOrError));
   });
 
   test('random queries', () => {
-    const key = fc.oneof(fc.constantFrom(...RESERVED), named, fc.string());
+    const key = fc.oneof(fc.constantFrom(...RESERVED), parameterName, fc.string());
     const value = fc.oneof(
       fc.string({ unit: 'binary' }),
       fc.integer().map(String),
@@ -237,7 +238,7 @@ describe('any input yields a link or an error message', () => {
     const query = fc.array(fc.tuple(key, value), { maxLength: 6 });
     fc.assert(
       fc.property(scenario, query, (scenario, query) => {
-        answersWell(`#/${scenario}?${query.map((pair) => pair.join('=')).join('&')}`);
+        expectLinkOrError(`#/${scenario}?${query.map((pair) => pair.join('=')).join('&')}`);
       }),
       { numRuns: 500 },
     );
@@ -247,9 +248,9 @@ describe('any input yields a link or an error message', () => {
     fc.assert(
       fc.property(link, fc.nat(), fc.string({ unit: 'binary', maxLength: 1 }), (link, at, put) => {
         const text = writeLink(link);
-        const place = at % text.length;
-        answersWell(text.slice(0, place));
-        answersWell(text.slice(0, place) + put + text.slice(place + 1));
+        const index = at % text.length;
+        expectLinkOrError(text.slice(0, index));
+        expectLinkOrError(text.slice(0, index) + put + text.slice(index + 1));
       }),
       { numRuns: 500 },
     );
@@ -257,7 +258,9 @@ describe('any input yields a link or an error message', () => {
 
   test('arbitrary JSON in place of the interventions', () => {
     fc.assert(
-      fc.property(fc.jsonValue(), (value) => answersWell(`#/a?x=${packed(JSON.stringify(value))}`)),
+      fc.property(fc.jsonValue(), (value) =>
+        expectLinkOrError(`#/a?x=${pack(JSON.stringify(value))}`),
+      ),
       { numRuns: 300 },
     );
   });
@@ -272,7 +275,7 @@ describe('interventions in a link', () => {
         expect(back).toEqual({ ok: true, value: [one] });
         expect(back.ok && packInterventions(back.value)).toBe(text);
         // The order of the fields does not matter.
-        expect(packInterventions([turned(one) as Intervention])).toBe(text);
+        expect(packInterventions([reversed(one) as Intervention])).toBe(text);
       }),
       { numRuns: 500 },
     );
@@ -296,7 +299,7 @@ describe('interventions in a link', () => {
       ['delay', 'A', 'server', 'put', 1, 0, 5000],
     ];
     const message = { from: 'A', to: 'server', type: 'put', copy: 0 };
-    expect(unpackInterventions(packed(JSON.stringify(rows), 1))).toEqual({
+    expect(unpackInterventions(pack(JSON.stringify(rows), 1))).toEqual({
       ok: true,
       value: [
         { do: 'drop', ...message, n: 0 },
@@ -307,19 +310,19 @@ describe('interventions in a link', () => {
 });
 
 /** Returns the same data with its fields in reverse order. */
-function turned(data: unknown): unknown {
-  if (Array.isArray(data)) return data.map(turned);
+function reversed(data: unknown): unknown {
+  if (Array.isArray(data)) return data.map(reversed);
   if (typeof data !== 'object' || data === null) return data;
-  const fields = Object.entries(data).map(([name, value]) => [name, turned(value)]);
+  const fields = Object.entries(data).map(([name, value]) => [name, reversed(value)]);
   return Object.fromEntries(fields.reverse());
 }
 
 /** Packs arbitrary content in the same way as interventions. */
-function packed(text: string | Buffer, format = 2): string {
+function pack(text: string | Buffer, format = 2): string {
   return `${format}.${deflateRawSync(text, { level: 9 }).toString('base64url')}`;
 }
 
-const row = (...fields: unknown[]) => `#/a?x=${packed(JSON.stringify([fields]))}`;
+const row = (...fields: unknown[]) => `#/a?x=${pack(JSON.stringify([fields]))}`;
 
 test.each([
   ['', /names no lesson/],
@@ -367,12 +370,12 @@ test.each([
   ['#/a?x=1.', /damaged or cut off/],
   ['#/a?x=1.AAAA', /damaged or cut off/],
   ['#/a?x=1.!', /damaged or cut off/],
-  [`#/a?x=${packed('{}')}`, /damaged or cut off/],
-  [`#/a?x=${packed('[')}`, /damaged or cut off/],
-  [`#/a?x=${packed('['.repeat(60_000))}`, /damaged or cut off/],
-  [`#/a?x=${packed(Buffer.alloc(5_000_000))}`, /exceed the size limit/],
+  [`#/a?x=${pack('{}')}`, /damaged or cut off/],
+  [`#/a?x=${pack('[')}`, /damaged or cut off/],
+  [`#/a?x=${pack('['.repeat(60_000))}`, /damaged or cut off/],
+  [`#/a?x=${pack(Buffer.alloc(5_000_000))}`, /exceed the size limit/],
   [
-    `#/a?x=${packed(JSON.stringify(Array(101).fill(['drop', 'A', 'B', 'put', 0, 0])))}`,
+    `#/a?x=${pack(JSON.stringify(Array(101).fill(['drop', 'A', 'B', 'put', 0, 0])))}`,
     /The interventions should be a list of at most 100/,
   ],
   [row('drop', 'A/store', 'B', 'put', 0, 0), /sender in an intervention .* not “A\/store”/],
@@ -388,6 +391,6 @@ test.each([
   [row('explode', 'A', 'B', 'put', 0, 0), /“explode”\. Did you mean \w+, \w+ or \w+\?/],
   [`#/a?${'a=1&'.repeat(3000)}`, /characters long/],
 ])('$0 is rejected', (text, sentence) => {
-  answersWell(text);
+  expectLinkOrError(text);
   expect(parseLink(text)).toMatchObject({ ok: false, error: expect.stringMatching(sentence) });
 });

@@ -13,10 +13,10 @@
  */
 import { assert } from '../base/assert.ts';
 import { compareNames } from '../base/names.ts';
-import { ok, wrong, type Result } from '../base/result.ts';
-import { packInterventions, unpackInterventions } from './packed.ts';
+import { ok, err, type Result } from '../base/result.ts';
+import { packInterventions, unpackInterventions } from './pack-interventions.ts';
 import { PARAMETER, parseSpec, parseView, quoted } from './schema.ts';
-import type { LinkView, LooseSpec } from './schema.ts';
+import type { LinkView, PartialSpec } from './schema.ts';
 import type { RunSpec, Settings } from './spec.ts';
 import { isText, readText, writeText } from './typed-text.ts';
 
@@ -34,24 +34,24 @@ export interface Link {
 }
 
 /** A link as written. The variant and seed may be omitted, and then default to the lesson's. */
-export type ParsedLink = Omit<Link, 'spec'> & { readonly spec: LooseSpec };
+export type ParsedLink = Omit<Link, 'spec'> & { readonly spec: PartialSpec };
 
 /**
  * True if the lesson asks its question before showing the outcome. That is the case if the link
  * sets `ask`, or names only the lesson. A more specific link shows its run directly.
  */
-export function asksFirst({ spec, view, fingerprint, format }: ParsedLink): boolean {
+export function startsWithQuestion({ spec, view, fingerprint, format }: ParsedLink): boolean {
   if (view.ask !== undefined) return view.ask;
   const { variant, seed, parameters, interventions } = spec;
-  const said = [variant, seed, fingerprint, format, ...Object.values(parameters)];
-  const isMore = said.some((one) => one !== undefined) || interventions.length > 0;
-  return !isMore && Object.keys(view).length === 0;
+  const fields = [variant, seed, fingerprint, format, ...Object.values(parameters)];
+  const isSpecific = fields.some((one) => one !== undefined) || interventions.length > 0;
+  return !isSpecific && Object.keys(view).length === 0;
 }
 
 /**
  * Longer links are rejected. `writeLink` can exceed this length, and such links must not be shared.
  */
-export const LONGEST_LINK = 8192;
+export const MAX_LINK_LENGTH = 8192;
 
 /** Query field names that cannot be used as parameter names. */
 export const RESERVED = [
@@ -99,140 +99,140 @@ export const RESERVED = [
 export function writeLink({ spec, view, fingerprint, format }: ParsedLink): string {
   const interventions = spec.interventions.length > 0 && packInterventions(spec.interventions);
   const query = [
-    field('variant', spec.variant),
+    writeField('variant', spec.variant),
     // Not last, because it may end in a character that GitHub treats as sentence punctuation.
-    field('x', interventions),
-    field('seed', spec.seed),
+    writeField('x', interventions),
+    writeField('seed', spec.seed),
     ...Object.entries(spec.parameters)
       .sort(([a], [b]) => compareNames(a, b))
-      .map(([name, value]) => parameter(name, value)),
+      .map(([name, value]) => writeParameter(name, value)),
     ...writeView(view),
-    field('fp', fingerprint),
-    field('v', format),
+    writeField('fp', fingerprint),
+    writeField('v', format),
   ].filter((written) => written !== '');
   return `#/${spec.scenario}${query.length > 0 ? '?' : ''}${query.join('&')}`;
 }
 
 /** @param text a full URL, or its fragment with or without the `#` */
 export function parseLink(text: string): Result<ParsedLink> {
-  if (text.length > LONGEST_LINK) return wrong(tooLong(text.length));
-  const hash = asWritten(withHash(text.trim()).replace(/^[a-z]+:[^#]*$|^[^#]*#/, ''));
+  if (text.length > MAX_LINK_LENGTH) return err(describeTooLong(text.length));
+  const hash = restoreQuery(restoreHash(text.trim()).replace(/^[a-z]+:[^#]*$|^[^#]*#/, ''));
   const question = hash.indexOf('?');
   const path = question < 0 ? hash : hash.slice(0, question);
   // The route of the explore page also identifies a run.
-  const scenario = decoded(path).replace(/^\/(?:explore\/(?=[^/]+\/[^/]))?|\/$/g, '');
-  if (scenario === '') return wrong(NO_SCENARIO);
+  const scenario = decodeText(path).replace(/^\/(?:explore\/(?=[^/]+\/[^/]))?|\/$/g, '');
+  if (scenario === '') return err(NO_SCENARIO);
   const fields = parseQuery(question < 0 ? '' : hash.slice(question + 1));
-  return fields.ok ? linkOf(scenario, fields.value) : fields;
+  return fields.ok ? buildLink(scenario, fields.value) : fields;
 }
 
 /**
  * Restores a `#` that an email or chat program percent-encoded, possibly more than once (`%2523`).
  * An encoded `#` inside the query is part of a search text and is left alone.
  */
-function withHash(address: string): string {
+function restoreHash(address: string): string {
   return address.replace(/^([^?#]*?)%(?:25)*23(?=\/|%(?:25)*2f)/i, '$1#');
 }
 
 /** Removes trailing punctuation, which some email and chat programs include in a link. */
-export function withoutEnd(link: string): string {
+export function trimPunctuation(link: string): string {
   return link.replace(/[.,;:!?)>\]}"'’”»]+$/, '');
 }
 
 /** Restores a percent-encoded `?`, as `restoreHash` does for `#`. */
-function asWritten(hash: string): string {
-  let whole = withoutEnd(hash);
-  for (let times = 0; times < MOST_TIMES; times++) {
-    if (whole.includes('?') || !/%(?:25)*3f/i.test(whole)) break;
-    whole = decoded(whole);
+function restoreQuery(hash: string): string {
+  let restored = trimPunctuation(hash);
+  for (let times = 0; times < MAX_ENCODING_LAYERS; times++) {
+    if (restored.includes('?') || !/%(?:25)*3f/i.test(restored)) break;
+    restored = decodeText(restored);
   }
-  return whole;
+  return restored;
 }
 
 /** Maximum number of layers of percent-encoding to undo. */
-const MOST_TIMES = 4;
+const MAX_ENCODING_LAYERS = 4;
 
 type Fields = ReadonlyMap<string, string>;
 
 const NO_SCENARIO =
   'This link names no lesson. Add one after the #, as in #/store/put-versus-update.';
 
-function tooLong(length: number): string {
-  return `This link is ${length} characters long. The maximum is ${LONGEST_LINK}.`;
+function describeTooLong(length: number): string {
+  return `This link is ${length} characters long. The maximum is ${MAX_LINK_LENGTH}.`;
 }
 
 /** A true flag is written as its name alone. False and undefined values are omitted. */
-function field(name: string, value: string | number | boolean | undefined): string {
+function writeField(name: string, value: string | number | boolean | undefined): string {
   if (value === undefined || value === false) return '';
   return value === true ? name : `${name}=${value}`;
 }
 
-function parameter(name: string, value: number | string): string {
+function writeParameter(name: string, value: number | string): string {
   assert(PARAMETER.test(name) && !isReserved(name), `${name} is a valid parameter name`);
-  return field(name, typeof value === 'string' ? writeText(value) : value);
+  return writeField(name, typeof value === 'string' ? writeText(value) : value);
 }
 
 function writeView(view: LinkView): string[] {
   return [
-    field('at', view.at),
-    field('time', view.time),
-    field('selected', view.selected),
-    field('from', view.from),
-    field('until', view.until),
-    field('tab', view.tab),
-    field('cone', view.cone === false ? 'off' : view.cone),
-    field('all', view.all),
-    field('claim', view.claim),
-    field('speed', view.speed === 1 ? undefined : view.speed),
-    field('embed', view.embed),
-    field('theme', view.theme),
-    field('axis', view.axis),
-    field('lanes', view.lanes),
-    field('show', view.show ?? view.ask === false),
-    field('find', view.find && encoded(view.find)),
-    field('order', view.order || undefined),
-    field('ask', view.ask),
-    field('present', view.present),
-    field('challenge', view.challenge),
-    ...writeAgainst(view.against),
+    writeField('at', view.at),
+    writeField('time', view.time),
+    writeField('selected', view.selected),
+    writeField('from', view.from),
+    writeField('until', view.until),
+    writeField('tab', view.tab),
+    writeField('cone', view.cone === false ? 'off' : view.cone),
+    writeField('all', view.all),
+    writeField('claim', view.claim),
+    writeField('speed', view.speed === 1 ? undefined : view.speed),
+    writeField('embed', view.embed),
+    writeField('theme', view.theme),
+    writeField('axis', view.axis),
+    writeField('lanes', view.lanes),
+    writeField('show', view.show ?? view.ask === false),
+    writeField('find', view.find && encodeText(view.find)),
+    writeField('order', view.order || undefined),
+    writeField('ask', view.ask),
+    writeField('present', view.present),
+    writeField('challenge', view.challenge),
+    ...writeComparison(view.against),
   ];
 }
 
 /** An empty intervention list is written too, because the compared run may differ only in that. */
-function writeAgainst(against: LinkView['against']): string[] {
+function writeComparison(against: LinkView['against']): string[] {
   if (!against) return [];
   const { variant, seed, interventions, apart, from, until, under } = against;
   const packed =
     interventions && (interventions.length > 0 ? packInterventions(interventions) : '');
   return [
     packed === undefined ? '' : `with-x=${packed}`,
-    field('with-variant', variant),
-    field('with-seed', seed),
-    field('apart', apart),
-    field('with-from', from),
-    field('with-until', until),
-    field('under', under),
+    writeField('with-variant', variant),
+    writeField('with-seed', seed),
+    writeField('apart', apart),
+    writeField('with-from', from),
+    writeField('with-until', until),
+    writeField('under', under),
   ];
 }
 
 /** Like `encodeURIComponent`, but also encodes characters that email programs cut from a link. */
-function encoded(text: string): string {
+function encodeText(text: string): string {
   return encodeURIComponent(text.replace(/\p{Cs}/gu, '\ufffd')).replace(
     /[!'()*~.]|[-_]$/g,
-    (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`,
+    (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
   );
 }
 
 function parseQuery(query: string): Result<Fields> {
   const fields = new Map<string, string>();
-  for (const written of fieldsIn(query)) {
+  for (const written of splitQuery(query)) {
     if (written === '') continue;
     const equals = written.indexOf('=');
-    const name = decoded(equals < 0 ? written : written.slice(0, equals));
+    const name = decodeText(equals < 0 ? written : written.slice(0, equals));
     if (TRACKING.test(name)) continue;
-    if (!PARAMETER.test(name)) return wrong(`This link has an invalid field name ${quoted(name)}.`);
-    if (fields.has(name)) return wrong(`This link sets ${quoted(name)} twice.`);
-    fields.set(name, equals < 0 ? '' : decoded(written.slice(equals + 1)));
+    if (!PARAMETER.test(name)) return err(`This link has an invalid field name ${quoted(name)}.`);
+    if (fields.has(name)) return err(`This link sets ${quoted(name)} twice.`);
+    fields.set(name, equals < 0 ? '' : decodeText(written.slice(equals + 1)));
   }
   return ok(fields);
 }
@@ -241,10 +241,12 @@ function parseQuery(query: string): Result<Fields> {
  * Splits a query, reading `seed%3D7%26at%3D12` as `seed=7&at=12`. Only the search text and text
  * parameters (`t.`) may contain an encoded `=` or `&`.
  */
-function fieldsIn(query: string, times = 0): string[] {
+function splitQuery(query: string, times = 0): string[] {
   return query.split(/&(?:amp;)?/).flatMap((written) => {
     const isWhole = /^find=|=t\./.test(written) || !/^[^=]*%(?:25)*3d|%(?:25)*26/i.test(written);
-    return isWhole || times === MOST_TIMES ? [written] : fieldsIn(decoded(written), times + 1);
+    return isWhole || times === MAX_ENCODING_LAYERS
+      ? [written]
+      : splitQuery(decodeText(written), times + 1);
   });
 }
 
@@ -252,7 +254,7 @@ function fieldsIn(query: string, times = 0): string[] {
 const TRACKING = /^(?:utm_\w*|(?:fb|g|d|ms|y)clid|igshid|mc_[ce]id|mkt_tok|_hs(?:enc|mi)|_g[al])$/;
 
 /** Percent-decodes a string, or returns it unchanged if the encoding is invalid. */
-function decoded(text: string): string {
+function decodeText(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
@@ -260,113 +262,109 @@ function decoded(text: string): string {
   }
 }
 
-function linkOf(scenario: string, fields: Fields): Result<ParsedLink> {
-  const parameters = parametersOf(fields);
+function buildLink(scenario: string, fields: Fields): Result<ParsedLink> {
+  const parameters = parseParameters(fields);
   if (!parameters.ok) return parameters;
   const packed = fields.get('x');
   const interventions = packed === undefined ? ok([]) : unpackInterventions(packed);
   if (!interventions.ok) return interventions;
   const spec = parseSpec({
     scenario,
-    ...given('variant', fields.get('variant')),
-    ...given('seed', asNumber(fields.get('seed'))),
+    ...optionalField('variant', fields.get('variant')),
+    ...optionalField('seed', asNumber(fields.get('seed'))),
     parameters: parameters.value,
     interventions: interventions.value,
   });
   if (!spec.ok) return spec;
-  const view = viewOf(fields);
+  const view = parseViewFields(fields);
   if (!view.ok) return view;
-  const stamp = stampOf(fields);
+  const stamp = parseStamp(fields);
   return stamp.ok ? ok({ spec: spec.value, view: view.value, ...stamp.value }) : stamp;
 }
 
-function parametersOf(fields: Fields): Result<Settings> {
+function parseParameters(fields: Fields): Result<Settings> {
   const parameters: Record<string, number | string> = {};
   for (const [name, written] of fields) {
     if (isReserved(name)) continue;
     const value = isText(written) ? readText(written) : asNumber(written);
     if (value === null)
-      return wrong(`The text parameter ${quoted(name)} in this link is damaged or cut off.`);
+      return err(`The text parameter ${quoted(name)} in this link is damaged or cut off.`);
     if (value === undefined || (!isText(written) && !Number.isSafeInteger(value))) {
       const problem = `should be a whole number, not ${quoted(written)}`;
-      return wrong(`${quoted(name)} ${problem} (text values begin with “t.”).`);
+      return err(`${quoted(name)} ${problem} (text values begin with “t.”).`);
     }
     parameters[name] = value;
   }
   return ok(parameters);
 }
 
-function viewOf(fields: Fields): Result<LinkView> {
+function parseViewFields(fields: Fields): Result<LinkView> {
   const numbers = ['at', 'time', 'selected', 'from', 'until', 'speed', 'order'].map((name) =>
-    given(name, asNumber(fields.get(name))),
+    optionalField(name, asNumber(fields.get(name))),
   );
   const words = ['tab', 'claim', 'theme', 'axis', 'lanes', 'find', 'challenge'].map((name) =>
-    given(name, fields.get(name)),
+    optionalField(name, fields.get(name)),
   );
-  const switches = ['all', 'embed', 'present'].map((name) =>
-    given(name, asSwitch(fields.get(name))),
+  const flags = ['all', 'embed', 'present'].map((name) =>
+    optionalField(name, asFlag(fields.get(name))),
   );
   // `show` without a diagram name means that the run is shown without a question.
   const show = fields.get('show');
-  const shown = show === '' ? { ask: false } : given('show', show);
-  const ask = given('ask', asSwitch(fields.get('ask')));
+  const showField = show === '' ? { ask: false } : optionalField('show', show);
+  const ask = optionalField('ask', asFlag(fields.get('ask')));
   // The only flag that is on by default.
   const cone = fields.get('cone');
-  const coned = given('cone', cone === 'off' ? false : asSwitch(cone));
-  const against = againstOf(fields);
+  const coneField = optionalField('cone', cone === 'off' ? false : asFlag(cone));
+  const against = parseComparison(fields);
   if (!against.ok) return against;
   return parseView(
     Object.assign(
-      coned,
+      coneField,
       ...numbers,
       ...words,
-      ...switches,
-      shown,
+      ...flags,
+      showField,
       ask,
-      given('against', against.value),
+      optionalField('against', against.value),
     ),
   );
 }
 
-function againstOf(fields: Fields): Result<object | undefined> {
+function parseComparison(fields: Fields): Result<object | undefined> {
   const packed = fields.get('with-x');
   const interventions =
     packed === undefined || packed === '' ? ok([]) : unpackInterventions(packed);
   if (!interventions.ok) return interventions;
   const found = {
-    ...given('variant', fields.get('with-variant')),
-    ...given('seed', asNumber(fields.get('with-seed'))),
-    ...given('interventions', packed === undefined ? undefined : interventions.value),
-    ...given('apart', asSwitch(fields.get('apart'))),
-    ...given('from', asNumber(fields.get('with-from'))),
-    ...given('until', asNumber(fields.get('with-until'))),
-    ...given('under', asSwitch(fields.get('under'))),
+    ...optionalField('variant', fields.get('with-variant')),
+    ...optionalField('seed', asNumber(fields.get('with-seed'))),
+    ...optionalField('interventions', packed === undefined ? undefined : interventions.value),
+    ...optionalField('apart', asFlag(fields.get('apart'))),
+    ...optionalField('from', asNumber(fields.get('with-from'))),
+    ...optionalField('until', asNumber(fields.get('with-until'))),
+    ...optionalField('under', asFlag(fields.get('under'))),
   };
   return ok(Object.keys(found).length > 0 ? found : undefined);
 }
 
 /** Parses the fingerprint and engine format of the original run. */
-function stampOf(fields: Fields): Result<Pick<Link, 'fingerprint' | 'format'>> {
+function parseStamp(fields: Fields): Result<Pick<Link, 'fingerprint' | 'format'>> {
   const fingerprint = fields.get('fp');
   if (fingerprint !== undefined && !/^[0-9a-f]{16}$/.test(fingerprint)) {
-    return wrong(
-      `The fingerprint “fp” should be 16 hexadecimal digits, not ${quoted(fingerprint)}.`,
-    );
+    return err(`The fingerprint “fp” should be 16 hexadecimal digits, not ${quoted(fingerprint)}.`);
   }
   const format = fields.get('v');
   if (format !== undefined && !/^[1-9]\d{0,5}$/.test(format)) {
-    return wrong(
-      `The format “v” should be a whole number from 1 to 999999, not ${quoted(format)}.`,
-    );
+    return err(`The format “v” should be a whole number from 1 to 999999, not ${quoted(format)}.`);
   }
   return ok({
-    ...given('fingerprint', fingerprint),
-    ...given('format', format === undefined ? format : Number(format)),
+    ...optionalField('fingerprint', fingerprint),
+    ...optionalField('format', format === undefined ? format : Number(format)),
   });
 }
 
 /** Returns an object with this field, or an empty object if the value is undefined. */
-function given<Name extends string, Value>(name: Name, value: Value | undefined) {
+function optionalField<Name extends string, Value>(name: Name, value: Value | undefined) {
   return (value === undefined ? {} : { [name]: value }) as { [name in Name]?: Value };
 }
 
@@ -377,7 +375,7 @@ function asNumber(text: string | undefined): string | number | undefined {
     : text;
 }
 
-function asSwitch(text: string | undefined): string | true | undefined {
+function asFlag(text: string | undefined): string | true | undefined {
   return text === '' || text === 'true' || text === '1' ? true : text;
 }
 

@@ -1,13 +1,13 @@
 /** Search for a seed that shows a lesson's bug, outward from a link's seed. */
-import { HIGHEST_SEED } from '../base/luck.ts';
+import { MAX_SEED } from '../base/rng.ts';
 import type { Lesson, Variant } from './lesson.ts';
-import { runner, type RunResult } from './run.ts';
+import { createSeedRunner, type RunResult } from './run.ts';
 import type { Scenario } from './scenario.ts';
 import type { RunSpec } from './spec.ts';
 
 /** The search is limited by distance and event count, so every machine gets the same result. */
-const FARTHEST = 500;
-const MOST_EVENTS = 1_000_000;
+const MAX_DISTANCE = 500;
+const MAX_EVENTS = 1_000_000;
 
 /** A claim that a variant is expected to violate. */
 export interface Bug {
@@ -43,13 +43,13 @@ export function* findNearestSeed(
   spec: RunSpec,
   claim: string,
 ): Generator<void, number | null> {
-  const runSeed = runner(scenario, spec, { skipFingerprint: true });
+  const runSeed = createSeedRunner(scenario, spec, { skipFingerprint: true });
   let events = 0;
-  for (const seed of seedsAround(spec.seed, FARTHEST)) {
+  for (const seed of seedsAround(spec.seed, MAX_DISTANCE)) {
     const result = runSeed(seed);
     if (violates(result, claim)) return seed;
     events += result.events;
-    if (events > MOST_EVENTS) break;
+    if (events > MAX_EVENTS) break;
     yield;
   }
   return null;
@@ -58,5 +58,5 @@ export function* findNearestSeed(
 /** Lists the valid seeds by distance: 7, 8, 6, 9, 5 … */
 export function seedsAround(seed: number, distance: number): readonly number[] {
   const pairs = Array.from({ length: distance }, (_, less) => [seed + less + 1, seed - less - 1]);
-  return [seed, ...pairs.flat()].filter((one) => one >= 0 && one <= HIGHEST_SEED);
+  return [seed, ...pairs.flat()].filter((one) => one >= 0 && one <= MAX_SEED);
 }

@@ -2,47 +2,50 @@
  * Run preparation. Validates an untrusted spec against its scenario, fills in defaults and builds
  * the cluster.
  */
-import { ok, wrong, type Result } from '../base/result.ts';
+import { ok, err, type Result } from '../base/result.ts';
 import { checkInterventions, checkScript } from './check-script.ts';
 import { findLesson, resolveSpec } from './resolve.ts';
-import { builtOf } from './run.ts';
-import type { Built, Scenario } from './scenario.ts';
-import type { LooseSpec } from './schema.ts';
+import { buildCluster } from './run.ts';
+import type { Cluster, Scenario } from './scenario.ts';
+import type { PartialSpec } from './schema.ts';
 import type { RunSpec } from './spec.ts';
 import { findStaleEdits, type SkippedEdit } from './stale-edits.ts';
-import { stepsOf } from './steps.ts';
+import { findSteps } from './steps.ts';
 
-export interface Prepared {
+export interface PreparedRun {
   readonly scenario: Scenario;
   readonly spec: RunSpec;
-  readonly built: Built;
+  readonly built: Cluster;
   /** Edits of a released link that no longer apply. `spec` does not contain them. */
   readonly skipped: readonly SkippedEdit[];
 }
 
-export function prepareRun(scenarios: readonly Scenario[], asked: LooseSpec): Result<Prepared> {
-  const scenario = findScenario(asked.scenario, scenarios);
+export function prepareRun(
+  scenarios: readonly Scenario[],
+  requested: PartialSpec,
+): Result<PreparedRun> {
+  const scenario = findScenario(requested.scenario, scenarios);
   if (!scenario.ok) return scenario;
-  const spec = resolveSpec(asked, scenario.value.lesson);
+  const spec = resolveSpec(requested, scenario.value.lesson);
   if (!spec.ok) return spec;
   const { scenario: id, variant } = spec.value;
-  if (stepsOf(spec.value)?.smallest && !scenario.value.smallest?.(variant)) {
+  if (findSteps(spec.value)?.smallest && !scenario.value.smallest?.(variant)) {
     const none = `the variant “${variant}” of ${id} has none`;
-    return wrong(`These steps require a minimal model, but ${none}.`);
+    return err(`These steps require a minimal model, but ${none}.`);
   }
-  const built = builtOf(scenario.value, spec.value);
-  const script = checkScript(built.script, built.nodes);
+  const cluster = buildCluster(scenario.value, spec.value);
+  const script = checkScript(cluster.script, cluster.nodes);
   if (!script.ok) return script;
-  const skipped = findStaleEdits(spec.value, built);
+  const skipped = findStaleEdits(spec.value, cluster);
   const remaining = spec.value.interventions.filter((one) => {
     return !skipped.some(({ intervention }) => intervention === one);
   });
-  const interventions = checkInterventions(remaining, built.nodes, built.script);
+  const interventions = checkInterventions(remaining, cluster.nodes, cluster.script);
   if (!interventions.ok) return interventions;
   return ok({
     scenario: scenario.value,
     spec: { ...spec.value, interventions: remaining },
-    built,
+    built: cluster,
     skipped,
   });
 }
@@ -54,5 +57,5 @@ export function findScenario(id: string, scenarios: readonly Scenario[]): Result
     id,
     scenarios.map((known) => known.lesson),
   );
-  return lesson.ok ? wrong(`Unknown lesson ${id}.`) : lesson;
+  return lesson.ok ? err(`Unknown lesson ${id}.`) : lesson;
 }

@@ -8,7 +8,7 @@
 import { assert } from '../base/assert.ts';
 import type { Pattern } from '../kernel/pattern.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import type { Played } from './played.ts';
+import type { RunHistory } from './run-history.ts';
 import type { Intervention, RunSpec } from './spec.ts';
 
 export interface Question {
@@ -19,19 +19,19 @@ export interface Question {
   /** Parameter overrides, for when the defaults make the question too easy. */
   readonly parameters?: { readonly [name: string]: number };
   /** The run stops just before this event. A run without the event is shown without a question. */
-  readonly stop: Pattern | ((run: Played) => TraceEvent | null);
+  readonly stop: Pattern | ((run: RunHistory) => TraceEvent | null);
   /** @param run only the events before the stop, so the question cannot reveal the answer */
-  ask(run: Played): Asked;
+  ask(run: RunHistory): QuestionPrompt;
   /** @param run the complete run */
-  tell(run: Played): Answer;
+  tell(run: RunHistory): Answer;
   /** A follow-up question about 100 runs. Omit it if every run has the same outcome. */
-  readonly often?: HowOften | ((variant: string) => HowOften | null);
+  readonly often?: RateQuestion | ((variant: string) => RateQuestion | null);
   /** A second question, whose answer is valid only for the lesson's default run. */
   readonly next?: NextQuestion;
 }
 
 /** Words in `backquotes` are identifiers, and words in *stars* are values. */
-export interface Asked {
+export interface QuestionPrompt {
   /** One or two sentences, ending with the question. */
   readonly text: string;
   /** Two to five choices. Each should be something that people really believe. */
@@ -61,7 +61,7 @@ export interface Answer {
   readonly measure?: number | null;
 }
 
-export interface HowOften {
+export interface RateQuestion {
   /** "In how many of 100 runs does the first to write read the other's value?" */
   readonly ask: string;
   /** Indices of the choices to count. */
@@ -88,11 +88,11 @@ export interface NextQuestion {
 }
 
 /** A question about one run, with its answer. Plain data. */
-export interface PosedQuestion extends Asked {
+export interface PosedQuestion extends QuestionPrompt {
   /** Index of the event before which the run stops. */
   readonly stop: number;
   readonly answer: PosedAnswer;
-  readonly often: HowOften | null;
+  readonly often: RateQuestion | null;
   readonly next: NextQuestion | null;
 }
 
@@ -106,7 +106,7 @@ interface PosedAnswer extends Omit<Answer, 'decides' | 'shows' | 'measure'> {
 /**
  * Applies the question's parameter overrides to a spec. The spec's own parameters take precedence.
  */
-export function askedSpec<Spec extends Pick<RunSpec, 'parameters'>>(
+export function withQuestionParameters<Spec extends Pick<RunSpec, 'parameters'>>(
   question: Question | undefined,
   spec: Spec,
 ): Spec {
@@ -114,9 +114,9 @@ export function askedSpec<Spec extends Pick<RunSpec, 'parameters'>>(
 }
 
 /** Returns null if the question does not apply to this run. */
-export function poseQuestion(question: Question, run: Played): PosedQuestion | null {
+export function poseQuestion(question: Question, run: RunHistory): PosedQuestion | null {
   if (question.variants && !question.variants.includes(run.variant)) return null;
-  const stop = stopIn(question, run);
+  const stop = findStop(question, run);
   if (!stop) return null;
   const { text, choices } = question.ask(run.before(stop));
   const { decides, shows, measure = null, ...answer } = question.tell(run);
@@ -134,6 +134,6 @@ export function poseQuestion(question: Question, run: Played): PosedQuestion | n
   };
 }
 
-function stopIn({ stop }: Question, run: Played): TraceEvent | null {
+function findStop({ stop }: Question, run: RunHistory): TraceEvent | null {
   return typeof stop === 'function' ? stop(run) : run.first(stop);
 }

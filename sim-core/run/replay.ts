@@ -14,7 +14,7 @@ export function compareReplay(
   fingerprint: string,
   where: 'link' | 'file' = 'link',
 ): Replay {
-  const made = link.format ?? ENGINE_FORMAT;
+  const linkFormat = link.format ?? ENGINE_FORMAT;
   if (link.fingerprint === undefined) {
     return { same: null, sentence: `The ${where} has no fingerprint to compare with.` };
   }
@@ -22,11 +22,11 @@ export function compareReplay(
     return { same: true, sentence: `The run is identical (fingerprint ${fingerprint}).` };
   }
   const differ = `The run differs from the one in the ${where} (${link.fingerprint})`;
-  if (made === ENGINE_FORMAT) {
+  if (linkFormat === ENGINE_FORMAT) {
     // Files are easy to edit, and an edited file still has the original run's fingerprint.
     const edited = where === 'file' ? ', or the file was edited' : '';
     return { same: false, sentence: `${differ}: the lesson has changed since${edited}.` };
   }
-  const formats = `from format ${made} to ${ENGINE_FORMAT}`;
+  const formats = `from format ${linkFormat} to ${ENGINE_FORMAT}`;
   return { same: false, sentence: `${differ}: the engine has changed since (${formats}).` };
 }

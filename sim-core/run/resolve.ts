@@ -2,23 +2,26 @@
  * Spec resolution. Fills in a lesson's defaults, and rejects unknown names and invalid values with
  * an error message that suggests a correction.
  */
-import { asWhole } from '../base/fields.ts';
+import { coerceInteger } from '../base/fields.ts';
 import { suggest } from '../base/nearest.ts';
-import { allOf } from '../base/numbers-in-words.ts';
-import { ok, wrong, type Result } from '../base/result.ts';
-import { choiceWords, type LessonCard, type Parameter } from './lesson.ts';
+import { formatList } from '../base/format.ts';
+import { ok, err, type Result } from '../base/result.ts';
+import { describeChoices, type LessonCard, type Parameter } from './lesson.ts';
 import type { Link, ParsedLink } from './link.ts';
-import { quoted, type LooseSpec } from './schema.ts';
+import { quoted, type PartialSpec } from './schema.ts';
 import type { RunSpec, Settings } from './spec.ts';
-import { troubleWith } from './typed-text.ts';
+import { validateText } from './typed-text.ts';
 
 /** A link that has been validated against its lesson. */
-export interface Resolved {
+export interface ResolvedLink {
   readonly link: Link;
   readonly lesson: LessonCard;
 }
 
-export function resolveLink(link: ParsedLink, lessons: readonly LessonCard[]): Result<Resolved> {
+export function resolveLink(
+  link: ParsedLink,
+  lessons: readonly LessonCard[],
+): Result<ResolvedLink> {
   const lesson = findLesson(link.spec.scenario, lessons);
   if (!lesson.ok) return lesson;
   const spec = resolveSpec(link.spec, lesson.value);
@@ -34,15 +37,15 @@ export function findLesson<L extends { readonly id: string }>(
   const ids = lessons.map((lesson) => lesson.id);
   const family = ids.filter((one) => one.startsWith(`${id}/`));
   const hint = suggest(id, family.length > 0 ? family : ids);
-  return wrong(`Unknown lesson ${quoted(id)}. ${hint} Run “lightcone list” to see all.`);
+  return err(`Unknown lesson ${quoted(id)}. ${hint} Run “lightcone list” to see all.`);
 }
 
 /** Omits parameters that have their default value, so that each run has exactly one spec. */
-export function resolveSpec(spec: LooseSpec, lesson: LessonCard): Result<RunSpec> {
+export function resolveSpec(spec: PartialSpec, lesson: LessonCard): Result<RunSpec> {
   const variants = lesson.variants.map(({ id }) => id);
   const variant = spec.variant ?? variants[0] ?? '';
   if (!variants.includes(variant)) {
-    return wrong(`${lesson.id} has no variant ${quoted(variant)}. ${suggest(variant, variants)}`);
+    return err(`${lesson.id} has no variant ${quoted(variant)}. ${suggest(variant, variants)}`);
   }
   const parameters = resolveParameters(spec.parameters, lesson);
   if (!parameters.ok) return parameters;
@@ -56,40 +59,40 @@ export function resolveSpec(spec: LooseSpec, lesson: LessonCard): Result<RunSpec
 }
 
 /** Returns "a, b and c", or "none". */
-export function listed(names: readonly string[]): string {
-  return names.length === 0 ? 'none' : allOf(names);
+export function formatListOrNone(names: readonly string[]): string {
+  return names.length === 0 ? 'none' : formatList(names);
 }
 
 function resolveParameters(parameters: Settings, lesson: LessonCard): Result<Settings> {
-  const unusual: Record<string, number | string> = {};
+  const overrides: Record<string, number | string> = {};
   for (const [name, given] of Object.entries(parameters)) {
     const parameter = lesson.parameters.find((known) => known.name === name);
-    if (!parameter) return wrong(unknownParameter(name, lesson));
+    if (!parameter) return err(describeUnknownParameter(name, lesson));
     // Only the lesson knows whether "80" in a file is a number or text.
-    const value = parameter.unit === 'text' ? given : asWhole(given);
-    const trouble = troubleBetween(parameter, value);
-    if (trouble !== null) return wrong(`“${name}” (${parameter.title}) ${trouble}.`);
-    if (value !== parameter.usual) unusual[name] = value;
+    const value = parameter.unit === 'text' ? given : coerceInteger(given);
+    const error = validateValue(parameter, value);
+    if (error !== null) return err(`“${name}” (${parameter.title}) ${error}.`);
+    if (value !== parameter.usual) overrides[name] = value;
   }
-  return ok(unusual);
+  return ok(overrides);
 }
 
 /** Returns the reason why a value is invalid for a parameter, or null if it is valid. */
-function troubleBetween(parameter: Parameter, value: number | string): string | null {
+function validateValue(parameter: Parameter, value: number | string): string | null {
   const isText = typeof value === 'string';
   if (parameter.unit === 'text') {
-    return isText ? troubleWith(value, parameter.most) : `should be text, not the number ${value}`;
+    return isText ? validateText(value, parameter.most) : `should be text, not the number ${value}`;
   }
   const { least, most, unit, choices } = parameter;
   if (!isText && value >= least && value <= most && Number.isInteger(value)) return null;
   const given = isText ? `the text ${quoted(value)}` : value;
-  const right = choices
-    ? `one of ${listed(choiceWords(parameter))}`
+  const expected = choices
+    ? `one of ${formatListOrNone(describeChoices(parameter))}`
     : `a whole number from ${least} to ${most} ${unit}`;
-  return `should be ${right}, not ${given}`;
+  return `should be ${expected}, not ${given}`;
 }
 
-function unknownParameter(name: string, lesson: LessonCard): string {
+function describeUnknownParameter(name: string, lesson: LessonCard): string {
   const names = lesson.parameters.map((known) => known.name);
   const hint = suggest(name, names) || 'This lesson has no parameters.';
   return `${lesson.id} has no parameter ${quoted(name)}. ${hint}`;

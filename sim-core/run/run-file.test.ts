@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { expect, it, test } from 'vitest';
 import { anyIntervention } from '../testing/any-intervention.ts';
 import { anyText } from '../testing/any-text.ts';
-import { LONGEST_LINK, RESERVED, writeLink, type Link } from './link.ts';
-import { LARGEST_RUN_FILE, readRunFile, writeRunFile } from './run-file.ts';
+import { MAX_LINK_LENGTH, RESERVED, writeLink, type Link } from './link.ts';
+import { MAX_RUN_FILE_SIZE, readRunFile, writeRunFile } from './run-file.ts';
 
 const word = fc.stringMatching(/^[a-z0-9]{1,8}(-[a-z0-9]{1,8}){0,2}$/);
 const parameter = fc
@@ -41,7 +41,7 @@ const link: fc.Arbitrary<Link> = fc.record(
 it('round-trips', () => {
   fc.assert(
     fc.property(link, fc.string(), (written, title) => {
-      fc.pre(writeLink(written).length <= LONGEST_LINK);
+      fc.pre(writeLink(written).length <= MAX_LINK_LENGTH);
       expect(readRunFile(writeRunFile(written, title))).toEqual({ ok: true, value: written });
     }),
     { numRuns: 60 },
@@ -51,7 +51,7 @@ it('round-trips', () => {
 it('returns a run or an error message for any text or JSON', () => {
   const data = fc.oneof(
     fc.jsonValue(),
-    fc.jsonValue().map((spec) => ({ ...WHOLE, spec })),
+    fc.jsonValue().map((spec) => ({ ...VALID_FILE, spec })),
   );
   fc.assert(
     fc.property(
@@ -59,24 +59,24 @@ it('returns a run or an error message for any text or JSON', () => {
         fc.string(),
         data.map((one) => JSON.stringify(one)),
       ),
-      answersWell,
+      expectRunOrError,
     ),
     { numRuns: 150 },
   );
 });
 
 it('handles a file that is truncated or has one character changed', () => {
-  const text = JSON.stringify(WHOLE);
+  const text = JSON.stringify(VALID_FILE);
   fc.assert(
     fc.property(fc.nat(text.length), fc.string({ maxLength: 1 }), (at, put) => {
-      answersWell(text.slice(0, at));
-      answersWell(text.slice(0, at) + put + text.slice(at + 1));
+      expectRunOrError(text.slice(0, at));
+      expectRunOrError(text.slice(0, at) + put + text.slice(at + 1));
     }),
     { numRuns: 100 },
   );
 });
 
-const WHOLE = {
+const VALID_FILE = {
   format: 'lightcone-run',
   version: 1,
   title: 'A counter: compare and swap',
@@ -86,34 +86,34 @@ const WHOLE = {
   engine: 1,
 };
 
-const READ = readRunFile(JSON.stringify(WHOLE));
+const VALID_RESULT = readRunFile(JSON.stringify(VALID_FILE));
 
 test.each<readonly [string, string]>([
-  ['a trailing comma and a comment', JSON.stringify(WHOLE).replace(/}$/, ',} // mine')],
-  ['a byte order mark', `\ufeff${JSON.stringify(WHOLE)}`],
+  ['a trailing comma and a comment', JSON.stringify(VALID_FILE).replace(/}$/, ',} // mine')],
+  ['a byte order mark', `\ufeff${JSON.stringify(VALID_FILE)}`],
   [
     'numbers in quotes',
     JSON.stringify({
-      ...WHOLE,
+      ...VALID_FILE,
       version: '1',
       engine: ' 1 ',
-      spec: { ...WHOLE.spec, seed: '7' },
+      spec: { ...VALID_FILE.spec, seed: '7' },
       view: { at: '12' },
     }),
   ],
   [
     'upper case and spaces',
-    JSON.stringify({ ...WHOLE, format: ' Lightcone-Run', fingerprint: ' 0123456789ABCDEF ' }),
+    JSON.stringify({ ...VALID_FILE, format: ' Lightcone-Run', fingerprint: ' 0123456789ABCDEF ' }),
   ],
 ])('accepts %s', (_, text) => {
-  expect(READ.ok).toBe(true);
-  expect(readRunFile(text)).toEqual(READ);
+  expect(VALID_RESULT.ok).toBe(true);
+  expect(readRunFile(text)).toEqual(VALID_RESULT);
 });
 
 it('accepts quoted numbers and booleans, and leaves strings unchanged', () => {
   fc.assert(
     fc.property(link, (written) => {
-      fc.pre(writeLink(written).length <= LONGEST_LINK);
+      fc.pre(writeLink(written).length <= MAX_LINK_LENGTH);
       const text = JSON.stringify(quoteAll(JSON.parse(writeRunFile(written, ''))));
       expect(readRunFile(text)).toEqual({ ok: true, value: written });
     }),
@@ -135,7 +135,7 @@ test('a null field is an omitted field, except in the data of a pattern', () => 
   const edit = { do: 'when', when: { ...when, node: null }, fault: { ...fault, unsynced: null } };
   const spec = { scenario: 'a/b', variant: null, seed: null, parameters: { think: null } };
   const file = {
-    ...WHOLE,
+    ...VALID_FILE,
     title: null,
     fingerprint: null,
     engine: null,
@@ -154,11 +154,11 @@ test('a null field is an omitted field, except in the data of a pattern', () => 
 });
 
 test('an unknown field is ignored with a notice', () => {
-  const read = readRunFile(JSON.stringify({ ...WHOLE, note: 'for monday', homework: 3 }));
+  const read = readRunFile(JSON.stringify({ ...VALID_FILE, note: 'for monday', homework: 3 }));
   expect(read).toEqual({
     ok: true,
     value: {
-      ...(READ.ok ? READ.value : {}),
+      ...(VALID_RESULT.ok ? VALID_RESULT.value : {}),
       notices: [
         'A run has no field “note”. It is ignored.',
         'A run has no field “homework”. It is ignored.',
@@ -171,28 +171,37 @@ test.each<readonly [object | string, RegExp]>([
   ['', /cannot be read as a run. Line 1, column 1: a value was expected/],
   ['[]', /does not contain a JSON object/],
   ['{"format":\n"lightcone-run"', /Line 2, column 16: “,” or “}” was expected, but the input ends/],
-  [{ ...WHOLE, format: 'lightcone-history' }, /should be lightcone-run, not “lightcone-history”/],
-  [{ ...WHOLE, version: 2 }, /newer version of Lightcone \(file version 2\)/],
-  [{ ...WHOLE, version: 'one' }, /version of this file should be 1/],
-  [{ ...WHOLE, vesion: 1 }, /no field “vesion”\. Did you mean version, \w+ or \w+\?/],
-  [{ ...WHOLE, title: 7 }, /title should be a string/],
-  [{ ...WHOLE, fingerprint: 'abc' }, /fingerprint should be 16 hexadecimal digits/],
-  [{ ...WHOLE, engine: 1.5 }, /engine should be a whole number/],
-  [{ ...WHOLE, spec: { ...WHOLE.spec, seed: -1 } }, /seed should be a whole number/],
-  [{ ...WHOLE, spec: { ...WHOLE.spec, code: 'alert(1)' } }, /with only the fields scenario/],
-  [{ ...WHOLE, spec: { ...WHOLE.spec, parameters: { seed: 1 } } }, /“seed” is reserved/],
-  [{ ...WHOLE, spec: { ...WHOLE.spec, scenario: 'javascript:alert(1)' } }, /lesson should be/],
+  [
+    { ...VALID_FILE, format: 'lightcone-history' },
+    /should be lightcone-run, not “lightcone-history”/,
+  ],
+  [{ ...VALID_FILE, version: 2 }, /newer version of Lightcone \(file version 2\)/],
+  [{ ...VALID_FILE, version: 'one' }, /version of this file should be 1/],
+  [{ ...VALID_FILE, vesion: 1 }, /no field “vesion”\. Did you mean version, \w+ or \w+\?/],
+  [{ ...VALID_FILE, title: 7 }, /title should be a string/],
+  [{ ...VALID_FILE, fingerprint: 'abc' }, /fingerprint should be 16 hexadecimal digits/],
+  [{ ...VALID_FILE, engine: 1.5 }, /engine should be a whole number/],
+  [{ ...VALID_FILE, spec: { ...VALID_FILE.spec, seed: -1 } }, /seed should be a whole number/],
+  [
+    { ...VALID_FILE, spec: { ...VALID_FILE.spec, code: 'alert(1)' } },
+    /with only the fields scenario/,
+  ],
+  [{ ...VALID_FILE, spec: { ...VALID_FILE.spec, parameters: { seed: 1 } } }, /“seed” is reserved/],
+  [
+    { ...VALID_FILE, spec: { ...VALID_FILE.spec, scenario: 'javascript:alert(1)' } },
+    /lesson should be/,
+  ],
   [withCondition(true), /parameter should be a whole number or a string, not this boolean/],
   [withEdit({ n: 'first' }), /message number in an intervention should be .* not “first”/],
   [withEdit({ n: '1.5' }), /message number in an intervention should be a whole number/],
   [withEdit({ n: null }), /message number in an intervention is missing/],
   [withEdit({ by: 5 }), /A drop has no field “by”/],
-  [{ ...WHOLE, spec: { ...WHOLE.spec, interventions: [null] } }, /needs a “do” field/],
+  [{ ...VALID_FILE, spec: { ...VALID_FILE.spec, interventions: [null] } }, /needs a “do” field/],
   [withCondition('a\tb'), /“condition” should have no line breaks, tabs or other control/],
   [withCondition('\ud83d'), /“condition” should not contain half of a character/],
   [withCondition('x'.repeat(201)), /“condition” should have at most 200 characters, not 201/],
-  [{ ...WHOLE, view: { theme: 'red' } }, /theme should be light or dark/],
-  [' '.repeat(LARGEST_RUN_FILE + 1), /100001 bytes\. The maximum for a run file is 100000/],
+  [{ ...VALID_FILE, view: { theme: 'red' } }, /theme should be light or dark/],
+  [' '.repeat(MAX_RUN_FILE_SIZE + 1), /100001 bytes\. The maximum for a run file is 100000/],
 ])('%j is rejected', (file, sentence) => {
   const text = typeof file === 'string' ? file : JSON.stringify(file);
   expect(readRunFile(text)).toMatchObject({ ok: false, error: expect.stringMatching(sentence) });
@@ -210,15 +219,15 @@ function quoteAll(value: unknown, key = ''): unknown {
 
 function withEdit(fields: object): object {
   const drop = { do: 'drop', from: 'A', to: 'B', type: 'put', n: 0, copy: 0, ...fields };
-  return { ...WHOLE, spec: { ...WHOLE.spec, interventions: [drop] } };
+  return { ...VALID_FILE, spec: { ...VALID_FILE.spec, interventions: [drop] } };
 }
 
 function withCondition(condition: unknown): object {
-  return { ...WHOLE, spec: { ...WHOLE.spec, parameters: { condition } } };
+  return { ...VALID_FILE, spec: { ...VALID_FILE.spec, parameters: { condition } } };
 }
 
-function answersWell(text: string): void {
-  const answer = readRunFile(text);
-  if (answer.ok) expect(writeLink(answer.value)).toMatch(/^#\//);
-  else expect(answer.error).toMatch(/^[“A-Z][^\n]{10,300}[.?]$/);
+function expectRunOrError(text: string): void {
+  const result = readRunFile(text);
+  if (result.ok) expect(writeLink(result.value)).toMatch(/^#\//);
+  else expect(result.error).toMatch(/^[“A-Z][^\n]{10,300}[.?]$/);
 }

@@ -3,27 +3,27 @@
  * untrusted, so `readRunFile` returns an error instead of throwing.
  */
 import {
-  asWhole,
-  asWord,
+  coerceInteger,
+  coerceKeyword,
   isObject,
-  strangeWords,
-  wrongField,
+  describeUnknownField,
+  findMisspeltField,
   type Fields,
 } from '../base/fields.ts';
 import { readJson } from '../base/json-text.ts';
-import { ok, wrong, type Result } from '../base/result.ts';
+import { ok, err, type Result } from '../base/result.ts';
 import { repairFor } from './lenient.ts';
-import { isReserved, LONGEST_LINK, writeLink, type Link, type ParsedLink } from './link.ts';
+import { isReserved, MAX_LINK_LENGTH, writeLink, type Link, type ParsedLink } from './link.ts';
 import { parseSpec, parseView, quoted, specSchema, viewSchema } from './schema.ts';
 import {
-  LARGEST_RUN_FILE,
-  LONGEST_TITLE,
+  MAX_RUN_FILE_SIZE,
+  MAX_TITLE_LENGTH,
   RUN_FORMAT,
   RUN_VERSION,
   writeRunFile,
 } from './write-run-file.ts';
 
-export { LARGEST_RUN_FILE, writeRunFile };
+export { MAX_RUN_FILE_SIZE, writeRunFile };
 
 /** The content of a run file, in the same form as a parsed link. */
 export interface RunFile extends ParsedLink {
@@ -32,27 +32,25 @@ export interface RunFile extends ParsedLink {
 }
 
 export function readRunFile(text: string): Result<RunFile> {
-  if (text.length > LARGEST_RUN_FILE) return wrong(tooLarge(text.length));
+  if (text.length > MAX_RUN_FILE_SIZE) return err(describeTooLarge(text.length));
   const read = readJson(text);
-  if (!read.ok) return wrong(`This file cannot be read as a run. ${read.error}`);
+  if (!read.ok) return err(`This file cannot be read as a run. ${read.error}`);
   const { value } = read.value;
-  if (!isObject(value)) return wrong('This file is not a run: it does not contain a JSON object.');
+  if (!isObject(value)) return err('This file is not a run: it does not contain a JSON object.');
   const file = normalise(value);
   const notices: string[] = [];
-  const trouble = troubleWith(file, notices);
-  if (trouble !== null) return wrong(trouble);
+  const error = validateHeader(file, notices);
+  if (error !== null) return err(error);
   const spec = parseSpec(repairFor(specSchema, file['spec']));
   if (!spec.ok) return spec;
-  const taken = Object.keys(spec.value.parameters).find(isReserved);
-  if (taken !== undefined)
-    return wrong(`${quoted(taken)} is reserved and cannot be a parameter name.`);
+  const reserved = Object.keys(spec.value.parameters).find(isReserved);
+  if (reserved !== undefined)
+    return err(`${quoted(reserved)} is reserved and cannot be a parameter name.`);
   const view = parseView(repairFor(viewSchema, file['view'] ?? {}));
   if (!view.ok) return view;
-  const link = { spec: spec.value, view: view.value, ...stampIn(file) };
-  if (writeLink(link).length > LONGEST_LINK) {
-    return wrong(
-      'This run cannot be shown because it has more interventions than a link can hold.',
-    );
+  const link = { spec: spec.value, view: view.value, ...readStamp(file) };
+  if (writeLink(link).length > MAX_LINK_LENGTH) {
+    return err('This run cannot be shown because it has more interventions than a link can hold.');
   }
   return ok(notices.length > 0 ? { ...link, notices } : link);
 }
@@ -63,39 +61,41 @@ function normalise(given: Fields): Fields {
   const { format, version, engine, fingerprint } = file;
   return {
     ...file,
-    ...(format === undefined ? {} : { format: asWord(format, [RUN_FORMAT]) }),
-    ...(version === undefined ? {} : { version: asWhole(version) }),
-    ...(engine === undefined ? {} : { engine: asWhole(engine) }),
+    ...(format === undefined ? {} : { format: coerceKeyword(format, [RUN_FORMAT]) }),
+    ...(version === undefined ? {} : { version: coerceInteger(version) }),
+    ...(engine === undefined ? {} : { engine: coerceInteger(engine) }),
     ...(typeof fingerprint === 'string' ? { fingerprint: fingerprint.trim().toLowerCase() } : {}),
   };
 }
 
-export function tooLarge(bytes: number): string {
-  return `This file has ${bytes} bytes. The maximum for a run file is ${LARGEST_RUN_FILE}.`;
+export function describeTooLarge(bytes: number): string {
+  return `This file has ${bytes} bytes. The maximum for a run file is ${MAX_RUN_FILE_SIZE}.`;
 }
 
-const RECORDED = ' It is a recording, which cannot be replayed. Open it on the page to view it.';
+const RECORDING_HINT =
+  ' It is a recording, which cannot be replayed. Open it on the page to view it.';
 
 const FIELDS = ['format', 'version', 'title', 'spec', 'view', 'fingerprint', 'engine'];
 
 /** Returns the first error in the fields other than `spec` and `view`. */
-function troubleWith(file: Fields, notices: string[]): string | null {
+function validateHeader(file: Fields, notices: string[]): string | null {
   const { format, version, title, fingerprint, engine } = file;
   if (format !== RUN_FORMAT) {
     const what =
       format === undefined
         ? '“format” is missing'
         : `its format should be ${RUN_FORMAT}, not ${quoted(format)}`;
-    const hint = String(format).trim().toLowerCase() === 'lightcone-recording' ? RECORDED : '';
+    const hint =
+      String(format).trim().toLowerCase() === 'lightcone-recording' ? RECORDING_HINT : '';
     return `This file is not a run: ${what}.${hint}`;
   }
-  if (version !== RUN_VERSION) return versionTrouble(version);
-  const misspelt = wrongField(file, FIELDS, FIELDS, (field) => {
-    notices.push(`${strangeWords('A run has no field', field, [])} It is ignored.`);
+  if (version !== RUN_VERSION) return describeBadVersion(version);
+  const misspelt = findMisspeltField(file, FIELDS, FIELDS, (field) => {
+    notices.push(`${describeUnknownField('A run has no field', field, [])} It is ignored.`);
   });
-  if (misspelt !== null) return strangeWords('A run has no field', misspelt, FIELDS);
-  if (title !== undefined && (typeof title !== 'string' || title.length > LONGEST_TITLE)) {
-    return `The title should be a string of up to ${LONGEST_TITLE} characters.`;
+  if (misspelt !== null) return describeUnknownField('A run has no field', misspelt, FIELDS);
+  if (title !== undefined && (typeof title !== 'string' || title.length > MAX_TITLE_LENGTH)) {
+    return `The title should be a string of up to ${MAX_TITLE_LENGTH} characters.`;
   }
   if (fingerprint !== undefined && !/^[0-9a-f]{16}$/.test(String(fingerprint))) {
     return `The fingerprint should be 16 hexadecimal digits, not ${quoted(fingerprint)}.`;
@@ -106,7 +106,7 @@ function troubleWith(file: Fields, notices: string[]): string | null {
   return null;
 }
 
-function versionTrouble(version: unknown): string {
+function describeBadVersion(version: unknown): string {
   if (version === undefined) return `“version” is missing. Set it to ${RUN_VERSION}.`;
   return Number.isInteger(version) && Number(version) > RUN_VERSION
     ? `This file was created by a newer version of Lightcone (file version ${quoted(version)}).`
@@ -117,7 +117,7 @@ function isFormat(engine: number): boolean {
   return engine >= 1 && engine <= 999_999;
 }
 
-function stampIn({ fingerprint, engine }: Fields): Pick<Link, 'fingerprint' | 'format'> {
+function readStamp({ fingerprint, engine }: Fields): Pick<Link, 'fingerprint' | 'format'> {
   return {
     ...(fingerprint === undefined ? {} : { fingerprint: String(fingerprint) }),
     ...(typeof engine === 'number' ? { format: engine } : {}),

@@ -1,7 +1,7 @@
 /** End-to-end tests of running a spec. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { HIGHEST_SEED } from '../base/luck.ts';
+import { MAX_SEED } from '../base/rng.ts';
 import { ms } from '../base/time.ts';
 import { holds, violated, type Claim } from '../checkers/claim.ts';
 import { referenceStepper } from '../kernel/stepper.ts';
@@ -9,17 +9,17 @@ import type { Intervention } from '../kernel/interventions.ts';
 import { anyNetwork, gossips } from '../testing/gossip.ts';
 import { openTrace } from '../trace/trace.ts';
 import { prepareRun } from './prepare.ts';
-import { parametersOf, run, runBuilt, runner } from './run.ts';
-import type { Built, Scenario } from './scenario.ts';
+import { getParameters, run, runCluster, createSeedRunner } from './run.ts';
+import type { Cluster, Scenario } from './scenario.ts';
 import type { RunSpec } from './spec.ts';
 
 describe('a run', () => {
   it('is the same with or without a trace and a recorder', () => {
     fc.assert(
       fc.property(seeds, anyNetwork, (seed, network) => {
-        const there = { ...built, network };
-        const { trace, ...recorded } = runBuilt(there, { ...spec, seed }, { record: true });
-        const { trace: none, ...plain } = runBuilt(there, { ...spec, seed });
+        const withNetwork = { ...cluster, network };
+        const { trace, ...recorded } = runCluster(withNetwork, { ...spec, seed }, { record: true });
+        const { trace: none, ...plain } = runCluster(withNetwork, { ...spec, seed });
         expect(recorded).toEqual(plain);
         expect(none).toBeNull();
         expect(trace?.length).toBe(plain.events);
@@ -40,7 +40,7 @@ describe('a run', () => {
   });
 
   it('is the same in a seed sweep as on its own', () => {
-    const sweep = runner(scenario, spec);
+    const sweep = createSeedRunner(scenario, spec);
     for (const seed of [1, 2, 3, 2]) {
       expect(sweep(seed)).toEqual(run(scenario, { ...spec, seed }));
     }
@@ -75,7 +75,7 @@ describe('run bounds', () => {
     [{ events: 40 }, 'events', /40 events/],
     [{ bytes: 100 }, 'bytes', /100 bytes/],
   ] as const)('exceeding %j ends the run with a violation', (bounds, ended, sentence) => {
-    const result = runBuilt({ ...built, bounds }, spec, { record: true });
+    const result = runCluster({ ...cluster, bounds }, spec, { record: true });
     expect(result.ended).toBe(ended);
     const verdict = result.verdicts.at(-1);
     expect(verdict).toMatchObject({ claim: 'run-is-bounded', outcome: 'violated' });
@@ -91,7 +91,7 @@ describe('run bounds', () => {
 
 describe('parameters', () => {
   it('come from the spec, with defaults for the omitted ones', () => {
-    expect(parametersOf(scenario, { ...spec, parameters: { questions: 3 } })).toEqual({
+    expect(getParameters(scenario, { ...spec, parameters: { questions: 3 } })).toEqual({
       questions: 3,
       other: 7,
     });
@@ -100,16 +100,16 @@ describe('parameters', () => {
 
   it('are all passed to build, with numbers separate from texts', () => {
     const given: unknown[] = [];
-    const noted: Scenario = {
+    const spying: Scenario = {
       ...scenario,
-      build: (...asked) => {
-        given.push(asked);
-        return built;
+      build: (...args) => {
+        given.push(args);
+        return cluster;
       },
     };
-    run(noted, spec);
-    runner(noted, { ...spec, parameters: { other: 1, who: '7' } });
-    prepareRun([noted], { ...spec, variant: 'any', parameters: { who: '' } });
+    run(spying, spec);
+    createSeedRunner(spying, { ...spec, parameters: { other: 1, who: '7' } });
+    prepareRun([spying], { ...spec, variant: 'any', parameters: { who: '' } });
     expect(given).toEqual([
       ['', { questions: 2, other: 7 }, { who: 'A or B' }],
       ['', { questions: 2, other: 1 }, { who: '7' }],
@@ -118,7 +118,7 @@ describe('parameters', () => {
   });
 });
 
-const seeds = fc.integer({ min: 0, max: HIGHEST_SEED });
+const seeds = fc.integer({ min: 0, max: MAX_SEED });
 
 /** Violated by the first reply, which is its witness. */
 const FIRST_ECHO: Claim = {
@@ -140,7 +140,7 @@ const FIRST_ECHO: Claim = {
   },
 };
 
-const built: Built = {
+const cluster: Cluster = {
   nodes: gossips(['A', 'B', 'C'], 2),
   network: {
     links: 'unordered',
@@ -172,8 +172,8 @@ const scenario: Scenario = {
     claims: [],
     variants: [{ id: 'any', title: '', ends: '', expect: {}, story: [] }],
   },
-  build: (_, { questions = 0 }) => ({ ...built, nodes: gossips(['A', 'B', 'C'], questions) }),
-  smallest: () => ({ ...built, disabled: [] }),
+  build: (_, { questions = 0 }) => ({ ...cluster, nodes: gossips(['A', 'B', 'C'], questions) }),
+  smallest: () => ({ ...cluster, disabled: [] }),
 };
 
 const spec: RunSpec = {

@@ -13,7 +13,7 @@ import type { Budgets } from './budgets.ts';
 import type { Family } from './family.ts';
 import type { Lesson } from './lesson.ts';
 import type { Question } from './question.ts';
-import type { SearchedLessons, SearchedVariants } from './searched.ts';
+import type { SearchesByLesson, SearchesByVariant } from './stored-search.ts';
 import type { Intervention } from './spec.ts';
 
 export interface Scenario {
@@ -30,22 +30,22 @@ export interface Scenario {
    * Builds the cluster for a variant. The variant is always valid, and all the lesson's parameters
    * are given (see `buildCluster`).
    */
-  build(variant: string, parameters: Parameters, texts: Texts): Built;
+  build(variant: string, parameters: Parameters, texts: Texts): Cluster;
   /**
    * Returns a variant's minimal model, or null if it has none. All states of the model can be
    * enumerated, and so can all its interleavings unless it sets `onlyStates`.
    */
-  readonly smallest?: (variant: string) => Smallest | null;
+  readonly smallest?: (variant: string) => MinimalModel | null;
   /**
    * A sentence that explains why a safety claim is only sampled. Used if a variant has no minimal
    * model, or if the model omits the claim.
    */
   readonly whyNoSmallest?: string | ((variant: string, claim: string) => string | null);
   /** Stored model checking results, if there are any. */
-  readonly searched?: SearchedVariants;
+  readonly searched?: SearchesByVariant;
 }
 
-export interface Smallest extends Built {
+export interface MinimalModel extends Cluster {
   /**
    * The state space is finite within the budgets, but the interleavings are infinite or too many.
    */
@@ -109,13 +109,13 @@ const RENAMED_MODEL_FIELDS = {
 export function scenariosOf(
   family: Family,
   scenarios: readonly Scenario[],
-  searched: SearchedLessons = {},
+  searched: SearchesByLesson = {},
 ): readonly Scenario[] {
-  const placeOf = ({ lesson }: Scenario) => family.lessons.indexOf(lesson);
+  const getIndex = ({ lesson }: Scenario) => family.lessons.indexOf(lesson);
   return scenarios
     .map(acceptDeprecatedFields)
     .map((scenario) => ({ ...scenario, family, searched: searched[scenario.lesson.id] ?? {} }))
-    .sort((a, b) => placeOf(a) - placeOf(b));
+    .sort((a, b) => getIndex(a) - getIndex(b));
 }
 
 function acceptDeprecatedFields(scenario: Scenario): Scenario {
@@ -143,7 +143,7 @@ export type Parameters = { readonly [name: string]: number };
 /** Text parameters by name, exactly as typed. */
 export type Texts = { readonly [name: string]: string };
 
-export interface Built {
+export interface Cluster {
   /** Nodes in lane order. */
   readonly nodes: readonly NodeSpec[];
   readonly network: Network;

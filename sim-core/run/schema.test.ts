@@ -14,13 +14,13 @@ test('every well-typed intervention is accepted unchanged', () => {
 });
 
 test('an extra or mistyped field is rejected with an error message', () => {
-  const wrongs = fc.oneof(fc.constant(-1), fc.constant(0.5), fc.constant([]), fc.constant('\n'));
+  const badValues = fc.oneof(fc.constant(-1), fc.constant(0.5), fc.constant([]), fc.constant('\n'));
   fc.assert(
-    fc.property(anyIntervention, fc.nat(), wrongs, (one, which, value) => {
+    fc.property(anyIntervention, fc.nat(), badValues, (one, which, value) => {
       const fields = Object.keys(one);
       const field = fields[which % fields.length] ?? 'do';
-      const answer = parseInterventions([{ ...one, [field]: value }]);
-      expectSentence(answer);
+      const result = parseInterventions([{ ...one, [field]: value }]);
+      expectReadableError(result);
       expect(parseInterventions([{ ...one, stray: 1 }])).toMatchObject({
         error: expect.stringMatching(/has no field “stray”/),
       });
@@ -30,7 +30,7 @@ test('an extra or mistyped field is rejected with an error message', () => {
 });
 
 test('any input yields a list or an error message', () => {
-  fc.assert(fc.property(fc.array(fc.jsonValue()), (noise) => expectSentence(parse(noise))));
+  fc.assert(fc.property(fc.array(fc.jsonValue()), (noise) => expectReadableError(parse(noise))));
 });
 
 describe('a fault is rejected', () => {
@@ -154,8 +154,8 @@ function parse(input: unknown): ReturnType<typeof parseInterventions> {
   return parseInterventions(input);
 }
 
-function expectSentence(answer: ReturnType<typeof parse>): void {
-  if (!answer.ok) expect(answer.error).toMatch(/^[“A-Z][^\n]{10,400}[.?]$/);
+function expectReadableError(result: ReturnType<typeof parse>): void {
+  if (!result.ok) expect(result.error).toMatch(/^[“A-Z][^\n]{10,400}[.?]$/);
 }
 
 function wall(wall: object): object {

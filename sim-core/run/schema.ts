@@ -3,21 +3,21 @@
  * message, and only the first error is reported.
  */
 import * as z from 'zod/mini';
-import { HIGHEST_SEED } from '../base/luck.ts';
+import { MAX_SEED } from '../base/rng.ts';
 import { quoted } from '../base/quoted.ts';
-import { ok, wrong, type Result } from '../base/result.ts';
+import { ok, err, type Result } from '../base/result.ts';
 import type { Micros } from '../base/time.ts';
 import type { Intervention } from '../kernel/interventions.ts';
 import type { ScriptedFault } from '../kernel/script.ts';
-import { counting, micros, text, whole, word } from './bounded.ts';
+import { sequenceNumber, micros, text, integer, word } from './field-schemas.ts';
 import { interventions, scripted } from './intervention-schema.ts';
 import type { RunSpec, Settings } from './spec.ts';
-import { troubleWith } from './typed-text.ts';
+import { validateText } from './typed-text.ts';
 
 export { quoted } from '../base/quoted.ts';
 
 /** A run spec as written. An omitted variant or seed defaults to the lesson's. */
-export type LooseSpec = Omit<RunSpec, 'variant' | 'seed'> & {
+export type PartialSpec = Omit<RunSpec, 'variant' | 'seed'> & {
   readonly variant?: string;
   readonly seed?: number;
 };
@@ -83,12 +83,12 @@ export interface ComparedRun {
 /** Syntax of a parameter name, in lessons and links. */
 export const PARAMETER = /^[a-z][a-z0-9-]{0,31}$/;
 
-const MOST_PARAMETERS = 32;
+const MAX_PARAMETERS = 32;
 
 const SCENARIO = /^[a-z0-9]+(?:[-/][a-z0-9]+)*$/;
 
 const setting = z.union(
-  [whole('A parameter', -Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER), z.string()],
+  [integer('A parameter', -Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER), z.string()],
   {
     error: ({ input }) => `A parameter should be a whole number or a string, not ${quoted(input)}.`,
   },
@@ -99,12 +99,12 @@ const parameters = z
     error: 'Parameters should be whole numbers or strings with lower-case names.',
   })
   .check(
-    z.refine((named) => troubleAmong(named) === null, {
+    z.refine((settings) => findInvalidText(settings) === null, {
       // This runs only after the input has been validated as a record of numbers and strings.
-      error: ({ input }) => troubleAmong(input as Settings) ?? '',
+      error: ({ input }) => findInvalidText(input as Settings) ?? '',
     }),
-    z.refine((named) => Object.keys(named).length <= MOST_PARAMETERS, {
-      error: `A run can have at most ${MOST_PARAMETERS} parameters.`,
+    z.refine((settings) => Object.keys(settings).length <= MAX_PARAMETERS, {
+      error: `A run can have at most ${MAX_PARAMETERS} parameters.`,
     }),
   );
 
@@ -113,7 +113,7 @@ export const specSchema = z.strictObject(
     scenario: text('The lesson', SCENARIO, 'an id like store/put-versus-update'),
     variant: z.exactOptional(word('The variant')),
     parameters: z._default(parameters, {}),
-    seed: z.exactOptional(whole('The seed', 0, HIGHEST_SEED)),
+    seed: z.exactOptional(integer('The seed', 0, MAX_SEED)),
     interventions: z._default(interventions, []),
   },
   {
@@ -126,15 +126,15 @@ export const specSchema = z.strictObject(
 /** Each lane appears once. Its flags are hidden, pinned, folded and unfolded. */
 const LANES = /^\d{1,5}[hpfu]{0,4}(?:-\d{1,5}[hpfu]{0,4}){0,255}$/;
 
-export const MOST_FIND = 200;
-const find = { error: `The search should be a string of up to ${MOST_FIND} characters.` };
+export const MAX_SEARCH_LENGTH = 200;
+const find = { error: `The search should be a string of up to ${MAX_SEARCH_LENGTH} characters.` };
 /** Rejects lone surrogates, which a link cannot encode. */
-const WHOLE = /^\P{Cs}*$/u;
+const WELL_FORMED = /^\P{Cs}*$/u;
 
 const against = z.strictObject(
   {
     variant: z.exactOptional(word('The variant of the compared run')),
-    seed: z.exactOptional(whole('The seed of the compared run', 0, HIGHEST_SEED)),
+    seed: z.exactOptional(integer('The seed of the compared run', 0, MAX_SEED)),
     interventions: z.exactOptional(interventions),
     apart: z.exactOptional(flag('apart')),
     from: z.exactOptional(micros('The time “with-from”')),
@@ -150,9 +150,9 @@ const against = z.strictObject(
 
 export const viewSchema = z.strictObject(
   {
-    at: z.exactOptional(counting('The event “at”')),
+    at: z.exactOptional(sequenceNumber('The event “at”')),
     time: z.exactOptional(micros('The time “time”')),
-    selected: z.exactOptional(counting('The event “selected”')),
+    selected: z.exactOptional(sequenceNumber('The event “selected”')),
     from: z.exactOptional(micros('The time “from”')),
     until: z.exactOptional(micros('The time “until”')),
     tab: z.exactOptional(word('The tab')),
@@ -165,8 +165,10 @@ export const viewSchema = z.strictObject(
     axis: z.exactOptional(word('The axis')),
     lanes: z.exactOptional(text('The lanes', LANES, 'numbers with flags, like 2p-0-1h')),
     show: z.exactOptional(word('The diagram “show”')),
-    find: z.exactOptional(z.string().check(z.maxLength(MOST_FIND, find), z.regex(WHOLE, find))),
-    order: z.exactOptional(counting('The order')),
+    find: z.exactOptional(
+      z.string().check(z.maxLength(MAX_SEARCH_LENGTH, find), z.regex(WELL_FORMED, find)),
+    ),
+    order: z.exactOptional(sequenceNumber('The order')),
     ask: z.exactOptional(flag('ask')),
     present: z.exactOptional(flag('present')),
     challenge: z.exactOptional(text('The challenge', SCENARIO, 'an id like make/lost-booking')),
@@ -181,29 +183,31 @@ export const viewSchema = z.strictObject(
 );
 
 /** Parses an untrusted run spec from a link, a command-line flag or a script on the page. */
-export function parseSpec(input: unknown): Result<LooseSpec> {
-  return parsed(specSchema, input);
+export function parseSpec(input: unknown): Result<PartialSpec> {
+  return parseWith(specSchema, input);
 }
 
 export function parseView(input: unknown): Result<LinkView> {
-  return parsed(viewSchema, input);
+  return parseWith(viewSchema, input);
 }
 
 export function parseInterventions(input: unknown): Result<readonly Intervention[]> {
-  return parsed(interventions, input);
+  return parseWith(interventions, input);
 }
 
 /** Validates one entry of a scenario's fault script. */
 export function parseScripted(input: ScriptedFault): Result<ScriptedFault> {
-  if ('when' in input) return parsed(scripted.when, input);
-  return 'crashAfter' in input ? parsed(scripted.crashAfter, input) : parsed(scripted.at, input);
+  if ('when' in input) return parseWith(scripted.when, input);
+  return 'crashAfter' in input
+    ? parseWith(scripted.crashAfter, input)
+    : parseWith(scripted.at, input);
 }
 
 /** Returns an error message for the first invalid text parameter. */
-function troubleAmong(named: Settings): string | null {
-  for (const [name, value] of Object.entries(named)) {
-    const trouble = typeof value === 'string' ? troubleWith(value) : null;
-    if (trouble !== null) return `“${name}” ${trouble}.`;
+function findInvalidText(settings: Settings): string | null {
+  for (const [name, value] of Object.entries(settings)) {
+    const error = typeof value === 'string' ? validateText(value) : null;
+    if (error !== null) return `“${name}” ${error}.`;
   }
   return null;
 }
@@ -230,8 +234,8 @@ function speed() {
   return z.number({ error }).check(...rules, z.refine(inHundredths, { error }));
 }
 
-function parsed<Schema extends z.ZodMiniType>(schema: Schema, input: unknown) {
+function parseWith<Schema extends z.ZodMiniType>(schema: Schema, input: unknown) {
   const outcome = schema.safeParse(input);
   if (outcome.success) return ok(outcome.data);
-  return wrong(outcome.error.issues[0]?.message ?? 'The input is invalid.');
+  return err(outcome.error.issues[0]?.message ?? 'The input is invalid.');
 }

@@ -23,5 +23,5 @@ export type Settings = { readonly [name: string]: number | string };
 export type { Intervention, Step, Steps, TimerName } from '../kernel/interventions.ts';
 export type { Fault } from '../network/faults.ts';
 export type { MessageIntervention, MessageName } from '../network/interventions.ts';
-export type { Between, LinkKind, Rule } from '../network/rules.ts';
-export { separates, type DrawnWall, type Wall } from '../network/walls.ts';
+export type { LinkFilter, LinkKind, Rule } from '../network/rules.ts';
+export { separates, type RandomPartition, type Partition } from '../network/partitions.ts';

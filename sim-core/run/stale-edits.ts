@@ -2,11 +2,11 @@
  * Stale edits: edits in a released link that a correction has made impossible. They are skipped so
  * that the link still opens. Edits that the old release would also have rejected remain errors.
  */
-import { findMisfit, type RunNodes } from './check-script.ts';
+import { findInvalidEdit, type RunNodes } from './check-script.ts';
 import { findCorrections } from './corrections.ts';
-import type { Built } from './scenario.ts';
+import type { Cluster } from './scenario.ts';
 import type { Intervention, RunSpec } from './spec.ts';
-import { describeIntervention } from './words.ts';
+import { describeIntervention } from './describe-fault.ts';
 
 export interface SkippedEdit {
   readonly intervention: Intervention;
@@ -14,25 +14,25 @@ export interface SkippedEdit {
   readonly sentence: string;
 }
 
-export function findStaleEdits(spec: RunSpec, built: Built): readonly SkippedEdit[] {
-  const { nodes, script } = built;
-  let misfit = findMisfit(spec.interventions, nodes, script);
-  if (misfit === null || !wasValid(spec, built)) return [];
+export function findStaleEdits(spec: RunSpec, cluster: Cluster): readonly SkippedEdit[] {
+  const { nodes, script } = cluster;
+  let invalid = findInvalidEdit(spec.interventions, nodes, script);
+  if (invalid === null || !wasValid(spec, cluster)) return [];
   const skipped: SkippedEdit[] = [];
   let rest = spec.interventions;
-  while (misfit?.intervention) {
-    const { intervention } = misfit;
+  while (invalid?.intervention) {
+    const { intervention } = invalid;
     const edit = describeIntervention(intervention);
     const sentence = `The edit “${edit}” no longer applies to this lesson and was skipped.`;
     skipped.push({ intervention, sentence });
     rest = rest.filter((one) => one !== intervention);
-    misfit = findMisfit(rest, nodes, script);
+    invalid = findInvalidEdit(rest, nodes, script);
   }
   return skipped;
 }
 
 /** Checks the edits against the lesson as it was before its corrections. */
-function wasValid(spec: RunSpec, { nodes, script }: Built): boolean {
+function wasValid(spec: RunSpec, { nodes, script }: Cluster): boolean {
   const corrections = findCorrections(spec);
   const removed = corrections.flatMap(({ removedParts = [] }) => removedParts);
   const formerNodes: RunNodes = nodes.map(({ name, parts }) => {
@@ -42,6 +42,6 @@ function wasValid(spec: RunSpec, { nodes, script }: Built): boolean {
     return formerScript ? [formerScript(spec, script)] : [];
   });
   return [script, ...scripts].some((former) => {
-    return findMisfit(spec.interventions, formerNodes, former) === null;
+    return findInvalidEdit(spec.interventions, formerNodes, former) === null;
   });
 }

@@ -7,14 +7,14 @@ import { at, crashAfter } from '../kernel/script.ts';
 import { crash, heal, isolate, restart } from '../network/faults.ts';
 import { anySteps } from '../testing/any-intervention.ts';
 import { pingPong } from '../testing/ping-pong.ts';
-import { watch, type Tiny } from '../testing/tiny.ts';
+import { runTiny, type TinyWorld } from '../testing/tiny.ts';
 import { parseLink, writeLink } from './link.ts';
 import { prepareRun } from './prepare.ts';
 import { run } from './run.ts';
 import { parseInterventions } from './schema.ts';
 import type { RunSpec, Step, Steps } from './spec.ts';
-import { stepsRun } from './steps.ts';
-import { notAppliedWords } from './words.ts';
+import { withSteps } from './steps.ts';
+import { describeNotApplied } from './describe-fault.ts';
 
 const SERVE = { take: 'A>B:ball#0~0' };
 const RETURN = { take: 'B>A:ball#0~0' };
@@ -24,11 +24,15 @@ const ALWAYS = { num: 1, of: 1 };
 /**
  * Runs ping-pong with these steps, and lists the notable events with their times in milliseconds.
  */
-function rally(steps: readonly Step[], more: Partial<Tiny> = {}, how: Partial<Steps> = {}) {
-  const { events, outcome } = watch({
+function rally(
+  steps: readonly Step[],
+  more: Partial<TinyWorld> = {},
+  options: Partial<Steps> = {},
+) {
+  const { events, outcome } = runTiny({
     ...pingPong(2),
     network: { links: 'unordered', rules: [TWO_MS] },
-    interventions: [{ do: 'steps', steps, ...how }],
+    interventions: [{ do: 'steps', steps, ...options }],
     ...more,
   });
   const shown = events.filter(({ kind }) => !['start', 'step', 'send', 'weather'].includes(kind));
@@ -37,8 +41,8 @@ function rally(steps: readonly Step[], more: Partial<Tiny> = {}, how: Partial<St
 
 describe('a step-by-step run', () => {
   it('takes each step when it is due, and stops after the last', () => {
-    const { told, outcome } = rally([SERVE, RETURN]);
-    expect(told).toEqual(['deliver B 2', 'deliver A 4']);
+    const { told: log, outcome } = rally([SERVE, RETURN]);
+    expect(log).toEqual(['deliver B 2', 'deliver A 4']);
     expect(outcome).toMatchObject({ ended: 'steps', followed: { pending: ['A>B:ball#1~0'] } });
   });
 
@@ -52,47 +56,50 @@ describe('a step-by-step run', () => {
 
   it('injects a fault 1 ms after the previous step, or at its given time', () => {
     const steps = [SERVE, { fault: crash('B') }, { fault: restart('B'), at: ms(9) }, RETURN];
-    const { told, outcome } = rally(steps);
-    expect(told).toEqual(['deliver B 2', 'crash B 3', 'restart B 9', 'deliver A 9']);
+    const { told: log, outcome } = rally(steps);
+    expect(log).toEqual(['deliver B 2', 'crash B 3', 'restart B 9', 'deliver A 9']);
     expect(outcome.followed?.taken.map((one) => one?.late)).toEqual([0, 0, 0, ms(5)]);
   });
 
   it('applies a step’s delivery outcome, and partitions only if it has none', () => {
-    const wall = { fault: isolate('B') };
+    const partition = { fault: isolate('B') };
     expect(rally([{ ...SERVE, fate: 'lose' }]).told).toEqual(['lose B 2']);
     expect(rally([{ ...SERVE, fate: 'duplicate' }]).told).toEqual(['deliver B 2', 'duplicate B 2']);
-    expect(rally([wall, SERVE]).told.at(-1)).toBe('lose B 2');
-    expect(rally([wall, { ...SERVE, fate: 'deliver' }]).told.at(-1)).toBe('deliver B 2');
+    expect(rally([partition, SERVE]).told.at(-1)).toBe('lose B 2');
+    expect(rally([partition, { ...SERVE, fate: 'deliver' }]).told.at(-1)).toBe('deliver B 2');
   });
 
   it('ignores random loss and duplication rules', () => {
     const rules = [{ type: 'loss', chance: ALWAYS } as const, TWO_MS];
-    const weather = { type: 'weather', rules: [{ type: 'duplication', chance: ALWAYS }] } as const;
-    const { told } = rally([SERVE, { fault: weather }, RETURN], {
+    const conditions = {
+      type: 'weather',
+      rules: [{ type: 'duplication', chance: ALWAYS }],
+    } as const;
+    const { told: log } = rally([SERVE, { fault: conditions }, RETURN], {
       network: { links: 'unordered', rules },
     });
-    expect(told).toEqual(['deliver B 2', 'deliver A 4']);
+    expect(log).toEqual(['deliver B 2', 'deliver A 4']);
   });
 
   it('ignores the script except for crashes in the middle of a step', () => {
     const script = [at(ms(1), crash('B')), crashAfter('A', 'racket', 'reply')];
-    const { told } = rally([SERVE, RETURN], { script });
-    expect(told).toEqual(['deliver B 2', 'deliver A 4', 'crash A 4']);
+    const { told: log } = rally([SERVE, RETURN], { script });
+    expect(log).toEqual(['deliver B 2', 'deliver A 4', 'crash A 4']);
   });
 
   it('skips a step that matches nothing, without advancing time', () => {
-    const { told, outcome } = rally([RETURN, { fault: heal(), at: ms(50) }, SERVE]);
-    expect(told).toEqual(['deliver B 2']);
+    const { told: log, outcome } = rally([RETURN, { fault: heal(), at: ms(50) }, SERVE]);
+    expect(log).toEqual(['deliver B 2']);
     expect(outcome.followed?.taken.map((one) => one !== null)).toEqual([false, false, true]);
   });
 
   it('continues as a timed run if asked to, starting with overdue events', () => {
-    const { told, outcome } = rally(
+    const { told: log, outcome } = rally(
       [{ fault: { type: 'clockStep', node: 'A', by: 1 }, at: ms(5) }],
       {},
       { goesOn: true },
     );
-    expect(told.slice(1, 4)).toEqual(['deliver B 5', 'deliver A 7', 'deliver B 9']);
+    expect(log.slice(1, 4)).toEqual(['deliver B 5', 'deliver A 7', 'deliver B 9']);
     expect(outcome.ended).toBe('quiet');
   });
 
@@ -112,10 +119,10 @@ const spec: RunSpec = {
 };
 
 /** Lists the steps that always take the earliest event other than a timeout, until none is left. */
-function soonestFirst(how: Pick<Steps, 'smallest'>): Step[] {
+function earliestFirst(options: Pick<Steps, 'smallest'>): Step[] {
   const steps: Step[] = [];
   for (;;) {
-    const { followed } = run(scenario, stepsRun(spec, steps, how));
+    const { followed } = run(scenario, withSteps(spec, steps, options));
     const take = followed?.pending.find((name) => !name.includes('/timeout@'));
     if (take === undefined) return steps;
     steps.push({ take });
@@ -123,35 +130,35 @@ function soonestFirst(how: Pick<Steps, 'smallest'>): Step[] {
 }
 
 describe('the verdicts of a step-by-step run', () => {
-  const hope = ({ verdicts }: ReturnType<typeof run>) =>
+  const livenessOutcomes = ({ verdicts }: ReturnType<typeof run>) =>
     verdicts.filter(({ kind }) => kind === 'eventually').map(({ outcome }) => outcome);
 
   it('are unknown for pending liveness claims, and do not mention bounds', () => {
-    const stopped = run(scenario, stepsRun(spec, []));
-    expect(hope(stopped)).toContain('unknown');
-    expect(hope(stopped)).not.toContain('violated');
+    const stopped = run(scenario, withSteps(spec, []));
+    expect(livenessOutcomes(stopped)).toContain('unknown');
+    expect(livenessOutcomes(stopped)).not.toContain('violated');
     expect(stopped.verdicts.map(({ claim }) => claim)).not.toContain('run-is-bounded');
   });
 
   it('are final if only disabled timers are pending', () => {
-    const how = { smallest: true } as const;
-    const steps = soonestFirst(how);
+    const options = { smallest: true } as const;
+    const steps = earliestFirst(options);
     const lost = steps.findIndex((step) => 'take' in step && step.take.startsWith('A>server'));
     const start = [...steps.slice(0, lost), { fault: { type: 'pause', node: 'server' } as const }];
-    const paused = run(scenario, stepsRun(spec, [...start, ...steps.slice(lost)], how));
+    const paused = run(scenario, withSteps(spec, [...start, ...steps.slice(lost)], options));
     expect(paused.followed?.pending.length).toBeGreaterThan(0);
     expect(paused.ended).toBe('quiet');
-    expect(hope(paused)).toContain('violated');
+    expect(livenessOutcomes(paused)).toContain('violated');
   });
 
   it('report unmatched steps; fuzzy matching takes a step of the same kind', () => {
-    const steps = soonestFirst({});
+    const steps = earliestFirst({});
     const shifted = steps.map((step) => {
       return 'take' in step ? { take: step.take.replace('#0~', '#5~') } : step;
     });
-    const [words] = run(scenario, stepsRun(spec, shifted)).notApplied.map(notAppliedWords);
+    const [words] = run(scenario, withSteps(spec, shifted)).notApplied.map(describeNotApplied);
     expect(words).toMatch(/^The step “[AB]>server:update#5~0” and \d+ more matched nothing/);
-    const loose = run(scenario, stepsRun(spec, shifted), { fuzzySteps: true });
+    const loose = run(scenario, withSteps(spec, shifted), { fuzzySteps: true });
     expect(loose.followed?.taken.map((one) => one?.step)).toEqual(steps);
   });
 });
@@ -186,13 +193,13 @@ describe('untrusted steps', () => {
   });
 
   it('are rejected if they need an unknown node or a missing minimal model', () => {
-    const stranger = prepareRun([scenario], stepsRun(spec, [{ fault: crash('C') }]));
-    expect(stranger).toEqual({
+    const unknownNode = prepareRun([scenario], withSteps(spec, [{ fault: crash('C') }]));
+    expect(unknownNode).toEqual({
       ok: false,
       error: expect.stringContaining('names the unknown node “C”'),
     });
     const without = { ...scenario, smallest: () => null };
-    const smallest = prepareRun([without], stepsRun(spec, [], { smallest: true }));
+    const smallest = prepareRun([without], withSteps(spec, [], { smallest: true }));
     expect(smallest).toEqual({ ok: false, error: expect.stringContaining('has none') });
   });
 });

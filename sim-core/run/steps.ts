@@ -7,23 +7,25 @@ import type { RunSpec } from './spec.ts';
  * are kept, because no step can express them. Node starts are dropped. A minimal model has no
  * parameters, so they are cleared for it.
  */
-export function stepsRun(
+export function withSteps(
   spec: RunSpec,
   steps: readonly Step[],
-  how: Pick<Steps, 'smallest' | 'goesOn'> = {},
+  options: Pick<Steps, 'smallest' | 'goesOn'> = {},
 ): RunSpec {
   const own = steps.filter((step) => !('take' in step && step.take.startsWith('start ')));
   return {
     ...spec,
-    parameters: how.smallest ? {} : spec.parameters,
+    parameters: options.smallest ? {} : spec.parameters,
     interventions: [
-      { ...how, do: 'steps', steps: own },
+      { ...options, do: 'steps', steps: own },
       ...spec.interventions.filter((one) => one.do === 'crashAfter'),
     ],
   };
 }
 
 /** Returns null for a timed run. */
-export function stepsOf(spec: { readonly interventions?: readonly Intervention[] }): Steps | null {
+export function findSteps(spec: {
+  readonly interventions?: readonly Intervention[];
+}): Steps | null {
   return spec.interventions?.find((one) => one.do === 'steps') ?? null;
 }

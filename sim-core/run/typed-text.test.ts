@@ -4,8 +4,8 @@
 import fc from 'fast-check';
 import { expect, it, test } from 'vitest';
 import { anyText } from '../testing/any-text.ts';
-import { LONGEST_LINK, parseLink, writeLink, type ParsedLink } from './link.ts';
-import { LONGEST_TEXT, readText, troubleWith, writeText } from './typed-text.ts';
+import { MAX_LINK_LENGTH, parseLink, writeLink, type ParsedLink } from './link.ts';
+import { MAX_TEXT_LENGTH, readText, validateText, writeText } from './typed-text.ts';
 
 test.each([
   ['', 't'],
@@ -32,7 +32,7 @@ it('round-trips, and is encoded with safe characters only', () => {
 });
 
 it('round-trips through a link that other programs have rewritten', () => {
-  const ways: Readonly<Record<string, (link: string) => string>> = {
+  const rewrites: Readonly<Record<string, (link: string) => string>> = {
     'percent signs for all that is no letter': (link) => `#${encodeURIComponent(link.slice(1))}`,
     'percent signs for some': (link) =>
       link.replace('?', '%3f').replaceAll('&', '%26').replaceAll('=', '%3d'),
@@ -49,8 +49,8 @@ it('round-trips through a link that other programs have rewritten', () => {
         spec: { scenario: 'a/b', parameters, interventions: [] },
         view: {},
       };
-      for (const [name, way] of Object.entries(ways)) {
-        expect(parseLink(way(writeLink(link))), name).toEqual({ ok: true, value: link });
+      for (const [name, rewrite] of Object.entries(rewrites)) {
+        expect(parseLink(rewrite(writeLink(link))), name).toEqual({ ok: true, value: link });
       }
     }),
     { numRuns: 300 },
@@ -64,11 +64,11 @@ it('may be typed into the URL unencoded, after “t.”', () => {
 });
 
 it('has up to 200 characters, and the longest text fits in a link', () => {
-  const longest = '🙂'.repeat(LONGEST_TEXT);
-  expect(troubleWith(longest)).toBeNull();
-  expect(troubleWith(`${longest}!`)).toBe('should have at most 200 characters, not 201');
+  const longest = '🙂'.repeat(MAX_TEXT_LENGTH);
+  expect(validateText(longest)).toBeNull();
+  expect(validateText(`${longest}!`)).toBe('should have at most 200 characters, not 201');
   const spec = { scenario: 'a', parameters: { condition: longest }, interventions: [] };
-  expect(writeLink({ spec, view: {} }).length).toBeLessThan(LONGEST_LINK / 3);
+  expect(writeLink({ spec, view: {} }).length).toBeLessThan(MAX_LINK_LENGTH / 3);
 });
 
 test.each([
@@ -77,7 +77,7 @@ test.each([
   ['a\u0085', /control characters/],
   ['\ud83d', /half of a character/],
 ])('%j is rejected, both directly and in a link', (text, why) => {
-  expect(troubleWith(text)).toMatch(why);
+  expect(validateText(text)).toMatch(why);
   expect(parseLink(`#/a?condition=t.${text}b`)).toMatchObject({
     error: expect.stringMatching(why),
   });

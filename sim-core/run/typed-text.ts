@@ -10,12 +10,12 @@
  */
 
 /** Maximum length in code points, so an emoji counts as one. */
-export const LONGEST_TEXT = 200;
+export const MAX_TEXT_LENGTH = 200;
 
 /** Returns the end of an error message for invalid text, or null if the text is valid. */
-export function troubleWith(text: string, most = LONGEST_TEXT): string | null {
+export function validateText(text: string, maxLength = MAX_TEXT_LENGTH): string | null {
   const length = [...text].length;
-  if (length > most) return `should have at most ${most} characters, not ${length}`;
+  if (length > maxLength) return `should have at most ${maxLength} characters, not ${length}`;
   if (/\p{Cc}/u.test(text)) return 'should have no line breaks, tabs or other control characters';
   return /\p{Cs}/u.test(text) ? 'should not contain half of a character (a lone surrogate)' : null;
 }
@@ -23,7 +23,10 @@ export function troubleWith(text: string, most = LONGEST_TEXT): string | null {
 /** Encodes valid text. The result ends in a letter or a digit. */
 export function writeText(text: string): string {
   const bytes = encodeURIComponent(text)
-    .replace(/[-_.!~*'()]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`)
+    .replace(
+      /[-_.!~*'()]/g,
+      (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
+    )
     .replaceAll('%', '_');
   const readable = bytes
     .replace(/([A-Za-z0-9])_3A(?=[A-Za-z0-9])/g, '$1.')

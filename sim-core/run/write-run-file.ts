@@ -8,11 +8,15 @@ export const RUN_FORMAT = 'lightcone-run';
 export const RUN_VERSION = 1;
 
 /** Maximum size in bytes, about ten times that of the longest link. */
-export const LARGEST_RUN_FILE = 100_000;
+export const MAX_RUN_FILE_SIZE = 100_000;
 
-export const LONGEST_TITLE = 200;
+export const MAX_TITLE_LENGTH = 200;
 
 export function writeRunFile({ spec, view, fingerprint, format }: Link, title: string): string {
-  const file = { format: RUN_FORMAT, version: RUN_VERSION, title: title.slice(0, LONGEST_TITLE) };
+  const file = {
+    format: RUN_FORMAT,
+    version: RUN_VERSION,
+    title: title.slice(0, MAX_TITLE_LENGTH),
+  };
   return `${JSON.stringify({ ...file, spec, view, fingerprint, engine: format }, null, 2)}\n`;
 }

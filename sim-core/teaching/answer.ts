@@ -5,7 +5,7 @@
 import type { Settings } from '../run/spec.ts';
 import type { Attempt } from './challenge.ts';
 
-export type GivenAnswer = LessonAnswer | ChallengeAnswer | OwnAnswer;
+export type StudentAnswer = LessonAnswer | ChallengeAnswer | CustomAnswer;
 
 /** An answer to a lesson's question about one run. */
 export interface LessonAnswer {
@@ -16,13 +16,13 @@ export interface LessonAnswer {
   readonly parameters: Settings;
   /** Index of the selected choice. */
   readonly choice: number;
-  readonly sure: Sureness;
+  readonly sure: Confidence;
   /** The student's guess for the `RateQuestion`, out of 100 runs. */
   readonly often?: number;
 }
 
-export const SURENESS = ['guess', 'think so', 'sure'] as const;
-export type Sureness = (typeof SURENESS)[number];
+export const CONFIDENCE_LEVELS = ['guess', 'think so', 'sure'] as const;
+export type Confidence = (typeof CONFIDENCE_LEVELS)[number];
 
 /** The attempt that solved a challenge, or else the latest attempt. */
 export type ChallengeAnswer = Attempt & {
@@ -34,7 +34,7 @@ export type ChallengeAnswer = Attempt & {
 };
 
 /** An answer to a question that a teacher added to a course. */
-export interface OwnAnswer {
+export interface CustomAnswer {
   /** The question's name in its pack. */
   readonly question: string;
   readonly choice?: number;

@@ -12,7 +12,7 @@ export interface Challenge {
    * Accepts any attempt that reaches the goal. Grading is deterministic and takes at most two
    * seconds. Returns an error for an attempt that does not fit the challenge.
    */
-  grade(attempt: Attempt): Result<Graded>;
+  grade(attempt: Attempt): Result<AttemptResult>;
 }
 
 const KINDS = ['make', 'repair', 'order', 'predict'] as const;
@@ -31,11 +31,11 @@ export interface ChallengeCard {
   readonly ask: string;
   /** The minimum number of steps that solve the challenge. */
   readonly par: number;
-  readonly play: Play;
+  readonly play: PlayMode;
 }
 
 /** The way in which a challenge is played. */
-export type Play =
+export type PlayMode =
   /** Edit a run with the given tools. */
   | { readonly by: 'hand'; readonly start: string; readonly tools: readonly ToolId[] }
   /** Set each switch to one of its options. */
@@ -89,7 +89,7 @@ export type Attempt = { readonly challenge: string } & (
   | { readonly guesses: { readonly [id: string]: number | string | readonly string[] } }
 );
 
-export interface Graded {
+export interface AttemptResult {
   readonly solved: boolean;
   /**
    * 3 points for solving, plus 2 for using no more steps than par. `gradeAttempt` adds 1 if no hint
@@ -103,11 +103,11 @@ export interface Graded {
   /** If solved: the idea that the challenge demonstrates. */
   readonly idea: string | null;
   /** The shortest known counterexample to the attempt. */
-  readonly shownBy: ShownBy | null;
+  readonly shownBy: FailingRun | null;
 }
 
 /** A failing run. It has no link, because its scenario is built from the attempt. */
-export interface ShownBy {
+export interface FailingRun {
   readonly scenario: Scenario;
   readonly spec: RunSpec;
 }

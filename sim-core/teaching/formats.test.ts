@@ -1,18 +1,18 @@
 /** Pack and answer files round-trip, and invalid ones are rejected with an error message. */
 import { describe, expect, it } from 'vitest';
-import type { GivenAnswer } from './answer.ts';
-import { linkOfAnswers, writeAnswers } from './handed-in.ts';
-import { LONGEST_PACKED, packText, unpackText } from './in-link.ts';
-import { linkOfFile } from './link-of-file.ts';
+import type { StudentAnswer } from './answer.ts';
+import { writeAnswersLink, writeAnswers } from './submission.ts';
+import { MAX_PACKED_LENGTH, packText, unpackText } from './packed-text.ts';
+import { fileToLink } from './file-to-link.ts';
 import {
-  LARGEST_PACK,
-  linkOfStep,
+  MAX_PACK_SIZE,
+  writeStepLink,
   writePack,
   writePackForLink,
   type LessonStep,
   type Pack,
 } from './pack.ts';
-import { packedAnswersIn, readAnswers, readAnswersInLink } from './read-answers.ts';
+import { findPackedAnswers, readAnswers, readAnswersInLink } from './read-answers.ts';
 import { readPack } from './read-pack.ts';
 
 const PACK: Pack = {
@@ -40,7 +40,7 @@ const PACK: Pack = {
   },
 };
 
-const ANSWERS: readonly GivenAnswer[] = [
+const ANSWERS: readonly StudentAnswer[] = [
   {
     lesson: 'store/counter',
     variant: 'get-update',
@@ -58,23 +58,25 @@ describe('a pack', () => {
   it('round-trips, also with a comment, quoted numbers and a byte order mark', () => {
     const whole = { ok: true, value: { pack: PACK, notices: [] } };
     expect(readPack(writePack(PACK, 'with solutions'))).toEqual(whole);
-    const byHand = writePack(PACK, 'with solutions')
+    const edited = writePack(PACK, 'with solutions')
       .replace('"version": 1', '// mine\n"version": "1"')
       .replace('"seed": 7', '"seed": "7"');
-    expect(readPack(`\ufeff${byHand}`)).toEqual(whole);
+    expect(readPack(`\ufeff${edited}`)).toEqual(whole);
   });
 
   it('omits the solutions from the student file and from links', () => {
-    const { solutions: _, ...apart } = PACK;
-    expect(readPack(writePack(PACK, 'without'))).toMatchObject({ value: { pack: apart } });
+    const { solutions: _, ...withoutSolutions } = PACK;
+    expect(readPack(writePack(PACK, 'without'))).toMatchObject({
+      value: { pack: withoutSolutions },
+    });
     const packed = packText(writePackForLink(PACK));
-    expect(packed.length).toBeLessThan(LONGEST_PACKED);
-    const unpacked = unpackText(packed, LARGEST_PACK);
+    expect(packed.length).toBeLessThan(MAX_PACKED_LENGTH);
+    const unpacked = unpackText(packed, MAX_PACK_SIZE);
     // A link at the end of a sentence picks up punctuation.
-    expect(unpackText(`${packed}.)`, LARGEST_PACK)).toEqual(unpacked);
+    expect(unpackText(`${packed}.)`, MAX_PACK_SIZE)).toEqual(unpacked);
     expect(unpacked.ok && readPack(unpacked.value)).toEqual({
       ok: true,
-      value: { pack: apart, notices: [] },
+      value: { pack: withoutSolutions, notices: [] },
     });
   });
 
@@ -95,7 +97,7 @@ describe('a pack', () => {
     ['{"format":"lightcone-answers","version":1}', /contains a student’s answers/],
     ['[]', /does not contain a JSON object/],
     ['{"format":', /Line 1, column 11/],
-    [' '.repeat(LARGEST_PACK + 1), /maximum for a pack is 200000/],
+    [' '.repeat(MAX_PACK_SIZE + 1), /maximum for a pack is 200000/],
     [withStep({ lesson: 'counter' }), /^Step 1: A lesson should be an id like store\/counter/],
     [withStep({ lesson: 'store/aba', seed: -1 }), /^Step 1: The seed should be a whole number/],
     [withStep({ lesson: 'store/aba', variants: 'a' }), /[Dd]id you mean “?variant/],
@@ -111,31 +113,31 @@ describe('a pack', () => {
 
   it('links to the run that the teacher saw', () => {
     const step = { lesson: 'store/counter', seed: 7, parameters: { think: 80 } };
-    expect(linkOfStep(step)).toBe('#/store/counter?seed=7&think=80&ask');
-    expect(linkOfStep({ lesson: 'store/counter' })).toBe('#/store/counter');
-    expect(linkOfStep(PACK.steps[1] as LessonStep)).not.toContain('ask');
+    expect(writeStepLink(step)).toBe('#/store/counter?seed=7&think=80&ask');
+    expect(writeStepLink({ lesson: 'store/counter' })).toBe('#/store/counter');
+    expect(writeStepLink(PACK.steps[1] as LessonStep)).not.toContain('ask');
   });
 });
 
 it('a file converts to a link with its whole content', () => {
   const whole = writePack(PACK, 'with solutions');
-  const link = linkOfFile(whole);
+  const link = fileToLink(whole);
   const packed = link.ok ? link.value.replace('#/teach?packed=', '') : '';
-  expect(unpackText(packed, LARGEST_PACK)).toEqual({ ok: true, value: whole });
-  const answers = linkOfFile(writeAnswers({ answers: ANSWERS }));
-  expect(answers.ok && packedAnswersIn(answers.value)).toMatch(/^1\./);
-  expect(linkOfFile(writeAnswers({ name: 'lightcone-pack', answers: ANSWERS })).ok).toBe(true);
-  expect(linkOfFile('{"format":"lightcone-pack"}').ok).toBe(false);
+  expect(unpackText(packed, MAX_PACK_SIZE)).toEqual({ ok: true, value: whole });
+  const answers = fileToLink(writeAnswers({ answers: ANSWERS }));
+  expect(answers.ok && findPackedAnswers(answers.value)).toMatch(/^1\./);
+  expect(fileToLink(writeAnswers({ name: 'lightcone-pack', answers: ANSWERS })).ok).toBe(true);
+  expect(fileToLink('{"format":"lightcone-pack"}').ok).toBe(false);
 });
 
 describe('a submission', () => {
-  const handed = { name: 'Ada', saved: '2027-03-01T10:15:00Z', answers: ANSWERS };
+  const submission = { name: 'Ada', saved: '2027-03-01T10:15:00Z', answers: ANSWERS };
 
   it('round-trips through a file and through a link', () => {
-    const found = readAnswers(writeAnswers(handed));
-    expect(found).toMatchObject({ ok: true, value: { handed, notices: [] } });
-    const link = `See https://example.org/lightcone/${linkOfAnswers(handed)}.`;
-    expect(readAnswersInLink(packedAnswersIn(link) ?? '')).toEqual(found);
+    const found = readAnswers(writeAnswers(submission));
+    expect(found).toMatchObject({ ok: true, value: { handed: submission, notices: [] } });
+    const link = `See https://example.org/lightcone/${writeAnswersLink(submission)}.`;
+    expect(readAnswersInLink(findPackedAnswers(link) ?? '')).toEqual(found);
   });
 
   it('is written without points, and points in a file are ignored', () => {
@@ -152,17 +154,17 @@ describe('a submission', () => {
   });
 
   it('is rejected if it has an invalid value or is truncated', () => {
-    const wrong = writeAnswers(handed).replace('"choice": 2', '"choice": -2');
+    const wrong = writeAnswers(submission).replace('"choice": 2', '"choice": -2');
     expect(readAnswers(wrong)).toMatchObject({
       error: 'Answer 1: The choice should be a whole number from 0 to 11, not -2.',
     });
-    const link = linkOfAnswers(handed);
-    const cut = packedAnswersIn(link.slice(0, -20)) ?? '';
+    const link = writeAnswersLink(submission);
+    const cut = findPackedAnswers(link.slice(0, -20)) ?? '';
     expect(readAnswersInLink(cut)).toMatchObject({ error: expect.stringMatching(/cut off/) });
   });
 
   it('may contain answers from a later version', () => {
-    const later = JSON.parse(writeAnswers(handed));
+    const later = JSON.parse(writeAnswers(submission));
     later.answers[1].mood = 'good';
     later.answers.push({ drawing: 'a cone' });
     const read = readAnswers(JSON.stringify(later));

@@ -2,19 +2,19 @@
  * Grading of a rule that a player has built. The rule is first tested with many seeds. If they all
  * pass, its interleavings are enumerated, because some incorrect rules pass every seed.
  */
-import { count } from '../base/numbers-in-words.ts';
+import { count } from '../base/format.ts';
 import type { Verdict } from '../checkers/claim.ts';
-import { tryEveryOrder } from '../explore/every-order.ts';
-import { remembered } from '../kernel/remembered.ts';
+import { checkInterleavings } from '../explore/check-interleavings.ts';
+import { memoizeStepper } from '../kernel/memoized-stepper.ts';
 import { standardStepper } from '../kernel/stepper.ts';
-import { builtOf, runBuilt } from '../run/run.ts';
+import { buildCluster, runCluster } from '../run/run.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { Settings } from '../run/spec.ts';
-import type { ChallengeCard, Graded, ShownBy } from './challenge.ts';
-import { notYet, solved } from './grade.ts';
+import type { ChallengeCard, AttemptResult, FailingRun } from './challenge.ts';
+import { gradeUnsolved, gradeSolved } from './grade.ts';
 
 /** Feedback texts of a challenge. */
-export interface Words<Answer> {
+export interface Feedback<Answer> {
   /** Hints for common wrong answers. The first match is used. */
   readonly known: readonly KnownAnswer<Answer>[];
   /** Fallback hint. */
@@ -41,15 +41,15 @@ export interface Trial {
   readonly hasOrders: boolean;
 }
 
-interface Tried {
-  readonly seeds: Share;
+interface TrialResult {
+  readonly seeds: FailureCount;
   /** Null if no interleavings were tried. */
-  readonly orders: (Share & { readonly complete: boolean }) | null;
+  readonly orders: (FailureCount & { readonly complete: boolean }) | null;
   /** Null if the rule is correct or no failing run is known. */
-  readonly worst: Worst | null;
+  readonly worst: Failure | null;
 }
 
-interface Share {
+interface FailureCount {
   readonly wrong: number;
   readonly of: number;
 }
@@ -58,8 +58,8 @@ interface Share {
  * The shortest known failing run and its verdict. If several claims are violated, the one that the
  * scenario lists first takes priority.
  */
-interface Worst {
-  readonly shownBy: ShownBy;
+interface Failure {
+  readonly shownBy: FailingRun;
   readonly verdict: Verdict;
 }
 
@@ -68,14 +68,14 @@ export function gradeRule<Answer>(
   card: ChallengeCard,
   { answer, steps }: { readonly answer: Answer; readonly steps: number },
   trial: Trial,
-  { known, hint, idea }: Words<Answer>,
-): Graded {
-  const tried = tryRule(trial);
-  const sentence = sentenceOf(tried);
-  const isRight = tried.seeds.wrong === 0 && (tried.orders?.wrong ?? 0) === 0;
-  if (isRight) return solved(card, steps, { sentence, idea });
+  { known, hint, idea }: Feedback<Answer>,
+): AttemptResult {
+  const result = tryRule(trial);
+  const sentence = describeResult(result);
+  const isRight = result.seeds.wrong === 0 && (result.orders?.wrong ?? 0) === 0;
+  if (isRight) return gradeSolved(card, steps, { sentence, idea });
   const like = known.find((one) => one.like(answer));
-  return notYet(sentence, like?.hint ?? hint, tried.worst?.shownBy);
+  return gradeUnsolved(sentence, like?.hint ?? hint, result.worst?.shownBy);
 }
 
 /** About as many seeds as a thorough test suite would run. */
@@ -83,59 +83,59 @@ const SEEDS = 200;
 /** Seeds to try when searching for a run that shows a known failing interleaving. */
 const LATE_SEEDS = 400;
 /** More than the number of interleavings of any of these minimal models. */
-const MOST_ORDERS = 3000;
+const MAX_INTERLEAVINGS = 3000;
 
-function tryRule(trial: Trial): Tried {
+function tryRule(trial: Trial): TrialResult {
   const { scenario, variant, late = variant, hasOrders } = trial;
-  const usual = trySeeds(trial, variant, SEEDS);
-  if (usual.worst || !hasOrders) return { ...usual, orders: null };
-  const { orders: of, wrong, complete } = tryEveryOrder(scenario, variant, MOST_ORDERS);
+  const sampled = trySeeds(trial, variant, SEEDS);
+  if (sampled.worst || !hasOrders) return { ...sampled, orders: null };
+  const { orders: of, wrong, complete } = checkInterleavings(scenario, variant, MAX_INTERLEAVINGS);
   const worst = wrong > 0 ? trySeeds(trial, late, LATE_SEEDS).worst : null;
-  return { seeds: usual.seeds, orders: { wrong, of, complete }, worst };
+  return { seeds: sampled.seeds, orders: { wrong, of, complete }, worst };
 }
 
 function trySeeds(
   { scenario, parameters = {} }: Trial,
   variant: string,
   of: number,
-): Omit<Tried, 'orders'> {
+): Omit<TrialResult, 'orders'> {
   const about = { scenario: scenario.lesson.id, variant, parameters, interventions: [] };
-  const built = builtOf(scenario, about);
-  const stepper = remembered(standardStepper());
+  const cluster = buildCluster(scenario, about);
+  const stepper = memoizeStepper(standardStepper());
   let wrong = 0;
   let least = [Infinity, Infinity] as const;
-  let worst: Worst | null = null;
+  let worst: Failure | null = null;
   for (let seed = 1; seed <= of; seed++) {
     const spec = { ...about, seed };
-    const { verdicts, events } = runBuilt(built, spec, { stepper, skipFingerprint: true });
-    const place = verdicts.findIndex(({ outcome }) => outcome !== 'holds');
-    const verdict = verdicts[place];
+    const { verdicts, events } = runCluster(cluster, spec, { stepper, skipFingerprint: true });
+    const index = verdicts.findIndex(({ outcome }) => outcome !== 'holds');
+    const verdict = verdicts[index];
     if (!verdict) continue;
     wrong++;
     const [first, fewest] = least;
-    if (place > first || (place === first && events >= fewest)) continue;
-    least = [place, events];
+    if (index > first || (index === first && events >= fewest)) continue;
+    least = [index, events];
     worst = { shownBy: { scenario, spec }, verdict };
   }
   return { seeds: { wrong, of }, worst };
 }
 
-function sentenceOf({ seeds, orders, worst }: Tried): string {
-  if (seeds.wrong > 0) return `${goWrong(seeds)} ${worst?.verdict.sentence}`;
+function describeResult({ seeds, orders, worst }: TrialResult): string {
+  if (seeds.wrong > 0) return `${describeFailedRuns(seeds)} ${worst?.verdict.sentence}`;
   const runs = `${count(seeds.of, 'run')} passed`;
   if (!orders) return `${runs}.`;
   if (orders.wrong === 0) {
     return `${runs}, and so did ${orders.complete ? 'all ' : ''}${orders.of} interleavings.`;
   }
-  return `${runs}. ${breakIt(orders)} ${worst?.verdict.sentence ?? ''}`.trim();
+  return `${runs}. ${describeFailedOrders(orders)} ${worst?.verdict.sentence ?? ''}`.trim();
 }
 
-function goWrong({ wrong, of }: Share): string {
+function describeFailedRuns({ wrong, of }: FailureCount): string {
   if (wrong === of) return `All ${of} runs failed.`;
   return `${wrong} of ${of} runs failed.`;
 }
 
-function breakIt({ wrong, of }: Share): string {
+function describeFailedOrders({ wrong, of }: FailureCount): string {
   const each = Math.round(of / wrong);
   return each === 1 ? 'Most interleavings fail.' : `One interleaving in ${each} fails.`;
 }

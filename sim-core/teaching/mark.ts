@@ -3,18 +3,18 @@
  * be correct. A class answers questions about the same few runs, so the runs are cached.
  */
 import { canonical } from '../base/json.ts';
-import { ok, wrong, type Result } from '../base/result.ts';
-import { questionOf } from '../explore/often.ts';
+import { ok, err, type Result } from '../base/result.ts';
+import { findQuestion } from '../explore/outcome-rates.ts';
 import { writeLink } from '../run/link.ts';
 import type { PosedQuestion } from '../run/question.ts';
 import { resolveSpec } from '../run/resolve.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { RunSpec } from '../run/spec.ts';
-import type { ChallengeAnswer, LessonAnswer, OwnAnswer } from './answer.ts';
-import type { ChallengeCard, Graded } from './challenge.ts';
-import { linkOfChallenge, type OwnQuestion, type Solution } from './pack.ts';
+import type { ChallengeAnswer, LessonAnswer, CustomAnswer } from './answer.ts';
+import type { ChallengeCard, AttemptResult } from './challenge.ts';
+import { writeChallengeLink, type CustomQuestion, type Solution } from './pack.ts';
 
-export interface Marked {
+export interface MarkedAnswer {
   /** `unread` means that a person has to mark the answer. */
   readonly mark: 'right' | 'wrong' | 'unread';
   readonly ask: string;
@@ -28,15 +28,15 @@ export interface Marked {
   readonly link: string | null;
 }
 
-export type LessonMarker = (scenario: Scenario, answer: LessonAnswer) => Result<Marked>;
+export type LessonMarker = (scenario: Scenario, answer: LessonAnswer) => Result<MarkedAnswer>;
 
-export function lessonMarker(): LessonMarker {
+export function createLessonMarker(): LessonMarker {
   const posed = new Map<string, PosedQuestion | null>();
-  const questionIn = (scenario: Scenario, spec: RunSpec): PosedQuestion | null => {
+  const getQuestion = (scenario: Scenario, spec: RunSpec): PosedQuestion | null => {
     const key = canonical({ ...spec, parameters: spec.parameters, interventions: [] });
     const known = posed.get(key);
     if (known !== undefined) return known;
-    const question = questionOf(scenario, spec);
+    const question = findQuestion(scenario, spec);
     posed.set(key, question);
     return question;
   };
@@ -45,10 +45,10 @@ export function lessonMarker(): LessonMarker {
     const asked = { scenario: answer.lesson, variant, seed, parameters, interventions: [] };
     const spec = resolveSpec(asked, scenario.lesson);
     if (!spec.ok) return spec;
-    const question = questionIn(scenario, spec.value);
+    const question = getQuestion(scenario, spec.value);
     const said = question?.choices[choice];
     if (!question || !said)
-      return wrong('This answer matches no question in this version of Lightcone.');
+      return err('This answer matches no question in this version of Lightcone.');
     const { right } = question.answer;
     return ok({
       mark: right === choice ? 'right' : 'wrong',
@@ -65,8 +65,8 @@ export function lessonMarker(): LessonMarker {
 export function markAttempt(
   { id, ask }: ChallengeCard,
   attempt: ChallengeAnswer,
-  { solved, sentence, hint }: Graded,
-): Marked {
+  { solved, sentence, hint }: AttemptResult,
+): MarkedAnswer {
   const written = 'link' in attempt ? attempt.link.replace(/^[^#]*/, '') : '';
   return {
     mark: solved ? 'right' : 'wrong',
@@ -75,7 +75,7 @@ export function markAttempt(
     right: '',
     // Attempts that get the same hint share a misunderstanding.
     key: hint ?? sentence,
-    link: written === '' ? linkOfChallenge({ challenge: id }) : written,
+    link: written === '' ? writeChallengeLink({ challenge: id }) : written,
   };
 }
 
@@ -83,17 +83,17 @@ export function markAttempt(
  * Marks an answer to a teacher's custom question. The choice's text takes precedence over its
  * index, because the choices may have been reordered since.
  */
-export function markOwn(
-  { ask, choices }: OwnQuestion,
+export function markCustom(
+  { ask, choices }: CustomQuestion,
   solution: Solution | undefined,
-  { choice = -1, text = '' }: OwnAnswer,
-): Marked {
+  { choice = -1, text = '' }: CustomAnswer,
+): MarkedAnswer {
   const right = choices?.[solution?.choice ?? -1] ?? solution?.text ?? '';
   const asked = { ask, right, link: null };
   if (!choices) return { ...asked, mark: 'unread', said: text, key: text };
   const said = text === '' ? (choices[choice] ?? '') : text;
-  const place = choices.indexOf(said);
-  const isKnown = place >= 0 && solution?.choice !== undefined;
-  const mark = !isKnown ? 'unread' : place === solution.choice ? 'right' : 'wrong';
+  const index = choices.indexOf(said);
+  const isKnown = index >= 0 && solution?.choice !== undefined;
+  const mark = !isKnown ? 'unread' : index === solution.choice ? 'right' : 'wrong';
   return { ...asked, mark, said, key: said };
 }

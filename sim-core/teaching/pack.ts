@@ -5,18 +5,18 @@
  * The reader is in `read-pack.ts`, which the page loads only when a pack is opened.
  */
 import { writeLink } from '../run/link.ts';
-import type { LooseSpec } from '../run/schema.ts';
+import type { PartialSpec } from '../run/schema.ts';
 
 export const PACK_FORMAT = 'lightcone-pack';
 export const PACK_VERSION = 1;
 
 /** Maximum size in characters. */
-export const LARGEST_PACK = 200_000;
-export const MOST_STEPS = 300;
-export const MOST_CHOICES = 12;
+export const MAX_PACK_SIZE = 200_000;
+export const MAX_STEPS = 300;
+export const MAX_CHOICES = 12;
 
 /** Maximum lengths of a pack's texts, in characters. */
-export const LONGEST = { title: 200, text: 10_000, ask: 2000, choice: 500 } as const;
+export const MAX_LENGTHS = { title: 200, text: 10_000, ask: 2000, choice: 500 } as const;
 
 export interface Pack {
   /** Unique id in lower-case words with hyphens. Answers refer to it. */
@@ -31,24 +31,24 @@ export interface Pack {
   readonly solutions?: Solutions;
 }
 
-export type Step = Heading | LessonStep | ChallengeStep | OwnQuestion;
+export type Step = Heading | LessonStep | ChallengeStep | CustomQuestion;
 
-interface EachStep {
+interface StepBase {
   /** The teacher's text for this step. */
   readonly text?: string;
   /** Estimated duration. */
   readonly minutes?: number;
 }
 
-interface Heading extends EachStep {
+interface Heading extends StepBase {
   readonly heading: string;
 }
 
 /** A run of a lesson. Omitted fields take the lesson's defaults. */
-export interface LessonStep extends EachStep, Partial<Omit<LooseSpec, 'scenario'>> {
+export interface LessonStep extends StepBase, Partial<Omit<PartialSpec, 'scenario'>> {
   /** `store/counter` */
   readonly lesson: string;
-  readonly hide?: readonly Hidden[];
+  readonly hide?: readonly HiddenSection[];
   /** Fingerprint of the run that the teacher saw. The page warns if the run has changed since. */
   readonly fingerprint?: string;
   readonly engine?: number;
@@ -57,16 +57,16 @@ export interface LessonStep extends EachStep, Partial<Omit<LooseSpec, 'scenario'
 /**
  * Sections of a lesson that a course can hide, for the teacher to present or the students to find.
  */
-export const HIDDEN = ['text', 'verdicts'] as const;
-export type Hidden = (typeof HIDDEN)[number];
+export const HIDEABLE = ['text', 'verdicts'] as const;
+export type HiddenSection = (typeof HIDEABLE)[number];
 
-export interface ChallengeStep extends EachStep {
+export interface ChallengeStep extends StepBase {
   /** `make/lost-booking` */
   readonly challenge: string;
 }
 
 /** A question written by the teacher. */
-export interface OwnQuestion extends EachStep {
+export interface CustomQuestion extends StepBase {
   /** Name within this pack, used by answers and solutions: `why-silent`. */
   readonly question: string;
   readonly ask: string;
@@ -95,16 +95,16 @@ export function writePackForLink(pack: Pack): string {
 }
 
 function asFile({ solutions, ...pack }: Pack, solved: 'with solutions' | 'without') {
-  const apart = solved === 'without' || !solutions ? {} : { solutions };
-  return { format: PACK_FORMAT, version: PACK_VERSION, ...pack, ...apart };
+  const solutionFields = solved === 'without' || !solutions ? {} : { solutions };
+  return { format: PACK_FORMAT, version: PACK_VERSION, ...pack, ...solutionFields };
 }
 
 /** Returns the name by which answers refer to a question. It includes the pack id to be unique. */
-export function fullName(pack: Pick<Pack, 'id'>, { question }: OwnQuestion): string {
+export function fullName(pack: Pick<Pack, 'id'>, { question }: CustomQuestion): string {
   return `${pack.id}/${question}`;
 }
 
-export function linkOfChallenge({ challenge }: Pick<ChallengeStep, 'challenge'>): string {
+export function writeChallengeLink({ challenge }: Pick<ChallengeStep, 'challenge'>): string {
   return `#/challenges?play=${challenge}`;
 }
 
@@ -112,7 +112,7 @@ export function linkOfChallenge({ challenge }: Pick<ChallengeStep, 'challenge'>)
  * Returns the URL fragment for a lesson step. The lesson asks its question first, unless the
  * teacher has edited the run.
  */
-export function linkOfStep(step: LessonStep): string {
+export function writeStepLink(step: LessonStep): string {
   const { lesson: scenario, variant, seed, parameters = {}, interventions = [] } = step;
   const { fingerprint, engine } = step;
   const isPlain = variant === undefined && seed === undefined && fingerprint === undefined;

@@ -3,21 +3,21 @@
  * stored. It is computed by executing a fixed set of runs while the player waits.
  */
 import { assert } from '../base/assert.ts';
-import { ok, wrong } from '../base/result.ts';
-import { tryEveryOrder } from '../explore/every-order.ts';
-import { seedPlayer } from '../explore/often.ts';
+import { ok, err } from '../base/result.ts';
+import { checkInterleavings } from '../explore/check-interleavings.ts';
+import { createSeedPlayer } from '../explore/outcome-rates.ts';
 import { parseLink } from '../run/link.ts';
-import type { Played } from '../run/played.ts';
+import type { RunHistory } from '../run/run-history.ts';
 import { findScenario } from '../run/prepare.ts';
 import { resolveSpec } from '../run/resolve.ts';
 import type { Scenario } from '../run/scenario.ts';
-import type { LooseSpec } from '../run/schema.ts';
-import type { Challenge, ChallengeCard, Graded, Guess, Play } from './challenge.ts';
-import { notYet, solved } from './grade.ts';
+import type { PartialSpec } from '../run/schema.ts';
+import type { Challenge, ChallengeCard, AttemptResult, Guess, PlayMode } from './challenge.ts';
+import { gradeUnsolved, gradeSolved } from './grade.ts';
 
 /** Definition of a prediction challenge, without its scenarios. */
 export interface Prediction {
-  readonly card: ChallengeCard & { readonly play: Extract<Play, { readonly by: 'guess' }> };
+  readonly card: ChallengeCard & { readonly play: Extract<PlayMode, { readonly by: 'guess' }> };
   /** The method that computes the correct answer, by guess id. */
   readonly truths: { readonly [guess: string]: Truth };
   /** Hints for common misconceptions. The first one that matches the guesses is used. */
@@ -46,7 +46,7 @@ export type Truth = {
         readonly of: 'most runs';
         readonly link: string;
         readonly runs: number;
-        readonly tell: (run: Played) => string;
+        readonly tell: (run: RunHistory) => string;
       }
     /** The number of runs out of 100 in which the claim is violated. */
     | {
@@ -69,11 +69,14 @@ export type Truth = {
   );
 
 /** @param scenarios must include every scenario that `truths` names */
-export function predicted(prediction: Prediction, scenarios: readonly Scenario[]): Challenge {
+export function createPredictionChallenge(
+  prediction: Prediction,
+  scenarios: readonly Scenario[],
+): Challenge {
   const { card, truths } = prediction;
   /** Correct answers are cached across attempts. */
-  const found = new Map<string, Found>();
-  const find = (guess: Guess): Found => {
+  const found = new Map<string, CorrectAnswer>();
+  const find = (guess: Guess): CorrectAnswer => {
     const truth = truths[guess.id];
     assert(truth !== undefined, `${card.id} has a truth for ${guess.id}`);
     const known = found.get(guess.id) ?? findTruth(guess, truth, scenarios);
@@ -85,43 +88,43 @@ export function predicted(prediction: Prediction, scenarios: readonly Scenario[]
     grade: (attempt) =>
       'guesses' in attempt
         ? ok(gradeGuesses(prediction, attempt.guesses, find))
-        : wrong('This challenge is solved by predicting.'),
+        : err('This challenge is solved by predicting.'),
   };
 }
 
 /** Lists the scenarios that a prediction needs. */
-export function scenariosFor({ truths }: Prediction): readonly string[] {
+export function listScenarios({ truths }: Prediction): readonly string[] {
   return Object.values(truths).map((truth) => {
-    return truth.of === 'every order' ? truth.scenario : specOf(truth.link).scenario;
+    return truth.of === 'every order' ? truth.scenario : parseLinkSpec(truth.link).scenario;
   });
 }
 
 /** A count out of 100, or the ids of the correct options. */
-type Found = number | readonly string[];
+type CorrectAnswer = number | readonly string[];
 
-function findTruth(guess: Guess, truth: Truth, scenarios: readonly Scenario[]): Found {
-  if (truth.of === 'a hundred runs') return shareOf(truth.link, truth.violated, scenarios);
-  if (truth.of === 'most runs') return [mostOften(truth, scenarios)];
-  return breakable(guess, truth, scenarios);
+function findTruth(guess: Guess, truth: Truth, scenarios: readonly Scenario[]): CorrectAnswer {
+  if (truth.of === 'a hundred runs') return countViolations(truth.link, truth.violated, scenarios);
+  if (truth.of === 'most runs') return [findCommonestOutcome(truth, scenarios)];
+  return findViolatingVariants(guess, truth, scenarios);
 }
 
 function gradeGuesses(
   { card, truths, known, hint, idea }: Prediction,
   guesses: Guesses,
-  find: (guess: Guess) => Found,
-): Graded {
+  find: (guess: Guess) => CorrectAnswer,
+): AttemptResult {
   const answers = card.play.guesses.map((guess) => {
     return compare(guess, find(guess), { given: guesses[guess.id], truth: truths[guess.id] });
   });
   if (answers.every(({ isRight }) => isRight)) {
     const steps = answers.every(({ isClose }) => isClose) ? card.par : card.par + 1;
-    return solved(card, steps, { sentence: answers.map(({ says }) => says).join(' '), idea });
+    return gradeSolved(card, steps, { sentence: answers.map(({ says }) => says).join(' '), idea });
   }
   const tried = known.find(({ like }) => like(guesses));
-  return notYet(wrongWords(answers), tried?.hint ?? hint);
+  return gradeUnsolved(describeWrongAnswers(answers), tried?.hint ?? hint);
 }
 
-interface Compared {
+interface Comparison {
   readonly isRight: boolean;
   /** For a number: true if the guess is within half the tolerance. */
   readonly isClose: boolean;
@@ -131,12 +134,12 @@ interface Compared {
   readonly differs: string | null;
 }
 
-interface Given {
+interface GuessContext {
   readonly given: Guesses[string] | undefined;
   readonly truth: Truth | undefined;
 }
 
-function compare(guess: Guess, found: Found, { given, truth }: Given): Compared {
+function compare(guess: Guess, found: CorrectAnswer, { given, truth }: GuessContext): Comparison {
   const says = truth?.says(`${found}`) ?? '';
   if (typeof found === 'number') {
     const off = Number(given) - found;
@@ -146,18 +149,18 @@ function compare(guess: Guess, found: Found, { given, truth }: Given): Compared 
     return {
       isRight,
       isClose: Math.abs(off) <= near / 2,
-      says: `${says} ${guessedWords(Math.abs(off))}`,
-      differs: `${name}: ${isRight ? 'close enough' : offWords(off, near)}.`,
+      says: `${says} ${describeError(Math.abs(off))}`,
+      differs: `${name}: ${isRight ? 'close enough' : describeDirection(off, near)}.`,
     };
   }
   const ticked = typeof given === 'object' ? given : [String(given)];
   const missed = found.filter((one) => !ticked.includes(one)).length;
-  const tooMuch = ticked.filter((one) => !found.includes(one)).length;
-  const differs = guess.of === 'some' ? tickedWords(missed, tooMuch) : null;
-  return { isRight: missed + tooMuch === 0, isClose: true, says, differs };
+  const extra = ticked.filter((one) => !found.includes(one)).length;
+  const differs = guess.of === 'some' ? describeTicks(missed, extra) : null;
+  return { isRight: missed + extra === 0, isClose: true, says, differs };
 }
 
-function wrongWords(answers: readonly Compared[]): string {
+function describeWrongAnswers(answers: readonly Comparison[]): string {
   const differences = answers.flatMap(({ differs }) => differs ?? []);
   if (differences.length > 0) return differences.join(' ');
   const right = answers.filter(({ isRight }) => isRight).length;
@@ -166,54 +169,55 @@ function wrongWords(answers: readonly Compared[]): string {
   return answers.length > 1 ? 'None of your answers is right.' : 'That is not what happens.';
 }
 
-function tickedWords(missed: number, tooMuch: number): string {
+function describeTicks(missed: number, extra: number): string {
   const sentences = [
     ...(missed > 0 ? [`${missed === 1 ? 'One is' : `${missed} are`} missing.`] : []),
-    ...(tooMuch > 0
-      ? [`${tooMuch === 1 ? 'One too many is' : `${tooMuch} too many are`} ticked.`]
-      : []),
+    ...(extra > 0 ? [`${extra === 1 ? 'One too many is' : `${extra} too many are`} ticked.`] : []),
   ];
   return sentences.join(' ');
 }
 
-function offWords(off: number, near: number): string {
+function describeDirection(off: number, near: number): string {
   return `${Math.abs(off) > 3 * near ? 'far too' : 'too'} ${off > 0 ? 'high' : 'low'}`;
 }
 
-function guessedWords(off: number): string {
+function describeError(off: number): string {
   return off === 0 ? 'Your guess was exact.' : `Your guess was off by ${off}.`;
 }
 
-const HUNDRED = Array.from({ length: 100 }, (_, place) => place + 1);
+const SEEDS = Array.from({ length: 100 }, (_, index) => index + 1);
 
-function shareOf(link: string, claim: string, scenarios: readonly Scenario[]): number {
-  const play = playerOf(link, scenarios);
-  return HUNDRED.filter((seed) => {
+function countViolations(link: string, claim: string, scenarios: readonly Scenario[]): number {
+  const play = createPlayer(link, scenarios);
+  return SEEDS.filter((seed) => {
     return play(seed)?.verdicts.some((one) => one.claim === claim && one.outcome === 'violated');
   }).length;
 }
 
 type MostRuns = Extract<Truth, { readonly of: 'most runs' }>;
 
-function mostOften({ link, runs, tell }: MostRuns, scenarios: readonly Scenario[]): string {
-  const play = playerOf(link, scenarios);
+function findCommonestOutcome(
+  { link, runs, tell }: MostRuns,
+  scenarios: readonly Scenario[],
+): string {
+  const play = createPlayer(link, scenarios);
   const counts = new Map<string, number>();
-  for (const seed of HUNDRED.slice(0, runs)) {
+  for (const seed of SEEDS.slice(0, runs)) {
     const run = play(seed);
     if (run) counts.set(tell(run), (counts.get(tell(run)) ?? 0) + 1);
   }
   return [...counts].sort(([, a], [, b]) => b - a)[0]?.[0] ?? '';
 }
 
-function playerOf(link: string, scenarios: readonly Scenario[]) {
-  const scenario = findScenario(specOf(link).scenario, scenarios);
+function createPlayer(link: string, scenarios: readonly Scenario[]) {
+  const scenario = findScenario(parseLinkSpec(link).scenario, scenarios);
   assert(scenario.ok, `${link} names an existing lesson`);
-  const spec = resolveSpec(specOf(link), scenario.value.lesson);
+  const spec = resolveSpec(parseLinkSpec(link), scenario.value.lesson);
   assert(spec.ok, `${link} is valid for its lesson`);
-  return seedPlayer(scenario.value, spec.value);
+  return createSeedPlayer(scenario.value, spec.value);
 }
 
-function specOf(link: string): LooseSpec {
+function parseLinkSpec(link: string): PartialSpec {
   const parsed = parseLink(link);
   assert(parsed.ok, `${link} can be parsed`);
   return parsed.value.spec;
@@ -222,7 +226,7 @@ function specOf(link: string): LooseSpec {
 type EveryOrder = Extract<Truth, { readonly of: 'every order' }>;
 
 /** Lists the options whose variant violates the claim in some interleaving. */
-function breakable(
+function findViolatingVariants(
   guess: Guess,
   truth: EveryOrder,
   scenarios: readonly Scenario[],
@@ -232,32 +236,32 @@ function breakable(
     scenario.ok && guess.of !== 'number',
     `${truth.scenario} is a lesson, and the guess has options`,
   );
-  const judged = onlyAsked(scenario.value, truth);
-  const isBroken = (variant: string, most: number) => {
-    const { violated, complete } = tryEveryOrder(judged, variant, most);
-    assert(complete || most < MOST_ORDERS, `all interleavings of ${variant} can be enumerated`);
+  const judged = withSingleClaim(scenario.value, truth);
+  const isViolated = (variant: string, limit: number) => {
+    const { violated, complete } = checkInterleavings(judged, variant, limit);
+    assert(complete || limit < MAX_ORDERS, `all interleavings of ${variant} can be enumerated`);
     return (violated[truth.violated] ?? 0) > 0;
   };
   return guess.options
     .map(({ id }) => id)
-    .filter((variant) => [FIRST_ORDERS, MOST_ORDERS].some((most) => isBroken(variant, most)));
+    .filter((variant) => [FIRST_ORDERS, MAX_ORDERS].some((limit) => isViolated(variant, limit)));
 }
 
 /** A short first search, because violations usually appear early. */
 const FIRST_ORDERS = 30;
-const MOST_ORDERS = 1000;
+const MAX_ORDERS = 1000;
 
 /**
  * Keeps only the claim in question, because checking every claim costs more than the run itself.
  */
-function onlyAsked(scenario: Scenario, { violated, eager }: EveryOrder): Scenario {
+function withSingleClaim(scenario: Scenario, { violated, eager }: EveryOrder): Scenario {
   return {
     ...scenario,
     smallest: (variant) => {
-      const built = scenario.smallest?.(variant);
-      if (!built) return null;
-      const claims = built.claims.filter(({ name }) => name === violated);
-      return { ...built, claims, eager: [...(built.eager ?? []), ...eager] };
+      const cluster = scenario.smallest?.(variant);
+      if (!cluster) return null;
+      const claims = cluster.claims.filter(({ name }) => name === violated);
+      return { ...cluster, claims, eager: [...(cluster.eager ?? []), ...eager] };
     },
   };
 }

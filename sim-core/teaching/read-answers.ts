@@ -5,62 +5,67 @@
 import * as z from 'zod/mini';
 import { isObject, type Fields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
-import { HIGHEST_SEED } from '../base/luck.ts';
+import { MAX_SEED } from '../base/rng.ts';
 import { quoted } from '../base/quoted.ts';
-import { ok, wrong, type Result } from '../base/result.ts';
-import { oneOf, text, whole, word } from '../run/bounded.ts';
+import { ok, err, type Result } from '../base/result.ts';
+import { oneOf, text, integer, word } from '../run/field-schemas.ts';
 import { parseSpec } from '../run/schema.ts';
-import { SURENESS, type ChallengeAnswer, type GivenAnswer, type LessonAnswer } from './answer.ts';
+import {
+  CONFIDENCE_LEVELS,
+  type ChallengeAnswer,
+  type StudentAnswer,
+  type LessonAnswer,
+} from './answer.ts';
 import {
   ANSWERS_FORMAT,
   ANSWERS_VERSION,
-  LARGEST_ANSWERS,
-  LONGEST_ANSWER,
-  LONGEST_NAME,
-  MOST_ANSWERS,
-  type HandedIn,
-} from './handed-in.ts';
-import { unpackText } from './in-link.ts';
-import { MOST_CHOICES } from './pack.ts';
-import { checked, inItem, listIn, Notices, openObject, words } from './reading.ts';
+  MAX_SUBMISSION_SIZE,
+  MAX_ANSWER_LENGTH,
+  MAX_NAME_LENGTH,
+  MAX_ANSWERS,
+  type StudentAnswers,
+} from './submission.ts';
+import { unpackText } from './packed-text.ts';
+import { MAX_CHOICES } from './pack.ts';
+import { parseFields, atItem, readList, Notices, openObject, freeText } from './parse-helpers.ts';
 
-export interface ReadAnswers {
-  readonly handed: HandedIn;
+export interface ParsedSubmission {
+  readonly handed: StudentAnswers;
   readonly notices: readonly string[];
 }
 
-export function readAnswers(written: string): Result<ReadAnswers> {
+export function readAnswers(written: string): Result<ParsedSubmission> {
   const opened = openObject(written, KIND);
   if (!opened.ok) return opened;
   const notices = new Notices();
-  const about = checked(ABOUT, opened.value, notices, ['format', 'version', 'answers']);
-  if (!about.ok) return about;
-  const list = listIn(opened.value, 'answers', MOST_ANSWERS);
+  const header = parseFields(HEADER, opened.value, notices, ['format', 'version', 'answers']);
+  if (!header.ok) return header;
+  const list = readList(opened.value, 'answers', MAX_ANSWERS);
   if (!list.ok) return list;
-  const answers: GivenAnswer[] = [];
-  for (const [place, one] of list.value.entries()) {
-    const answer = isObject(one) ? answerIn(one, notices) : wrong('it should be an object.');
-    if (!answer.ok) return wrong(inItem('Answer', place, answer.error));
+  const answers: StudentAnswer[] = [];
+  for (const [index, one] of list.value.entries()) {
+    const answer = isObject(one) ? parseAnswer(one, notices) : err('it should be an object.');
+    if (!answer.ok) return err(atItem('Answer', index, answer.error));
     if (answer.value) answers.push(answer.value);
     else
       notices.add(
-        inItem(
+        atItem(
           'Answer',
-          place,
+          index,
           'this version of Lightcone does not support its kind, so it is skipped.',
         ),
       );
   }
-  return ok({ handed: { ...about.value, answers }, notices: notices.sentences() });
+  return ok({ handed: { ...header.value, answers }, notices: notices.sentences() });
 }
 
 /** Returns the value of `answers=` in a submission link, or null if the text has no such link. */
-export function packedAnswersIn(address: string): string | null {
+export function findPackedAnswers(address: string): string | null {
   return /#\/teach\/?\?(?:[^#\s]*&)?answers=([\w.-]+)/.exec(address)?.[1] ?? null;
 }
 
-export function readAnswersInLink(packed: string): Result<ReadAnswers> {
-  const written = unpackText(packed, LARGEST_ANSWERS);
+export function readAnswersInLink(packed: string): Result<ParsedSubmission> {
+  const written = unpackText(packed, MAX_SUBMISSION_SIZE);
   return written.ok ? readAnswers(written.value) : written;
 }
 
@@ -68,44 +73,44 @@ const KIND = {
   format: ANSWERS_FORMAT,
   version: ANSWERS_VERSION,
   displayName: 'an answers file',
-  maxSize: LARGEST_ANSWERS,
+  maxSize: MAX_SUBMISSION_SIZE,
 };
 
-const ABOUT = z.object({
-  name: z.exactOptional(words('The name', LONGEST_NAME)),
+const HEADER = z.object({
+  name: z.exactOptional(freeText('The name', MAX_NAME_LENGTH)),
   saved: z.exactOptional(
     text('The time “saved”', /^\d{4}-\d\d-\d\dT\d\d:\d\d[\d:.]*Z$/, 'like 2027-03-01T10:15:00Z'),
   ),
   pack: z.exactOptional(word('The pack')),
-  engine: z.exactOptional(whole('The engine', 1, 999_999)),
+  engine: z.exactOptional(integer('The engine', 1, 999_999)),
 });
 
 const LESSON = z.object({
   lesson: z.string(),
   variant: word('The variant'),
-  seed: whole('The seed', 0, HIGHEST_SEED),
-  choice: whole('The choice', 0, MOST_CHOICES - 1),
-  sure: oneOf('The confidence (“sure”)', SURENESS),
-  often: z.exactOptional(whole('The guessed rate (“often”)', 0, 100)),
+  seed: integer('The seed', 0, MAX_SEED),
+  choice: integer('The choice', 0, MAX_CHOICES - 1),
+  sure: oneOf('The confidence (“sure”)', CONFIDENCE_LEVELS),
+  often: z.exactOptional(integer('The guessed rate (“often”)', 0, 100)),
 });
 
 const NO_QUESTION = 'The question should be an id like my-pack/why-silent.';
 
-const OWN = z.object({
+const CUSTOM = z.object({
   question: z.string().check(z.regex(/^[a-z0-9-]{1,64}\/[a-z0-9-]{1,64}$/, { error: NO_QUESTION })),
-  choice: z.exactOptional(whole('The choice', 0, MOST_CHOICES - 1)),
-  text: z.exactOptional(words('An answer', LONGEST_ANSWER)),
+  choice: z.exactOptional(integer('The choice', 0, MAX_CHOICES - 1)),
+  text: z.exactOptional(freeText('An answer', MAX_ANSWER_LENGTH)),
 });
 
 /** Returns null for a kind of answer that only a later version supports. */
-function answerIn(fields: Fields, notices: Notices): Result<GivenAnswer | null> {
-  if ('lesson' in fields) return lessonAnswerIn(fields, notices);
-  if ('challenge' in fields) return attemptIn(fields, notices);
-  return 'question' in fields ? checked(OWN, fields, notices) : ok(null);
+function parseAnswer(fields: Fields, notices: Notices): Result<StudentAnswer | null> {
+  if ('lesson' in fields) return parseLessonAnswer(fields, notices);
+  if ('challenge' in fields) return parseAttempt(fields, notices);
+  return 'question' in fields ? parseFields(CUSTOM, fields, notices) : ok(null);
 }
 
-function lessonAnswerIn(fields: Fields, notices: Notices): Result<LessonAnswer> {
-  const read = checked(LESSON, fields, notices, ['parameters']);
+function parseLessonAnswer(fields: Fields, notices: Notices): Result<LessonAnswer> {
+  const read = parseFields(LESSON, fields, notices, ['parameters']);
   if (!read.ok) return read;
   const { lesson: scenario, variant, seed } = read.value;
   const spec = parseSpec({ scenario, variant, seed, parameters: fields['parameters'] ?? {} });
@@ -113,12 +118,13 @@ function lessonAnswerIn(fields: Fields, notices: Notices): Result<LessonAnswer> 
 }
 
 /** Checks only the shape of an attempt. The challenge validates its content. */
-function attemptIn(fields: Fields, notices: Notices): Result<ChallengeAnswer> {
-  const isAttempt = typeof fields['challenge'] === 'string' && WAYS.some((way) => way in fields);
+function parseAttempt(fields: Fields, notices: Notices): Result<ChallengeAnswer> {
+  const isAttempt =
+    typeof fields['challenge'] === 'string' && ATTEMPT_KINDS.some((kind) => kind in fields);
   if (!isAttempt)
-    return wrong(`the answer to the challenge ${nameOf(fields)} contains no attempt.`);
+    return err(`the answer to the challenge ${quoteChallenge(fields)} contains no attempt.`);
   const known = Object.entries(fields).filter(([name]) => {
-    const isKnown = OF_ATTEMPTS.includes(name);
+    const isKnown = ATTEMPT_FIELDS.includes(name);
     // Some files contain points. Students cannot award points, so they are dropped silently.
     if (!isKnown && name !== 'points') notices.ignore(name);
     return isKnown;
@@ -127,9 +133,9 @@ function attemptIn(fields: Fields, notices: Notices): Result<ChallengeAnswer> {
   return ok(Object.fromEntries(known) as unknown as ChallengeAnswer);
 }
 
-const WAYS = ['link', 'switches', 'tiles', 'guesses'];
-const OF_ATTEMPTS = ['challenge', 'hints', ...WAYS];
+const ATTEMPT_KINDS = ['link', 'switches', 'tiles', 'guesses'];
+const ATTEMPT_FIELDS = ['challenge', 'hints', ...ATTEMPT_KINDS];
 
-function nameOf({ challenge }: { readonly challenge?: Json }): string {
+function quoteChallenge({ challenge }: { readonly challenge?: Json }): string {
   return quoted(challenge);
 }

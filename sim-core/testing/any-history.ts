@@ -6,8 +6,8 @@ import fc from 'fast-check';
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from '../checkers/history.ts';
 import type { AnyModel } from '../checkers/models/all.ts';
-import { numbered, operationWith, type Timed } from './drawing.ts';
-import { PLAIN, type PlainObject } from './plain-objects.ts';
+import { assignEventIndexes, createOperation, type TimedOperation } from './drawing.ts';
+import { REFERENCE_OBJECTS, type ReferenceObject } from './plain-objects.ts';
 
 export interface HistoryStyle {
   readonly operations: { readonly min: number; readonly max: number };
@@ -25,7 +25,7 @@ export interface HistoryStyle {
   readonly hasInitial: boolean;
 }
 
-export interface AnyHistory {
+export interface GeneratedHistory {
   readonly history: readonly HistoryOperation[];
   /** Initial states, by key. */
   readonly initial: { readonly [key: string]: Json };
@@ -53,14 +53,14 @@ export const LARGE: HistoryStyle = {
   hasInitial: false,
 };
 
-export function anyHistory(model: AnyModel, style: HistoryStyle): fc.Arbitrary<AnyHistory> {
+export function anyHistory(model: AnyModel, style: HistoryStyle): fc.Arbitrary<GeneratedHistory> {
   const { min, max } = style.operations;
   const choices = fc.array(choice, { minLength: min, maxLength: max, size: 'max' });
   // With fast-check's bias, most choices would be the first client, operation and value.
   return fc
     .noBias(fc.record({ choices, hasInitial: fc.boolean() }))
     .map(({ choices, hasInitial }) =>
-      historyOf(model, style, choices, hasInitial && style.hasInitial),
+      buildHistory(model, style, choices, hasInitial && style.hasInitial),
     );
 }
 
@@ -98,23 +98,23 @@ const choice: fc.Arbitrary<Choice> = fc.record({
 });
 
 /** Builds the history for these choices, deterministically. */
-function historyOf(
+function buildHistory(
   model: AnyModel,
   style: HistoryStyle,
   choices: readonly Choice[],
   begins = false,
-): AnyHistory {
-  const initial = begins ? { x: BEGINNINGS[model.name] ?? null } : {};
-  const calls = callsOf(model, style, choices);
-  const truth = answersOf(model, initial, calls, ({ at }) => at);
-  const rumour = answersOf(model, initial, calls, ({ choice: { stray } }) => stray);
-  const timed = calls.map((call): Timed => {
+): GeneratedHistory {
+  const initial = begins ? { x: INITIAL_STATES[model.name] ?? null } : {};
+  const calls = buildCalls(model, style, choices);
+  const truth = computeResults(model, initial, calls, ({ at }) => at);
+  const alternative = computeResults(model, initial, calls, ({ choice: { stray } }) => stray);
+  const timed = calls.map((call): TimedOperation => {
     const { operation, from, until } = call;
-    const answer = (call.choice.lie < style.wrongResults ? rumour : truth).get(call);
+    const answer = (call.choice.lie < style.wrongResults ? alternative : truth).get(call);
     const answered = operation.outcome === 'ok' ? { ...operation, ...answer } : operation;
     return { operation: answered, from, until, at: call.happens ? call.at : null };
   });
-  return { history: pointed(numbered(timed), style), initial };
+  return { history: withPoints(assignEventIndexes(timed), style), initial };
 }
 
 interface Call {
@@ -130,7 +130,7 @@ const NODES = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const KEYS = 'xyz';
 
 /** Each client makes sequential calls, with gaps between them. */
-function callsOf(model: AnyModel, style: HistoryStyle, choices: readonly Choice[]): Call[] {
+function buildCalls(model: AnyModel, style: HistoryStyle, choices: readonly Choice[]): Call[] {
   const clients = Array.from({ length: style.clients }, () => ({ free: 0, process: 0 }));
   const names = Object.keys(model.operations);
   return choices.map((choice, index) => {
@@ -139,13 +139,13 @@ function callsOf(model: AnyModel, style: HistoryStyle, choices: readonly Choice[
     const from = client.free + 1 + choice.gap;
     const until = from + 1 + choice.length;
     const name = names[choice.name % names.length] ?? '';
-    const operation = operationWith({
+    const operation = createOperation({
       node: NODES.charAt(number),
       process: client.process,
       name,
       key: KEYS.charAt(choice.key % style.keys),
-      args: argsOf(model, name, { ...choice, index, count: choices.length }, style),
-      ...lossOf(choice, style),
+      args: buildArgs(model, name, { ...choice, index, count: choices.length }, style),
+      ...chooseFailure(choice, style),
     });
     client.free = until;
     if (operation.outcome === 'info') client.process++;
@@ -156,63 +156,65 @@ function callsOf(model: AnyModel, style: HistoryStyle, choices: readonly Choice[
   });
 }
 
-function lossOf({ loss }: Choice, { losses }: HistoryStyle): Partial<HistoryOperation> {
+function chooseFailure({ loss }: Choice, { losses }: HistoryStyle): Partial<HistoryOperation> {
   if (loss < losses) return { outcome: 'info' };
   return loss < 1.5 * losses ? { outcome: 'fail', error: 'unreachable' } : {};
 }
 
 /** Returns the results of executing the calls in order of `when`. */
-function answersOf(
+function computeResults(
   model: AnyModel,
-  initial: AnyHistory['initial'],
+  initial: GeneratedHistory['initial'],
   calls: readonly Call[],
   when: (call: Call) => number,
 ): ReadonlyMap<Call, Partial<HistoryOperation>> {
-  const objects = new Map<string, PlainObject>();
+  const objects = new Map<string, ReferenceObject>();
   const inOrder = calls.filter(({ happens }) => happens).toSorted((a, b) => when(a) - when(b));
   const answers = inOrder.map((call) => {
     const { name, key, args } = call.operation;
     const begins = initial[key];
-    const object = objects.get(key) ?? plain(model, begins === undefined ? model.initial : begins);
+    const object =
+      objects.get(key) ??
+      createReferenceObject(model, begins === undefined ? model.initial : begins);
     objects.set(key, object);
     const answer = object(name, args);
-    return [call, { ...answer, value: told(model, call, answer.value) }] as const;
+    return [call, { ...answer, value: reportValue(model, call, answer.value) }] as const;
   });
   return new Map(answers);
 }
 
-export function plain(model: AnyModel, begins: Json): PlainObject {
-  const begin = PLAIN[model.name];
+export function createReferenceObject(model: AnyModel, begins: Json): ReferenceObject {
+  const begin = REFERENCE_OBJECTS[model.name];
   if (!begin) throw new Error(`There is no reference object for ${model.name}.`);
   return begin(begins);
 }
 
 /** Omits a meaningless result, and sometimes omits an optional one. */
-function told(model: AnyModel, { operation, choice }: Call, value: Json): Json {
+function reportValue(model: AnyModel, { operation, choice }: Call, value: Json): Json {
   const kind = model.operations[operation.name]?.returns;
-  const isLeftOut = kind === 'integer or nothing' && choice.known % 2 === 0;
-  return kind === undefined || isLeftOut ? null : value;
+  const isOmitted = kind === 'integer or nothing' && choice.known % 2 === 0;
+  return kind === undefined || isOmitted ? null : value;
 }
 
-interface Luck extends Choice {
+interface IndexedChoice extends Choice {
   readonly index: number;
   readonly count: number;
 }
 
-function argsOf(
+function buildArgs(
   model: AnyModel,
   name: string,
-  luck: Luck,
+  draws: IndexedChoice,
   { values }: HistoryStyle,
 ): HistoryOperation['args'] {
   const takes = Object.entries(model.operations[name]?.takes ?? {});
-  const fields = takes.flatMap(([said, kind]) => {
-    const field = said.replace(/\?$/, '');
-    if (field !== said && luck.fresh % 3 === 0) return [];
-    if (field === 'owner') return [[field, few(luck.known)]];
+  const fields = takes.flatMap(([declared, kind]) => {
+    const field = declared.replace(/\?$/, '');
+    if (field !== declared && draws.fresh % 3 === 0) return [];
+    if (field === 'owner') return [[field, few(draws.known)]];
     const isFresh = FRESH.has(field) || name === 'add';
-    const few_ = isFresh ? luck.fresh : luck.known;
-    const unique = isFresh ? luck.index : luck.known % luck.count;
+    const few_ = isFresh ? draws.fresh : draws.known;
+    const unique = isFresh ? draws.index : draws.known % draws.count;
     if (kind === 'integer') return [[field, values === 'unique' ? unique + 1 : 1 - (few_ % 3)]];
     if (values === 'unique') return [[field, `v${unique}`]];
     return [[field, kind === 'anything' ? anything(few_) : few(few_)]];
@@ -234,7 +236,7 @@ function anything(number: number): Json {
 }
 
 /** An initial state for each model. With unique values, it is also written again. */
-const BEGINNINGS: { readonly [model: string]: Json } = {
+const INITIAL_STATES: { readonly [model: string]: Json } = {
   register: 'a',
   'cas-register': 'v1',
   'entry-store': 'a',
@@ -246,7 +248,7 @@ const BEGINNINGS: { readonly [model: string]: Json } = {
 };
 
 /** Sets execution points according to the style. A wrong point is the previous operation's. */
-function pointed(history: HistoryOperation[], { points }: HistoryStyle): HistoryOperation[] {
+function withPoints(history: HistoryOperation[], { points }: HistoryStyle): HistoryOperation[] {
   if (points === 'right') return history;
   return history.map((one, index) => ({
     ...one,

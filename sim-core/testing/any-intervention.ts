@@ -8,8 +8,8 @@ import { EVENT_KINDS } from '../kernel/event.ts';
 import type { Fault } from '../network/faults.ts';
 import type { Latency, Rule } from '../network/rules.ts';
 import { SWARM_KINDS } from '../network/swarm.ts';
-import type { DrawnWall, Wall } from '../network/walls.ts';
-import { WIDEST_RANGE } from '../run/bounded.ts';
+import type { RandomPartition, Partition } from '../network/partitions.ts';
+import { MAX_RANGE_WIDTH } from '../run/field-schemas.ts';
 
 const LONG = 36_000_000_000;
 
@@ -25,13 +25,13 @@ const anyName = fc
 const names = (minLength = 1) => fc.uniqueArray(anyName, { minLength, maxLength: 5 });
 
 /** Disjoint lists of names. */
-const apart = (count: number) =>
+const disjointLists = (count: number) =>
   fc
     .uniqueArray(anyName, { minLength: count, maxLength: 2 * count + 2 })
     .map((all) => Array.from({ length: count }, (_, i) => all.filter((_, j) => j % count === i)));
 
 const range: fc.Arbitrary<Range> = fc
-  .tuple(micros, number(WIDEST_RANGE))
+  .tuple(micros, number(MAX_RANGE_WIDTH))
   .map(([low, width]) => ({ low, high: Math.min(LONG, low + width) }));
 
 const ratio: fc.Arbitrary<Ratio> = fc
@@ -39,11 +39,11 @@ const ratio: fc.Arbitrary<Ratio> = fc
   .map(([num, of]) => ({ num: Math.min(num, of), of }));
 
 /** Generates a record and omits the fields whose value is undefined. */
-function given<T>(fields: Readonly<Record<string, fc.Arbitrary<unknown>>>): fc.Arbitrary<T> {
+function sparseRecord<T>(fields: Readonly<Record<string, fc.Arbitrary<unknown>>>): fc.Arbitrary<T> {
   return fc.record(fields).map((one) => {
-    const there = Object.entries(one).filter(([, value]) => value !== undefined);
+    const defined = Object.entries(one).filter(([, value]) => value !== undefined);
     // The cast is unchecked here. The schema and its property test verify the fields.
-    return Object.fromEntries(there) as T;
+    return Object.fromEntries(defined) as T;
   });
 }
 
@@ -54,34 +54,34 @@ const between = { from: maybe(anyName), to: maybe(anyName) };
 const latency: fc.Arbitrary<Latency> = fc.oneof(
   fc.record({ shape: is('fixed'), micros }),
   range.map((length) => ({ shape: 'uniform' as const, ...length })),
-  fc.record({ shape: is('exponential'), least: micros, mean: number(WIDEST_RANGE) }),
+  fc.record({ shape: is('exponential'), least: micros, mean: number(MAX_RANGE_WIDTH) }),
   fc.record({ shape: is('bimodal'), usual: range, tail: range, chance: ratio }),
 );
 
 const rule: fc.Arbitrary<Rule> = fc.oneof(
-  given<Rule>({ type: is('latency'), latency, ...between }),
-  given<Rule>({ type: is('offset'), range, ...between }),
-  given<Rule>({ type: fc.constantFrom('loss', 'duplication'), chance: ratio, ...between }),
-  given<Rule>({ type: is('reordering'), chance: ratio, by: range, ...between }),
-  given<Rule>({
+  sparseRecord<Rule>({ type: is('latency'), latency, ...between }),
+  sparseRecord<Rule>({ type: is('offset'), range, ...between }),
+  sparseRecord<Rule>({ type: fc.constantFrom('loss', 'duplication'), chance: ratio, ...between }),
+  sparseRecord<Rule>({ type: is('reordering'), chance: ratio, by: range, ...between }),
+  sparseRecord<Rule>({
     type: is('bandwidth'),
     bytesPerSecond: number(1e12).map((n) => n + 1),
     ...between,
   }),
-  given<Rule>({
+  sparseRecord<Rule>({
     type: is('capacity'),
     messages: fc.integer({ min: 1, max: 1_000_000 }),
     whenFull: fc.constantFrom('drop newest', 'drop oldest', 'block sender'),
     ...between,
   }),
-  given<Rule>({ type: is('connection'), connect: range, patience: micros, ...between }),
+  sparseRecord<Rule>({ type: is('connection'), connect: range, patience: micros, ...between }),
 );
 
-const wall: fc.Arbitrary<Wall | DrawnWall> = fc.oneof(
-  fc.record({ type: is('groups'), groups: fc.integer({ min: 2, max: 4 }).chain(apart) }),
+const wall: fc.Arbitrary<Partition | RandomPartition> = fc.oneof(
+  fc.record({ type: is('groups'), groups: fc.integer({ min: 2, max: 4 }).chain(disjointLists) }),
   fc.record({ type: is('oneWay'), from: names(), to: names() }),
   fc.record({ type: is('isolate'), node: anyName }),
-  apart(3).map(([[node = ''] = [], one = [], other = []]) => {
+  disjointLists(3).map(([[node = ''] = [], one = [], other = []]) => {
     return { type: 'bridge' as const, node, sides: [one, other] as const };
   }),
   fc.record({ type: is('majorityRing'), ring: names(3) }),
@@ -96,11 +96,11 @@ const wall: fc.Arbitrary<Wall | DrawnWall> = fc.oneof(
 const anyFault: fc.Arbitrary<Fault> = fc.oneof(
   fc.record({ type: is('partition'), wall }),
   fc.record({ type: is('heal') }),
-  given<Fault>({ type: fc.constantFrom('clog', 'unclog'), ...between }),
+  sparseRecord<Fault>({ type: fc.constantFrom('clog', 'unclog'), ...between }),
   fc.record({ type: is('swizzle'), nodes: names(), over: micros }),
   names(2).map(([a = '', b = '']) => ({ type: 'reset' as const, between: [a, b] as const })),
   fc.record({ type: is('weather'), rules: fc.array(rule, { maxLength: 4 }) }),
-  given<Fault>({
+  sparseRecord<Fault>({
     type: is('crash'),
     node: anyName,
     unsynced: maybe(fc.constantFrom('lost', 'torn')),
@@ -124,8 +124,8 @@ const scalar = fc.oneof(
   fc.constant(null),
 );
 
-function anyPattern(deep: number): fc.Arbitrary<Pattern> {
-  return given<Pattern>({
+function anyPattern(depth: number): fc.Arbitrary<Pattern> {
+  return sparseRecord<Pattern>({
     kind: fc.constantFrom(...EVENT_KINDS),
     node: maybe(anyName),
     peer: maybe(anyName),
@@ -134,7 +134,7 @@ function anyPattern(deep: number): fc.Arbitrary<Pattern> {
     why: maybe(anyName),
     data: maybe(fc.dictionary(anyName, scalar, { maxKeys: 3, noNullPrototype: true })),
     nth: maybe(fc.integer({ min: 1, max: 1000 })),
-    after: deep > 1 ? maybe(anyPattern(deep - 1)) : nothing,
+    after: depth > 1 ? maybe(anyPattern(depth - 1)) : nothing,
   });
 }
 
@@ -154,7 +154,7 @@ const timer: fc.Arbitrary<TimerName> = fc.record({
   n: number(1000),
 });
 
-const anyTriggered: fc.Arbitrary<TriggeredFault> = given<TriggeredFault>({
+const anyTriggered: fc.Arbitrary<TriggeredFault> = sparseRecord<TriggeredFault>({
   when: anyPattern(4),
   fault: anyFault,
   after: maybe(micros),
@@ -163,16 +163,16 @@ const anyTriggered: fc.Arbitrary<TriggeredFault> = given<TriggeredFault>({
 });
 
 /** A `steps` intervention must be the only one in its list. */
-export const anySteps: fc.Arbitrary<Intervention> = given<Intervention>({
+export const anySteps: fc.Arbitrary<Intervention> = sparseRecord<Intervention>({
   do: is('steps'),
   steps: fc.array(
     fc.oneof(
-      given({
+      sparseRecord({
         take: anyName,
         fate: maybe(fc.constantFrom('deliver', 'lose', 'duplicate')),
         at: maybe(micros),
       }),
-      given({ fault: anyFault, at: maybe(micros) }),
+      sparseRecord({ fault: anyFault, at: maybe(micros) }),
     ),
     { maxLength: 6 },
   ),
@@ -185,7 +185,7 @@ export const anyIntervention: fc.Arbitrary<Intervention> = fc.oneof(
   fc.record({ do: is('delay'), by: fc.integer({ min: 1, max: LONG }), ...message }),
   fc.record({ do: is('deliver'), at: micros, ...message }),
   number(1_000_000).chain((from) =>
-    given<Intervention>({
+    sparseRecord<Intervention>({
       do: is('loseReplies'),
       from: is(from),
       until: fc.integer({ min: from + 1, max: LONG }),
@@ -196,7 +196,7 @@ export const anyIntervention: fc.Arbitrary<Intervention> = fc.oneof(
   fc.record({ do: is('collide'), timers: fc.tuple(timer, timer) }),
   fc.record({ do: is('fault'), at: micros, fault: anyFault }),
   anyTriggered.map((one) => ({ do: 'when' as const, ...one })),
-  given<Intervention>({
+  sparseRecord<Intervention>({
     do: is('crashAfter'),
     crashAfter: fc.record({
       node: anyName,
@@ -206,7 +206,7 @@ export const anyIntervention: fc.Arbitrary<Intervention> = fc.oneof(
     }),
     unsynced: maybe(fc.constantFrom('lost', 'torn')),
   }),
-  given<Intervention>({
+  sparseRecord<Intervention>({
     do: is('swarm'),
     kinds: fc.shuffledSubarray([...SWARM_KINDS], { minLength: 1 }),
     on: ratio,

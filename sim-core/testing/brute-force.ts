@@ -15,67 +15,67 @@ import type { HistoryOperation } from '../checkers/history.ts';
 import type { AnyModel } from '../checkers/models/all.ts';
 
 /** The model, and the initial states by key. */
-export interface Objects {
+export interface ModelSetup {
   readonly model: AnyModel;
   readonly initial?: { readonly [key: string]: Json };
 }
 
 type Operations = readonly HistoryOperation[];
 
-export function isLinearizable(objects: Objects, history: Operations): boolean {
-  return keysOf(objects, history).every((key) => {
-    const own = operationsOf(objects, history, key);
-    return everyOrder(own).some((order) => explains(objects, order, own));
+export function isLinearizable(setup: ModelSetup, history: Operations): boolean {
+  return listKeys(setup, history).every((key) => {
+    const own = selectByKey(setup, history, key);
+    return listOrders(own).some((order) => isLinearization(setup, order, own));
   });
 }
 
-export function isSequentiallyConsistent(objects: Objects, history: Operations): boolean {
-  const happened = history.filter((one) => mayHaveHappened(objects, one));
-  return everyOrder(happened).some(
-    (order) => hasAll(order, happened) && keepsPrograms(order) && isLegal(objects, order),
+export function isSequentiallyConsistent(setup: ModelSetup, history: Operations): boolean {
+  const happened = history.filter((one) => mayHaveHappened(setup, one));
+  return listOrders(happened).some(
+    (order) => hasAll(order, happened) && respectsProgramOrder(order) && isLegal(setup, order),
   );
 }
 
 /** True if the order linearizes the operations of one key that had ended by `until`. */
-export function explains(
-  objects: Objects,
+export function isLinearization(
+  setup: ModelSetup,
   order: Operations,
   own: Operations,
   until = Infinity,
 ): boolean {
-  return hasAll(order, own, until) && keepsRealTime(order) && isLegal(objects, order);
+  return hasAll(order, own, until) && respectsRealTime(order) && isLegal(setup, order);
 }
 
 /** Returns the first operation whose return makes the history of a key non-linearizable. */
-export function culpritOf(objects: Objects, own: Operations): HistoryOperation | null {
+export function findCulprit(setup: ModelSetup, own: Operations): HistoryOperation | null {
   const ended = own.filter(({ outcome }) => outcome !== 'info');
   const byEnd = ended.toSorted((a, b) => a.ended - b.ended);
-  return byEnd.find((one) => ordersUntil(objects, own, one.ended).length === 0) ?? null;
+  return byEnd.find((one) => ordersUntil(setup, own, one.ended).length === 0) ?? null;
 }
 
 /** Describes every state that the object can be in at the culprit's return, without the culprit. */
-export function statesBefore(objects: Objects, own: Operations, culprit: HistoryOperation) {
+export function statesBefore(setup: ModelSetup, own: Operations, culprit: HistoryOperation) {
   const others = own.filter((one) => one !== culprit);
-  const orders = ordersUntil(objects, others, culprit.ended);
-  return [...new Set(orders.map((order) => wordsAfter(objects, order, culprit.key)))].toSorted();
+  const orders = ordersUntil(setup, others, culprit.ended);
+  return [...new Set(orders.map((order) => describeAfter(setup, order, culprit.key)))].toSorted();
 }
 
-export function keysOf(objects: Objects, history: Operations): string[] {
-  const happened = history.filter((one) => mayHaveHappened(objects, one));
+export function listKeys(setup: ModelSetup, history: Operations): string[] {
+  const happened = history.filter((one) => mayHaveHappened(setup, one));
   return [...new Set(happened.map(({ key }) => key))];
 }
 
-export function operationsOf(objects: Objects, history: Operations, key: string) {
-  return history.filter((one) => one.key === key && mayHaveHappened(objects, one));
+export function selectByKey(setup: ModelSetup, history: Operations, key: string) {
+  return history.filter((one) => one.key === key && mayHaveHappened(setup, one));
 }
 
-export function mayHaveHappened({ model }: Objects, { name, outcome, error }: HistoryOperation) {
+export function mayHaveHappened({ model }: ModelSetup, { name, outcome, error }: HistoryOperation) {
   const refusals = model.operations[name]?.refusals ?? [];
   return outcome !== 'fail' || refusals.includes(error);
 }
 
 /** True if no operation comes after one that began after it ended. */
-export function keepsRealTime(order: Operations): boolean {
+export function respectsRealTime(order: Operations): boolean {
   let latest = -1;
   for (const { begun, ended } of order) {
     if (ended < latest) return false;
@@ -85,30 +85,30 @@ export function keepsRealTime(order: Operations): boolean {
 }
 
 /** True if the order respects each client's program order. */
-export function keepsPrograms(order: Operations): boolean {
-  return order.every((one, place) =>
-    order.slice(place + 1).every(({ node, ended }) => node !== one.node || ended > one.begun),
+export function respectsProgramOrder(order: Operations): boolean {
+  return order.every((one, index) =>
+    order.slice(index + 1).every(({ node, ended }) => node !== one.node || ended > one.begun),
   );
 }
 
-export function isLegal(objects: Objects, order: Operations): boolean {
-  return statesAfter(objects, order) !== null;
+export function isLegal(setup: ModelSetup, order: Operations): boolean {
+  return statesAfter(setup, order) !== null;
 }
 
 /** Describes the state of this key after a legal order. */
-export function wordsAfter(objects: Objects, order: Operations, key: string): string {
-  const state = statesAfter(objects, order)?.get(key);
-  return objects.model.words(state === undefined ? beginningOf(objects, key) : state);
+export function describeAfter(setup: ModelSetup, order: Operations, key: string): string {
+  const state = statesAfter(setup, order)?.get(key);
+  return setup.model.words(state === undefined ? getInitialState(setup, key) : state);
 }
 
 /** Returns every order of every subset. */
-export function everyOrder(operations: Operations): Operations[] {
-  return placesOf(operations.length).map((order) => order.map((place) => operations[place]!));
+export function listOrders(operations: Operations): Operations[] {
+  return getIndexOrders(operations.length).map((order) => order.map((index) => operations[index]!));
 }
 
-function ordersUntil(objects: Objects, own: Operations, moment: number): Operations[] {
+function ordersUntil(setup: ModelSetup, own: Operations, moment: number): Operations[] {
   const begun = own.filter((one) => one.begun < moment);
-  return everyOrder(begun).filter((order) => explains(objects, order, begun, moment));
+  return listOrders(begun).filter((order) => isLinearization(setup, order, begun, moment));
 }
 
 function hasAll(order: Operations, all: Operations, until = Infinity): boolean {
@@ -116,38 +116,38 @@ function hasAll(order: Operations, all: Operations, until = Infinity): boolean {
 }
 
 /** Returns each key's state after the order, or null if a result in it is impossible. */
-function statesAfter(objects: Objects, order: Operations): ReadonlyMap<string, Json> | null {
+function statesAfter(setup: ModelSetup, order: Operations): ReadonlyMap<string, Json> | null {
   const states = new Map<string, Json>();
   for (const operation of order) {
     const { key } = operation;
     const state = states.get(key);
-    const before = state === undefined ? beginningOf(objects, key) : state;
-    const next = objects.model.apply(before, operation);
+    const before = state === undefined ? getInitialState(setup, key) : state;
+    const next = setup.model.apply(before, operation);
     if (next === null) return null;
     states.set(key, next.state);
   }
   return states;
 }
 
-function beginningOf({ model, initial = {} }: Objects, key: string): Json {
+function getInitialState({ model, initial = {} }: ModelSetup, key: string): Json {
   const begins = initial[key];
   return begins === undefined ? model.initial : begins;
 }
 
-const KNOWN = new Map<number, readonly (readonly number[])[]>();
+const CACHE = new Map<number, readonly (readonly number[])[]>();
 
 /** Cached by length, because the tests request these thousands of times. */
-function placesOf(count: number): readonly (readonly number[])[] {
-  const known = KNOWN.get(count);
+function getIndexOrders(count: number): readonly (readonly number[])[] {
+  const known = CACHE.get(count);
   if (known) return known;
-  const every = ordersOf(Array.from({ length: count }, (_, place) => place));
-  KNOWN.set(count, every);
+  const every = buildOrders(Array.from({ length: count }, (_, index) => index));
+  CACHE.set(count, every);
   return every;
 }
 
-function ordersOf(places: readonly number[]): number[][] {
-  const longer = places.flatMap((first) =>
-    ordersOf(places.filter((place) => place !== first)).map((rest) => [first, ...rest]),
+function buildOrders(indexes: readonly number[]): number[][] {
+  const longer = indexes.flatMap((first) =>
+    buildOrders(indexes.filter((index) => index !== first)).map((rest) => [first, ...rest]),
   );
   return [[], ...longer];
 }

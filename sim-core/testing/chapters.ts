@@ -7,7 +7,7 @@ import type { TraceEvent } from '../kernel/event.ts';
 import type { Network, Rule } from '../network/rules.ts';
 import type { Trace } from '../trace/trace.ts';
 import { parseFaults, parseInterventions } from './story-faults.ts';
-import { watch, type Tiny, type Watched } from './tiny.ts';
+import { runTiny, type TinyWorld, type ObservedRun } from './tiny.ts';
 
 export interface Chapter {
   readonly remarks: readonly string[];
@@ -17,7 +17,7 @@ export interface Chapter {
   readonly until: Micros;
 }
 
-export interface StoryWorld extends Pick<Tiny, 'nodes' | 'bounds' | 'ends'> {
+export interface StoryWorld extends Pick<TinyWorld, 'nodes' | 'bounds' | 'ends'> {
   readonly links: Network['links'];
   /** These take precedence over the default latency of one millisecond. */
   readonly rules?: readonly Rule[];
@@ -26,7 +26,7 @@ export interface StoryWorld extends Pick<Tiny, 'nodes' | 'bounds' | 'ends'> {
 }
 
 /** Gives every command one second, and lists the events of that second after it. */
-export function tellBySecond(
+export function runStoryBySecond(
   story: string,
   build: (chapters: readonly Chapter[]) => StoryWorld,
   formatEvent: (event: TraceEvent, since: Micros) => readonly string[],
@@ -34,7 +34,9 @@ export function tellBySecond(
   const chapters = parseChapters(story, () => seconds(1));
   const { events } = playChapters(chapters, build(chapters));
   return formatChapters(chapters, (chapter) => {
-    const lines = eventsIn(chapter, events).flatMap((event) => formatEvent(event, chapter.from));
+    const lines = selectEvents(chapter, events).flatMap((event) =>
+      formatEvent(event, chapter.from),
+    );
     return lines.length === 0 ? ['ok'] : lines;
   });
 }
@@ -45,7 +47,7 @@ export function tellBySecond(
  *     run 200     lists the events of the next 200 ms, and then the state of every node
  *     skip 200    lists only the states
  */
-export function tellByRun(
+export function runStoryByCommand(
   story: string,
   build: (chapters: readonly Chapter[]) => StoryWorld,
   formatEvent: (event: TraceEvent) => readonly string[],
@@ -60,16 +62,16 @@ export function tellByRun(
   return formatChapters(chapters, (chapter) => {
     if (chapter.until === chapter.from) return ['ok'];
     // Skipped events are formatted too, because a formatter may track which lines repeat.
-    const lines = eventsIn(chapter, events).flatMap(formatEvent);
+    const lines = selectEvents(chapter, events).flatMap(formatEvent);
     const last = events.findLastIndex((event) => event.at < chapter.until);
     return [...(chapter.command.startsWith('skip') ? [] : lines), ...formatStates(trace, last)];
   });
 }
 
-/** Prints the time in milliseconds, the node and its peer, and then `words`. */
-export function formatEventLine({ at, kind, node, peer }: TraceEvent, words: string): string {
+/** Prints the time in milliseconds, the node and its peer, and then `text`. */
+export function formatEventLine({ at, kind, node, peer }: TraceEvent, text: string): string {
   const who = peer === '' ? node : `${node} ${kind === 'send' ? '->' : '<-'} ${peer}`;
-  return `${(at / 1000).toFixed(1).padStart(7)}  ${who.padEnd(9)} ${words}`.trimEnd();
+  return `${(at / 1000).toFixed(1).padStart(7)}  ${who.padEnd(9)} ${text}`.trimEnd();
 }
 
 export function parseChapters(story: string, duration: (command: string) => Micros): Chapter[] {
@@ -88,10 +90,10 @@ export function parseChapters(story: string, duration: (command: string) => Micr
 }
 
 /** Runs the world with the faults and interventions that the chapters name. */
-export function playChapters(chapters: readonly Chapter[], world: StoryWorld): Watched {
+export function playChapters(chapters: readonly Chapter[], world: StoryWorld): ObservedRun {
   const { links, rules = [], delayUnit = ms(1), ...rest } = world;
   const latency: Rule = { type: 'latency', latency: { shape: 'fixed', micros: ms(1) } };
-  return watch({
+  return runTiny({
     ...rest,
     network: { links, rules: [...rules, latency] },
     script: chapters.flatMap(({ command, from }) => parseFaults(command, from)),
@@ -111,6 +113,6 @@ export function formatChapters(
   return `${texts.join('\n\n')}\n`;
 }
 
-function eventsIn({ from, until }: Chapter, events: readonly TraceEvent[]): TraceEvent[] {
+function selectEvents({ from, until }: Chapter, events: readonly TraceEvent[]): TraceEvent[] {
   return events.filter(({ at }) => at >= from && at < until);
 }

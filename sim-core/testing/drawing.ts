@@ -25,12 +25,12 @@ import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from '../checkers/history.ts';
 
 /** Parses the text after an operation's letter into the fields that a model sees. */
-type Sign = (text: string) => Partial<HistoryOperation>;
+type OperationParser = (text: string) => Partial<HistoryOperation>;
 
-const SIGNS: { readonly [letter: string]: Sign } = {
+const PARSERS: { readonly [letter: string]: OperationParser } = {
   w: (value) => ({ name: 'write', args: { value } }),
   r: (value) => ({ name: 'read', value: value === '' ? null : value }),
-  c: (text) => ({ name: 'cas', args: pair(text), error: 'mismatch' }),
+  c: (text) => ({ name: 'cas', args: parseSwap(text), error: 'mismatch' }),
   e: (value) => ({ name: 'enqueue', args: { value } }),
   d: (value) => ({ name: 'dequeue', value, error: 'empty' }),
   a: (element) => ({ name: 'add', args: { element } }),
@@ -41,8 +41,8 @@ const SIGNS: { readonly [letter: string]: Sign } = {
     value: text.endsWith('+'),
   }),
   m: (text) => ({ name: 'read', value: text.split(',').filter((element) => element !== '') }),
-  L: (owner) => ({ name: 'acquire', args: owned(owner), error: 'held' }),
-  Z: (owner) => ({ name: 'release', args: owned(owner), error: 'not_held' }),
+  L: (owner) => ({ name: 'acquire', args: ownerArgs(owner), error: 'held' }),
+  Z: (owner) => ({ name: 'release', args: ownerArgs(owner), error: 'not_held' }),
   '+': (text) => {
     const [by = '', sum] = text.split('=');
     return { name: 'add', args: { by: Number(by) }, value: sum === undefined ? null : Number(sum) };
@@ -60,13 +60,13 @@ const SIGNS: { readonly [letter: string]: Sign } = {
 const OPERATION = /\|[- ]*(?:(\w+):)?([a-zA-Z+=])([^|\s?!*]*?)([?!*]?)[- ]*\|/g;
 
 /** Parses a drawing into a history, in order of invocation. */
-export function drawn(drawing: string): HistoryOperation[] {
+export function parseDrawing(drawing: string): HistoryOperation[] {
   const lines = drawing.split('\n').filter((line) => line.trim() !== '');
-  return numbered(lines.flatMap(operationsOf));
+  return assignEventIndexes(lines.flatMap(parseLine));
 }
 
 /** An operation between two moments, which it may share with other operations. */
-export interface Timed {
+export interface TimedOperation {
   readonly operation: HistoryOperation;
   readonly from: number;
   readonly until: number;
@@ -75,25 +75,25 @@ export interface Timed {
 }
 
 /** Replaces the operations' moments with distinct event indexes. */
-export function numbered(operations: readonly Timed[]): HistoryOperation[] {
-  const moments = operations.flatMap(({ from, at, until }, place) => [
-    { place, moment: from, turn: 0 },
-    ...(at === null ? [] : [{ place, moment: at, turn: 1 }]),
-    { place, moment: until, turn: 2 },
+export function assignEventIndexes(operations: readonly TimedOperation[]): HistoryOperation[] {
+  const moments = operations.flatMap(({ from, at, until }, index) => [
+    { place: index, moment: from, turn: 0 },
+    ...(at === null ? [] : [{ place: index, moment: at, turn: 1 }]),
+    { place: index, moment: until, turn: 2 },
   ]);
   moments.sort((a, b) => a.moment - b.moment || a.turn - b.turn || a.place - b.place);
   const numbers = new Map(moments.map(({ place, turn }, number) => [`${place} ${turn}`, number]));
-  const done = operations.map(({ operation }, place) => ({
+  const done = operations.map(({ operation }, index) => ({
     ...operation,
-    begun: numbers.get(`${place} 0`) ?? -1,
-    point: numbers.get(`${place} 1`) ?? -1,
-    ended: operation.outcome === 'info' ? Infinity : (numbers.get(`${place} 2`) ?? -1),
+    begun: numbers.get(`${index} 0`) ?? -1,
+    point: numbers.get(`${index} 1`) ?? -1,
+    ended: operation.outcome === 'info' ? Infinity : (numbers.get(`${index} 2`) ?? -1),
   }));
   return done.toSorted((a, b) => a.begun - b.begun);
 }
 
 /** Creates an operation. By default, A runs it on x, and it succeeds and returns null. */
-export function operationWith(given: Partial<HistoryOperation>): HistoryOperation {
+export function createOperation(fields: Partial<HistoryOperation>): HistoryOperation {
   return {
     node: 'A',
     process: 0,
@@ -107,37 +107,45 @@ export function operationWith(given: Partial<HistoryOperation>): HistoryOperatio
     value: null,
     error: '',
     point: -1,
-    ...given,
+    ...fields,
   };
 }
 
-function operationsOf(line: string): Timed[] {
+function parseLine(line: string): TimedOperation[] {
   const node = line.trim().charAt(0);
   let process = 0;
   return [...line.matchAll(OPERATION)].map((match) => {
     const [whole, key = 'x', letter = '', text = '', mark = ''] = match;
-    const read = SIGNS[letter];
+    const read = PARSERS[letter];
     if (!read) throw new Error(`Unknown operation ${letter} in a drawing.`);
-    const isRefused = mark === '!' || (letter === 'd' && text === '' && mark === '');
-    const operation = ended(operationWith({ node, process, key, ...read(text) }), mark, isRefused);
+    const isRejected = mark === '!' || (letter === 'd' && text === '' && mark === '');
+    const operation = withOutcome(
+      createOperation({ node, process, key, ...read(text) }),
+      mark,
+      isRejected,
+    );
     // After an operation with an unknown outcome, the client continues as a new process.
     if (operation.outcome === 'info') process++;
     return { operation, from: match.index, until: match.index + whole.length - 1, at: null };
   });
 }
 
-function ended(operation: HistoryOperation, mark: string, isRefused: boolean): HistoryOperation {
-  if (isRefused) return { ...operation, outcome: 'fail', value: null };
+function withOutcome(
+  operation: HistoryOperation,
+  mark: string,
+  isRejected: boolean,
+): HistoryOperation {
+  if (isRejected) return { ...operation, outcome: 'fail', value: null };
   if (mark === '?') return { ...operation, outcome: 'info', value: null, error: '' };
   if (mark === '*') return { ...operation, outcome: 'fail', value: null, error: 'unreachable' };
   return { ...operation, error: '' };
 }
 
-function pair(text: string): { readonly from: Json; readonly to: Json } {
+function parseSwap(text: string): { readonly from: Json; readonly to: Json } {
   const [from = '', to = ''] = text.split('>');
   return { from, to };
 }
 
-function owned(owner: string): HistoryOperation['args'] {
+function ownerArgs(owner: string): HistoryOperation['args'] {
   return owner === '' ? {} : { owner };
 }

@@ -58,20 +58,20 @@ export function anyEdits(maxLength: number): fc.Arbitrary<FieldEdit[]> {
 }
 
 /** Returns the initial data and the data after each edit. */
-export function edited(edits: readonly FieldEdit[]): EditedData[] {
+export function applyEdits(edits: readonly FieldEdit[]): EditedData[] {
   let stage: EditedData = { log: [] };
-  return [stage, ...edits.map((edit) => (stage = afterEdit(stage, edit)))];
+  return [stage, ...edits.map((edit) => (stage = applyEdit(stage, edit)))];
 }
 
-export function afterEdit(stage: EditedData, edit: FieldEdit): EditedData {
+export function applyEdit(stage: EditedData, edit: FieldEdit): EditedData {
   if (edit.do === 'drop') {
     const { [edit.field]: _, ...rest } = stage;
     return rest;
   }
-  return { ...stage, [edit.field]: changed(stage[edit.field] ?? null, edit) };
+  return { ...stage, [edit.field]: editValue(stage[edit.field] ?? null, edit) };
 }
 
-function changed(value: Json, edit: Exclude<FieldEdit, { readonly do: 'drop' }>): Json {
+function editValue(value: Json, edit: Exclude<FieldEdit, { readonly do: 'drop' }>): Json {
   const list: readonly Json[] = Array.isArray(value) ? (value as Json[]) : [];
   switch (edit.do) {
     case 'append':

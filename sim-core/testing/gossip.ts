@@ -9,12 +9,12 @@
  */
 import fc from 'fast-check';
 import { ratio } from '../base/integers.ts';
-import { HIGHEST_SEED } from '../base/luck.ts';
+import { MAX_SEED } from '../base/rng.ts';
 import {
   begin,
   broadcast,
   call,
-  chartOf,
+  defineMachine,
   end,
   fact,
   note,
@@ -23,12 +23,12 @@ import {
   send,
   update,
   when,
-} from '../kernel/chart.ts';
+} from '../kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../kernel/part.ts';
 import type { Intervention } from '../kernel/interventions.ts';
 import type { TimedFault } from '../kernel/script.ts';
 import type { Network, Rule } from '../network/rules.ts';
-import type { Tiny } from './tiny.ts';
+import type { TinyWorld } from './tiny.ts';
 
 type Talker = {
   readonly self: string;
@@ -43,7 +43,7 @@ type Input =
   | { readonly type: 'echo'; readonly from: string; readonly request: string }
   | { readonly type: 'rumour'; readonly from: string; readonly hops: number };
 
-const talk = chartOf<Talker, Input>()('tick', 'patience');
+const talk = defineMachine<Talker, Input>()('tick', 'patience');
 
 /** Creates talkers with these names, each of which sends `questions` requests. */
 export function gossips(names: readonly string[], questions: number): NodeSpec[] {
@@ -91,7 +91,7 @@ function mouth(questions: number) {
   });
 }
 
-const diary = chartOf<{ readonly lines: number }, { type: 'write' }>()().createMachine({
+const diary = defineMachine<{ readonly lines: number }, { type: 'write' }>()().createMachine({
   context: { lines: 0 },
   on: { write: { actions: [update(({ lines }) => ({ lines: lines + 1 })), persist()] } },
 });
@@ -159,14 +159,14 @@ function gossiped({ self }: Talker, { from }: { from: string }) {
 // Random worlds.
 
 /** Two to four talkers on an arbitrary network, with partitions and interventions. */
-export function anyGossip(questions = 4): fc.Arbitrary<Tiny> {
+export function anyGossip(questions = 4): fc.Arbitrary<TinyWorld> {
   return fc
     .record({
       names: fc.constantFrom(['A', 'B'], ['C', 'A', 'B'], ['d', 'B', 'a', 'C']),
       network: anyNetwork,
       script: fc.array(anyFault, { maxLength: 4 }),
       interventions: fc.array(anyIntervention, { maxLength: 3 }),
-      seed: fc.integer({ min: 0, max: HIGHEST_SEED }),
+      seed: fc.integer({ min: 0, max: MAX_SEED }),
     })
     .map(({ names, ...rest }) => ({
       nodes: gossips(names, questions),
@@ -182,7 +182,7 @@ const anyLatency: fc.Arbitrary<Rule> = fc.constantFrom<Rule>(
   { type: 'latency', latency: { shape: 'exponential', least: 500, mean: 3000 } },
 );
 
-const anyTrouble: fc.Arbitrary<Rule> = fc.record({
+const anyFaultRule: fc.Arbitrary<Rule> = fc.record({
   type: fc.constantFrom('loss', 'duplication'),
   chance: fc.nat(30).map((percent) => ratio(percent, 100)),
 });
@@ -190,8 +190,8 @@ const anyTrouble: fc.Arbitrary<Rule> = fc.record({
 export const anyNetwork: fc.Arbitrary<Network> = fc.record({
   links: fc.constantFrom('ordered', 'unordered'),
   rules: fc
-    .tuple(anyLatency, fc.array(anyTrouble, { maxLength: 2 }))
-    .map(([latency, troubles]) => [...troubles, latency]),
+    .tuple(anyLatency, fc.array(anyFaultRule, { maxLength: 2 }))
+    .map(([latency, faultRules]) => [...faultRules, latency]),
 });
 
 const anyFault: fc.Arbitrary<TimedFault> = fc.record({

@@ -5,43 +5,43 @@
 import type { Json } from '../base/json.ts';
 import type { Judgement } from '../checkers/claim.ts';
 import { judgeHistory } from '../checkers/linearizable.ts';
-import { MOST_EVENTS, parseHistory } from '../exchange/history-file.ts';
+import { MAX_EVENTS, parseHistory } from '../exchange/history-file.ts';
 
 type Event = { readonly [field: string]: Json };
 
 /** Each function builds its history, parses it as a file and checks it. */
 export const JUDGE_LARGE = {
   unknownOutcomes(): Judgement {
-    return judged(
+    return checkEvents(
       'queue',
-      upTo(MOST_EVENTS, (n) => [invoke(n, 'enqueue', { value: n })]),
+      upTo(MAX_EVENTS, (n) => [invoke(n, 'enqueue', { value: n })]),
     );
   },
   allOpenAtOnce(): Judgement {
-    const begun = upTo(MOST_EVENTS / 2, (n) => [invoke(n, 'write', { value: n % 3 })]);
-    const ended = upTo(MOST_EVENTS / 2, (process) => [{ process, type: 'ok' }]);
-    return judged('register', [...begun, ...ended]);
+    const begun = upTo(MAX_EVENTS / 2, (n) => [invoke(n, 'write', { value: n % 3 })]);
+    const ended = upTo(MAX_EVENTS / 2, (process) => [{ process, type: 'ok' }]);
+    return checkEvents('register', [...begun, ...ended]);
   },
   readOfNothingWritten(): Judgement {
-    const writes = upTo(MOST_EVENTS - 2, (n) => [invoke(n, 'write', { value: n % 3 })]);
-    return judged('register', [...writes, ...read('R', 7)]);
+    const writes = upTo(MAX_EVENTS - 2, (n) => [invoke(n, 'write', { value: n % 3 })]);
+    return checkEvents('register', [...writes, ...read('R', 7)]);
   },
   lastCallWrong(): Judgement {
-    const rounds = upTo(MOST_EVENTS / 4 - 1, (n) => [...write('A', n % 3), ...read('B', n % 3)]);
-    return judged('register', [...rounds, ...write('A', 0), ...read('B', 1)]);
+    const rounds = upTo(MAX_EVENTS / 4 - 1, (n) => [...write('A', n % 3), ...read('B', n % 3)]);
+    return checkEvents('register', [...rounds, ...write('A', 0), ...read('B', 1)]);
   },
   clientsThatNeverReturn(): Judgement {
-    const clients = Math.floor(MOST_EVENTS / 3);
+    const clients = Math.floor(MAX_EVENTS / 3);
     const lost = upTo(clients, (n) => [invoke(n, 'enqueue', { value: n })]);
     const calls = upTo(clients, (n) => [
       invoke('A', 'enqueue', { value: `A${n}` }),
       { process: 'A', type: 'ok' },
     ]);
-    return judged('queue', [...lost, ...calls]);
+    return checkEvents('queue', [...lost, ...calls]);
   },
 };
 
-function judged(model: string, events: readonly Event[]): Judgement {
+function checkEvents(model: string, events: readonly Event[]): Judgement {
   const text = JSON.stringify({ format: 'lightcone-history', version: 1, model, events });
   const parsed = parseHistory(text);
   if (!parsed.ok) throw new Error(parsed.error);

@@ -6,27 +6,27 @@
  */
 import type { AnyStateMachine } from 'xstate';
 import { assert } from '../base/assert.ts';
-import { canonical, type Loose } from '../base/json.ts';
+import { canonical, type LooseJson } from '../base/json.ts';
 import type { PartInput } from '../kernel/part.ts';
 import { standardStepper, type Input, type Stepper } from '../kernel/stepper.ts';
-import { builtOf, runBuilt } from '../run/run.ts';
+import { buildCluster, runCluster } from '../run/run.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { RunSpec } from '../run/spec.ts';
 import type { Draw, Walker } from './walk.ts';
 
 /** Maximum number of distinct inputs stored per state machine. */
-const MOST_HEARD = 2000;
+const MAX_INPUTS = 2000;
 
 /** One part of a group's nodes, with a walker for each variant that was run. */
-export interface Chart {
+export interface LearnedMachine {
   /** For example, "store/counter, program of clients". */
   readonly name: string;
   readonly walkers: readonly Walker[];
 }
 
 /** Returns every state machine of the scenario, with the inputs that it received in these runs. */
-export function learnedCharts(scenario: Scenario, specs: readonly RunSpec[]): Chart[] {
-  const walkers = learnedWalkers(scenario, specs);
+export function learnMachines(scenario: Scenario, specs: readonly RunSpec[]): LearnedMachine[] {
+  const walkers = learnWalkers(scenario, specs);
   const names = new Set(walkers.map(({ chart }) => chart));
   return [...names].map((name) => ({
     name,
@@ -38,66 +38,66 @@ interface LearnedWalker extends Walker {
   readonly chart: string;
 }
 
-function learnedWalkers(scenario: Scenario, specs: readonly RunSpec[]): LearnedWalker[] {
-  const heard = new Map<string, Heard>();
+function learnWalkers(scenario: Scenario, specs: readonly RunSpec[]): LearnedWalker[] {
+  const recorded = new Map<string, RecordedInputs>();
   for (const spec of specs) {
-    const built = builtOf(scenario, spec);
-    const names = new Map<AnyStateMachine, Names>();
-    for (const { group, parts } of built.nodes) {
+    const cluster = buildCluster(scenario, spec);
+    const names = new Map<AnyStateMachine, MachineNames>();
+    for (const { group, parts } of cluster.nodes) {
       for (const { name, machine } of parts) {
         const part = `${name} of ${group}`;
         const chart = `${spec.scenario}, ${part}`;
         names.set(machine, { chart, name: `${spec.scenario} ${spec.variant}, ${part}` });
       }
     }
-    runBuilt(built, spec, { stepper: listening(standardStepper(), names, heard) });
+    runCluster(cluster, spec, { stepper: recordingStepper(standardStepper(), names, recorded) });
   }
-  return [...heard.values()].map(asWalker);
+  return [...recorded.values()].map(createWalker);
 }
 
-interface Names {
+interface MachineNames {
   readonly chart: string;
   /** The name including the variant. */
   readonly name: string;
 }
 
-interface Heard extends Names {
+interface RecordedInputs extends MachineNames {
   readonly machine: AnyStateMachine;
   readonly starts: Map<string, PartInput>;
   readonly inputs: Map<string, Input>;
 }
 
-function listening(
+function recordingStepper(
   stepper: Stepper,
-  names: ReadonlyMap<AnyStateMachine, Names>,
-  heard: Map<string, Heard>,
+  names: ReadonlyMap<AnyStateMachine, MachineNames>,
+  recorded: Map<string, RecordedInputs>,
 ): Stepper {
-  const of = (machine: AnyStateMachine): Heard => {
+  const getRecord = (machine: AnyStateMachine): RecordedInputs => {
     const own = names.get(machine);
     assert(own !== undefined, 'a stepped state machine must be a part of a node');
-    let one = heard.get(own.name);
+    let one = recorded.get(own.name);
     if (!one)
-      heard.set(own.name, (one = { ...own, machine, starts: new Map(), inputs: new Map() }));
+      recorded.set(own.name, (one = { ...own, machine, starts: new Map(), inputs: new Map() }));
     return one;
   };
   return {
     ...stepper,
     start(machine, input) {
-      keep(of(machine).starts, input);
+      keep(getRecord(machine).starts, input);
       return stepper.start(machine, input);
     },
     step(machine, state, input) {
-      keep(of(machine).inputs, input);
+      keep(getRecord(machine).inputs, input);
       return stepper.step(machine, state, input);
     },
   };
 }
 
-function keep<T extends object>(kept: Map<string, T>, one: T): void {
-  if (kept.size < MOST_HEARD) kept.set(canonical(one as Loose), one);
+function keep<T extends object>(stored: Map<string, T>, one: T): void {
+  if (stored.size < MAX_INPUTS) stored.set(canonical(one as LooseJson), one);
 }
 
-function asWalker({ chart, name, machine, starts, inputs }: Heard): LearnedWalker {
+function createWalker({ chart, name, machine, starts, inputs }: RecordedInputs): LearnedWalker {
   const [first, given] = [[...starts.values()], [...inputs.values()]];
   const ofType = new Map<string, Input[]>();
   for (const input of given) ofType.set(input.type, [...(ofType.get(input.type) ?? []), input]);
@@ -110,13 +110,13 @@ function asWalker({ chart, name, machine, starts, inputs }: Heard): LearnedWalke
       if (given.length === 0 || draw(50) === 0) return { type: 'nonsense' };
       // Choose the type first, so that rare types are as likely as frequent ones.
       const input = one(one([...ofType.values()], draw), draw);
-      return draw(4) === 0 ? varied(input, ofType.get(input.type) ?? [], draw) : input;
+      return draw(4) === 0 ? mutateInput(input, ofType.get(input.type) ?? [], draw) : input;
     },
   };
 }
 
 /** Replaces one field with another input's value, or changes a number by at most one. */
-function varied(input: Input, others: readonly Input[], draw: Draw): Input {
+function mutateInput(input: Input, others: readonly Input[], draw: Draw): Input {
   const fields = Object.keys(input).filter((field) => field !== 'type');
   if (fields.length === 0) return input;
   const field = one(fields, draw);
@@ -126,8 +126,8 @@ function varied(input: Input, others: readonly Input[], draw: Draw): Input {
   return other === undefined ? input : { ...input, [field]: other };
 }
 
-function one<T>(things: readonly T[], draw: Draw): T {
-  const thing = things[draw(things.length)];
-  assert(thing !== undefined, 'the list must not be empty');
-  return thing;
+function one<T>(items: readonly T[], draw: Draw): T {
+  const item = items[draw(items.length)];
+  assert(item !== undefined, 'the list must not be empty');
+  return item;
 }

@@ -4,39 +4,44 @@
  * also compare model checker states with a real run.
  */
 import { canonical } from '../base/json.ts';
-import { keyedLuck } from '../base/luck.ts';
-import { limitsOf } from '../explore/limits.ts';
-import { isJudged } from '../explore/states/findings.ts';
-import { runAlong } from '../explore/states/along.ts';
-import { textOf, type Move } from '../explore/states/moves.ts';
+import { keyedRng } from '../base/rng.ts';
+import { getLimits } from '../explore/limits.ts';
+import { isModelCheckable } from '../explore/states/findings.ts';
+import { replayPath } from '../explore/states/replay-path.ts';
+import { identifyAction, type Move } from '../explore/states/moves.ts';
 import { newRow, type Row } from '../explore/states/rows.ts';
-import { newPossible, Space } from '../explore/states/space.ts';
-import { everyLink, underwayOn } from '../kernel/links.ts';
-import { CLASS, type Chosen, type Order, type Pending } from '../kernel/order.ts';
-import { everyOrder } from '../kernel/orders.ts';
-import { remembered } from '../kernel/remembered.ts';
+import { createMoveList, StateSpace } from '../explore/states/space.ts';
+import { listLinks, listInFlight } from '../kernel/links.ts';
+import {
+  ACTION_CLASS,
+  type SchedulerChoice,
+  type Scheduler,
+  type PendingEntry,
+} from '../kernel/scheduler.ts';
+import { enumerateInterleavings } from '../kernel/enumerate-interleavings.ts';
+import { memoizeStepper } from '../kernel/memoized-stepper.ts';
 import { describeNode } from '../kernel/saved/describe-node.ts';
-import { ownerOf } from '../kernel/saved/node.ts';
-import { describeSurroundings, isOfSurroundings } from '../kernel/saved/surroundings.ts';
+import { getOwner } from '../kernel/saved/node.ts';
+import { describeEnvironment, isEnvironmentAction } from '../kernel/saved/environment.ts';
 import { standardStepper } from '../kernel/stepper.ts';
 import { NO_FAULTS, type Budgets } from '../run/budgets.ts';
-import { runBuilt } from '../run/run.ts';
-import type { Smallest } from '../run/scenario.ts';
+import { runCluster } from '../run/run.ts';
+import type { MinimalModel } from '../run/scenario.ts';
 
 /** The number of runs, and the number that violate each claim. */
 export type Counts = { runs: number; violated: Record<string, number> };
 
-function claimsOf({ claims }: Smallest) {
-  return claims.filter((claim) => isJudged(claim) && claim.memory !== undefined);
+function selectClaims({ claims }: MinimalModel) {
+  return claims.filter((claim) => isModelCheckable(claim) && claim.memory !== undefined);
 }
 
-function spaceOf(config: Smallest, claims = claimsOf(config)): Space {
+function createSpace(config: MinimalModel, claims = selectClaims(config)): StateSpace {
   const budgets = { ...NO_FAULTS, ...config.budgets };
-  return new Space(config, { budgets, limits: limitsOf(config), claims, seed: 0 });
+  return new StateSpace(config, { budgets, limits: getLimits(config), claims, seed: 0 });
 }
 
-function successors(space: Space, row: Row): { move: Move; row: () => Row }[] {
-  const possible = newPossible();
+function successors(space: StateSpace, row: Row): { move: Move; row: () => Row }[] {
+  const possible = createMoveList();
   space.listMoves(row, possible);
   return possible.moves.slice(0, possible.count).map((move, i) => ({
     move,
@@ -49,20 +54,20 @@ function successors(space: Space, row: Row): { move: Move; row: () => Row }[] {
 
 const SCRATCH = newRow();
 
-export function countPaths(config: Smallest): Counts {
-  const claims = claimsOf(config);
-  const space = spaceOf(config);
+export function countPaths(config: MinimalModel): Counts {
+  const claims = selectClaims(config);
+  const space = createSpace(config);
   const known = new Map<string, number[]>();
   const from = (row: Row): number[] => {
     const key = row.values.subarray(0, row.length).join();
     if (known.has(key)) return known.get(key)!;
     const next = successors(space, row).map((one) => from(one.row()));
-    const isViolated = (place: number) => {
-      return space.memories.atRest(space.closed(row), place) === 'violated' ? 1 : 0;
+    const isViolated = (index: number) => {
+      return space.memories.atRest(space.closed(row), index) === 'violated' ? 1 : 0;
     };
     const counts =
       next.length === 0
-        ? [1, ...claims.map((_, place) => isViolated(place))]
+        ? [1, ...claims.map((_, index) => isViolated(index))]
         : next.reduce((sums, one) => sums.map((sum, i) => sum + one[i]!));
     known.set(key, counts);
     return counts;
@@ -77,66 +82,74 @@ export function countPaths(config: Smallest): Counts {
 }
 
 /** Counts by executing every run. Returns null if there are more than `max`. */
-export function countOrders(config: Smallest, most: number): Counts | null {
-  const claims = claimsOf(config);
+export function countOrders(config: MinimalModel, max: number): Counts | null {
+  const claims = selectClaims(config);
   const violated = Object.fromEntries(claims.map(({ name }) => [name, 0]));
-  const stepper = remembered(standardStepper());
+  const stepper = memoizeStepper(standardStepper());
   const spec = { scenario: '', variant: '', parameters: {}, seed: 0, interventions: [] };
-  const { orders, complete } = everyOrder(
+  const { orders, complete } = enumerateInterleavings(
     (plain) => {
       const order = withFaults(plain, config);
-      const { verdicts } = runBuilt({ ...config, claims }, spec, {
+      const { verdicts } = runCluster({ ...config, claims }, spec, {
         order,
         stepper,
         skipFingerprint: true,
       });
       for (const { claim, outcome } of verdicts) if (outcome === 'violated') violated[claim]!++;
     },
-    { ...limitsOf(config), maxRuns: most },
+    { ...getLimits(config), maxRuns: max },
   );
   return complete ? { runs: orders, violated } : null;
 }
 
 /** Adds the faults that the budgets allow as choices, and hides timers whose budget is used up. */
-function withFaults(order: Order, config: Smallest): Order {
-  const left: Budgets = { ...NO_FAULTS, ...config.budgets };
+function withFaults(order: Scheduler, config: MinimalModel): Scheduler {
+  const budgets: Budgets = { ...NO_FAULTS, ...config.budgets };
   const spent = new Map<string, number>();
-  const dead = new Set<string>();
-  const mortal = left.crashes > 0 ? (left.mortal ?? config.nodes.map(({ name }) => name)) : [];
-  const offer = (name: string, chosen: Chosen, account = '', most = Infinity) =>
-    (spent.get(account) ?? 0) < most ? [{ name, chosen, account }] : [];
-  const offersOf = ({ name }: Pending, entry: number, all: readonly Pending[]) => {
+  const crashed = new Set<string>();
+  const mortal =
+    budgets.crashes > 0 ? (budgets.mortal ?? config.nodes.map(({ name }) => name)) : [];
+  const offer = (name: string, chosen: SchedulerChoice, account = '', max = Infinity) =>
+    (spent.get(account) ?? 0) < max ? [{ name, chosen, account }] : [];
+  const listOffers = ({ name }: PendingEntry, entry: number, all: readonly PendingEntry[]) => {
     // Calls between the threads of a node stay in order.
     const call = /^call \S+ /.exec(name)?.[0];
     if (call && all.findIndex((one) => one.name.startsWith(call)) < entry) return [];
     const [, node, timer] = /^([^/ ]+)\/([^@]+)@/.exec(name) ?? [];
     if (timer)
-      return offer(name, entry, `${node} ${timer}`, left.timeouts[timer] ?? left.timeouts['*']);
+      return offer(
+        name,
+        entry,
+        `${node} ${timer}`,
+        budgets.timeouts[timer] ?? budgets.timeouts['*'],
+      );
     if (!/#\d+~\d+$/.test(name)) return offer(name, entry);
-    const doubles = config.network.links === 'ordered' ? 0 : left.duplicates;
+    const duplicates = config.network.links === 'ordered' ? 0 : budgets.duplicates;
     return [
       ...offer(name, entry),
-      ...offer('', { entry, fate: 'lose' }, 'losses', left.losses),
-      ...offer('', { entry, fate: 'duplicate' }, 'duplicates', doubles),
+      ...offer('', { entry, fate: 'lose' }, 'losses', budgets.losses),
+      ...offer('', { entry, fate: 'duplicate' }, 'duplicates', duplicates),
     ];
   };
   return {
     next(pending) {
       if (pending.some(({ name }) => name.startsWith('start '))) return order.next(pending);
       const offers = [
-        ...pending.flatMap(offersOf),
+        ...pending.flatMap(listOffers),
         ...mortal.flatMap((node) =>
-          dead.has(node)
+          crashed.has(node)
             ? offer('', { fault: { type: 'restart', node } })
-            : offer('', { fault: { type: 'crash', node } }, 'crashes', left.crashes),
+            : offer('', { fault: { type: 'crash', node } }, 'crashes', budgets.crashes),
         ),
       ];
-      const place = order.next(offers.map(({ name }) => ({ name, at: 0, class: CLASS.timer })));
-      if (place === null) return null;
-      const { chosen, account } = offers[place as number]!;
+      const index = order.next(
+        offers.map(({ name }) => ({ name, at: 0, class: ACTION_CLASS.timer })),
+      );
+      if (index === null) return null;
+      const { chosen, account } = offers[index as number]!;
       spent.set(account, (spent.get(account) ?? 0) + 1);
       if (typeof chosen === 'object' && 'fault' in chosen && 'node' in chosen.fault) {
-        if (!dead.delete(chosen.fault.node)) dead.add(chosen.fault.node);
+        if (!crashed.delete(chosen.fault.node)) crashed.add(chosen.fault.node);
       }
       return chosen;
     },
@@ -147,32 +160,32 @@ function withFaults(order: Order, config: Smallest): Order {
  * Takes many random walks through the states, so that most steps are memoized. Yields, as text, the
  * last state of each walk and the state of a real run along the same path.
  */
-export function* walksBesideRuns(config: Smallest, walks: number, longest: number) {
-  const space = spaceOf(config, []);
-  const stepper = remembered(standardStepper());
+export function* compareWalksWithRuns(config: MinimalModel, walks: number, longest: number) {
+  const space = createSpace(config, []);
+  const stepper = memoizeStepper(standardStepper());
   for (let walk = 0; walk < walks; walk++) {
-    const luck = keyedLuck(walk);
+    const rng = keyedRng(walk);
     const path: Move[] = [];
     let row = newRow();
     space.first(row);
-    for (let length = luck.u32('length', '', 0) % longest; length >= 0; length--) {
+    for (let length = rng.u32('length', '', 0) % longest; length >= 0; length--) {
       const next = successors(space, row);
-      const chosen = next[luck.u32('move', '', length) % next.length];
+      const chosen = next[rng.u32('move', '', length) % next.length];
       if (!chosen) break;
       path.push(chosen.move);
       row = chosen.row();
     }
     const texts = [...row.values.subarray(0, row.length)].map((one) => space.values.textOf(one));
-    const { world } = runAlong(config, path, { seed: 0, stepper });
+    const { world } = replayPath(config, path, { seed: 0, stepper });
     const pending = world.queue.pending();
     const nodes = world.nodes.map((node) => {
       return describeNode(
         world,
         node,
-        pending.filter(({ action }) => ownerOf(action) === node),
+        pending.filter(({ action }) => getOwner(action) === node),
       );
     });
-    const planned = pending.filter(({ action }) => isOfSurroundings(action));
+    const planned = pending.filter(({ action }) => isEnvironmentAction(action));
     const inOrder = (all: string[]) => (space.isOrdered ? all : all.sort());
     yield {
       searched: [
@@ -180,8 +193,8 @@ export function* walksBesideRuns(config: Smallest, walks: number, longest: numbe
         ...inOrder(texts.slice(space.messages)),
       ],
       real: [
-        ...[...nodes, describeSurroundings(world, planned)].map(canonical),
-        ...inOrder(everyLink(world).flatMap(underwayOn).map(textOf)),
+        ...[...nodes, describeEnvironment(world, planned)].map(canonical),
+        ...inOrder(listLinks(world).flatMap(listInFlight).map(identifyAction)),
       ],
     };
   }

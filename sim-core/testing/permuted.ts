@@ -4,52 +4,55 @@
  */
 import { defineNode, type NodeSpec } from '../kernel/part.ts';
 import type { Effect } from '../kernel/effects.ts';
-import type { Stepped, Stepper } from '../kernel/stepper.ts';
+import type { StepResult, Stepper } from '../kernel/stepper.ts';
 
-/** @param turn selects the permutation, where 0 reverses the list */
-export function permuted<T>(things: readonly T[], turn: number): T[] {
-  const rest = things.toReversed();
-  return [...rest.splice(rest.length - (turn % (rest.length + 1))), ...rest];
+/** @param rotation selects the permutation, where 0 reverses the list */
+export function permuteList<T>(items: readonly T[], rotation: number): T[] {
+  const rest = items.toReversed();
+  return [...rest.splice(rest.length - (rotation % (rest.length + 1))), ...rest];
 }
 
-export function permutedNodes(nodes: readonly NodeSpec[], turn: number): NodeSpec[] {
-  return permuted(nodes, turn).map(({ name, group, parts, ...others }) => ({
+export function permuteNodes(nodes: readonly NodeSpec[], rotation: number): NodeSpec[] {
+  return permuteList(nodes, rotation).map(({ name, group, parts, ...others }) => ({
     ...others,
-    ...defineNode(name, group, permuted(parts, turn)),
+    ...defineNode(name, group, permuteList(parts, rotation)),
   }));
 }
 
 /** Wraps a stepper so that its contexts, inputs and effects have their keys permuted. */
-export function withPermutedKeys(stepper: Stepper, turn: number): Stepper {
+export function withPermutedKeys(stepper: Stepper, rotation: number): Stepper {
   return {
     ...stepper,
-    start: (machine, input) => permute(stepper.start(machine, rekeyed(input, turn)), turn),
+    start: (machine, input) =>
+      permuteStep(stepper.start(machine, permuteKeys(input, rotation)), rotation),
     step(machine, state, input) {
-      const next = stepper.step(machine, state, rekeyed(input, turn));
+      const next = stepper.step(machine, state, permuteKeys(input, rotation));
       // An unchanged state is the same object, which has already been permuted.
-      return next.state === state ? withEffects(next, turn) : permute(next, turn);
+      return next.state === state ? withEffects(next, rotation) : permuteStep(next, rotation);
     },
   };
 }
 
-function permute(stepped: Stepped, turn: number): Stepped {
-  Object.assign(stepped.state, { context: rekeyed(stepped.state.context, turn) });
-  return withEffects(stepped, turn);
+function permuteStep(stepped: StepResult, rotation: number): StepResult {
+  Object.assign(stepped.state, { context: permuteKeys(stepped.state.context, rotation) });
+  return withEffects(stepped, rotation);
 }
 
-function withEffects({ state, effects }: Stepped, turn: number): Stepped {
+function withEffects({ state, effects }: StepResult, rotation: number): StepResult {
   const permutedEffects = effects.map((effect): Effect =>
     'params' in effect
-      ? ({ ...effect, params: rekeyed(effect.params as object, turn) } as Effect)
+      ? ({ ...effect, params: permuteKeys(effect.params as object, rotation) } as Effect)
       : effect,
   );
   return { state, effects: permutedEffects };
 }
 
 /** Permutes object keys recursively. Lists keep their order, because it is significant. */
-function rekeyed<T>(value: T, turn: number): T {
+function permuteKeys<T>(value: T, rotation: number): T {
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((item) => rekeyed(item as T, turn)) as T;
-  const entries = Object.entries(value).map(([key, field]) => [key, rekeyed(field, turn)] as const);
-  return Object.fromEntries(permuted(entries, turn)) as T;
+  if (Array.isArray(value)) return value.map((item) => permuteKeys(item as T, rotation)) as T;
+  const entries = Object.entries(value).map(
+    ([key, field]) => [key, permuteKeys(field, rotation)] as const,
+  );
+  return Object.fromEntries(permuteList(entries, rotation)) as T;
 }

@@ -1,15 +1,15 @@
 /** Ping-pong: two nodes send one ball back and forth, for a simple run of any length. */
-import { chartOf, fact, note, reply, send, update, when } from '../kernel/chart.ts';
+import { defineMachine, fact, note, reply, send, update, when } from '../kernel/machine.ts';
 import { defineNode, definePart } from '../kernel/part.ts';
 import type { Rule } from '../network/rules.ts';
-import type { Tiny } from './tiny.ts';
+import type { TinyWorld } from './tiny.ts';
 
 type Player = { readonly hits: number };
 type Ball = { readonly type: 'ball'; readonly spin: number };
 
-const player = chartOf<Player, Ball>()();
+const player = defineMachine<Player, Ball>()();
 
-export interface Style {
+export interface PingPongOptions {
   /** The ball's payload. */
   readonly spin?: number;
   /** Reports a fact and logs a note at every hit. */
@@ -19,14 +19,17 @@ export interface Style {
 /**
  * A serves, and each player returns `hits` times. An exchange is two sends, deliveries and steps.
  */
-export function pingPong(hits: number, { spin = 0, talks = false }: Style = {}): Tiny {
-  const words = talks
+export function pingPong(
+  hits: number,
+  { spin = 0, talks = false }: PingPongOptions = {},
+): TinyWorld {
+  const reports = talks
     ? [fact(() => ({ fact: 'executed', request: 'hit' }) as const), note(() => 'mine!')]
     : [];
   const hit = {
     guard: when(({ hits: done }: Player) => done < hits),
     actions: [
-      ...words,
+      ...reports,
       reply((_: Player, ball: Ball) => ({ type: 'ball', payload: { spin: ball.spin } })),
       update(({ hits: done }: Player) => ({ hits: done + 1 })),
     ],

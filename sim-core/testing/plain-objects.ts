@@ -4,17 +4,20 @@
  */
 import { canonical, type Json } from '../base/json.ts';
 
-export interface ObjectAnswer {
+export interface ObjectResult {
   readonly outcome: 'ok' | 'fail';
   readonly value: Json;
   readonly error: string;
 }
 
 /** Executes an operation. */
-export type PlainObject = (name: string, args: { readonly [field: string]: Json }) => ObjectAnswer;
+export type ReferenceObject = (
+  name: string,
+  args: { readonly [field: string]: Json },
+) => ObjectResult;
 
 /** For each model name, a function that creates an object with the given initial state. */
-export const PLAIN: { readonly [model: string]: (begins: Json) => PlainObject } = {
+export const REFERENCE_OBJECTS: { readonly [model: string]: (initial: Json) => ReferenceObject } = {
   register: plainRegister,
   'cas-register': plainRegister,
   'entry-store': plainEntry,
@@ -25,46 +28,46 @@ export const PLAIN: { readonly [model: string]: (begins: Json) => PlainObject } 
   counter: plainCounter,
 };
 
-function plainRegister(begins: Json): PlainObject {
-  let held = begins;
+function plainRegister(initial: Json): ReferenceObject {
+  let held = initial;
   return (name, { value = null, from = null, to = null }) => {
     if (name === 'read') return ok(held);
-    if (name === 'cas' && canonical(held) !== canonical(from)) return refused('mismatch');
+    if (name === 'cas' && canonical(held) !== canonical(from)) return rejected('mismatch');
     held = name === 'cas' ? to : value;
     return ok();
   };
 }
 
-function plainEntry(begins: Json): PlainObject {
-  let entry = begins;
-  const leaving = (content: Json, returned: Json = null): ObjectAnswer => {
+function plainEntry(initial: Json): ReferenceObject {
+  let entry = initial;
+  const replace = (content: Json, returned: Json = null): ObjectResult => {
     entry = content;
     return ok(returned);
   };
   return (name, { content = null, comparand = null, offset = 0, buffer_size = 0 }) => {
-    if (name === 'update') return leaving(content);
-    if (name === 'put') return entry === null ? leaving(content) : refused('alias_already_exists');
-    if (entry === null) return refused('alias_not_found');
+    if (name === 'update') return replace(content);
+    if (name === 'put') return entry === null ? replace(content) : rejected('alias_already_exists');
+    if (entry === null) return rejected('alias_not_found');
     if (name === 'get') return ok(entry);
     if (name === 'open_stream') return ok();
     if (name === 'get_stream')
       return plainPiece(String(entry), Number(offset), Number(buffer_size));
-    if (name === 'get_update') return leaving(content, entry);
-    if (name === 'get_remove') return leaving(null, entry);
-    if (name === 'remove') return leaving(null);
+    if (name === 'get_update') return replace(content, entry);
+    if (name === 'get_remove') return replace(null, entry);
+    if (name === 'remove') return replace(null);
     if (name === 'remove_if') {
-      return entry === comparand ? leaving(null) : refused('unmatched_content');
+      return entry === comparand ? replace(null) : rejected('unmatched_content');
     }
-    return entry === comparand ? leaving(content, entry) : refused('unmatched_content', entry);
+    return entry === comparand ? replace(content, entry) : rejected('unmatched_content', entry);
   };
 }
 
-function plainPiece(entry: string, from: number, most: number): ObjectAnswer {
-  return from < entry.length ? ok(entry.slice(from, from + most)) : refused('out_of_bounds');
+function plainPiece(entry: string, from: number, size: number): ObjectResult {
+  return from < entry.length ? ok(entry.slice(from, from + size)) : rejected('out_of_bounds');
 }
 
-function plainText(begins: Json): PlainObject {
-  let text = String(begins);
+function plainText(initial: Json): ReferenceObject {
+  let text = String(initial);
   return (name, { value = '' }) => {
     if (name === 'get') return ok(text);
     text = name === 'append' ? text + String(value) : String(value);
@@ -73,54 +76,54 @@ function plainText(begins: Json): PlainObject {
 }
 
 /** Elements are keyed by canonical text, and are read in insertion order. */
-function plainSet(begins: Json): PlainObject {
-  const elements = new Map((begins as Json[]).map((one) => [canonical(one), one]));
+function plainSet(initial: Json): ReferenceObject {
+  const elements = new Map((initial as Json[]).map((one) => [canonical(one), one]));
   return (name, { element = null }) => {
-    const spelling = canonical(element);
+    const text = canonical(element);
     if (name === 'read') return ok([...elements.values()]);
-    if (name === 'contains') return ok(elements.has(spelling));
-    if (name === 'add') elements.set(spelling, element);
-    else elements.delete(spelling);
+    if (name === 'contains') return ok(elements.has(text));
+    if (name === 'add') elements.set(text, element);
+    else elements.delete(text);
     return ok();
   };
 }
 
-function plainQueue(begins: Json): PlainObject {
-  const values = [...(begins as Json[])];
+function plainQueue(initial: Json): ReferenceObject {
+  const values = [...(initial as Json[])];
   return (name, { value = null }) => {
     if (name === 'dequeue') {
-      return values.length === 0 ? refused('empty') : ok(values.shift() as Json);
+      return values.length === 0 ? rejected('empty') : ok(values.shift() as Json);
     }
     values.push(value);
     return ok();
   };
 }
 
-function plainMutex(begins: Json): PlainObject {
-  let isHeld = begins !== null;
-  let by: Json = (begins as { readonly owner: Json } | null)?.owner ?? null;
+function plainMutex(initial: Json): ReferenceObject {
+  let isHeld = initial !== null;
+  let by: Json = (initial as { readonly owner: Json } | null)?.owner ?? null;
   return (name, { owner = null }) => {
     const isAcquire = name === 'acquire';
-    if (isAcquire && isHeld) return refused('held');
-    if (!isAcquire && !(isHeld && by === owner)) return refused('not_held');
+    if (isAcquire && isHeld) return rejected('held');
+    if (!isAcquire && !(isHeld && by === owner)) return rejected('not_held');
     isHeld = isAcquire;
     by = owner;
     return ok();
   };
 }
 
-function plainCounter(begins: Json): PlainObject {
-  let number = Number(begins);
+function plainCounter(initial: Json): ReferenceObject {
+  let number = Number(initial);
   return (name, { by = 0 }) => {
     if (name === 'add') number += Number(by);
     return ok(number);
   };
 }
 
-function ok(value: Json = null): ObjectAnswer {
+function ok(value: Json = null): ObjectResult {
   return { outcome: 'ok', value, error: '' };
 }
 
-function refused(error: string, value: Json = null): ObjectAnswer {
+function rejected(error: string, value: Json = null): ObjectResult {
   return { outcome: 'fail', value, error };
 }

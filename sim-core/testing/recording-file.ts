@@ -3,19 +3,19 @@ import type { Json } from '../base/json.ts';
 import { readRecording } from '../exchange/recording/read.ts';
 import type { Recording } from '../exchange/recording/recording.ts';
 
-export interface Written {
+export interface JsonFields {
   readonly [field: string]: Json;
 }
 
 /** The events start on line 5, one per line. */
-export function fileOf(events: readonly Json[], head: Written = {}): string {
+export function buildRecordingFile(events: readonly Json[], head: JsonFields = {}): string {
   const lines = events.map((event) => JSON.stringify(event)).join(',\n');
   const others = JSON.stringify(head).slice(1, -1);
   const rest = others === '' ? '' : `${others}, `;
   return `{ "format": "lightcone-recording",\n"version": 1,\n${rest}"events":\n[\n${lines}\n]}`;
 }
 
-export function opened(text: string): Recording {
+export function openRecording(text: string): Recording {
   const found = readRecording(text);
   if (!found.ok) throw new Error(found.error);
   return found.value;
@@ -23,7 +23,7 @@ export function opened(text: string): Recording {
 
 /** A file of 48 MB with 464,000 events, just under the size limit. */
 export function largeRecording(): string {
-  return fileOf(Array.from({ length: 116_000 }, (_, number) => round(number)).flat());
+  return buildRecordingFile(Array.from({ length: 116_000 }, (_, number) => round(number)).flat());
 }
 
 /** One AppendEntries round trip between the leader and a follower. */

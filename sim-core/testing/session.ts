@@ -3,47 +3,51 @@
  * "A#1" is a request of A.
  */
 import type { Json } from '../base/json.ts';
-import { askerOf, event, type Said } from './told.ts';
+import { getClient, event, type EventBuilder } from './event-builder.ts';
 
-export function begins(request: string, name = 'call'): Said {
+export function begins(request: string, name = 'call'): EventBuilder {
   const data = { process: 0, key: '', args: {} };
-  return event('begin', { node: askerOf(request), type: name, request, data });
+  return event('begin', { node: getClient(request), type: name, request, data });
 }
 
-export function ends(request: string, why: 'ok' | 'fail' | 'info' = 'ok'): Said {
+export function ends(request: string, why: 'ok' | 'fail' | 'info' = 'ok'): EventBuilder {
   const data = why === 'ok' ? { value: null } : { error: why };
-  return event('end', { node: askerOf(request), request, why, data });
+  return event('end', { node: getClient(request), request, why, data });
 }
 
 /** The store writes a version of a key, such as "car 3". */
-export function made(request: string, what: string): Said {
-  return stated('committed', request, { store: 'store', ...versionOf(what), value: 'x' });
+export function storeWrites(request: string, what: string): EventBuilder {
+  return storeFact('committed', request, { store: 'store', ...parseVersion(what), value: 'x' });
 }
 
 /** The store reads a version of a key, such as "car 3". */
-export function answered(request: string, what: string): Said {
-  return stated('read', request, { ...versionOf(what) });
+export function storeReads(request: string, what: string): EventBuilder {
+  return storeFact('read', request, { ...parseVersion(what) });
 }
 
 /** A complete call that writes these versions in order. */
-export function writes(request: string, ...what: readonly string[]): Said[] {
-  return [begins(request, 'put'), ...what.map((one) => made(request, one)), ends(request)];
+export function writes(request: string, ...what: readonly string[]): EventBuilder[] {
+  return [begins(request, 'put'), ...what.map((one) => storeWrites(request, one)), ends(request)];
 }
 
 /** A complete call that reads these versions. */
-export function reads(request: string, ...what: readonly string[]): Said[] {
-  return [begins(request, 'get'), ...what.map((one) => answered(request, one)), ends(request)];
+export function reads(request: string, ...what: readonly string[]): EventBuilder[] {
+  return [begins(request, 'get'), ...what.map((one) => storeReads(request, one)), ends(request)];
 }
 
-export function crash(node: string): Said {
+export function crash(node: string): EventBuilder {
   return event('crash', { node });
 }
 
-function stated(type: string, request: string, data: { readonly [field: string]: Json }): Said {
+function storeFact(
+  type: string,
+  request: string,
+  data: { readonly [field: string]: Json },
+): EventBuilder {
   return event('fact', { node: 'store', type, request, data });
 }
 
-function versionOf(what: string): { readonly key: string; readonly version: number } {
+function parseVersion(what: string): { readonly key: string; readonly version: number } {
   const [key = '', version] = what.split(' ');
   return { key, version: Number(version) };
 }

@@ -6,11 +6,11 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
-/** @param tell runs a story and returns the text that its file should contain */
-export function holdToStories(directory: URL, tell: (story: string) => string): void {
+/** @param runStory runs a story and returns the text that its file should contain */
+export function testStories(directory: URL, runStory: (story: string) => string): void {
   const stories = readdirSync(directory).filter((name) => name.endsWith('.txt'));
   it.each(stories)('matches the story %s', async (name) => {
     const file = new URL(name, directory);
-    await expect(tell(readFileSync(file, 'utf8'))).toMatchFileSnapshot(fileURLToPath(file));
+    await expect(runStory(readFileSync(file, 'utf8'))).toMatchFileSnapshot(fileURLToPath(file));
   });
 }

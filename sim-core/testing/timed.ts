@@ -1,6 +1,6 @@
 /** A client program that makes calls at fixed times, regardless of the results. */
 import type { Micros } from '../base/time.ts';
-import { call, chartOf, note, when } from '../kernel/chart.ts';
+import { call, defineMachine, note, when } from '../kernel/machine.ts';
 import type { PartCall } from '../kernel/effects.ts';
 import { definePart, type Part } from '../kernel/part.ts';
 import type { Input } from '../kernel/stepper.ts';
@@ -15,23 +15,23 @@ export function timedProgram(
   all: readonly TimedCall[],
   describe: (result: Input) => string = () => '',
 ): Part {
-  const moments = all.map((asked, n) => ({ ...asked, timer: `at${n}` }));
+  const moments = all.map((timedCall, n) => ({ ...timedCall, timer: `at${n}` }));
   const names = moments.map(({ timer }) => timer);
-  const chart = chartOf<Record<never, never>, Input>()(...names);
+  const builder = defineMachine<Record<never, never>, Input>()(...names);
   const text = (_: unknown, result: Input): string => describe(result);
-  const machine = chart.createMachine({
+  const machine = builder.createMachine({
     id: 'program',
     context: {},
     on: { result: { guard: when((_, result) => describe(result) !== ''), actions: note(text) } },
     type: 'parallel',
     states: Object.fromEntries(
-      moments.map(({ timer, call: asked }) => [
+      moments.map(({ timer, call: timedCall }) => [
         timer,
         {
           initial: 'waiting',
           states: {
             waiting: { after: { [timer]: 'asked' } },
-            asked: { entry: call(() => asked) },
+            asked: { entry: call(() => timedCall) },
           },
         },
       ]),

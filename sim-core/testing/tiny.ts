@@ -5,24 +5,24 @@
 import type { Choices } from '../base/choices.ts';
 import type { Range } from '../base/integers.ts';
 import type { Micros } from '../base/time.ts';
-import { keyedLuck } from '../base/luck.ts';
+import { keyedRng } from '../base/rng.ts';
 import { canonical, type Json } from '../base/json.ts';
 import type { TraceEvent } from '../kernel/event.ts';
-import { frozen, frozenEvents } from '../kernel/frozen.ts';
+import { freezeStepper, freezeRecorder } from '../kernel/frozen.ts';
 import type { Intervention } from '../kernel/interventions.ts';
-import type { Order } from '../kernel/order.ts';
+import type { Scheduler } from '../kernel/scheduler.ts';
 import type { NodeSpec } from '../kernel/part.ts';
 import type { ScriptedFault } from '../kernel/script.ts';
-import { combined, type NodeReading, type Recorder } from '../kernel/recorder.ts';
+import { combineRecorders, type NodeReading, type Recorder } from '../kernel/recorder.ts';
 import { standardStepper, type Stepper } from '../kernel/stepper.ts';
 import { runWorld } from '../kernel/run-world.ts';
 import { BOUNDS, type Bounds, type RunOutcome } from '../kernel/world.ts';
 import type { Network } from '../network/rules.ts';
-import { recordFingerprint, type Mark } from '../trace/fingerprint.ts';
+import { recordFingerprint, type HashCheckpoint } from '../trace/fingerprint.ts';
 import { nodeInfo, recordTrace } from '../trace/record.ts';
 import { openTrace, type Trace } from '../trace/trace.ts';
 
-export interface Tiny {
+export interface TinyWorld {
   readonly nodes: readonly NodeSpec[];
   readonly network?: Network;
   readonly script?: readonly ScriptedFault[];
@@ -33,24 +33,24 @@ export interface Tiny {
   readonly ends?: Micros;
   readonly disks?: Range;
   readonly ties?: boolean;
-  readonly order?: Order;
+  readonly order?: Scheduler;
   readonly stepper?: Stepper;
 }
 
-export interface Watched {
+export interface ObservedRun {
   readonly outcome: RunOutcome;
   readonly fingerprint: string;
   readonly trace: Trace;
-  readonly marks: readonly Mark[];
+  readonly marks: readonly HashCheckpoint[];
   /** Every event, as it was emitted. */
   readonly events: readonly TraceEvent[];
   /** Random draws in order, such as "latency A>B:ping 0". */
   readonly draws: readonly string[];
   /** A copy of the node's state after every step. */
-  readonly states: readonly Left[];
+  readonly states: readonly StateSnapshot[];
 }
 
-export interface Left {
+export interface StateSnapshot {
   readonly step: number;
   readonly node: string;
   /** Parts and sorted timers, as canonical text. */
@@ -60,14 +60,14 @@ export interface Left {
 /** A network with no latency and no loss. */
 export const INSTANT: Network = { links: 'unordered', rules: [] };
 
-export function watch(tiny: Tiny): Watched {
+export function runTiny(tiny: TinyWorld): ObservedRun {
   const events: TraceEvent[] = [];
   const draws: string[] = [];
-  const states: Left[] = [];
+  const states: StateSnapshot[] = [];
   const list: Recorder = {
     event: (event) => void events.push(event),
     draw: (domain, key, counter) => void draws.push(`${domain} ${key} ${counter}`),
-    settled: (step, node) => void states.push({ step, node: node.name, text: textOf(node) }),
+    settled: (step, node) => void states.push({ step, node: node.name, text: formatReading(node) }),
   };
   const fingerprint = recordFingerprint();
   const tracer = recordTrace(tiny.nodes.map(nodeInfo));
@@ -77,9 +77,9 @@ export function watch(tiny: Tiny): Watched {
     script: tiny.script ?? [],
     interventions: tiny.interventions ?? [],
     bounds: { ...BOUNDS, ...tiny.bounds },
-    choices: tiny.choices ?? keyedLuck(tiny.seed ?? 1),
-    stepper: frozen(tiny.stepper ?? standardStepper()),
-    recorder: frozenEvents(combined([list, fingerprint, tracer])),
+    choices: tiny.choices ?? keyedRng(tiny.seed ?? 1),
+    stepper: freezeStepper(tiny.stepper ?? standardStepper()),
+    recorder: freezeRecorder(combineRecorders([list, fingerprint, tracer])),
     ...(tiny.ends === undefined ? {} : { ends: tiny.ends }),
     ...(tiny.disks ? { disks: tiny.disks } : {}),
     ...(tiny.ties ? { ties: true } : {}),
@@ -91,27 +91,27 @@ export function watch(tiny: Tiny): Watched {
 }
 
 /** Returns text that is equal exactly if two readings are equal. */
-function textOf({ parts, timers }: Pick<NodeReading, 'parts' | 'timers'>): string {
+function formatReading({ parts, timers }: Pick<NodeReading, 'parts' | 'timers'>): string {
   return stateText(parts, timers());
 }
 
 export function stateText(parts: NodeReading['parts'], timers: readonly string[]): string {
-  const said = parts.map(({ name, value, context, durable }): [string, Json] => [
+  const entries = parts.map(({ name, value, context, durable }): [string, Json] => [
     name,
     { value, context, durable },
   ]);
-  return canonical({ parts: Object.fromEntries(said), timers: timers.toSorted() });
+  return canonical({ parts: Object.fromEntries(entries), timers: timers.toSorted() });
 }
 
 /** Formats the events of these kinds, one short line each. */
-export function inShort(
+export function formatEvents(
   events: readonly TraceEvent[],
   ...kinds: readonly TraceEvent['kind'][]
 ): string[] {
-  return events.filter(({ kind }) => kinds.includes(kind)).map(short);
+  return events.filter(({ kind }) => kinds.includes(kind)).map(formatEvent);
 }
 
-function short({ at, kind, node, part, type, why }: TraceEvent): string {
+function formatEvent({ at, kind, node, part, type, why }: TraceEvent): string {
   const words = [String(at), `${node}/${part}`, kind, type, why];
   return words.filter((word) => word !== '').join(' ');
 }

@@ -3,12 +3,12 @@
  * through these functions, so every such test also checks determinism.
  */
 import { expect } from 'vitest';
-import { frozen } from '../kernel/frozen.ts';
+import { freezeStepper } from '../kernel/frozen.ts';
 import { standardStepper } from '../kernel/stepper.ts';
 import { run, type RunOptions, type RunResult } from '../run/run.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { RunSpec } from '../run/spec.ts';
-import { watch, type Tiny, type Watched } from './tiny.ts';
+import { runTiny, type TinyWorld, type ObservedRun } from './tiny.ts';
 
 /** Options that can be reused for two runs, which excludes recorders and schedulers. */
 type Options = Pick<RunOptions, 'record' | 'rng' | 'stepper'>;
@@ -19,7 +19,7 @@ export function runTwice(scenario: Scenario, spec: RunSpec, options: Options = {
   const again = run(scenario, spec, {
     ...options,
     record: true,
-    stepper: frozen(options.stepper ?? standardStepper()),
+    stepper: freezeStepper(options.stepper ?? standardStepper()),
   });
   expect(again.fingerprint).toBe(once.fingerprint);
   expect(again.events).toBe(once.events);
@@ -28,8 +28,8 @@ export function runTwice(scenario: Scenario, spec: RunSpec, options: Options = {
 }
 
 /** Runs a tiny world twice, and compares every event, draw and state. */
-export function watchTwice(tiny: Tiny): Watched {
-  const [once, again] = [watch(tiny), watch(tiny)];
+export function runTinyTwice(tiny: TinyWorld): ObservedRun {
+  const [once, again] = [runTiny(tiny), runTiny(tiny)];
   expect(again.fingerprint).toBe(once.fingerprint);
   // Compare as text, because a field-by-field comparison of thousands of events is slow.
   expect(JSON.stringify(again.events)).toBe(JSON.stringify(once.events));

@@ -1,6 +1,6 @@
 /** A walk detects a stepper that is occasionally wrong, and reports the step. */
 import { expect, it } from 'vitest';
-import { standardStepper, type Stepped, type Stepper } from '../kernel/stepper.ts';
+import { standardStepper, type StepResult, type Stepper } from '../kernel/stepper.ts';
 import { gossips } from './gossip.ts';
 import { walk, type Walker } from './walk.ts';
 
@@ -25,10 +25,10 @@ const walker: Walker = {
     ][draw(5)]!,
 };
 
-function wrong(way: (next: Stepped, step: number) => Stepped): Stepper {
+function faultyStepper(corrupt: (next: StepResult, step: number) => StepResult): Stepper {
   const stepper = standardStepper();
   let steps = 0;
-  return { ...stepper, step: (...args) => way(stepper.step(...args), steps++) };
+  return { ...stepper, step: (...args) => corrupt(stepper.step(...args), steps++) };
 }
 
 it('the standard stepper matches the reference', () => {
@@ -37,7 +37,7 @@ it('the standard stepper matches the reference', () => {
   expect(changes).toBeGreaterThan(500);
 });
 
-it.each<[string, (next: Stepped) => Stepped]>([
+it.each<[string, (next: StepResult) => StepResult]>([
   ['drops an effect', ({ state, effects }) => ({ state, effects: effects.slice(1) })],
   ['reorders effects', ({ state, effects }) => ({ state, effects: effects.toReversed() })],
   [
@@ -45,16 +45,16 @@ it.each<[string, (next: Stepped) => Stepped]>([
     ({ state, effects }) => ({
       state: Object.assign(Object.create(Object.getPrototypeOf(state) as object), state, {
         context: { ...(state.context as object), heard: -1 },
-      }) as Stepped['state'],
+      }) as StepResult['state'],
       effects,
     }),
   ],
-])('a stepper that %s is detected', (_, way) => {
+])('a stepper that %s is detected', (_, corrupt) => {
   const { divergence } = walk(
     walker,
     2000,
     1,
-    wrong((next, step) => (step < 500 ? next : way(next))),
+    faultyStepper((next, step) => (step < 500 ? next : corrupt(next))),
   );
   expect(divergence?.step).toBeGreaterThanOrEqual(500);
   expect(divergence?.standard).not.toBe(divergence?.reference);

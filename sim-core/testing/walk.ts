@@ -4,17 +4,17 @@
  * memoized by state and input.
  */
 import type { AnyStateMachine } from 'xstate';
-import { below } from '../base/integers.ts';
-import { canonical, type Loose } from '../base/json.ts';
-import { keyedLuck } from '../base/luck.ts';
+import { uniformBelow } from '../base/integers.ts';
+import { canonical, type LooseJson } from '../base/json.ts';
+import { keyedRng } from '../base/rng.ts';
 import type { PartInput } from '../kernel/part.ts';
 import {
   readState,
   referenceStepper,
   standardStepper,
-  type ChartState,
+  type MachineState,
   type Input,
-  type Stepped,
+  type StepResult,
   type Stepper,
 } from '../kernel/stepper.ts';
 
@@ -34,10 +34,10 @@ export interface Walk {
   /** Number of steps that changed the state. A walk that never changes state tests nothing. */
   readonly changes: number;
   /** The first divergence, with its input and both results. Null if the steppers always agreed. */
-  readonly divergence: Parting | null;
+  readonly divergence: Divergence | null;
 }
 
-export interface Parting {
+export interface Divergence {
   readonly step: number;
   readonly given: string;
   readonly standard: string;
@@ -45,10 +45,10 @@ export interface Parting {
 }
 
 /** Average number of steps between restarts. */
-const STEPS_OF_A_LIFE = 20;
+const STEPS_PER_RESTART = 20;
 
 /** Maximum number of memoized results of the slow stepper. */
-const REMEMBERED = 20_000;
+const MAX_MEMOIZED = 20_000;
 
 /**
  * @param seed selects the walk
@@ -60,39 +60,44 @@ export function walk(
   seed: number,
   fast: Stepper = standardStepper(),
 ): Walk {
-  const luck = keyedLuck(seed);
+  const rng = keyedRng(seed);
   let asked = 0;
-  const draw: Draw = (count) => below(count, luck.u32('walk', name, asked++));
-  const truth = rememberedReference(machine);
-  let here: ChartState | null = null;
+  const draw: Draw = (count) => uniformBelow(count, rng.u32('walk', name, asked++));
+  const truth = memoizeReference(machine);
+  let current: MachineState | null = null;
   let changes = 0;
   for (let step = 0; step < steps; step++) {
-    const from: ChartState | null = draw(STEPS_OF_A_LIFE) === 0 ? null : here;
+    const from: MachineState | null = draw(STEPS_PER_RESTART) === 0 ? null : current;
     const given = from ? input(draw) : start(draw);
     const next = attempt(() =>
       from ? fast.step(machine, from, given as Input) : fast.start(machine, given as PartInput),
     );
     const reference = truth(from, given);
     if (next.text !== reference) {
-      const parting = { step, given: canonical(given as Loose), standard: next.text, reference };
-      return { steps: step + 1, changes, divergence: parting };
+      const divergence = {
+        step,
+        given: canonical(given as LooseJson),
+        standard: next.text,
+        reference,
+      };
+      return { steps: step + 1, changes, divergence };
     }
-    if (next.state !== null && next.state !== here) changes++;
-    here = next.state ?? from;
+    if (next.state !== null && next.state !== current) changes++;
+    current = next.state ?? from;
   }
   return { steps, changes, divergence: null };
 }
 
 interface Attempt {
   /** Null if the step threw. A rule may reject an input that it never receives in a real run. */
-  readonly state: ChartState | null;
+  readonly state: MachineState | null;
   readonly text: string;
 }
 
-function attempt(step: () => Stepped): Attempt {
+function attempt(step: () => StepResult): Attempt {
   try {
     const next = step();
-    return { state: next.state, text: told(next) };
+    return { state: next.state, text: serializeStep(next) };
   } catch (error) {
     return {
       state: null,
@@ -102,17 +107,17 @@ function attempt(step: () => Stepped): Attempt {
 }
 
 /** Memoizes the slow stepper by state and input. */
-function rememberedReference(machine: AnyStateMachine) {
+function memoizeReference(machine: AnyStateMachine) {
   const reference = referenceStepper();
   const known = new Map<string, string>();
-  const texts = new WeakMap<ChartState, string>();
-  const textOf = (state: ChartState): string => {
-    const text = texts.get(state) ?? told({ state, effects: [] });
+  const texts = new WeakMap<MachineState, string>();
+  const serializeState = (state: MachineState): string => {
+    const text = texts.get(state) ?? serializeStep({ state, effects: [] });
     texts.set(state, text);
     return text;
   };
-  return (state: ChartState | null, given: PartInput | Input): string => {
-    const key = `${state ? textOf(state) : 'start'} ${canonical(given as Loose)}`;
+  return (state: MachineState | null, given: PartInput | Input): string => {
+    const key = `${state ? serializeState(state) : 'start'} ${canonical(given as LooseJson)}`;
     const answer =
       known.get(key) ??
       attempt(() =>
@@ -120,14 +125,14 @@ function rememberedReference(machine: AnyStateMachine) {
           ? reference.step(machine, state, given as Input)
           : reference.start(machine, given as PartInput),
       ).text;
-    if (known.size >= REMEMBERED) known.clear();
+    if (known.size >= MAX_MEMOIZED) known.clear();
     known.set(key, answer);
     return answer;
   };
 }
 
 /** Serializes the state value, context and effects. */
-function told({ state, effects }: Stepped): string {
+function serializeStep({ state, effects }: StepResult): string {
   const asked = effects.map((effect) => [effect.type, 'params' in effect ? effect.params : null]);
-  return canonical([readState(state), asked] as unknown as Loose);
+  return canonical([readState(state), asked] as unknown as LooseJson);
 }

@@ -27,32 +27,35 @@ export const anyDamage: fc.Arbitrary<Damage> = fc.record({
   at: fc.nat(30),
 });
 
-export function damaged(facts: readonly Fact[], { kind, at }: Damage): readonly Fact[] {
-  const places = facts.flatMap(({ fact }, place) => (fact === 'observed' ? [place] : []));
-  const nth = places.length === 0 ? -1 : at % places.length;
-  const place = places[nth] ?? -1;
-  const one = facts[place];
+export function applyDamage(facts: readonly Fact[], { kind, at }: Damage): readonly Fact[] {
+  const indexes = facts.flatMap(({ fact }, position) => (fact === 'observed' ? [position] : []));
+  const nth = indexes.length === 0 ? -1 : at % indexes.length;
+  const position = indexes[nth] ?? -1;
+  const one = facts[position];
   if (one?.fact !== 'observed') return facts;
-  const next = places[nth + 1] ?? place;
+  const next = indexes[nth + 1] ?? position;
   switch (kind) {
     case 'drop':
-      return facts.toSpliced(place, 1);
+      return facts.toSpliced(position, 1);
     case 'repeat':
       return facts.toSpliced(next + 1, 0, one);
     case 'swap':
-      return facts.with(place, facts[next] ?? one).with(next, one);
+      return facts.with(position, facts[next] ?? one).with(next, one);
     case 'split':
-      return facts.with(place, { ...one, response: one.response + 100 });
+      return facts.with(position, { ...one, response: one.response + 100 });
     case 'early bookmark':
-      return facts.toSpliced(place, 0, bookmarkOf(one, one.version));
+      return facts.toSpliced(position, 0, createBookmark(one, one.version));
     case 'later start':
-      return startingLater(facts, place, one);
+      return delayStart(facts, position, one);
     default:
-      return facts.with(place, { ...one, ...other(kind, one) });
+      return facts.with(position, { ...one, ...corruptFields(kind, one) });
   }
 }
 
-function other(kind: Damage['kind'], { value, previous, creates }: Observed): Partial<Observed> {
+function corruptFields(
+  kind: Damage['kind'],
+  { value, previous, creates }: Observed,
+): Partial<Observed> {
   if (kind === 'another key') return { key: 'dog' };
   if (kind === 'another value') return { value: value === 'a' ? 'b' : 'a' };
   if (kind === 'another previous' && previous !== undefined) {
@@ -61,13 +64,13 @@ function other(kind: Damage['kind'], { value, previous, creates }: Observed): Pa
   return kind === 'another creates' && creates !== undefined ? { creates: !creates } : {};
 }
 
-function bookmarkOf({ watcher }: Observed, version: number): Fact {
+function createBookmark({ watcher }: Observed, version: number): Fact {
   return { fact: 'bookmarked', watcher, version };
 }
 
 /** Moves the watch's start to this change's version, but leaves its events unchanged. */
-function startingLater(facts: readonly Fact[], place: number, { version }: Observed) {
-  const start = facts.findLastIndex(({ fact }, index) => fact === 'watches' && index < place);
+function delayStart(facts: readonly Fact[], position: number, { version }: Observed) {
+  const start = facts.findLastIndex(({ fact }, index) => fact === 'watches' && index < position);
   const opened = facts[start];
   return opened?.fact === 'watches' ? facts.with(start, { ...opened, after: version }) : facts;
 }

@@ -2,10 +2,10 @@
 import fc from 'fast-check';
 import type { Json } from '../base/json.ts';
 import type { Fact } from '../kernel/facts.ts';
-import { event, type Said } from './told.ts';
+import { event, type EventBuilder } from './event-builder.ts';
 
 /** Converts facts to events, numbered by their index. */
-export function saidBy(facts: readonly Fact[]): Said[] {
+export function toFactEvents(facts: readonly Fact[]): EventBuilder[] {
   return facts.map(({ fact, ...data }) => event('fact', { type: fact, data: data as Json }));
 }
 
@@ -16,8 +16,8 @@ export type Observed = Named<'observed'>;
 export type Bookmarked = Named<'bookmarked'>;
 
 /** A store write: "4 car=sedan", or "4 car=" for a removal. */
-export function commits(words: string): Committed {
-  return { fact: 'committed', store: 'store', ...entry(words) };
+export function commits(text: string): Committed {
+  return { fact: 'committed', store: 'store', ...parseChange(text) };
 }
 
 /** W watches a key, or a prefix if `keys` ends in "*". */
@@ -26,25 +26,25 @@ export function watches(
   after: number,
   more: Partial<Pick<Watches, 'without' | 'watcher'>> = {},
 ): Watches {
-  const asked = keys.endsWith('*') ? { prefix: keys.slice(0, -1) } : { key: keys };
-  return { fact: 'watches', watcher: 'W', store: 'store', keys: asked, after, ...more };
+  const filter = keys.endsWith('*') ? { prefix: keys.slice(0, -1) } : { key: keys };
+  return { fact: 'watches', watcher: 'W', store: 'store', keys: filter, after, ...more };
 }
 
 /** W receives a change, such as "4 car=sedan". By default, each version is one response. */
 export function sees(
-  words: string,
+  text: string,
   more: Partial<Pick<Observed, 'previous' | 'creates' | 'response' | 'watcher'>> = {},
 ): Observed {
-  const said = entry(words);
-  return { fact: 'observed', watcher: 'W', response: said.version, ...said, ...more };
+  const change = parseChange(text);
+  return { fact: 'observed', watcher: 'W', response: change.version, ...change, ...more };
 }
 
 export function bookmark(version: number): Bookmarked {
   return { fact: 'bookmarked', watcher: 'W', version };
 }
 
-function entry(words: string): { key: string; version: number; value: Json } {
-  const [, version, key = '', value = ''] = /^(\d+) (\w+)=(\w*)$/.exec(words) ?? [];
+function parseChange(text: string): { key: string; version: number; value: Json } {
+  const [, version, key = '', value = ''] = /^(\d+) (\w+)=(\w*)$/.exec(text) ?? [];
   return { key, version: Number(version), value: value === '' ? null : value };
 }
 
@@ -71,7 +71,7 @@ const anyHistory: fc.Arbitrary<readonly Committed[]> = fc
     });
   });
 
-const anyAsked: fc.Arbitrary<Pick<Watches, 'keys' | 'without'>> = fc
+const anyFilter: fc.Arbitrary<Pick<Watches, 'keys' | 'without'>> = fc
   .tuple(
     fc.constantFrom<Watches['keys']>({ key: 'car' }, { prefix: 'ca' }, { prefix: '' }),
     fc.constantFrom(undefined, 'puts' as const, 'removals' as const, undefined),
@@ -79,7 +79,7 @@ const anyAsked: fc.Arbitrary<Pick<Watches, 'keys' | 'without'>> = fc
   .map(([keys, without]) => (without ? { keys, without } : { keys }));
 
 /** The shape of one watch: its start, its end and its division into responses. */
-interface Stretch {
+interface WatchShape {
   readonly after: number;
   readonly until: number;
   /**
@@ -89,7 +89,7 @@ interface Stretch {
   readonly bookmarks: readonly boolean[];
 }
 
-const anyStretch: fc.Arbitrary<Stretch> = fc.record({
+const anyWatchShape: fc.Arbitrary<WatchShape> = fc.record({
   after: fc.nat(20),
   until: fc.nat(24),
   cuts: fc.array(fc.boolean(), { minLength: 12, maxLength: 12 }),
@@ -97,32 +97,32 @@ const anyStretch: fc.Arbitrary<Stretch> = fc.record({
 });
 
 /** A store history and a watcher that receives the correct events, over one or more watches. */
-export const anyFaithful: fc.Arbitrary<readonly Fact[]> = fc
+export const anyCorrectWatch: fc.Arbitrary<readonly Fact[]> = fc
   .record({
     history: anyHistory,
-    asked: anyAsked,
+    asked: anyFilter,
     tells: fc.boolean(),
-    stretches: fc.array(anyStretch, { minLength: 1, maxLength: 3 }),
+    stretches: fc.array(anyWatchShape, { minLength: 1, maxLength: 3 }),
     late: fc.boolean(),
   })
-  .map(({ history, asked, tells, stretches, late }) => {
-    const told = stretches.flatMap((stretch) => faithful(history, asked, stretch, tells));
-    return late ? [...told, ...history] : [...history, ...told];
+  .map(({ history, asked: filter, tells, stretches, late }) => {
+    const received = stretches.flatMap((shape) => buildCorrectWatch(history, filter, shape, tells));
+    return late ? [...received, ...history] : [...history, ...received];
   });
 
 /** @param tells true if every change includes its previous value and its create flag */
-function faithful(
+function buildCorrectWatch(
   history: readonly Committed[],
-  asked: Pick<Watches, 'keys' | 'without'>,
-  { after, until, cuts, bookmarks }: Stretch,
+  filter: Pick<Watches, 'keys' | 'without'>,
+  { after, until, cuts, bookmarks }: WatchShape,
   tells: boolean,
 ): Fact[] {
-  const opened: Watches = { fact: 'watches', watcher: 'W', store: 'store', after, ...asked };
+  const opened: Watches = { fact: 'watches', watcher: 'W', store: 'store', after, ...filter };
   const due = history.filter(
-    (change) => matches(asked, change) && after < change.version && change.version <= until,
+    (change) => matches(filter, change) && after < change.version && change.version <= until,
   );
-  let [response, place] = [0, 0];
-  const told = due.flatMap((change, index): Fact[] => {
+  let [response, count] = [0, 0];
+  const received = due.flatMap((change, index): Fact[] => {
     const { key, version, value } = change;
     const more = tells ? before(history, change) : {};
     const seen: Observed = {
@@ -135,13 +135,13 @@ function faithful(
       ...more,
     };
     if (due[index + 1]?.version === version) return [seen];
-    place++;
-    const marked = bookmarks[place % 12];
-    if (marked || cuts[place % 12]) response++;
+    count++;
+    const marked = bookmarks[count % 12];
+    if (marked || cuts[count % 12]) response++;
     // The next version is at least 2 higher.
     return marked ? [seen, bookmark(version + 1)] : [seen];
   });
-  return [opened, ...told];
+  return [opened, ...received];
 }
 
 export function matches(
@@ -163,40 +163,42 @@ export function before(
 
 /** Arbitrary watch events, correct or not. */
 export const anyNoise: fc.Arbitrary<readonly Fact[]> = fc
-  .tuple(anyHistory, fc.array(anyTelling(), { maxLength: 8 }))
-  .chain(([history, told]) =>
+  .tuple(anyHistory, fc.array(anyWatchFact(), { maxLength: 8 }))
+  .chain(([history, received]) =>
     fc.record({
       history: fc.constant(history),
-      told: fc.constant(told),
+      told: fc.constant(received),
       real: fc.array(fc.option(fc.nat(Math.max(0, history.length - 1))), {
-        minLength: told.length,
-        maxLength: told.length,
+        minLength: received.length,
+        maxLength: received.length,
       }),
     }),
   )
-  .map(({ history, told, real }) => [
+  .map(({ history, told: received, real }) => [
     ...history,
-    ...told.map((one, index) => ({ ...one, ...realOf(one, history[real[index] ?? -1]) }) as Fact),
+    ...received.map(
+      (one, index) => ({ ...one, ...copyRealChange(one, history[real[index] ?? -1]) }) as Fact,
+    ),
   ]);
 
 /**
  * Most noise refers to real changes. Otherwise invented changes would hide all other violations.
  */
-function realOf(told: Fact, change: Committed | undefined): Partial<Observed> {
-  if (told.fact !== 'observed' || !change) return {};
+function copyRealChange(received: Fact, change: Committed | undefined): Partial<Observed> {
+  if (received.fact !== 'observed' || !change) return {};
   const { key, version, value } = change;
   return { key, version, value };
 }
 
-function anyTelling(): fc.Arbitrary<Fact> {
+function anyWatchFact(): fc.Arbitrary<Fact> {
   const version = fc.nat(22);
   const value = fc.constantFrom('a', 'b', null);
-  const opens = fc.tuple(anyAsked, version).map(([asked, after]): Fact => ({
+  const opens = fc.tuple(anyFilter, version).map(([filter, after]): Fact => ({
     fact: 'watches',
     watcher: 'W',
     store: 'store',
     after,
-    ...asked,
+    ...filter,
   }));
   const tells = fc.record(
     {

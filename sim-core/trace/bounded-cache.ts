@@ -8,24 +8,24 @@ export interface BoundedCache<T> {
 }
 
 /** Approximate number of list items, fields and characters that the cache holds. */
-const MOST = 1_000_000;
+const MAX_WEIGHT = 1_000_000;
 
 export function boundedCache<T>(
   read: (number: number) => T,
   weightOf: (value: T) => number,
 ): BoundedCache<T> {
-  const known = new Map<number, T>();
+  const cache = new Map<number, T>();
   let weight = 0;
   return (number) => {
-    const found = known.get(number);
+    const found = cache.get(number);
     if (found !== undefined) return found;
     const value = read(number);
     weight += 1 + weightOf(value);
-    if (weight > MOST) {
-      known.clear();
+    if (weight > MAX_WEIGHT) {
+      cache.clear();
       weight = 1 + weightOf(value);
     }
-    known.set(number, value);
+    cache.set(number, value);
     return value;
   };
 }

@@ -5,8 +5,8 @@ import { at } from '../kernel/script.ts';
 import { crash } from '../network/faults.ts';
 import { anyGossip } from '../testing/gossip.ts';
 import { flight, pingPong } from '../testing/ping-pong.ts';
-import { watch } from '../testing/tiny.ts';
-import { watchTwice } from '../testing/twice.ts';
+import { runTiny } from '../testing/tiny.ts';
+import { runTinyTwice } from '../testing/twice.ts';
 import { lightCone, relation, type Relation } from './causality.ts';
 import { isInTransit } from './event.ts';
 import type { Trace } from './trace.ts';
@@ -14,14 +14,14 @@ import type { Trace } from './trace.ts';
 describe('the light cone of an event', () => {
   it('agrees with the transitive closure for every other event', () => {
     fc.assert(
-      fc.property(anyGossip(2), fc.nat(), (tiny, luck) => {
-        const { trace } = watchTwice(tiny);
+      fc.property(anyGossip(2), fc.nat(), (tiny, pick) => {
+        const { trace } = runTinyTwice(tiny);
         const before = closure(trace);
-        const event = luck % trace.length;
+        const event = pick % trace.length;
         const cone = lightCone(trace, event);
         const others = Array.from({ length: trace.length }, (_, index) => index);
-        const told = others.map((other) => relation(trace, cone, event, other));
-        expect(told).toEqual(others.map((other) => relationBy(before, trace, event, other)));
+        const observed = others.map((other) => relation(trace, cone, event, other));
+        expect(observed).toEqual(others.map((other) => relationBy(before, trace, event, other)));
       }),
       { numRuns: 25 },
     );
@@ -30,7 +30,7 @@ describe('the light cone of an event', () => {
   it('has an event in its past exactly if it is in that event’s future', () => {
     fc.assert(
       fc.property(anyGossip(2), fc.nat(), fc.nat(), (tiny, first, second) => {
-        const { trace } = watchTwice(tiny);
+        const { trace } = runTinyTwice(tiny);
         const [a, b] = [first % trace.length, second % trace.length];
         if (isInTransit(trace.kind(a)) || isInTransit(trace.kind(b))) return;
         const seenFromA = relation(trace, lightCone(trace, a), a, b);
@@ -42,12 +42,12 @@ describe('the light cone of an event', () => {
   });
 
   it('is empty for a partition, which no node causes or observes', () => {
-    const wall = { type: 'partition', wall: { type: 'oneWay', from: ['A'], to: ['C'] } } as const;
-    const { trace, events } = watch({ ...pingPong(3), script: [{ at: 3000, fault: wall }] });
-    const raised = events.findIndex(({ kind }) => kind === 'partition');
-    const cone = lightCone(trace, raised);
-    const told = new Set(events.map(({ index }) => relation(trace, cone, raised, index)));
-    expect(told).toEqual(new Set(['concurrent', 'self']));
+    const fault = { type: 'partition', wall: { type: 'oneWay', from: ['A'], to: ['C'] } } as const;
+    const { trace, events } = runTiny({ ...pingPong(3), script: [{ at: 3000, fault }] });
+    const started = events.findIndex(({ kind }) => kind === 'partition');
+    const cone = lightCone(trace, started);
+    const observed = new Set(events.map(({ index }) => relation(trace, cone, started, index)));
+    expect(observed).toEqual(new Set(['concurrent', 'self']));
   });
 });
 
@@ -95,13 +95,13 @@ function relationBy(
 describe('a connection that breaks', () => {
   const network = { links: 'ordered', rules: [flight(2000)] } as const;
   const script = [at(10_000, crash('B'))];
-  const { trace, events } = watch({ ...pingPong(100), network, script });
+  const { trace, events } = runTiny({ ...pingPong(100), network, script });
   const crashed = events.findIndex(({ kind }) => kind === 'crash');
-  const told = events.findIndex(({ kind, node }) => kind === 'linkDown' && node === 'A');
+  const observed = events.findIndex(({ kind, node }) => kind === 'linkDown' && node === 'A');
 
   it('carries information about a crash to the other end', () => {
-    expect(told).toBeGreaterThan(crashed);
-    expect(relation(trace, lightCone(trace, crashed), crashed, told)).toBe('future');
-    expect(relation(trace, lightCone(trace, told), told, crashed)).toBe('past');
+    expect(observed).toBeGreaterThan(crashed);
+    expect(relation(trace, lightCone(trace, crashed), crashed, observed)).toBe('future');
+    expect(relation(trace, lightCone(trace, observed), observed, crashed)).toBe('past');
   });
 });

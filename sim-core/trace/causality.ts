@@ -25,18 +25,18 @@ export interface LightCone {
 
 /** Computes the causal past and future of an event. O(events). */
 export function lightCone(trace: Trace, event: number): LightCone {
-  return { past: pastOf(trace, event), future: futureOf(trace, event) };
+  return { past: computePast(trace, event), future: computeFuture(trace, event) };
 }
 
 /**
  * Computes the past of every send in one pass, in the format of `LightCone.past`. Uses vector
  * clocks (Fidge 1988, Mattern 1989). O(events × lanes).
  */
-export function pastsOfSendings(trace: Trace): ReadonlyMap<number, readonly number[]> {
+export function computeSendPasts(trace: Trace): ReadonlyMap<number, readonly number[]> {
   const clocks = trace.nodes.map(() => trace.nodes.map(() => -1));
   const sources = new Set<number>();
   for (let index = 0; index < trace.length; index++) {
-    if (isNews(trace, index)) sources.add(sourceOf(trace, index));
+    if (isReceipt(trace, index)) sources.add(getSource(trace, index));
   }
   const pasts = new Map<number, readonly number[]>();
   for (let index = 0; index < trace.length; index++) {
@@ -44,8 +44,8 @@ export function pastsOfSendings(trace: Trace): ReadonlyMap<number, readonly numb
     const clock = clocks[lane];
     if (!clock) continue;
     clock[lane] = index;
-    const heard = isNews(trace, index) ? pasts.get(sourceOf(trace, index)) : undefined;
-    heard?.forEach((event, other) => (clock[other] = Math.max(clock[other] ?? -1, event)));
+    const received = isReceipt(trace, index) ? pasts.get(getSource(trace, index)) : undefined;
+    received?.forEach((event, other) => (clock[other] = Math.max(clock[other] ?? -1, event)));
     if (sources.has(index) || trace.kind(index) === 'send') pasts.set(index, [...clock]);
   }
   return pasts;
@@ -70,7 +70,7 @@ function isAfter(trace: Trace, cone: LightCone, other: number): boolean {
   return other >= (cone.future[trace.lane(other)] ?? trace.length);
 }
 
-function pastOf(trace: Trace, event: number): number[] {
+function computePast(trace: Trace, event: number): number[] {
   const frontier = trace.nodes.map(() => -1);
   const reach = (index: number): void => {
     const lane = trace.lane(index);
@@ -81,19 +81,19 @@ function pastOf(trace: Trace, event: number): number[] {
   for (let index = event; index >= 0; index--) {
     const lane = trace.lane(index);
     const reached = lane >= 0 && index <= (frontier[lane] ?? -1);
-    if (reached && isNews(trace, index)) reach(sourceOf(trace, index));
+    if (reached && isReceipt(trace, index)) reach(getSource(trace, index));
   }
   return frontier;
 }
 
-function futureOf(trace: Trace, event: number): number[] {
+function computeFuture(trace: Trace, event: number): number[] {
   const frontier = trace.nodes.map(() => trace.length);
   const lane = trace.lane(event);
   if (lane < 0 || isInTransit(trace.kind(event))) return frontier;
   frontier[lane] = event;
   for (let index = event + 1; index < trace.length; index++) {
-    if (!isNews(trace, index)) continue;
-    const sent = sourceOf(trace, index);
+    if (!isReceipt(trace, index)) continue;
+    const sent = getSource(trace, index);
     const here = trace.lane(index);
     const affected = sent >= (frontier[trace.lane(sent)] ?? trace.length);
     if (affected && index < (frontier[here] ?? trace.length)) frontier[here] = index;
@@ -102,7 +102,7 @@ function futureOf(trace: Trace, event: number): number[] {
 }
 
 /** True if a node learns about another node at this event: a delivery or a connection change. */
-function isNews(trace: Trace, index: number): boolean {
+function isReceipt(trace: Trace, index: number): boolean {
   const kind = trace.kind(index);
   return (
     kind === 'deliver' || ((kind === 'linkDown' || kind === 'linkUp') && trace.cause(index) >= 0)
@@ -110,7 +110,7 @@ function isNews(trace: Trace, index: number): boolean {
 }
 
 /** Returns the event that the node learns about. For a lost message, this is its send. */
-function sourceOf(trace: Trace, index: number): number {
+function getSource(trace: Trace, index: number): number {
   const cause = trace.cause(index);
   return isInTransit(trace.kind(cause)) ? trace.cause(cause) : cause;
 }

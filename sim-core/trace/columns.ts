@@ -15,7 +15,7 @@ import type { Instant } from '../base/time.ts';
 import type { Guide } from './guide.ts';
 
 /** A numeric column with the narrowest element type that fits its largest value. */
-export type Narrow = Uint8Array | Uint16Array | Uint32Array;
+export type NarrowArray = Uint8Array | Uint16Array | Uint32Array;
 
 export interface TraceData {
   /** Nodes in lane order. */
@@ -29,10 +29,10 @@ export interface TraceData {
   readonly at: Uint32Array;
   /** Index into EVENT_KINDS. */
   readonly kind: Uint8Array;
-  readonly place: Narrow;
-  readonly peer: Narrow;
-  readonly type: Narrow;
-  readonly n: Narrow;
+  readonly place: NarrowArray;
+  readonly peer: NarrowArray;
+  readonly type: NarrowArray;
+  readonly n: NarrowArray;
   readonly cause: Int32Array;
   /** Reference to the event's other fields (see `details.ts`), or 0 if it has none. */
   readonly detail: Uint32Array;
@@ -71,16 +71,18 @@ export interface StateTable {
   readonly fields: readonly string[];
   readonly node: Uint16Array;
   readonly step: Uint32Array;
-  readonly slot: Narrow;
+  readonly slot: NarrowArray;
   readonly value: Uint32Array;
 }
 
 /** Not a space, because instances of a part are named by their keys, which may contain spaces. */
-export const BETWEEN = '\n';
+export const FIELD_SEPARATOR = '\n';
 
 /** True if some part has a context field with this name. */
 export function hasField({ fields }: StateTable, field: string): boolean {
-  return fields.some((name) => name.endsWith(`${BETWEEN}context${BETWEEN}${field}`));
+  return fields.some((name) =>
+    name.endsWith(`${FIELD_SEPARATOR}context${FIELD_SEPARATOR}${field}`),
+  );
 }
 
 /** Lists and objects, stored as references to their contents. See `values.ts`. */
@@ -90,7 +92,7 @@ export interface ValueTable {
 }
 
 /** The buffers of a trace, which can be transferred instead of copied. */
-export function buffersOf(data: TraceData): ArrayBufferLike[] {
+export function getBuffers(data: TraceData): ArrayBufferLike[] {
   const { at, kind, place, peer, type, n, cause, detail, details, marks } = data;
   const { states, values, texts } = data;
   const columns = [at, kind, place, peer, type, n, cause, detail, details, marks];
@@ -99,6 +101,6 @@ export function buffersOf(data: TraceData): ArrayBufferLike[] {
 }
 
 /** Returns the size of a trace in bytes, excluding the name tables. */
-export function sizeOf(data: TraceData): number {
-  return buffersOf(data).reduce((sum, buffer) => sum + buffer.byteLength, 0);
+export function getTraceSize(data: TraceData): number {
+  return getBuffers(data).reduce((sum, buffer) => sum + buffer.byteLength, 0);
 }

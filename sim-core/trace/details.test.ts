@@ -1,9 +1,9 @@
 /** Round trip of all event fields through a trace. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { canonical, type Json, type Loose } from '../base/json.ts';
+import { canonical, type Json, type LooseJson } from '../base/json.ts';
 import { EVENT_KINDS, type TraceEvent } from '../kernel/event.ts';
-import { eventOf, written, type Written } from '../testing/written.ts';
+import { toTraceEvent, buildTrace, type ScriptedEvent } from '../testing/scripted-trace.ts';
 
 const name = fc.constantFrom('', 'A', 'B', 'a b', 'é😀');
 const data = fc.oneof(
@@ -12,9 +12,9 @@ const data = fc.oneof(
     length,
   })),
   fc.constantFrom(0x7fffffff, 0x80000000, 0xffffffff).map((micros) => ({ micros })),
-  fc.jsonValue().map((value) => JSON.parse(canonical(value as Loose)) as Json),
+  fc.jsonValue().map((value) => JSON.parse(canonical(value as LooseJson)) as Json),
 );
-const anyEvent: fc.Arbitrary<Written> = fc.record({
+const anyEvent: fc.Arbitrary<ScriptedEvent> = fc.record({
   kind: fc.constantFrom(...EVENT_KINDS, 'timerSet' as const, 'take' as const),
   node: name,
   part: name,
@@ -33,9 +33,9 @@ describe('the details of an event', () => {
   it('are read as they were recorded', () => {
     fc.assert(
       fc.property(fc.array(anyEvent, { maxLength: 80, size: 'max' }), (events) => {
-        const trace = written(['A', 'B'], events);
+        const trace = buildTrace(['A', 'B'], events);
         const read = events.map((_, index) => trace.event(index));
-        expect(read.map(inFull)).toEqual(events.map((event, i) => inFull(eventOf(event, i))));
+        expect(read.map(inFull)).toEqual(events.map((event, i) => inFull(toTraceEvent(event, i))));
         expect(read.map(({ index }) => [trace.copy(index), trace.why(index)])).toEqual(
           read.map(({ copy, why }) => [copy, why]),
         );
@@ -47,20 +47,20 @@ describe('the details of an event', () => {
   it('share a row if they are equal, and need no row for a timer’s length', () => {
     const beat = { kind: 'send', node: 'A', peer: 'B', type: 'beat', data: { term: 1 } } as const;
     const lost = { ...beat, kind: 'lose', why: 'loss' } as const;
-    const timers = [...Array(100).keys()].map((length): Written => {
+    const timers = [...Array(100).keys()].map((length): ScriptedEvent => {
       return { kind: 'timerSet', node: 'A', n: length, data: { length } };
     });
-    const beats = [...Array(100).keys()].flatMap((n): Written[] => [
+    const beats = [...Array(100).keys()].flatMap((n): ScriptedEvent[] => [
       { ...beat, n },
       { ...lost, n },
     ]);
-    const { details, texts } = written(['A', 'B'], [...timers, ...beats]).data;
+    const { details, texts } = buildTrace(['A', 'B'], [...timers, ...beats]).data;
     expect(details.length / 4).toBe(3);
     expect(texts.starts.length - 1).toBe(3);
   });
 
   it('are shared between readers and immutable', () => {
-    const trace = written(['A'], [{ kind: 'note', node: 'A', data: { deep: [{ a: 1 }] } }]);
+    const trace = buildTrace(['A'], [{ kind: 'note', node: 'A', data: { deep: [{ a: 1 }] } }]);
     const { deep } = trace.event(0).data as { deep: { a: number }[] };
     expect(() => deep.pop()).toThrow(TypeError);
     expect(() => (deep[0]!.a = 2)).toThrow(TypeError);
@@ -69,7 +69,7 @@ describe('the details of an event', () => {
 
 it('a time beyond 32 bits is rejected', () => {
   const late = { kind: 'note', at: 0x100000000 as TraceEvent['at'] } as const;
-  expect(() => written(['A'], [late])).toThrow('event times fit in 32 bits');
+  expect(() => buildTrace(['A'], [late])).toThrow('event times fit in 32 bits');
 });
 
 function inFull(event: TraceEvent): string {

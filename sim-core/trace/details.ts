@@ -9,20 +9,20 @@
 import type { Json } from '../base/json.ts';
 import type { TraceData } from './columns.ts';
 import type { EventKind, TraceEvent } from './event.ts';
-import { words, type Texts } from './growing.ts';
+import { words, type Texts } from './growable.ts';
 import { boundedCache } from './bounded-cache.ts';
 import type { ReadText } from './texts.ts';
 
 type Detail = Pick<TraceEvent, 'copy' | 'request' | 'why' | 'data' | 'text'>;
 
 /** The data of these event kinds is usually a single number that rarely repeats. */
-const NUMBERED: { readonly [Kind in EventKind]?: string } = {
+const INLINE_FIELDS: { readonly [Kind in EventKind]?: string } = {
   timerSet: 'length',
   take: 'micros',
 };
 
 /** Larger numbers need a row. */
-const GREATEST = 0x7fffffff;
+const MAX_INLINE = 0x7fffffff;
 
 export class Details {
   private readonly rows = words();
@@ -40,11 +40,11 @@ export class Details {
     const { kind, copy, request, why, text } = event;
     const isPlain = copy === 0 && request === '' && why === '';
     if (isPlain && text === '') return 0;
-    const number = isPlain && kind in NUMBERED ? numberIn(event) : -1;
+    const number = isPlain && kind in INLINE_FIELDS ? getInlineNumber(event) : -1;
     if (number >= 0) return 2 * number + 1;
-    const said = this.texts.number(text);
-    if (isPlain) return 2 * (this.plain[said] ??= this.add([0, 0, 0, said]));
-    const row = [copy, this.texts.number(request), this.texts.number(why), said];
+    const textValue = this.texts.number(text);
+    if (isPlain) return 2 * (this.plain[textValue] ??= this.add([0, 0, 0, textValue]));
+    const row = [copy, this.texts.number(request), this.texts.number(why), textValue];
     const key = row.join(' ');
     const known = this.known.get(key) ?? this.add(row);
     this.known.set(key, known);
@@ -62,18 +62,18 @@ export class Details {
 }
 
 /** Returns the number if it is the event's only data, and otherwise -1. */
-function numberIn({ kind, data, text }: TraceEvent): number {
-  const field = NUMBERED[kind] ?? '';
+function getInlineNumber({ kind, data, text }: TraceEvent): number {
+  const field = INLINE_FIELDS[kind] ?? '';
   const number = (data as { readonly [field: string]: Json } | null)?.[field];
-  if (typeof number !== 'number' || !(number >= 0 && number <= GREATEST)) return -1;
-  return Number.isInteger(number) && text === textOf(field, number) ? number : -1;
+  if (typeof number !== 'number' || !(number >= 0 && number <= MAX_INLINE)) return -1;
+  return Number.isInteger(number) && text === formatInline(field, number) ? number : -1;
 }
 
-function textOf(field: string, number: number): string {
+function formatInline(field: string, number: number): string {
   return `{"${field}":${number}}`;
 }
 
-export interface ReadDetails {
+export interface DetailReader {
   copy(detail: number): number;
   why(detail: number): string;
   /** Returns the text number of the request id. Equal ids have equal numbers, and 0 means none. */
@@ -81,17 +81,20 @@ export interface ReadDetails {
   all(detail: number, kind: EventKind): Detail;
 }
 
-export function openDetails({ details }: TraceData, text: ReadText): ReadDetails {
-  const word = (detail: number, place: number) => details[2 * detail + place] ?? 0;
+export function openDetails({ details }: TraceData, text: ReadText): DetailReader {
+  const word = (detail: number, offset: number) => details[2 * detail + offset] ?? 0;
   const rows = boundedCache(
     (detail): Detail => {
-      const said = text(word(detail, 3));
+      const textValue = text(word(detail, 3));
       return {
         copy: word(detail, 0),
         request: text(word(detail, 1)),
         why: text(word(detail, 2)),
-        data: said === '' ? null : (JSON.parse(said, (_, value: Json) => frozen(value)) as Json),
-        text: said,
+        data:
+          textValue === ''
+            ? null
+            : (JSON.parse(textValue, (_, value: Json) => frozen(value)) as Json),
+        text: textValue,
       };
     },
     (detail) => detail.text.length,
@@ -100,13 +103,13 @@ export function openDetails({ details }: TraceData, text: ReadText): ReadDetails
     copy: (detail) => (detail & 1 ? 0 : word(detail, 0)),
     why: (detail) => (detail & 1 ? '' : text(word(detail, 2))),
     requestNumber: (detail) => (detail & 1 ? 0 : word(detail, 1)),
-    all: (detail, kind) => (detail & 1 ? numbered(kind, detail >>> 1) : rows(detail)),
+    all: (detail, kind) => (detail & 1 ? decodeInline(kind, detail >>> 1) : rows(detail)),
   };
 }
 
-function numbered(kind: EventKind, number: number): Detail {
-  const field = NUMBERED[kind] ?? '';
-  const text = textOf(field, number);
+function decodeInline(kind: EventKind, number: number): Detail {
+  const field = INLINE_FIELDS[kind] ?? '';
+  const text = formatInline(field, number);
   return { copy: 0, request: '', why: '', data: { [field]: number }, text };
 }
 

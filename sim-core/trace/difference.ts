@@ -1,5 +1,5 @@
 /** Run divergence. Finds the first event at which two runs differ. */
-import { eventWords } from './event-words.ts';
+import { describeTraceEvent } from './describe-event.ts';
 import { isSilent, type EventKind, type TraceEvent } from './event.ts';
 
 /** The part of a run that is compared: a trace, or any other ordered source of events. */
@@ -26,14 +26,14 @@ export interface Difference {
 export function firstDifference(a: ComparableRun, b: ComparableRun): Difference | null {
   let [i, j] = lastCommonMark(a, b);
   for (;;) {
-    i = nextThatCounts(a, i);
-    j = nextThatCounts(b, j);
+    i = skipSilent(a, i);
+    j = skipSilent(b, j);
     const left = i < a.length ? a.event(i) : null;
     const right = j < b.length ? b.event(j) : null;
     if (!left && !right) return null;
-    const causes = [causeOf(a, left), causeOf(b, right)] as const;
+    const causes = [getCause(a, left), getCause(b, right)] as const;
     const difference = { a: left, b: right, causes };
-    if (differIn(difference).length > 0) return difference;
+    if (findDifferingFields(difference).length > 0) return difference;
     i++;
     j++;
   }
@@ -43,18 +43,18 @@ export function firstDifference(a: ComparableRun, b: ComparableRun): Difference 
  * Describes the differing event of each run. Names the differing field if the two read the same.
  * @param runs names for the two runs: "the first run", "Firefox"
  */
-export function differenceSentence(
+export function describeDifference(
   difference: Difference,
   [one, other]: readonly [string, string],
 ): string {
   const { a, b, causes } = difference;
-  const words = [momentWords(a), momentWords(b)] as const;
+  const words = [describeMoment(a), describeMoment(b)] as const;
   const sentences = `In ${one}, ${words[0]}. In ${other}, ${words[1]}.`;
   if (words[0] !== words[1]) return sentences;
-  const [field = 'cause'] = differIn(difference);
+  const [field = 'cause'] = findDifferingFields(difference);
   const values =
     field === 'cause'
-      ? causes.map((cause) => (cause ? momentWords(cause) : 'nothing'))
+      ? causes.map((cause) => (cause ? describeMoment(cause) : 'nothing'))
       : [a, b].map((event) => JSON.stringify(event?.[field]));
   return `${sentences} They differ in the field “${field}”: ${values.join('; ')}.`;
 }
@@ -68,7 +68,7 @@ const FIELDS = [
 type Field = (typeof FIELDS)[number] | 'cause';
 
 /** Lists the fields that differ. Causes are compared by content and not by index. */
-function differIn({ a, b, causes: [left, right] }: Difference): readonly Field[] {
+function findDifferingFields({ a, b, causes: [left, right] }: Difference): readonly Field[] {
   if (!a || !b) return FIELDS;
   const fields: Field[] = FIELDS.filter((field) => !isSame(a, b, field));
   const sameCause =
@@ -81,7 +81,7 @@ function isSame(a: TraceEvent, b: TraceEvent, field: (typeof FIELDS)[number]): b
   return a[field] === b[field] || JSON.stringify(a[field]) === JSON.stringify(b[field]);
 }
 
-function causeOf(run: ComparableRun, event: TraceEvent | null): TraceEvent | null {
+function getCause(run: ComparableRun, event: TraceEvent | null): TraceEvent | null {
   return event && event.cause >= 0 ? run.event(event.cause) : null;
 }
 
@@ -102,12 +102,12 @@ function lastCommonMark(a: ComparableRun, b: ComparableRun): [number, number] {
   return [(left[3 * low - 3] ?? -1) + 1, (right[3 * low - 3] ?? -1) + 1];
 }
 
-function nextThatCounts(run: ComparableRun, from: number): number {
+function skipSilent(run: ComparableRun, from: number): number {
   let index = from;
   while (index < run.length && isSilent(run.kind(index))) index++;
   return index;
 }
 
-function momentWords(event: TraceEvent | null): string {
-  return event ? eventWords(event) : 'nothing more happens';
+function describeMoment(event: TraceEvent | null): string {
+  return event ? describeTraceEvent(event) : 'nothing more happens';
 }

@@ -3,34 +3,34 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyGossip } from '../testing/gossip.ts';
 import { flight, pingPong } from '../testing/ping-pong.ts';
-import { watch, type Tiny, type Watched } from '../testing/tiny.ts';
-import { watchTwice } from '../testing/twice.ts';
+import { runTiny, type TinyWorld, type ObservedRun } from '../testing/tiny.ts';
+import { runTinyTwice } from '../testing/twice.ts';
 import { firstDifference } from './difference.ts';
-import { MARK_EVERY, recordFingerprint } from './fingerprint.ts';
+import { CHECKPOINT_INTERVAL, recordFingerprint } from './fingerprint.ts';
 
 describe('the fingerprint', () => {
-  const plain = watch(pingPong(100));
+  const plain = runTiny(pingPong(100));
 
   it('ignores facts and notes', () => {
-    const talking = watch(pingPong(100, { talks: true }));
+    const talking = runTiny(pingPong(100, { talks: true }));
     expect(talking.events.length).toBeGreaterThan(plain.events.length);
     expect(talking.fingerprint).toBe(plain.fingerprint);
     expect(talking.marks.map(({ hash }) => hash)).toEqual(plain.marks.map(({ hash }) => hash));
   });
 
   it('changes with a payload, and with one more hit', () => {
-    expect(watch(pingPong(100, { spin: 1 })).fingerprint).not.toBe(plain.fingerprint);
-    expect(watch(pingPong(101)).fingerprint).not.toBe(plain.fingerprint);
+    expect(runTiny(pingPong(100, { spin: 1 })).fingerprint).not.toBe(plain.fingerprint);
+    expect(runTiny(pingPong(101)).fingerprint).not.toBe(plain.fingerprint);
   });
 
   it('changes with every draw, even one that has no effect', () => {
-    const [quiet, lucky] = [recordFingerprint(), recordFingerprint()];
-    lucky.draw?.('loss', 'A>B:ball', 0, 7);
+    const [quiet, drawing] = [recordFingerprint(), recordFingerprint()];
+    drawing.draw?.('loss', 'A>B:ball', 0, 7);
     for (const event of plain.events) {
       quiet.event(event);
-      lucky.event(event);
+      drawing.event(event);
     }
-    expect(lucky.digest()).not.toBe(quiet.digest());
+    expect(drawing.digest()).not.toBe(quiet.digest());
   });
 
   it.each<[string, object]>([
@@ -55,7 +55,7 @@ describe('the fingerprint', () => {
     expect(other.digest()).not.toBe(one.digest());
   });
 
-  it(`has a distinct checkpoint every ${MARK_EVERY} events`, () => {
+  it(`has a distinct checkpoint every ${CHECKPOINT_INTERVAL} events`, () => {
     const { marks, events, draws } = plain;
     expect(marks.map(({ event }) => event)).toEqual([255, 511].filter((e) => e < events.length));
     expect(draws.length).toBeGreaterThan(0);
@@ -70,10 +70,10 @@ describe('the fingerprint', () => {
 
 describe('two runs', () => {
   it('have no difference if they are identical', () => {
-    const [one, other] = [watch(pingPong(200)), watch(pingPong(200))];
-    expect(one.events.length).toBeGreaterThan(4 * MARK_EVERY);
+    const [one, other] = [runTiny(pingPong(200)), runTiny(pingPong(200))];
+    expect(one.events.length).toBeGreaterThan(4 * CHECKPOINT_INTERVAL);
     expect(firstDifference(one.trace, other.trace)).toBeNull();
-    const talking = watch(pingPong(200, { talks: true }));
+    const talking = runTiny(pingPong(200, { talks: true }));
     expect(firstDifference(one.trace, talking.trace)).toBeNull();
     expect(firstDifference(talking.trace, one.trace)).toBeNull();
   });
@@ -81,24 +81,24 @@ describe('two runs', () => {
   it('diverge at a dropped message, however late it is', () => {
     for (const n of [0, 1, 50, 99, 150]) {
       const drop = { do: 'drop', from: 'A', to: 'B', type: 'ball', n, copy: 0 } as const;
-      check(watch(pingPong(200)), watch({ ...pingPong(200), interventions: [drop] }));
+      check(runTiny(pingPong(200)), runTiny({ ...pingPong(200), interventions: [drop] }));
     }
   });
 
   it('diverge if their latency or seed differs', () => {
-    const slower: Tiny = {
+    const slower: TinyWorld = {
       ...pingPong(200),
       network: { links: 'unordered', rules: [flight(2001)] },
     };
-    check(watch(pingPong(200)), watch(slower));
-    check(watch(pingPong(200)), watch({ ...pingPong(200), seed: 2 }));
+    check(runTiny(pingPong(200)), runTiny(slower));
+    check(runTiny(pingPong(200)), runTiny({ ...pingPong(200), seed: 2 }));
   });
 
   it('diverge where one ends and the other continues', () => {
-    const [short, long] = [watch(pingPong(100)), watch(pingPong(101))];
+    const [short, long] = [runTiny(pingPong(100)), runTiny(pingPong(101))];
     check(short, long);
-    const cut = watch({ ...pingPong(200), bounds: { events: 512 } });
-    check(cut, watch(pingPong(200)));
+    const cut = runTiny({ ...pingPong(200), bounds: { events: 512 } });
+    check(cut, runTiny(pingPong(200)));
   });
 
   it('diverge where a linear comparison says, for any runs', () => {
@@ -106,7 +106,7 @@ describe('two runs', () => {
       fc.property(anyGossip(4), fc.nat(4), (tiny, n) => {
         const drop = { do: 'drop', from: 'B', to: 'A', type: 'ask', n, copy: 0 } as const;
         const { interventions = [] } = tiny;
-        check(watchTwice(tiny), watch({ ...tiny, interventions: [drop, ...interventions] }));
+        check(runTinyTwice(tiny), runTiny({ ...tiny, interventions: [drop, ...interventions] }));
       }),
       { numRuns: 12 },
     );
@@ -114,22 +114,22 @@ describe('two runs', () => {
 });
 
 /** Checks `firstDifference` against a linear scan of both event lists. */
-function check(one: Watched, other: Watched): void {
+function check(one: ObservedRun, other: ObservedRun): void {
   const [a, b] = [counted(one), counted(other)];
-  const place = a.findIndex((text, index) => text !== b[index]);
-  const first = place < 0 && b.length > a.length ? a.length : place;
+  const index = a.findIndex((text, index) => text !== b[index]);
+  const first = index < 0 && b.length > a.length ? a.length : index;
   const found = firstDifference(one.trace, other.trace);
   expect(found === null).toBe(first < 0);
   expect(found?.a?.index ?? -1).toBe(numbered(one)[first] ?? -1);
   expect(found?.b?.index ?? -1).toBe(numbered(other)[first] ?? -1);
 }
 
-function counted({ events }: Watched): string[] {
+function counted({ events }: ObservedRun): string[] {
   const words = events.map((event) => JSON.stringify({ ...event, index: 0, cause: 0 }));
   return events.filter(counts).map(({ index, cause }) => `${words[index]} ${words[cause] ?? ''}`);
 }
 
-function numbered({ events }: Watched): number[] {
+function numbered({ events }: ObservedRun): number[] {
   return events.filter(counts).map(({ index }) => index);
 }
 

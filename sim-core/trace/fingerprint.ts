@@ -13,12 +13,12 @@ import type { Recorder } from '../kernel/recorder.ts';
 export const ENGINE_FORMAT = 2;
 
 /** Maximum number of cached string hashes. */
-const MOST_KNOWN = 5000;
+const MAX_CACHED = 5000;
 
 /** Number of events between two checkpoints. */
-export const MARK_EVERY = 256;
+export const CHECKPOINT_INTERVAL = 256;
 
-export interface Mark {
+export interface HashCheckpoint {
   /** Index of the last event included in the hash. */
   readonly event: number;
   readonly hash: string;
@@ -27,28 +27,28 @@ export interface Mark {
 export interface FingerprintRecorder extends Recorder {
   /** Returns the fingerprint so far, as 16 hexadecimal digits. */
   digest(): string;
-  readonly marks: readonly Mark[];
+  readonly marks: readonly HashCheckpoint[];
 }
 
 export function recordFingerprint(): FingerprintRecorder {
   const hash = new Hash64();
-  const marks: Mark[] = [];
+  const marks: HashCheckpoint[] = [];
   /**
    * Each event's position among the hashed events, so that adding a fact does not change the hash.
    */
   const ordinals: number[] = [];
   /** Cache of string hashes. Most names and payloads in a run repeat many times. */
-  const known = new Map<string, number>();
+  const cache = new Map<string, number>();
   let counted = 0;
   const name = (text: string): void => {
-    let value = known.get(text);
+    let value = cache.get(text);
     if (value === undefined) {
-      if (known.size >= MOST_KNOWN) known.clear();
-      known.set(text, (value = hashText(text)));
+      if (cache.size >= MAX_CACHED) cache.clear();
+      cache.set(text, (value = hashText(text)));
     }
     hash.word(value);
   };
-  const said = (text: string): void => {
+  const hashWithLength = (text: string): void => {
     name(text);
     hash.word(text.length);
   };
@@ -74,11 +74,12 @@ export function recordFingerprint(): FingerprintRecorder {
       hash.word(event.cause < 0 ? -1 : (ordinals[event.cause] ?? -1));
       hash.word(event.n);
       hash.word(event.copy);
-      said(event.request);
+      hashWithLength(event.request);
       name(event.why);
-      said(event.text);
+      hashWithLength(event.text);
       counted++;
-      if (counted % MARK_EVERY === 0) marks.push({ event: event.index, hash: hash.digest() });
+      if (counted % CHECKPOINT_INTERVAL === 0)
+        marks.push({ event: event.index, hash: hash.digest() });
     },
   };
 }

@@ -4,9 +4,9 @@
  */
 
 export interface Guide {
-  readonly words?: PlainWords;
+  readonly words?: DisplayNames;
   /** State tables. The first one that applies to the run is shown. */
-  readonly keeps?: readonly Kept[];
+  readonly keeps?: readonly StateTableSpec[];
   /**
    * Message types and timer names that only maintain connections. The diagram dims them as
    * background traffic, like heartbeats.
@@ -44,7 +44,7 @@ export interface Guide {
 }
 
 /** Display names. An empty string hides the item. An item without an entry keeps its own name. */
-export interface PlainWords {
+export interface DisplayNames {
   /** Display names of message types: `{ 'kvs.lookup': 'lookup' }`. */
   readonly messages?: Names;
   /**
@@ -89,7 +89,7 @@ export interface PlainWords {
 export type Names = { readonly [name: string]: string };
 
 /** A table of part state, by shape. `title` is the table's title. */
-export type Kept =
+export type StateTableSpec =
   /**
    * Named, versioned entries: `entries`, `versions` and `copies` by alias. If a part gives its
    * node's `id` on a ring, each entry belongs to the node that `owns` its range.
@@ -114,7 +114,7 @@ export type Kept =
   /** Sockets with their queues. Applies to all parts that have a `type` and `pipes`. */
   | { readonly shape: 'sockets'; readonly title: string }
   /** Items that move between states, and the slots of the workers that process them. */
-  | StatesKept
+  | StatesTableSpec
   /**
    * Events that wait for messages, as in MARO's register table: `events` with their conditions and
    * queues. The table is queried by calls to `push`.
@@ -137,7 +137,7 @@ export type Kept =
       readonly title: string;
     };
 
-export interface StatesKept {
+export interface StatesTableSpec {
   readonly shape: 'states';
   readonly title: string;
   /** Singular and plural name of the items. */
@@ -151,13 +151,13 @@ export interface StatesKept {
   readonly rows: readonly (readonly string[])[];
   readonly moves: readonly (readonly [string, string])[];
   /** The first entry determines which runs have this table. */
-  readonly slots: readonly [SlotsKept, ...SlotsKept[]];
+  readonly slots: readonly [SlotsSpec, ...SlotsSpec[]];
   /** The part whose operations are the work, and its title. */
   readonly works: { readonly part: string; readonly title: string };
 }
 
 /** A part with a fixed number of slots. The names are those of its context fields. */
-export interface SlotsKept {
+export interface SlotsSpec {
   readonly part: string;
   readonly title: string;
   readonly size: string;

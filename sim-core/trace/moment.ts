@@ -3,18 +3,25 @@
  * flight, running timers, active partitions and crashed nodes.
  */
 import type { NodeId } from '../base/names.ts';
-import type { Journey, Operation, Spans, Stretch, TimerSpan, WallSpan } from './spans.ts';
+import type {
+  MessageSpan,
+  Operation,
+  Spans,
+  StatusInterval,
+  TimerSpan,
+  PartitionSpan,
+} from './spans.ts';
 import type { NodeSnapshot, Trace } from './trace.ts';
 
 export interface Moment {
   readonly event: number;
   readonly nodes: readonly NodeMoment[];
-  readonly underway: readonly Journey[];
+  readonly underway: readonly MessageSpan[];
   readonly operations: readonly Operation[];
   readonly timers: readonly TimerSpan[];
-  readonly partitions: readonly WallSpan[];
+  readonly partitions: readonly PartitionSpan[];
   /** Nodes that are down, paused, busy or blocked, clogged links and broken connections. */
-  readonly intervals: readonly Stretch[];
+  readonly intervals: readonly StatusInterval[];
 }
 
 export interface NodeMoment {
@@ -34,40 +41,40 @@ const BLOCK = 512;
 /** Indexes a trace in one pass. Each lookup then scans only one block. */
 export function openMoments(trace: Trace, spans: Spans): MomentAt {
   const end = trace.length;
-  const journeys = inBlocks(
+  const messages = indexByBlock(
     spans.messages,
     end,
     ({ from }) => from,
     ({ until }) => until,
   );
-  const operations = inBlocks(
+  const operations = indexByBlock(
     spans.operations,
     end,
     ({ begun }) => begun,
     ({ ended }) => ended,
   );
-  const timers = inBlocks(
+  const timers = indexByBlock(
     spans.timers,
     end,
     ({ set }) => set,
     ({ ended }) => ended,
   );
-  const walls = inBlocks(
+  const partitions = indexByBlock(
     spans.partitions,
     end,
     ({ started }) => started,
     ({ healed }) => healed,
   );
-  const stretches = inBlocks(
+  const intervals = indexByBlock(
     spans.intervals,
     end,
     ({ from }) => from,
     ({ until }) => until,
   );
   return (event) => {
-    const open = stretches(event);
-    const is = (kind: Stretch['kind'], lane: number) =>
-      open.some((stretch) => stretch.kind === kind && stretch.lane === lane);
+    const open = intervals(event);
+    const is = (kind: StatusInterval['kind'], lane: number) =>
+      open.some((interval) => interval.kind === kind && interval.lane === lane);
     return {
       event,
       nodes: trace.nodes.map(({ name }, lane) => ({
@@ -76,17 +83,17 @@ export function openMoments(trace: Trace, spans: Spans): MomentAt {
         down: is('down', lane),
         paused: is('paused', lane),
       })),
-      underway: journeys(event),
+      underway: messages(event),
       operations: operations(event),
       timers: timers(event),
-      partitions: walls(event),
+      partitions: partitions(event),
       intervals: open,
     };
   };
 }
 
 /** Indexes spans by the blocks of events that they overlap. */
-function inBlocks<T>(
+function indexByBlock<T>(
   spans: readonly T[],
   end: number,
   fromOf: (span: T) => number,

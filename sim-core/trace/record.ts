@@ -8,16 +8,16 @@ import type { NodeSpec } from '../kernel/part.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 import type { NodeInfo, TraceData } from './columns.ts';
 import { Details } from './details.ts';
-import type { Mark } from './fingerprint.ts';
-import { bytes, Names, NarrowColumn, signedWords, Texts, words } from './growing.ts';
-import { formatPlace } from './places.ts';
+import type { HashCheckpoint } from './fingerprint.ts';
+import { bytes, Names, NarrowColumn, signedWords, Texts, words } from './growable.ts';
+import { formatLocation } from './locations.ts';
 import { StateChanges } from './state-changes.ts';
 import { Values } from './values.ts';
 
 const KIND_NUMBERS = new Map(EVENT_KINDS.map((kind, number) => [kind, number]));
 
 /** Maximum event time in microseconds. It is about 71 minutes, longer than any run's time limit. */
-const LATEST = 0xffffffff;
+const MAX_TIME = 0xffffffff;
 
 /** Extracts the node information that a trace stores. */
 export function nodeInfo({ name, group, parts }: NodeSpec): NodeInfo {
@@ -27,7 +27,7 @@ export function nodeInfo({ name, group, parts }: NodeSpec): NodeInfo {
 
 export interface TraceRecorder extends Recorder {
   /** Returns the trace. Call this after the run ends. */
-  finish(ends: Instant, marks: readonly Mark[]): TraceData;
+  finish(ends: Instant, marks: readonly HashCheckpoint[]): TraceData;
 }
 
 export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
@@ -39,7 +39,7 @@ export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
   const n = new NarrowColumn();
   const cause = signedWords();
   const detail = words();
-  const places = new Places();
+  const places = new Locations();
   const types = new Names();
   const texts = new Texts();
   const details = new Details(texts);
@@ -47,7 +47,7 @@ export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
   const states = new StateChanges(nodes, values);
   return {
     event(event) {
-      assert(event.at <= LATEST, 'event times fit in 32 bits');
+      assert(event.at <= MAX_TIME, 'event times fit in 32 bits');
       at.push(event.at);
       kind.push(KIND_NUMBERS.get(event.kind) ?? 0);
       place.push(places.number(event.node, event.part));
@@ -79,18 +79,18 @@ export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
         states: states.finish(),
         values: values.finish(),
         texts: texts.finish(),
-        marks: Uint32Array.from(marks.flatMap(halves)),
+        marks: Uint32Array.from(marks.flatMap(splitCheckpoint)),
       };
     },
   };
 }
 
-function halves({ event, hash }: Mark): number[] {
+function splitCheckpoint({ event, hash }: HashCheckpoint): number[] {
   return [event, Number.parseInt(hash.slice(0, 8), 16), Number.parseInt(hash.slice(8), 16)];
 }
 
 /** Interns locations without concatenating node and part on every lookup. */
-class Places {
+class Locations {
   private readonly names = new Names();
   private readonly known = new Map<string, Map<string, number>>();
   readonly list = this.names.list;
@@ -99,7 +99,7 @@ class Places {
     const parts = this.known.get(node) ?? new Map<string, number>();
     const known = parts.get(part);
     if (known !== undefined) return known;
-    const number = this.names.number(node === '' && part === '' ? '' : formatPlace(node, part));
+    const number = this.names.number(node === '' && part === '' ? '' : formatLocation(node, part));
     this.known.set(node, parts.set(part, number));
     return number;
   }

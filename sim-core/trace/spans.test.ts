@@ -4,16 +4,16 @@ import { at } from '../kernel/script.ts';
 import { heal, partition } from '../network/faults.ts';
 import { anyGossip } from '../testing/gossip.ts';
 import { pingPong } from '../testing/ping-pong.ts';
-import { watch } from '../testing/tiny.ts';
-import { watchTwice } from '../testing/twice.ts';
-import { spansOf } from './spans.ts';
+import { runTiny } from '../testing/tiny.ts';
+import { runTinyTwice } from '../testing/twice.ts';
+import { computeSpans } from './spans.ts';
 
 describe('a message span', () => {
   it('exists for every copy, starts where the copy did and ends at most once', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
-        const { trace, events } = watchTwice(tiny);
-        const { messages } = spansOf(trace);
+        const { trace, events } = runTinyTwice(tiny);
+        const { messages } = computeSpans(trace);
         const numbered = (...kinds: string[]) =>
           events.filter(({ kind }) => kinds.includes(kind)).map(({ index }) => index);
         expect(messages.map(({ from }) => from)).toEqual(numbered('send', 'duplicate'));
@@ -29,8 +29,8 @@ describe('a message span', () => {
   it('records its delivery outcome', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
-        const { trace } = watchTwice(tiny);
-        for (const { sent, from, until, fate, why, copy } of spansOf(trace).messages) {
+        const { trace } = runTinyTwice(tiny);
+        for (const { sent, from, until, fate, why, copy } of computeSpans(trace).messages) {
           expect(trace.kind(sent)).toBe('send');
           expect(trace.kind(from)).toBe(copy === 0 ? 'send' : 'duplicate');
           if (fate === 'underway') expect(until).toBe(-1);
@@ -46,8 +46,8 @@ describe('an operation', () => {
   it('ends after it began, one at a time on each node', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
-        const { trace, events } = watchTwice(tiny);
-        const { operations } = spansOf(trace);
+        const { trace, events } = runTinyTwice(tiny);
+        const { operations } = computeSpans(trace);
         expect(operations.length).toBe(events.filter(({ kind }) => kind === 'begin').length);
         for (const [lane] of trace.nodes.entries()) {
           const own = operations.filter((operation) => operation.lane === lane);
@@ -63,18 +63,18 @@ describe('an operation', () => {
 
 describe('partition and timer spans', () => {
   it('partitions last from their start until a heal or the end of the run', () => {
-    const wall = partition(['A'], ['B']);
-    const script = [at(100, wall), at(200, wall), at(300, heal()), at(400, wall)];
-    const { trace, events } = watch({ ...pingPong(0), script });
+    const split = partition(['A'], ['B']);
+    const script = [at(100, split), at(200, split), at(300, heal()), at(400, split)];
+    const { trace, events } = runTiny({ ...pingPong(0), script });
     const fell = events.findIndex(({ kind }) => kind === 'heal');
-    expect(spansOf(trace).partitions.map((one) => one.healed)).toEqual([fell, fell, -1]);
+    expect(computeSpans(trace).partitions.map((one) => one.healed)).toEqual([fell, fell, -1]);
   });
 
   it('timers last until they fire or are cancelled', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
-        const { trace } = watchTwice(tiny);
-        for (const { set, ended, name } of spansOf(trace).timers) {
+        const { trace } = runTinyTwice(tiny);
+        for (const { set, ended, name } of computeSpans(trace).timers) {
           expect(trace.kind(set)).toBe('timerSet');
           if (ended < 0) continue;
           const { cause, part, type } = trace.event(ended);

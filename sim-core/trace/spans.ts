@@ -5,13 +5,13 @@
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { OperationOutcome, TraceEvent } from './event.ts';
-import { Stretches, type Stretch } from './stretches.ts';
+import { IntervalReader, type StatusInterval } from './status-intervals.ts';
 import type { Trace } from './trace.ts';
 
-export type { Stretch } from './stretches.ts';
+export type { StatusInterval } from './status-intervals.ts';
 
 /** One copy of a message. */
-export interface Journey {
+export interface MessageSpan {
   /** Index of the send event. */
   readonly sent: number;
   /** The event at which this copy started: the send or the duplication. */
@@ -47,7 +47,7 @@ export interface Operation {
 }
 
 /** A partition, from its start event to its heal event. The latter is -1 if it never heals. */
-export interface WallSpan {
+export interface PartitionSpan {
   readonly started: number;
   readonly healed: number;
   readonly wall: Json;
@@ -66,36 +66,36 @@ export interface TimerSpan {
 }
 
 export interface Spans {
-  readonly messages: readonly Journey[];
+  readonly messages: readonly MessageSpan[];
   readonly operations: readonly Operation[];
-  readonly partitions: readonly WallSpan[];
+  readonly partitions: readonly PartitionSpan[];
   readonly timers: readonly TimerSpan[];
-  readonly intervals: readonly Stretch[];
+  readonly intervals: readonly StatusInterval[];
 }
 
 /** Computes all spans in one pass over the trace. */
-export function spansOf(trace: Trace): Spans {
-  const reader = new Reader(trace);
+export function computeSpans(trace: Trace): Spans {
+  const reader = new SpanReader(trace);
   for (let index = 0; index < trace.length; index++) reader.see(index);
   return reader.spans();
 }
 
 type Open<T> = { -readonly [K in keyof T]: T[K] };
 
-class Reader {
-  private readonly messages: Open<Journey>[] = [];
+class SpanReader {
+  private readonly messages: Open<MessageSpan>[] = [];
   /** Copies in flight, keyed by send event and copy number. */
-  private readonly underway = new Map<number | string, Open<Journey>>();
+  private readonly underway = new Map<number | string, Open<MessageSpan>>();
   private readonly operations: Open<Operation>[] = [];
   private readonly open = new Map<string, Open<Operation>>();
-  private readonly partitions: Open<WallSpan>[] = [];
-  private standing: Open<WallSpan>[] = [];
+  private readonly partitions: Open<PartitionSpan>[] = [];
+  private standing: Open<PartitionSpan>[] = [];
   private readonly timers: Open<TimerSpan>[] = [];
   private readonly armed = new Map<number, Open<TimerSpan>>();
-  private readonly intervals: Stretches;
+  private readonly intervals: IntervalReader;
 
   constructor(private readonly trace: Trace) {
-    this.intervals = new Stretches(trace);
+    this.intervals = new IntervalReader(trace);
   }
 
   see(index: number): void {
@@ -137,7 +137,7 @@ class Reader {
   }
 
   private setOut(sent: number, from: number, copy: number): void {
-    const journey: Open<Journey> = {
+    const span: Open<MessageSpan> = {
       sent,
       from,
       until: -1,
@@ -146,22 +146,22 @@ class Reader {
       copy,
       delays: [],
     };
-    this.messages.push(journey);
-    this.underway.set(copyKey(sent, copy), journey);
+    this.messages.push(span);
+    this.underway.set(copyKey(sent, copy), span);
   }
 
   private recordTransit(index: number): void {
     const key = copyKey(this.trace.cause(index), this.trace.copy(index));
-    const journey = this.underway.get(key);
-    if (!journey) return;
+    const span = this.underway.get(key);
+    if (!span) return;
     const kind = this.trace.kind(index);
     if (kind === 'delay') {
-      journey.delays = [...journey.delays, index];
+      span.delays = [...span.delays, index];
       return;
     }
-    journey.until = index;
-    journey.fate = kind === 'deliver' ? 'delivered' : 'lost';
-    journey.why = this.trace.why(index);
+    span.until = index;
+    span.fate = kind === 'deliver' ? 'delivered' : 'lost';
+    span.why = this.trace.why(index);
     this.underway.delete(key);
   }
 
@@ -200,7 +200,11 @@ class Reader {
   }
 
   private raise(index: number): void {
-    const wall: Open<WallSpan> = { started: index, healed: -1, wall: this.trace.event(index).data };
+    const wall: Open<PartitionSpan> = {
+      started: index,
+      healed: -1,
+      wall: this.trace.event(index).data,
+    };
     this.partitions.push(wall);
     this.standing.push(wall);
   }
@@ -208,9 +212,9 @@ class Reader {
   /** Heals the partition that the event names, or all partitions if it names none. */
   private heal(index: number): void {
     const { data, text } = this.trace.event(index);
-    const falls = ({ started }: WallSpan) =>
+    const isHealed = ({ started }: PartitionSpan) =>
       data === null || this.trace.event(started).text === text;
-    for (const wall of this.standing) if (falls(wall)) wall.healed = index;
+    for (const wall of this.standing) if (isHealed(wall)) wall.healed = index;
     this.standing = this.standing.filter(({ healed }) => healed < 0);
   }
 

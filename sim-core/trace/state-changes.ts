@@ -3,8 +3,8 @@ import { assert } from '../base/assert.ts';
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { NodeReading, PartReading } from '../kernel/recorder.ts';
-import { BETWEEN, type NodeInfo, type StateTable } from './columns.ts';
-import { NarrowColumn, words } from './growing.ts';
+import { FIELD_SEPARATOR, type NodeInfo, type StateTable } from './columns.ts';
+import { NarrowColumn, words } from './growable.ts';
 import type { Values } from './values.ts';
 
 /** A field of a node. */
@@ -124,7 +124,7 @@ export class StateChanges {
     for (const part of node.present) {
       if (part.seen === this.readings) continue;
       node.present.delete(part);
-      part.context = NOTHING;
+      part.context = EMPTY_CONTEXT;
       part.present = 0;
       for (const slot of [part.value, part.durable, ...part.fields.values()]) this.drop(slot);
     }
@@ -153,16 +153,16 @@ export class StateChanges {
   }
 
   private newPart({ lane, parts }: Node, name: string): Part {
-    const value = this.newSlot(lane, [name, 'value'].join(BETWEEN));
-    const durable = this.newSlot(lane, [name, 'durable'].join(BETWEEN));
-    const empty = { fields: new Map(), context: NOTHING, present: 0, seen: 0 };
+    const value = this.newSlot(lane, [name, 'value'].join(FIELD_SEPARATOR));
+    const durable = this.newSlot(lane, [name, 'durable'].join(FIELD_SEPARATOR));
+    const empty = { fields: new Map(), context: EMPTY_CONTEXT, present: 0, seen: 0 };
     const part: Part = { name, value, durable, ...empty };
     parts.set(name, part);
     return part;
   }
 
   private newField({ lane }: Node, part: Part, field: string): Slot {
-    const slot = this.newSlot(lane, [part.name, 'context', field].join(BETWEEN));
+    const slot = this.newSlot(lane, [part.name, 'context', field].join(FIELD_SEPARATOR));
     part.fields.set(field, slot);
     return slot;
   }
@@ -173,7 +173,7 @@ export class StateChanges {
   }
 }
 
-const NOTHING: PartReading['context'] = {};
+const EMPTY_CONTEXT: PartReading['context'] = {};
 
 function isSameList(a: Json | undefined, b: readonly string[]): boolean {
   return Array.isArray(a) && a.length === b.length && b.every((item, i) => item === a[i]);

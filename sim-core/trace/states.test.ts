@@ -2,18 +2,18 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { START } from '../base/time.ts';
-import { afterEdit, anyEdit, type EditedData } from '../testing/edits.ts';
+import { applyEdit, anyEdit, type EditedData } from '../testing/edits.ts';
 import { stateText } from '../testing/tiny.ts';
 import {
-  eventOf,
-  textOfState,
-  written,
-  type StateWritten,
-  type Written,
-} from '../testing/written.ts';
-import { sizeOf } from './columns.ts';
+  toTraceEvent,
+  formatState,
+  buildTrace,
+  type ScriptedState,
+  type ScriptedEvent,
+} from '../testing/scripted-trace.ts';
+import { getTraceSize } from './columns.ts';
 import { recordTrace } from './record.ts';
-import { chartChanges } from './states.ts';
+import { listMachineChanges } from './states.ts';
 import { openTrace, type Trace } from './trace.ts';
 
 const NODES = ['A', 'B'];
@@ -32,8 +32,8 @@ describe('the state of a node', () => {
   it('equals a plain copy at every event', () => {
     fc.assert(
       fc.property(fc.array(anyStep, { minLength: 1, maxLength: 120, size: 'max' }), (steps) => {
-        const events = told(steps);
-        const trace = written(NODES, events);
+        const events = toEvents(steps);
+        const trace = buildTrace(NODES, events);
         const wrong = events.flatMap((_, event) => NODES.filter((node) => !is(trace, node, event)));
         expect(wrong).toEqual([]);
 
@@ -42,7 +42,7 @@ describe('the state of a node', () => {
           const state = read.stateAt(NODES.indexOf(node), event);
           if (last < 0 || state === null) return last < 0 && state === null;
           const left = events[last]?.left;
-          return left !== undefined && stateText(state.parts, state.timers) === textOfState(left);
+          return left !== undefined && stateText(state.parts, state.timers) === formatState(left);
         }
       }),
       { numRuns: 60 },
@@ -53,7 +53,12 @@ describe('the state of a node', () => {
     const one = { parts: { raft: { context: { log: [1] } } } };
     const same = { parts: { raft: { context: { log: [1] } } } };
     const two = { parts: { raft: { context: { log: [1, 2] } } } };
-    const trace = written(NODES, [step('B', one), step('A', one), step('A', same), step('A', two)]);
+    const trace = buildTrace(NODES, [
+      step('B', one),
+      step('A', one),
+      step('A', same),
+      step('A', two),
+    ]);
     const steps = [0, 1, 2, 3].map((event) => trace.stateAt(0, event)?.step ?? null);
     expect(steps).toEqual([null, 1, 1, 3]);
   });
@@ -62,7 +67,7 @@ describe('the state of a node', () => {
     const both = { parts: { store: { context: {} }, 'watcher#7': { context: { key: 'x' } } } };
     const alone = { parts: { store: { context: {} } } };
     const dead = { parts: {} };
-    const trace = written(
+    const trace = buildTrace(
       NODES,
       [both, alone, dead, both].map((left) => step('A', left)),
     );
@@ -80,7 +85,7 @@ describe('the state of a node', () => {
         parts: parts.map((name) => ({ name, value: step, context: {}, durable: null })),
         timers: () => [],
       });
-    for (let index = 0; index < 8; index++) recorder.event(eventOf({ kind: 'note' }, index));
+    for (let index = 0; index < 8; index++) recorder.event(toTraceEvent({ kind: 'note' }, index));
     leave(1, 'a');
     leave(5, 'a', 'watcher#1');
     leave(3, 'a', 'watcher#1');
@@ -92,19 +97,19 @@ describe('the state of a node', () => {
   });
 
   it('lists timers by name', () => {
-    const trace = written(NODES, [step('A', { parts: {}, timers: ['raft/b', 'raft/a'] })]);
+    const trace = buildTrace(NODES, [step('A', { parts: {}, timers: ['raft/b', 'raft/a'] })]);
     expect(trace.stateAt(0, 0)?.timers).toEqual(['raft/a', 'raft/b']);
   });
 
   it('distinguishes fields whose names contain spaces', () => {
     const context = { 'next index': 1, 'next  index': 2, next: 3, ' ': 4, '': 5 };
-    const trace = written(NODES, [step('A', { parts: { raft: { context } } })]);
+    const trace = buildTrace(NODES, [step('A', { parts: { raft: { context } } })]);
     expect(trace.stateAt(0, 0)?.parts[0]?.context).toEqual(context);
   });
 
   it('is compact when five servers append to one log, in memory and on disk', () => {
     const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
-    const events: Written[] = [];
+    const events: ScriptedEvent[] = [];
     let log: readonly EditedData[] = [];
     for (let index = 0; index < 300; index++) {
       log = [...log, { term: 1, command: { key: 'x', value: index } }];
@@ -112,18 +117,18 @@ describe('the state of a node', () => {
       const left = { parts: { raft: { context: { currentTerm: 1, log: mine }, durable } } };
       for (const node of servers) events.push(step(node, left));
     }
-    const trace = written(servers, events);
+    const trace = buildTrace(servers, events);
     expect(trace.stateAt(4, events.length - 1)?.parts[0]?.durable).toEqual({ currentTerm: 1, log });
     // 18 bytes of columns, two changes of 9 bytes each, and a fifth of the new rows.
-    expect(sizeOf(trace.data) / trace.length).toBeLessThan(18 + 2 * 9 + 80);
+    expect(getTraceSize(trace.data) / trace.length).toBeLessThan(18 + 2 * 9 + 80);
   });
 });
 
 it('state machine changes are listed in step order, including removed parts', () => {
   const on = { parts: { a: { value: 'on', context: {} }, b: { value: { x: 'y' }, context: {} } } };
   const off = { parts: { a: { value: 'off', context: {} } } };
-  const trace = written(NODES, [step('A', on), step('B', off), step('A', off)]);
-  expect(chartChanges(trace.data)).toEqual([
+  const trace = buildTrace(NODES, [step('A', on), step('B', off), step('A', off)]);
+  expect(listMachineChanges(trace.data)).toEqual([
     { step: 0, lane: 0, part: 'a', field: '', value: 'on' },
     { step: 0, lane: 0, part: 'b', field: '', value: { x: 'y' } },
     { step: 1, lane: 1, part: 'a', field: '', value: 'off' },
@@ -132,15 +137,15 @@ it('state machine changes are listed in step order, including removed parts', ()
   ]);
 });
 
-function step(node: string, left: StateWritten): Written {
+function step(node: string, left: ScriptedState): ScriptedEvent {
   return { kind: 'step', node, left };
 }
 
-type Parts = StateWritten['parts'];
+type Parts = ScriptedState['parts'];
 
 /** Converts each step to an event with the resulting state of its node. */
-function told(steps: readonly Step[]): Written[] {
-  const nodes = new Map<string, Required<StateWritten>>();
+function toEvents(steps: readonly Step[]): ScriptedEvent[] {
+  const nodes = new Map<string, Required<ScriptedState>>();
   return steps.map((one) => {
     const before = nodes.get(one.node) ?? { parts: {}, timers: [] };
     const after = { parts: partsAfter(before.parts, one), timers: timersAfter(before.timers, one) };
@@ -159,7 +164,7 @@ function partsAfter(parts: Parts, { part: name, what, edit, pick }: Step): Parts
   return parts;
 
   function edited(context: EditedData): EditedData {
-    return afterEdit(context, edit);
+    return applyEdit(context, edit);
   }
 }
 

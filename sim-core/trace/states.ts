@@ -3,7 +3,7 @@
  * by binary search without replaying earlier changes.
  */
 import type { Json } from '../base/json.ts';
-import { BETWEEN, type StateTable, type TraceData } from './columns.ts';
+import { FIELD_SEPARATOR, type StateTable, type TraceData } from './columns.ts';
 import { openTexts } from './texts.ts';
 import { openValues } from './values.ts';
 
@@ -24,7 +24,7 @@ export interface PartSnapshot {
 }
 
 /** A change of a state machine's state or context. The value is null if the part was removed. */
-export interface ChartChange {
+export interface MachineChange {
   readonly step: number;
   readonly lane: number;
   readonly part: string;
@@ -38,15 +38,15 @@ export type StateAt = (lane: number, event: number) => NodeSnapshot | null;
 
 export function openStates(data: TraceData, valueOf: (ref: number) => Json): StateAt {
   const { states } = data;
-  const rows = bySlot(states);
+  const rows = sortBySlot(states);
   const lanes = data.nodes.map((): Slot[] => []);
   states.fields.forEach((name, number) => {
     // In a truncated trace, some fields have no changes yet.
     if (rows.starts[number] === rows.starts[number + 1]) return;
-    lanes[states.node[number] ?? 0]?.push(slotOf(name, number));
+    lanes[states.node[number] ?? 0]?.push(createSlot(name, number));
   });
   return (lane, event) => {
-    const state = new Gathered();
+    const state = new SnapshotBuilder();
     for (const slot of lanes[lane] ?? []) {
       if (slot.appears > event) break; // Slots are in order of first appearance.
       if (slot.gone <= event) state.left(slot.gone);
@@ -55,21 +55,21 @@ export function openStates(data: TraceData, valueOf: (ref: number) => Json): Sta
     return state.whole();
   };
 
-  function stepOf(place: number): number {
-    return states.step[rows.order[place] ?? 0] ?? 0;
+  function getStep(position: number): number {
+    return states.step[rows.order[position] ?? 0] ?? 0;
   }
 
-  function slotOf(name: string, number: number): Slot {
-    const { part, what, field } = nameOf(name);
+  function createSlot(name: string, number: number): Slot {
+    const { part, what, field } = parseSlotName(name);
     const [from, until] = [rows.starts[number] ?? 0, rows.starts[number + 1] ?? 0];
     const isGone = states.value[rows.order[until - 1] ?? 0] === 0;
-    const gone = isGone ? stepOf(until - 1) : data.length;
-    return { part, what, field, from, until, appears: stepOf(from), gone };
+    const gone = isGone ? getStep(until - 1) : data.length;
+    return { part, what, field, from, until, appears: getStep(from), gone };
   }
 
-  function add(state: Gathered, slot: Slot, place: number): void {
-    const ref = states.value[rows.order[place] ?? 0] ?? 0;
-    state.left(stepOf(place));
+  function add(state: SnapshotBuilder, slot: Slot, position: number): void {
+    const ref = states.value[rows.order[position] ?? 0] ?? 0;
+    state.left(getStep(position));
     if (ref !== 0) state.add(slot, valueOf(ref));
   }
 
@@ -79,7 +79,7 @@ export function openStates(data: TraceData, valueOf: (ref: number) => Json): Sta
     let high = until;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (stepOf(middle) <= event) low = middle + 1;
+      if (getStep(middle) <= event) low = middle + 1;
       else high = middle;
     }
     return low - 1;
@@ -90,14 +90,14 @@ export function openStates(data: TraceData, valueOf: (ref: number) => Json): Sta
  * Lists every state change of every state machine, in step order.
  * @param fields context fields whose changes are included too
  */
-export function chartChanges(
+export function listMachineChanges(
   data: TraceData,
   fields: ReadonlySet<string> = new Set(),
-): ChartChange[] {
+): MachineChange[] {
   const { states } = data;
   const valueOf = openValues(data, openTexts(data.texts));
-  const names = states.fields.map(nameOf);
-  const changes: ChartChange[] = [];
+  const names = states.fields.map(parseSlotName);
+  const changes: MachineChange[] = [];
   states.slot.forEach((slot, row) => {
     const { part = '', what, field = '' } = names[slot] ?? {};
     if (what !== 'value' && !(what === 'context' && fields.has(field))) return;
@@ -131,23 +131,23 @@ interface Slot extends FieldName {
  * Parses a slot name: `timers`, a part with `value` or `durable`, or a part with `context` and a
  * field.
  */
-export function nameOf(name: string): FieldName {
+export function parseSlotName(name: string): FieldName {
   if (name === 'timers') return { part: '', what: name, field: '' };
-  const [part = '', what = '', ...field] = name.split(BETWEEN);
-  return { part, what, field: field.join(BETWEEN) };
+  const [part = '', what = '', ...field] = name.split(FIELD_SEPARATOR);
+  return { part, what, field: field.join(FIELD_SEPARATOR) };
 }
 
 /** Sorts the rows by slot, keeping their order. Slot s begins at position `starts[s]`. */
-function bySlot({ slot, fields }: StateTable) {
+function sortBySlot({ slot, fields }: StateTable) {
   const starts = new Uint32Array(fields.length + 1);
   slot.forEach((one) => (starts[one + 1] = (starts[one + 1] ?? 0) + 1));
   for (let i = 0; i < fields.length; i++) starts[i + 1] = (starts[i + 1] ?? 0) + (starts[i] ?? 0);
   const free = starts.slice();
   const order = new Uint32Array(slot.length);
   slot.forEach((one, row) => {
-    const place = free[one] ?? 0;
-    order[place] = row;
-    free[one] = place + 1;
+    const position = free[one] ?? 0;
+    order[position] = row;
+    free[one] = position + 1;
   });
   return { order, starts };
 }
@@ -160,7 +160,7 @@ interface OpenPart {
 }
 
 /** Assembles a node state field by field. */
-class Gathered {
+class SnapshotBuilder {
   private step = -1;
   private timers: readonly string[] = [];
   private readonly parts = new Map<string, OpenPart>();

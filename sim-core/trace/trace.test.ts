@@ -1,23 +1,23 @@
 /** Recorded events, states and snapshots, read back and compared with plain lists. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { canonical, type Loose } from '../base/json.ts';
+import { canonical, type LooseJson } from '../base/json.ts';
 import type { TraceEvent } from '../kernel/event.ts';
 import { defineNode } from '../kernel/part.ts';
 import { anyGossip } from '../testing/gossip.ts';
 import { pingPong } from '../testing/ping-pong.ts';
-import { stateText, watch, type Left, type Watched } from '../testing/tiny.ts';
-import { watchTwice } from '../testing/twice.ts';
-import { buffersOf, sizeOf } from './columns.ts';
+import { stateText, runTiny, type StateSnapshot, type ObservedRun } from '../testing/tiny.ts';
+import { runTinyTwice } from '../testing/twice.ts';
+import { getBuffers, getTraceSize } from './columns.ts';
 import { openMoments } from './moment.ts';
-import { spansOf, type Journey } from './spans.ts';
+import { computeSpans, type MessageSpan } from './spans.ts';
 import { openTrace } from './trace.ts';
 
 describe('a trace', () => {
   it('returns every event as it was recorded', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
-        const { trace, events } = watchTwice(tiny);
+        const { trace, events } = runTinyTwice(tiny);
         const read = Array.from({ length: trace.length }, (_, index) => trace.event(index));
         expect(canonical(read.map(fieldsOf))).toBe(canonical(events.map(fieldsOf)));
       }),
@@ -26,7 +26,7 @@ describe('a trace', () => {
   });
 
   it('reads single columns without decoding the event', () => {
-    const { trace, events } = watch(pingPong(40));
+    const { trace, events } = runTiny(pingPong(40));
     const lanes = trace.nodes.map(({ name }) => name);
     for (const event of events) {
       const { index } = event;
@@ -42,7 +42,7 @@ describe('a trace', () => {
   it('returns each step’s resulting state until the next step', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
-        const run = watchTwice(tiny);
+        const run = runTinyTwice(tiny);
         for (const lane of run.trace.nodes.keys()) {
           const wrong = run.events.filter(({ index }) => !isRight(run, lane, index));
           expect(wrong).toEqual([]);
@@ -53,7 +53,7 @@ describe('a trace', () => {
   });
 
   it('returns the state before and after each of hundreds of steps', () => {
-    const run = watch(pingPong(150));
+    const run = runTiny(pingPong(150));
     const own = run.states.filter(({ node }) => node === 'A');
     expect(own.length).toBeGreaterThan(128);
     for (const { step } of own) {
@@ -62,7 +62,7 @@ describe('a trace', () => {
   });
 
   it('has no state before a node starts, and throws for an index out of range', () => {
-    const { trace } = watch(pingPong(3));
+    const { trace } = runTiny(pingPong(3));
     expect(trace.stateAt(1, 0)).toBeNull();
     for (const index of [-1, trace.length, 0.5 + trace.length]) {
       expect(() => trace.event(index)).toThrow(RangeError);
@@ -70,7 +70,7 @@ describe('a trace', () => {
   });
 
   it('finds the last event at or before a time', () => {
-    const { trace, events } = watch(pingPong(20));
+    const { trace, events } = runTiny(pingPong(20));
     for (const time of [-1, 0, 1, 999, 1000, 1001, 7500, 1e9]) {
       const last = events.filter((event) => event.at <= time).length - 1;
       expect(trace.lastBefore(time)).toBe(last);
@@ -78,17 +78,17 @@ describe('a trace', () => {
   });
 
   it('reads the same after its buffers are transferred', () => {
-    const { trace } = watch(pingPong(20));
+    const { trace } = runTiny(pingPong(20));
     const copy = structuredClone(trace.data);
-    const moved = structuredClone(copy, { transfer: buffersOf(copy) as ArrayBuffer[] });
+    const moved = structuredClone(copy, { transfer: getBuffers(copy) as ArrayBuffer[] });
     const there = openTrace(moved);
     expect(there.event(30)).toEqual(trace.event(30));
     expect(there.stateAt(0, 30)).toEqual(trace.stateAt(0, 30));
-    expect(sizeOf(moved)).toBe(sizeOf(trace.data));
+    expect(getTraceSize(moved)).toBe(getTraceSize(trace.data));
   });
 
   it('of a node without parts can be read', () => {
-    const { trace } = watch({ nodes: [defineNode('A', 'all', [])] });
+    const { trace } = runTiny({ nodes: [defineNode('A', 'all', [])] });
     expect(trace.length).toBe(1);
     expect(trace.stateAt(0, 0)).toBeNull();
     expect(trace.lastBefore(5)).toBe(0);
@@ -98,16 +98,16 @@ describe('a trace', () => {
 describe('the snapshot at an event', () => {
   it('agrees with a direct count of the events', () => {
     fc.assert(
-      fc.property(anyGossip(2), fc.nat(), (tiny, luck) => {
-        const run = watchTwice(tiny);
-        const moments = openMoments(run.trace, spansOf(run.trace));
-        for (const event of [luck % run.events.length, run.events.length - 1]) {
+      fc.property(anyGossip(2), fc.nat(), (tiny, pick) => {
+        const run = runTinyTwice(tiny);
+        const moments = openMoments(run.trace, computeSpans(run.trace));
+        for (const event of [pick % run.events.length, run.events.length - 1]) {
           const moment = moments(event);
-          expect(moment.underway.map(nameOf).toSorted()).toEqual(underwayAt(run, event));
+          expect(moment.underway.map(nameOf).toSorted()).toEqual(listInFlight(run, event));
           expect(moment.operations.length).toBe(balance(run, event, ['begin'], ['end']));
           const over = ['timerFired', 'timerCancelled'];
           expect(moment.timers.length).toBe(balance(run, event, ['timerSet'], over));
-          expect(moment.partitions.length).toBe(wallsAt(run, event));
+          expect(moment.partitions.length).toBe(countPartitions(run, event));
           expect(moment.nodes.map(({ state }) => state?.step ?? -1)).toEqual(
             run.trace.nodes.map((_, lane) => run.trace.stateAt(lane, event)?.step ?? -1),
           );
@@ -118,38 +118,42 @@ describe('the snapshot at an event', () => {
   });
 
   it('is correct on both sides of a 512-event block boundary', () => {
-    const run = watch(pingPong(300));
-    const moments = openMoments(run.trace, spansOf(run.trace));
+    const run = runTiny(pingPong(300));
+    const moments = openMoments(run.trace, computeSpans(run.trace));
     for (const event of [0, 510, 511, 512, 513, 1023, 1024, run.trace.length - 1]) {
-      expect(moments(event).underway.map(nameOf)).toEqual(underwayAt(run, event));
+      expect(moments(event).underway.map(nameOf)).toEqual(listInFlight(run, event));
     }
   });
 });
 
-function fieldsOf(event: TraceEvent): Loose {
+function fieldsOf(event: TraceEvent): LooseJson {
   return { ...event };
 }
 
-function isRight(run: Watched, lane: number, event: number): boolean {
+function isRight(run: ObservedRun, lane: number, event: number): boolean {
   return (stateOf(run, lane, event) ?? '') === (leftAt(run, lane, event)?.text ?? '');
 }
 
-function stateOf({ trace }: Watched, lane: number, event: number): string | null {
+function stateOf({ trace }: ObservedRun, lane: number, event: number): string | null {
   const state = trace.stateAt(lane, event);
   return state && stateText(state.parts, state.timers);
 }
 
-function leftAt({ trace, states }: Watched, lane: number, event: number): Left | undefined {
+function leftAt(
+  { trace, states }: ObservedRun,
+  lane: number,
+  event: number,
+): StateSnapshot | undefined {
   const name = trace.nodes[lane]?.name;
   return states.findLast(({ node, step }) => node === name && step <= event);
 }
 
-function nameOf({ sent, copy }: Journey): string {
+function nameOf({ sent, copy }: MessageSpan): string {
   return `${sent}~${copy}`;
 }
 
 /** Lists the copies sent or duplicated by this event that are not yet delivered or lost. */
-function underwayAt({ events }: Watched, event: number): string[] {
+function listInFlight({ events }: ObservedRun, event: number): string[] {
   const left = new Set<string>();
   for (const { kind, index, cause, copy } of events.slice(0, event + 1)) {
     if (kind === 'send') left.add(`${index}~0`);
@@ -159,13 +163,13 @@ function underwayAt({ events }: Watched, event: number): string[] {
   return [...left].toSorted();
 }
 
-function balance(run: Watched, event: number, opens: string[], closes: string[]): number {
+function balance(run: ObservedRun, event: number, opens: string[], closes: string[]): number {
   const until = run.events.slice(0, event + 1);
   const count = (kinds: string[]) => until.filter(({ kind }) => kinds.includes(kind)).length;
   return count(opens) - count(closes);
 }
 
-function wallsAt({ events }: Watched, event: number): number {
+function countPartitions({ events }: ObservedRun, event: number): number {
   const until = events.slice(0, event + 1);
   const healed = until.findLastIndex(({ kind }) => kind === 'heal');
   return until.slice(healed + 1).filter(({ kind }) => kind === 'partition').length;

@@ -1,11 +1,11 @@
 /** Trace reader. Gives random access to events and node states without replaying the run. */
 import type { NodeId } from '../base/names.ts';
-import { parsePlace } from './places.ts';
+import { parseLocation } from './locations.ts';
 import type { Instant } from '../base/time.ts';
-import type { Narrow, NodeInfo, TraceData } from './columns.ts';
+import type { NarrowArray, NodeInfo, TraceData } from './columns.ts';
 import { openDetails } from './details.ts';
 import { EVENT_KINDS, type EventKind, type TraceEvent } from './event.ts';
-import { displayEvent, type Said } from './plain-words.ts';
+import { displayEvent, type DisplayMessage } from './display-message.ts';
 import { openStates, type StateAt } from './states.ts';
 import { openTexts } from './texts.ts';
 import { openValues } from './values.ts';
@@ -13,8 +13,8 @@ import { openValues } from './values.ts';
 export type { NodeSnapshot, PartSnapshot } from './states.ts';
 
 /** An event, with the display form of its message if the trace has a guide. */
-export interface ToldEvent extends TraceEvent {
-  readonly said?: Said;
+export interface DisplayEvent extends TraceEvent {
+  readonly said?: DisplayMessage;
   /** If the node's threads have separate lanes: the event's own thread and the peer thread. */
   readonly threads?: { readonly own: string; readonly other: string };
 }
@@ -26,7 +26,7 @@ export interface Trace {
   /** Nodes in lane order. A node's lane is its index. */
   readonly nodes: readonly NodeInfo[];
   /** Returns the full event. Throws if the index is out of range. */
-  event(index: number): ToldEvent;
+  event(index: number): DisplayEvent;
   kind(index: number): EventKind;
   at(index: number): Instant;
   cause(index: number): number;
@@ -47,20 +47,20 @@ export interface Trace {
 export function openTrace(data: TraceData): Trace {
   const lanes = new Map<NodeId, number>(data.nodes.map(({ name }, lane) => [name, lane]));
   const places = data.places.map((place) => {
-    const { node, part } = parsePlace(place);
+    const { node, part } = parseLocation(place);
     return { node, part, lane: lanes.get(node) ?? -1 };
   });
   const text = openTexts(data.texts);
   const details = openDetails(data, text);
-  const placeOf = (column: Narrow, index: number) => places[column[index] ?? 0] ?? NOWHERE;
+  const getLocation = (column: NarrowArray, index: number) => places[column[index] ?? 0] ?? NOWHERE;
   const kind = (index: number): EventKind => EVENT_KINDS[data.kind[index] ?? 0] ?? 'note';
   const detail = (index: number) => data.detail[index] ?? 0;
   const words = data.guide?.words;
   const unfolded = data.nodes.map(({ group }) => data.guide?.unfolds?.includes(group) ?? false);
   /** The peer of a call between threads is the calling thread. */
-  const threadsOf = ({ node, part, peer, peerPart, cause }: TraceEvent, lane: number) => {
+  const getThreads = ({ node, part, peer, peerPart, cause }: TraceEvent, lane: number) => {
     if (part === '' || !unfolded[lane]) return {};
-    const caller = placeOf(data.place, cause).part;
+    const caller = getLocation(data.place, cause).part;
     return { threads: { own: part, other: peer === node ? peerPart || caller : '' } };
   };
   return {
@@ -71,16 +71,16 @@ export function openTrace(data: TraceData): Trace {
     kind,
     at: (index) => (data.at[index] ?? 0) as Instant,
     cause: (index) => data.cause[index] ?? -1,
-    lane: (index) => placeOf(data.place, index).lane,
-    peerLane: (index) => placeOf(data.peer, index).lane,
+    lane: (index) => getLocation(data.place, index).lane,
+    peerLane: (index) => getLocation(data.peer, index).lane,
     type: (index) => data.types[data.type[index] ?? 0] ?? '',
     copy: (index) => details.copy(detail(index)),
     why: (index) => details.why(detail(index)),
     requestNumber: (index) => details.requestNumber(detail(index)),
     event(index) {
       if (!(index >= 0 && index < data.length)) throw new RangeError(`no event ${index}`);
-      const { node, part, lane } = placeOf(data.place, index);
-      const peer = placeOf(data.peer, index);
+      const { node, part, lane } = getLocation(data.place, index);
+      const peer = getLocation(data.peer, index);
       const event: TraceEvent = {
         index,
         at: (data.at[index] ?? 0) as Instant,
@@ -94,8 +94,8 @@ export function openTrace(data: TraceData): Trace {
         n: data.n[index] ?? 0,
         ...details.all(detail(index), kind(index)),
       };
-      const told = words ? { ...event, said: displayEvent(event, words) } : event;
-      return { ...told, ...threadsOf(event, lane) };
+      const displayed = words ? { ...event, said: displayEvent(event, words) } : event;
+      return { ...displayed, ...getThreads(event, lane) };
     },
     stateAt: openStates(data, openValues(data, text)),
     lastBefore: (at) => upperBound(data.at, data.length, at) - 1,

@@ -5,7 +5,7 @@ import { at as atTime } from '../base/time.ts';
 import { at } from '../kernel/script.ts';
 import { heal, partition } from '../network/faults.ts';
 import { gossips } from '../testing/gossip.ts';
-import { watch } from '../testing/tiny.ts';
+import { runTiny } from '../testing/tiny.ts';
 import { recordTrace } from './record.ts';
 import { openTrace } from './trace.ts';
 import { transcript } from './transcript.ts';
@@ -19,7 +19,12 @@ it.each([
 });
 
 it('has a line for every kind of event', async () => {
-  const events = EVENT_KINDS.map((kind, index) => ({ ...NOTHING, kind, index, ...SAID[kind] }));
+  const events = EVENT_KINDS.map((kind, index) => ({
+    ...EMPTY_EVENT,
+    kind,
+    index,
+    ...SAMPLES[kind],
+  }));
   const recorder = recordTrace([{ name: 'S1', group: '', parts: ['raft'], threads: [''] }]);
   for (const event of events) {
     recorder.event({ ...event, text: event.data === null ? '' : JSON.stringify(event.data) });
@@ -30,7 +35,7 @@ it('has a line for every kind of event', async () => {
   await expect(text).toMatchFileSnapshot('testdata/every-kind.txt');
 });
 
-const NOTHING: TraceEvent = {
+const EMPTY_EVENT: TraceEvent = {
   index: 0,
   at: atTime(0),
   kind: 'note',
@@ -53,7 +58,7 @@ const MESSAGE = { ...PEER, type: 'vote', data: { term: 1 } };
 const NETWORK = { node: '', part: '' };
 
 /** Sample fields for the event kinds that need them. */
-const SAID: { readonly [Kind in TraceEvent['kind']]?: Partial<TraceEvent> } = {
+const SAMPLES: { readonly [Kind in TraceEvent['kind']]?: Partial<TraceEvent> } = {
   crash: { data: { after: { part: 'raft', effect: 'persist', n: 0 }, unsynced: 'torn' } },
   take: { type: 'vote', data: { micros: 5 } },
   step: { type: 'vote' },
@@ -88,7 +93,7 @@ const SAID: { readonly [Kind in TraceEvent['kind']]?: Partial<TraceEvent> } = {
 
 /** A run of two gossiping nodes with many kinds of fault. */
 function eventful() {
-  return watch({
+  return runTiny({
     nodes: gossips(['A', 'B'], 2),
     network: {
       links: 'unordered',

@@ -9,7 +9,7 @@ import type { EventKind, TraceEvent } from './event.ts';
 import type { NodeSnapshot, Trace } from './trace.ts';
 
 /** Event kinds that are omitted by default, because they repeat the previous line. */
-const LEFT_OUT: ReadonlySet<EventKind> = new Set<EventKind>([
+const BOOKKEEPING: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['step', 'start', 'persist', 'timerSet', 'timerCancelled', 'call'] as const),
   ...(['take', 'synced', 'blocked', 'unblocked'] as const),
 ]);
@@ -24,9 +24,9 @@ export function transcript(trace: Trace, { all = false }: TranscriptOptions = {}
   const width = nameWidth(trace);
   for (let index = 0; index < trace.length; index++) {
     const event = trace.event(index);
-    const changed = event.kind === 'step' ? changedBy(trace, index) : '';
-    if (!all && LEFT_OUT.has(event.kind) && changed === '') continue;
-    lines.push(line(event, width, changed).trimEnd());
+    const changed = event.kind === 'step' ? formatChanges(trace, index) : '';
+    if (!all && BOOKKEEPING.has(event.kind) && changed === '') continue;
+    lines.push(formatLine(event, width, changed).trimEnd());
   }
   return lines.join('\n');
 }
@@ -34,25 +34,25 @@ export function transcript(trace: Trace, { all = false }: TranscriptOptions = {}
 /** Formats one event as it appears in a full transcript. */
 export function printEvent(trace: Trace, index: number): string {
   const event = trace.event(index);
-  const changed = event.kind === 'step' ? changedBy(trace, index) : '';
-  return line(event, nameWidth(trace), changed).trimEnd();
+  const changed = event.kind === 'step' ? formatChanges(trace, index) : '';
+  return formatLine(event, nameWidth(trace), changed).trimEnd();
 }
 
 function nameWidth({ nodes }: Trace): number {
   return Math.max(...nodes.map(({ name }) => name.length), 1);
 }
 
-function line(event: TraceEvent, width: number, changed: string): string {
-  const time = inMillis3(event.at).padStart(10);
-  return `${time}  ${who(event).padEnd(2 * width + 4)}  ${what(event)}${changed}`;
+function formatLine(event: TraceEvent, width: number, changed: string): string {
+  const time = formatMillis(event.at).padStart(10);
+  return `${time}  ${formatNodes(event).padEnd(2 * width + 4)}  ${what(event)}${changed}`;
 }
 
-function inMillis3(micros: number): string {
+function formatMillis(micros: number): string {
   const whole = Math.floor(micros / 1000);
   return `${whole}.${String(micros - whole * 1000).padStart(3, '0')}`;
 }
 
-function who({ kind, node, peer }: TraceEvent): string {
+function formatNodes({ kind, node, peer }: TraceEvent): string {
   if (kind === 'send') return `${node} -> ${peer}`;
   if (kind === 'linkDown' || kind === 'linkUp') return `${node} -- ${peer}`;
   // For events within one node, the description names the called or opened part.
@@ -61,19 +61,19 @@ function who({ kind, node, peer }: TraceEvent): string {
 
 function what(event: TraceEvent): string {
   const { type, part, copy } = event;
-  const twin = copy === 0 ? '' : ` (copy ${copy})`;
-  return WORDS[event.kind]({ ...event, what: `${type}${twin}`, where: part }).trimEnd();
+  const copyLabel = copy === 0 ? '' : ` (copy ${copy})`;
+  return FORMATTERS[event.kind]({ ...event, what: `${type}${copyLabel}`, where: part }).trimEnd();
 }
 
 /** An event with its full message name and its part. */
-interface Told extends TraceEvent {
+interface LabelledEvent extends TraceEvent {
   readonly what: string;
   readonly where: string;
 }
 
-const WORDS: Readonly<Record<EventKind, (event: Told) => string>> = {
+const FORMATTERS: Readonly<Record<EventKind, (event: LabelledEvent) => string>> = {
   start: () => 'start',
-  crash: ({ data }) => `✕ ${crashWords(data)}`,
+  crash: ({ data }) => `✕ ${formatCrash(data)}`,
   restart: ({ data }) => `↻ restart${data === null ? '' : ', disk empty'}`,
   pause: () => '‖ pause',
   resume: () => '▸ resume',
@@ -93,7 +93,7 @@ const WORDS: Readonly<Record<EventKind, (event: Told) => string>> = {
   synced: ({ where }) => `${where}: synced`,
   open: ({ peerPart, text }) => `${peerPart}: opened ${text}`,
   close: ({ peerPart }) => `${peerPart}: closed`,
-  begin: ({ type, data }) => `[ ${type} ${argsOf(data)}`,
+  begin: ({ type, data }) => `[ ${type} ${formatArgs(data)}`,
   end: ({ type, why, text }) => `] ${type} ${why} ${text === '{}' ? '' : text}`,
   fact: ({ type, text }) => `: ${type} ${text}`,
   note: ({ data }) => `# ${String(data)}`,
@@ -113,7 +113,7 @@ const WORDS: Readonly<Record<EventKind, (event: Told) => string>> = {
 };
 
 /** Describes a crash, including a mid-step crash point or torn writes. */
-function crashWords(data: Json): string {
+function formatCrash(data: Json): string {
   const { after, exit, unsynced } = (data ?? {}) as {
     readonly after?: Json;
     readonly exit?: number;
@@ -124,22 +124,22 @@ function crashWords(data: Json): string {
   return `crash${after === undefined ? '' : ` after ${canonical(after)}`}${torn}`;
 }
 
-function argsOf(data: Json): string {
+function formatArgs(data: Json): string {
   const { args } = data as { readonly args: Json };
   return canonical(args);
 }
 
 /** Formats the fields that a step changed. */
-function changedBy(trace: Trace, step: number): string {
+function formatChanges(trace: Trace, step: number): string {
   const lane = trace.lane(step);
   const after = trace.stateAt(lane, step);
   if (after?.step !== step) return '';
-  const before = fieldsOf(trace.stateAt(lane, step - 1));
-  const changed = [...fieldsOf(after)].filter(([name, text]) => before.get(name) !== text);
+  const before = flattenState(trace.stateAt(lane, step - 1));
+  const changed = [...flattenState(after)].filter(([name, text]) => before.get(name) !== text);
   return changed.map(([name, text]) => ` ${name}=${text}`).join('');
 }
 
-function fieldsOf(state: NodeSnapshot | null): Map<string, string> {
+function flattenState(state: NodeSnapshot | null): Map<string, string> {
   const fields = new Map<string, string>();
   for (const { name, value, context } of state?.parts ?? []) {
     fields.set(name, canonical(value));

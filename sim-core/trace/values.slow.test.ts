@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical, type Json } from '../base/json.ts';
-import { anyEdits, edited } from '../testing/edits.ts';
-import { Texts } from './growing.ts';
+import { anyEdits, applyEdits } from '../testing/edits.ts';
+import { Texts } from './growable.ts';
 import { openTexts } from './texts.ts';
 import { openValues, Values } from './values.ts';
 
@@ -11,7 +11,7 @@ describe('values', () => {
   it('round-trip through any sequence of edits', () => {
     fc.assert(
       fc.property(anyEdits(60), (edits) => {
-        const stages = edited(edits);
+        const stages = applyEdits(edits);
         const { refs, read } = stored(stages);
         expect(refs.map((ref) => canonical(read(ref)))).toEqual(stages.map(canonical));
       }),
@@ -22,7 +22,7 @@ describe('values', () => {
   it('have the same reference exactly if they are equal, however they were built', () => {
     fc.assert(
       fc.property(anyEdits(40), (edits) => {
-        const stages = edited(edits);
+        const stages = applyEdits(edits);
         const copies = stages.map(rebuilt);
         const { refs } = stored([...stages, ...copies]);
         const texts = [...stages, ...copies].map(canonical);

@@ -14,7 +14,7 @@
 import { canonical, type Json } from '../base/json.ts';
 import { compareNames } from '../base/names.ts';
 import type { TraceData, ValueTable } from './columns.ts';
-import { words, type Texts } from './growing.ts';
+import { words, type Texts } from './growable.ts';
 import { boundedCache } from './bounded-cache.ts';
 import type { ReadText } from './texts.ts';
 
@@ -38,7 +38,7 @@ interface Spread {
   readonly values: List;
 }
 
-const NOTHING: List = [];
+const EMPTY_LIST: List = [];
 
 /**
  * Interns values. They must be immutable, because an object that was seen before is not read again.
@@ -81,7 +81,7 @@ export class Values {
     const chunks: number[] = [];
     const known = this.chunks.get(before);
     for (let from = 0; from < items.length; from += WIDTH) {
-      const same = known && isSameStretch(items, before, from);
+      const same = known && isSameChunk(items, before, from);
       chunks.push((same && known[from / WIDTH]) || this.items(items, before, from));
     }
     this.chunks.set(items, chunks);
@@ -90,10 +90,10 @@ export class Values {
 
   /** Interns the row of up to `WIDTH` items that starts at `from`. */
   private items(items: List, before: List, from: number): number {
-    const stretch = items.slice(from, from + WIDTH);
+    const chunk = items.slice(from, from + WIDTH);
     return this.row(
       LIST,
-      stretch.map((item, i) => this.ref(item ?? null, before[from + i])),
+      chunk.map((item, i) => this.ref(item ?? null, before[from + i])),
     );
   }
 
@@ -107,7 +107,7 @@ export class Values {
   }
 
   private object(fields: Fields, before: Json | undefined): number {
-    const spread = spreadOf(fields);
+    const spread = toSpread(fields);
     const old = this.spreadBefore(before, spread.keys);
     if (spread.keys.length > WIDTH) this.spreads.set(fields, spread);
     const keys = this.list(spread.keys, old.keys);
@@ -132,17 +132,17 @@ export class Values {
   }
 }
 
-const NO_FIELDS: Spread = { keys: [], values: NOTHING };
+const NO_FIELDS: Spread = { keys: [], values: EMPTY_LIST };
 
 /** Omits fields that are `undefined`, as canonical JSON does. */
-function spreadOf(fields: Fields): Spread {
+function toSpread(fields: Fields): Spread {
   const keys = Object.keys(fields).filter((key) => fields[key] !== undefined);
   keys.sort(compareNames);
   return { keys, values: keys.map((key) => fields[key] ?? null) };
 }
 
 /** True if both lists have the same items in the row that starts at `from`. */
-function isSameStretch(items: List, before: List, from: number): boolean {
+function isSameChunk(items: List, before: List, from: number): boolean {
   const until = Math.min(from + WIDTH, items.length);
   if (until !== Math.min(from + WIDTH, before.length)) return false;
   for (let i = from; i < until; i++) if (items[i] !== before[i]) return false;
@@ -150,7 +150,7 @@ function isSameStretch(items: List, before: List, from: number): boolean {
 }
 
 function listOr(value: Json | undefined): List {
-  return typeof value === 'object' && value !== null && isList(value) ? value : NOTHING;
+  return typeof value === 'object' && value !== null && isList(value) ? value : EMPTY_LIST;
 }
 
 function isList(value: object): value is List {

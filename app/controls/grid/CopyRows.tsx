@@ -3,7 +3,7 @@
  * are selected.
  */
 import { useState, type ClipboardEvent } from 'react';
-import { count as counted } from '../../../sim-core/base/numbers-in-words.ts';
+import { count as counted } from '../../../sim-core/base/format.ts';
 import { spreadsheetCell } from '../../../sim-core/base/spreadsheet.ts';
 import { copyText } from '../../page/clipboard.ts';
 import { CopyIcon } from '../icons.tsx';
@@ -12,7 +12,7 @@ import type { RowRange } from './rows.ts';
 import styles from './grid.module.css';
 import controls from '../../style/controls.module.css';
 
-export interface Copied {
+export interface CopyState {
   /** Status message about the last copy, or '' before the first. */
   readonly status: string;
   readonly copy: (range: RowRange) => Promise<void>;
@@ -20,25 +20,25 @@ export interface Copied {
 }
 
 /** Copying more rows would freeze the page and overwhelm a text editor. */
-const MOST = 100_000;
+const MAX_ROWS = 100_000;
 
-export function useCopied(props: GridProps): Copied {
-  const [told, setTold] = useState('');
+export function useCopyRows(props: GridProps): CopyState {
+  const [status, setStatus] = useState('');
   const copy = async (range: RowRange) => {
-    const done = await copyText(tabbed(props, range));
-    setTold(done ? copiedWords(range) : 'The browser blocked clipboard access.');
+    const done = await copyText(toTsv(props, range));
+    setStatus(done ? describeCopy(range) : 'The browser blocked clipboard access.');
   };
   /** A text selection takes precedence over selected rows. */
   const copyEvent = (event: ClipboardEvent, range: RowRange) => {
     if (range.first < 0 || getSelection()?.isCollapsed === false) return;
-    event.clipboardData.setData('text/plain', tabbed(props, range));
+    event.clipboardData.setData('text/plain', toTsv(props, range));
     event.preventDefault();
-    setTold(copiedWords(range));
+    setStatus(describeCopy(range));
   };
-  return { status: told, copy, copyEvent };
+  return { status, copy, copyEvent };
 }
 
-export interface CopyRowsProps extends Copied {
+export interface CopyRowsProps extends CopyState {
   readonly count: number;
   readonly range: RowRange | null;
 }
@@ -64,12 +64,13 @@ export function CopyRows({ status, copy, count, range }: CopyRowsProps) {
 }
 
 /** Formats rows as tab-separated text with a header line. */
-function tabbed(
+function toTsv(
   { columns, text }: Pick<GridProps, 'columns' | 'text'>,
   { first, last }: RowRange,
 ): string {
   const lines = [columns.map(({ title }) => title)];
-  for (let row = first; row <= Math.min(last, first + MOST - 1); row++) lines.push([...text(row)]);
+  for (let row = first; row <= Math.min(last, first + MAX_ROWS - 1); row++)
+    lines.push([...text(row)]);
   return lines.map((cells) => cells.map(toCell).join('\t')).join('\n');
 }
 
@@ -78,8 +79,8 @@ function toCell(text: string): string {
   return spreadsheetCell(text.replaceAll(/[\t\r\n]+/g, ' '), '\t', { keepsNumbers: true });
 }
 
-function copiedWords({ first, last }: RowRange): string {
+function describeCopy({ first, last }: RowRange): string {
   const rows = last - first + 1;
-  if (rows > MOST) return `Copied the first ${MOST} rows.`;
+  if (rows > MAX_ROWS) return `Copied the first ${MAX_ROWS} rows.`;
   return `Copied ${counted(rows, 'row')}.`;
 }

@@ -5,24 +5,24 @@
  */
 import { useId, useLayoutEffect, useRef, useState } from 'react';
 import { useSize } from '../../page/use-size.ts';
-import { CopyRows, useCopied } from './CopyRows.tsx';
-import { pointAt, type GridProps } from './grid-props.ts';
+import { CopyRows, useCopyRows } from './CopyRows.tsx';
+import { gridElementId, type GridProps } from './grid-props.ts';
 import { GridHead } from './GridHead.tsx';
 import { GridRows } from './GridRows.tsx';
-import { pressInGrid, useWalk, widestRange } from './walk.ts';
+import { handleGridKey, useGridNavigation, selectedRange } from './navigation.ts';
 import { ROW, ROW_OF_TWO_LINES, scrollTo, wholeRows } from './rows.ts';
-import { Said } from '../Said.tsx';
+import { SafeText } from '../SafeText.tsx';
 import styles from './grid.module.css';
 
 export function Grid(props: GridProps) {
   const { label, columns, count, empty, each = ROW, tree, stacked = false } = props;
   const id = useId();
-  const walk = useWalk(props);
+  const walk = useGridNavigation(props);
   const { active, cell, open } = walk;
-  const copied = useCopied(props);
-  const { box, height, scrolled, setScrolled } = useFollowing(active, { each, open });
+  const copied = useCopyRows(props);
+  const { box, height, scrolled, setScrolled } = useGridScroll(active, { each, open });
   const press = { walk, page: Math.max(1, wholeRows(height, each) - 1) };
-  const range = widestRange(walk.range, count);
+  const range = selectedRange(walk.range, count);
   return (
     <div className={styles['frame']}>
       <div
@@ -36,11 +36,11 @@ export function Grid(props: GridProps) {
         aria-colcount={columns.length}
         aria-multiselectable
         aria-activedescendant={
-          active >= 0 && active < count ? pointAt(id, active, cell) : undefined
+          active >= 0 && active < count ? gridElementId(id, active, cell) : undefined
         }
         tabIndex={0}
         onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop)}
-        onKeyDown={(event) => pressInGrid(event, props, press)}
+        onKeyDown={(event) => handleGridKey(event, props, press)}
         onCopy={(event) => copied.copyEvent(event, range ?? { first: active, last: active })}
       >
         <GridHead columns={columns} sorted={props.sorted} />
@@ -55,7 +55,7 @@ export function Grid(props: GridProps) {
         />
         {count === 0 && (
           <p className={styles['empty']}>
-            <Said text={empty} />
+            <SafeText text={empty} />
           </p>
         )}
       </div>
@@ -65,7 +65,7 @@ export function Grid(props: GridProps) {
 }
 
 /** Tracks the scroll container's height and position, and scrolls the active row into view. */
-function useFollowing(active: number, rows: Parameters<typeof scrollTo>[3]) {
+function useGridScroll(active: number, rows: Parameters<typeof scrollTo>[3]) {
   const box = useRef<HTMLDivElement>(null);
   const height = useSize(box)?.height ?? 0;
   const [scrolled, setScrolled] = useState(0);

@@ -1,15 +1,15 @@
 /** Grid body. Renders the visible rows, and the active row because the focus refers to it. */
 import { useLayoutEffect, useRef, type MouseEvent } from 'react';
-import { pointAt, type GridProps } from './grid-props.ts';
-import { widths } from './GridHead.tsx';
-import { bodyHeight, rowsInSight, topOf, type RowRange } from './rows.ts';
-import type { GridWalk } from './walk.ts';
+import { gridElementId, type GridProps } from './grid-props.ts';
+import { columnTemplate } from './GridHead.tsx';
+import { bodyHeight, visibleRows, rowTop, type RowRange } from './rows.ts';
+import type { GridNavigation } from './navigation.ts';
 import styles from './grid.module.css';
 
 export interface GridRowsProps extends GridProps {
   readonly id: string;
   readonly each: number;
-  readonly walk: GridWalk;
+  readonly walk: GridNavigation;
   readonly scrolled: number;
   /** Height of the grid in CSS pixels. */
   readonly height: number;
@@ -21,8 +21,8 @@ export function GridRows({ scrolled, height, ...props }: GridRowsProps) {
   const { count, each, walk, keyOf } = props;
   const { active, open } = walk;
   const extent = { count, each, open };
-  const { first, last } = rowsInSight(scrolled, height, extent);
-  const rows = Array.from({ length: last - first }, (_none, place) => first + place);
+  const { first, last } = visibleRows(scrolled, height, extent);
+  const rows = Array.from({ length: last - first }, (_none, index) => first + index);
   if (active >= 0 && active < count && (active < first || active >= last)) rows.push(active);
   return (
     <div role="rowgroup" className={styles['body']} style={{ height: bodyHeight(extent, height) }}>
@@ -40,32 +40,32 @@ interface RowProps extends Omit<GridRowsProps, 'scrolled' | 'height'> {
 function Row({ id, row, each, range, ...props }: RowProps) {
   const { columns, cells, current, walk, tree } = props;
   const isOpen = walk.open?.row === row;
-  const isPicked = range ? range.first <= row && row <= range.last : row === current;
+  const isSelected = range ? range.first <= row && row <= range.last : row === current;
   return (
     <div
-      ref={useGrown(isOpen, each, walk)}
-      id={pointAt(id, row, -1)}
+      ref={useExtraHeight(isOpen, each, walk)}
+      id={gridElementId(id, row, -1)}
       role="row"
       aria-rowindex={row + 2}
-      aria-selected={isPicked}
+      aria-selected={isSelected}
       aria-level={tree?.level(row)}
       aria-expanded={tree?.isOpen(row) ?? undefined}
       data-active={(row === walk.active && walk.cell < 0) || undefined}
       data-open={isOpen || undefined}
       style={{
-        gridTemplateColumns: widths(columns),
-        translate: `0 ${topOf(row, { each, open: walk.open })}px`,
+        gridTemplateColumns: columnTemplate(columns),
+        translate: `0 ${rowTop(row, { each, open: walk.open })}px`,
         ...(isOpen ? { minHeight: each } : { height: each }),
       }}
-      onClick={(event) => click(event, row, props)}
+      onClick={(event) => handleClick(event, row, props)}
     >
-      {cells(row).map((cell, place) => (
+      {cells(row).map((cell, index) => (
         <span
           role="gridcell"
-          key={columns[place]?.title}
-          id={pointAt(id, row, place)}
-          aria-colindex={place + 1}
-          data-active={(row === walk.active && walk.cell === place) || undefined}
+          key={columns[index]?.title}
+          id={gridElementId(id, row, index)}
+          aria-colindex={index + 1}
+          data-active={(row === walk.active && walk.cell === index) || undefined}
         >
           {cell}
         </span>
@@ -75,7 +75,7 @@ function Row({ id, row, each, range, ...props }: RowProps) {
 }
 
 /** Reports the extra height of the expanded row. */
-function useGrown(isOpen: boolean, each: number, { onGrown }: GridWalk) {
+function useExtraHeight(isOpen: boolean, each: number, { onGrown }: GridNavigation) {
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (isOpen && element.current) onGrown(Math.max(0, element.current.offsetHeight - each));
@@ -84,7 +84,11 @@ function useGrown(isOpen: boolean, each: number, { onGrown }: GridWalk) {
 }
 
 /** Handles a row click. A drag that selects text does not activate the row. */
-function click(event: MouseEvent, row: number, { walk, onEnter, tree }: GridProps & Walking): void {
+function handleClick(
+  event: MouseEvent,
+  row: number,
+  { walk, onEnter, tree }: GridProps & NavigationProps,
+): void {
   if (event.detail === 1 && getSelection()?.isCollapsed === false && !event.shiftKey) return;
   if (event.shiftKey) {
     getSelection()?.removeAllRanges();
@@ -96,6 +100,6 @@ function click(event: MouseEvent, row: number, { walk, onEnter, tree }: GridProp
   else onEnter(row);
 }
 
-interface Walking {
-  readonly walk: GridWalk;
+interface NavigationProps {
+  readonly walk: GridNavigation;
 }

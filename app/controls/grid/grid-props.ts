@@ -18,7 +18,7 @@ export interface GridProps {
   readonly current: number;
   readonly onEnter: (row: number) => void;
   readonly empty: string;
-  readonly sorted?: Sorted;
+  readonly sorted?: GridSort;
   /** Present if rows can have child rows. */
   readonly tree?: GridTree;
 }
@@ -37,7 +37,7 @@ interface GridTree {
   readonly toggle: (row: number) => void;
 }
 
-export interface Sorted {
+export interface GridSort {
   /** Titles of the sortable columns. */
   readonly by: readonly string[];
   /** The current sort column, or null for event order. */
@@ -47,6 +47,6 @@ export interface Sorted {
 }
 
 /** Returns the element id of a row, or of one of its cells. */
-export function pointAt(id: string, row: number, cell: number): string {
+export function gridElementId(id: string, row: number, cell: number): string {
   return cell < 0 ? `${id}-${row}` : `${id}-${row}-${cell}`;
 }

@@ -11,7 +11,7 @@ export const ROW_OF_TWO_LINES = 44;
 export const ROW_OF_THREE_LINES = 62;
 
 /** Extra rows rendered beyond each edge, so that scrolling shows no gap. */
-const BEYOND = 6;
+const OVERSCAN = 6;
 
 /** Range of rows to render. `last` is exclusive. */
 export interface RowRange {
@@ -33,14 +33,14 @@ export interface OpenRow {
 }
 
 /** Returns a row's offset below the header, in CSS pixels. */
-export function topOf(row: number, { each, open }: Pick<Rows, 'each' | 'open'>): number {
+export function rowTop(row: number, { each, open }: Pick<Rows, 'each' | 'open'>): number {
   return row * each + (open && row > open.row ? open.extra : 0);
 }
 
-export function rowsInSight(scrolled: number, height: number, rows: Rows): RowRange {
+export function visibleRows(scrolled: number, height: number, rows: Rows): RowRange {
   const { count, each, open } = rows;
-  const first = Math.floor((scrolled - (open?.extra ?? 0)) / each) - BEYOND;
-  const last = Math.ceil((scrolled + height) / each) + BEYOND;
+  const first = Math.floor((scrolled - (open?.extra ?? 0)) / each) - OVERSCAN;
+  const last = Math.ceil((scrolled + height) / each) + OVERSCAN;
   return { first: Math.max(0, Math.min(first, count)), last: Math.max(0, Math.min(last, count)) };
 }
 
@@ -52,7 +52,7 @@ export function scrollTo(
   rows: Pick<Rows, 'each' | 'open'>,
 ): number {
   const { each, open } = rows;
-  const top = topOf(row, rows);
+  const top = rowTop(row, rows);
   const extra = open?.row === row ? open.extra : 0;
   const lowest = Math.min(top, top + extra + (1 - wholeRows(height, each)) * each);
   return Math.min(top, Math.max(scrolled, lowest));
@@ -79,16 +79,16 @@ export interface Extent {
 /** Returns the row that a key moves to, or null if the key does not move between rows. */
 export function rowAfterKey(key: string, from: number, { count, page }: Extent): number | null {
   if (count === 0) return null;
-  const within = (row: number) => Math.max(0, Math.min(count - 1, row));
+  const clamp = (row: number) => Math.max(0, Math.min(count - 1, row));
   switch (key) {
     case 'ArrowDown':
-      return within(from + 1);
+      return clamp(from + 1);
     case 'ArrowUp':
-      return within(from - 1);
+      return clamp(from - 1);
     case 'PageDown':
-      return within(from + page);
+      return clamp(from + page);
     case 'PageUp':
-      return within(from - page);
+      return clamp(from - page);
     case 'Home':
       return 0;
     case 'End':

@@ -4,7 +4,7 @@ import type { Intervention } from '../../../sim-core/run/spec.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { edit, type Edit } from './edit.ts';
-import type { EditPlace } from './place.ts';
+import type { EditContext } from './edit-context.ts';
 
 type Effect = Extract<Intervention, { readonly do: 'crashAfter' }>['crashAfter']['effect'];
 
@@ -18,33 +18,36 @@ const EFFECTS: Partial<Record<EventKind, { readonly effect: Effect; readonly wor
 };
 
 /** Event kinds that recur in an edited run and can therefore trigger a fault. */
-const AWAITED: ReadonlySet<EventKind> = new Set<EventKind>([
+const TRIGGER_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['send', 'deliver', 'step', 'timerFired', 'begin', 'end', 'fact'] as const),
 ]);
 
-export function boundaryEdits({ run: { trace }, event }: EditPlace, node: NodeId): readonly Edit[] {
+export function boundaryEdits(
+  { run: { trace }, event }: EditContext,
+  node: NodeId,
+): readonly Edit[] {
   if (event < 0 || trace.event(event).node !== node) return [];
-  return [...afterEffect(trace, event, node), ...whenever(trace, event, node)];
+  return [...crashAfterEdits(trace, event, node), ...triggerEdits(trace, event, node)];
 }
 
 /**
  * Crashes the process just after this effect. The remaining effects of the step are not executed.
  */
-function afterEffect(trace: Trace, event: number, node: NodeId): readonly Edit[] {
+function crashAfterEdits(trace: Trace, event: number, node: NodeId): readonly Edit[] {
   const { kind, part } = trace.event(event);
-  const known = EFFECTS[kind];
-  if (!known) return [];
+  const match = EFFECTS[kind];
+  if (!match) return [];
   const n = countBefore(event, (other) => {
     return trace.kind(other) === kind && isAt(trace, other, node, part);
   });
-  const crashAfter = { node, part, effect: known.effect, n };
-  return [edit('crashAfter', `Crash just after ${known.words}`, { do: 'crashAfter', crashAfter })];
+  const crashAfter = { node, part, effect: match.effect, n };
+  return [edit('crashAfter', `Crash just after ${match.words}`, { do: 'crashAfter', crashAfter })];
 }
 
 /** Crashes the node at the nth occurrence of this event, whatever its time. */
-function whenever(trace: Trace, event: number, node: NodeId): readonly Edit[] {
+function triggerEdits(trace: Trace, event: number, node: NodeId): readonly Edit[] {
   const { kind, type, peer, why } = trace.event(event);
-  if (!AWAITED.has(kind)) return [];
+  if (!TRIGGER_KINDS.has(kind)) return [];
   const nth =
     1 +
     countBefore(event, (other) => {
@@ -52,14 +55,14 @@ function whenever(trace: Trace, event: number, node: NodeId): readonly Edit[] {
       if (!same || trace.lane(other) !== trace.lane(event)) return false;
       return trace.peerLane(other) === trace.peerLane(event) && trace.why(other) === why;
     });
-  const said = {
+  const fields = {
     kind,
     node,
     type,
     ...(peer === '' ? {} : { peer }),
     ...(why === '' ? {} : { why }),
   };
-  const pattern = { ...said, ...(nth === 1 ? {} : { nth }) };
+  const pattern = { ...fields, ...(nth === 1 ? {} : { nth }) };
   return [
     edit('when', 'Crash whenever this happens', {
       do: 'when',
@@ -69,9 +72,9 @@ function whenever(trace: Trace, event: number, node: NodeId): readonly Edit[] {
   ];
 }
 
-function countBefore(event: number, isOne: (other: number) => boolean): number {
+function countBefore(event: number, matches: (other: number) => boolean): number {
   let count = 0;
-  for (let other = 0; other < event; other++) if (isOne(other)) count++;
+  for (let other = 0; other < event; other++) if (matches(other)) count++;
   return count;
 }
 

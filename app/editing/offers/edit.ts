@@ -1,7 +1,7 @@
 /** Edits that the user can make to a run. Each has a label and a list of interventions. */
 import type { Micros } from '../../../sim-core/base/time.ts';
 import type { Fault, Intervention } from '../../../sim-core/run/spec.ts';
-import { capital, describeIntervention } from '../../../sim-core/run/words.ts';
+import { capitalise, describeIntervention } from '../../../sim-core/run/describe-fault.ts';
 
 export interface Edit {
   /** Kind of edit, used by shortcuts and tools: `drop`, `crash`. */
@@ -14,7 +14,7 @@ export interface Edit {
 }
 
 /** A named group of edits on one target, as shown in a menu. */
-export interface Offer {
+export interface EditGroup {
   readonly about: 'message' | 'node' | 'link' | 'network';
   readonly name: string;
   /** Most common edits first. */
@@ -24,8 +24,13 @@ export interface Offer {
 /**
  * Creates an edit with one intervention. The title defaults to its text in the intervention list.
  */
-export function edit(id: string, short: string, one: Intervention, title?: string): Edit {
-  return { id, short, title: title ?? capital(describeIntervention(one)), interventions: [one] };
+export function edit(id: string, short: string, intervention: Intervention, title?: string): Edit {
+  return {
+    id,
+    short,
+    title: title ?? capitalise(describeIntervention(intervention)),
+    interventions: [intervention],
+  };
 }
 
 /** Creates an edit that injects a fault at the given time. */

@@ -4,12 +4,12 @@ import type { OpenRun } from '../../run/open-run.ts';
 import { dropAt, sampleRun } from '../../testing/sample-run.ts';
 import {
   DELAY,
-  interventionWords,
+  formatIntervention,
   withIntervention,
   withoutIntervention,
 } from './interventions.ts';
 import { messageAt } from './message.ts';
-import { editAt } from './offers.ts';
+import { findEdit } from './offers.ts';
 
 const { trace, spans } = sampleRun();
 
@@ -17,8 +17,10 @@ it('gives a message the same name at its send and its delivery', () => {
   const { sent, until } = spans.messages[0]!;
   expect(messageAt(trace, sent)).toEqual(messageAt(trace, until));
   const drop = dropAt(trace, sent);
-  expect(interventionWords(drop, 'unordered')).toMatch(/^Drop \w+ 1 from [AB] to server$/);
-  expect(interventionWords(drop, 'ordered')).toMatch(/^Reset the connection at \w+ 1 from [AB] to/);
+  expect(formatIntervention(drop, 'unordered')).toMatch(/^Drop \w+ 1 from [AB] to server$/);
+  expect(formatIntervention(drop, 'ordered')).toMatch(
+    /^Reset the connection at \w+ 1 from [AB] to/,
+  );
   expect(messageAt(trace, 0)).toBeNull();
 });
 
@@ -28,8 +30,8 @@ it('keeps one intervention per message and ignores a repeat', () => {
   const once = withIntervention([other], drop);
   expect(once).toEqual([other, drop]);
   expect(withIntervention(once, { ...drop })).toBe(once);
-  const doubled = { ...drop, do: 'duplicate' } as const;
-  expect(withIntervention([drop, other], doubled)).toEqual([other, doubled]);
+  const duplicated = { ...drop, do: 'duplicate' } as const;
+  expect(withIntervention([drop, other], duplicated)).toEqual([other, duplicated]);
   expect(withoutIntervention(once, { ...drop })).toEqual([other]);
 });
 
@@ -41,12 +43,13 @@ it('keeps unrelated interventions, without duplicates', () => {
   expect(listed).toEqual([crash, drop, { ...crash, at: 9000 }]);
   expect(withIntervention(listed, { ...crash, at: 9000 })).toBe(listed);
   expect(withoutIntervention(listed, { ...crash })).toEqual([drop, { ...crash, at: 9000 }]);
-  expect(interventionWords(crash, 'ordered')).toBe('A crashes at 5 ms');
+  expect(formatIntervention(crash, 'ordered')).toBe('A crashes at 5 ms');
 });
 
 it('increases the delay of a message each time', () => {
   const { sent } = spans.messages[0]!;
-  const delay = (run: OpenRun) => editAt(run, { on: 'event', event: sent }, 'delay')!.interventions;
+  const delay = (run: OpenRun) =>
+    findEdit(run, { on: 'event', event: sent }, 'delay')!.interventions;
   const once = delay(sampleRun());
   const twice = delay(sampleRun({ interventions: once }));
   expect(once).toEqual([{ do: 'delay', by: DELAY, ...messageAt(trace, sent) }]);

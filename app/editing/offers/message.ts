@@ -1,9 +1,9 @@
 /** Message lookup by event. */
 import type { MessageName } from '../../../sim-core/run/spec.ts';
-import type { Journey } from '../../../sim-core/trace/spans.ts';
+import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { OpenRun } from '../../run/open-run.ts';
-import { journeyAt } from '../../survey/survey.ts';
+import { findSpanByEvent } from '../../survey/trace-index.ts';
 
 /** Returns the name of the message that an event sent, delivered or lost, or null. */
 export function messageAt(trace: Trace, index: number): MessageName | null {
@@ -28,8 +28,8 @@ export function messageAt(trace: Trace, index: number): MessageName | null {
 }
 
 /** Returns the span of the event's message. */
-export function journeyOf({ trace, spans }: OpenRun, event: number): Journey | null {
+export function findMessageSpan({ trace, spans }: OpenRun, event: number): MessageSpan | null {
   // A duplicate event refers to the original message.
-  const isDoubling = event >= 0 && trace.kind(event) === 'duplicate';
-  return journeyAt(trace, spans, isDoubling ? trace.cause(event) : event);
+  const isDuplicate = event >= 0 && trace.kind(event) === 'duplicate';
+  return findSpanByEvent(trace, spans, isDuplicate ? trace.cause(event) : event);
 }

@@ -1,28 +1,32 @@
 /** Edits of the whole network. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { DrawnWall, Intervention } from '../../../sim-core/run/spec.ts';
-import { edit, faultEdit, type Edit, type Offer } from './edit.ts';
-import { weather } from './link-edits.ts';
-import { everyNode, sinceWords, type EditPlace } from './place.ts';
+import type { RandomPartition, Intervention } from '../../../sim-core/run/spec.ts';
+import { edit, faultEdit, type Edit, type EditGroup } from './edit.ts';
+import { conditionsEdit } from './link-edits.ts';
+import { allNodes, formatSince, type EditContext } from './edit-context.ts';
 
-export function networkOffer(place: EditPlace): Offer {
-  const name = `The whole network, ${sinceWords(place)}`;
-  return { about: 'network', name, sections: [mendingEdits(place), wallsByLuck(place)] };
+export function networkGroup(context: EditContext): EditGroup {
+  const name = `The whole network, ${formatSince(context)}`;
+  return {
+    about: 'network',
+    name,
+    sections: [holdAndHealEdits(context), randomPartitionEdits(context)],
+  };
 }
 
-export function weatherOffer(place: EditPlace): Offer {
-  const name = `Loss and latency, ${sinceWords(place)}`;
-  return { about: 'network', name, sections: [weatherEdits(place)] };
+export function conditionsGroup(context: EditContext): EditGroup {
+  const name = `Loss and latency, ${formatSince(context)}`;
+  return { about: 'network', name, sections: [conditionsEdits(context)] };
 }
 
-export function swarmOffer(place: EditPlace): Offer {
+export function swarmGroup(context: EditContext): EditGroup {
   const name = 'Random faults, whole run';
-  return { about: 'network', name, sections: [swarmEdits(place)] };
+  return { about: 'network', name, sections: [swarmEdits(context)] };
 }
 
-function mendingEdits({ run, moment, at }: EditPlace): readonly Edit[] {
-  const nodes = everyNode(run);
+function holdAndHealEdits({ run, moment, at }: EditContext): readonly Edit[] {
+  const nodes = allNodes(run);
   const clogged = moment.intervals.some(({ kind }) => kind === 'clogged');
   return [
     ...(moment.partitions.length > 0
@@ -39,7 +43,7 @@ function mendingEdits({ run, moment, at }: EditPlace): readonly Edit[] {
   ];
 }
 
-const SHAPES: Readonly<Record<Exclude<DrawnWall['shape'], 'reaches'>, string>> = {
+const SHAPES: Readonly<Record<Exclude<RandomPartition['shape'], 'reaches'>, string>> = {
   isolate: 'Isolate a random node',
   halves: 'Split into random halves',
   bridge: 'Random split with one bridge node',
@@ -47,12 +51,12 @@ const SHAPES: Readonly<Record<Exclude<DrawnWall['shape'], 'reaches'>, string>> =
 };
 
 /** Minimum number of nodes at which each shape differs from the simpler ones. */
-const LEAST = { isolate: 2, halves: 2, bridge: 3, majorityRing: 4 } as const;
+const MIN_NODES = { isolate: 2, halves: 2, bridge: 3, majorityRing: 4 } as const;
 
-function wallsByLuck({ run, at }: EditPlace): readonly Edit[] {
-  const of = everyNode(run);
+function randomPartitionEdits({ run, at }: EditContext): readonly Edit[] {
+  const of = allNodes(run);
   const shapes = (['isolate', 'halves', 'bridge', 'majorityRing'] as const).filter(
-    (shape) => of.length >= LEAST[shape],
+    (shape) => of.length >= MIN_NODES[shape],
   );
   const ring = { type: 'majorityRing', ring: of } as const;
   const [node] = of;
@@ -65,7 +69,7 @@ function wallsByLuck({ run, at }: EditPlace): readonly Edit[] {
         `random partition ${shape}`,
       ),
     ),
-    ...(of.length >= LEAST.majorityRing
+    ...(of.length >= MIN_NODES.majorityRing
       ? [
           faultEdit(
             'Each node sees a different majority',
@@ -88,7 +92,7 @@ function wallsByLuck({ run, at }: EditPlace): readonly Edit[] {
   ];
 }
 
-function weatherEdits({ run, at }: EditPlace): readonly Edit[] {
+function conditionsEdits({ run, at }: EditContext): readonly Edit[] {
   const chance = ratio(1, 5);
   const by = { low: 0, high: ms(50) };
   const slow = { shape: 'uniform', low: ms(20), high: ms(80) } as const;
@@ -98,36 +102,36 @@ function weatherEdits({ run, at }: EditPlace): readonly Edit[] {
     tail: { low: ms(50), high: ms(200) },
     chance: ratio(1, 10),
   } as const;
-  const changed = run.spec.interventions.some(isWeather);
+  const changed = run.spec.interventions.some(changesConditions);
   return [
-    weather('20% lost', at, { type: 'loss', chance }),
-    weather('20% duplicated', at, { type: 'duplication', chance }),
-    weather('20% reordered', at, { type: 'reordering', chance, by }),
-    weather('Latency: 20 to 80 ms', at, { type: 'latency', latency: slow }),
-    weather('Long tail: 10% delayed', at, { type: 'latency', latency: tail }),
-    weather('Uneven links: up to 50 ms apart', at, { type: 'offset', range: by }),
-    weather('Bandwidth: 10 kB/s', at, { type: 'bandwidth', bytesPerSecond: 10_000 }),
-    weather('Link capacity 2: drop the newest', at, {
+    conditionsEdit('20% lost', at, { type: 'loss', chance }),
+    conditionsEdit('20% duplicated', at, { type: 'duplication', chance }),
+    conditionsEdit('20% reordered', at, { type: 'reordering', chance, by }),
+    conditionsEdit('Latency: 20 to 80 ms', at, { type: 'latency', latency: slow }),
+    conditionsEdit('Long tail: 10% delayed', at, { type: 'latency', latency: tail }),
+    conditionsEdit('Uneven links: up to 50 ms apart', at, { type: 'offset', range: by }),
+    conditionsEdit('Bandwidth: 10 kB/s', at, { type: 'bandwidth', bytesPerSecond: 10_000 }),
+    conditionsEdit('Link capacity 2: drop the newest', at, {
       type: 'capacity',
       messages: 2,
       whenFull: 'drop newest',
     }),
-    weather('Connections time out after 20 ms', at, {
+    conditionsEdit('Connections time out after 20 ms', at, {
       type: 'connection',
       connect: { low: ms(1), high: ms(5) },
       patience: ms(20),
     }),
-    ...(changed ? [weather('Restore initial conditions', at)] : []),
+    ...(changed ? [conditionsEdit('Restore initial conditions', at)] : []),
   ];
 }
 
-function isWeather(one: Intervention): boolean {
+function changesConditions(one: Intervention): boolean {
   return one.do === 'fault' && one.fault.type === 'weather';
 }
 
 type SwarmKind = Extract<Intervention, { readonly do: 'swarm' }>['kinds'][number];
 
-const SWARM_WORDS: Readonly<Record<SwarmKind, string>> = {
+const SWARM_LABELS: Readonly<Record<SwarmKind, string>> = {
   loss: 'losses',
   duplication: 'duplicates',
   reordering: 'reordering',
@@ -141,13 +145,13 @@ const SWARM_WORDS: Readonly<Record<SwarmKind, string>> = {
 };
 
 /** Offers a swarm that enables each fault kind at random, and one swarm for each single kind. */
-function swarmEdits({ run }: EditPlace): readonly Edit[] {
-  const kinds = Object.keys(SWARM_WORDS) as SwarmKind[];
+function swarmEdits({ run }: EditContext): readonly Edit[] {
+  const kinds = Object.keys(SWARM_LABELS) as SwarmKind[];
   const until = Math.max(1, run.trace.ends);
   const swarm = (short: string, some: readonly SwarmKind[], on: ReturnType<typeof ratio>) =>
     edit('swarm', short, { do: 'swarm', kinds: some, on, until });
   return [
     swarm('All kinds', kinds, ratio(1, 2)),
-    ...kinds.map((kind) => swarm(`Only ${SWARM_WORDS[kind]}`, [kind], ratio(1, 1))),
+    ...kinds.map((kind) => swarm(`Only ${SWARM_LABELS[kind]}`, [kind], ratio(1, 1))),
   ];
 }

@@ -1,51 +1,53 @@
 /** Edits of one node at a given time: its process, timers, clock and disk. */
-import { ms, timeWords } from '../../../sim-core/base/time.ts';
+import { ms, formatTime } from '../../../sim-core/base/time.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Fault, Intervention } from '../../../sim-core/run/spec.ts';
-import { edit, faultEdit, type Edit, type Offer } from './edit.ts';
-import { interventionWords } from './interventions.ts';
+import { edit, faultEdit, type Edit, type EditGroup } from './edit.ts';
+import { formatIntervention } from './interventions.ts';
 import { boundaryEdits } from './boundary-edits.ts';
-import { nodeOn, type EditPlace } from './place.ts';
-import { armedTimers, timerWords } from './timers.ts';
+import { getNodeName, type EditContext } from './edit-context.ts';
+import { armedTimers, formatTimer } from './timers.ts';
 
 /**
  * Returns the process edits first, then separate groups for messages and for the clock and disk.
  */
-export function nodeOffers(place: EditPlace, lane: number): readonly Offer[] {
-  const node = nodeOn(place.run, lane);
-  const inside = [...timerEdits(place, lane), ...boundaryEdits(place, node)];
-  const offer = (name: string, ...sections: Offer['sections']): Offer => {
+export function nodeGroups(context: EditContext, lane: number): readonly EditGroup[] {
+  const node = getNodeName(context.run, lane);
+  const inside = [...timerEdits(context, lane), ...boundaryEdits(context, node)];
+  const group = (name: string, ...sections: EditGroup['sections']): EditGroup => {
     return { about: 'node', name, sections };
   };
   return [
-    offer(`${node}, at ${timeWords(place.at)}`, processEdits(place, lane), inside),
-    offer(`${node}’s messages`, reachEdits(place, node)),
-    offer(`${node}’s clock and disk`, clockEdits(place, node), diskEdits(place, node)),
+    group(`${node}, at ${formatTime(context.at)}`, processEdits(context, lane), inside),
+    group(`${node}’s messages`, connectivityEdits(context, node)),
+    group(`${node}’s clock and disk`, clockEdits(context, node), diskEdits(context, node)),
   ];
 }
 
 /** Duration of a temporary fault, such as a crash, a partition or dropped replies. */
-export const A_WHILE = ms(50);
+export const FAULT_DURATION = ms(50);
 
 /** A node that is down can only restart. */
-function processEdits({ run, moment, at }: EditPlace, lane: number): readonly Edit[] {
-  const node = nodeOn(run, lane);
+function processEdits({ run, moment, at }: EditContext, lane: number): readonly Edit[] {
+  const node = getNodeName(run, lane);
   const fault = (short: string, type: 'crash' | 'restart' | 'pause' | 'resume') =>
     faultEdit(short, at, { type, node });
-  const standing = moment.nodes[lane];
-  if (standing?.down) {
+  const status = moment.nodes[lane];
+  if (status?.down) {
     const emptied = { type: 'restart', node, disk: 'empty' } as const;
     return [
       fault('Restart', 'restart'),
       faultEdit('Restart with an empty disk', at, emptied, 'restart empty'),
     ];
   }
-  const sleep = standing?.paused ? fault('Resume', 'resume') : fault('Pause', 'pause');
+  const pauseOrResume = status?.paused ? fault('Resume', 'resume') : fault('Pause', 'pause');
   return [
     fault('Crash', 'crash'),
-    sleep,
-    forAWhile(`Crash for ${timeWords(A_WHILE)}`, 'crash', node, at),
-    ...(standing?.paused ? [] : [forAWhile(`Pause for ${timeWords(A_WHILE)}`, 'pause', node, at)]),
+    pauseOrResume,
+    temporaryFault(`Crash for ${formatTime(FAULT_DURATION)}`, 'crash', node, at),
+    ...(status?.paused
+      ? []
+      : [temporaryFault(`Pause for ${formatTime(FAULT_DURATION)}`, 'pause', node, at)]),
     ...(['lost', 'torn'] as const).map((unsynced) =>
       faultEdit(UNSYNCED[unsynced], at, { type: 'crash', node, unsynced }, `crash ${unsynced}`),
     ),
@@ -57,53 +59,66 @@ const UNSYNCED = {
   torn: 'Crash, unsynced writes torn',
 } as const;
 
-const ENDS = { crash: 'restart', pause: 'resume' } as const;
+const RECOVERY = { crash: 'restart', pause: 'resume' } as const;
 
-function forAWhile(short: string, type: keyof typeof ENDS, node: NodeId, at: number): Edit {
-  const title = `${type === 'crash' ? 'Crash' : 'Pause'} ${node} at ${timeWords(at)}`;
+function temporaryFault(
+  short: string,
+  type: keyof typeof RECOVERY,
+  node: NodeId,
+  at: number,
+): Edit {
+  const title = `${type === 'crash' ? 'Crash' : 'Pause'} ${node} at ${formatTime(at)}`;
   return {
     id: `${type} for a while`,
     short,
-    title: `${title} for ${timeWords(A_WHILE)}`,
+    title: `${title} for ${formatTime(FAULT_DURATION)}`,
     interventions: [
       { do: 'fault', at, fault: { type, node } },
-      { do: 'fault', at: at + A_WHILE, fault: { type: ENDS[type], node } },
+      { do: 'fault', at: at + FAULT_DURATION, fault: { type: RECOVERY[type], node } },
     ],
   };
 }
 
-function timerEdits(place: EditPlace, lane: number): readonly Edit[] {
-  const words = place.run.trace.data.guide?.words;
-  return armedTimers(place, lane).map((timer) => {
-    const hurry = { do: 'hurry', at: place.at, ...timer } as const;
-    const title = interventionWords(hurry, place.run.links, words);
-    return edit('hurry', `Fire ${timerWords(timer, words)} now`, hurry, title);
+function timerEdits(context: EditContext, lane: number): readonly Edit[] {
+  const words = context.run.trace.data.guide?.words;
+  return armedTimers(context, lane).map((timer) => {
+    const hurry = { do: 'hurry', at: context.at, ...timer } as const;
+    const title = formatIntervention(hurry, context.run.links, words);
+    return edit('hurry', `Fire ${formatTimer(timer, words)} now`, hurry, title);
   });
 }
 
 /** Returns the edits that restrict messages to and from the node. */
-function reachEdits({ run: { trace }, at }: EditPlace, node: NodeId): readonly Edit[] {
+function connectivityEdits({ run: { trace }, at }: EditContext, node: NodeId): readonly Edit[] {
   const others = trace.nodes.map(({ name }) => name).filter((name) => name !== node);
   if (others.length === 0) return [];
-  const wall = (short: string, fault: Extract<Fault, { type: 'partition' }>['wall'], id: string) =>
-    faultEdit(short, at, { type: 'partition', wall: fault }, id);
+  const partition = (
+    short: string,
+    fault: Extract<Fault, { type: 'partition' }>['wall'],
+    id: string,
+  ) => faultEdit(short, at, { type: 'partition', wall: fault }, id);
   const half = Math.ceil(others.length / 2);
   const sides = [others.slice(0, half), others.slice(half)] as const;
-  const replies: Intervention = { do: 'loseReplies', from: at, until: at + A_WHILE, to: node };
+  const replies: Intervention = {
+    do: 'loseReplies',
+    from: at,
+    until: at + FAULT_DURATION,
+    to: node,
+  };
   return [
-    wall('Isolate', { type: 'isolate', node }, 'isolate'),
-    wall('Block outgoing', { type: 'oneWay', from: [node], to: others }, 'mute'),
-    wall('Block incoming', { type: 'oneWay', from: others, to: [node] }, 'deaf'),
+    partition('Isolate', { type: 'isolate', node }, 'isolate'),
+    partition('Block outgoing', { type: 'oneWay', from: [node], to: others }, 'mute'),
+    partition('Block incoming', { type: 'oneWay', from: others, to: [node] }, 'deaf'),
     ...(others.length > 1
-      ? [wall('Make it the only bridge', { type: 'bridge', node, sides }, 'bridge')]
+      ? [partition('Make it the only bridge', { type: 'bridge', node, sides }, 'bridge')]
       : []),
     faultEdit('Hold outgoing', at, { type: 'clog', from: node }, 'clog out'),
     faultEdit('Hold incoming', at, { type: 'clog', to: node }, 'clog in'),
-    edit('loseReplies', `Drop every reply to it for ${timeWords(A_WHILE)}`, replies),
+    edit('loseReplies', `Drop every reply to it for ${formatTime(FAULT_DURATION)}`, replies),
   ];
 }
 
-function clockEdits({ at }: EditPlace, node: NodeId): readonly Edit[] {
+function clockEdits({ at }: EditContext, node: NodeId): readonly Edit[] {
   const jump = (short: string, by: number) =>
     faultEdit(short, at, { type: 'clockStep', node, by }, 'clock');
   const drift = (short: string, ppm: number) =>
@@ -117,7 +132,7 @@ function clockEdits({ at }: EditPlace, node: NodeId): readonly Edit[] {
   ];
 }
 
-function diskEdits({ at }: EditPlace, node: NodeId): readonly Edit[] {
+function diskEdits({ at }: EditContext, node: NodeId): readonly Edit[] {
   const sync = (short: string, micros: number) =>
     faultEdit(short, at, { type: 'slowSync', node, range: { low: micros, high: micros } });
   return [sync('Slow disk: 10 ms to sync', ms(10)), sync('Disk syncs instantly', 0)];

@@ -5,9 +5,9 @@ import { SCENARIOS } from '../../../scenarios/all.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { SAMPLE, sampleRun } from '../../testing/sample-run.ts';
 import { withIntervention } from './interventions.ts';
-import { editAt, editsOf, nearOffersAt, offersAt } from './offers.ts';
-import { placeOf, type EditTarget } from './place.ts';
-import { toolEdit, TOOLS, toolOf } from '../tools.ts';
+import { findEdit, flattenEdits, getLocalEditGroups, getEditGroups } from './offers.ts';
+import { resolveTarget, type EditTarget } from './edit-context.ts';
+import { toolEdit, TOOLS, findTool } from '../tools.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 
 const store = sampleRun();
@@ -19,11 +19,11 @@ const healed = withFaults(store, [
 ]);
 const paused = withFaults(store, [{ type: 'pause', node: 'A' }]);
 
-const made = [store, raft, healed, paused]
-  .flatMap((run) => everyTarget(run).flatMap((target) => editsOf(offersAt(run, target))))
+const interventions = [store, raft, healed, paused]
+  .flatMap((run) => everyTarget(run).flatMap((target) => flattenEdits(getEditGroups(run, target))))
   .flatMap(({ interventions }) => interventions);
-const faults = made.flatMap((one) => ('fault' in one ? [one.fault] : []));
-const walls = faults.flatMap((fault) => (fault.type === 'partition' ? [fault.wall] : []));
+const faults = interventions.flatMap((one) => ('fault' in one ? [one.fault] : []));
+const partitions = faults.flatMap((fault) => (fault.type === 'partition' ? [fault.wall] : []));
 
 it('has an edit for every kind of intervention', () => {
   const kinds: Record<Intervention['do'], true> = {
@@ -40,7 +40,7 @@ it('has an edit for every kind of intervention', () => {
     crashAfter: true,
     swarm: true,
   };
-  expect(namesOf(made.map((one) => one.do))).toEqual(Object.keys(kinds).sort());
+  expect(uniqueSorted(interventions.map((one) => one.do))).toEqual(Object.keys(kinds).sort());
 });
 
 it('has an edit for every kind of fault', () => {
@@ -61,12 +61,14 @@ it('has an edit for every kind of fault', () => {
     slowSync: true,
     liveness: true,
   };
-  expect(namesOf(faults.map(({ type }) => type))).toEqual(Object.keys(kinds).sort());
+  expect(uniqueSorted(faults.map(({ type }) => type))).toEqual(Object.keys(kinds).sort());
 });
 
 it('has an edit for every partition shape, fixed or random', () => {
-  const shapes = walls.map((wall) => (wall.type === 'drawn' ? `drawn ${wall.shape}` : wall.type));
-  expect(namesOf(shapes)).toEqual([
+  const shapes = partitions.map((partition) =>
+    partition.type === 'drawn' ? `drawn ${partition.shape}` : partition.type,
+  );
+  expect(uniqueSorted(shapes)).toEqual([
     'bridge',
     'drawn bridge',
     'drawn halves',
@@ -92,50 +94,50 @@ it('has an edit for every network rule', () => {
     connection: true,
   };
   const rules = faults.flatMap((fault) => (fault.type === 'weather' ? fault.rules : []));
-  expect(namesOf(rules.map(({ type }) => type))).toEqual(Object.keys(kinds).sort());
+  expect(uniqueSorted(rules.map(({ type }) => type))).toEqual(Object.keys(kinds).sort());
 });
 
 it.each([
-  ['a message', { on: 'event', event: firstOf(store, 'send') }],
+  ['a message', { on: 'event', event: findFirst(store, 'send') }],
   ['a node', { on: 'lane', lane: 0, at: 20_000 }],
   ['a gap', { on: 'gap', lanes: [0, 1], at: 20_000 }],
 ] as const)('offers no edit on %s that the engine rejects', (_what, target) => {
-  for (const { title, interventions: make } of editsOf(nearOffersAt(store, target))) {
+  for (const { title, interventions: make } of flattenEdits(getLocalEditGroups(store, target))) {
     const interventions = make.reduce(withIntervention, []);
     expect(prepareRun(SCENARIOS, { ...SAMPLE, interventions }), title).toMatchObject({ ok: true });
   }
 });
 
 it('applies an edit after its event, so earlier events do not change', () => {
-  const event = firstOf(store, 'deliver');
-  const { at } = placeOf(store, { on: 'event', event });
+  const event = findFirst(store, 'deliver');
+  const { at } = resolveTarget(store, { on: 'event', event });
   expect(at).toBe(store.trace.at(event) + 1);
-  const crash = toolEdit(store, toolOf('crash')!, { on: 'event', event })!;
+  const crash = toolEdit(store, findTool('crash')!, { on: 'event', event })!;
   const { trace } = sampleRun({ interventions: crash.interventions });
   for (let before = 0; before <= event; before++) {
     expect(trace.event(before)).toEqual(store.trace.event(before));
   }
-  expect(trace.kind(firstOf({ trace }, 'crash'))).toBe('crash');
+  expect(trace.kind(findFirst({ trace }, 'crash'))).toBe('crash');
 });
 
 it('offers to restart a crashed node and to resume a paused one', () => {
   const { trace } = healed;
-  const down = { on: 'lane', lane: laneOf(healed, 'server'), at: trace.ends } as const;
-  const [restart, emptied, ...others] = nearOffersAt(healed, down)[0]!.sections[0]!;
+  const down = { on: 'lane', lane: findLane(healed, 'server'), at: trace.ends } as const;
+  const [restart, emptied, ...others] = getLocalEditGroups(healed, down)[0]!.sections[0]!;
   expect(restart!.title).toMatch(/^server restarts at /);
   expect(emptied!.title).toMatch(/^server restarts with an empty disk at /);
   expect(others).toEqual([]);
-  const still = { on: 'lane', lane: laneOf(paused, 'A'), at: paused.trace.ends } as const;
-  const ids = nearOffersAt(paused, still)[0]!.sections[0]!.map(({ id }) => id);
+  const pausedLane = { on: 'lane', lane: findLane(paused, 'A'), at: paused.trace.ends } as const;
+  const ids = getLocalEditGroups(paused, pausedLane)[0]!.sections[0]!.map(({ id }) => id);
   expect(ids).toContain('resume');
   expect(ids).not.toContain('pause');
 });
 
 it('delivers a message now if it is in flight, else as soon as it is sent', () => {
-  const journey = raft.spans.messages.find(({ fate }) => fate === 'delivered')!;
-  const [sent, ends] = [raft.trace.at(journey.sent), raft.trace.at(journey.until)];
+  const span = raft.spans.messages.find(({ fate }) => fate === 'delivered')!;
+  const [sent, ends] = [raft.trace.at(span.sent), raft.trace.at(span.until)];
   const deliver = (now: number) =>
-    editAt(raft, { on: 'event', event: journey.sent, now }, 'deliver')!;
+    findEdit(raft, { on: 'event', event: span.sent, now }, 'deliver')!;
   expect(deliver(ends - 1).interventions[0]).toMatchObject({ at: ends - 1 });
   expect(deliver(ends - 1).short).toMatch(/^Deliver now/);
   expect(deliver(ends).interventions[0]).toMatchObject({ at: sent + 1 });
@@ -143,10 +145,10 @@ it('delivers a message now if it is in flight, else as soon as it is sent', () =
 });
 
 it('applies a network edit at the end of a run to the whole run', () => {
-  const over = { on: 'network', at: store.trace.ends } as const;
-  const [network] = offersAt(store, over);
+  const atEnd = { on: 'network', at: store.trace.ends } as const;
+  const [network] = getEditGroups(store, atEnd);
   expect(network!.name).toBe('The whole network, from the start');
-  const hold = editsOf([network!]).find(({ id }) => id === 'clog')!;
+  const hold = flattenEdits([network!]).find(({ id }) => id === 'clog')!;
   expect(hold.interventions).toMatchObject([{ at: 0 }]);
   const { fingerprint, notApplied } = sampleRun({ interventions: hold.interventions });
   expect(notApplied).toEqual([]);
@@ -162,8 +164,8 @@ it.each([
   ],
 ])('offers targeted faults that change the run at any time: %s', (_, run, ids) => {
   for (const at of [0, Math.floor(run.trace.ends / 3), run.trace.ends]) {
-    const offers = offersAt(run, { on: 'network', at });
-    const intents = editsOf(offers.filter(({ name }) => name.startsWith('Targeted faults')));
+    const offers = getEditGroups(run, { on: 'network', at });
+    const intents = flattenEdits(offers.filter(({ name }) => name.startsWith('Targeted faults')));
     expect(intents.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
     for (const { id, title, interventions } of intents) {
       if (id === 'collide') continue;
@@ -175,17 +177,17 @@ it.each([
 
 it('partitions the lanes above a gap from those below, in display order', () => {
   const target = { on: 'gap', lanes: [2, 0], at: 1000 } as const;
-  const [wall] = toolEdit(store, toolOf('wall')!, target, [2, 0, 1])!.interventions;
+  const [partition] = toolEdit(store, findTool('wall')!, target, [2, 0, 1])!.interventions;
   const names = store.trace.nodes.map(({ name }) => name);
   const groups = [[names[2]], [names[0], names[1]]];
-  expect(wall).toMatchObject({ fault: { wall: { type: 'groups', groups } } });
+  expect(partition).toMatchObject({ fault: { wall: { type: 'groups', groups } } });
 });
 
 it.each(TOOLS.map((tool) => [tool.name, tool] as const))(
   '%s has an edit for its target',
   (_, tool) => {
     const targets = {
-      message: { on: 'event', event: firstOf(store, 'send') },
+      message: { on: 'event', event: findFirst(store, 'send') },
       lane: { on: 'lane', lane: 0, at: 10_000 },
       gap: { on: 'gap', lanes: [0, 1], at: 10_000 },
       any: { on: 'network', at: 0 },
@@ -218,15 +220,15 @@ function withFaults({ trace }: OpenRun, faults: readonly Fault[]): OpenRun {
   return sampleRun({ interventions: faults.map((fault) => ({ do: 'fault', at, fault })) });
 }
 
-function firstOf({ trace }: Pick<OpenRun, 'trace'>, kind: string): number {
+function findFirst({ trace }: Pick<OpenRun, 'trace'>, kind: string): number {
   for (let event = 0; event < trace.length; event++) if (trace.kind(event) === kind) return event;
   throw new Error(`no ${kind}`);
 }
 
-function laneOf({ trace }: OpenRun, node: string): number {
+function findLane({ trace }: OpenRun, node: string): number {
   return trace.nodes.findIndex(({ name }) => name === node);
 }
 
-function namesOf(names: readonly string[]): readonly string[] {
+function uniqueSorted(names: readonly string[]): readonly string[] {
   return [...new Set(names)].sort();
 }

@@ -1,23 +1,23 @@
 /** Probability curve above the diagram, on the same axis. `Jumps` lists its jumps as text. */
-import type { Chances } from '../../../sim-core/explore/chance.ts';
+import type { ProbabilityCurve } from '../../../sim-core/explore/probability.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
-import { widthOf } from '../../canvas/room.ts';
+import { textWidth } from '../../canvas/label-placer.ts';
 import type { OpenRun } from '../../run/open-run.ts';
-import type { Sheet } from '../../timeline/sheet/sheet.ts';
-import { CURVE, layOutCurve, yOf, type Level } from './curve.ts';
-import type { Explored } from '../explored.ts';
-import { percent } from '../percent.ts';
-import { chanceTitle, jumpLabel } from './jump-words.ts';
+import type { Plot } from '../../timeline/sheet/plot.ts';
+import { CURVE, layOutCurve, probabilityToY, type Level } from './curve.ts';
+import type { ExploreTarget } from '../target.ts';
+import { formatPercent } from '../percent.ts';
+import { formatCurveTitle, formatJumpLabel } from './jump-words.ts';
 import styles from './orders.module.css';
 
-export interface CurveProps extends Explored {
+export interface CurveProps extends ExploreTarget {
   /** Null until the first result arrives. */
-  readonly chances: Chances | null;
-  readonly sheet: Sheet;
+  readonly chances: ProbabilityCurve | null;
+  readonly sheet: Plot;
 }
 
 export function Curve({ run, verdict, chances, sheet }: CurveProps) {
-  const title = chanceTitle(verdict, chances);
+  const title = formatCurveTitle(verdict, chances);
   const { left, right } = sheet.area;
   const { line = [], levels = [] } = chances ? layOutCurve(chances, sheet) : {};
   const isSafe = chances?.points.every(({ chance }) => chance === 0);
@@ -34,9 +34,15 @@ export function Curve({ run, verdict, chances, sheet }: CurveProps) {
       <text className={styles['title']} x={left} y={CURVE.top - 10}>
         {title}
       </text>
-      {line.length > 0 && <polygon className={styles['area']} points={of([...line, ...floor])} />}
+      {line.length > 0 && (
+        <polygon className={styles['area']} points={formatPoints([...line, ...floor])} />
+      )}
       {[0, 0.5, 1].map((chance) => (
-        <g key={chance} className={styles['rule']} transform={`translate(0 ${yOf(chance)})`}>
+        <g
+          key={chance}
+          className={styles['rule']}
+          transform={`translate(0 ${probabilityToY(chance)})`}
+        >
           <line x1={left} x2={right} />
           <text x={left - 8}>{chance === 1 ? '100%' : 100 * chance}</text>
         </g>
@@ -44,26 +50,26 @@ export function Curve({ run, verdict, chances, sheet }: CurveProps) {
       {chances?.jumps.map(({ event, from, to }) => {
         const [x, row] = [sheet.xOf(event), sheet.rowOf(event)];
         if (!row || x < left || x > right) return null;
-        const [y1, y2] = [yOf(Math.min(from, to)), CURVE.height + row.y - row.half];
+        const [y1, y2] = [probabilityToY(Math.min(from, to)), CURVE.height + row.y - row.half];
         return <line key={event} className={styles['plumb']} x1={x} x2={x} y1={y1} y2={y2} />;
       })}
-      <polyline className={styles['line']} points={of(line)} />
+      <polyline className={styles['line']} points={formatPoints(line)} />
       {levels.map((level) => (
-        <LevelWords key={level.jump?.event ?? -1} run={run} level={level} />
+        <LevelLabel key={level.jump?.event ?? -1} run={run} level={level} />
       ))}
     </svg>
   );
 }
 
 /** Label of a level. It goes below the curve if two lines of text fit there, otherwise above. */
-function LevelWords({ run, level }: { readonly run: OpenRun; readonly level: Level }) {
+function LevelLabel({ run, level }: { readonly run: OpenRun; readonly level: Level }) {
   const { x, y, chance, jump, width } = level;
-  const label = jump ? jumpLabel(run, jump) : '';
-  const fits = label !== '' && widthOf(label, 'words') + 14 <= width;
+  const label = jump ? formatJumpLabel(run, jump) : '';
+  const fits = label !== '' && textWidth(label, 'words') + 14 <= width;
   const top = CURVE.bottom - y >= 40 ? y + 18 : y - (fits ? 22 : 7);
   return (
     <g transform={`translate(${x + 6} ${top})`}>
-      <text className={styles['level']}>{percent(chance)}</text>
+      <text className={styles['level']}>{formatPercent(chance)}</text>
       {fits && (
         <text className={styles['label']} y={15}>
           {label}
@@ -73,6 +79,6 @@ function LevelWords({ run, level }: { readonly run: OpenRun; readonly level: Lev
   );
 }
 
-function of(path: Polyline): string {
+function formatPoints(path: Polyline): string {
   return path.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join(' ');
 }

@@ -1,23 +1,23 @@
 /** Diagram of the run with its decisive pairs, below the probability curve. */
 import { useMemo, useState } from 'react';
-import type { Chances } from '../../../sim-core/explore/chance.ts';
+import type { ProbabilityCurve } from '../../../sim-core/explore/probability.ts';
 import type { TimeView } from '../../axis/view.ts';
-import { firstArrangement, type Arrangement } from '../../run/arrangement.ts';
-import { pictureOf } from '../../run/lesson-picture.ts';
-import { surveyOf } from '../../survey/survey.ts';
-import { leastHeight } from '../../timeline/sheet/sheet.ts';
+import { defaultArrangement, type Arrangement } from '../../run/arrangement.ts';
+import { getDiagramSettings } from '../../run/diagram-settings.ts';
+import { getTraceIndex } from '../../survey/trace-index.ts';
+import { computeMinHeight } from '../../timeline/sheet/plot.ts';
 import { Timeline } from '../../timeline/Timeline.tsx';
-import { timedSentence } from '../../words/sentences.ts';
-import type { Explored } from '../explored.ts';
+import { describeTimedEvent } from '../../words/sentences.ts';
+import type { ExploreTarget } from '../target.ts';
 import { CURVE } from './curve.ts';
 import { Curve } from './Curve.tsx';
-import type { Deciding } from './deciding.ts';
+import type { DecisivePair } from './decisive-pairs.ts';
 import styles from './orders.module.css';
 
-export interface DiagramProps extends Explored {
-  readonly deciding: readonly Deciding[];
+export interface DiagramProps extends ExploreTarget {
+  readonly deciding: readonly DecisivePair[];
   /** Null until the first result arrives. Undefined if this run has no curve. */
-  readonly chances: Chances | null | undefined;
+  readonly chances: ProbabilityCurve | null | undefined;
   readonly view: TimeView | null;
   readonly selected: number | null;
   readonly onView: (view: TimeView | null) => void;
@@ -25,17 +25,18 @@ export interface DiagramProps extends Explored {
 }
 
 /** Extra height per lane, its limit over all lanes, and the legend's height, in CSS pixels. */
-const ROOM = { lane: 62, lanes: 330, legend: 84 } as const;
+const HEIGHTS = { lane: 62, lanes: 330, legend: 84 } as const;
 const NO_EVENTS: readonly number[] = [];
 
 export function Diagram(props: DiagramProps) {
   const { run, verdict, deciding, chances, view, selected, onView, onSelect } = props;
   const { trace, spans } = run;
-  const [arrangement, arrange] = useState<Arrangement>(() => firstArrangement(trace));
+  const [arrangement, arrange] = useState<Arrangement>(() => defaultArrangement(trace));
   const verdicts = useMemo(() => [verdict], [verdict]);
-  const lanes = Math.min(ROOM.lane * trace.nodes.length, ROOM.lanes);
+  const lanes = Math.min(HEIGHTS.lane * trace.nodes.length, HEIGHTS.lanes);
   const curve = chances === undefined ? 0 : CURVE.height;
-  const height = leastHeight(surveyOf(trace, spans), arrangement) + lanes + curve + ROOM.legend;
+  const height =
+    computeMinHeight(getTraceIndex(trace, spans), arrangement) + lanes + curve + HEIGHTS.legend;
   return (
     <div className={styles['diagram']} style={{ height }}>
       <Timeline
@@ -58,7 +59,7 @@ export function Diagram(props: DiagramProps) {
         selection={selected}
         witness={NO_EVENTS}
         races={deciding}
-        picture={pictureOf(run, true)}
+        picture={getDiagramSettings(run, true)}
         above={(sheet) =>
           chances !== undefined && (
             <Curve run={run} verdict={verdict} chances={chances} sheet={sheet} />
@@ -70,7 +71,7 @@ export function Diagram(props: DiagramProps) {
         onSeek={() => undefined}
         onTools={() => undefined}
         describeEdit={() => ''}
-        describe={(event) => timedSentence(trace.event(event))}
+        describe={(event) => describeTimedEvent(trace.event(event))}
       />
     </div>
   );

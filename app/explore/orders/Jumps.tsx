@@ -1,19 +1,19 @@
 /** List of the jumps in the probability curve, with an explanation of the curve. */
-import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
-import type { Chances } from '../../../sim-core/explore/chance.ts';
+import { formatNumber } from '../../../sim-core/base/format.ts';
+import type { ProbabilityCurve } from '../../../sim-core/explore/probability.ts';
 import controls from '../../style/controls.module.css';
-import { lengthWords } from '../../words/wording.ts';
+import { formatDuration } from '../../words/labels.ts';
 import page from '../explore.module.css';
-import type { Explored } from '../explored.ts';
+import type { ExploreTarget } from '../target.ts';
 import { Progress } from '../Finding.tsx';
-import { percent } from '../percent.ts';
-import { jumpSentence } from './jump-words.ts';
+import { formatPercent } from '../percent.ts';
+import { describeJump } from './jump-words.ts';
 import styles from './orders.module.css';
-import { FIRST_EVENTS, type Reported } from './use-report.ts';
+import { FIRST_EVENTS, type ReportState } from './use-report.ts';
 
-export interface JumpsProps extends Explored {
+export interface JumpsProps extends ExploreTarget {
   /** Null if the run follows a list of steps. */
-  readonly chances: Reported<Chances> | null;
+  readonly chances: ReportState<ProbabilityCurve> | null;
   readonly onShow: (events: readonly number[]) => void;
 }
 
@@ -24,14 +24,14 @@ export function Jumps({ run, verdict, chances, onShow }: JumpsProps) {
       <h3 className={controls['heading']}>Random choices that mattered</h3>
       {!chances && <p>This run follows a fixed list of steps, so it makes no random choices.</p>}
       {chances?.trouble && <p role="alert">{chances.trouble}</p>}
-      {report && <p>{courseWords(report, verdict)}</p>}
+      {report && <p>{describeCurve(report, verdict)}</p>}
       {report && report.jumps.length > 0 && (
         <ul className={styles['list']}>
           {report.jumps.map((jump) => (
             <li key={jump.event}>
               <span
                 className={styles['jump']}
-              >{`${percent(jump.from)} → ${percent(jump.to)}`}</span>
+              >{`${formatPercent(jump.from)} → ${formatPercent(jump.to)}`}</span>
               <p>
                 <button
                   type="button"
@@ -39,28 +39,31 @@ export function Jumps({ run, verdict, chances, onShow }: JumpsProps) {
                   title="Show in the diagram"
                   onClick={() => onShow([jump.event])}
                 >
-                  {`At ${lengthWords(run.trace.at(jump.event))}`}
+                  {`At ${formatDuration(run.trace.at(jump.event))}`}
                 </button>
-                {`: ${jumpSentence(run, jump)}`}
+                {`: ${describeJump(run, jump)}`}
               </p>
             </li>
           ))}
         </ul>
       )}
-      {report?.isExercised && <p className={page['note']}>{meaningWords(report)}</p>}
+      {report?.isExercised && <p className={page['note']}>{explainSampling(report)}</p>}
       {/* Receives the focus when the focused button is removed. */}
       <div
         className={styles['going']}
         tabIndex={-1}
         onClick={({ currentTarget }) => currentTarget.focus({ preventScroll: true })}
       >
-        {chances && <Going chances={chances} />}
+        {chances && <SamplingProgress chances={chances} />}
       </div>
     </div>
   );
 }
 
-function courseWords(chances: Chances, { isObservation }: Explored['verdict']): string {
+function describeCurve(
+  chances: ProbabilityCurve,
+  { isObservation }: ExploreTarget['verdict'],
+): string {
   const { points, jumps, isOver, isExercised } = chances;
   if (!isExercised)
     return 'The claim was not exercised: its premise occurred in none of these runs.';
@@ -69,26 +72,26 @@ function courseWords(chances: Chances, { isObservation }: Explored['verdict']): 
     if (isObservation) return 'Every run ended the same way, from every starting point.';
     return `${end === 1 ? 'Every' : 'No'} run violated the claim, from any starting point.`;
   }
-  const course = `The probability starts at ${percent(start)} and ends at ${percent(end)}.`;
-  if (jumps.length > 0 || !isOver) return course;
-  return `${course} No single event changes it by more than the sampling error.`;
+  const summary = `The probability starts at ${formatPercent(start)} and ends at ${formatPercent(end)}.`;
+  if (jumps.length > 0 || !isOver) return summary;
+  return `${summary} No single event changes it by more than the sampling error.`;
 }
 
-function meaningWords({ runs }: Chances): string {
+function explainSampling({ runs }: ProbabilityCurve): string {
   // Two standard errors in the worst case.
   const error = Math.ceil(100 / Math.sqrt(runs));
   return (
-    `Each point keeps the random choices made so far and resamples the rest ${grouped(runs)} ` +
-    `times (at most ±\u00a0${error} percentage points, with 95% confidence). A message’s delay ` +
-    'or a timer’s length is chosen when it starts, so the probability can jump before anything ' +
-    'visible happens.'
+    'Each point keeps the random choices made so far and resamples the rest ' +
+    `${formatNumber(runs)} times (at most ±\u00a0${error} percentage points, with 95% ` +
+    'confidence). A message’s delay or a timer’s length is chosen when it starts, so the ' +
+    'probability can jump before anything visible happens.'
   );
 }
 
-function Going({ chances }: { readonly chances: Reported<Chances> }) {
+function SamplingProgress({ chances }: { readonly chances: ReportState<ProbabilityCurve> }) {
   const { report, isRunning, trouble } = chances;
   if (isRunning) {
-    const words = report?.runs ? `${grouped(report.runs)} runs from each point` : 'Sampling';
+    const words = report?.runs ? `${formatNumber(report.runs)} runs from each point` : 'Sampling';
     return <Progress label={words} fraction={null} onStop={chances.stop} />;
   }
   if (trouble || report?.isFinest) return null;

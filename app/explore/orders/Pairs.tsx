@@ -1,33 +1,33 @@
 /** List of the decisive pairs. Each links to a comparison of both runs. */
-import { count, grouped } from '../../../sim-core/base/numbers-in-words.ts';
-import type { Races } from '../../../sim-core/explore/races.ts';
+import { count, formatNumber } from '../../../sim-core/base/format.ts';
+import type { RaceReport } from '../../../sim-core/explore/races.ts';
 import { player } from '../../session/player.ts';
 import controls from '../../style/controls.module.css';
-import { nameWords } from '../../words/claim-words.ts';
-import { lengthWords } from '../../words/wording.ts';
+import { formatClaimName } from '../../words/claim-words.ts';
+import { formatDuration } from '../../words/labels.ts';
 import page from '../explore.module.css';
-import { verdictsOf, type Explored } from '../explored.ts';
+import { getLessonVerdicts, type ExploreTarget } from '../target.ts';
 import { Progress } from '../Finding.tsx';
-import { unturnedWords, type Deciding } from './deciding.ts';
+import { describeUnswapped, type DecisivePair } from './decisive-pairs.ts';
 import styles from './orders.module.css';
-import type { Reported } from './use-report.ts';
+import type { ReportState } from './use-report.ts';
 
-export interface PairsProps extends Explored {
-  readonly races: Reported<Races>;
-  readonly deciding: readonly Deciding[];
+export interface PairsProps extends ExploreTarget {
+  readonly races: ReportState<RaceReport>;
+  readonly deciding: readonly DecisivePair[];
   /** Scrolls the diagram to these events. */
   readonly onShow: (events: readonly number[]) => void;
 }
 
 /** Limit on the list. Opening one run explains more than another hundred lines. */
-const MOST_LISTED = 100;
+const MAX_LISTED = 100;
 
 export function Pairs(props: PairsProps) {
   const { races, deciding } = props;
   const { report, trouble } = races;
   const lettered = deciding.filter(({ letter }) => letter !== null);
   const others = deciding.filter(({ letter }) => letter === null);
-  const unturned = report && unturnedWords(report);
+  const unswapped = report && describeUnswapped(report);
   return (
     <div className={styles['told']}>
       <h3 className={controls['heading']}>Swapped deliveries</h3>
@@ -35,20 +35,20 @@ export function Pairs(props: PairsProps) {
       {lettered.length > 0 && <List {...props} deciding={lettered} />}
       {others.length > 0 && (
         <details>
-          <summary>{`${grouped(others.length)} more (diamonds without a letter)`}</summary>
-          <List {...props} deciding={others.slice(0, MOST_LISTED)} />
-          {others.length > MOST_LISTED && <p>{`Showing the first ${MOST_LISTED}.`}</p>}
+          <summary>{`${formatNumber(others.length)} more (diamonds without a letter)`}</summary>
+          <List {...props} deciding={others.slice(0, MAX_LISTED)} />
+          {others.length > MAX_LISTED && <p>{`Showing the first ${MAX_LISTED}.`}</p>}
         </details>
       )}
-      {report?.isOver && deciding.length === 0 && <p>{noneWords(report)}</p>}
-      <Going races={races} />
+      {report?.isOver && deciding.length === 0 && <p>{describeNoPairs(report)}</p>}
+      <RaceProgress races={races} />
       {report && <OtherClaims {...props} report={report} />}
-      {unturned && <p className={page['note']}>{unturned}</p>}
+      {unswapped && <p className={page['note']}>{unswapped}</p>}
     </div>
   );
 }
 
-function noneWords({ races, tried }: Races): string {
+function describeNoPairs({ races, tried }: RaceReport): string {
   if (races === 0) return 'No message could have overtaken another at any node.';
   const which = tried < races ? 'tested pair' : 'single pair';
   return `No ${which} changes the verdict. Two swaps at once, a timer or a fault still might.`;
@@ -78,9 +78,9 @@ function List({ run: { trace }, deciding, onShow }: PairsProps) {
                 title="Show in the diagram"
                 onClick={() => onShow([first, second])}
               >
-                {`At ${lengthWords(trace.at(first))}`}
+                {`At ${formatDuration(trace.at(first))}`}
               </button>
-              {`, ${lengthWords(trace.at(second) - trace.at(first))} apart. ${note}`}
+              {`, ${formatDuration(trace.at(second) - trace.at(first))} apart. ${note}`}
             </p>
           </div>
         </li>
@@ -89,25 +89,27 @@ function List({ run: { trace }, deciding, onShow }: PairsProps) {
   );
 }
 
-function Going({ races }: Pick<PairsProps, 'races'>) {
+function RaceProgress({ races }: Pick<PairsProps, 'races'>) {
   const { report, isRunning, trouble } = races;
   if (isRunning) {
-    const words = report ? `${grouped(report.tried)} of ${grouped(report.races)} pairs` : 'Pairs';
-    const share = report ? report.tried / Math.max(1, report.races) : 0;
-    return <Progress label={words} fraction={share} onStop={races.stop} />;
+    const words = report
+      ? `${formatNumber(report.tried)} of ${formatNumber(report.races)} pairs`
+      : 'Pairs';
+    const fraction = report ? report.tried / Math.max(1, report.races) : 0;
+    return <Progress label={words} fraction={fraction} onStop={races.stop} />;
   }
   if (trouble || (report && report.tried === report.races)) return null;
   return (
     <p>
       <button type="button" className={controls['button']} onClick={() => races.begin(Infinity)}>
-        {report ? `Test all ${grouped(report.races)} pairs` : 'Test the pairs'}
+        {report ? `Test all ${formatNumber(report.races)} pairs` : 'Test the pairs'}
       </button>
     </p>
   );
 }
 
-function OtherClaims({ run, verdict, report }: Explored & { readonly report: Races }) {
-  const others = verdictsOf(run).flatMap((one) => {
+function OtherClaims({ run, verdict, report }: ExploreTarget & { readonly report: RaceReport }) {
+  const others = getLessonVerdicts(run).flatMap((one) => {
     const { length } = report.decisive.filter(({ changed }) => {
       return changed.some(({ claim }) => claim === one.claim);
     });
@@ -122,7 +124,7 @@ function OtherClaims({ run, verdict, report }: Explored & { readonly report: Rac
         className={controls['link']}
         onClick={() => player.setState({ claim: one.claim, order: 0 })}
       >
-        {nameWords(one)}
+        {formatClaimName(one)}
       </button>
     </p>
   ));

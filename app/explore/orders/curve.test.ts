@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Chances } from '../../../sim-core/explore/chance.ts';
-import { layOutCurve, yOf } from './curve.ts';
+import type { ProbabilityCurve } from '../../../sim-core/explore/probability.ts';
+import { layOutCurve, probabilityToY } from './curve.ts';
 
-const CHANCES: Chances = {
+const CHANCES: ProbabilityCurve = {
   runs: 100,
   events: 0,
   isOver: true,
@@ -25,7 +25,10 @@ const plot = { left: 0, right: 400, top: 0, bottom: 100 };
 
 it('steps at each jump and labels only the later of two close jumps', () => {
   const { line, levels } = layOutCurve(CHANCES, { area: plot, xOf: (event) => 60 + 10 * event });
-  expect(line.filter(({ x }) => x === 260).map(({ y }) => y)).toEqual([yOf(0.5), yOf(1)]);
+  expect(line.filter(({ x }) => x === 260).map(({ y }) => y)).toEqual([
+    probabilityToY(0.5),
+    probabilityToY(1),
+  ]);
   expect(levels.map(({ x, jump }) => [x, jump?.event])).toEqual([
     [0, undefined],
     [90, 3],

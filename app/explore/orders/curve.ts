@@ -1,12 +1,12 @@
 /** Layout of the probability curve on the diagram's axis. Pure. All values are CSS pixels. */
-import type { Chances, Jump } from '../../../sim-core/explore/chance.ts';
+import type { ProbabilityCurve, Jump } from '../../../sim-core/explore/probability.ts';
 import { clipX, pointAtX, type Point, type Polyline } from '../../canvas/geometry.ts';
-import type { Sheet } from '../../timeline/sheet/sheet.ts';
+import type { Plot } from '../../timeline/sheet/plot.ts';
 
 /** Positions of 100% and 0%, and the total height. */
 export const CURVE = { top: 30, bottom: 130, height: 138 } as const;
 
-export interface CurveLaidOut {
+export interface CurveLayout {
   readonly line: Polyline;
   readonly levels: readonly Level[];
 }
@@ -23,29 +23,37 @@ export interface Level extends Point {
 }
 
 /** Width of the label "100%". */
-const LEAST_WIDTH = 50;
+const MIN_WIDTH = 50;
 
-export function layOutCurve(chances: Chances, sheet: Pick<Sheet, 'area' | 'xOf'>): CurveLaidOut {
+export function layOutCurve(
+  chances: ProbabilityCurve,
+  sheet: Pick<Plot, 'area' | 'xOf'>,
+): CurveLayout {
   const { left, right } = sheet.area;
   const whole = chances.points.flatMap(({ event, until, chance }) => {
     const from = event < 0 ? Math.min(left, sheet.xOf(0)) : sheet.xOf(event);
     const to = until === null ? Math.max(from, right) : sheet.xOf(until);
-    return [from, to].map((x) => ({ x, y: yOf(chance) }));
+    return [from, to].map((x) => ({ x, y: probabilityToY(chance) }));
   });
   const line = clipX(whole, left, right);
   const start = line[0] ?? pointAtX(whole, left);
   if (!start) return { line, levels: [] };
   const jumps = chances.jumps
-    .map((jump) => ({ x: sheet.xOf(jump.event), y: yOf(jump.to), chance: jump.to, jump }))
+    .map((jump) => ({
+      x: sheet.xOf(jump.event),
+      y: probabilityToY(jump.to),
+      chance: jump.to,
+      jump,
+    }))
     .filter(({ x }) => left <= x && x <= right);
   const chance = (CURVE.bottom - start.y) / (CURVE.bottom - CURVE.top);
   const all = [{ ...start, chance, jump: null }, ...jumps];
-  const levels = all.map((level, place) => {
-    return { ...level, width: (all[place + 1]?.x ?? right) - level.x };
+  const levels = all.map((level, index) => {
+    return { ...level, width: (all[index + 1]?.x ?? right) - level.x };
   });
-  return { line, levels: levels.filter(({ width }) => width >= LEAST_WIDTH) };
+  return { line, levels: levels.filter(({ width }) => width >= MIN_WIDTH) };
 }
 
-export function yOf(chance: number): number {
+export function probabilityToY(chance: number): number {
   return CURVE.bottom - chance * (CURVE.bottom - CURVE.top);
 }

@@ -1,24 +1,24 @@
 /** Initial time window: as many of the important events as are readable at once. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { paceOf } from '../../axis/pace.ts';
+import { getTimeScale } from '../../axis/time-scale.ts';
 import { clamp, type TimeView } from '../../axis/view.ts';
 
 /** A window with fewer events than this may grow to any length. */
-const FEWEST = 24;
+const MIN_EVENTS = 24;
 /** Events that would lengthen the window by more than this factor are excluded. */
-const MOST_GROWTH = 4;
+const MAX_GROWTH = 4;
 /** Growth up to this factor is always allowed, however many events it adds. */
-const LITTLE_GROWTH = 1.35;
+const FREE_GROWTH = 1.35;
 
 /**
  * @param wanted groups of events to show together, most important first
- * @param most the maximum number of events that fit
+ * @param maxEvents the maximum number of events that fit
  * @returns null if `wanted` has no events
  */
 export function focusOn(
   trace: Trace,
   wanted: readonly (readonly number[])[],
-  most: number,
+  maxEvents: number,
 ): TimeView | null {
   const [start, ...others] = wanted.filter((events) => events.length > 0);
   if (!start) return null;
@@ -26,24 +26,28 @@ export function focusOn(
   let last = Math.max(...start);
   let first = Math.min(...start);
   if (lengthOf(first, last) === 0) {
-    first = Math.max(0, first - Math.floor(most / 2));
-    last = Math.min(trace.length - 1, last + Math.floor(most / 2));
+    first = Math.max(0, first - Math.floor(maxEvents / 2));
+    last = Math.min(trace.length - 1, last + Math.floor(maxEvents / 2));
   }
   for (const events of others) {
     const [from, until] = [Math.min(first, ...events), Math.max(last, ...events)];
-    const isNear = lengthOf(from, until) <= MOST_GROWTH * lengthOf(first, last);
-    const isCheap = lengthOf(from, until) <= LITTLE_GROWTH * lengthOf(first, last);
-    const fits = until - from <= most && (isNear || last - first < FEWEST);
+    const isNear = lengthOf(from, until) <= MAX_GROWTH * lengthOf(first, last);
+    const isCheap = lengthOf(from, until) <= FREE_GROWTH * lengthOf(first, last);
+    const fits = until - from <= maxEvents && (isNear || last - first < MIN_EVENTS);
     if (fits || isCheap) [first, last] = [from, until];
   }
-  return viewOfEvents(trace, [first, last], 0.1);
+  return fitViewToEvents(trace, [first, last], 0.1);
 }
 
-/** @param air padding on each side, as a fraction of the window */
-export function viewOfEvents(trace: Trace, events: readonly number[], air: number): TimeView {
-  const pace = paceOf(trace);
-  const places = events.map((event) => pace.position(event));
-  const [from, until] = [Math.min(...places), Math.max(...places)];
-  const more = Math.max(air * (until - from), pace.minSpan);
-  return clamp({ from: pace.at(from - more), until: pace.at(until + more) }, pace);
+/** @param padding padding on each side, as a fraction of the window */
+export function fitViewToEvents(
+  trace: Trace,
+  events: readonly number[],
+  padding: number,
+): TimeView {
+  const scale = getTimeScale(trace);
+  const positions = events.map((event) => scale.position(event));
+  const [from, until] = [Math.min(...positions), Math.max(...positions)];
+  const more = Math.max(padding * (until - from), scale.minSpan);
+  return clamp({ from: scale.at(from - more), until: scale.at(until + more) }, scale);
 }

@@ -3,7 +3,7 @@
  */
 import { useEffect, useRef, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
-import { stepsOf } from '../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../sim-core/run/steps.ts';
 import { Logo } from '../../controls/icons.tsx';
 import { ThemeSwitch } from '../../controls/ThemeSwitch.tsx';
 import { Section } from '../../failures/Section.tsx';
@@ -13,24 +13,24 @@ import type { OpenRun } from '../../run/open-run.ts';
 import { player } from '../../session/player.ts';
 import { stopExploring, vary } from '../../session/visit.ts';
 import controls from '../../style/controls.module.css';
-import { labelVerdict, toldWith, verdictWords } from '../../words/claim-words.ts';
+import { labelVerdict, splitVerdict, describeVerdict } from '../../words/claim-words.ts';
 import styles from '../explore.module.css';
-import { labLink, verdictLookedAt, verdictsOf, type Explored } from '../explored.ts';
+import { labLink, selectVerdict, getLessonVerdicts, type ExploreTarget } from '../target.ts';
 import { Orders } from '../orders/Orders.tsx';
 import { Seeds } from '../seeds/Seeds.tsx';
 import { Shortest } from '../shortest/Shortest.tsx';
-import { AllStates } from '../states/AllStates.tsx';
+import { ModelChecking } from '../states/ModelChecking.tsx';
 import { Coverage } from '../states/Coverage.tsx';
 import { VariantSelect } from '../VariantSelect.tsx';
 
 export function Explore({ run }: { readonly run: OpenRun }) {
-  const verdict = useStore(player, ({ claim }) => verdictLookedAt(run, claim));
+  const verdict = useStore(player, ({ claim }) => selectVerdict(run, claim));
   return (
     <div className={styles['page']}>
-      <Top run={run} verdict={verdict} />
+      <Navigation run={run} verdict={verdict} />
       <Banners />
       <main>
-        <Head run={run} verdict={verdict} />
+        <Heading run={run} verdict={verdict} />
         <Findings key={`${run.fingerprint} ${verdict.claim}`} run={run} verdict={verdict} />
       </main>
     </div>
@@ -41,31 +41,31 @@ export function Explore({ run }: { readonly run: OpenRun }) {
  * The page's sections, remounted when the run or claim changes. Their long tasks are queued
  * (`task-queue.ts`) in this order, from the minimal counterexample to model checking.
  */
-function Findings(explored: Explored) {
+function Findings(target: ExploreTarget) {
   return (
     <div className={styles['findings']}>
       <Section name="The shortest run">
-        <Shortest {...explored} />
+        <Shortest {...target} />
       </Section>
-      <div className={styles['rates']} data-observation={explored.verdict.isObservation}>
+      <div className={styles['rates']} data-observation={target.verdict.isObservation}>
         <Section name="Other orders">
-          <Orders {...explored} />
+          <Orders {...target} />
         </Section>
         <Section name="Other seeds">
-          <Seeds {...explored} />
+          <Seeds {...target} />
         </Section>
       </div>
       <Section name="Coverage">
-        <Coverage {...explored} />
+        <Coverage {...target} />
       </Section>
       <Section name="Model checking">
-        <AllStates {...explored} />
+        <ModelChecking {...target} />
       </Section>
     </div>
   );
 }
 
-function Top({ run, verdict }: Explored) {
+function Navigation({ run, verdict }: ExploreTarget) {
   const back = (click: MouseEvent): void => {
     if (click.ctrlKey || click.metaKey || click.shiftKey) return;
     click.preventDefault();
@@ -84,13 +84,13 @@ function Top({ run, verdict }: Explored) {
   );
 }
 
-function Head({ run, verdict }: Explored) {
+function Heading({ run, verdict }: ExploreTarget) {
   const { lesson, spec } = run;
   const title = useRef<HTMLHeadingElement>(null);
   // The button that opened this page is gone, so move the focus to the heading.
   useEffect(() => title.current?.focus(), []);
-  const [words, rest] = toldWith(verdictWords(verdict), verdict);
-  const how = stepsOf(spec) ? 'fixed steps' : 'edited';
+  const [words, rest] = splitVerdict(describeVerdict(verdict), verdict);
+  const how = findSteps(spec) ? 'fixed steps' : 'edited';
   const changes = spec.interventions.length > 0 ? ` · ${how}` : '';
   return (
     <div className={styles['head']}>
@@ -108,16 +108,16 @@ function Head({ run, verdict }: Explored) {
   );
 }
 
-function formatOption(verdict: Explored['verdict']): string {
+function formatOption(verdict: ExploreTarget['verdict']): string {
   const [outcome, claim] = labelVerdict(verdict);
   return `${claim} (${outcome})`;
 }
 
-function Choices({ run, verdict }: Explored) {
-  const lookAt = (claim: string): void => player.setState({ claim, order: 0 });
+function Choices({ run, verdict }: ExploreTarget) {
+  const selectClaim = (claim: string): void => player.setState({ claim, order: 0 });
   const seeVariant = (variant: string): void => {
     // Keep the same claim, even if the other variant would default to a different one.
-    lookAt(verdict.claim);
+    selectClaim(verdict.claim);
     void vary(() => ({ variant }));
   };
   return (
@@ -135,9 +135,9 @@ function Choices({ run, verdict }: Explored) {
         <select
           className={controls['field']}
           value={verdict.claim}
-          onChange={({ target }) => lookAt(target.value)}
+          onChange={({ target }) => selectClaim(target.value)}
         >
-          {verdictsOf(run).map((one) => (
+          {getLessonVerdicts(run).map((one) => (
             <option key={one.claim} value={one.claim}>
               {formatOption(one)}
             </option>

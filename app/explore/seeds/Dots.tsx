@@ -3,15 +3,15 @@
  */
 import { useCallback, useId, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { KeyboardEvent, MouseEvent } from 'react';
-import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
-import type { SeedEnding } from '../../../sim-core/explore/seeds.ts';
+import { formatNumber } from '../../../sim-core/base/format.ts';
+import type { SeedSample } from '../../../sim-core/explore/seeds.ts';
 import type { Brush } from '../../canvas/brush.ts';
 import { Layer } from '../../canvas/Layer.tsx';
 import { onPalette, palette } from '../../canvas/palette.ts';
 import { useSize } from '../../page/use-size.ts';
 import page from '../explore.module.css';
-import { percent } from '../percent.ts';
-import { centreOf, dotAfter, dotAt, fieldOf, TITLE, type Dot, type Field } from './field.ts';
+import { formatPercent } from '../percent.ts';
+import { getCentre, moveDot, findDot, layOutField, TITLE, type Dot, type Field } from './field.ts';
 import type { Group } from './groups.ts';
 import { paintDots } from './paint-dots.ts';
 import styles from './seeds.module.css';
@@ -22,14 +22,14 @@ export interface DotsProps {
   readonly of: number;
   /** An observation's dots do not get the colour of a failure. */
   readonly isObservation: boolean;
-  readonly linkOf: (run: SeedEnding) => string;
-  readonly describe: (run: SeedEnding) => string;
+  readonly linkOf: (run: SeedSample) => string;
+  readonly describe: (run: SeedSample) => string;
 }
 
 export function Dots({ groups, of, isObservation, linkOf, describe }: DotsProps) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
-  const field = useMemo(() => fieldOf(width > 0 ? groups : [], width, of), [groups, width, of]);
+  const field = useMemo(() => layOutField(width > 0 ? groups : [], width, of), [groups, width, of]);
   const colors = useSyncExternalStore(onPalette, palette);
   const draw = useCallback(
     (brush: Brush) =>
@@ -39,23 +39,24 @@ export function Dots({ groups, of, isObservation, linkOf, describe }: DotsProps)
   const [moved, move] = useState<Dot>(FIRST);
   const dot = runAt(field, moved) ? moved : FIRST;
   const run = runAt(field, dot);
-  const how = useId();
-  const under = ({ clientX, clientY, currentTarget }: MouseEvent): Dot | null => {
+  const descriptionId = useId();
+  const findDotUnder = ({ clientX, clientY, currentTarget }: MouseEvent): Dot | null => {
     const { left, top } = currentTarget.getBoundingClientRect();
-    return dotAt(field, { x: clientX - left, y: clientY - top });
+    return findDot(field, { x: clientX - left, y: clientY - top });
   };
   const open = (click: MouseEvent): void => {
-    const chosen = click.target instanceof HTMLAnchorElement ? null : runAt(field, under(click));
+    const chosen =
+      click.target instanceof HTMLAnchorElement ? null : runAt(field, findDotUnder(click));
     if (chosen) location.assign(linkOf(chosen));
   };
-  const walk = (press: KeyboardEvent): void => {
-    const next = press.altKey || press.metaKey ? null : dotAfter(field, dot, press.key);
+  const onKeyDown = (press: KeyboardEvent): void => {
+    const next = press.altKey || press.metaKey ? null : moveDot(field, dot, press.key);
     if (!next) return;
     press.preventDefault();
     move(next);
   };
-  const point = (event: MouseEvent): void => move(under(event) ?? dot);
-  const { x: left, y: top } = centreOf(field, dot);
+  const point = (event: MouseEvent): void => move(findDotUnder(event) ?? dot);
+  const { x: left, y: top } = getCentre(field, dot);
   const { height } = field;
   return (
     <div className={styles['dots']}>
@@ -69,10 +70,15 @@ export function Dots({ groups, of, isObservation, linkOf, describe }: DotsProps)
         {height > 0 && <Layer width={width} height={height} draw={draw} />}
         <Titles field={field} />
         {run && (
-          <a href={linkOf(run)} style={{ left, top }} aria-labelledby={how} onKeyDown={walk} />
+          <a
+            href={linkOf(run)}
+            style={{ left, top }}
+            aria-labelledby={descriptionId}
+            onKeyDown={onKeyDown}
+          />
         )}
       </div>
-      <p id={how} className={page['note']}>
+      <p id={descriptionId} className={page['note']}>
         <span aria-live="polite">{run && describe(run)}</span>
         {run && ' Click or press Enter to open it. Use the arrow keys to move to other runs.'}
       </p>
@@ -82,7 +88,7 @@ export function Dots({ groups, of, isObservation, linkOf, describe }: DotsProps)
 
 const FIRST: Dot = { block: 0, index: 0 };
 
-function runAt({ blocks }: Field, dot: Dot | null): SeedEnding | undefined {
+function runAt({ blocks }: Field, dot: Dot | null): SeedSample | undefined {
   return dot ? blocks[dot.block]?.group.runs[dot.index] : undefined;
 }
 
@@ -93,7 +99,7 @@ function Titles({ field }: { readonly field: Field }) {
       <p key={title} className={styles['group']} style={{ left, top: top - TITLE.height }}>
         <strong>{title}</strong>
         <span data-some={violated > 0 || undefined}>
-          {`${percent(violated / runs.length)} of ${grouped(runs.length)}`}
+          {`${formatPercent(violated / runs.length)} of ${formatNumber(runs.length)}`}
         </span>
       </p>
     ));

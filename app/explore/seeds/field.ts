@@ -32,24 +32,24 @@ export const TITLE = { height: 42, width: 118, gap: 20 } as const;
 const DOTS = { height: 190, rows: 5, least: 3, most: 11 } as const;
 
 /** @param runs the expected total, so that dots keep their size while results arrive */
-export function fieldOf(groups: readonly Group[], width: number, runs: number): Field {
+export function layOutField(groups: readonly Group[], width: number, runs: number): Field {
   const fair = Math.floor(Math.sqrt((width * DOTS.height) / Math.max(runs, 1)));
   const pitch = Math.max(DOTS.least, Math.min(DOTS.most, fair));
   const top = groups.some(({ title }) => title !== '') ? TITLE.height : 0;
   const isWide = width >= 1.25 * groups.length * (TITLE.width + TITLE.gap);
-  const blocks = (isWide ? inARow : inAColumn)(groups, { width, pitch, top, runs });
+  const blocks = (isWide ? layOutRow : layOutColumn)(groups, { width, pitch, top, runs });
   const last = blocks.at(-1);
   return { pitch, blocks, height: last ? last.top + last.rows * pitch : 0 };
 }
 
-export function centreOf({ blocks, pitch }: Field, { block, index }: Dot): Point {
+export function getCentre({ blocks, pitch }: Field, { block, index }: Dot): Point {
   const { left = 0, top = 0, rows = 1 } = blocks[block] ?? {};
   const [column, row] = [Math.floor(index / rows), index % rows];
   return { x: left + (column + 0.5) * pitch, y: top + (row + 0.5) * pitch };
 }
 
 /** Returns the dot at a point, or null. */
-export function dotAt({ blocks, pitch }: Field, { x, y }: Point): Dot | null {
+export function findDot({ blocks, pitch }: Field, { x, y }: Point): Dot | null {
   for (const [block, { group, left, top, rows }] of blocks.entries()) {
     const [column, row] = [Math.floor((x - left) / pitch), Math.floor((y - top) / pitch)];
     const place = column * rows + row;
@@ -60,7 +60,7 @@ export function dotAt({ blocks, pitch }: Field, { x, y }: Point): Dot | null {
 }
 
 /** Returns the dot that a key moves to, crossing into the next block. Null for other keys. */
-export function dotAfter({ blocks }: Field, { block, index }: Dot, key: string): Dot | null {
+export function moveDot({ blocks }: Field, { block, index }: Dot, key: string): Dot | null {
   const lastOf = (one: number): Dot => {
     return { block: one, index: (blocks[one]?.group.runs.length ?? 1) - 1 };
   };
@@ -74,7 +74,7 @@ export function dotAfter({ blocks }: Field, { block, index }: Dot, key: string):
   return block + 1 < blocks.length ? { block: block + 1, index: 0 } : lastOf(block);
 }
 
-interface Room {
+interface Bounds {
   readonly width: number;
   readonly pitch: number;
   readonly top: number;
@@ -82,7 +82,7 @@ interface Room {
 }
 
 /** Lays out blocks side by side, with the fewest rows that fit. */
-function inARow(groups: readonly Group[], { width, pitch, top, runs }: Room): Block[] {
+function layOutRow(groups: readonly Group[], { width, pitch, top, runs }: Bounds): Block[] {
   const widthOf = (group: Group, rows: number): number =>
     Math.max(top > 0 ? TITLE.width : 0, Math.ceil(group.runs.length / rows) * pitch) + TITLE.gap;
   const needed = (rows: number) => groups.reduce((sum, group) => sum + widthOf(group, rows), 0);
@@ -96,7 +96,7 @@ function inARow(groups: readonly Group[], { width, pitch, top, runs }: Room): Bl
   });
 }
 
-function inAColumn(groups: readonly Group[], { width, pitch, top: title }: Room): Block[] {
+function layOutColumn(groups: readonly Group[], { width, pitch, top: title }: Bounds): Block[] {
   let next = 0;
   return groups.map((group) => {
     const rows = Math.ceil(group.runs.length / Math.max(1, Math.floor(width / pitch)));

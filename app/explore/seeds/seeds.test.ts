@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Endings, SeedEnding } from '../../../sim-core/explore/seeds.ts';
-import { percent } from '../percent.ts';
-import { centreOf, dotAfter, dotAt, fieldOf, type Dot } from './field.ts';
-import { groupsOf } from './groups.ts';
-import { confidenceWords, seedsTitle } from './seed-words.ts';
+import type { SeedSamples, SeedSample } from '../../../sim-core/explore/seeds.ts';
+import { formatPercent } from '../percent.ts';
+import { getCentre, moveDot, findDot, layOutField, type Dot } from './field.ts';
+import { groupRuns } from './groups.ts';
+import { describeConfidence, formatSeedsTitle } from './seed-words.ts';
 
 const NONE = { violated: 0, unknown: 0, holds: 0, untested: 0 };
 
@@ -14,13 +14,15 @@ describe('runs without a violation', () => {
     [1000, '330'],
     [100, '33'],
   ])('%i runs bound the rate at 1 in %s', (holds, words) => {
-    expect(confidenceWords({ ...NONE, holds })).toContain(`less than 1 run in ${words}, with 95`);
+    expect(describeConfidence({ ...NONE, holds })).toContain(
+      `less than 1 run in ${words}, with 95`,
+    );
   });
 
   it('give no bound if a run is unknown or none exercised the claim', () => {
-    expect(confidenceWords({ ...NONE, holds: 9999, unknown: 1 })).not.toContain('confidence');
-    expect(confidenceWords({ ...NONE, untested: 10_000 })).not.toContain('confidence');
-    expect(confidenceWords({ ...NONE, holds: 9999, violated: 1 })).toBeNull();
+    expect(describeConfidence({ ...NONE, holds: 9999, unknown: 1 })).not.toContain('confidence');
+    expect(describeConfidence({ ...NONE, untested: 10_000 })).not.toContain('confidence');
+    expect(describeConfidence({ ...NONE, holds: 9999, violated: 1 })).toBeNull();
   });
 });
 
@@ -29,20 +31,22 @@ it('titles a sample with the claim first and then its result', () => {
   const verdict = { ...claim, sentence: '', witness: [], premises: 1 };
   const named = { ...verdict, happened: 'An update was lost', didNotHappen: 'No update was lost' };
   const clean = { ...NONE, holds: 200 };
-  expect(seedsTitle(verdict, clean, 200)).toBe('Update lost: never happened (sampled, 200 seeds)');
-  expect(seedsTitle(named, clean, 200)).toBe('No update was lost (sampled, 200 seeds)');
-  expect(seedsTitle(named, { ...NONE, holds: 61, violated: 139 }, 200)).toBe(
+  expect(formatSeedsTitle(verdict, clean, 200)).toBe(
+    'Update lost: never happened (sampled, 200 seeds)',
+  );
+  expect(formatSeedsTitle(named, clean, 200)).toBe('No update was lost (sampled, 200 seeds)');
+  expect(formatSeedsTitle(named, { ...NONE, holds: 61, violated: 139 }, 200)).toBe(
     'An update was lost: happened in 139 of 200 runs',
   );
 });
 
 it('never rounds a percentage to 0 or 100', () => {
-  const said = [0, 0.0003, 0.456, 0.9997, 1].map((share) => percent(share).slice(0, -1));
-  expect(said).toEqual(['0', '0.03', '46', 'over 99', '100']);
+  const texts = [0, 0.0003, 0.456, 0.9997, 1].map((share) => formatPercent(share).slice(0, -1));
+  expect(texts).toEqual(['0', '0.03', '46', 'over 99', '100']);
 });
 
 it('splits groups of times at 0 and puts violating runs first', () => {
-  const groups = groupsOf(measured(Array.from({ length: 100 }, (_, n) => (n - 10) * 1000)));
+  const groups = groupRuns(measured(Array.from({ length: 100 }, (_, n) => (n - 10) * 1000)));
   expect(groups[0]).toMatchObject({ title: 'below 0', violated: 5 });
   expect(groups[0]?.runs.map(({ seed }) => seed)).toEqual([2, 4, 6, 8, 10, 1, 3, 5, 7, 9]);
 });
@@ -55,25 +59,25 @@ it('gives every run one dot that the pointer and the keys can reach', () => {
   });
   fc.assert(
     fc.property(measures, fc.integer({ min: 280, max: 1900 }), (values, width) => {
-      const field = fieldOf(groupsOf(measured(values)), width, values.length);
+      const field = layOutField(groupRuns(measured(values)), width, values.length);
       const seeds = new Set<number | undefined>();
       let dot: Dot = { block: 0, index: 0 };
       for (const _ of values) {
-        const { x, y } = centreOf(field, dot);
-        expect([x < width, y < field.height, dotAt(field, { x, y })]).toEqual([true, true, dot]);
+        const { x, y } = getCentre(field, dot);
+        expect([x < width, y < field.height, findDot(field, { x, y })]).toEqual([true, true, dot]);
         seeds.add(field.blocks[dot.block]?.group.runs[dot.index]?.seed);
-        dot = dotAfter(field, dot, 'ArrowDown')!;
+        dot = moveDot(field, dot, 'ArrowDown')!;
       }
-      expect(seeds).toEqual(new Set(values.map((_, place) => place + 1)));
+      expect(seeds).toEqual(new Set(values.map((_, index) => index + 1)));
     }),
     { numRuns: 25 },
   );
 });
 
 /** Every second run is a violation. */
-function measured(measures: readonly (number | null)[]): Endings {
-  const runs = measures.map((measure, place): SeedEnding => {
-    return { seed: place + 1, ending: place % 2 === 1 ? 'violated' : 'holds', measure };
+function measured(measures: readonly (number | null)[]): SeedSamples {
+  const runs = measures.map((measure, index): SeedSample => {
+    return { seed: index + 1, ending: index % 2 === 1 ? 'violated' : 'holds', measure };
   });
   return { by: { title: 'When', unit: 'ms' }, runs };
 }

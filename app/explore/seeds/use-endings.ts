@@ -1,15 +1,15 @@
 /** Hook that collects one claim's outcome for each seed from the worker pool. */
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { Endings, SeedEnding } from '../../../sim-core/explore/seeds.ts';
+import type { SeedSamples, SeedSample } from '../../../sim-core/explore/seeds.ts';
 import type { RunSpec } from '../../../sim-core/run/spec.ts';
-import { runSeeds } from '../../session/crew.ts';
-import { inTurn } from '../in-turn.ts';
+import { runSeeds } from '../../session/worker-pool.ts';
+import { enqueueTask } from '../task-queue.ts';
 
 export const ALL_SEEDS = 10_000;
 
-export interface Seeded {
+export interface SeedResults {
   /** Outcomes for consecutive seeds, starting at 1. */
-  readonly endings: Endings;
+  readonly endings: SeedSamples;
   /** Number of seeds requested. */
   readonly of: number;
   /** Also true while the task is queued. */
@@ -23,44 +23,47 @@ export interface Seeded {
 /** Approximate event budgets for automatic sampling and for one worker batch. */
 const EVENTS = { unasked: 1_500_000, hand: 40_000 } as const;
 /** Minimum interval between repaints of up to 10,000 dots, in milliseconds. */
-const SHOWN_EVERY = 300;
-const NONE: Endings = { by: null, runs: [] };
+const REPAINT_INTERVAL = 300;
+const NONE: SeedSamples = { by: null, runs: [] };
 
 /** The last results, cached for when the user navigates back from a run. */
-let kept = { name: '', endings: NONE };
+let cache = { name: '', endings: NONE };
 
 /** @param the approximate number of events in one run */
-export function useEndings(spec: RunSpec, claim: string, events: number): Seeded {
+export function useEndings(spec: RunSpec, claim: string, events: number): SeedResults {
   const name = JSON.stringify([{ ...spec, seed: 0 }, claim]);
-  const [endings, setEndings] = useState(kept.name === name ? kept.endings : NONE);
-  const unasked = [ALL_SEEDS, 1000].find((seeds) => seeds * events <= EVENTS.unasked) ?? 100;
-  const [wanted, setWanted] = useState(endings.runs.length < unasked ? unasked : null);
+  const [endings, setEndings] = useState(cache.name === name ? cache.endings : NONE);
+  const initialSeeds = [ALL_SEEDS, 1000].find((seeds) => seeds * events <= EVENTS.unasked) ?? 100;
+  const [wanted, setWanted] = useState(endings.runs.length < initialSeeds ? initialSeeds : null);
   const [trouble, setTrouble] = useState<string | null>(null);
   const work = useEffectEvent((seeds: number, over: () => void) => {
-    const coming = gather(endings, (now) => {
-      keep(name, now);
+    const collector = createCollector(endings, (now) => {
+      cacheEndings(name, now);
       setEndings(now);
     });
     const hand = Math.ceil(Math.min(250, EVENTS.hand / events));
-    const crew = runSeeds(
+    const pool = runSeeds(
       'endings',
       [{ spec, claim, first: endings.runs.length + 1, seeds, batchSize: hand }],
       {
-        onResult: (_, answer) => coming.add(answer.endings),
-        onDone: (sentence) => {
-          coming.show();
-          setTrouble(sentence);
+        onResult: (_, answer) => collector.add(answer.endings),
+        onDone: (error) => {
+          collector.show();
+          setTrouble(error);
           setWanted(null);
           over();
         },
       },
     );
     return () => {
-      crew.stop();
-      coming.show();
+      pool.stop();
+      collector.show();
     };
   });
-  useEffect(() => (wanted === null ? undefined : inTurn((over) => work(wanted, over))), [wanted]);
+  useEffect(
+    () => (wanted === null ? undefined : enqueueTask((over) => work(wanted, over))),
+    [wanted],
+  );
   return {
     endings,
     trouble,
@@ -71,30 +74,30 @@ export function useEndings(spec: RunSpec, claim: string, events: number): Seeded
   };
 }
 
-function keep(name: string, endings: Endings): void {
-  kept = { name, endings };
+function cacheEndings(name: string, endings: SeedSamples): void {
+  cache = { name, endings };
 }
 
 /**
  * Releases batches in seed order. Short runs finish first, so showing them early would bias the
  * counts.
  */
-function gather(known: Endings, onShow: (endings: Endings) => void) {
+function createCollector(known: SeedSamples, onShow: (endings: SeedSamples) => void) {
   const runs = [...known.runs];
-  const early = new Map<number, readonly SeedEnding[]>();
+  const early = new Map<number, readonly SeedSample[]>();
   let { by } = known;
   let shown = -Infinity;
   const show = (): void => {
     shown = performance.now();
     onShow({ by, runs: [...runs] });
   };
-  const add = (more: Endings): void => {
+  const add = (more: SeedSamples): void => {
     by = more.by;
     early.set(more.runs[0]?.seed ?? 0, more.runs);
     for (let next = early.get(runs.length + 1); next; next = early.get(runs.length + 1)) {
       runs.push(...next);
     }
-    if (performance.now() - shown >= SHOWN_EVERY) show();
+    if (performance.now() - shown >= REPAINT_INTERVAL) show();
   };
   return { add, show };
 }

@@ -1,9 +1,9 @@
 /** Search for a violating seed, shown when the current run does not violate the claim. */
 import { useMemo } from 'react';
-import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
+import { formatNumber } from '../../../sim-core/base/format.ts';
 import type { OpenRun } from '../../run/open-run.ts';
-import { exploringHash } from '../../session/page-names.ts';
-import { labLink } from '../explored.ts';
+import { toExploreHash } from '../../session/routes.ts';
+import { labLink } from '../target.ts';
 import { Progress } from '../Finding.tsx';
 import { useSearch } from './use-search.ts';
 
@@ -30,14 +30,14 @@ export function NoFailure({ run, claim }: { readonly run: OpenRun; readonly clai
     );
   }
   if (is === 'running') {
-    const words = `Searching for a violating run: ${grouped(tried)} seeds tried.`;
+    const words = `Searching for a violating run: ${formatNumber(tried)} seeds tried.`;
     return <Progress label={words} fraction={tried / SEEDS} onStop={stop} />;
   }
   const of = failing === run.variant ? '' : ` of “${failing.title}”`;
   if (seed === undefined) {
-    return <p>{trouble ?? `None of the first ${grouped(tried)} seeds${of} violates it.`}</p>;
+    return <p>{trouble ?? `None of the first ${formatNumber(tried)} seeds${of} violates it.`}</p>;
   }
-  const link = exploringHash(labLink({ ...search.spec, seed }, { claim }));
+  const link = toExploreHash(labLink({ ...search.spec, seed }, { claim }));
   return (
     <p>
       {`Seed ${seed}${of} violates it. `}

@@ -1,22 +1,22 @@
 /** Counterexample view: its diagram, steps, verdict and actions. */
 import { useMemo, type ReactNode } from 'react';
 import { assert } from '../../../sim-core/base/assert.ts';
-import { count } from '../../../sim-core/base/numbers-in-words.ts';
+import { count } from '../../../sim-core/base/format.ts';
 import { writeLink } from '../../../sim-core/run/link.ts';
 import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
 import { ViolatedIcon } from '../../controls/icons.tsx';
 import { openRun, type OpenRun } from '../../run/open-run.ts';
 import controls from '../../style/controls.module.css';
-import { toldWith, verdictWords } from '../../words/claim-words.ts';
-import type { ToldVerdict } from '../../words/tone.ts';
-import type { ShortRun } from '../../worker/search-messages.ts';
-import { KeepAsTest } from './KeepAsTest.tsx';
+import { splitVerdict, describeVerdict } from '../../words/claim-words.ts';
+import type { DisplayVerdict } from '../../words/tone.ts';
+import type { CounterexampleRun } from '../../worker/search-messages.ts';
+import { SaveAsTest } from './SaveAsTest.tsx';
 import styles from './shortest.module.css';
-import { witnessSteps } from './step-layout.ts';
-import { StepPicture } from './StepPicture.tsx';
+import { findWitnessSteps } from './step-layout.ts';
+import { StepDiagram } from './StepDiagram.tsx';
 
 export interface ShortRunViewProps {
-  readonly short: ShortRun;
+  readonly short: CounterexampleRun;
   /** States whether the run is known to be minimal. */
   readonly caption: ReactNode;
   /** An optional figure shown first. */
@@ -35,13 +35,13 @@ export function ShortRunView({ short, caption, children }: ShortRunViewProps) {
     () => ({ events: steps.map(({ event }) => event), until, witness: verdict.witness }),
     [steps, until, verdict],
   );
-  const shown = witnessSteps(drawn);
+  const shown = findWitnessSteps(drawn);
   const label = `Diagram of ${count(steps.length, 'step')}, numbered as in the list that follows.`;
   return (
     <div className={styles['run']} data-long={steps.length > FEW_STEPS || undefined}>
       {children}
       <figure className={styles['short']}>
-        <StepPicture run={run} steps={drawn} label={label} />
+        <StepDiagram run={run} steps={drawn} label={label} />
         <figcaption>{caption}</figcaption>
       </figure>
       <div className={styles['told']}>
@@ -51,7 +51,7 @@ export function ShortRunView({ short, caption, children }: ShortRunViewProps) {
           <a className={controls['primary']} href={linkTo(run, claim)}>
             Open as a run
           </a>
-          <KeepAsTest run={run} text={test} />
+          <SaveAsTest run={run} text={test} />
         </p>
       </div>
     </div>
@@ -59,9 +59,9 @@ export function ShortRunView({ short, caption, children }: ShortRunViewProps) {
 }
 
 /** Longer lists are collapsed, so that they do not push the rest of the page out of view. */
-const MOST_UNFOLDED = 60;
+const MAX_EXPANDED = 60;
 
-interface SentencesProps extends Pick<ShortRun, 'steps'> {
+interface SentencesProps extends Pick<CounterexampleRun, 'steps'> {
   readonly witness: ReadonlySet<number>;
 }
 
@@ -75,7 +75,7 @@ function Sentences({ steps, witness }: SentencesProps) {
       ))}
     </ol>
   );
-  if (steps.length <= MOST_UNFOLDED) return list;
+  if (steps.length <= MAX_EXPANDED) return list;
   return (
     <details>
       <summary>{`List of all ${steps.length} steps`}</summary>
@@ -85,7 +85,7 @@ function Sentences({ steps, witness }: SentencesProps) {
 }
 
 interface VerdictProps {
-  readonly verdict: ToldVerdict;
+  readonly verdict: DisplayVerdict;
   readonly hasWitness: boolean;
 }
 
@@ -93,7 +93,7 @@ interface VerdictProps {
 function Verdict({ verdict, hasWitness }: VerdictProps) {
   const [words, rest] =
     verdict.outcome === 'violated'
-      ? toldWith(verdictWords(verdict), verdict)
+      ? splitVerdict(describeVerdict(verdict), verdict)
       : [
           'These steps violate the claim only if the clocks that the state machines read are ' +
             'frozen.',

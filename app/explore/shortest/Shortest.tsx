@@ -2,24 +2,29 @@
  * Minimal counterexample section. Shrinks a failing run and reports whether the result is minimal.
  */
 import { useEffect, useRef, useState } from 'react';
-import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
-import { timeWords } from '../../../sim-core/base/time.ts';
-import type { Shortest as Report } from '../../../sim-core/explore/shortest.ts';
+import { formatNumber } from '../../../sim-core/base/format.ts';
+import { formatTime } from '../../../sim-core/base/time.ts';
+import type { MinimizeReport as Report } from '../../../sim-core/explore/minimize.ts';
 import controls from '../../style/controls.module.css';
-import type { SearchAsk } from '../../worker/search-messages.ts';
-import type { Explored } from '../explored.ts';
+import type { SearchRequest } from '../../worker/search-messages.ts';
+import type { ExploreTarget } from '../target.ts';
 import { Finding, Progress } from '../Finding.tsx';
-import { inTurn } from '../in-turn.ts';
+import { enqueueTask } from '../task-queue.ts';
 import { NoFailure } from './NoFailure.tsx';
 import styles from './shortest.module.css';
-import { keptWords, lengthsWords, progressOf, shorterWords } from './shortest-words.ts';
+import {
+  describeHighlights,
+  describeLengths,
+  getProgress,
+  describeMinimality,
+} from './shortest-words.ts';
 import { ShortRunView } from './ShortRunView.tsx';
 import { Strips } from './Strips.tsx';
 import { useSearch } from './use-search.ts';
 
 const NAME = 'The shortest run';
 
-export function Shortest({ run, verdict }: Explored) {
+export function Shortest({ run, verdict }: ExploreTarget) {
   if (verdict.isObservation && verdict.kind === 'eventually') {
     return (
       <Finding name={NAME} title="This claim is an observation, so it has no counterexample">
@@ -27,7 +32,7 @@ export function Shortest({ run, verdict }: Explored) {
       </Finding>
     );
   }
-  if (verdict.outcome === 'violated') return <OfFailure run={run} verdict={verdict} />;
+  if (verdict.outcome === 'violated') return <Counterexample run={run} verdict={verdict} />;
   return (
     <Finding
       name={NAME}
@@ -38,9 +43,9 @@ export function Shortest({ run, verdict }: Explored) {
   );
 }
 
-function OfFailure({ run, verdict }: Explored) {
+function Counterexample({ run, verdict }: ExploreTarget) {
   const { claim } = verdict;
-  const [search, setSearch] = useState<SearchAsk<'shortest'>>(() => {
+  const [search, setSearch] = useState<SearchRequest<'shortest'>>(() => {
     return { for: 'shortest', spec: run.spec, claim, isThorough: false };
   });
   const { found, is, trouble, stop } = useSearch<'shortest'>(search);
@@ -48,13 +53,13 @@ function OfFailure({ run, verdict }: Explored) {
   const isRunning = is === 'running';
   // Block the task queue until this section has a run to show.
   const isFirst = isRunning && short === undefined;
-  useEffect(() => (isFirst ? inTurn(() => () => undefined) : undefined), [isFirst]);
-  const said = useRef<HTMLDivElement>(null);
-  const andStay = (act: () => void) => () => {
+  useEffect(() => (isFirst ? enqueueTask(() => () => undefined) : undefined), [isFirst]);
+  const controlsBox = useRef<HTMLDivElement>(null);
+  const keepingFocus = (act: () => void) => () => {
     act();
-    said.current?.focus({ preventScroll: true });
+    controlsBox.current?.focus({ preventScroll: true });
   };
-  const title = lengthsWords(
+  const title = describeLengths(
     nameRun(verdict),
     run.trace.length,
     short?.steps.length ?? null,
@@ -67,18 +72,18 @@ function OfFailure({ run, verdict }: Explored) {
       {report && short && (
         <ShortRunView
           short={short}
-          caption={<Known verdict={verdict} report={report} isRunning={isRunning} />}
+          caption={<Minimality verdict={verdict} report={report} isRunning={isRunning} />}
         >
-          <Whole run={run} verdict={verdict} report={report} />
+          <OriginalRun run={run} verdict={verdict} report={report} />
         </ShortRunView>
       )}
-      <div ref={said} className={styles['further']} tabIndex={-1}>
-        {isRunning && <Progress {...progressOf(report)} onStop={andStay(stop)} />}
+      <div ref={controlsBox} className={styles['further']} tabIndex={-1}>
+        {isRunning && <Progress {...getProgress(report)} onStop={keepingFocus(stop)} />}
         {hasMore && (
           <button
             type="button"
             className={controls['button']}
-            onClick={andStay(() => setSearch({ ...search, isThorough: is !== 'stopped' }))}
+            onClick={keepingFocus(() => setSearch({ ...search, isThorough: is !== 'stopped' }))}
           >
             {is === 'stopped' ? 'Start over' : 'Search further for a shorter run'}
           </button>
@@ -92,35 +97,35 @@ function OfFailure({ run, verdict }: Explored) {
 }
 
 /** A run that shows an observation has not failed. */
-function nameRun({ isObservation }: Explored['verdict']): string {
+function nameRun({ isObservation }: ExploreTarget['verdict']): string {
   return isObservation ? 'This run' : 'The failing run';
 }
 
-interface MinimalityProps extends Pick<Explored, 'verdict'> {
+interface MinimalityProps extends Pick<ExploreTarget, 'verdict'> {
   readonly report: Report;
   readonly isRunning: boolean;
 }
 
-function Known({ verdict, report, isRunning }: MinimalityProps) {
+function Minimality({ verdict, report, isRunning }: MinimalityProps) {
   const noun = verdict.isObservation ? 'example' : 'counterexample';
   return (
     <>
       <strong>{report.isProven ? `Minimal ${noun}.` : `Shortest ${noun} found.`}</strong>{' '}
-      {shorterWords(report, isRunning)}
+      {describeMinimality(report, isRunning)}
     </>
   );
 }
 
-function Whole({ run, verdict, report }: Explored & { readonly report: Report }) {
+function OriginalRun({ run, verdict, report }: ExploreTarget & { readonly report: Report }) {
   const marked = report.keptEvents.length > 0 ? report.keptEvents : verdict.witness;
   const { trace, spec } = run;
-  const label = `${nameRun(verdict)}: ${grouped(trace.length)} events, as ticks on their lanes.`;
+  const label = `${nameRun(verdict)}: ${formatNumber(trace.length)} events, as ticks on their lanes.`;
   return (
     <figure className={styles['whole']}>
       <Strips trace={trace} marked={marked} label={label} />
       <figcaption>
         <strong>{`${nameRun(verdict)},`}</strong>
-        {` ${timeWords(trace.ends)}. ${keptWords(report, spec.seed)}`}
+        {` ${formatTime(trace.ends)}. ${describeHighlights(report, spec.seed)}`}
       </figcaption>
     </figure>
   );

@@ -1,18 +1,18 @@
 /** Text for a minimal counterexample: its length, its origin and the progress of the search. */
-import { count, grouped } from '../../../sim-core/base/numbers-in-words.ts';
-import type { Shortest } from '../../../sim-core/explore/shortest.ts';
+import { count, formatNumber } from '../../../sim-core/base/format.ts';
+import type { MinimizeReport } from '../../../sim-core/explore/minimize.ts';
 
 /**
  * @param steps the steps of the counterexample, or null until there is one
  * @param before the steps of the failing run
  */
-export function lengthsWords(
+export function describeLengths(
   subject: string,
   events: number,
   steps: number | null,
   before = Infinity,
 ): string {
-  const whole = `${subject} has ${grouped(events)} events.`;
+  const whole = `${subject} has ${formatNumber(events)} events.`;
   if (steps === null) return `${whole} How many steps are needed?`;
   if (steps >= before) return `${whole} None of its ${count(before, 'step')} could be removed.`;
   if (steps === 0) return `${whole} It fails before the first step.`;
@@ -24,7 +24,10 @@ export function lengthsWords(
 const NUMBERS = 'Two Three Four Five Six Seven Eight Nine Ten Eleven Twelve'.split(' ');
 
 /** @param own the seed of the failing run */
-export function keptWords({ keptEvents, seed, seedsTried }: Shortest, own: number): string {
+export function describeHighlights(
+  { keptEvents, seed, seedsTried }: MinimizeReport,
+  own: number,
+): string {
   if (keptEvents.length > 0) return 'The remaining steps are highlighted.';
   const marked = 'The witness is highlighted.';
   if (seed === own) return `${marked} The shorter run takes different steps.`;
@@ -34,14 +37,14 @@ export function keptWords({ keptEvents, seed, seedsTried }: Shortest, own: numbe
   );
 }
 
-export function shorterWords({ stage, shorter }: Shortest, isRunning: boolean): string {
+export function describeMinimality({ stage, shorter }: MinimizeReport, isRunning: boolean): string {
   if (stage === 'done') return shorter;
   if (isRunning) return 'A shorter run has not been ruled out yet.';
   return 'The search was stopped, so a shorter run may exist.';
 }
 
 /** @param report undefined until the first report arrives */
-export function progressOf(report: Shortest | undefined) {
+export function getProgress(report: MinimizeReport | undefined) {
   if (!report) return { label: 'Removing steps.', fraction: 0 };
   const { search, steps, progress } = report;
   if (!search) {
@@ -49,7 +52,7 @@ export function progressOf(report: Shortest | undefined) {
   }
   const none = `none found up to depth ${search.depth}`;
   return {
-    label: `Searching for a shorter run: ${none} (${grouped(search.states)} states).`,
+    label: `Searching for a shorter run: ${none} (${formatNumber(search.states)} states).`,
     fraction: null,
   };
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { stepsIn } from '../../../sim-core/run/steps-in.ts';
+import { extractSteps } from '../../../sim-core/run/extract-steps.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
-import { layOutSteps, RADIUS, witnessSteps, type Point } from './step-layout.ts';
+import { layOutSteps, RADIUS, findWitnessSteps, type Point } from './step-layout.ts';
 
 const run = sampleRun({ scenario: 'kvs/global-notification', variant: 'watches', seed: 1 });
 
@@ -37,11 +37,11 @@ describe('a step diagram', () => {
 
   it('marks witness steps, but not node starts or later events', () => {
     const steps = { events: [5, 9, 14], until: 20, witness: [2, 9, 13, 25] };
-    expect([...witnessSteps(steps)]).toEqual([1]);
+    expect([...findWitnessSteps(steps)]).toEqual([1]);
   });
 });
 
 function first({ trace }: OpenRun, count: number) {
-  const events = stepsIn(trace).map(({ event }) => event);
+  const events = extractSteps(trace).map(({ event }) => event);
   return { events: events.slice(0, count), until: events[count] ?? trace.length, witness: [] };
 }

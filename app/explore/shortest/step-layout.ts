@@ -8,7 +8,7 @@
  */
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { surveyOf } from '../../survey/survey.ts';
+import { getTraceIndex } from '../../survey/trace-index.ts';
 
 export interface StepScene {
   readonly width: number;
@@ -41,8 +41,8 @@ export interface StepArrow {
 
 export const RADIUS = 10;
 /** Minimum column width. It fits two digits and an arrow between neighbouring steps. */
-const NARROWEST = 26;
-const WIDEST = 64;
+const MIN_COLUMN = 26;
+const MAX_COLUMN = 64;
 const TOP = 34;
 
 type Run = Pick<OpenRecording, 'trace' | 'spans'>;
@@ -61,21 +61,21 @@ export interface Steps {
 export function layOutSteps(run: Run, steps: Steps, room: number): StepScene {
   const { trace } = run;
   const { events } = steps;
-  const arrived = arrivalsOf(run, steps);
+  const arrived = findArrivals(run, steps);
   const ends = arrived.flatMap(({ sent, until }) => [sent, until]);
-  const taking = new Set([...events, ...ends].map(trace.lane));
-  const lanes = [...trace.nodes.keys()].filter((lane) => taking.has(lane));
+  const usedLanes = new Set([...events, ...ends].map(trace.lane));
+  const lanes = [...trace.nodes.keys()].filter((lane) => usedLanes.has(lane));
   const pitch = Math.max(50, Math.min(88, Math.round(192 / lanes.length)));
-  const isSentAtStart = arrived.some(({ sent }) => stepOf(events, sent) < 0);
+  const isSentAtStart = arrived.some(({ sent }) => findStep(events, sent) < 0);
   const columns = Math.max(1, events.length + (isSentAtStart ? 1 : 0));
-  const each = Math.min(WIDEST, Math.max(NARROWEST, Math.floor(room / columns)));
+  const columnWidth = Math.min(MAX_COLUMN, Math.max(MIN_COLUMN, Math.floor(room / columns)));
   const pointOf = (event: number): Point => ({
-    x: (stepOf(events, event) + (isSentAtStart ? 1.5 : 0.5)) * each,
+    x: (findStep(events, event) + (isSentAtStart ? 1.5 : 0.5)) * columnWidth,
     y: trace.lane(event) < 0 ? RADIUS + 4 : TOP + lanes.indexOf(trace.lane(event)) * pitch,
   });
-  const shown = witnessSteps(steps);
+  const shown = findWitnessSteps(steps);
   return {
-    width: Math.max(columns * each, Math.min(room, columns * WIDEST)),
+    width: Math.max(columns * columnWidth, Math.min(room, columns * MAX_COLUMN)),
     height: TOP + Math.max(0, lanes.length - 1) * pitch + RADIUS + 8,
     lanes: lanes.map((lane, row) => ({
       name: trace.nodes[lane]?.name ?? '',
@@ -95,23 +95,23 @@ export function layOutSteps(run: Run, steps: Steps, room: number): StepScene {
 }
 
 /** Returns the zero-based indices of the steps that contain a witness event. */
-export function witnessSteps({ events, until, witness }: Steps): ReadonlySet<number> {
-  const steps = witness.filter((event) => event < until).map((event) => stepOf(events, event));
+export function findWitnessSteps({ events, until, witness }: Steps): ReadonlySet<number> {
+  const steps = witness.filter((event) => event < until).map((event) => findStep(events, event));
   return new Set(steps.filter((step) => step >= 0));
 }
 
 /** Returns the index of an event's step, or -1 for node starts before the first step. */
-function stepOf(events: readonly number[], event: number): number {
+function findStep(events: readonly number[], event: number): number {
   return events.findLastIndex((first) => first <= event);
 }
 
 /**
  * Returns the messages to draw. Those still in flight at the end or lost in a crash had no effect.
  */
-function arrivalsOf({ trace, spans }: Run, { events, until: end }: Steps) {
-  const { replies } = surveyOf(trace, spans);
+function findArrivals({ trace, spans }: Run, { events, until: end }: Steps) {
+  const { replies } = getTraceIndex(trace, spans);
   return spans.messages
-    .map((journey, number) => ({ ...journey, isReply: replies[number] === 1 }))
+    .map((span, number) => ({ ...span, isReply: replies[number] === 1 }))
     .filter(({ fate, until }) => (fate === 'delivered' && until < end) || events.includes(until));
 }
 

@@ -3,22 +3,22 @@
  * terminates the worker, which is immediate and frees its memory.
  */
 import { useEffect, useState } from 'react';
-import { failureOf, NotFetched, wait } from '../../page/loads.ts';
-import { nextWorker } from '../../worker/begin.ts';
-import type { Ask, Tell } from '../../worker/messages.ts';
-import type { Found, SearchAsk, Searches } from '../../worker/search-messages.ts';
+import { classifyLoadError, FetchError, trackPending } from '../../page/loads.ts';
+import { nextWorker } from '../../worker/start-worker.ts';
+import type { WorkerRequest, WorkerResponse } from '../../worker/messages.ts';
+import type { SearchUpdate, SearchRequest, Searches } from '../../worker/search-messages.ts';
 
-export interface Searching<Kind extends keyof Searches> {
-  readonly found: Found<Kind>;
+export interface SearchState<Kind extends keyof Searches> {
+  readonly found: SearchUpdate<Kind>;
   readonly is: 'unasked' | 'running' | 'over' | 'stopped';
   /** Error message for the user, or null. */
   readonly trouble: string | null;
   readonly stop: () => void;
 }
 
-interface State<Kind extends keyof Searches> extends Omit<Searching<Kind>, 'stop'> {
+interface State<Kind extends keyof Searches> extends Omit<SearchState<Kind>, 'stop'> {
   /** The request that this state belongs to. */
-  readonly search: SearchAsk<Kind> | null;
+  readonly search: SearchRequest<Kind> | null;
   readonly failure: Error | null;
 }
 
@@ -27,26 +27,32 @@ interface State<Kind extends keyof Searches> extends Omit<Searching<Kind>, 'stop
  * @param search a new object restarts the search
  */
 export function useSearch<Kind extends keyof Searches>(
-  search: (SearchAsk<Kind> & { readonly for: Kind }) | null,
-): Searching<Kind> {
-  const [state, setState] = useState(begun<Kind>(search));
-  if (state.search !== search) setState(begun<Kind>(search));
+  search: (SearchRequest<Kind> & { readonly for: Kind }) | null,
+): SearchState<Kind> {
+  const [state, setState] = useState(createState<Kind>(search));
+  if (state.search !== search) setState(createState<Kind>(search));
   const isRunning = state.is === 'running';
   useEffect(() => {
     if (!isRunning) return;
-    const isOver = wait();
+    const isOver = trackPending();
     const worker = nextWorker();
     const change = (how: (before: State<Kind>) => Partial<State<Kind>>): void =>
       setState((before) => {
         const isWanted = before.search === search && before.is === 'running';
         return isWanted ? { ...before, ...how(before) } : before;
       });
-    worker.addEventListener('message', ({ data }: MessageEvent<Tell>) => change(heard(data)));
+    worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) =>
+      change(handleResponse(data)),
+    );
     worker.addEventListener('error', ({ message }) => {
-      change(() => ({ failure: message ? new Error(message) : new NotFetched() }));
+      change(() => ({ failure: message ? new Error(message) : new FetchError() }));
     });
     // The cast widens one kind of search to the union of all kinds.
-    worker.postMessage({ ask: 'search', id: 0, search: search as SearchAsk } satisfies Ask);
+    worker.postMessage({
+      ask: 'search',
+      id: 0,
+      search: search as SearchRequest,
+    } satisfies WorkerRequest);
     return () => {
       worker.terminate();
       isOver();
@@ -56,15 +62,15 @@ export function useSearch<Kind extends keyof Searches>(
   return { ...state, stop: () => setState((before) => ({ ...before, is: 'stopped' })) };
 }
 
-function begun<Kind extends keyof Searches>(search: SearchAsk<Kind> | null): State<Kind> {
+function createState<Kind extends keyof Searches>(search: SearchRequest<Kind> | null): State<Kind> {
   return { search, found: {}, is: search ? 'running' : 'unasked', trouble: null, failure: null };
 }
 
-function heard<Kind extends keyof Searches>(told: Tell) {
+function handleResponse<Kind extends keyof Searches>(response: WorkerResponse) {
   return ({ found }: State<Kind>): Partial<State<Kind>> => {
-    if (told.tell === 'wrong') return { is: 'over', trouble: told.error };
-    if (told.tell === 'broken') return { failure: failureOf(told.error) };
-    if (told.tell !== 'search') return {};
-    return { found: { ...found, ...told.found }, is: told.isOver ? 'over' : 'running' };
+    if (response.tell === 'wrong') return { is: 'over', trouble: response.error };
+    if (response.tell === 'broken') return { failure: classifyLoadError(response.error) };
+    if (response.tell !== 'search') return {};
+    return { found: { ...found, ...response.found }, is: response.isOver ? 'over' : 'running' };
   };
 }

@@ -1,29 +1,31 @@
 /** State coverage of sampling: the new states that each further 1,000 runs find. */
 import { useRef, useState } from 'react';
-import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
+import { formatNumber } from '../../../sim-core/base/format.ts';
 import type { CoverageReport } from '../../../sim-core/explore/states/report.ts';
 import controls from '../../style/controls.module.css';
-import type { SearchAsk } from '../../worker/search-messages.ts';
-import type { Explored } from '../explored.ts';
+import type { SearchRequest } from '../../worker/search-messages.ts';
+import type { ExploreTarget } from '../target.ts';
 import { Finding, Progress } from '../Finding.tsx';
-import { percent } from '../percent.ts';
+import { formatPercent } from '../percent.ts';
 import { useSearch } from '../shortest/use-search.ts';
-import { seenWords, thousandsOf } from './coverage-words.ts';
+import { describeCoverage, getBatches } from './coverage-words.ts';
 import { Curve } from './Curve.tsx';
 import styles from './states.module.css';
 import { SEEDS } from './use-tallies.ts';
 
-export function Coverage({ run }: Explored) {
-  const [search, setSearch] = useState<SearchAsk<'coverage'> | null>(null);
+export function Coverage({ run }: ExploreTarget) {
+  const [search, setSearch] = useState<SearchRequest<'coverage'> | null>(null);
   const { found, is, trouble, stop } = useSearch<'coverage'>(search);
   const { report } = found;
-  const begins = useRef<HTMLButtonElement>(null);
+  const startButton = useRef<HTMLButtonElement>(null);
   const spec = { ...run.spec, interventions: [] };
   const seeds = report?.seeds ?? 0;
   return (
     <Finding
       name="Coverage"
-      title={report && seeds > 0 ? seenWords(report) : 'How many states does sampling cover?'}
+      title={
+        report && seeds > 0 ? describeCoverage(report) : 'How many states does sampling cover?'
+      }
       note={
         `New states found by runs of “${run.variant.title}”. Once the curve flattens, more ` +
         'seeds add little, but unvisited states may remain.'
@@ -31,26 +33,26 @@ export function Coverage({ run }: Explored) {
     >
       <p className={styles['ways']}>
         <button
-          ref={begins}
+          ref={startButton}
           type="button"
           className={controls['button']}
           onClick={() => setSearch({ for: 'coverage', spec, seeds: SEEDS })}
         >
-          {`Count the states of ${grouped(SEEDS)} runs`}
+          {`Count the states of ${formatNumber(SEEDS)} runs`}
         </button>
       </p>
       {is === 'running' && (
         <Progress
-          label={`${grouped(seeds)} of ${grouped(SEEDS)} runs`}
+          label={`${formatNumber(seeds)} of ${formatNumber(SEEDS)} runs`}
           fraction={seeds / SEEDS}
           onStop={() => {
             stop();
-            begins.current?.focus({ preventScroll: true });
+            startButton.current?.focus({ preventScroll: true });
           }}
         />
       )}
       <p role="status" className={controls['hidden']}>
-        {report && is !== 'running' ? seenWords(report) : ''}
+        {report && is !== 'running' ? describeCoverage(report) : ''}
       </p>
       {trouble !== null && <p role="alert">{trouble}</p>}
       {report?.known && (
@@ -61,13 +63,13 @@ export function Coverage({ run }: Explored) {
         </p>
       )}
       {report?.isFull && <p>Counting stopped because there was no memory for more states.</p>}
-      {report && seeds > 0 && <Seen report={report} />}
+      {report && seeds > 0 && <CoverageDetails report={report} />}
     </Finding>
   );
 }
 
-function Seen({ report }: { readonly report: CoverageReport }) {
-  const thousands = thousandsOf(report);
+function CoverageDetails({ report }: { readonly report: CoverageReport }) {
+  const thousands = getBatches(report);
   const { known } = report;
   return (
     <div className={styles['coverage']}>
@@ -77,15 +79,15 @@ function Seen({ report }: { readonly report: CoverageReport }) {
           <tr>
             <th scope="col">Up to run</th>
             <th scope="col">New states</th>
-            {known && <th scope="col">{`Covered, of ${grouped(known.states)}`}</th>}
+            {known && <th scope="col">{`Covered, of ${formatNumber(known.states)}`}</th>}
           </tr>
         </thead>
         <tbody>
           {thousands.map(({ until, fresh, seen }) => (
             <tr key={until}>
-              <th scope="row">{grouped(until)}</th>
-              <td>{grouped(fresh)}</td>
-              {known && <td>{`${grouped(seen)} (${percent(seen / known.states)})`}</td>}
+              <th scope="row">{formatNumber(until)}</th>
+              <td>{formatNumber(fresh)}</td>
+              {known && <td>{`${formatNumber(seen)} (${formatPercent(seen / known.states)})`}</td>}
             </tr>
           ))}
         </tbody>

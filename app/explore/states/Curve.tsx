@@ -3,27 +3,27 @@
  */
 import { scaleLinear, scaleSymlog } from 'd3-scale';
 import { useRef } from 'react';
-import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
+import { formatNumber } from '../../../sim-core/base/format.ts';
 import { useSize } from '../../page/use-size.ts';
-import type { Thousand } from './coverage-words.ts';
+import type { CoverageBatch } from './coverage-words.ts';
 import styles from './states.module.css';
 
 export interface CurveProps {
-  readonly thousands: readonly Thousand[];
+  readonly thousands: readonly CoverageBatch[];
   /** Number of runs requested. */
   readonly runs: number;
 }
 
 const HEIGHT = 250;
-const AIR = { left: 68, right: 8, top: 32, bottom: 24 };
+const MARGIN = { left: 68, right: 8, top: 32, bottom: 24 };
 
 export function Curve({ thousands, runs }: CurveProps) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   const powers = String(Math.max(1, ...thousands.map(({ fresh }) => fresh))).length;
   const ticks = [0, ...Array.from({ length: powers }, (_, power) => 10 ** (power + 1))];
-  const x = scaleLinear([0, runs], [AIR.left, width - AIR.right]);
-  const y = scaleSymlog([0, 10 ** powers], [HEIGHT - AIR.bottom, AIR.top]);
+  const x = scaleLinear([0, runs], [MARGIN.left, width - MARGIN.right]);
+  const y = scaleSymlog([0, 10 ** powers], [HEIGHT - MARGIN.bottom, MARGIN.top]);
   const points = thousands.map(({ until, fresh }) => ({ x: x(until), y: y(fresh) }));
   const label = 'Plot of new states per 1,000 runs. The table has the same data.';
   return (
@@ -34,9 +34,9 @@ export function Curve({ thousands, runs }: CurveProps) {
         </text>
         {ticks.map((tick) => (
           <g key={tick} transform={`translate(0 ${y(tick)})`}>
-            <path className={styles['grid']} d={`M${AIR.left} 0H${width}`} />
-            <text x={AIR.left - 8} y={4} textAnchor="end">
-              {grouped(tick)}
+            <path className={styles['grid']} d={`M${MARGIN.left} 0H${width}`} />
+            <text x={MARGIN.left - 8} y={4} textAnchor="end">
+              {formatNumber(tick)}
             </text>
           </g>
         ))}
@@ -44,9 +44,9 @@ export function Curve({ thousands, runs }: CurveProps) {
           0
         </text>
         <text x={x(runs / 2)} y={HEIGHT - 4} textAnchor="middle">
-          {grouped(runs / 2)}
+          {formatNumber(runs / 2)}
         </text>
-        <text x={width} y={HEIGHT - 4} textAnchor="end">{`${grouped(runs)} runs`}</text>
+        <text x={width} y={HEIGHT - 4} textAnchor="end">{`${formatNumber(runs)} runs`}</text>
         <polyline points={points.map((point) => `${point.x},${point.y}`).join(' ')} />
         {points.map((point) => (
           <circle key={point.x} cx={point.x} cy={point.y} r={3.5} />

@@ -4,28 +4,28 @@
  * Sampled runs are drawn as threads through an unknown shape.
  */
 import type { SearchReport } from '../../../sim-core/explore/states/report.ts';
-import { footingOf, type Answer } from './answers.ts';
+import { getCoverage, type ClaimResult } from './results.ts';
 import styles from './states.module.css';
 
 const WIDTH = 342;
 const HEIGHT = 132;
-const AIR = 4;
+const PADDING = 4;
 /** Position of the cut in an incomplete search. */
 const CUT = 232;
 
 export interface ShapeProps {
   readonly report: SearchReport;
   /** Result of the selected claim, which determines the colour. */
-  readonly answer: Answer | undefined;
+  readonly answer: ClaimResult | undefined;
   readonly isGrowing: boolean;
 }
 
 export function Shape({ report, answer, isGrowing }: ShapeProps) {
   const { widths, findings } = report;
   const finding = findings.find((one) => one.claim === answer?.claim);
-  const isClosed = footingOf(report).on === 'all states';
-  const right = isClosed ? WIDTH - AIR : CUT;
-  const outline = outlineOf(widths, right);
+  const isClosed = getCoverage(report).on === 'all states';
+  const right = isClosed ? WIDTH - PADDING : CUT;
+  const outline = createOutline(widths, right);
   const steps =
     finding?.outcome === 'violated' && answer?.is === 'violated' ? finding.steps.length : null;
   return (
@@ -49,18 +49,20 @@ export function Shape({ report, answer, isGrowing }: ShapeProps) {
           </text>
         </>
       )}
-      {steps !== null && <path className={styles['violation']} d={wayTo(steps, widths, right)} />}
+      {steps !== null && (
+        <path className={styles['violation']} d={createViolationPath(steps, widths, right)} />
+      )}
     </svg>
   );
 }
 
 /** Returns the outline from the top right, around the initial state, to the bottom right. */
-function outlineOf(widths: readonly number[], right: number): string {
+function createOutline(widths: readonly number[], right: number): string {
   const drawn = widths.length > 1 ? widths : [1, 1];
   const most = Math.max(...drawn);
   const points = drawn.map((width, depth) => ({
-    x: xOf(depth, drawn, right),
-    half: 2 + (width / most) * (HEIGHT / 2 - AIR - 2),
+    x: depthToX(depth, drawn, right),
+    half: 2 + (width / most) * (HEIGHT / 2 - PADDING - 2),
   }));
   const above = points.map(({ x, half }) => `${x} ${HEIGHT / 2 - half}`).toReversed();
   const below = points.map(({ x, half }) => `${x} ${HEIGHT / 2 + half}`);
@@ -68,13 +70,13 @@ function outlineOf(widths: readonly number[], right: number): string {
 }
 
 /** Returns a path from the initial state to a diamond at the depth of a violation. */
-function wayTo(depth: number, widths: readonly number[], right: number): string {
-  const x = Math.min(right, xOf(depth, widths, right));
-  return `M${AIR} ${HEIGHT / 2}H${x - 8}l5-5 5 5-5 5-5-5`;
+function createViolationPath(depth: number, widths: readonly number[], right: number): string {
+  const x = Math.min(right, depthToX(depth, widths, right));
+  return `M${PADDING} ${HEIGHT / 2}H${x - 8}l5-5 5 5-5 5-5-5`;
 }
 
-function xOf(depth: number, widths: readonly number[], right: number): number {
-  return AIR + (depth / Math.max(1, widths.length - 1)) * (right - AIR);
+function depthToX(depth: number, widths: readonly number[], right: number): number {
+  return PADDING + (depth / Math.max(1, widths.length - 1)) * (right - PADDING);
 }
 
 /** A fixed illustration, because sampling does not measure the size of the state space. */
@@ -86,8 +88,8 @@ export function Threads() {
       role="img"
       aria-label="Threads through a state space of unknown size."
     >
-      <path className={styles['unseen']} d={[-1.15, 1.15].map(threadOf).join('')} />
-      <path className={styles['threads']} d={THREADS.map(threadOf).join('')} />
+      <path className={styles['unseen']} d={[-1.15, 1.15].map(createThread).join('')} />
+      <path className={styles['threads']} d={THREADS.map(createThread).join('')} />
     </svg>
   );
 }
@@ -95,9 +97,9 @@ export function Threads() {
 /** Offset of each thread from the centre. Most random runs stay near it. */
 const THREADS = [-0.9, -0.55, -0.3, -0.17, -0.07, 0.03, 0.12, 0.26, 0.42, 0.78];
 
-function threadOf(strays: number): string {
+function createThread(offset: number): string {
   const middle = HEIGHT / 2;
-  const [x, y] = [225 + 30 * (1 - Math.abs(strays)) * Math.sin(9 * strays), middle + 54 * strays];
-  const onwards = `S300 ${middle + 26 * strays} ${WIDTH - AIR} ${middle + 22 * strays}`;
-  return `M${AIR} ${middle}C130 ${middle} ${x - 70} ${y} ${x} ${y}${onwards}`;
+  const [x, y] = [225 + 30 * (1 - Math.abs(offset)) * Math.sin(9 * offset), middle + 54 * offset];
+  const tail = `S300 ${middle + 26 * offset} ${WIDTH - PADDING} ${middle + 22 * offset}`;
+  return `M${PADDING} ${middle}C130 ${middle} ${x - 70} ${y} ${x} ${y}${tail}`;
 }

@@ -1,9 +1,9 @@
 /** Search limits as form fields, and the conversion of the entered values to search options. */
 import { MEGABYTE, type SearchOptions } from '../../../sim-core/explore/states/report.ts';
-import { BYTES_IN_A_TAB, type Configuration } from '../../worker/search-messages.ts';
-import type { PlainWords } from '../../../sim-core/trace/guide.ts';
-import { timerName } from '../../words/words.ts';
-import { megabytes } from './answers.ts';
+import { DEFAULT_SEARCH_BYTES, type ModelSummary } from '../../worker/search-messages.ts';
+import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
+import { formatTimerName } from '../../words/format-data.ts';
+import { toMegabytes } from './results.ts';
 
 export interface Limit {
   readonly name: string;
@@ -17,14 +17,15 @@ export interface Limit {
 }
 
 /** Without a minimal model, a search is not expected to finish, so it needs a depth limit. */
-const USUAL_DEPTH = 8;
+const DEFAULT_DEPTH = 8;
 const TIMER = 'timer ';
 
-export function limitsOf(
-  { budgets, isSmallest }: Configuration,
-  words?: PlainWords,
+export function getLimits(
+  { budgets, isSmallest }: ModelSummary,
+  words?: DisplayNames,
 ): readonly Limit[] {
-  const display = (timer: string) => timer.replace(/[^/]+$/, (name) => timerName(name, words));
+  const display = (timer: string) =>
+    timer.replace(/[^/]+$/, (name) => formatTimerName(name, words));
   const { '*': others = null, ...named } = budgets.timeouts;
   const timers = Object.entries(named);
   const budget = (name: string, title: string, usual: number | null): Limit => {
@@ -37,8 +38,8 @@ export function limitsOf(
       empty: name.startsWith(TIMER) ? 'any' : null,
     };
   };
-  const [depth, empty] = isSmallest ? [null, 'any'] : [USUAL_DEPTH, null];
-  const memory = megabytes(BYTES_IN_A_TAB);
+  const [depth, empty] = isSmallest ? [null, 'any'] : [DEFAULT_DEPTH, null];
+  const memory = toMegabytes(DEFAULT_SEARCH_BYTES);
   return [
     ...timers.map(([timer, most]) => budget(TIMER + timer, `Timeouts of ${display(timer)}`, most)),
     budget(`${TIMER}*`, timers.length > 0 ? 'Other timeouts' : 'Timeouts', others),
@@ -51,7 +52,7 @@ export function limitsOf(
 }
 
 /** @param typed each limit's value by name: an integer within its bounds, or '' */
-export function optionsOf(typed: ReadonlyMap<string, string>): SearchOptions {
+export function parseLimits(typed: ReadonlyMap<string, string>): SearchOptions {
   const given = new Map(
     [...typed].filter(([, text]) => text !== '').map(([name, text]) => [name, Number(text)]),
   );
@@ -66,7 +67,7 @@ export function optionsOf(typed: ReadonlyMap<string, string>): SearchOptions {
       losses: given.get('losses') ?? 0,
       duplicates: given.get('duplicates') ?? 0,
     },
-    mostBytes: (given.get('memory') ?? 0) * MEGABYTE || BYTES_IN_A_TAB,
+    mostBytes: (given.get('memory') ?? 0) * MEGABYTE || DEFAULT_SEARCH_BYTES,
     // Match the CLI, so that both count the same states.
     ...(depth === undefined ? { symmetry: true, endsAtViolation: true } : { depth }),
   };

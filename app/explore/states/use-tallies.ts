@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { Tally } from '../../../sim-core/explore/tally.ts';
 import type { RunSpec } from '../../../sim-core/run/spec.ts';
-import { runSeeds } from '../../session/crew.ts';
+import { runSeeds } from '../../session/worker-pool.ts';
 
 export const SEEDS = 10_000;
 
@@ -20,11 +20,11 @@ export function useTallies(spec: RunSpec): Tallies {
   const [end, setEnd] = useState<Pick<Tallies, 'trouble'> | null>(null);
   useEffect(() => {
     if (end) return;
-    const crew = runSeeds('tally', [{ spec, seeds: SEEDS }], {
+    const pool = runSeeds('tally', [{ spec, seeds: SEEDS }], {
       onResult: (_, { tally }) => setTallies((before) => [...before, tally]),
       onDone: (trouble) => setEnd({ trouble }),
     });
-    return crew.stop;
+    return pool.stop;
   }, [spec, end]);
   const stop = (): void => setEnd({ trouble: null });
   return { tallies, isRunning: end === null, trouble: end?.trouble ?? null, stop };

@@ -1,7 +1,7 @@
 /** Header chip that shows that the run was edited, with a button to undo the edits. */
 import { useStore } from 'zustand';
-import { count as counted } from '../../../sim-core/base/numbers-in-words.ts';
-import { stepsOf } from '../../../sim-core/run/steps.ts';
+import { count as counted } from '../../../sim-core/base/format.ts';
+import { findSteps } from '../../../sim-core/run/steps.ts';
 import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 import { intervene, undo } from '../../session/visit.ts';
@@ -10,10 +10,10 @@ import controls from '../../style/controls.module.css';
 
 export function ChangesChip({ run }: { readonly run: OpenRun }) {
   const { length } = run.spec.interventions;
-  const yours = useStore(current, (state) => state.history.before.length > 0);
+  const canUndo = useStore(current, (state) => state.history.before.length > 0);
   if (length === 0) return null;
-  const steps = stepsOf(run.spec)?.steps;
-  const changes = `${counted(length, 'change')} ${yours ? 'by you' : 'in the link'}`;
+  const steps = findSteps(run.spec)?.steps;
+  const changes = `${counted(length, 'change')} ${canUndo ? 'by you' : 'in the link'}`;
   // Edits that came with the link are not in the undo history, so the button clears them.
   return (
     <span className={styles['changes']}>
@@ -22,9 +22,9 @@ export function ChangesChip({ run }: { readonly run: OpenRun }) {
       <button
         type="button"
         className={controls['link']}
-        onClick={() => void (yours ? undo() : intervene(() => []))}
+        onClick={() => void (canUndo ? undo() : intervene(() => []))}
       >
-        {yours ? 'Undo' : 'Clear'}
+        {canUndo ? 'Undo' : 'Clear'}
       </button>
     </span>
   );

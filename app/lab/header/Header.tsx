@@ -2,14 +2,14 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { stepsOf } from '../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../sim-core/run/steps.ts';
 import { Breadcrumb } from '../../controls/Breadcrumb.tsx';
 import { themeTitle } from '../../session/themes.ts';
 import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 import { Share } from '../../share/Share.tsx';
 import { ThemeSwitch } from '../../controls/ThemeSwitch.tsx';
-import { AfterPicture } from '../../controls/AfterPicture.tsx';
+import { AfterDiagram } from '../../controls/AfterDiagram.tsx';
 import { ChangesChip } from './ChangesChip.tsx';
 import { Help } from '../keys/Help.tsx';
 import { Parameters } from './Parameters.tsx';
@@ -22,15 +22,15 @@ import styles from './header.module.css';
 export function Header({ run }: { readonly run: OpenRun }) {
   const { lesson, spec } = run;
   const replayed = useStore(current, (state) => state.replay?.same === true);
-  const said =
+  const chipsWidth =
     (spec.interventions.length > 0 ? CHANGES : 0) +
     (replayed ? REPLAYED : 0) +
     (run.solved === null ? 0 : SOLVED) +
-    Math.max(0, LETTER * longestVerdict(run) - VERDICT);
+    Math.max(0, CHARACTER * longestVerdict(run) - VERDICT);
   // A minimal model has no parameters.
-  const hasParameters = lesson.parameters.length > 0 && !stepsOf(spec)?.smallest;
-  const room = useMemo(() => roomFor(lesson, said), [lesson, said]);
-  const [tight, folded] = [useMedia(room.inOneRow), useMedia(room.sideBySide)];
+  const hasParameters = lesson.parameters.length > 0 && !findSteps(spec)?.smallest;
+  const breakpoints = useMemo(() => computeBreakpoints(lesson, chipsWidth), [lesson, chipsWidth]);
+  const [tight, folded] = [useMedia(breakpoints.inOneRow), useMedia(breakpoints.sideBySide)];
   return (
     <header className={styles['header']} data-tight={tight || undefined}>
       <Breadcrumb>
@@ -38,11 +38,11 @@ export function Header({ run }: { readonly run: OpenRun }) {
       </Breadcrumb>
       <h1>{lesson.title}</h1>
       <div className={styles['turns']}>
-        <AfterPicture>
+        <AfterDiagram>
           <VariantSwitch lesson={lesson} variant={spec.variant} folded={folded} />
           <SeedField seed={spec.seed} />
           {hasParameters && <Parameters lesson={lesson} spec={spec} />}
-        </AfterPicture>
+        </AfterDiagram>
       </div>
       <span className={styles['space']} />
       <div className={styles['came']}>
@@ -50,11 +50,11 @@ export function Header({ run }: { readonly run: OpenRun }) {
         <Replayed />
         <VerdictChip run={run} />
       </div>
-      <AfterPicture>
+      <AfterDiagram>
         <Help />
         <ThemeSwitch />
         <Share run={run} />
-      </AfterPicture>
+      </AfterDiagram>
     </header>
   );
 }
@@ -68,31 +68,34 @@ function longestVerdict({ lesson, trace }: OpenRun): number {
   return Math.max(0, ...lesson.claims.map(({ name }) => happened[name]?.length ?? 0));
 }
 
-interface Room {
+interface Breakpoints {
   /** Matches if the controls do not fit between the title and the verdict and need a second row. */
   readonly inOneRow: MediaQueryList;
   /** Matches if the variant buttons do not fit even in the second row. */
   readonly sideBySide: MediaQueryList;
 }
 
-/** @param said width of the status chips beside the verdict */
-function roomFor({ title, variants, parameters }: Lesson, said: number): Room {
-  const words = variants.map((variant) => variant.title).join('');
-  const turned = BUTTON * variants.length + LETTER * words.length;
+/** @param chipsWidth width of the status chips beside the verdict */
+function computeBreakpoints(
+  { title, variants, parameters }: Lesson,
+  chipsWidth: number,
+): Breakpoints {
+  const titles = variants.map((variant) => variant.title).join('');
+  const variantsWidth = BUTTON * variants.length + CHARACTER * titles.length;
   const others = parameters.length > 0 ? SEED + PARAMETERS : SEED;
-  const firstRow = FURNITURE + LETTER * title.length + said;
+  const firstRow = FIXED_WIDTH + CHARACTER * title.length + chipsWidth;
   return {
-    inOneRow: matchMedia(`(width < ${firstRow + turned + others}px)`),
-    sideBySide: matchMedia(`(width < ${turned + others}px)`),
+    inOneRow: matchMedia(`(width < ${firstRow + variantsWidth + others}px)`),
+    sideBySide: matchMedia(`(width < ${variantsWidth + others}px)`),
   };
 }
 
 /** Approximate widths in pixels: the first row's fixed content, a button's padding, a character. */
-const FURNITURE = 690;
+const FIXED_WIDTH = 690;
 /** The part of the fixed width that is reserved for the verdict's text. */
 const VERDICT = 150;
 const BUTTON = 22;
-const LETTER = 6.8;
+const CHARACTER = 6.8;
 /** These widths include margins. */
 const SEED = 160;
 const PARAMETERS = 52;

@@ -2,7 +2,7 @@
 import { Popover } from 'radix-ui';
 import type { Lesson } from '../../../sim-core/run/lesson.ts';
 import type { RunSpec } from '../../../sim-core/run/spec.ts';
-import { fetched } from '../../controls/fetched.tsx';
+import { lazyComponent } from '../../controls/lazy-component.tsx';
 import { vary } from '../../session/visit.ts';
 import { SlidersIcon } from '../../controls/icons.tsx';
 import { Popup } from '../../controls/Popup.tsx';
@@ -10,7 +10,9 @@ import headers from './header.module.css';
 import styles from './parameters.module.css';
 import controls from '../../style/controls.module.css';
 
-const Turns = fetched(async () => (await import('./Turns.tsx')).Turns);
+const ParameterControls = lazyComponent(
+  async () => (await import('./ParameterControls.tsx')).ParameterControls,
+);
 
 export interface ParametersProps {
   readonly lesson: Lesson;
@@ -18,7 +20,7 @@ export interface ParametersProps {
 }
 
 export function Parameters({ lesson, spec }: ParametersProps) {
-  const turned = Object.keys(spec.parameters).length;
+  const changed = Object.keys(spec.parameters).length;
   return (
     <Popover.Root>
       <Popover.Trigger
@@ -26,19 +28,19 @@ export function Parameters({ lesson, spec }: ParametersProps) {
         aria-label="Parameters"
       >
         <SlidersIcon /> <span>Parameters</span>
-        {turned > 0 && ` ${turned}`}
+        {changed > 0 && ` ${changed}`}
       </Popover.Trigger>
       <Popup
         className={styles['popover']}
         aria-label="Parameters"
         align="start"
-        onEscapeKeyDown={stayForText}
+        onEscapeKeyDown={keepOpenWhileTyping}
       >
-        <Turns lesson={lesson} spec={spec} />
+        <ParameterControls lesson={lesson} spec={spec} />
         <button
           type="button"
           className={controls['button']}
-          disabled={turned === 0}
+          disabled={changed === 0}
           onClick={() => void vary(() => ({ parameters: {} }))}
         >
           Reset
@@ -49,7 +51,7 @@ export function Parameters({ lesson, spec }: ParametersProps) {
 }
 
 /** Escape first discards typed text. A second Escape closes the popover. */
-function stayForText(event: KeyboardEvent): void {
+function keepOpenWhileTyping(event: KeyboardEvent): void {
   if (event.target instanceof Element && event.target.matches('[data-typed]')) {
     event.preventDefault();
   }

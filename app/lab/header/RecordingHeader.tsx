@@ -5,7 +5,7 @@ import { VerdictChip } from '../../panels/verdicts/VerdictChip.tsx';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Share } from '../../share/Share.tsx';
 import { Help } from '../keys/Help.tsx';
-import { LOOKING } from '../keys/keys.ts';
+import { READ_ONLY_KEYS } from '../keys/keys.ts';
 import styles from './header.module.css';
 
 export function RecordingHeader({ recording }: { readonly recording: OpenRecording }) {
@@ -19,7 +19,7 @@ export function RecordingHeader({ recording }: { readonly recording: OpenRecordi
       <div className={styles['came']}>
         <VerdictChip run={recording} />
       </div>
-      <Help keys={LOOKING} />
+      <Help keys={READ_ONLY_KEYS} />
       <ThemeSwitch />
       <Share run={recording} />
     </header>

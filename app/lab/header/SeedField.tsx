@@ -1,6 +1,6 @@
 /** Seed field, with a button for the next seed. */
 import type { FormEvent } from 'react';
-import { current, meetProblem } from '../../session/current.ts';
+import { current, showProblem } from '../../session/current.ts';
 import { RenewIcon } from '../../controls/icons.tsx';
 import { newSeed } from '../../session/navigate.ts';
 import { parseSeed } from '../../session/seeds.ts';
@@ -33,5 +33,5 @@ function submit(event: FormEvent<HTMLFormElement>): void {
   event.preventDefault();
   const seed = parseSeed(String(new FormData(event.currentTarget).get('seed')));
   if (seed.ok) void vary(() => ({ seed: seed.value }));
-  else current.setState(meetProblem({ sentence: seed.error, links: [] }));
+  else current.setState(showProblem({ sentence: seed.error, links: [] }));
 }

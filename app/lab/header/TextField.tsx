@@ -13,16 +13,16 @@ export interface TextFieldProps {
 export function TextField({ parameter: { name, title, usual }, spec }: TextFieldProps) {
   const set = String(spec.parameters[name] ?? usual);
   const [typed, setTyped] = useState<string | null>(null);
-  const [trouble, setTrouble] = useState('');
-  const change = (text: string | null, sentence = '') => {
+  const [error, setError] = useState('');
+  const change = (text: string | null, message = '') => {
     setTyped(text);
-    setTrouble(sentence);
+    setError(message);
   };
   const finish = () => {
     if (typed === null || typed === set) return change(null);
-    const asked = setText(name, typed);
-    if (asked.ok) change(null);
-    else change(typed, asked.error);
+    const result = setText(name, typed);
+    if (result.ok) change(null);
+    else change(typed, result.error);
   };
   return (
     <form
@@ -39,13 +39,13 @@ export function TextField({ parameter: { name, title, usual }, spec }: TextField
         placeholder={usual === '' ? 'lesson default' : usual}
         autoComplete="off"
         spellCheck={false}
-        aria-invalid={trouble !== ''}
+        aria-invalid={error !== ''}
         data-typed={typed !== null || undefined}
         onChange={({ target }) => change(target.value)}
         onBlur={finish}
         onKeyDown={({ key }) => key === 'Escape' && change(null)}
       />
-      {trouble && <p role="alert">{trouble}</p>}
+      {error && <p role="alert">{error}</p>}
     </form>
   );
 }

@@ -2,18 +2,18 @@
 import { Command } from 'cmdk';
 import { Dialog } from 'radix-ui';
 import { useState } from 'react';
-import { useFocusBack } from '../../page/focus-back.ts';
+import { useRestoreFocus } from '../../page/restore-focus.ts';
 import { Window } from '../../controls/Window.tsx';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { commandsOf, typedCommand, type CommandGroup } from './commands.ts';
-import { found } from './search.ts';
-import { holding, showCommands } from '../../editing/holding.ts';
+import { listCommands, typedCommand, type CommandGroup } from './commands.ts';
+import { searchCommands } from './search.ts';
+import { editorStore, showCommands } from '../../editing/editor-state.ts';
 import styles from './commands.module.css';
 
 export default function Commands({ run }: { readonly run: OpenRecording }) {
-  useFocusBack();
+  useRestoreFocus();
   return (
-    <Dialog.Root open onOpenChange={(open) => holding.setState(showCommands(open))}>
+    <Dialog.Root open onOpenChange={(open) => editorStore.setState(showCommands(open))}>
       <Window title="Commands">
         <Palette run={run} />
       </Window>
@@ -22,11 +22,11 @@ export default function Commands({ run }: { readonly run: OpenRecording }) {
 }
 
 function Palette({ run }: { readonly run: OpenRecording }) {
-  const [typed, type] = useState(() => holding.getState().typed);
-  const asked = typedCommand(run, typed);
-  const groups: readonly CommandGroup[] = asked
-    ? [{ name: 'From your input', commands: [asked] }, ...commandsOf(run)]
-    : commandsOf(run);
+  const [typed, type] = useState(() => editorStore.getState().typed);
+  const typedMatch = typedCommand(run, typed);
+  const groups: readonly CommandGroup[] = typedMatch
+    ? [{ name: 'From your input', commands: [typedMatch] }, ...listCommands(run)]
+    : listCommands(run);
   return (
     <Command label="Search commands" shouldFilter={false} loop className={styles['palette'] ?? ''}>
       <Command.Input
@@ -38,7 +38,7 @@ function Palette({ run }: { readonly run: OpenRecording }) {
       />
       <Command.List className={styles['list'] ?? ''} label="Commands">
         <Command.Empty className={styles['empty'] ?? ''}>No matching command.</Command.Empty>
-        {found(groups, typed).map((group) => (
+        {searchCommands(groups, typed).map((group) => (
           <Group key={group.name} {...group} />
         ))}
       </Command.List>
@@ -55,7 +55,7 @@ function Group({ name, commands }: CommandGroup) {
           value={`${name}: ${title}`}
           className={styles['item'] ?? ''}
           onSelect={() => {
-            holding.setState(showCommands(false));
+            editorStore.setState(showCommands(false));
             act();
           }}
         >

@@ -1,11 +1,11 @@
 /** Help button and dialog. */
 import { Dialog } from 'radix-ui';
-import { fetched } from '../../controls/fetched.tsx';
+import { lazyComponent } from '../../controls/lazy-component.tsx';
 import { Window } from '../../controls/Window.tsx';
 import type { Key } from './keys.ts';
 import controls from '../../style/controls.module.css';
 
-const Reading = fetched(async () => (await import('./Reading.tsx')).Reading);
+const HelpContent = lazyComponent(async () => (await import('./HelpContent.tsx')).HelpContent);
 
 /** @param keys the shortcuts that apply here; defaults to all */
 export function Help({ keys }: { readonly keys?: readonly Key[] }) {
@@ -20,7 +20,7 @@ export function Help({ keys }: { readonly keys?: readonly Key[] }) {
         ?
       </Dialog.Trigger>
       <Window title="Diagram and keyboard shortcuts">
-        <Reading {...(keys && { keys })} />
+        <HelpContent {...(keys && { keys })} />
       </Window>
     </Dialog.Root>
   );

@@ -1,12 +1,12 @@
 /** Command titles and typed commands. */
 import { expect, it } from 'vitest';
 import { sampleRun } from '../../testing/sample-run.ts';
-import { commandsOf, typedCommand } from './commands.ts';
+import { listCommands, typedCommand } from './commands.ts';
 
 const run = sampleRun();
 
 it('does not repeat a command’s name in its title', () => {
-  const titles = commandsOf(run).flatMap(({ commands }) => commands.map(({ title }) => title));
+  const titles = listCommands(run).flatMap(({ commands }) => commands.map(({ title }) => title));
   expect(titles.length).toBeGreaterThan(50);
   expect(titles.filter((title) => /^(\w{4,})\b[^:]*: .*\b\1/i.test(title))).toEqual([]);
 });

@@ -1,20 +1,20 @@
 /** Commands of the command palette: the edits that are currently possible, and navigation. */
-import { HIGHEST_SEED } from '../../../sim-core/base/luck.ts';
-import { stepsOf } from '../../../sim-core/run/steps.ts';
-import { KEYS, LOOKING, type Key } from './keys.ts';
+import { MAX_SEED } from '../../../sim-core/base/rng.ts';
+import { findSteps } from '../../../sim-core/run/steps.ts';
+import { KEYS, READ_ONLY_KEYS, type Key } from './keys.ts';
 import { showVerdict } from '../../session/navigate.ts';
 import { present } from '../../session/presenting.ts';
-import { openTab, player, runAlong, showAs, SHOWS } from '../../session/player.ts';
-import { tabsOf, tabTitle } from '../../session/tabs.ts';
-import { verdictWords } from '../../words/claim-words.ts';
-import { hasRecipe, type OpenRecording } from '../../run/open-run.ts';
-import { failedClaim } from '../../run/struck.ts';
+import { openTab, player, setAxis, setViewKind, VIEW_KINDS } from '../../session/player.ts';
+import { listTabs, tabTitle } from '../../session/tabs.ts';
+import { describeVerdict } from '../../words/claim-words.ts';
+import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
+import { findFailedClaim } from '../../run/race.ts';
 import { explore, redoLast, undo, vary } from '../../session/visit.ts';
-import { keyOf } from '../../editing/edit-keys.ts';
-import { doEdit, inspectedTarget, networkNow } from '../../editing/do.ts';
-import { holding, takeUp } from '../../editing/holding.ts';
-import type { Edit, Offer } from '../../editing/offers/edit.ts';
-import { editsOf, nearOffersAt, offersAt } from '../../editing/offers/offers.ts';
+import { getShortcut } from '../../editing/edit-keys.ts';
+import { applyEdit, inspectedTarget, networkTarget } from '../../editing/apply-edit.ts';
+import { editorStore, selectTool } from '../../editing/editor-state.ts';
+import type { Edit, EditGroup } from '../../editing/offers/edit.ts';
+import { flattenEdits, getLocalEditGroups, getEditGroups } from '../../editing/offers/offers.ts';
 import { TOOLS } from '../../editing/tools.ts';
 import { AXES } from '../../axis/axis.ts';
 
@@ -30,18 +30,18 @@ export interface CommandGroup {
 }
 
 /** Lists the commands for the selection first. Edits on every node apply at the playhead. */
-export function commandsOf(run: OpenRecording): readonly CommandGroup[] {
-  if (!hasRecipe(run)) return [waysGroup(run), keyGroup(LOOKING)];
-  if (stepsOf(run.spec)) return [waysGroup(run), keyGroup(KEYS, [UNDO, REDO])];
+export function listCommands(run: OpenRecording): readonly CommandGroup[] {
+  if (!hasSpec(run)) return [navigationGroup(run), keyGroup(READ_ONLY_KEYS)];
+  if (findSteps(run.spec)) return [navigationGroup(run), keyGroup(KEYS, [UNDO, REDO])];
   const { trace } = run;
-  const { at } = networkNow() as { readonly at: number };
-  const here = offersAt(run, inspectedTarget(run)).filter(({ about }) => about !== 'network');
+  const { at } = networkTarget() as { readonly at: number };
+  const here = getEditGroups(run, inspectedTarget(run)).filter(({ about }) => about !== 'network');
   const lanes = trace.nodes.map((_node, lane) => ({ on: 'lane', lane, at }) as const);
-  const nodes = lanes.map((target) => nearOffersAt(run, target));
-  const network = offersAt(run, networkNow());
+  const nodes = lanes.map((target) => getLocalEditGroups(run, target));
+  const network = getEditGroups(run, networkTarget());
   const groups = [
     editGroup('Here', here),
-    waysGroup(run),
+    navigationGroup(run),
     toolGroup(),
     ...nodes.map((offers) => editGroup(offers[0]?.name ?? '', offers)),
     ...network.map((offer) => editGroup(offer.name, [offer])),
@@ -52,20 +52,20 @@ export function commandsOf(run: OpenRecording): readonly CommandGroup[] {
 
 /** Turns input such as "seed 12" into a command. */
 export function typedCommand(run: OpenRecording, typed: string): PageCommand | null {
-  if (!hasRecipe(run)) return null;
+  if (!hasSpec(run)) return null;
   const number = /^\s*(?:seed\s+)?(\d{1,10})\s*$/.exec(typed)?.[1];
   const seed = Number(number);
-  if (number === undefined || seed > HIGHEST_SEED || seed === run.spec.seed) return null;
+  if (number === undefined || seed > MAX_SEED || seed === run.spec.seed) return null;
   return { title: `Open seed ${seed}`, act: () => void vary(() => ({ seed })) };
 }
 
-function editGroup(name: string, offers: readonly Offer[]): CommandGroup {
-  const titles = new Map(editsOf(offers).map((edit) => [edit.title, edit]));
+function editGroup(name: string, offers: readonly EditGroup[]): CommandGroup {
+  const titles = new Map(flattenEdits(offers).map((edit) => [edit.title, edit]));
   const commands = [...titles.values()].map((edit) => ({
     title: fullTitle(edit),
     // A shortcut applies only to the inspected event.
-    key: name === 'Here' ? keyOf(edit) : null,
-    act: () => doEdit(edit),
+    key: name === 'Here' ? getShortcut(edit) : null,
+    act: () => applyEdit(edit),
   }));
   return { name, commands };
 }
@@ -76,23 +76,23 @@ function fullTitle({ short, title }: Edit): string {
   return title.toLowerCase().includes(word) ? title : `${short}: ${title}`;
 }
 
-const SHOW_WORDS = { timeline: 'Show the timeline', topology: 'Show the topology' } as const;
-const AXIS_WORDS = {
+const VIEW_LABELS = { timeline: 'Show the timeline', topology: 'Show the topology' } as const;
+const AXIS_LABELS = {
   physical: 'Axis: real time',
   logical: 'Axis: logical time',
   warped: 'Axis: compressed time',
 } as const;
 
-function waysGroup(run: OpenRecording): CommandGroup {
+function navigationGroup(run: OpenRecording): CommandGroup {
   const { verdicts, trace } = run;
-  const variants = hasRecipe(run)
+  const variants = hasSpec(run)
     ? run.lesson.variants.filter(({ id }) => id !== run.spec.variant)
     : [];
   return {
     name: 'Go to',
     commands: [
       ...verdicts.map((verdict) => ({
-        title: `Verdict: ${verdictWords(verdict)}`,
+        title: `Verdict: ${describeVerdict(verdict)}`,
         act: () => showVerdict(verdict),
       })),
       ...variants.map(({ id, title }) => ({
@@ -100,16 +100,16 @@ function waysGroup(run: OpenRecording): CommandGroup {
         act: () => void vary(() => ({ variant: id })),
       })),
       ...exploreCommands(run),
-      ...SHOWS.map((show) => ({
-        title: SHOW_WORDS[show],
-        act: () => player.setState(showAs(show)),
+      ...VIEW_KINDS.map((show) => ({
+        title: VIEW_LABELS[show],
+        act: () => player.setState(setViewKind(show)),
       })),
       ...AXES.map((axis) => ({
-        title: AXIS_WORDS[axis],
-        act: () => player.setState(runAlong(axis)),
+        title: AXIS_LABELS[axis],
+        act: () => player.setState(setAxis(axis)),
       })),
       { title: 'Present on a projector', act: () => present(true) },
-      ...tabsOf(trace).map((tab) => ({
+      ...listTabs(trace).map((tab) => ({
         title: `Table: ${tabTitle(tab, trace)}`,
         act: () => player.setState(openTab(tab)),
       })),
@@ -118,8 +118,8 @@ function waysGroup(run: OpenRecording): CommandGroup {
 }
 
 function exploreCommands(run: OpenRecording): readonly PageCommand[] {
-  if (!hasRecipe(run)) return [];
-  const failed = failedClaim(run);
+  if (!hasSpec(run)) return [];
+  const failed = findFailedClaim(run);
   return [
     ...(failed === null ? [] : [{ title: 'Minimal counterexample', act: () => explore(failed) }]),
     { title: 'Explore: races, other seeds, model checking', act: () => explore() },
@@ -131,7 +131,7 @@ function toolGroup(): CommandGroup {
     name: 'Select a tool',
     commands: TOOLS.map(({ id, name }) => ({
       title: `Tool: ${name.toLowerCase()}`,
-      act: () => holding.setState(takeUp(id)),
+      act: () => editorStore.setState(selectTool(id)),
     })),
   };
 }

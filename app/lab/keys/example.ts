@@ -9,7 +9,7 @@
  */
 import { openRecording } from '../../run/open-recording.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { askRecording } from '../../session/client.ts';
+import { requestRecording } from '../../session/client.ts';
 
 const PUT = { type: 'put', data: { alias: 'car', content: 'sedan' } };
 const GET = { type: 'get', data: { alias: 'car' } };
@@ -30,7 +30,7 @@ const EVENTS = [
 
 /** Opens the example like an imported recording. */
 export async function openExample(): Promise<OpenRecording> {
-  const told = {
+  const recording = {
     format: 'lightcone-recording',
     version: 1,
     begins: 0,
@@ -38,7 +38,7 @@ export async function openExample(): Promise<OpenRecording> {
     nodes: ['A', 'server', 'B'],
     events: EVENTS.map((event) => ({ ...event, at: 1000 * event.at })),
   };
-  const read = await askRecording(new Blob([JSON.stringify(told)])).answer;
+  const read = await requestRecording(new Blob([JSON.stringify(recording)])).answer;
   if (!read.ok) throw new Error(read.error);
   return openRecording(read.value, 'An example');
 }

@@ -1,6 +1,6 @@
 /** The shortcut table, which defines both the key handlers and the help text. */
 import { expect, it } from 'vitest';
-import { keyOf } from '../../editing/edit-keys.ts';
+import { getShortcut } from '../../editing/edit-keys.ts';
 import { KEYS } from './keys.ts';
 
 it('assigns no key twice', () => {
@@ -18,7 +18,7 @@ it('describes each shortcut briefly', () => {
 it('includes every shortcut that the edit menus show', () => {
   const shown = KEYS.map((key) => key.shown);
   for (const id of ['drop', 'crash', 'restart', 'partition']) {
-    const key = keyOf({ id, short: '', title: '', interventions: [] });
+    const key = getShortcut({ id, short: '', title: '', interventions: [] });
     expect(shown).toContain(key);
   }
 });

@@ -2,10 +2,10 @@
  * Keyboard shortcuts. They are ignored in text fields and when the focused control uses the key.
  */
 import { stepDifference } from '../../session/pair.ts';
-import { openMenuThere } from '../../editing/do.ts';
-import { holding, putDown, showCommands, typeAhead } from '../../editing/holding.ts';
-import { openTab, player, showCone } from '../../session/player.ts';
-import { current, dismissGhost } from '../../session/current.ts';
+import { openInspectedMenu } from '../../editing/apply-edit.ts';
+import { editorStore, clearTool, showCommands, typeAhead } from '../../editing/editor-state.ts';
+import { openTab, player, toggleCone } from '../../session/player.ts';
+import { current, dismissPreviousRun } from '../../session/current.ts';
 import { redoLast, undo } from '../../session/visit.ts';
 import {
   fitSelection,
@@ -23,7 +23,13 @@ import {
 import { stepInStory } from '../../session/story-steps.ts';
 import { keyName } from '../../page/key-name.ts';
 import { openPanel } from './panels.ts';
-import { clear, crashNode, dropMessage, listCommands, partition } from '../../editing/by-key.ts';
+import {
+  clear,
+  crashNode,
+  dropMessage,
+  listCommands,
+  partition,
+} from '../../editing/edit-commands.ts';
 
 export type Key = NamedKey &
   (
@@ -42,7 +48,7 @@ interface NamedKey {
   readonly needsSpec?: true;
 }
 
-const by = (event: KeyboardEvent) => (event.key === 'ArrowLeft' ? -1 : 1);
+const arrowDirection = (event: KeyboardEvent) => (event.key === 'ArrowLeft' ? -1 : 1);
 
 export const KEYS: readonly Key[] = [
   { shown: 'Space', keys: [' '], words: 'play or pause', act: togglePlay },
@@ -50,7 +56,7 @@ export const KEYS: readonly Key[] = [
     shown: '← →',
     keys: ['arrowleft', 'arrowright'],
     words: 'previous or next event; with Shift, on the same lane',
-    press: (event) => step(by(event), event.shiftKey),
+    press: (event) => step(arrowDirection(event), event.shiftKey),
   },
   { shown: 'Home', keys: ['home'], words: 'go to the first event', act: toStart },
   { shown: 'End', keys: ['end'], words: 'go to the last event', act: toEnd },
@@ -77,7 +83,7 @@ export const KEYS: readonly Key[] = [
     keys: ['n'],
     words: 'next story step, or next difference between runs; Shift: previous',
     needsSpec: true,
-    press: ({ shiftKey }) => goOn(shiftKey ? -1 : 1),
+    press: ({ shiftKey }) => stepStoryOrDifference(shiftKey ? -1 : 1),
   },
   {
     shown: 'Page ↑ ↓',
@@ -86,7 +92,12 @@ export const KEYS: readonly Key[] = [
     needsSpec: true,
     press: ({ key }) => stepInStory(key === 'PageUp' ? -1 : 1),
   },
-  { shown: 'C', keys: ['c'], words: 'light cone on or off', act: () => player.setState(showCone) },
+  {
+    shown: 'C',
+    keys: ['c'],
+    words: 'light cone on or off',
+    act: () => player.setState(toggleCone),
+  },
   { shown: 'V', keys: ['v'], words: 'next variant', needsSpec: true, act: nextVariant },
   { shown: 'R', keys: ['r'], words: 'new seed', needsSpec: true, act: newSeed },
   {
@@ -115,14 +126,14 @@ export const KEYS: readonly Key[] = [
     keys: ['contextmenu', 'shift+f10'],
     words: 'open the menu for the selection (also the Menu key)',
     needsSpec: true,
-    act: () => openMenuThere(),
+    act: () => openInspectedMenu(),
   },
   {
     shown: 'H',
     keys: ['h'],
     words: 'hide the previous run',
     needsSpec: true,
-    act: hideGhost,
+    act: hidePreviousRun,
   },
   {
     shown: 'Ctrl Z',
@@ -143,13 +154,15 @@ export const KEYS: readonly Key[] = [
 ];
 
 /** The shortcuts that also work on an imported recording. */
-export const LOOKING: readonly Key[] = KEYS.filter(({ needsSpec }) => needsSpec === undefined);
+export const READ_ONLY_KEYS: readonly Key[] = KEYS.filter(
+  ({ needsSpec }) => needsSpec === undefined,
+);
 
 /** Listens until the returned function is called. */
 export function startKeys(): () => void {
   const { signal, abort } = stoppable();
-  addEventListener('keydown', hear, { signal });
-  addEventListener('contextmenu', askAtRow, { signal });
+  addEventListener('keydown', onKeyDown, { signal });
+  addEventListener('contextmenu', openRowMenu, { signal });
   return abort;
 }
 
@@ -159,58 +172,59 @@ function stoppable() {
 }
 
 /** A right-click on a row of the events table selects the event and opens its context menu. */
-function askAtRow(event: MouseEvent): void {
+function openRowMenu(event: MouseEvent): void {
   const row = event.target instanceof Element ? event.target.closest(EVENT_ROW) : null;
   if (!(row instanceof HTMLElement) || event.button !== 2) return;
   event.preventDefault();
-  holding.setState(putDown);
+  editorStore.setState(clearTool);
   row.click();
-  openMenuThere({ x: event.clientX, y: event.clientY });
+  openInspectedMenu({ x: event.clientX, y: event.clientY });
 }
 
 const EVENT_ROW = '[role="grid"][aria-label="Events"] [role="row"][aria-selected]';
 
-function hear(event: KeyboardEvent): void {
+function onKeyDown(event: KeyboardEvent): void {
   if (event.defaultPrevented) return;
-  if (document.querySelector('[role="dialog"], [role="menu"]') || isTaken(event)) return;
-  if (holding.getState().commands) return hearAhead(event);
+  if (document.querySelector('[role="dialog"], [role="menu"]') || isUsedByFocus(event)) return;
+  if (editorStore.getState().commands) return bufferKey(event);
   const name = keyName(event);
-  const found = KEYS.find(({ keys }) => keys.includes(name));
-  if (!found) return;
+  const shortcut = KEYS.find(({ keys }) => keys.includes(name));
+  if (!shortcut) return;
   event.preventDefault();
-  if ('act' in found) found.act();
-  else found.press(event);
+  if ('act' in shortcut) shortcut.act();
+  else shortcut.press(event);
 }
 
 /** Buffers typing while the command palette loads, so that the keys do not act as shortcuts. */
-function hearAhead(event: KeyboardEvent): void {
+function bufferKey(event: KeyboardEvent): void {
   const { key, ctrlKey, metaKey, altKey } = event;
   const isTyped = key.length === 1 && !ctrlKey && !metaKey && !altKey;
   if (!isTyped && key !== 'Backspace' && key !== 'Escape') return;
   event.preventDefault();
-  holding.setState(key === 'Escape' ? showCommands(false) : typeAhead(key));
+  editorStore.setState(key === 'Escape' ? showCommands(false) : typeAhead(key));
 }
 
-const WALKED = '[role="radiogroup"], [role="tablist"], [role="slider"], [role="grid"], select';
-const WALKING = /^(Arrow|Home|End|Page)/;
+const NAVIGABLE_CONTROLS =
+  '[role="radiogroup"], [role="tablist"], [role="slider"], [role="grid"], select';
+const NAVIGATION_KEYS = /^(Arrow|Home|End|Page)/;
 
 /** True if the focused element uses the key itself. */
-function isTaken({ target, key }: KeyboardEvent): boolean {
+function isUsedByFocus({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target.matches('input:not([type="checkbox"]), textarea, [contenteditable]')) return true;
   if (key === ' ') return target.closest('button, a, select, input, [role="radio"]') !== null;
   if (key.startsWith('Page') && target.matches('aside')) return true;
-  return WALKING.test(key) && target.closest(WALKED) !== null;
+  return NAVIGATION_KEYS.test(key) && target.closest(NAVIGABLE_CONTROLS) !== null;
 }
 
 /** Steps through the differences when two runs are compared, and otherwise through the story. */
-function goOn(by: -1 | 1): void {
-  if (current.getState().comparedSpec) stepDifference(by);
-  else stepInStory(by);
+function stepStoryOrDifference(arrowDirection: -1 | 1): void {
+  if (current.getState().comparedSpec) stepDifference(arrowDirection);
+  else stepInStory(arrowDirection);
 }
 
-function hideGhost(): void {
-  current.setState(dismissGhost);
+function hidePreviousRun(): void {
+  current.setState(dismissPreviousRun);
 }
 
 function searchEvents(): void {

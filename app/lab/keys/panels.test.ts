@@ -2,13 +2,13 @@
 import { beforeEach, expect, it } from 'vitest';
 import { LIMITS, panels, readPanels, resetSize, resize, type Panels } from './panels.ts';
 
-const PLAIN: Panels = {
+const DEFAULTS: Panels = {
   story: { size: null, open: null },
   inspector: { size: null, open: null },
   tables: { size: null, open: null },
 };
 
-beforeEach(() => panels.update(() => PLAIN));
+beforeEach(() => panels.update(() => DEFAULTS));
 
 it('clamps a panel’s size, and collapses a panel that is dragged shut', () => {
   resize('story', 1e6);
@@ -18,7 +18,7 @@ it('clamps a panel’s size, and collapses a panel that is dragged shut', () => 
   resize('story', LIMITS.story.min / 2 - 1);
   expect(panels.getState().story).toEqual({ size: LIMITS.story.min, open: false });
   resetSize('story');
-  expect(panels.getState()).toEqual({ ...PLAIN, story: { size: null, open: true } });
+  expect(panels.getState()).toEqual({ ...DEFAULTS, story: { size: null, open: true } });
 });
 
 it('reads back the stored state', () => {

@@ -25,11 +25,11 @@ export const LIMITS: Readonly<Record<PanelName, { readonly min: number; readonly
   tables: { min: 96, max: 620 },
 };
 
-const PLAIN: Panel = { size: null, open: null };
+const DEFAULT_PANEL: Panel = { size: null, open: null };
 
 export const panels = new StoredValue<Panels>({
   key: 'lightcone.panels',
-  empty: () => ({ story: PLAIN, inspector: PLAIN, tables: PLAIN }),
+  empty: () => ({ story: DEFAULT_PANEL, inspector: DEFAULT_PANEL, tables: DEFAULT_PANEL }),
   parse: (text) => readPanels(text) ?? undefined,
   serialise: (value) => JSON.stringify(value),
   merge: mergeFields,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { found } from './search.ts';
+import { searchCommands } from './search.ts';
 
 const groups = [
   group('Here', 'Master crashes at 40 ms', 'Master is paused at 40 ms'),
@@ -27,5 +27,7 @@ function group(name, ...words) {
 }
 
 function titles(search) {
-  return found(groups, search).flatMap(({ commands }) => commands.map(({ title }) => title));
+  return searchCommands(groups, search).flatMap(({ commands }) =>
+    commands.map(({ title }) => title),
+  );
 }

@@ -7,9 +7,9 @@ import type { Micros } from '../../../sim-core/base/time.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { TimerSpan } from '../../../sim-core/trace/spans.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { handlingOf, partsAfter, type PartView } from '../../survey/changes.ts';
+import { findInputRange, partsAfter, type PartView } from '../../survey/changes.ts';
 import { Tree } from './context/Tree.tsx';
-import { fieldsOf, shortTime, timerName, unbroken } from '../../words/words.ts';
+import { getFields, formatShortTime, formatTimerName, joinUnits } from '../../words/format-data.ts';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -22,20 +22,20 @@ export function NodeState({ run, event }: NodeStateProps) {
   const { trace } = run;
   const lane = trace.lane(event);
   const parts = useMemo(() => partsAfter(trace, event), [trace, event]);
-  const { last } = handlingOf(trace, event);
+  const { last } = findInputRange(trace, event);
   const moment = run.momentAt(last);
   const timers = moment.timers.filter((timer) => timer.lane === lane);
-  const standing = standingWords(moment.nodes[lane]);
+  const status = describeStatus(moment.nodes[lane]);
   return (
     <>
-      {standing !== '' && <p className={styles['fine']}>{standing}</p>}
+      {status !== '' && <p className={styles['fine']}>{status}</p>}
       {parts.map((part) => (
-        <PartOf key={part.name} part={part} />
+        <PartState key={part.name} part={part} />
       ))}
       {timers.length > 0 && (
         <ul className={styles['timers']} aria-label="Pending timers">
           {timers.map((timer) => (
-            <li key={timer.set}>{unbroken(timerWords(run, timer, trace.at(last)))}</li>
+            <li key={timer.set}>{joinUnits(describeTimer(run, timer, trace.at(last)))}</li>
           ))}
         </ul>
       )}
@@ -44,14 +44,14 @@ export function NodeState({ run, event }: NodeStateProps) {
 }
 
 /** Describes a node that is down or paused. Returns '' for a running node. */
-function standingWords(node: NodeMoment | undefined): string {
+function describeStatus(node: NodeMoment | undefined): string {
   if (node?.down) return 'The node is down. Only the state on its disk survives.';
   return node?.paused
     ? 'The node is paused and cannot detect it. Incoming messages are queued.'
     : '';
 }
 
-function PartOf({ part: { name, value, was, fields } }: { readonly part: PartView }) {
+function PartState({ part: { name, value, was, fields } }: { readonly part: PartView }) {
   return (
     <>
       <h4 className={styles['part']}>
@@ -71,12 +71,12 @@ function PartOf({ part: { name, value, was, fields } }: { readonly part: PartVie
   );
 }
 
-function timerWords({ trace }: OpenRecording, { set, name }: TimerSpan, now: Micros): string {
-  const { length } = fieldsOf(trace.event(set).data);
-  const timer = `timer ${timerName(name, trace.data.guide?.words)}`;
-  if (typeof length !== 'number') return `${timer}, set at ${shortTime(trace.at(set))}`;
+function describeTimer({ trace }: OpenRecording, { set, name }: TimerSpan, now: Micros): string {
+  const { length } = getFields(trace.event(set).data);
+  const timer = `timer ${formatTimerName(name, trace.data.guide?.words)}`;
+  if (typeof length !== 'number') return `${timer}, set at ${formatShortTime(trace.at(set))}`;
   const due = trace.at(set) + length;
   // With clock drift, the timer fires slightly before or after this time.
-  const left = now < due ? `, in ${shortTime((due - now) as Micros)}` : '';
-  return `${timer}, due at ${shortTime(due as Micros)}${left}`;
+  const left = now < due ? `, in ${formatShortTime((due - now) as Micros)}` : '';
+  return `${timer}, due at ${formatShortTime(due as Micros)}${left}`;
 }

@@ -4,12 +4,12 @@
  */
 import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { OrderShown } from '../../../sim-core/checkers/evidence.ts';
+import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
 import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import { goTo, player, showOrder } from '../../session/player.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { BackIcon, CloseIcon, ForwardIcon } from '../../controls/icons.tsx';
-import { firstListed, orderHeading } from '../../words/order-words.ts';
+import { getFirstListed, formatOrderHeading } from '../../words/order-words.ts';
 import styles from './orders.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -30,7 +30,7 @@ export function Orders({ run, verdict: { claim, outcome, evidence } }: OrdersPro
       className={styles['orders']}
       data-outcome={outcome}
     >
-      <h3 className={controls['heading']}>{orderHeading(outcome, key)}</h3>
+      <h3 className={controls['heading']}>{formatOrderHeading(outcome, key)}</h3>
       {orders.length > 1 && <Stepper place={place} of={orders.length} />}
       <Steps key={`${run.fingerprint ?? run.title} ${claim} ${place}`} run={run} order={order} />
     </div>
@@ -69,17 +69,21 @@ function Stepper({ place, of }: { readonly place: number; readonly of: number })
 
 interface StepsProps {
   readonly run: OpenRecording;
-  readonly order: OrderShown;
+  readonly order: EvidenceOrder;
 }
 
 /** Lists the end of a long order, which matters most. Earlier steps are shown on request. */
 function Steps({ run, order: { steps, stuck } }: StepsProps) {
-  const [asked, setAsked] = useState(0);
-  const first = firstListed(steps.length, asked);
+  const [expansions, setExpansions] = useState(0);
+  const first = getFirstListed(steps.length, expansions);
   return (
     <>
       {first > 0 && (
-        <button type="button" className={controls['link']} onClick={() => setAsked(asked + 1)}>
+        <button
+          type="button"
+          className={controls['link']}
+          onClick={() => setExpansions(expansions + 1)}
+        >
           … {first} earlier
         </button>
       )}

@@ -1,13 +1,13 @@
 /** Causes of an event, one step at a time, and the size of its light cone. */
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { count as counted } from '../../../sim-core/base/numbers-in-words.ts';
-import { goTo, goToCause, player, showCone } from '../../session/player.ts';
-import { shownEvents } from '../../axis/steps.ts';
+import { count as counted } from '../../../sim-core/base/format.ts';
+import { goTo, goToCause, player, toggleCone } from '../../session/player.ts';
+import { listVisibleEvents } from '../../axis/steps.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { Moment } from '../../controls/Moment.tsx';
-import { sentenceOf } from '../../words/sentences.ts';
-import { beginningWords, reasonsOf, standing } from '../../survey/why.ts';
+import { Timestamp } from '../../controls/Timestamp.tsx';
+import { describeEvent } from '../../words/sentences.ts';
+import { describeNoCause, findCauses, countCone } from '../../survey/causes.ts';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -19,10 +19,10 @@ export interface WhyProps {
 export function Why({ run, event }: WhyProps) {
   const { trace } = run;
   const all = useStore(player, (state) => state.all);
-  const { cause, before } = reasonsOf(trace, event, all);
+  const { cause, before } = findCauses(trace, event, all);
   return (
     <>
-      {cause === null && <p className={styles['fine']}>{beginningWords(trace.kind(event))}</p>}
+      {cause === null && <p className={styles['fine']}>{describeNoCause(trace.kind(event))}</p>}
       <ul className={styles['causes']}>
         {cause !== null && <Reason run={run} event={event} cause={cause} />}
         {before !== null && (
@@ -31,8 +31,8 @@ export function Why({ run, event }: WhyProps) {
           </Reason>
         )}
       </ul>
-      <AskedFrom run={run} />
-      {trace.lane(event) >= 0 && <Standing run={run} event={event} cause={cause} />}
+      <BackLink run={run} />
+      {trace.lane(event) >= 0 && <ConeCounts run={run} event={event} cause={cause} />}
     </>
   );
 }
@@ -52,14 +52,14 @@ function Reason({ run: { trace }, event, cause, children }: ReasonProps) {
         className={styles['cause']}
         onClick={() => player.setState(goToCause(cause, event, trace))}
       >
-        <Moment at={trace.at(cause)} /> {sentenceOf(trace.event(cause))}
+        <Timestamp at={trace.at(cause)} /> {describeEvent(trace.event(cause))}
       </button>
     </li>
   );
 }
 
 /** Link back to the event from which the user started following causes. */
-function AskedFrom({ run: { trace } }: Pick<WhyProps, 'run'>) {
+function BackLink({ run: { trace } }: Pick<WhyProps, 'run'>) {
   const causes = useStore(player, (state) => state.causes);
   const [first] = causes;
   if (first === undefined || first >= trace.length) return null;
@@ -71,23 +71,23 @@ function AskedFrom({ run: { trace } }: Pick<WhyProps, 'run'>) {
         className={controls['link']}
         onClick={() => player.setState(goTo(first, trace))}
       >
-        {sentenceOf(trace.event(first))}
+        {describeEvent(trace.event(first))}
       </button>
     </p>
   );
 }
 
-interface StandingProps extends WhyProps {
+interface ConeCountsProps extends WhyProps {
   /** The cause that is shown above the counts. */
   readonly cause: number | null;
 }
 
-function Standing({ run: { trace }, event, cause }: StandingProps) {
+function ConeCounts({ run: { trace }, event, cause }: ConeCountsProps) {
   const cone = useStore(player, (state) => state.cone);
-  const chosen = useStore(player, (state) => state.selected !== null);
+  const hasSelection = useStore(player, (state) => state.selected !== null);
   const all = useStore(player, (state) => state.all);
   const { past, future, concurrent } = useMemo(
-    () => standing(trace, event, shownEvents(trace, all), cause),
+    () => countCone(trace, event, listVisibleEvents(trace, all), cause),
     [trace, event, all, cause],
   );
   return (
@@ -97,9 +97,9 @@ function Standing({ run: { trace }, event, cause }: StandingProps) {
         <li data-relation="future">{future} it could affect</li>
         <li data-relation="concurrent">{concurrent} concurrent</li>
       </ul>
-      {chosen && (
+      {hasSelection && (
         <label className={styles['check']}>
-          <input type="checkbox" checked={cone} onChange={() => player.setState(showCone)} />
+          <input type="checkbox" checked={cone} onChange={() => player.setState(toggleCone)} />
           Show the light cone
         </label>
       )}

@@ -3,21 +3,21 @@ import { expect, it } from 'vitest';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { lightCone, relation } from '../../../sim-core/trace/causality.ts';
 import { clearSelection, goTo, goToCause, START } from '../../session/player.ts';
-import { shownEvents } from '../../axis/steps.ts';
+import { listVisibleEvents } from '../../axis/steps.ts';
 import { dropAt, sampleRun } from '../../testing/sample-run.ts';
-import { recorded } from '../../timeline/testing/recorded.ts';
-import { chartWords, handlingOf, partsAfter } from '../../survey/changes.ts';
-import { reasonsOf, standing } from '../../survey/why.ts';
-import { dataWords, fieldsOf, fieldWords } from '../../words/words.ts';
+import { buildTrace } from '../../timeline/testing/build-trace.ts';
+import { formatState, findInputRange, partsAfter } from '../../survey/changes.ts';
+import { findCauses, countCone } from '../../survey/causes.ts';
+import { formatData, getFields, formatFields } from '../../words/format-data.ts';
 
 const { trace, spans } = sampleRun();
-const shown = shownEvents(trace, false);
+const shown = listVisibleEvents(trace, false);
 
 it('follows causes from any shown event back to the start, always into its past', () => {
   for (const event of shown) {
     let at = event;
     for (let steps = 0; steps <= trace.length; steps++) {
-      const { cause, before } = reasonsOf(trace, at, false);
+      const { cause, before } = findCauses(trace, at, false);
       if (cause === null) break;
       for (const reason of [cause, before ?? cause]) {
         expect(reason).toBeLessThan(at);
@@ -25,7 +25,7 @@ it('follows causes from any shown event back to the start, always into its past'
       }
       at = cause;
     }
-    expect(reasonsOf(trace, at, false)).toEqual({ cause: null, before: null });
+    expect(findCauses(trace, at, false)).toEqual({ cause: null, before: null });
   }
 });
 
@@ -42,8 +42,8 @@ it('shows the disk contents of a crashed process', () => {
 
 it('keeps the trail of followed causes until the user navigates elsewhere', () => {
   const { until } = spans.messages[0]!;
-  const cause = reasonsOf(trace, until, false).cause ?? -1;
-  const further = reasonsOf(trace, cause, false).cause ?? -1;
+  const cause = findCauses(trace, until, false).cause ?? -1;
+  const further = findCauses(trace, cause, false).cause ?? -1;
   const asked = { ...START, ...goToCause(cause, until, trace)({ ...START, selected: until }) };
   expect(asked).toMatchObject({ selected: cause, causes: [until] });
   const again = { ...asked, ...goToCause(further, cause, trace)(asked) };
@@ -54,7 +54,7 @@ it('keeps the trail of followed causes until the user navigates elsewhere', () =
 
 it('gives the send and the receiver’s previous event as causes of a delivery', () => {
   const { until } = spans.messages.findLast(({ fate }) => fate === 'delivered')!;
-  const { cause, before } = reasonsOf(trace, until, false);
+  const { cause, before } = findCauses(trace, until, false);
   expect(cause).toBe(trace.cause(until));
   expect(trace.lane(before!)).toBe(trace.lane(until));
 });
@@ -63,7 +63,7 @@ it('does not treat one message of a broadcast as the cause of another', () => {
   const spec = { scenario: 'raft/election', variant: 'nearly-equal', seed: 1 };
   const { trace: election, spans: of } = sampleRun(spec);
   const asked = of.messages.filter(({ sent }) => election.type(sent) === 'RequestVote').slice(0, 4);
-  const reasons = asked.map(({ sent }) => reasonsOf(election, sent, false));
+  const reasons = asked.map(({ sent }) => findCauses(election, sent, false));
   expect(new Set(reasons.map(({ cause }) => cause)).size).toBe(1);
   expect(election.kind(reasons[0]!.cause!)).toBe('timerFired');
   expect(reasons.every(({ before }) => before === null)).toBe(true);
@@ -73,7 +73,7 @@ it('attributes a timer’s cancellation to its trigger, not to the timer being s
   const { set, ended } = spans.timers.find(
     (timer) => timer.ended >= 0 && trace.kind(timer.ended) === 'timerCancelled',
   )!;
-  const cause = reasonsOf(trace, ended, false).cause!;
+  const cause = findCauses(trace, ended, false).cause!;
   expect(trace.kind(cause)).toBe('deliver');
   expect(cause).toBeGreaterThan(set);
 });
@@ -81,36 +81,36 @@ it('attributes a timer’s cancellation to its trigger, not to the timer being s
 it('gives no cause for a scheduled fault', () => {
   const crash = { do: 'fault', at: 5000, fault: { type: 'crash', node: 'A' } } as const;
   const { trace: run } = sampleRun({ interventions: [crash] });
-  const crashed = shownEvents(run, false).find((event) => run.kind(event) === 'crash')!;
-  expect(reasonsOf(run, crashed, false)).toEqual({ cause: null, before: null });
+  const crashed = listVisibleEvents(run, false).find((event) => run.kind(event) === 'crash')!;
+  expect(findCauses(run, crashed, false)).toEqual({ cause: null, before: null });
 });
 
 it('counts every other shown event once', () => {
   for (const event of shown) {
-    const { past, future, concurrent } = standing(trace, event, shown);
+    const { past, future, concurrent } = countCone(trace, event, shown);
     expect(past + future + concurrent).toBe(shown.length - 1);
   }
 });
 
 it('counts the named cause once, whether or not it is a shown event', () => {
   for (const event of shown) {
-    const { cause } = reasonsOf(trace, event, false);
+    const { cause } = findCauses(trace, event, false);
     if (cause === null) continue;
-    const [among, named] = [standing(trace, event, shown), standing(trace, event, shown, cause)];
+    const [among, named] = [countCone(trace, event, shown), countCone(trace, event, shown, cause)];
     expect(named.past - among.past).toBe(shown.includes(cause) ? 0 : 1);
   }
 });
 
 it('shows the changes made by a delivery, and none for a lost message', () => {
   const { sent, until } = spans.messages[0]!;
-  expect(changedIn(until)).toContain('store entries');
-  const { last } = handlingOf(trace, until);
+  expect(listChanges(until)).toContain('store entries');
+  const { last } = findInputRange(trace, until);
   expect(trace.at(last)).toBe(trace.at(until));
-  expect(changedIn(last)).toEqual(changedIn(until));
+  expect(listChanges(last)).toEqual(listChanges(until));
   const lost = sampleRun({ interventions: [dropAt(trace, sent)] });
   const drop = lost.spans.messages[0]!.until;
   expect(lost.trace.kind(drop)).toBe('lose');
-  expect(changedIn(drop, lost.trace)).toEqual([]);
+  expect(listChanges(drop, lost.trace)).toEqual([]);
 });
 
 it('shows a node after it has fully handled an input, including a call’s result', () => {
@@ -120,9 +120,9 @@ it('shows a node after it has fully handled an input, including a call’s resul
   const program = partsAfter(trace, ended).find(({ name }) => name === 'program')!;
   expect(program.value).toBe('done');
   const field = program.fields.branches.find(({ name }) => name === 'read');
-  expect(field).toMatchObject({ value: valueOf(read), became: 'changed' });
+  expect(field).toMatchObject({ value: getValue(read), became: 'changed' });
   // Every event from the reply's delivery to the step that handles it shows the same state.
-  const { first, last } = handlingOf(trace, ended);
+  const { first, last } = findInputRange(trace, ended);
   expect(trace.kind(first)).toBe('deliver');
   for (let event = first; event <= last; event++) {
     expect(partsAfter(trace, event)).toEqual(partsAfter(trace, ended));
@@ -130,7 +130,7 @@ it('shows a node after it has fully handled an input, including a call’s resul
 });
 
 it('shows the changes of a queued input at the step that handles it', () => {
-  const late = recorded(
+  const late = buildTrace(
     ['S1'],
     [
       { ms: 0, kind: 'start', node: 'S1', state: 'idle' },
@@ -139,14 +139,14 @@ it('shows the changes of a queued input at the step that handles it', () => {
       { ms: 9, kind: 'note', node: 'S1', data: 'done' },
     ],
   );
-  expect(handlingOf(late, 3)).toEqual({ first: 2, last: 3 });
+  expect(findInputRange(late, 3)).toEqual({ first: 2, last: 3 });
   expect(partsAfter(late, 3)).toMatchObject([{ value: 'asked', was: 'idle' }]);
   expect(partsAfter(late, 1)).toMatchObject([{ value: 'idle', was: '' }]);
 });
 
 it('separates simultaneous events that have different nodes or sources', () => {
-  const starts = shownEvents(trace, true).filter((event) => trace.kind(event) === 'start');
-  const spansOfStarts = starts.map((start) => handlingOf(trace, start));
+  const starts = listVisibleEvents(trace, true).filter((event) => trace.kind(event) === 'start');
+  const spansOfStarts = starts.map((start) => findInputRange(trace, start));
   spansOfStarts.forEach(({ first, last }, place) => {
     expect(first).toBe(starts[place]);
     expect(trace.lane(last)).toBe(trace.lane(first));
@@ -154,28 +154,28 @@ it('separates simultaneous events that have different nodes or sources', () => {
 });
 
 it('formats data', () => {
-  expect(fieldWords({ alias: 'car', content: null, n: 3 })).toBe('alias car, n 3');
-  expect(dataWords({ car: { content: 'sedan', version: 2 } })).toBe(
+  expect(formatFields({ alias: 'car', content: null, n: 3 })).toBe('alias car, n 3');
+  expect(formatData({ car: { content: 'sedan', version: 2 } })).toBe(
     '(car (content sedan, version 2))',
   );
-  expect(dataWords([1, 'two', null])).toBe('[1, two, none]');
-  expect(dataWords({})).toBe('nothing');
+  expect(formatData([1, 'two', null])).toBe('[1, two, none]');
+  expect(formatData({})).toBe('nothing');
   const command = { clientId: 'A', sequenceNum: 2, command: { op: 'write', value: 3 } };
   const entries = [
     { term: 1, command },
     { term: 4, command: null },
   ];
-  expect(fieldWords({ entries })).toBe('entries [write 3 (A#2) of term 1, no-op of term 4]');
-  expect(chartWords({ running: 'idle' })).toBe('running · idle');
+  expect(formatFields({ entries })).toBe('entries [write 3 (A#2) of term 1, no-op of term 4]');
+  expect(formatState({ running: 'idle' })).toBe('running · idle');
 });
 
 /** Returns "part field" for every field that is marked as changed. */
-function changedIn(event: number, of = trace): readonly string[] {
+function listChanges(event: number, of = trace): readonly string[] {
   return partsAfter(of, event).flatMap(({ name, fields }) =>
     fields.branches.flatMap((field) => (field.became === 'same' ? [] : [`${name} ${field.name}`])),
   );
 }
 
-function valueOf(data: Json): Json | undefined {
-  return fieldsOf(data)['value'];
+function getValue(data: Json): Json | undefined {
+  return getFields(data)['value'];
 }

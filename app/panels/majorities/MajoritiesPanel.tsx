@@ -4,16 +4,27 @@
 import { useMemo, type CSSProperties, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Json } from '../../../sim-core/base/json.ts';
-import { timeWords } from '../../../sim-core/base/time.ts';
+import { formatTime } from '../../../sim-core/base/time.ts';
 import { leaveFocus } from '../../page/leave-focus.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { currentEvent, goTo, player } from '../../session/player.ts';
-import { handlingOf } from '../../survey/changes.ts';
-import { firstApart } from './apart.ts';
-import { RADIUS, SMALL, TALL, WIDE } from './lay-out.ts';
-import { majoritiesAt, type Contender, type Majorities } from './majorities-at.ts';
-import { aroundWords, contenderWords, findingOf, hasApart, sentencesOf } from './majority-words.ts';
-import { sceneOf, type DrawnContender, type MajoritiesScene, type PlacedServer } from './scene.ts';
+import { findInputRange } from '../../survey/changes.ts';
+import { findFirstDisjoint } from './disjoint.ts';
+import { RADIUS, SMALL_RADIUS, HEIGHT, WIDTH } from './layout.ts';
+import { computeMajorities, type Contender, type Majorities } from './majorities-at.ts';
+import {
+  describeFaults,
+  formatContender,
+  summarizeMajorities,
+  hasDisjointMajorities,
+  describeContender,
+} from './majority-words.ts';
+import {
+  buildScene,
+  type DrawnContender,
+  type MajoritiesScene,
+  type PlacedServer,
+} from './scene.ts';
 import beside from '../../style/beside.module.css';
 import controls from '../../style/controls.module.css';
 import styles from './majorities.module.css';
@@ -26,11 +37,13 @@ export default function MajoritiesPanel({ run }: { readonly run: OpenRecording }
       aria-label="Majorities"
       tabIndex={0}
     >
-      <h2 data-apart={hasApart(majorities) || undefined}>{findingOf(majorities)}</h2>
-      <Picture scene={scene} />
-      <Told majorities={majorities} partitions={partitions}>
-        {!hasApart(majorities) && <Elsewhere run={run} />}
-      </Told>
+      <h2 data-apart={hasDisjointMajorities(majorities) || undefined}>
+        {summarizeMajorities(majorities)}
+      </h2>
+      <Diagram scene={scene} />
+      <Description majorities={majorities} partitions={partitions}>
+        {!hasDisjointMajorities(majorities) && <JumpToDisjoint run={run} />}
+      </Description>
     </section>
   );
 }
@@ -40,25 +53,27 @@ export function ProjectedMajorities({ run }: { readonly run: OpenRecording }) {
   const { majorities, scene } = useMajorities(run);
   return (
     <section className={styles['projected']} aria-label="Majorities">
-      <Picture scene={scene} />
-      <h2 data-apart={hasApart(majorities) || undefined}>{findingOf(majorities)}</h2>
+      <Diagram scene={scene} />
+      <h2 data-apart={hasDisjointMajorities(majorities) || undefined}>
+        {summarizeMajorities(majorities)}
+      </h2>
     </section>
   );
 }
 
 function useMajorities({ trace, spans, momentAt }: OpenRecording) {
   const event = useStore(player, (state) => currentEvent(state, trace));
-  const until = event < 0 ? event : handlingOf(trace, event).last;
+  const until = event < 0 ? event : findInputRange(trace, event).last;
   return useMemo(() => {
-    const majorities = majoritiesAt(trace, until);
-    const walls = until < 0 ? [] : momentAt(until).partitions.map(({ wall }) => wall);
-    return { majorities, partitions: walls, scene: sceneOf(spans, majorities, walls) };
+    const majorities = computeMajorities(trace, until);
+    const partitions = until < 0 ? [] : momentAt(until).partitions.map(({ wall }) => wall);
+    return { majorities, partitions, scene: buildScene(spans, majorities, partitions) };
   }, [trace, spans, momentAt, until]);
 }
 
 /** Button that jumps to the first disjoint majorities in the run. */
-function Elsewhere({ run: { trace } }: { readonly run: OpenRecording }) {
-  const event = useMemo(() => firstApart(trace), [trace]);
+function JumpToDisjoint({ run: { trace } }: { readonly run: OpenRecording }) {
+  const event = useMemo(() => findFirstDisjoint(trace), [trace]);
   if (event === null) return null;
   return (
     <p className={styles['elsewhere']}>
@@ -72,25 +87,25 @@ function Elsewhere({ run: { trace } }: { readonly run: OpenRecording }) {
           player.setState(goTo(event, trace));
         }}
       >
-        {`At ${timeWords(trace.at(event))}, two majorities share no server`}
+        {`At ${formatTime(trace.at(event))}, two majorities share no server`}
       </button>
     </p>
   );
 }
 
-function Picture({
+function Diagram({
   scene: { servers, contenders, partitions },
 }: {
   readonly scene: MajoritiesScene;
 }) {
   return (
     <div className={`${beside['picture']} ${styles['picture']}`}>
-      <svg viewBox={`0 0 ${WIDE} ${TALL}`} aria-hidden>
+      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden>
         {contenders.map(({ contender, side }) => (
           <path
             key={contender.name}
             className={styles['side']}
-            style={colorsOf(contender)}
+            style={getColors(contender)}
             data-majority={contender.hasMajority || undefined}
             d={side}
           />
@@ -109,7 +124,7 @@ function Picture({
           <Server key={server.name} {...server} />
         ))}
         {contenders.map(({ contender, title, support }) => (
-          <g key={contender.name} style={colorsOf(contender)} className={styles['words']}>
+          <g key={contender.name} style={getColors(contender)} className={styles['words']}>
             {[title, support].map(({ at, text }) => (
               <text key={text} x={at.x} y={at.y}>
                 {text}
@@ -125,7 +140,7 @@ function Picture({
 /** Outlines the servers in a contender's configuration. */
 function Members({ contender, members }: DrawnContender) {
   return (
-    <g style={colorsOf(contender)}>
+    <g style={getColors(contender)}>
       {members.map((path) => (
         <path
           key={path}
@@ -142,11 +157,11 @@ function Members({ contender, members }: DrawnContender) {
 const SHORT = 3;
 
 function Server({ name, at: { x, y }, role, isDown, contender }: PlacedServer) {
-  const radius = role === 'votes' ? RADIUS : SMALL;
+  const radius = role === 'votes' ? RADIUS : SMALL_RADIUS;
   return (
     <g
       className={styles['server']}
-      style={contender ? colorsOf(contender) : undefined}
+      style={contender ? getColors(contender) : undefined}
       data-role={role}
       data-does={contender?.does}
       data-down={isDown || undefined}
@@ -159,40 +174,41 @@ function Server({ name, at: { x, y }, role, isDown, contender }: PlacedServer) {
   );
 }
 
-interface ToldProps {
+interface DescriptionProps {
   readonly majorities: Majorities;
   readonly partitions: readonly Json[];
   readonly children: ReactNode;
 }
 
-function Told({ majorities, partitions, children }: ToldProps) {
+function Description({ majorities, partitions, children }: DescriptionProps) {
   const { contenders } = majorities;
   return (
     <div className={`${beside['told']} ${styles['told']}`}>
       <ul>
         {contenders.map((contender) => (
-          <li key={contender.name} style={colorsOf(contender)}>
-            <b>{contenderWords(contender)}.</b> <span>{sentencesOf(contender).join(' ')}</span>
+          <li key={contender.name} style={getColors(contender)}>
+            <b>{formatContender(contender)}.</b>{' '}
+            <span>{describeContender(contender).join(' ')}</span>
           </li>
         ))}
-        {aroundWords(majorities, partitions).map((sentence) => (
+        {describeFaults(majorities, partitions).map((sentence) => (
           <li key={sentence}>{sentence}</li>
         ))}
       </ul>
       {children}
       {contenders.length > 0 && (
-        <Signs contenders={contenders} hasPartitions={partitions.length > 0} />
+        <Legend contenders={contenders} hasPartitions={partitions.length > 0} />
       )}
     </div>
   );
 }
 
-interface SignsProps {
+interface LegendProps {
   readonly contenders: readonly Contender[];
   readonly hasPartitions: boolean;
 }
 
-function Signs({ contenders, hasPartitions }: SignsProps) {
+function Legend({ contenders, hasPartitions }: LegendProps) {
   return (
     <p className={styles['signs']}>
       <span data-sign="members">members</span>
@@ -206,7 +222,7 @@ function Signs({ contenders, hasPartitions }: SignsProps) {
 }
 
 /** Uses the colours of the contender's term, as in the log tables. */
-function colorsOf({ term }: Contender): CSSProperties {
+function getColors({ term }: Contender): CSSProperties {
   const color = `--term-${term % 6}`;
   return { '--own': `var(${color})`, '--own-soft': `var(${color}-soft)` } as CSSProperties;
 }

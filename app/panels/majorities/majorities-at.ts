@@ -5,22 +5,27 @@
  *     S1 leads term 3   members S1 S3 S4   supporters S1 S4   2 of 3
  *     S2 leads term 2   members S2 S3 S4   supporters S2 S3   2 of 3: no server is in both
  */
-import { majorityOf } from '../../../sim-core/base/integers.ts';
+import { majoritySize } from '../../../sim-core/base/integers.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { entriesIn, fieldsIn, firstIndexIn, keeperIn } from '../../survey/logs/keepers.ts';
-import { slotsOf } from '../../survey/logs/members.ts';
-import { readingWords } from '../../survey/logs/reading.ts';
-import { termOf } from '../../survey/terms.ts';
-import { fieldsOf, type DataFields } from '../../words/words.ts';
+import {
+  getEntries,
+  getPartFields,
+  getFirstIndex,
+  findLogPart,
+} from '../../survey/logs/log-parts.ts';
+import { findConfigurationSlots } from '../../survey/logs/members.ts';
+import { describePendingReads } from '../../survey/logs/pending-reads.ts';
+import { findTerm } from '../../survey/terms.ts';
+import { getFields, type DataFields } from '../../words/format-data.ts';
 
 export interface Majorities {
-  readonly servers: readonly Standing[];
+  readonly servers: readonly ServerStatus[];
   /** Newest term first. */
   readonly contenders: readonly Contender[];
 }
 
-export interface Standing {
+export interface ServerStatus {
   readonly name: string;
   readonly isDown: boolean;
   /** Role in the configuration of any contender, or of any server if there is no contender. */
@@ -60,23 +65,23 @@ export interface VoterSet {
 }
 
 /** @param until the last event to include */
-export function majoritiesAt(trace: Trace, until: number): Majorities {
-  const lanes = slotsOf(trace).map((slot) => trace.data.states.node[slot] ?? 0);
+export function computeMajorities(trace: Trace, until: number): Majorities {
+  const lanes = findConfigurationSlots(trace).map((slot) => trace.data.states.node[slot] ?? 0);
   const servers = [...new Set(lanes)].map((lane): Server => {
     const name = trace.nodes[lane]?.name ?? '';
-    const part = keeperIn(trace.stateAt(lane, until));
-    const fields = part ? fieldsIn(part) : {};
+    const part = findLogPart(trace.stateAt(lane, until));
+    const fields = part ? getPartFields(part) : {};
     const doing = typeof part?.value === 'string' ? part.value : null;
-    const term = termOf(part ? [part] : []) ?? 0;
-    return { name, state: doing, term, fields, members: membersIn(fields) };
+    const term = findTerm(part ? [part] : []) ?? 0;
+    return { name, state: doing, term, fields, members: readMembers(fields) };
   });
-  const contenders = servers.flatMap((server) => contenderOf(server, servers) ?? []);
+  const contenders = servers.flatMap((server) => toContender(server, servers) ?? []);
   contenders.sort((a, b) => b.term - a.term);
-  return { contenders, servers: servers.map((server) => standingOf(server, servers, contenders)) };
+  return { contenders, servers: servers.map((server) => getStatus(server, servers, contenders)) };
 }
 
 /** Returns the servers that support both contenders. */
-export function sharedBy(a: Contender, b: Contender): readonly string[] {
+export function findShared(a: Contender, b: Contender): readonly string[] {
   const counted = (contender: Contender) => contender.sets.flatMap(({ agree }) => agree);
   return [...new Set(counted(a))].filter((name) => counted(b).includes(name));
 }
@@ -97,31 +102,37 @@ interface Members {
   readonly learners: readonly string[];
 }
 
-function membersIn({ configuration }: DataFields): Members {
-  const { voters, outgoing, learners } = fieldsOf(configuration ?? null);
-  return { voters: namesIn(voters), outgoing: namesIn(outgoing), learners: namesIn(learners) };
+function readMembers({ configuration }: DataFields): Members {
+  const { voters, outgoing, learners } = getFields(configuration ?? null);
+  return {
+    voters: readNames(voters),
+    outgoing: readNames(outgoing),
+    learners: readNames(learners),
+  };
 }
 
-function namesIn(names: Json | undefined): readonly string[] {
+function readNames(names: Json | undefined): readonly string[] {
   return Array.isArray(names) ? names.map(String) : [];
 }
 
-const CONTENDS: ReadonlyMap<string | null, Contender['does']> = new Map([
+const CONTENDER_STATES: ReadonlyMap<string | null, Contender['does']> = new Map([
   ['leader', 'leads'],
   ['candidate', 'stands'],
 ]);
 
-function contenderOf(server: Server, servers: readonly Server[]): Contender | null {
+function toContender(server: Server, servers: readonly Server[]): Contender | null {
   const { name, state, term, members } = server;
-  const does = CONTENDS.get(state);
+  const does = CONTENDER_STATES.get(state);
   if (!does) return null;
   // A change that affects only learners has the same voters before and after.
   const isSame = String(members.voters) === String(members.outgoing);
   const sets = [members.voters, isSame ? [] : members.outgoing].filter(({ length }) => length > 0);
-  const side = sideOf(server, servers).filter((other) => sets.some((set) => set.includes(other)));
+  const side = findSupporters(server, servers).filter((other) =>
+    sets.some((set) => set.includes(other)),
+  );
   const counted = sets.map((voters): VoterSet => {
     const agree = voters.filter((voter) => side.includes(voter));
-    return { voters, agree, isMajority: agree.length >= majorityOf(voters.length) };
+    return { voters, agree, isMajority: agree.length >= majoritySize(voters.length) };
   });
   const isGone = (other: Server) => side.includes(other.name) && term < other.term;
   return {
@@ -131,26 +142,26 @@ function contenderOf(server: Server, servers: readonly Server[]): Contender | nu
     supporters: side,
     sets: counted,
     learners: members.learners,
-    newcomers: newcomersOf(server),
+    newcomers: readNewcomers(server),
     isPending: isPending(server),
-    reading: readingWords(server.fields),
+    reading: describePendingReads(server.fields),
     gone: servers.filter(isGone).map((other) => other.name),
     hasMajority: counted.length > 0 && counted.every(({ isMajority }) => isMajority),
   };
 }
 
-function newcomersOf({ fields }: Server): readonly string[] {
-  const { catchUp = null } = fieldsOf(fields['changing'] ?? null);
-  return namesIn(fieldsOf(catchUp)['servers']);
+function readNewcomers({ fields }: Server): readonly string[] {
+  const { catchUp = null } = getFields(fields['changing'] ?? null);
+  return readNames(getFields(catchUp)['servers']);
 }
 
-function sideOf(server: Server, servers: readonly Server[]): readonly string[] {
+function findSupporters(server: Server, servers: readonly Server[]): readonly string[] {
   const { name, state, term, fields } = server;
-  const last = firstIndexIn(fields) + entriesIn(fields).length - 1;
+  const last = getFirstIndex(fields) + getEntries(fields).length - 1;
   const isOwn = termAt(fields, last) === term;
   const agrees = (other: Server): boolean => {
     if (other.name === name) return true;
-    if (state === 'candidate') return namesIn(fields['votesGranted']).includes(other.name);
+    if (state === 'candidate') return readNames(fields['votesGranted']).includes(other.name);
     if (isOwn) return termAt(other.fields, last) === term;
     return other.term === term && other.fields['votedFor'] === name;
   };
@@ -159,8 +170,8 @@ function sideOf(server: Server, servers: readonly Server[]): readonly string[] {
 
 /** Returns the term at an index, or null if no entry is there and no snapshot ends there. */
 function termAt(fields: DataFields, index: number): number | null {
-  const { lastIndex, lastTerm } = fieldsOf(fields['snapshot'] ?? null);
-  const term = entriesIn(fields)[index - firstIndexIn(fields)]?.['term'];
+  const { lastIndex, lastTerm } = getFields(fields['snapshot'] ?? null);
+  const term = getEntries(fields)[index - getFirstIndex(fields)]?.['term'];
   if (typeof term === 'number') return term;
   return lastIndex === index && typeof lastTerm === 'number' ? lastTerm : null;
 }
@@ -170,17 +181,17 @@ function termAt(fields: DataFields, index: number): number | null {
  * commits.
  */
 function isPending({ fields }: Server): boolean {
-  const place = entriesIn(fields).findLastIndex(
+  const place = getEntries(fields).findLastIndex(
     (entry) => (entry['configuration'] ?? null) !== null,
   );
-  return place >= 0 && firstIndexIn(fields) + place > Number(fields['commitIndex'] ?? 0);
+  return place >= 0 && getFirstIndex(fields) + place > Number(fields['commitIndex'] ?? 0);
 }
 
-function standingOf(
+function getStatus(
   { name, state }: Server,
   servers: readonly Server[],
   contenders: readonly Contender[],
-): Standing {
+): ServerStatus {
   const contending = servers.filter((server) =>
     contenders.some((contender) => contender.name === server.name),
   );

@@ -2,32 +2,32 @@
 import { describe, expect, it } from 'vitest';
 import { hasChangingMembers } from '../../survey/logs/members.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
-import { recorded } from '../../timeline/testing/recorded.ts';
-import { firstApart } from './apart.ts';
-import { majoritiesAt } from './majorities-at.ts';
-import { contenderWords, findingOf, sentencesOf } from './majority-words.ts';
+import { buildTrace } from '../../timeline/testing/build-trace.ts';
+import { findFirstDisjoint } from './disjoint.ts';
+import { computeMajorities } from './majorities-at.ts';
+import { formatContender, summarizeMajorities, describeContender } from './majority-words.ts';
 import { membershipBug } from './testing/membership-bug.ts';
 
 const bug = membershipBug();
 
-const toldAt = (trace, ms: number) => {
-  const majorities = majoritiesAt(trace, trace.lastBefore(ms * 1000));
-  const said = majorities.contenders.map((contender) => {
-    return `${contenderWords(contender)}. ${sentencesOf(contender).join(' ')}`;
+const describeAt = (trace, ms: number) => {
+  const majorities = computeMajorities(trace, trace.lastBefore(ms * 1000));
+  const descriptions = majorities.contenders.map((contender) => {
+    return `${formatContender(contender)}. ${describeContender(contender).join(' ')}`;
   });
-  return [findingOf(majorities), ...said];
+  return [summarizeMajorities(majorities), ...descriptions];
 };
 
 describe('two leaders that remove one server each', () => {
   it('start with one majority of all servers', () => {
-    expect(toldAt(bug, 1)).toEqual([
+    expect(describeAt(bug, 1)).toEqual([
       'S1 is leader, and its last entry is on 4 of 4',
       'S1 leads term 1. Members: S1, S2, S3, S4. Supported by S1, S2, S3, S4: 4 of 4, a majority.',
     ]);
   });
 
   it('use different configurations before either change is committed', () => {
-    expect(toldAt(bug, 3)).toEqual([
+    expect(describeAt(bug, 3)).toEqual([
       'S2 is leader, and its last entry is on 3 of 4',
       'S2 leads term 2. Members: S1, S2, S3, S4. Supported by S2, S3, S4: 3 of 4, a majority.',
       'S1 leads term 1. Members: S1, S3, S4. This configuration is not committed yet. ' +
@@ -36,8 +36,8 @@ describe('two leaders that remove one server each', () => {
   });
 
   it('end with two disjoint majorities', () => {
-    expect(toldAt(bug, 5)[0]).toBe('Two majorities share no server');
-    expect(toldAt(bug, 6)).toEqual([
+    expect(describeAt(bug, 5)[0]).toBe('Two majorities share no server');
+    expect(describeAt(bug, 6)).toEqual([
       'Two majorities share no server',
       'S1 leads term 3. Members: S1, S3, S4. Supported by S1, S4: 2 of 3, a majority.',
       'S2 leads term 2. Members: S2, S3, S4. Supported by S2, S3: 2 of 3, a majority.',
@@ -47,14 +47,14 @@ describe('two leaders that remove one server each', () => {
 
 describe('two majorities that share no server', () => {
   it('are found wherever the playhead is', () => {
-    const event = firstApart(bug);
-    expect(toldAt(bug, bug.at(event) / 1000)[0]).toBe('Two majorities share no server');
-    expect(toldAt(bug, bug.at(event) / 1000 - 1)[0]).not.toBe('Two majorities share no server');
+    const event = findFirstDisjoint(bug);
+    expect(describeAt(bug, bug.at(event) / 1000)[0]).toBe('Two majorities share no server');
+    expect(describeAt(bug, bug.at(event) / 1000 - 1)[0]).not.toBe('Two majorities share no server');
   });
 
   it('do not occur in a run without membership changes', () => {
     const { trace } = sampleRun({ scenario: 'raft/replication', variant: 'after-all' });
-    expect(firstApart(trace)).toBeNull();
+    expect(findFirstDisjoint(trace)).toBeNull();
   });
 });
 
@@ -66,7 +66,7 @@ describe('a leader', () => {
     return { voters: now, outgoing: before, learners: learn, learnersNext: [] };
   };
   /** S1 is leader in term 2, and the servers named in `on` have its last entry. */
-  const led = (configuration: ReturnType<typeof members>, on: string, terms = {}) => {
+  const createTrace = (configuration: ReturnType<typeof members>, on: string, terms = {}) => {
     const names = ['S1', 'S2', 'S3', 'S4', 'S5'];
     const events = names.map((node) => {
       const isOn = node === 'S1' || on.includes(node);
@@ -75,7 +75,7 @@ describe('a leader', () => {
       const state = node === 'S1' || terms[node] ? 'leader' : 'follower';
       return { ms: 1, kind: 'step' as const, node, state, context };
     });
-    return recorded(names, events);
+    return buildTrace(names, events);
   };
 
   it('reports the servers that are catching up', () => {
@@ -84,23 +84,23 @@ describe('a leader', () => {
       variant: 'a-learner-first',
       seed: 1,
     });
-    expect(toldAt(trace, 1700).join(' ')).toContain('S4 must catch up before voting.');
+    expect(describeAt(trace, 1700).join(' ')).toContain('S4 must catch up before voting.');
   });
 
   it('needs a majority of both configurations during joint consensus', () => {
     const joint = members('S1 S4 S5', 'S1 S2 S3');
-    expect(toldAt(led(joint, 'S4'), 1)).toEqual([
+    expect(describeAt(createTrace(joint, 'S4'), 1)).toEqual([
       'S1 is leader, and its last entry is on 2 of 3 new, 1 of 3 old',
       'S1 leads term 2. Members: S1, S4, S5 (new) and S1, S2, S3 (old). Supported by S1, S4: ' +
         '2 of 3 new, 1 of 3 old, not yet a majority of both.',
     ]);
-    expect(toldAt(led(joint, 'S2 S4'), 1)[0]).toBe(
+    expect(describeAt(createTrace(joint, 'S2 S4'), 1)[0]).toBe(
       'S1 is leader, and its last entry is on 2 of 3 new, 2 of 3 old',
     );
   });
 
   it('does not count itself once it is no longer a member', () => {
-    expect(toldAt(led(members('S2 S3'), 'S2'), 1)).toEqual([
+    expect(describeAt(createTrace(members('S2 S3'), 'S2'), 1)).toEqual([
       'S1 is leader, and its last entry is on 1 of 2',
       'S1 leads term 2. Members: S2, S3. S1 is not a member, so it does not count itself. ' +
         'Supported by S2: 1 of 2, no majority yet.',
@@ -108,11 +108,11 @@ describe('a leader', () => {
   });
 
   it('does not count learners', () => {
-    const run = led(members('S1 S2 S3', '', 'S4'), 'S4');
-    expect(toldAt(run, 1)[1]).toContain(
+    const run = createTrace(members('S1 S2 S3', '', 'S4'), 'S4');
+    expect(describeAt(run, 1)[1]).toContain(
       'Supported by S1: 1 of 3, no majority yet. S4 is a learner.',
     );
-    expect(majoritiesAt(run, run.length - 1).servers.map(({ role }) => role)).toEqual([
+    expect(computeMajorities(run, run.length - 1).servers.map(({ role }) => role)).toEqual([
       'votes',
       'votes',
       'votes',
@@ -123,9 +123,9 @@ describe('a leader', () => {
 
   it('may share servers with the majority of a newer leader', () => {
     const all = members('S1 S2 S3 S4 S5');
-    const run = led(all, 'S2 S3', { S2: 3 });
-    expect(toldAt(run, 1)[0]).toBe('S1 is leader, and its last entry is on 3 of 5');
-    expect(toldAt(run, 1)[2]).toContain('S2 has moved to a newer term.');
+    const run = createTrace(all, 'S2 S3', { S2: 3 });
+    expect(describeAt(run, 1)[0]).toBe('S1 is leader, and its last entry is on 3 of 5');
+    expect(describeAt(run, 1)[2]).toContain('S2 has moved to a newer term.');
   });
 });
 

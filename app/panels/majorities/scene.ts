@@ -1,13 +1,21 @@
 /** Scene of the majorities diagram: every shape and label with its position. */
 import type { Json } from '../../../sim-core/base/json.ts';
-import { separates, type Wall } from '../../../sim-core/run/spec.ts';
+import { separates, type Partition } from '../../../sim-core/run/spec.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 import type { Point } from '../../canvas/geometry.ts';
-import { once } from '../../page/once.ts';
-import { cutsOf, type Cut } from '../topology/cuts.ts';
-import { around, orderOf, RADIUS, spotsOf, TALL, WIDE, wordsWithin } from './lay-out.ts';
-import type { Contender, Majorities, Standing } from './majorities-at.ts';
-import { contenderWords, sharesWords } from './majority-words.ts';
+import { memoize } from '../../page/memoize.ts';
+import { computeCuts, type Cut } from '../topology/cuts.ts';
+import {
+  outlinePath,
+  chooseOrder,
+  RADIUS,
+  placeOnRing,
+  HEIGHT,
+  WIDTH,
+  placeLabel,
+} from './layout.ts';
+import type { Contender, Majorities, ServerStatus } from './majorities-at.ts';
+import { formatContender, formatSupport } from './majority-words.ts';
 
 export interface MajoritiesScene {
   readonly servers: readonly PlacedServer[];
@@ -15,7 +23,7 @@ export interface MajoritiesScene {
   readonly partitions: readonly Cut[];
 }
 
-export interface PlacedServer extends Standing {
+export interface PlacedServer extends ServerStatus {
   readonly at: Point;
   /** Null unless the server is a leader or candidate. */
   readonly contender: Contender | null;
@@ -27,24 +35,24 @@ export interface DrawnContender {
   readonly members: readonly string[];
   /** Outline of the supporters, and a label with their count. */
   readonly side: string;
-  readonly support: PlacedWords;
+  readonly support: PlacedLabel;
   /** "S1 leads term 3" */
-  readonly title: PlacedWords;
+  readonly title: PlacedLabel;
 }
 
-interface PlacedWords {
+interface PlacedLabel {
   readonly at: Point;
   readonly text: string;
 }
 
-/** @param walls the active partitions */
-export function sceneOf(
+/** @param partitions the active partitions */
+export function buildScene(
   spans: Spans,
   majorities: Majorities,
-  walls: readonly Json[],
+  partitions: readonly Json[],
 ): MajoritiesScene {
   const names = majorities.servers.map(({ name }) => name);
-  const spots = placesOf(spans, names);
+  const spots = placeServers(spans, names);
   const spotOf = (name: string) => spots[names.indexOf(name)] ?? [];
   const taken: Point[] = [...spots];
   let lines = 0;
@@ -52,16 +60,16 @@ export function sceneOf(
     const counted = contender.supporters.flatMap(spotOf);
     // A contender without supporters, not even itself, has the count next to its own circle.
     const about = counted.length === 0 ? [spotOf(contender.name)].flat() : counted;
-    const shares = { at: wordsWithin(about, taken), text: sharesWords(contender) };
+    const shares = { at: placeLabel(about, taken), text: formatSupport(contender) };
     taken.push(shares.at);
     const members = contender.sets.map(({ voters }) => {
-      return around(voters.flatMap(spotOf), RADIUS + 13 + 5 * lines++);
+      return outlinePath(voters.flatMap(spotOf), RADIUS + 13 + 5 * lines++);
     });
     const title = {
-      at: titleSpot(spots[names.indexOf(contender.name)]),
-      text: contenderWords(contender),
+      at: placeTitle(spots[names.indexOf(contender.name)]),
+      text: formatContender(contender),
     };
-    return { contender, members, side: around(counted, RADIUS + 7), support: shares, title };
+    return { contender, members, side: outlinePath(counted, RADIUS + 7), support: shares, title };
   });
   const servers = majorities.servers.map((server, place): PlacedServer => {
     const contender = majorities.contenders.find(({ name }) => name === server.name) ?? null;
@@ -70,47 +78,56 @@ export function sceneOf(
   return {
     servers,
     contenders,
-    partitions: walls.flatMap((wall) => cutsAmong(wall, names, spots)),
+    partitions: partitions.flatMap((partition) => layOutCuts(partition, names, spots)),
   };
 }
 
-const known = new WeakMap<Spans, readonly Point[]>();
+const cache = new WeakMap<Spans, readonly Point[]>();
 
 /**
  * Returns positions that are fixed for the whole run, in an order that its partitions cut cleanly.
  */
-function placesOf(spans: Spans, names: readonly string[]): readonly Point[] {
-  return once(known, spans, () => {
-    const apart = spans.partitions.map(({ wall }) => (a: number, b: number) => {
-      return isBetween(wallOf(wall), names[a] ?? '', names[b] ?? '');
+function placeServers(spans: Spans, names: readonly string[]): readonly Point[] {
+  return memoize(cache, spans, () => {
+    const apart = spans.partitions.map(({ wall: partition }) => (a: number, b: number) => {
+      return isBetween(asPartition(partition), names[a] ?? '', names[b] ?? '');
     });
-    return spotsOf(orderOf(names.length, apart));
+    return placeOnRing(chooseOrder(names.length, apart));
   });
 }
 
-function isBetween(wall: Wall, a: string, b: string): boolean {
-  return separates(wall, a, b) || separates(wall, b, a);
+function isBetween(partition: Partition, a: string, b: string): boolean {
+  return separates(partition, a, b) || separates(partition, b, a);
 }
 
 /** Draws a partition as the topology panel does: one line, or one across each blocked link. */
-function cutsAmong(wall: Json, names: readonly string[], spots: readonly Point[]): readonly Cut[] {
+function layOutCuts(
+  partition: Json,
+  names: readonly string[],
+  spots: readonly Point[],
+): readonly Cut[] {
   const peers = names.map((_, place) => place);
   const pairs = peers.flatMap((a) => {
     return peers.slice(a + 1).map((b) => ({ lanes: [a, b] as const, messages: 1 }));
   });
   const size = { name: 'compact', radius: RADIUS, aside: 0, above: 0, below: 0 } as const;
-  const room = { width: WIDE, height: TALL };
-  return cutsOf(wall, { names, pairs, peers, layout: { shape: 'ring', size, room, at: spots } });
+  const room = { width: WIDTH, height: HEIGHT };
+  return computeCuts(partition, {
+    names,
+    pairs,
+    peers,
+    layout: { shape: 'ring', size, room, at: spots },
+  });
 }
 
 /** Places a title above an upper server or below a lower one, within the diagram. */
-function titleSpot({ x, y }: Point = { x: WIDE / 2, y: 0 }): Point {
+function placeTitle({ x, y }: Point = { x: WIDTH / 2, y: 0 }): Point {
   const [half, away] = [52, 48];
-  const across = Math.max(half, Math.min(WIDE - half, x));
-  return { x: across, y: y < TALL / 2 ? y - away : y + away };
+  const across = Math.max(half, Math.min(WIDTH - half, x));
+  return { x: across, y: y < HEIGHT / 2 ? y - away : y + away };
 }
 
 /** The cast is safe because the network recorded the partition. */
-function wallOf(wall: Json): Wall {
-  return wall as unknown as Wall;
+function asPartition(partition: Json): Partition {
+  return partition as unknown as Partition;
 }

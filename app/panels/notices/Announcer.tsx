@@ -2,16 +2,19 @@
  * Live region for screen readers. It is rendered from the start, or the first announcement would be
  * missed. Its text loads after the diagram.
  */
-import { fetched } from '../../controls/fetched.tsx';
+import { lazyComponent } from '../../controls/lazy-component.tsx';
 import type { OpenRecording } from '../../run/open-run.ts';
 import controls from '../../style/controls.module.css';
 
-const News = fetched(async () => (await import('./News.tsx')).News, null);
+const Announcement = lazyComponent(
+  async () => (await import('./Announcement.tsx')).Announcement,
+  null,
+);
 
 export function Announcer({ run }: { readonly run: OpenRecording }) {
   return (
     <div className={controls['hidden']} role="status" aria-live="polite" data-announcer>
-      <News run={run} />
+      <Announcement run={run} />
     </div>
   );
 }

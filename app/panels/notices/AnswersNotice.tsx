@@ -1,7 +1,7 @@
 /** Storage warning for answers, shown wherever the user gives one. */
 import { useStore } from 'zustand';
 import { notebook, studentName } from '../../session/notebook.ts';
-import { saveAnswers, toHandIn } from './save-answers.ts';
+import { saveAnswers, createSubmission } from './save-answers.ts';
 import { SaveButton, StorageNotice } from './StorageNotice.tsx';
 
 export function AnswersNotice() {
@@ -9,7 +9,7 @@ export function AnswersNotice() {
   return (
     <StorageNotice stored={notebook} subject="Your answers">
       {answers.length > 0 && (
-        <SaveButton onClick={() => saveAnswers(toHandIn(studentName.getState(), answers))}>
+        <SaveButton onClick={() => saveAnswers(createSubmission(studentName.getState(), answers))}>
           Save answers as a file
         </SaveButton>
       )}

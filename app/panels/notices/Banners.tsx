@@ -1,7 +1,7 @@
 /** Banners for failures, invalid links and edits that had no effect. */
 import { useStore } from 'zustand';
 import type { CorrectionReport } from '../../../sim-core/run/explain-correction.ts';
-import { NotFetched, WHY_LOST } from '../../page/loads.ts';
+import { FetchError, FETCH_ERROR_HINT } from '../../page/loads.ts';
 import {
   current,
   dismissNotices,
@@ -11,26 +11,26 @@ import {
 import { course, findMissedStep, hidesVerdicts } from '../../session/course.ts';
 import { notebook } from '../../session/notebook.ts';
 import { CloseIcon } from '../../controls/icons.tsx';
-import { Said } from '../../controls/Said.tsx';
+import { SafeText } from '../../controls/SafeText.tsx';
 import styles from './banners.module.css';
 import controls from '../../style/controls.module.css';
-import { broken, dismissBroken } from '../../failures/broken.ts';
-import { hasRecipe } from '../../run/open-run.ts';
+import { pageError, dismissPageError } from '../../failures/page-error.ts';
+import { hasSpec } from '../../run/open-run.ts';
 
 export function Banners() {
   const problem = useStore(current, (state) => state.problem);
   const notices = useStore(current, (state) => state.notices);
   const embed = useStore(current, (state) => state.embed);
-  const kept = useStore(current, (state) => state.run !== null && state.place === 'lab');
+  const hasRun = useStore(current, (state) => state.run !== null && state.place === 'lab');
   return (
     <div className={styles['banners']}>
       <Failure />
       {problem && (
         <div role="alert" className={styles['problem']}>
           <p>
-            <Said text={problem.sentence} /> {kept && 'The previous run is still shown.'}
+            <SafeText text={problem.sentence} /> {hasRun && 'The previous run is still shown.'}
           </p>
-          <WaysOn problem={problem} framed={embed} />
+          <RecoveryLinks problem={problem} framed={embed} />
           <Dismiss onClick={() => current.setState(dismissProblem)} />
         </div>
       )}
@@ -51,14 +51,14 @@ export function Banners() {
  */
 function ChangedRun() {
   const replay = useStore(current, (state) => state.replay);
-  const isOfRun = useStore(current, ({ place }) => place === 'lab' || place === 'explore');
+  const showsRun = useStore(current, ({ place }) => place === 'lab' || place === 'explore');
   // The causes, the advice and the offer all reveal the outcome.
   const isSecret = useStore(current, ({ asking, run }) => {
     return (
-      asking?.isRevealed === false || (run !== null && hasRecipe(run) && hidesVerdicts(run.spec))
+      asking?.isRevealed === false || (run !== null && hasSpec(run) && hidesVerdicts(run.spec))
     );
   });
-  if (!isOfRun || !replay || (replay.same !== false && !replay.correction)) return null;
+  if (!showsRun || !replay || (replay.same !== false && !replay.correction)) return null;
   const { sentence, correction } = replay;
   return (
     <div role="alert" className={styles['notice']}>
@@ -66,7 +66,9 @@ function ChangedRun() {
         <Corrected correction={correction} differs={replay.same === false} />
       ) : (
         <p>
-          {said([correction ? 'This lesson was corrected after the link was made.' : sentence])}
+          {renderText([
+            correction ? 'This lesson was corrected after the link was made.' : sentence,
+          ])}
         </p>
       )}
       {correction?.offer && !isSecret && (
@@ -104,21 +106,21 @@ interface CorrectedProps {
 /** Collapses a long list of causes, so that it does not push the diagram off a small screen. */
 function Corrected({ correction: { sentence, causes, advice }, differs }: CorrectedProps) {
   const lead = differs ? ['The run differs from the one in the link.'] : [];
-  const bold = <strong>{said([advice])}</strong>;
+  const bold = <strong>{renderText([advice])}</strong>;
   if (causes.length <= FEW)
     return (
       <p>
-        {said([...lead, sentence])} {bold}
+        {renderText([...lead, sentence])} {bold}
       </p>
     );
   return (
     <details>
       <summary>
-        {said([...lead, `This lesson was corrected in ${causes.length} ways.`])} {bold}
+        {renderText([...lead, `This lesson was corrected in ${causes.length} ways.`])} {bold}
       </summary>
       <ul>
         {causes.map((cause) => (
-          <li key={cause}>{said([cause])}</li>
+          <li key={cause}>{renderText([cause])}</li>
         ))}
       </ul>
     </details>
@@ -127,30 +129,30 @@ function Corrected({ correction: { sentence, causes, advice }, differs }: Correc
 
 /** Shows failures that no section of the page could show. */
 function Failure() {
-  const { error } = useStore(broken);
+  const { error } = useStore(pageError);
   if (!error) return null;
   return (
     <div role="alert" className={styles['problem']}>
       <p>
-        {error instanceof NotFetched
-          ? `Part of Lightcone failed to load. ${WHY_LOST}`
+        {error instanceof FetchError
+          ? `Part of Lightcone failed to load. ${FETCH_ERROR_HINT}`
           : `Part of Lightcone failed, but the rest still works: ${error.message}`}
       </p>
       <button type="button" className={controls['button']} onClick={() => location.reload()}>
         Reload the page
       </button>
-      <Dismiss onClick={() => dismissBroken()} />
+      <Dismiss onClick={() => dismissPageError()} />
     </div>
   );
 }
 
-export interface WaysOnProps {
+export interface RecoveryLinksProps {
   readonly problem: PageProblem;
   /** True if embedded in another page. Links then open in a new tab. */
   readonly framed: boolean;
 }
 
-export function WaysOn({ problem: { links }, framed }: WaysOnProps) {
+export function RecoveryLinks({ problem: { links }, framed }: RecoveryLinksProps) {
   return links.map(({ title, href }) => (
     <a key={href} href={href} {...(framed ? { target: '_blank', rel: 'noopener' } : {})}>
       {title}
@@ -161,20 +163,20 @@ export function WaysOn({ problem: { links }, framed }: WaysOnProps) {
 /** Shows a few notices inline. Many are collapsed behind their count. */
 function Notices({ notices }: { readonly notices: readonly string[] }) {
   const run = useStore(current, (state) => state.run);
-  const inVain = notices.filter(
-    (notice) => run && hasRecipe(run) && run.notApplied.includes(notice),
+  const notApplied = notices.filter(
+    (notice) => run && hasSpec(run) && run.notApplied.includes(notice),
   );
-  if (inVain.length <= FEW) return <p>{said(notices)}</p>;
-  const others = notices.filter((notice) => !inVain.includes(notice));
+  if (notApplied.length <= FEW) return <p>{renderText(notices)}</p>;
+  const others = notices.filter((notice) => !notApplied.includes(notice));
   return (
     <details>
       <summary>
-        {inVain.length} of the edits had no effect in this run. {said(others)}
+        {notApplied.length} of the edits had no effect in this run. {renderText(others)}
       </summary>
       <ul>
-        {inVain.map((notice, place) => (
+        {notApplied.map((notice, place) => (
           <li key={`${place} ${notice}`}>
-            <Said text={notice} />
+            <SafeText text={notice} />
           </li>
         ))}
       </ul>
@@ -184,8 +186,8 @@ function Notices({ notices }: { readonly notices: readonly string[] }) {
 
 const FEW = 2;
 
-function said(sentences: readonly string[]) {
-  return <Said text={sentences.join(' ')} />;
+function renderText(sentences: readonly string[]) {
+  return <SafeText text={sentences.join(' ')} />;
 }
 
 function Dismiss({ onClick }: { readonly onClick: () => void }) {

@@ -1,9 +1,13 @@
 /** Download of an answers file, to submit or to restore later. */
-import type { GivenAnswer } from '../../../sim-core/teaching/answer.ts';
-import { writeAnswers, type HandedIn } from '../../../sim-core/teaching/handed-in.ts';
+import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
+import { writeAnswers, type StudentAnswers } from '../../../sim-core/teaching/submission.ts';
 import { fileName, saveJson } from '../../page/save.ts';
 
-export function toHandIn(name: string, answers: readonly GivenAnswer[], pack?: string): HandedIn {
+export function createSubmission(
+  name: string,
+  answers: readonly StudentAnswer[],
+  pack?: string,
+): StudentAnswers {
   const typed = name.trim();
   return {
     ...(typed === '' ? {} : { name: typed }),
@@ -12,9 +16,9 @@ export function toHandIn(name: string, answers: readonly GivenAnswer[], pack?: s
   };
 }
 
-export function saveAnswers(handed: HandedIn): void {
-  const text = writeAnswers({ ...handed, saved: currentTime() });
-  saveJson(fileName([handed.name ?? 'answers'], 'json'), text);
+export function saveAnswers(submission: StudentAnswers): void {
+  const text = writeAnswers({ ...submission, saved: currentTime() });
+  saveJson(fileName([submission.name ?? 'answers'], 'json'), text);
 }
 
 export function currentTime(): string {

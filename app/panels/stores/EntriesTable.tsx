@@ -1,11 +1,11 @@
 /** Entries table. Each row shows an entry's value, version, node and replicas. */
 import type { OpenRecording } from '../../run/open-run.ts';
-import { dataWords } from '../../words/words.ts';
+import { formatData } from '../../words/format-data.ts';
 import { Changed } from './Changed.tsx';
 import type { EntryRow, ReplicaCell } from './entries.ts';
 import type { CommitFact } from '../../survey/store-facts.ts';
 import { Strip, type VersionMark } from './Strip.tsx';
-import { To } from './To.tsx';
+import { EventLink } from './EventLink.tsx';
 import styles from './stores.module.css';
 
 export interface EntriesTableProps {
@@ -40,16 +40,20 @@ export function EntriesTable({ run, entries }: EntriesTableProps) {
                 </Changed>
               </td>
               <td>
-                <To run={run} event={entry.written} title="Go to the write">
+                <EventLink run={run} event={entry.written} title="Go to the write">
                   {entry.version}
-                </To>
+                </EventLink>
               </td>
               <td>
-                {entry.node || 'no node'} <b className={styles['behind']}>{standingOf(entry)}</b>
+                {entry.node || 'no node'}{' '}
+                <b className={styles['behind']}>{describeStatus(entry)}</b>
               </td>
               {hasReplicas && <td>{entry.replicas.map(Replica)}</td>}
               <td>
-                <Strip run={run} versions={entry.writes.map((write) => inStrip(write, entry))} />
+                <Strip
+                  run={run}
+                  versions={entry.writes.map((write) => toVersionMark(write, entry))}
+                />
               </td>
             </tr>
           ))}
@@ -62,16 +66,16 @@ export function EntriesTable({ run, entries }: EntriesTableProps) {
 
 function Content({ entry: { content, node } }: { readonly entry: EntryRow }) {
   if (content === '') return <i>empty</i>;
-  if (content !== null) return <>{dataWords(content)}</>;
+  if (content !== null) return <>{formatData(content)}</>;
   return node === '' ? <b className={styles['bad']}>lost</b> : <i>removed</i>;
 }
 
-function standingOf({ isDown, strayFrom }: EntryRow): string {
+function describeStatus({ isDown, strayFrom }: EntryRow): string {
   if (isDown) return 'down';
   return strayFrom === null ? '' : `belongs to ${strayFrom || 'no node'}`;
 }
 
-function inStrip(
+function toVersionMark(
   { version, value, event, client }: CommitFact,
   { written }: EntryRow,
 ): VersionMark {

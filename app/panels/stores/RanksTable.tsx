@@ -6,7 +6,7 @@ import { leaveFocus } from '../../page/leave-focus.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Changed } from './Changed.tsx';
 import type { RankRow } from './ranks.ts';
-import { To } from './To.tsx';
+import { EventLink } from './EventLink.tsx';
 import styles from './stores.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -66,12 +66,12 @@ function Root({ run, rank }: { readonly run: OpenRecording; readonly rank: RankR
   if (version === null) return <span className={styles['none']}>none</span>;
   return (
     <>
-      <To run={run} event={adopted} title="Go to where it adopted this version">
+      <EventLink run={run} event={adopted} title="Go to where it adopted this version">
         <Changed is={changed.version}>
           <span className={controls['hidden']}>version </span>
           {version}
         </Changed>
-      </To>{' '}
+      </EventLink>{' '}
       {behind > 0 && <b className={styles['behind']}>{behind} behind</b>}
     </>
   );

@@ -1,16 +1,16 @@
 /** Rows panel. Shows one row per item of a field, such as a lock's waiters or a queue's jobs. */
 import { useMemo } from 'react';
-import { dataWords } from '../../words/words.ts';
+import { formatData } from '../../words/format-data.ts';
 import { Changed } from './Changed.tsx';
-import { keptRows } from './kept-rows.ts';
+import { computeStoredRows } from './stored-rows.ts';
 import type { StorePanelProps } from './store-panel.ts';
-import { turnAt } from './turn.ts';
+import { computeStoreStep } from './store-step.ts';
 import styles from './stores.module.css';
 
 export function RowsPanel({ run, event, kept }: StorePanelProps<'rows'>) {
   const { part, field, title, empty = 'Nothing is stored yet.' } = kept;
   const rows = useMemo(
-    () => keptRows(turnAt(run, event, part), field, run.trace.data.guide?.words),
+    () => computeStoredRows(computeStoreStep(run, event, part), field, run.trace.data.guide?.words),
     [run, event, part, field],
   );
   return (
@@ -32,7 +32,7 @@ export function RowsPanel({ run, event, kept }: StorePanelProps<'rows'>) {
                   <code>{name}</code>
                 </td>
                 <td>
-                  <Changed is={changed}>{dataWords(value)}</Changed>
+                  <Changed is={changed}>{formatData(value)}</Changed>
                 </td>
               </tr>
             ))}

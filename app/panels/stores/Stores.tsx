@@ -7,7 +7,7 @@ import { useStore } from 'zustand';
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { currentEvent, player } from '../../session/player.ts';
-import { keptIn } from '../../session/tabs.ts';
+import { findStoredData } from '../../session/tabs.ts';
 import { ConditionsPanel } from './conditions/ConditionsPanel.tsx';
 import { EntriesPanel } from './EntriesPanel.tsx';
 import { JobRingPanel } from './job-ring/JobRingPanel.tsx';
@@ -18,7 +18,7 @@ import { TreePanel } from './TreePanel.tsx';
 
 export default function Stores({ run }: { readonly run: OpenRecording }) {
   const event = useStore(player, (state) => currentEvent(state, run.trace));
-  const kept = keptIn(run.trace);
+  const kept = findStoredData(run.trace);
   switch (kept?.shape) {
     case undefined:
       return null;

@@ -1,8 +1,8 @@
 /** Version strip. Lists versions in order, each linked to its event. */
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { valueInShort } from './short.ts';
-import { To } from './To.tsx';
+import { formatShortValue } from './short-value.ts';
+import { EventLink } from './EventLink.tsx';
 import styles from './stores.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -25,28 +25,28 @@ export interface VersionMark {
 }
 
 /** Earlier versions are only counted. */
-const MOST = 20;
+const MAX_VERSIONS = 20;
 
 export function Strip({ run, versions }: StripProps) {
-  const leftOut = Math.max(0, versions.length - MOST);
+  const omitted = Math.max(0, versions.length - MAX_VERSIONS);
   return (
-    <ol className={styles['strip']} start={leftOut + 1}>
-      {leftOut > 0 && <li className={styles['none']}>{leftOut} earlier</li>}
+    <ol className={styles['strip']} start={omitted + 1}>
+      {omitted > 0 && <li className={styles['none']}>{omitted} earlier</li>}
       {versions
-        .slice(leftOut)
+        .slice(omitted)
         .map(({ version, value, event, outcome, symbol, words, note }, place) => (
           <li key={`${event} ${version}`} className={styles['version']} data-became={outcome}>
-            <To run={run} event={event} title={words}>
+            <EventLink run={run} event={event} title={words}>
               <span className={controls['hidden']}>version </span>
               <b>{version}</b>{' '}
-              <span>{valueInShort(value, versions[leftOut + place - 1]?.value)}</span>
+              <span>{formatShortValue(value, versions[omitted + place - 1]?.value)}</span>
               {symbol !== '' && <small aria-hidden> {symbol}</small>}
               {note === '' ? (
                 <span className={controls['hidden']}>, {words}</span>
               ) : (
                 <small> {note}</small>
               )}
-            </To>
+            </EventLink>
           </li>
         ))}
     </ol>

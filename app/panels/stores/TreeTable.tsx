@@ -2,7 +2,7 @@
 import type { CSSProperties } from 'react';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Changed } from './Changed.tsx';
-import { To } from './To.tsx';
+import { EventLink } from './EventLink.tsx';
 import type { KvsTreeRow } from './tree.ts';
 import styles from './stores.module.css';
 
@@ -30,7 +30,7 @@ export function TreeTable({ run, name, rows }: TreeTableProps) {
                 <code title={row.key}>{row.name}</code>
               </th>
               <td>
-                <Holds run={run} row={row} />
+                <ValueCell run={run} row={row} />
               </td>
             </tr>
           ))}
@@ -41,14 +41,14 @@ export function TreeTable({ run, name, rows }: TreeTableProps) {
   );
 }
 
-function Holds({ run, row }: { readonly run: OpenRecording; readonly row: KvsTreeRow }) {
+function ValueCell({ run, row }: { readonly run: OpenRecording; readonly row: KvsTreeRow }) {
   const { ref, value, isHere, became, written } = row;
   const isNew = became === 'changed';
   if (became === 'removed') {
     return (
-      <To run={run} event={written} title="Go to the removal">
+      <EventLink run={run} event={written} title="Go to the removal">
         <Changed is>removed</Changed>
-      </To>
+      </EventLink>
     );
   }
   if (value === null) {
@@ -62,8 +62,8 @@ function Holds({ run, row }: { readonly run: OpenRecording; readonly row: KvsTre
     );
   }
   return (
-    <To run={run} event={written} title="Go to the write">
+    <EventLink run={run} event={written} title="Go to the write">
       <Changed is={isNew}>{value.map((piece) => piece.trim()).join(' · ')}</Changed>
-    </To>
+    </EventLink>
   );
 }

@@ -5,7 +5,7 @@
 import type { OpenRecording } from '../../run/open-run.ts';
 import type { WatchOutcome, WatchedCommit, WatcherRow } from './watchers.ts';
 import { Strip, type VersionMark } from './Strip.tsx';
-import { To } from './To.tsx';
+import { EventLink } from './EventLink.tsx';
 import styles from './stores.module.css';
 
 export interface WatchersTableProps {
@@ -28,13 +28,13 @@ export function WatchersTable({ run, watchers }: WatchersTableProps) {
           {watchers.map((watcher) => (
             <tr key={watcher.opened}>
               <th scope="row">
-                <To run={run} event={watcher.opened} title="Go to the start of the watch">
+                <EventLink run={run} event={watcher.opened} title="Go to the start of the watch">
                   {watcher.name}
-                </To>{' '}
+                </EventLink>{' '}
                 <code>{watcher.key}</code> <small>{watcher.flags.join(' ')}</small>
               </th>
               <td>
-                <Strip run={run} versions={watcher.marks.map(inStrip)} />
+                <Strip run={run} versions={watcher.marks.map(toVersionMark)} />
                 <Notes run={run} watcher={watcher} />
               </td>
             </tr>
@@ -42,7 +42,7 @@ export function WatchersTable({ run, watchers }: WatchersTableProps) {
         </tbody>
       </table>
       {watchers.length === 0 && <p className={styles['empty']}>There are no watchers yet.</p>}
-      <Key became={became} />
+      <Legend became={became} />
     </section>
   );
 }
@@ -61,7 +61,7 @@ const MEANINGS: Readonly<Record<WatchOutcome, readonly [sign: string, words: str
   over: ['›', 'after the watch ended'],
 };
 
-function inStrip(mark: WatchedCommit): VersionMark {
+function toVersionMark(mark: WatchedCommit): VersionMark {
   const [sign, words] = MEANINGS[mark.outcome];
   return { ...mark, symbol: sign, words, note: '' };
 }
@@ -74,17 +74,17 @@ function Notes({ run, watcher }: { readonly run: OpenRecording; readonly watcher
       {behind > 0 && <b className={styles['behind']}>{behind} behind</b>}
       {isOver && (
         <b className={error === '' ? styles['over'] : styles['bad']}>
-          <To run={run} event={ended} title="Go to the end of the watch">
+          <EventLink run={run} event={ended} title="Go to the end of the watch">
             ended{error === '' ? '' : `: ${error}`}
-          </To>
+          </EventLink>
         </b>
       )}
       {broken.map(({ guarantee, sentence, event }) => (
         <p key={`${event} ${guarantee}`} className={styles['broken']}>
           <b className={styles['bad']}>not {guarantee}</b>{' '}
-          <To run={run} event={event} title="Go to the violation">
+          <EventLink run={run} event={event} title="Go to the violation">
             {sentence}
-          </To>
+          </EventLink>
         </p>
       ))}
     </>
@@ -92,7 +92,7 @@ function Notes({ run, watcher }: { readonly run: OpenRecording; readonly watcher
 }
 
 /** Legend for the borders and symbols that are in use. */
-function Key({ became }: { readonly became: ReadonlySet<WatchOutcome> }) {
+function Legend({ became }: { readonly became: ReadonlySet<WatchOutcome> }) {
   const shown = (Object.keys(MEANINGS) as WatchOutcome[]).filter((one) => became.has(one));
   if (shown.length === 0) return null;
   return (

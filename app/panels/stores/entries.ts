@@ -2,14 +2,14 @@
  * Entries of wrpme's store, with their nodes and versions. In a hive, an entry belongs to the node
  * that owns its range. During a migration, another node may still hold the entry, or two nodes may.
  */
-import { idOf, isOn, type Arc } from '../../../sim-core/base/circle.ts';
+import { hashToId, isOnArc, type Arc } from '../../../sim-core/base/circle.ts';
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import { compareNames } from '../../../sim-core/base/names.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { fieldsOf, type DataFields } from '../../words/words.ts';
+import { getFields, type DataFields } from '../../words/format-data.ts';
 import { commitsUpTo, type CommitFact } from '../../survey/store-facts.ts';
-import { fieldsIn, type Keeper, type Turn } from './turn.ts';
+import { readPartFields, type StoreNode, type StoreStep } from './store-step.ts';
 
 export interface EntryRow extends HeldEntry {
   /** Every write to this alias, including overwritten and lost ones. */
@@ -42,17 +42,17 @@ export interface ReplicaCell extends HeldEntry {
 }
 
 /** Returns rows sorted by alias. An entry that is on several nodes has a row for each. */
-export function entriesAt(trace: Trace, { keepers, last }: Turn): readonly EntryRow[] {
+export function computeEntries(trace: Trace, { keepers, last }: StoreStep): readonly EntryRow[] {
   const commits = commitsUpTo(trace, last);
-  const holdings = keepers.flatMap(holdingsOf);
+  const holdings = keepers.flatMap(listHoldings);
   const replicas = holdings.filter(({ of }) => of !== null);
   // A node that migrated an entry still knows its version. The entry counts as removed only if no
   // node has it.
   const kept = holdings.filter(({ of, content, alias }) => {
     return of === null && (content !== null || !holdings.some((one) => isEntryOf(one, alias)));
   });
-  const entries = [...kept, ...lostFrom(commits, kept)].sort(byAlias);
-  const rowOf = ({ alias, of }: Holding) =>
+  const entries = [...kept, ...findLost(commits, kept)].sort(byAlias);
+  const findRow = ({ alias, of }: Holding) =>
     entries.find((entry) => entry.alias === alias && entry.node === of) ??
     entries.find((entry) => entry.alias === alias);
   return entries.map((entry) => {
@@ -60,17 +60,17 @@ export function entriesAt(trace: Trace, { keepers, last }: Turn): readonly Entry
     return {
       ...entry,
       writes,
-      written: writes.findLast((write) => isOf(write, entry))?.event ?? null,
+      written: writes.findLast((write) => isWriteOf(write, entry))?.event ?? null,
       strayFrom: strayFrom(keepers, entry),
       replicas: replicas
-        .filter((replica) => rowOf(replica) === entry)
+        .filter((replica) => findRow(replica) === entry)
         .map((replica) => ({ ...replica, isOld: replica.version < entry.version })),
     };
   });
 }
 
 /** Returns entries that were written and never removed, but are in no node's memory or disk. */
-function lostFrom(commits: readonly CommitFact[], kept: readonly HeldEntry[]): readonly Holding[] {
+function findLost(commits: readonly CommitFact[], kept: readonly HeldEntry[]): readonly Holding[] {
   const last = new Map(commits.map((commit) => [commit.key, commit]));
   return [...last.values()]
     .filter(({ key, value }) => value !== null && !kept.some(({ alias }) => alias === key))
@@ -87,34 +87,34 @@ interface Holding extends HeldEntry {
 }
 
 /** Returns a node's entries and replicas, marking those that the step at the playhead changed. */
-function holdingsOf({ part, now, before }: Keeper): readonly Holding[] {
-  const old = before && new Set(heldBy(before, part).map(textOf));
-  return heldBy(now, part).map((held) => {
-    return { ...held, isDown: now.down, changed: old !== null && !old.has(textOf(held)) };
+function listHoldings({ part, now, before }: StoreNode): readonly Holding[] {
+  const old = before && new Set(readEntries(before, part).map(toKey));
+  return readEntries(now, part).map((held) => {
+    return { ...held, isDown: now.down, changed: old !== null && !old.has(toKey(held)) };
   });
 }
 
 /** Returns a key for detecting changes. */
-function textOf({ alias, content, version, of }: Kept): string {
+function toKey({ alias, content, version, of }: StoredEntry): string {
   return canonical([alias, content, version, of]);
 }
 
-type Kept = Pick<Holding, keyof HeldEntry | 'of'>;
+type StoredEntry = Pick<Holding, keyof HeldEntry | 'of'>;
 
-function heldBy(node: NodeMoment, part: string): readonly Kept[] {
-  const { entries = {}, copies = {}, versions = {} } = fieldsIn(node, part);
-  const kept = (alias: string, fields: DataFields, of: string | null): Kept => {
+function readEntries(node: NodeMoment, part: string): readonly StoredEntry[] {
+  const { entries = {}, copies = {}, versions = {} } = readPartFields(node, part);
+  const kept = (alias: string, fields: DataFields, of: string | null): StoredEntry => {
     const { content = null, version } = fields;
     return { alias, node: node.name, content, version: Number(version), of };
   };
-  const removed = Object.entries(fieldsOf(versions)).filter(
-    ([alias]) => !Object.hasOwn(fieldsOf(entries), alias),
+  const removed = Object.entries(getFields(versions)).filter(
+    ([alias]) => !Object.hasOwn(getFields(entries), alias),
   );
   return [
-    ...Object.entries(fieldsOf(entries)).map(([alias, one]) => kept(alias, fieldsOf(one), null)),
+    ...Object.entries(getFields(entries)).map(([alias, one]) => kept(alias, getFields(one), null)),
     ...removed.map(([alias, version]) => kept(alias, { version }, null)),
-    ...Object.entries(fieldsOf(copies)).map(([alias, one]) => {
-      const { of = null, ...fields } = fieldsOf(one);
+    ...Object.entries(getFields(copies)).map(([alias, one]) => {
+      const { of = null, ...fields } = getFields(one);
       return kept(alias, fields, String(of));
     }),
   ];
@@ -124,25 +124,25 @@ function heldBy(node: NodeMoment, part: string): readonly Kept[] {
  * A single server has no range, and neither has a crashed node's disk, so their entries are never
  * stray.
  */
-function strayFrom(keepers: readonly Keeper[], { alias, node }: HeldEntry): string | null {
+function strayFrom(keepers: readonly StoreNode[], { alias, node }: HeldEntry): string | null {
   const holder = keepers.find(({ now }) => now.name === node);
-  if (!holder || rangeOf(holder) === undefined) return null;
+  if (!holder || getRange(holder) === undefined) return null;
   const owners = keepers.filter((keeper) => {
-    const range = rangeOf(keeper);
-    return range !== undefined && range !== null && isOn(range, idOf(alias));
+    const range = getRange(keeper);
+    return range !== undefined && range !== null && isOnArc(range, hashToId(alias));
   });
   if (owners.includes(holder)) return null;
   return owners[0]?.now.name ?? '';
 }
 
 /** Returns the range that a hive node believes it owns, or null until it has joined the ring. */
-export function rangeOf({ now, part }: Pick<Keeper, 'now' | 'part'>): Arc | null | undefined {
+export function getRange({ now, part }: Pick<StoreNode, 'now' | 'part'>): Arc | null | undefined {
   // The part's state machine guarantees this shape.
-  return fieldsIn(now, part)['owns'] as Arc | null | undefined;
+  return readPartFields(now, part)['owns'] as Arc | null | undefined;
 }
 
 /** Compares contents too, because two nodes may have written the same version number. */
-function isOf({ version, value }: CommitFact, held: HeldEntry): boolean {
+function isWriteOf({ version, value }: CommitFact, held: HeldEntry): boolean {
   return version === held.version && canonical(value) === canonical(held.content);
 }
 

@@ -4,9 +4,9 @@ import { at } from '../../../sim-core/kernel/script.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
 import { kvs } from '../../../sim-core/protocols/kvs/index.ts';
-import { ranksAt, type RankRow } from './ranks.ts';
+import { computeRanks, type RankRow } from './ranks.ts';
 import { kvsRun } from './testing/instance.ts';
-import { turnAt } from './turn.ts';
+import { computeStoreStep } from './store-step.ts';
 
 /** Rank 1 pauses root updates from 20 ms to 60 ms. */
 const run = kvsRun({
@@ -32,7 +32,7 @@ it.each([
   // There was no checkpoint, so rank 0 loses its state and rank 1 has to restart.
   [95, '0 leader', 'none down'],
 ])('at %i ms rank 0 has %s, rank 1 %s', (time, first, second) => {
-  expect(rowsAt(run.by(time)).map(told)).toEqual([first, second]);
+  expect(rowsAt(run.by(time)).map(formatRow)).toEqual([first, second]);
 });
 
 it('marks a new root at the event that delivered it, and links to that event', () => {
@@ -53,10 +53,10 @@ it('does not compare a restarted rank with its state before the crash', () => {
 });
 
 function rowsAt(event: number): readonly RankRow[] {
-  return ranksAt(run.trace, turnAt(run, event, 'kvs'));
+  return computeRanks(run.trace, computeStoreStep(run, event, 'kvs'));
 }
 
-function told({ version, standing, behind, waits }: RankRow): string {
+function formatRow({ version, standing, behind, waits }: RankRow): string {
   const root = `${version ?? 'none'}${standing && ` ${standing}`}`;
   return [root, ...(behind > 0 ? [`${behind} behind`] : []), ...waits].join(', ');
 }

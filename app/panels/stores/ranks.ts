@@ -1,11 +1,11 @@
 /** Rank rows for Flux's KVS: each rank's lag behind the leader, and its cached objects. */
-import { count } from '../../../sim-core/base/numbers-in-words.ts';
-import { stated } from '../../../sim-core/checkers/stated.ts';
+import { count } from '../../../sim-core/base/format.ts';
+import { readFact } from '../../../sim-core/checkers/stated.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { fieldsOf, type DataFields } from '../../words/words.ts';
+import { getFields, type DataFields } from '../../words/format-data.ts';
 import { storeFacts } from '../../survey/store-facts.ts';
-import { fieldsIn, type Turn } from './turn.ts';
+import { readPartFields, type StoreStep } from './store-step.ts';
 
 export interface RankRow {
   readonly lane: number;
@@ -28,11 +28,11 @@ export interface RankRow {
 /** The namespace that always exists. */
 export const PRIMARY = 'primary';
 
-export function ranksAt(trace: Trace, { keepers, last }: Turn): readonly RankRow[] {
-  const newest = Math.max(-1, ...keepers.map(({ now, part }) => versionOf(now, part) ?? -1));
+export function computeRanks(trace: Trace, { keepers, last }: StoreStep): readonly RankRow[] {
+  const newest = Math.max(-1, ...keepers.map(({ now, part }) => readVersion(now, part) ?? -1));
   return keepers.map(({ lane, part, now, before }, place): RankRow => {
-    const version = versionOf(now, part);
-    const objects = objectsOf(now, part);
+    const version = readVersion(now, part);
+    const objects = countObjects(now, part);
     return {
       lane,
       name: now.name,
@@ -41,56 +41,56 @@ export function ranksAt(trace: Trace, { keepers, last }: Turn): readonly RankRow
       // Ranks are numbered from the root of the tree, and the lanes are in that order.
       standing: now.down ? 'down' : now.paused ? 'paused' : place === 0 ? 'leader' : '',
       behind: version === null ? 0 : newest - version,
-      adopted: version === null ? null : adoptionOf(trace, { node: now.name, version }, last),
-      waits: waitsOf(rootOf(now, part)),
+      adopted: version === null ? null : findAdoption(trace, { node: now.name, version }, last),
+      waits: describePending(readRoot(now, part)),
       changed: {
-        version: before !== null && versionOf(before, part) !== version,
-        objects: before !== null && objectsOf(before, part) !== objects,
+        version: before !== null && readVersion(before, part) !== version,
+        objects: before !== null && countObjects(before, part) !== objects,
       },
     };
   });
 }
 
 /** Returns a rank's state for the primary namespace. For a crashed rank, reads it from disk. */
-export function rootOf(node: NodeMoment, part: string): DataFields {
-  return fieldsOf(fieldsOf(fieldsIn(node, part)['namespaces'] ?? null)[PRIMARY] ?? null);
+export function readRoot(node: NodeMoment, part: string): DataFields {
+  return getFields(getFields(readPartFields(node, part)['namespaces'] ?? null)[PRIMARY] ?? null);
 }
 
-function versionOf(node: NodeMoment, part: string): number | null {
-  const { rootseq } = rootOf(node, part);
+function readVersion(node: NodeMoment, part: string): number | null {
+  const { rootseq } = readRoot(node, part);
   return typeof rootseq === 'number' ? rootseq : null;
 }
 
-function objectsOf(node: NodeMoment, part: string): number {
-  return Object.keys(fieldsOf(fieldsIn(node, part)['cache'] ?? null)).length;
+function countObjects(node: NodeMoment, part: string): number {
+  return Object.keys(getFields(readPartFields(node, part)['cache'] ?? null)).length;
 }
 
-interface Adopted {
+interface Adoption {
   readonly node: string;
   readonly version: number;
 }
 
 /** Finds the event, up to `until`, at which a rank adopted a version. */
-function adoptionOf(trace: Trace, { node, version }: Adopted, until: number): number | null {
+function findAdoption(trace: Trace, { node, version }: Adoption, until: number): number | null {
   const found = storeFacts(trace).findLast((fact) => {
-    const adopted = fact.index <= until && fact.node === node ? stated(fact, 'adopted') : null;
+    const adopted = fact.index <= until && fact.node === node ? readFact(fact, 'adopted') : null;
     return adopted?.store === PRIMARY && adopted.version === version;
   });
   return found?.index ?? null;
 }
 
-function waitsOf(root: DataFields): readonly string[] {
+function describePending(root: DataFields): readonly string[] {
   const { setroot_queue: queue = null, ready, wait_version_list: waiting } = root;
-  const parked = Object.keys(fieldsOf(root['transaction_requests'] ?? null)).length;
-  const [queued, waiters] = [lengthOf(ready), lengthOf(waiting)];
+  const parked = Object.keys(getFields(root['transaction_requests'] ?? null)).length;
+  const [queued, waiters] = [getLength(ready), getLength(waiting)];
   return [
-    queue === null ? '' : `setroot paused, ${lengthOf(queue)} held back`,
+    queue === null ? '' : `setroot paused, ${getLength(queue)} held back`,
     queued === 0 ? '' : `${count(queued, 'commit')} queued`,
     parked === 0 ? '' : `${count(parked, 'commit')} awaiting a reply`,
     waiters === 0 ? '' : `${count(waiters, 'client')} waiting for a version`,
   ].filter((words) => words !== '');
 }
 
-function lengthOf(list: DataFields[string] | undefined): number {
+function getLength(list: DataFields[string] | undefined): number {
   return Array.isArray(list) ? list.length : 0;
 }

@@ -2,7 +2,7 @@
  * Ring layout. Ids run clockwise from 0 at the top, and a node is at the end of its range. If two
  * nodes claim overlapping ranges, as in a split ring, the second range is drawn further in.
  */
-import { IDS, isOn, type Arc } from '../../../sim-core/base/circle.ts';
+import { ID_COUNT, isOnArc, type Arc } from '../../../sim-core/base/circle.ts';
 import type { Size } from '../../page/use-size.ts';
 import { arcPath, onCircle, type Circle } from './circle/circle.ts';
 import type { HiveRing, RingEntry, RingNode } from './ring.ts';
@@ -54,14 +54,14 @@ const GAP = 0.06;
 const LINE = 13;
 
 export function layOutRing({ nodes, entries }: HiveRing, room: Size): DrawnRing {
-  const circle = circleIn(room);
+  const circle = fitCircle(room);
   const spots = new Map(nodes.map(({ name, id }) => [name, pointAt(circle, id)]));
   return {
-    ranges: rangesOf(nodes, circle),
-    nodes: apart(
-      nodes.map((node) => ({ node, words: wordsOf(node), ...spotAt(circle, node.id, 11) })),
+    ranges: layOutRanges(nodes, circle),
+    nodes: separateLabels(
+      nodes.map((node) => ({ node, words: formatNode(node), ...spotAt(circle, node.id, 11) })),
     ),
-    entries: apart(
+    entries: separateLabels(
       entries.map((entry, place) => {
         // An entry on two nodes has one position and gets one label.
         const isFirst = entries.findIndex(({ alias }) => alias === entry.alias) === place;
@@ -76,17 +76,17 @@ export function layOutRing({ nodes, entries }: HiveRing, room: Size): DrawnRing 
   };
 }
 
-function wordsOf({ name, state }: RingNode): string {
+function formatNode({ name, state }: RingNode): string {
   return state === 'stable' ? name : `${name} ${state}`;
 }
 
-function circleIn({ width, height }: Size): Circle {
+function fitCircle({ width, height }: Size): Circle {
   const radius = Math.min(width / 2 - MARGIN.x, height / 2 - MARGIN.y, RADII.most);
   return { centre: { x: width / 2, y: height / 2 }, radius: Math.max(RADII.least, radius) };
 }
 
 /** Puts each range on the first track where it overlaps no other. */
-function rangesOf(nodes: readonly RingNode[], circle: Circle): readonly DrawnRange[] {
+function layOutRanges(nodes: readonly RingNode[], circle: Circle): readonly DrawnRange[] {
   const tracks: Arc[][] = [];
   return nodes.flatMap((node) => {
     const { owns } = node;
@@ -94,28 +94,28 @@ function rangesOf(nodes: readonly RingNode[], circle: Circle): readonly DrawnRan
     const free = tracks.findIndex((arcs) => !arcs.some((arc) => isOverlap(arc, owns)));
     const track = free < 0 ? tracks.length : free;
     (tracks[track] ??= []).push(owns);
-    return [{ node, path: pathOf({ ...circle, radius: circle.radius - track * STEP }, owns) }];
+    return [{ node, path: rangePath({ ...circle, radius: circle.radius - track * STEP }, owns) }];
   });
 }
 
 function isOverlap(a: Arc, b: Arc): boolean {
-  return isOn(a, b.upto) || isOn(b, a.upto);
+  return isOnArc(a, b.upto) || isOnArc(b, a.upto);
 }
 
-function pathOf(circle: Circle, { after, upto }: Arc): string {
-  const length = after === upto ? IDS : (upto - after + IDS) % IDS;
-  const turn = (length / IDS) * 2 * Math.PI;
+function rangePath(circle: Circle, { after, upto }: Arc): string {
+  const length = after === upto ? ID_COUNT : (upto - after + ID_COUNT) % ID_COUNT;
+  const turn = (length / ID_COUNT) * 2 * Math.PI;
   const gap = Math.min(GAP, turn / 3);
-  const [from, until] = [angleOf(after) + gap, angleOf(after) + turn - gap / 3];
+  const [from, until] = [toAngle(after) + gap, toAngle(after) + turn - gap / 3];
   return arcPath(circle, from, until);
 }
 
-function angleOf(id: number): number {
-  return (id / IDS) * 2 * Math.PI;
+function toAngle(id: number): number {
+  return (id / ID_COUNT) * 2 * Math.PI;
 }
 
 function pointAt(circle: Circle, id: number): RingPoint {
-  return onCircle(circle, angleOf(id));
+  return onCircle(circle, toAngle(id));
 }
 
 /** @param off the label's distance from the circle, negative for inside */
@@ -127,7 +127,7 @@ function spotAt(circle: Circle, id: number, off: number): RingPoint & { readonly
 }
 
 /** Moves overlapping labels down. */
-function apart<S extends LabelledPoint>(spots: readonly S[]): readonly S[] {
+function separateLabels<S extends LabelledPoint>(spots: readonly S[]): readonly S[] {
   const placed: S[] = [];
   for (const spot of spots.toSorted((a, b) => a.label.y - b.label.y)) {
     const above = placed.filter((other) => isBeside(other, spot)).map(({ label }) => label.y);
@@ -138,14 +138,14 @@ function apart<S extends LabelledPoint>(spots: readonly S[]): readonly S[] {
 }
 
 function isBeside(a: LabelledPoint, b: LabelledPoint): boolean {
-  const [left, right] = [extentOf(a), extentOf(b)];
+  const [left, right] = [getExtent(a), getExtent(b)];
   return left.from < right.until && right.from < left.until;
 }
 
 /** Typical character width, in CSS pixels. */
-const LETTER = 7;
+const CHAR_WIDTH = 7;
 
-function extentOf({ label: { x, anchor }, words }: LabelledPoint) {
-  const width = words.length * LETTER;
+function getExtent({ label: { x, anchor }, words }: LabelledPoint) {
+  const width = words.length * CHAR_WIDTH;
   return anchor === 'start' ? { from: x, until: x + width } : { from: x - width, until: x };
 }

@@ -1,17 +1,17 @@
 /** Hive ring: ranges, owners and stray entries. */
 import { describe, expect, it } from 'vitest';
-import { idOf, type Arc } from '../../../sim-core/base/circle.ts';
+import { hashToId, type Arc } from '../../../sim-core/base/circle.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { openMoments } from '../../../sim-core/trace/moment.ts';
-import { spansOf } from '../../../sim-core/trace/spans.ts';
+import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
-import { recorded, type WrittenEvent } from '../../timeline/testing/recorded.ts';
-import { entriesAt } from './entries.ts';
+import { buildTrace, type EventSpec } from '../../timeline/testing/build-trace.ts';
+import { computeEntries } from './entries.ts';
 import { layOutRing } from './ring-layout.ts';
-import { ringAt, type HiveRing, type RingNode } from './ring.ts';
-import { turnAt } from './turn.ts';
+import { computeRing, type HiveRing, type RingNode } from './ring.ts';
+import { computeStoreStep } from './store-step.ts';
 
-const car = idOf('car');
+const car = hashToId('car');
 const [N1, N2] = [car + 100, car - 100];
 
 describe('the ring at an event', () => {
@@ -43,9 +43,10 @@ describe('the ring at an event', () => {
 it('positions every node of a real run, including crashed ones', () => {
   const run = sampleRun({ scenario: 'store/one-copy', variant: 'two-copies' });
   const placesAt = (event: number) => {
-    const turn = turnAt(run, event, 'store');
+    const turn = computeStoreStep(run, event, 'store');
     return (
-      ringAt({ trace: run.trace, ring: 'ring' }, turn, entriesAt(run.trace, turn))?.nodes ?? []
+      computeRing({ trace: run.trace, ring: 'ring' }, turn, computeEntries(run.trace, turn))
+        ?.nodes ?? []
     );
   };
   const [begun, ended] = [placesAt(run.trace.lastBefore(0)), placesAt(run.trace.length - 1)];
@@ -108,16 +109,20 @@ describe('the ring layout', () => {
 
 type Fields = { readonly [field: string]: Json };
 
-function node(name: string, state: string, { id = 0, ...store }: Fields): readonly WrittenEvent[] {
+function node(name: string, state: string, { id = 0, ...store }: Fields): readonly EventSpec[] {
   return [step(name, 'ring', state, { id }), step(name, 'store', 'serving', store)];
 }
 
-function step(name: string, part: string, state: string, context: Fields): WrittenEvent {
+function step(name: string, part: string, state: string, context: Fields): EventSpec {
   return { ms: 1, kind: 'step', node: name, part, type: 'x', state, context };
 }
 
-function ringOf(events: readonly WrittenEvent[], event: number): HiveRing | null {
-  const trace = recorded(['N1', 'N2'], events, ['ring', 'store']);
-  const turn = turnAt({ trace, momentAt: openMoments(trace, spansOf(trace)) }, event, 'store');
-  return ringAt({ trace: trace, ring: 'ring' }, turn, entriesAt(trace, turn));
+function ringOf(events: readonly EventSpec[], event: number): HiveRing | null {
+  const trace = buildTrace(['N1', 'N2'], events, ['ring', 'store']);
+  const turn = computeStoreStep(
+    { trace, momentAt: openMoments(trace, computeSpans(trace)) },
+    event,
+    'store',
+  );
+  return computeRing({ trace, ring: 'ring' }, turn, computeEntries(trace, turn));
 }

@@ -1,11 +1,11 @@
 /** Hive ring: the positions of nodes and entries, and the owner of each range. */
-import { idOf, type Arc } from '../../../sim-core/base/circle.ts';
-import { chartChanges } from '../../../sim-core/trace/states.ts';
+import { hashToId, type Arc } from '../../../sim-core/base/circle.ts';
+import { listMachineChanges } from '../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { chartWords } from '../../survey/changes.ts';
-import { once } from '../../page/once.ts';
-import { rangeOf, type EntryRow } from './entries.ts';
-import type { Keeper, Turn } from './turn.ts';
+import { formatState } from '../../survey/changes.ts';
+import { memoize } from '../../page/memoize.ts';
+import { getRange, type EntryRow } from './entries.ts';
+import type { StoreNode, StoreStep } from './store-step.ts';
 
 export interface HiveRing {
   readonly nodes: readonly RingNode[];
@@ -30,48 +30,48 @@ export interface RingEntry {
   readonly isStray: boolean;
 }
 
-export interface Ringed {
+export interface RingSource {
   readonly trace: Trace;
   /** Name of the part that holds a node's ring position. */
   readonly ring: string;
 }
 
 /** Returns null for a single server, which has no ring. */
-export function ringAt(
-  { trace, ring }: Ringed,
-  turn: Turn,
+export function computeRing(
+  { trace, ring }: RingSource,
+  turn: StoreStep,
   entries: readonly EntryRow[],
 ): HiveRing | null {
-  const ids = idsOf(trace, ring);
+  const ids = findIds(trace, ring);
   const nodes = turn.keepers.flatMap((keeper): RingNode[] => {
     const id = ids.get(keeper.lane);
-    return id === undefined ? [] : [nodeOf(keeper, id, ring)];
+    return id === undefined ? [] : [toRingNode(keeper, id, ring)];
   });
   if (nodes.length === 0) return null;
   const held = entries.filter(({ content }) => content !== null);
   return {
     nodes,
     entries: held.map(({ alias, node, strayFrom }) => {
-      return { alias, node, id: idOf(alias), isStray: strayFrom !== null };
+      return { alias, node, id: hashToId(alias), isStray: strayFrom !== null };
     }),
   };
 }
 
-function nodeOf(keeper: Keeper, id: number, ring: string): RingNode {
+function toRingNode(keeper: StoreNode, id: number, ring: string): RingNode {
   const { name, state, down, paused } = keeper.now;
-  const chart = state?.parts.find((part) => part.name === ring);
-  const words = down ? 'down' : paused ? 'paused' : chartWords(chart?.value ?? 'waiting');
-  return { name, id, owns: down ? null : (rangeOf(keeper) ?? null), state: words };
+  const machine = state?.parts.find((part) => part.name === ring);
+  const words = down ? 'down' : paused ? 'paused' : formatState(machine?.value ?? 'waiting');
+  return { name, id, owns: down ? null : (getRange(keeper) ?? null), state: words };
 }
 
 /**
  * Returns ring ids by lane. A node keeps its id for the whole run, and is still drawn when it is
  * down.
  */
-function idsOf(trace: Trace, ring: string): ReadonlyMap<number, number> {
-  return once(known, trace, () => {
+function findIds(trace: Trace, ring: string): ReadonlyMap<number, number> {
+  return memoize(cache, trace, () => {
     const ids = new Map<number, number>();
-    for (const { part, field, lane, value } of chartChanges(trace.data, new Set(['id']))) {
+    for (const { part, field, lane, value } of listMachineChanges(trace.data, new Set(['id']))) {
       // A crash clears the id, so null values are ignored.
       if (part === ring && field === 'id' && value !== null) ids.set(lane, Number(value));
     }
@@ -79,4 +79,4 @@ function idsOf(trace: Trace, ring: string): ReadonlyMap<number, number> {
   });
 }
 
-const known = new WeakMap<Trace, ReadonlyMap<number, number>>();
+const cache = new WeakMap<Trace, ReadonlyMap<number, number>>();

@@ -1,10 +1,10 @@
 /** Props shared by the panels that show stored state. */
-import type { Kept } from '../../../sim-core/trace/guide.ts';
+import type { StateTableSpec } from '../../../sim-core/trace/guide.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 
-export interface StorePanelProps<Shape extends Kept['shape']> {
+export interface StorePanelProps<Shape extends StateTableSpec['shape']> {
   readonly run: OpenRecording;
   /** The event at the playhead, or -1 before the first. */
   readonly event: number;
-  readonly kept: Extract<Kept, { shape: Shape }>;
+  readonly kept: Extract<StateTableSpec, { shape: Shape }>;
 }

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import type { Op } from '../../../sim-core/protocols/kvs/transaction.ts';
 import { kvs } from '../../../sim-core/protocols/kvs/index.ts';
 import { kvsRun } from './testing/instance.ts';
-import { treeOf, type KvsTreeRow } from './tree.ts';
-import { turnAt } from './turn.ts';
+import { computeTree, type KvsTreeRow } from './tree.ts';
+import { computeStoreStep } from './store-step.ts';
 
 const REPLACED: Op = {
   key: 'job',
@@ -41,7 +41,7 @@ it.each([
   // Writing a directory replaces its contents.
   [42, '.*  job*  job.old*  job.state=new*  shop  shop.car=sedan'],
 ])('shows the tree of rank 0 at %i ms', (time, tree) => {
-  expect(rowsAt(time, 0).map(told).join('  ')).toBe(tree);
+  expect(rowsAt(time, 0).map(formatRow).join('  ')).toBe(tree);
 });
 
 it('shares unchanged objects, and creates new ones above a change', () => {
@@ -74,18 +74,18 @@ it('links each value to its commit, except for initial values', () => {
 
 it('shows no later commits on a lagging follower', () => {
   const state = (rank: number) => rowsAt(42, rank).find(({ key }) => key === 'job.state')!;
-  expect([state(0), state(1)].map(told)).toEqual(['job.state=new*', 'job.state=running']);
+  expect([state(0), state(1)].map(formatRow)).toEqual(['job.state=new*', 'job.state=running']);
   const { data } = run.trace.event(state(1).written!);
   expect(data).toMatchObject({ key: 'job.state', version: 1 });
 });
 
 function rowsAt(time: number, rank: number): readonly KvsTreeRow[] {
-  const { keepers, last } = turnAt(run, run.by(time), 'kvs');
-  return treeOf(run.trace, keepers[rank]!, last);
+  const { keepers, last } = computeStoreStep(run, run.by(time), 'kvs');
+  return computeTree(run.trace, keepers[rank]!, last);
 }
 
-function told({ key, value, became }: KvsTreeRow): string {
-  const sign = became === 'same' ? '' : '*';
+function formatRow({ key, value, became }: KvsTreeRow): string {
+  const mark = became === 'same' ? '' : '*';
   if (became === 'removed') return `${key} removed*`;
-  return value === null ? `${key}${sign}` : `${key}=${value.join('+')}${sign}`;
+  return value === null ? `${key}${mark}` : `${key}=${value.join('+')}${mark}`;
 }

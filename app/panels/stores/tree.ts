@@ -10,11 +10,11 @@
 import type { Json } from '../../../sim-core/base/json.ts';
 import { compareNames } from '../../../sim-core/base/names.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { fieldsOf, type DataFields } from '../../words/words.ts';
-import { shortHash } from '../../../sim-core/trace/plain-words.ts';
+import { getFields, type DataFields } from '../../words/format-data.ts';
+import { shortHash } from '../../../sim-core/trace/display-message.ts';
 import { commitsUpTo, type CommitFact } from '../../survey/store-facts.ts';
-import { PRIMARY, rootOf } from './ranks.ts';
-import { fieldsIn, type Keeper } from './turn.ts';
+import { PRIMARY, readRoot } from './ranks.ts';
+import { readPartFields, type StoreNode } from './store-step.ts';
 
 export interface KvsTreeRow {
   /** The full key, such as `lwj.next-id`, or `.` for the root. */
@@ -35,57 +35,68 @@ export interface KvsTreeRow {
 }
 
 /** More rows would not be readable. */
-const MOST_ROWS = 200;
+const MAX_ROWS = 200;
 
 /** Returns no rows if the rank has no root. */
-export function treeOf(trace: Trace, { now, part }: Keeper, until: number): readonly KvsTreeRow[] {
-  const { rootref, rootseq } = rootOf(now, part);
+export function computeTree(
+  trace: Trace,
+  { now, part }: StoreNode,
+  until: number,
+): readonly KvsTreeRow[] {
+  const { rootref, rootseq } = readRoot(now, part);
   if (typeof rootref !== 'string') return [];
   const commits = commitsUpTo(trace, until)
     .filter(({ store, version }) => store === PRIMARY && version <= Number(rootseq))
     .map((commit) => ({ ...commit, isLast: commit.version === rootseq }));
-  const cache = fieldsOf(fieldsIn(now, part)['cache'] ?? null);
-  const root: Place = { key: '.', name: '.', level: 0 };
-  return rowsOf(root, { type: 'dirref', data: [rootref] }, { cache, commits }).slice(0, MOST_ROWS);
+  const cache = getFields(readPartFields(now, part)['cache'] ?? null);
+  const root: TreePosition = { key: '.', name: '.', level: 0 };
+  return buildRows(root, { type: 'dirref', data: [rootref] }, { cache, commits }).slice(
+    0,
+    MAX_ROWS,
+  );
 }
 
-interface Known {
+interface TreeSource {
   /** Objects by hash. */
   readonly cache: DataFields;
   /** Commits up to this version, in order. */
   readonly commits: readonly (CommitFact & { readonly isLast: boolean })[];
 }
 
-type Place = Pick<KvsTreeRow, 'key' | 'name' | 'level'>;
+type TreePosition = Pick<KvsTreeRow, 'key' | 'name' | 'level'>;
 
 /** Returns the rows of a directory entry and its descendants. */
-function rowsOf(place: Place, entry: Json, known: Known): readonly KvsTreeRow[] {
-  const { type, data } = fieldsOf(entry);
+function buildRows(place: TreePosition, entry: Json, source: TreeSource): readonly KvsTreeRow[] {
+  const { type, data } = getFields(entry);
   const refs = Array.isArray(data) ? data.map(String) : [];
-  const objects = refs.map((ref) => fieldsOf(known.cache[ref] ?? null));
+  const objects = refs.map((ref) => getFields(source.cache[ref] ?? null));
   const row = {
     ...place,
     ref: refs.length === 1 ? shortHash(refs[0] ?? '') : '',
     isHere: objects.every((object) => object['type'] !== undefined),
   };
-  if (type === 'val') return [{ ...row, value: [String(data)], ...writtenBy(place, known) }];
+  if (type === 'val') return [{ ...row, value: [String(data)], ...findWrite(place, source) }];
   if (type === 'valref') {
     const value = objects.map((object) => String(object['data'] ?? '…'));
-    return [{ ...row, value, ...writtenBy(place, known) }];
+    return [{ ...row, value, ...findWrite(place, source) }];
   }
-  const isNew = known.commits.some(
+  const isNew = source.commits.some(
     ({ isLast, key }) => isLast && (isWithin(key, place.key) || isWithin(place.key, key)),
   );
   const became = isNew ? 'changed' : 'same';
   const directory: KvsTreeRow = { ...row, value: null, written: null, became };
-  const entries = fieldsOf(type === 'dir' ? (data ?? null) : (objects[0]?.['data'] ?? null));
-  return [directory, ...below(place, entries, known)];
+  const entries = getFields(type === 'dir' ? (data ?? null) : (objects[0]?.['data'] ?? null));
+  return [directory, ...buildChildRows(place, entries, source)];
 }
 
 /** Returns a directory's children by name, including those that this version removed. */
-function below(parent: Place, entries: DataFields, known: Known): readonly KvsTreeRow[] {
+function buildChildRows(
+  parent: TreePosition,
+  entries: DataFields,
+  source: TreeSource,
+): readonly KvsTreeRow[] {
   const level = parent.level + 1;
-  const gone = known.commits
+  const gone = source.commits
     .filter(({ isLast, value, key }) => isLast && value === null && isWithin(key, parent.key))
     .map(({ key }) => nameBelow(parent.key, key))
     .filter((name) => !name.includes('.') && !Object.hasOwn(entries, name));
@@ -93,14 +104,17 @@ function below(parent: Place, entries: DataFields, known: Known): readonly KvsTr
   return names.flatMap((name): readonly KvsTreeRow[] => {
     const place = { key: parent.key === '.' ? name : `${parent.key}.${name}`, name, level };
     const entry = entries[name];
-    if (entry !== undefined) return rowsOf(place, entry, known);
-    const { written } = writtenBy(place, known);
+    if (entry !== undefined) return buildRows(place, entry, source);
+    const { written } = findWrite(place, source);
     return [{ ...place, ref: '', value: [], isHere: true, became: 'removed', written }];
   });
 }
 
 /** Finds the last commit to the key or to a parent directory, which replaces all its contents. */
-function writtenBy({ key }: Place, { commits }: Known): Pick<KvsTreeRow, 'became' | 'written'> {
+function findWrite(
+  { key }: TreePosition,
+  { commits }: TreeSource,
+): Pick<KvsTreeRow, 'became' | 'written'> {
   const last = commits.findLast((commit) => isWithin(key, commit.key));
   return { became: last?.isLast ? 'changed' : 'same', written: last?.event ?? null };
 }

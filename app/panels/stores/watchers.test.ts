@@ -7,9 +7,9 @@ import { crash } from '../../../sim-core/network/faults.ts';
 import { kvs } from '../../../sim-core/protocols/kvs/index.ts';
 import type { Op } from '../../../sim-core/protocols/kvs/transaction.ts';
 import type { Fact } from '../../../sim-core/trace/event.ts';
-import { recorded, type WrittenEvent } from '../../timeline/testing/recorded.ts';
+import { buildTrace, type EventSpec } from '../../timeline/testing/build-trace.ts';
 import { kvsRun, type TimedCalls } from './testing/instance.ts';
-import { watchersAt, type WatcherRow } from './watchers.ts';
+import { computeWatchers, type WatcherRow } from './watchers.ts';
 
 describe('in a real run', () => {
   const write = (value: string) => kvs.commit([kvs.put('job', value)]);
@@ -17,11 +17,11 @@ describe('in a real run', () => {
   it('a watch starts with the current value, and ends if the key is missing', () => {
     const A = { 10: write('a'), 20: write('b'), 30: write('c') };
     const B = { 5: watch('early'), 25: watch('late') };
-    expect(toldBy({ A, B }, 28)).toEqual([
+    expect(listRows({ A, B }, 28)).toEqual([
       'B.1 over: ENOENT · 1 a over, 2 b over',
       'B.2 · 1 a before, 2 b told',
     ]);
-    expect(toldBy({ A, B })).toEqual([
+    expect(listRows({ A, B })).toEqual([
       'B.1 over: ENOENT · 1 a over, 2 b over, 3 c over',
       'B.2 · 1 a before, 2 b told, 3 c told',
     ]);
@@ -30,7 +30,7 @@ describe('in a real run', () => {
   it('a WATCH_UNIQ watcher is not notified of an unchanged value', () => {
     const A = { 10: write('a'), 20: write('a'), 30: write('b') };
     const B = { 15: watch('job', 'WATCH_UNIQ') };
-    expect(toldBy({ A, B })).toEqual(['B.1 · 1 a told, 2 a same, 3 b told']);
+    expect(listRows({ A, B })).toEqual(['B.1 · 1 a told, 2 a same, 3 b told']);
   });
 
   it('only a WATCH_FULL watcher sees a replaced parent directory', () => {
@@ -44,43 +44,46 @@ describe('in a real run', () => {
       20: kvs.commit([full]),
     };
     const B = { 15: kvs.watch('x', 'dir.x', []), 16: kvs.watch('all', 'dir.x', ['WATCH_FULL']) };
-    expect(toldBy({ A, B })).toEqual(['B.1 · 1 1 told, 2 2 not named', 'B.2 · 1 1 told, 2 2 told']);
+    expect(listRows({ A, B })).toEqual([
+      'B.1 · 1 1 told, 2 2 not named',
+      'B.2 · 1 1 told, 2 2 told',
+    ]);
   });
 
   it('only the last write of a version is visible, but all appends are', () => {
     const A = { 10: write('a'), 20: write('b') };
     const C = { 20: write('c') };
     const B = { 15: watch('job') };
-    expect(toldBy({ A, B, C })).toEqual(['B.1 · 1 a told, 2 b merged, 2 c told']);
+    expect(listRows({ A, B, C })).toEqual(['B.1 · 1 a told, 2 b merged, 2 c told']);
     const append = (piece: string) => kvs.commit([kvs.append('job', piece)]);
     const appends = { A: { 10: append('a'), 20: append('b') }, C: { 20: append('c') } };
     const pieces = { 15: watch('job', 'WATCH_APPEND') };
-    expect(toldBy({ ...appends, B: pieces })).toEqual(['B.1 · 1 a told, 2 ab told, 2 abc told']);
+    expect(listRows({ ...appends, B: pieces })).toEqual(['B.1 · 1 a told, 2 ab told, 2 abc told']);
   });
 
   it('a watch that starts after the last change is notified of that change', () => {
     const other = kvs.commit([kvs.put('other', 'x')]);
     const A = { 10: write('a'), 20: other, 30: write('b') };
-    expect(toldBy({ A, B: { 25: watch('job') } })).toEqual(['B.1 · 1 a told, 3 b told']);
+    expect(listRows({ A, B: { 25: watch('job') } })).toEqual(['B.1 · 1 a told, 3 b told']);
     const append = (piece: string) => kvs.commit([kvs.append('job', piece)]);
     const appends = { 10: append('a'), 15: append('b'), 20: other, 30: append('c') };
     const pieces = { 25: watch('job', 'WATCH_APPEND') };
-    expect(toldBy({ A: appends, B: pieces })).toEqual(['B.1 · 1 a told, 2 ab told, 4 abc told']);
+    expect(listRows({ A: appends, B: pieces })).toEqual(['B.1 · 1 a told, 2 ab told, 4 abc told']);
   });
 
   it('a watch ends when its rank crashes', () => {
     const clients = { A: [0, { 10: write('a') }], B: [0, { 15: watch('job') }] } as const;
     const script = [at(ms(20), crash('rank0'))];
     const run = kvsRun({ size: 1, clients, script });
-    expect(watchersAt(run.trace, run.by(19)).map(told)).toEqual(['B.1 · 1 a told']);
-    expect(watchersAt(run.trace, run.by()).map(told)).toEqual(['B.1 over · 1 a told']);
+    expect(computeWatchers(run.trace, run.by(19)).map(formatRow)).toEqual(['B.1 · 1 a told']);
+    expect(computeWatchers(run.trace, run.by()).map(formatRow)).toEqual(['B.1 over · 1 a told']);
   });
 
   it('a watcher is behind until it is notified', () => {
     const A = { 10: write('a'), 20: write('b') };
     const run = kvsRun({ size: 2, clients: { A: [0, A], B: [1, { 15: watch('job') }] } });
     const committed = run.trace.lastBefore(ms(21));
-    expect(watchersAt(run.trace, committed).map(told)).toEqual([
+    expect(computeWatchers(run.trace, committed).map(formatRow)).toEqual([
       'B.1, 1 behind · 1 a told, 2 b not yet',
     ]);
   });
@@ -89,10 +92,13 @@ describe('in a real run', () => {
     return kvs.watch(future, 'job', flags);
   }
 
-  function toldBy(clients: Readonly<Record<string, TimedCalls>>, time?: number): readonly string[] {
+  function listRows(
+    clients: Readonly<Record<string, TimedCalls>>,
+    time?: number,
+  ): readonly string[] {
     const onRank0 = Object.entries(clients).map(([name, calls]) => [name, [0, calls]] as const);
     const run = kvsRun({ size: 1, clients: Object.fromEntries(onRank0) });
-    return watchersAt(run.trace, run.by(time)).map(told);
+    return computeWatchers(run.trace, run.by(time)).map(formatRow);
   }
 });
 
@@ -106,12 +112,12 @@ describe('a watch that violates a guarantee', () => {
     ['unique', [1, 2, 2], '1 a told, 2 b told twice, 3 c not yet, 4 d not yet', ['unique']],
     ['ordered', [1, 3, 2], '1 a told, 2 b told late, 3 c told, 4 d not yet', ['ordered']],
   ])('%s', (_, versions, marks, broken) => {
-    const trace = recorded(['S'], [...STORE, OPENED, ...tells(versions)]);
-    const [row] = watchersAt(trace, trace.length - 1);
-    expect(row && told(row).split(' · ').slice(1)).toEqual([marks, ...broken]);
+    const trace = buildTrace(['S'], [...STORE, OPENED, ...notifications(versions)]);
+    const [row] = computeWatchers(trace, trace.length - 1);
+    expect(row && formatRow(row).split(' · ').slice(1)).toEqual([marks, ...broken]);
   });
 
-  const OPENED: WrittenEvent = {
+  const OPENED: EventSpec = {
     ms: 1,
     kind: 'open',
     node: 'S',
@@ -120,23 +126,30 @@ describe('a watch that violates a guarantee', () => {
     data: { key: 'job', flags: ['WATCH'], msg: { route: ['B'], matchtag: 1 } },
   };
 
-  function tells([first = 0, ...others]: readonly number[]): readonly WrittenEvent[] {
+  function notifications([first = 0, ...others]: readonly number[]): readonly EventSpec[] {
     const watches = { watcher: 'B.1', store: 'primary', keys: { key: 'job' }, after: first };
     return [
-      stating({ fact: 'watches', ...watches }),
+      factEvent({ fact: 'watches', ...watches }),
       ...[first, ...others].map((version, place) => {
         const value = 'abcd'[version - 1] ?? '';
         const response = place + 1;
-        return stating({ fact: 'observed', watcher: 'B.1', key: 'job', version, value, response });
+        return factEvent({
+          fact: 'observed',
+          watcher: 'B.1',
+          key: 'job',
+          version,
+          value,
+          response,
+        });
       }),
     ];
   }
 
-  function commit(version: number, value: string): WrittenEvent {
-    return stating({ fact: 'committed', store: 'primary', key: 'job', version, value });
+  function commit(version: number, value: string): EventSpec {
+    return factEvent({ fact: 'committed', store: 'primary', key: 'job', version, value });
   }
 
-  function stating({ fact: type, ...data }: Fact): WrittenEvent {
+  function factEvent({ fact: type, ...data }: Fact): EventSpec {
     return { ms: 1, kind: 'fact', node: 'S', part: 'watcher#1', type, data: data as Json };
   }
 });
@@ -144,7 +157,7 @@ describe('a watch that violates a guarantee', () => {
 /**
  * Formats a row as "B.1, 1 behind · 1 a told, 2 b not yet", followed by any violated guarantees.
  */
-function told({ name, behind, isOver, error, marks, broken }: WatcherRow): string {
+function formatRow({ name, behind, isOver, error, marks, broken }: WatcherRow): string {
   const end = isOver ? ` over${error && `: ${error}`}` : '';
   const versions = marks.map(
     ({ version, value, outcome }) => `${version} ${String(value)} ${outcome}`,

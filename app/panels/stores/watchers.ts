@@ -9,25 +9,25 @@
  * guarantee is violated.
  */
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
-import type { WatchBreach } from '../../../sim-core/checkers/watches/breach.ts';
+import type { WatchViolation } from '../../../sim-core/checkers/watches/violation.ts';
 import type { StoreChange } from '../../../sim-core/checkers/watches/changes.ts';
-import { judgeWatches } from '../../../sim-core/checkers/watches/judge.ts';
+import { checkWatches } from '../../../sim-core/checkers/watches/check.ts';
 import {
-  gatherWatches,
+  createWatchRecorder,
   type ObservedEvent,
   type Watch,
 } from '../../../sim-core/checkers/watches/record.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { fieldsOf } from '../../words/words.ts';
+import { getFields } from '../../words/format-data.ts';
 import { commitsUpTo, storeFacts, type CommitFact } from '../../survey/store-facts.ts';
-import { openingsOf, type Opening } from './openings.ts';
+import { findWatchLifetimes, type WatchLifetime } from './watch-lifetimes.ts';
 
-export interface WatcherRow extends Opening {
+export interface WatcherRow extends WatchLifetime {
   readonly marks: readonly WatchedCommit[];
   /** Number of changes that the watcher has not been notified of yet. */
   readonly behind: number;
   readonly isOver: boolean;
-  readonly broken: readonly WatchBreach[];
+  readonly broken: readonly WatchViolation[];
 }
 
 /** A commit that changed the watched key. */
@@ -55,77 +55,81 @@ export type WatchOutcome =
   | 'over';
 
 /** Returns the watchers that are open or already closed at an event. */
-export function watchersAt(trace: Trace, event: number): readonly WatcherRow[] {
-  const { record, see } = gatherWatches();
+export function computeWatchers(trace: Trace, event: number): readonly WatcherRow[] {
+  const { record, see } = createWatchRecorder();
   for (const fact of storeFacts(trace)) if (fact.index <= event) see(fact);
   const written = commitsUpTo(trace, event);
-  return openingsOf(trace).flatMap((opening): WatcherRow[] => {
-    if (opening.opened > event) return [];
-    const watch = record.watches.find(({ opened }) => opened?.event === opening.begun);
-    const commits = commitsTo(opening, written);
-    return [rowOf(opening, { event, commits, watch: watch ?? null })];
+  return findWatchLifetimes(trace).flatMap((lifetime): WatcherRow[] => {
+    if (lifetime.opened > event) return [];
+    const watch = record.watches.find(({ opened }) => opened?.event === lifetime.begun);
+    const commits = findCommits(lifetime, written);
+    return [buildRow(lifetime, { event, commits, watch: watch ?? null })];
   });
 }
 
 /** A commit's effect on one key. */
-interface Touch extends StoreChange {
+interface KeyCommit extends StoreChange {
   /** True if the commit named the key itself, not a parent directory. */
   readonly isNamed: boolean;
 }
 
-interface Seen {
+interface WatchInput {
   /** The event at the playhead. */
   readonly event: number;
-  readonly commits: readonly Touch[];
+  readonly commits: readonly KeyCommit[];
   /** Null until the first notification. */
   readonly watch: Watch | null;
 }
 
-function rowOf(opening: Opening, { event, commits, watch }: Seen): WatcherRow {
-  const isOver = opening.ended >= 0 && opening.ended <= event;
+function buildRow(lifetime: WatchLifetime, { event, commits, watch }: WatchInput): WatcherRow {
+  const isOver = lifetime.ended >= 0 && lifetime.ended <= event;
   const told = (watch?.received ?? []).filter((one) => one.kind === 'observed');
-  const story = { opening, isOver, told, commits, start: told[0]?.version ?? null };
+  const history = { opening: lifetime, isOver, told, commits, start: told[0]?.version ?? null };
   const marks = commits.map((commit, place): WatchedCommit => {
     const { version } = commit;
-    const tellings = tellingsOf(story, commit);
+    const notifications = findNotifications(history, commit);
     return {
       version,
       value: commit.value,
-      outcome: becameOf(story, place, tellings),
-      event: tellings[0]?.event ?? commit.event,
+      outcome: classifyCommit(history, place, notifications),
+      event: notifications[0]?.event ?? commit.event,
     };
   });
   const owed = commits.filter((_, place) => !NOT_OWED.has(marks[place]?.outcome ?? 'told'));
   return {
-    ...opening,
+    ...lifetime,
     marks,
     behind: marks.filter(({ outcome }) => outcome === 'not yet').length,
     isOver,
-    broken: watch ? breachesOf(watch, owed) : [],
+    broken: watch ? findBreaches(watch, owed) : [],
   };
 }
 
 const NOT_OWED: ReadonlySet<WatchOutcome> = new Set<WatchOutcome>(['same', 'not named']);
 
 /** A watcher with its commits and notifications. */
-interface Story {
-  readonly opening: Opening;
+interface WatchHistory {
+  readonly opening: WatchLifetime;
   readonly isOver: boolean;
-  readonly commits: readonly Touch[];
+  readonly commits: readonly KeyCommit[];
   readonly told: readonly ObservedEvent[];
   /** The version of the first response, or null if there is none yet. */
   readonly start: number | null;
 }
 
-function becameOf(story: Story, place: number, tellings: readonly ObservedEvent[]): WatchOutcome {
-  const { opening, isOver, commits, told, start } = story;
+function classifyCommit(
+  history: WatchHistory,
+  place: number,
+  notifications: readonly ObservedEvent[],
+): WatchOutcome {
+  const { opening, isOver, commits, told, start } = history;
   const commit = commits[place];
   if (!commit) return 'not yet';
   const { version, isNamed } = commit;
   const has = (flag: string) => opening.flags.includes(flag);
   if (isOverwritten(commit, commits[place + 1])) return 'merged';
-  const [first, again] = tellings;
-  if (first && again && !isInPieces(story)) return 'told twice';
+  const [first, again] = notifications;
+  if (first && again && !isInPieces(history)) return 'told twice';
   if (first) return told.some((one) => isOvertaking(one, first)) ? 'told late' : 'told';
   if (start === null ? commit.event < opening.opened : version < start) return 'before';
   if (!isNamed && !has('WATCH_FULL')) return 'not named';
@@ -137,7 +141,7 @@ function becameOf(story: Story, place: number, tellings: readonly ObservedEvent[
 }
 
 /** An append in the same version does not count as an overwrite. */
-function isOverwritten({ version, value }: Touch, next: Touch | undefined): boolean {
+function isOverwritten({ version, value }: KeyCommit, next: KeyCommit | undefined): boolean {
   return next?.version === version && !String(next.value).startsWith(String(value));
 }
 
@@ -146,16 +150,19 @@ function isOvertaking(one: ObservedEvent, late: ObservedEvent): boolean {
 }
 
 /** The first response carries the current value, so it also reports the last change before it. */
-function tellingsOf(story: Story, { version }: Touch): readonly ObservedEvent[] {
-  const { told, commits, start } = story;
+function findNotifications(
+  history: WatchHistory,
+  { version }: KeyCommit,
+): readonly ObservedEvent[] {
+  const { told, commits, start } = history;
   const isBefore = start !== null && version <= start;
   const isThere = isBefore && !commits.some((one) => version < one.version && one.version <= start);
   // For an appended value, the first response includes all earlier pieces.
-  const isTold = isThere || (isBefore && isInPieces(story));
-  return told.filter((one) => one.version === (isTold ? start : version));
+  const isNotified = isThere || (isBefore && isInPieces(history));
+  return told.filter((one) => one.version === (isNotified ? start : version));
 }
 
-function isInPieces({ opening: { flags } }: Story): boolean {
+function isInPieces({ opening: { flags } }: WatchHistory): boolean {
   return flags.includes('WATCH_APPEND') || flags.includes('STREAM');
 }
 
@@ -163,36 +170,36 @@ function isInPieces({ opening: { flags } }: Story): boolean {
  * Checks only that every change was delivered, once and in order. Values are not compared with
  * commits, because the first response is not a change and appended pieces arrive separately.
  */
-function breachesOf(watch: Watch, owed: readonly StoreChange[]): readonly WatchBreach[] {
+function findBreaches(watch: Watch, owed: readonly StoreChange[]): readonly WatchViolation[] {
   const store = watch.opened?.store ?? '';
   const record = { stores: new Map([[store, owed]]), watches: [watch] };
-  const isTold = (version: number) =>
+  const isNotified = (version: number) =>
     watch.received.some((one) => one.kind === 'observed' && one.version === version);
-  return judgeWatches(record, ['ordered', 'unique', 'reliable']).filter(
+  return checkWatches(record, ['ordered', 'unique', 'reliable']).filter(
     ({ guarantee, version }) =>
-      (guarantee !== 'reliable' || !isTold(version)) &&
+      (guarantee !== 'reliable' || !isNotified(version)) &&
       (guarantee !== 'unique' || watch.opened?.pieces === undefined),
   );
 }
 
 /** Returns the commits to the key or to a parent directory, each with the key's resulting value. */
-function commitsTo({ key }: Opening, written: readonly CommitFact[]): readonly Touch[] {
+function findCommits({ key }: WatchLifetime, written: readonly CommitFact[]): readonly KeyCommit[] {
   return written
     .filter((commit) => `${key}.`.startsWith(`${commit.key}.`))
-    .map((commit): Touch => {
+    .map((commit): KeyCommit => {
       const { version, event } = commit;
       const isNamed = commit.key === key;
       const path = key.slice(commit.key.length).split('.').slice(1);
-      const value = isNamed ? commit.value : valueIn(commit.value, path);
+      const value = isNamed ? commit.value : readValue(commit.value, path);
       return { key, version, value, event, isNamed };
     });
 }
 
 /** Returns a key's value after a parent directory was replaced. */
-function valueIn(replaced: Json, path: readonly string[]): Json {
+function readValue(replaced: Json, path: readonly string[]): Json {
   const entry = path.reduce<Json>((directory, name) => {
-    return fieldsOf(fieldsOf(directory)['data'] ?? null)[name] ?? null;
+    return getFields(getFields(directory)['data'] ?? null)[name] ?? null;
   }, replaced);
-  const { type, data = null } = fieldsOf(entry);
+  const { type, data = null } = getFields(entry);
   return type === 'val' ? data : entry;
 }

@@ -1,6 +1,6 @@
 /** Measurements of a run, next to those of the compared run. */
 import { useStore } from 'zustand';
-import { measuredWords } from '../../../sim-core/checkers/measure.ts';
+import { formatMeasurement } from '../../../sim-core/checkers/measure.ts';
 import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 import styles from './story.module.css';
@@ -20,11 +20,11 @@ export function Measures({ run: { measured, variant } }: { readonly run: OpenRun
         </thead>
       )}
       <tbody>
-        {measured.map((one, place) => (
+        {measured.map((one, index) => (
           <tr key={one.name}>
             <th scope="row">{one.title}</th>
-            <td>{measuredWords(one)}</td>
-            {against && <td>{measuredWords(against.measured[place] ?? one)}</td>}
+            <td>{formatMeasurement(one)}</td>
+            {against && <td>{formatMeasurement(against.measured[index] ?? one)}</td>}
           </tr>
         ))}
       </tbody>

@@ -1,42 +1,42 @@
 /** End of the story: another seed, the advice, the safe variant and the challenge. */
 import { useState } from 'react';
 import type { OpenRun } from '../../run/open-run.ts';
-import { stepOf } from '../../session/next-lesson.ts';
-import { findStrike } from '../../session/seeds.ts';
-import { seeVariant } from '../../session/visit.ts';
-import { Nevers } from '../verdicts/Nevers.tsx';
+import { findLessonPosition } from '../../session/next-lesson.ts';
+import { findNextOccurrence } from '../../session/seeds.ts';
+import { openVariant } from '../../session/visit.ts';
+import { SafetyClaims } from '../verdicts/SafetyClaims.tsx';
 import { Prose } from './Prose.tsx';
-import { scrollToStart } from './step-in-sight.ts';
-import { hasStruck, sparedVariant } from '../../run/struck.ts';
+import { scrollToStart } from './scroll-to-step.ts';
+import { hasRaceOccurred, findSafeVariant } from '../../run/race.ts';
 import styles from './story.module.css';
 import controls from '../../style/controls.module.css';
 
 export function Next({ run }: { readonly run: OpenRun }) {
   const { lesson } = run;
-  const spared = sparedVariant(run);
-  const mended = mendedClaims(run);
-  const { next } = stepOf(lesson.id);
+  const safeVariant = findSafeVariant(run);
+  const fixed = findFixedClaims(run);
+  const { next } = findLessonPosition(lesson.id);
   return (
     <>
-      {!hasStruck(run) && <AnotherSeed key={run.fingerprint} />}
-      {mended.length > 0 && <Nevers run={run} claims={mended} />}
+      {!hasRaceOccurred(run) && <AnotherSeed key={run.fingerprint} />}
+      {fixed.length > 0 && <SafetyClaims run={run} claims={fixed} />}
       <h3 className={controls['heading']}>
         {lesson.isOurAdvice ? 'Advice' : 'Advice from the source'}
       </h3>
       <p>
         <Prose text={lesson.advice} />
       </p>
-      {spared && (
+      {safeVariant && (
         <button
           type="button"
           className={controls['button']}
           data-leaves-story
           onClick={({ currentTarget }) => {
-            void seeVariant(spared.id);
+            void openVariant(safeVariant.id);
             scrollToStart(currentTarget);
           }}
         >
-          See “{spared.title}” with the same seed
+          See “{safeVariant.title}” with the same seed
         </button>
       )}
       {lesson.challenge !== '' && (
@@ -58,7 +58,7 @@ export function Next({ run }: { readonly run: OpenRun }) {
 }
 
 /** Returns the claims that hold in this variant but not in all others. */
-function mendedClaims({ lesson, variant }: OpenRun): readonly string[] {
+function findFixedClaims({ lesson, variant }: OpenRun): readonly string[] {
   const fails = (claim: string) =>
     lesson.variants.some(({ expect }) => (expect[claim]?.is ?? 'holds') !== 'holds');
   const held = Object.keys(variant.expect).filter((claim) => variant.expect[claim]?.is === 'holds');
@@ -67,17 +67,17 @@ function mendedClaims({ lesson, variant }: OpenRun): readonly string[] {
 
 /** Tries the following seeds until the race occurs, then opens that run. */
 function AnotherSeed() {
-  const [said, setSaid] = useState('');
-  const look = async () => {
-    setSaid('Searching …');
-    setSaid(await findStrike());
+  const [status, setStatus] = useState('');
+  const search = async () => {
+    setStatus('Searching …');
+    setStatus(await findNextOccurrence());
   };
   return (
     <p className={styles['another']}>
-      <button type="button" className={controls['button']} onClick={() => void look()}>
+      <button type="button" className={controls['button']} onClick={() => void search()}>
         Find a seed that shows it
       </button>
-      <span role="status">{said}</span>
+      <span role="status">{status}</span>
     </p>
   );
 }

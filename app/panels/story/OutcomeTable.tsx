@@ -6,10 +6,10 @@ import { useId } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson, OutcomeTable as Table } from '../../../sim-core/run/lesson.ts';
 import type { OpenRun } from '../../run/open-run.ts';
-import { seeVariant } from '../../session/visit.ts';
+import { openVariant } from '../../session/visit.ts';
 import controls from '../../style/controls.module.css';
-import { verdictWords } from '../../words/claim-words.ts';
-import { countAll, counts, rowsOf, SEEDS, stopCounting, type Cell } from './outcome-counts.ts';
+import { describeVerdict } from '../../words/claim-words.ts';
+import { countAll, counts, getRows, SEEDS, stopCounting, type Cell } from './outcome-counts.ts';
 import styles from './outcome-table.module.css';
 import { Prose } from './Prose.tsx';
 
@@ -22,14 +22,14 @@ export function OutcomeTable({ run, table }: OutcomeTableProps) {
   const id = useId();
   const counted = useStore(counts);
   const { variants } = run.lesson;
-  const rows = rowsOf(run, table, counted);
+  const rows = getRows(run, table, counted);
   return (
     <section className={styles['outcomes']} aria-labelledby={id}>
       <h3 id={id} className={controls['heading']}>
         {table.title}
       </h3>
       <p>
-        <Prose text={`${whatHappened(run, table)} (out of ${SEEDS} runs):`} />
+        <Prose text={`${describeViolation(run, table)} (out of ${SEEDS} runs):`} />
       </p>
       <table aria-labelledby={id}>
         <thead>
@@ -54,7 +54,7 @@ export function OutcomeTable({ run, table }: OutcomeTableProps) {
                   <Count
                     cell={cell}
                     isRunning={counted.isRunning}
-                    isOpen={isOf(run, table, cell)}
+                    isOpen={isRunOfCell(run, table, cell)}
                     headerIds={`${id}-${row} ${id}-${cell.variant}`}
                   />
                 </td>
@@ -112,7 +112,7 @@ function Count({ cell, isRunning, isOpen, headerIds }: CountProps) {
       </span>
     );
   }
-  const share = Math.round((100 * violated) / runs);
+  const rate = Math.round((100 * violated) / runs);
   return (
     <button
       type="button"
@@ -120,10 +120,10 @@ function Count({ cell, isRunning, isOpen, headerIds }: CountProps) {
       aria-current={isOpen || undefined}
       aria-describedby={headerIds}
       data-leaves-story
-      onClick={() => void seeVariant(variant, { parameters, seed: first ?? 1 })}
+      onClick={() => void openVariant(variant, { parameters, seed: first ?? 1 })}
     >
-      <strong>{`${share}%`}</strong>
-      <i data-counted style={{ width: `${share}%` }} />
+      <strong>{`${rate}%`}</strong>
+      <i data-counted style={{ width: `${rate}%` }} />
       <small>
         <span className={controls['hidden']}>, </span>
         <span>{`${violated} of ${runs}`}</span>
@@ -133,17 +133,17 @@ function Count({ cell, isRunning, isOpen, headerIds }: CountProps) {
   );
 }
 
-function isOf({ spec, lesson }: OpenRun, { parameter }: Table, cell: Cell): boolean {
-  const usual = lesson.parameters.find(({ name }) => name === parameter)?.usual;
-  const [open, own] = [spec, cell].map(({ parameters }) => parameters[parameter] ?? usual);
+function isRunOfCell({ spec, lesson }: OpenRun, { parameter }: Table, cell: Cell): boolean {
+  const fallback = lesson.parameters.find(({ name }) => name === parameter)?.usual;
+  const [open, own] = [spec, cell].map(({ parameters }) => parameters[parameter] ?? fallback);
   return spec.variant === cell.variant && open === own;
 }
 
 /** Returns the family's description of the violation: "A seat was sold twice". */
-function whatHappened({ lesson, trace }: OpenRun, { claim }: Table): string {
+function describeViolation({ lesson, trace }: OpenRun, { claim }: Table): string {
   const { guide } = trace.data;
-  const words = wordsOf(lesson, claim);
-  return verdictWords({
+  const words = findClaim(lesson, claim);
+  return describeVerdict({
     ...words,
     claim,
     outcome: 'violated',
@@ -153,7 +153,7 @@ function whatHappened({ lesson, trace }: OpenRun, { claim }: Table): string {
   });
 }
 
-function wordsOf({ claims }: Lesson, claim: string) {
+function findClaim({ claims }: Lesson, claim: string) {
   const found = claims.find(({ name }) => name === claim);
   return { kind: found?.kind ?? 'never', sentence: found?.sentence ?? '' } as const;
 }

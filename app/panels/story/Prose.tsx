@@ -4,7 +4,7 @@
  */
 import { useId, type ReactNode } from 'react';
 import type { Names } from '../../../sim-core/trace/guide.ts';
-import { cutAt } from '../../words/terms.ts';
+import { splitAtTerm } from '../../words/terms.ts';
 import styles from './story.module.css';
 
 interface ProseProps {
@@ -14,28 +14,28 @@ interface ProseProps {
 }
 
 export function Prose({ text, terms = {} }: ProseProps) {
-  const left = new Map(Object.entries(terms));
-  const explained = (words: string): ReactNode => {
-    for (const [name, about] of left) {
-      const [before, found, after] = cutAt(words, name) ?? [];
+  const remaining = new Map(Object.entries(terms));
+  const explainTerms = (words: string): ReactNode => {
+    for (const [name, about] of remaining) {
+      const [before, found, after] = splitAtTerm(words, name) ?? [];
       if (found === undefined) continue;
-      left.delete(name);
+      remaining.delete(name);
       return (
         <>
-          {explained(before ?? '')}
+          {explainTerms(before ?? '')}
           <Term about={about}>{found}</Term>
-          {explained(after ?? '')}
+          {explainTerms(after ?? '')}
         </>
       );
     }
     return words;
   };
   // Index keys are safe, because a lesson's text never changes.
-  return text.split(/(`[^`]+`|\*\*[^*]+\*\*|\*[^*]+\*)/).map((piece, place) => {
-    if (piece.startsWith('`')) return <code key={place}>{explained(piece.slice(1, -1))}</code>;
-    if (piece.startsWith('**')) return <strong key={place}>{piece.slice(2, -2)}</strong>;
-    if (piece.startsWith('*')) return <em key={place}>{piece.slice(1, -1)}</em>;
-    return <span key={place}>{explained(piece)}</span>;
+  return text.split(/(`[^`]+`|\*\*[^*]+\*\*|\*[^*]+\*)/).map((piece, index) => {
+    if (piece.startsWith('`')) return <code key={index}>{explainTerms(piece.slice(1, -1))}</code>;
+    if (piece.startsWith('**')) return <strong key={index}>{piece.slice(2, -2)}</strong>;
+    if (piece.startsWith('*')) return <em key={index}>{piece.slice(1, -1)}</em>;
+    return <span key={index}>{explainTerms(piece)}</span>;
   });
 }
 

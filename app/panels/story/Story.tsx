@@ -1,36 +1,47 @@
 /** Story panel: the question, the lesson, its beats in this run, and what to try next. */
 import { useStore } from 'zustand';
-import { fetched } from '../../controls/fetched.tsx';
-import { Moment } from '../../controls/Moment.tsx';
+import { lazyComponent } from '../../controls/lazy-component.tsx';
+import { Timestamp } from '../../controls/Timestamp.tsx';
 import { showVerdict } from '../../session/navigate.ts';
 import { CRAMPED, useMedia } from '../../page/use-media.ts';
-import { ExploreButton, ShortestButton } from '../verdicts/ExploreButton.tsx';
+import { ExploreButton, CounterexampleButton } from '../verdicts/ExploreButton.tsx';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
 import { currentEvent, goTo, player } from '../../session/player.ts';
-import type { BeatFound } from '../../worker/messages.ts';
-import { innocentWords, LINEARIZABLE, toldWith, verdictWords } from '../../words/claim-words.ts';
+import type { LocatedBeat } from '../../worker/messages.ts';
+import {
+  describeCorrectStore,
+  LINEARIZABLE,
+  splitVerdict,
+  describeVerdict,
+} from '../../words/claim-words.ts';
 import type { OpenRun } from '../../run/open-run.ts';
-import { newTerms } from '../../words/terms.ts';
+import { findNewTerms } from '../../words/terms.ts';
 import { HoldsIcon } from '../../controls/icons.tsx';
-import { bothSides } from './both-sides.ts';
+import { selectKeyVerdicts } from './key-verdicts.ts';
 import { Prose } from './Prose.tsx';
 import { Measures } from './Measures.tsx';
-import { useStepInSight } from './step-in-sight.ts';
-import { brokenPromises, failedClaim, whySpared } from '../../run/struck.ts';
+import { useScrollToStep } from './scroll-to-step.ts';
+import { findUnexpectedViolations, findFailedClaim, explainNoRace } from '../../run/race.ts';
 import styles from './story.module.css';
 import controls from '../../style/controls.module.css';
 
 /** Loaded lazily, because it is below the fold. */
-const Next = fetched(async () => (await import('./Next.tsx')).Next, null);
+const Next = lazyComponent(async () => (await import('./Next.tsx')).Next, null);
 /** Loaded lazily, because few lessons have one. */
-const OutcomeTable = fetched(async () => (await import('./OutcomeTable.tsx')).OutcomeTable, null);
+const OutcomeTable = lazyComponent(
+  async () => (await import('./OutcomeTable.tsx')).OutcomeTable,
+  null,
+);
 /** Loaded lazily, because few runs need it. */
-const Broken = fetched(async () => (await import('./Broken.tsx')).Broken, null);
+const UnexpectedViolation = lazyComponent(
+  async () => (await import('./UnexpectedViolation.tsx')).UnexpectedViolation,
+  null,
+);
 
 export function Story({ run }: { readonly run: OpenRun }) {
   const { lesson } = run;
   const { source } = lesson;
-  const terms = newTerms(lesson.text, run.trace.data.guide?.terms);
+  const terms = findNewTerms(lesson.text, run.trace.data.guide?.terms);
   return (
     <div className={styles['story']}>
       <h2>{lesson.question}</h2>
@@ -42,14 +53,16 @@ export function Story({ run }: { readonly run: OpenRun }) {
       </p>
       <Beats run={run} />
       <Outcome run={run} />
-      <Further run={run} />
+      <ExploreLinks run={run} />
       <Measures run={run} />
       <h3 className={controls['heading']}>Explanation</h3>
       {run.solved !== null && <Solved why={run.solved} />}
-      {run.solved === null && brokenPromises(run).length > 0 && <Broken run={run} />}
-      {lesson.text.map((text, place) => (
+      {run.solved === null && findUnexpectedViolations(run).length > 0 && (
+        <UnexpectedViolation run={run} />
+      )}
+      {lesson.text.map((text, index) => (
         <p key={text}>
-          <Prose text={text} terms={terms[place] ?? {}} />
+          <Prose text={text} terms={terms[index] ?? {}} />
         </p>
       ))}
       {lesson.outcomes && <OutcomeTable run={run} table={lesson.outcomes} />}
@@ -66,16 +79,16 @@ export function Story({ run }: { readonly run: OpenRun }) {
 function Beats({ run }: { readonly run: OpenRun }) {
   const { beats, variant, trace } = run;
   const reached = useStore(player, (state) => currentEvent(state, trace));
-  const told = beats.filter(({ event }) => event >= 0).sort((a, b) => a.event - b.event);
-  const now = told.findLast(({ event }) => event <= reached);
-  const otherwise = whySpared(run);
-  const steps = useStepInSight(run, now);
+  const occurred = beats.filter(({ event }) => event >= 0).sort((a, b) => a.event - b.event);
+  const now = occurred.findLast(({ event }) => event <= reached);
+  const otherwise = explainNoRace(run);
+  const steps = useScrollToStep(run, now);
   return (
     <>
       <h3 className={controls['heading']}>In this run: {variant.title}</h3>
       <ol className={styles['beats']} ref={steps}>
-        {told.map((beat) => (
-          <BeatOf key={`${beat.event} ${beat.text}`} beat={beat} run={run} now={beat === now} />
+        {occurred.map((beat) => (
+          <Beat key={`${beat.event} ${beat.text}`} beat={beat} run={run} now={beat === now} />
         ))}
       </ol>
       {otherwise && (
@@ -88,12 +101,12 @@ function Beats({ run }: { readonly run: OpenRun }) {
 }
 
 interface BeatProps {
-  readonly beat: BeatFound;
+  readonly beat: LocatedBeat;
   readonly run: OpenRun;
   readonly now: boolean;
 }
 
-function BeatOf({ beat: { text, event }, run: { trace }, now }: BeatProps) {
+function Beat({ beat: { text, event }, run: { trace }, now }: BeatProps) {
   const passed = useStore(player, (state) => currentEvent(state, trace) >= event);
   return (
     <li>
@@ -104,7 +117,7 @@ function BeatOf({ beat: { text, event }, run: { trace }, now }: BeatProps) {
         aria-current={now ? 'step' : undefined}
         onClick={() => player.setState(goTo(event, trace))}
       >
-        <Moment at={trace.at(event)} />
+        <Timestamp at={trace.at(event)} />
         <span>
           <Prose text={text} />
         </span>
@@ -115,12 +128,12 @@ function BeatOf({ beat: { text, event }, run: { trace }, now }: BeatProps) {
 
 /** Lists the violated claims and one that holds. Each leads to its witness. */
 function Outcome({ run: { verdicts } }: { readonly run: OpenRun }) {
-  const innocent = innocentWords(verdicts);
+  const innocent = describeCorrectStore(verdicts);
   return (
     <ul className={styles['outcome']} aria-label="How it ended">
-      {bothSides(verdicts).map((verdict) => {
+      {selectKeyVerdicts(verdicts).map((verdict) => {
         const isRight = innocent !== null && LINEARIZABLE.test(verdict.claim);
-        const [words, rest] = toldWith(isRight ? innocent : verdictWords(verdict), verdict);
+        const [words, rest] = splitVerdict(isRight ? innocent : describeVerdict(verdict), verdict);
         return (
           <li key={verdict.claim}>
             <button
@@ -143,14 +156,14 @@ function Outcome({ run: { verdicts } }: { readonly run: OpenRun }) {
 }
 
 /** Links to the Explore page. */
-function Further({ run }: { readonly run: OpenRun }) {
-  const failed = failedClaim(run);
+function ExploreLinks({ run }: { readonly run: OpenRun }) {
+  const failed = findFailedClaim(run);
   // On larger screens the Explore button is next to the playback controls.
   const cramped = useMedia(CRAMPED);
   if (failed === null && !cramped) return null;
   return (
     <p className={styles['further']}>
-      {failed !== null && <ShortestButton claim={failed} />}
+      {failed !== null && <CounterexampleButton claim={failed} />}
       {cramped && <ExploreButton />}
     </p>
   );

@@ -1,22 +1,22 @@
 /** Tests of the outcome table, with a fake worker that reports outcomes without simulating. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { withChoices } from '../../../scenarios/testing/with-choices.ts';
-import { addTallies, NO_RUNS, tallyOf } from '../../../sim-core/explore/tally.ts';
+import { addTallies, NO_RUNS, tallyVerdicts } from '../../../sim-core/explore/tally.ts';
 import type { RunSpec } from '../../../sim-core/run/spec.ts';
 import { current } from '../../session/current.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
-import type { Ask, Tell } from '../../worker/messages.ts';
-import { countAll, counts, rowsOf, SEEDS, stopCounting } from './outcome-counts.ts';
+import type { WorkerRequest, WorkerResponse } from '../../worker/messages.ts';
+import { countAll, counts, getRows, SEEDS, stopCounting } from './outcome-counts.ts';
 
 const { lesson } = withChoices;
 const table = lesson.outcomes!;
 const open = { ...sampleRun({ scenario: lesson.id, variant: 'get-and-update' }), lesson };
 
-let asked: Ask[] = [];
+let requests: WorkerRequest[] = [];
 let waiting: (() => void)[] = [];
 
 beforeEach(() => {
-  asked = [];
+  requests = [];
   waiting = [];
   vi.stubGlobal('Worker', TallyingWorker);
   vi.stubGlobal('navigator', { hardwareConcurrency: 2 });
@@ -37,23 +37,23 @@ function isLost({ variant, parameters }: RunSpec, seed: number): boolean {
 
 /** Fake worker that replies when the test asks it to, newest request first. */
 class TallyingWorker {
-  private tell: (event: { readonly data: Tell }) => void = () => undefined;
+  private tell: (event: { readonly data: WorkerResponse }) => void = () => undefined;
   private isOver = false;
 
-  addEventListener(type: string, listener: (event: { readonly data: Tell }) => void) {
+  addEventListener(type: string, listener: (event: { readonly data: WorkerResponse }) => void) {
     if (type === 'message') this.tell = listener;
   }
 
-  postMessage(question: Ask) {
-    asked.push(question);
-    if (question.ask !== 'tally') throw new Error('expected only tally requests');
-    const { id, spec, seeds } = question;
+  postMessage(request: WorkerRequest) {
+    requests.push(request);
+    if (request.ask !== 'tally') throw new Error('expected only tally requests');
+    const { id, spec, seeds } = request;
     waiting.push(() => {
       let tally = NO_RUNS;
       for (let seed = seeds.first; seed <= seeds.last; seed++) {
         const outcome = isLost(spec, seed) ? 'violated' : 'holds';
         const verdict = { claim: table.claim, kind: 'never', outcome, premises: 1 } as const;
-        tally = addTallies(tally, tallyOf(seed, [{ ...verdict, sentence: '', witness: [] }]));
+        tally = addTallies(tally, tallyVerdicts(seed, [{ ...verdict, sentence: '', witness: [] }]));
       }
       if (!this.isOver) this.tell({ data: { tell: 'tally', id, tally } });
     });
@@ -64,16 +64,16 @@ class TallyingWorker {
   }
 }
 
-function answerAll() {
+function replyToAll() {
   for (let next = waiting.pop(); next; next = waiting.pop()) next();
 }
 
 function cells(of = open) {
-  return rowsOf(of, table, counts.getState()).flatMap((row) => row.cells);
+  return getRows(of, table, counts.getState()).flatMap((row) => row.cells);
 }
 
 it('starts with an empty row per choice and a column per variant', () => {
-  const rows = rowsOf(open, table, counts.getState());
+  const rows = getRows(open, table, counts.getState());
   expect(rows.map(({ choice }) => choice)).toEqual(['together', 'as usual', 'far apart']);
   expect(rows.map((row) => row.cells.map(({ variant }) => variant))).toEqual(
     rows.map(() => lesson.variants.map(({ id }) => id)),
@@ -85,7 +85,7 @@ it('starts with an empty row per choice and a column per variant', () => {
 it('counts every cell and records the first violating seed', () => {
   countAll(open, table);
   expect(counts.getState().isRunning).toBe(true);
-  answerAll();
+  replyToAll();
   expect(counts.getState()).toMatchObject({ isRunning: false, trouble: null });
   expect(cells().map(({ runs }) => runs)).toEqual(Array.from({ length: 9 }, () => SEEDS));
   const [together, noticed, swapped, ...others] = cells();
@@ -94,11 +94,11 @@ it('counts every cell and records the first violating seed', () => {
 });
 
 it('uses separate counts when another parameter changes', () => {
-  const turned = { ...open, spec: { ...open.spec, parameters: { think: 9, start: 2 } } };
-  countAll(turned, table);
-  expect(asked[0]).toMatchObject({ spec: { parameters: { think: 9, start: 0 } } });
-  answerAll();
-  expect(cells(turned)[0]?.runs).toBe(SEEDS);
+  const changed = { ...open, spec: { ...open.spec, parameters: { think: 9, start: 2 } } };
+  countAll(changed, table);
+  expect(requests[0]).toMatchObject({ spec: { parameters: { think: 9, start: 0 } } });
+  replyToAll();
+  expect(cells(changed)[0]?.runs).toBe(SEEDS);
   expect(cells()[0]?.runs).toBe(0);
 });
 
@@ -108,7 +108,7 @@ it('keeps partial counts when it is stopped or the lesson is closed', () => {
     countAll(open, table);
     waiting.shift()?.();
     leave();
-    answerAll();
+    replyToAll();
     expect(counts.getState().isRunning).toBe(false);
     expect(cells().reduce((sum, { runs }) => sum + runs, 0)).toBe(10);
   }

@@ -6,8 +6,8 @@ import { createStore } from 'zustand/vanilla';
 import { canonical } from '../../../sim-core/base/json.ts';
 import type { OutcomeTable } from '../../../sim-core/run/lesson.ts';
 import type { RunSpec, Settings } from '../../../sim-core/run/spec.ts';
-import { hasRecipe, type OpenRun } from '../../run/open-run.ts';
-import { runSeeds, type Crew } from '../../session/crew.ts';
+import { hasSpec, type OpenRun } from '../../run/open-run.ts';
+import { runSeeds, type WorkerPool } from '../../session/worker-pool.ts';
 import { current } from '../../session/current.ts';
 
 /** Seeds per cell. */
@@ -41,17 +41,17 @@ interface Counts {
   readonly trouble: string | null;
 }
 
-const NOTHING: Counts = { scenario: '', others: '', cells: [], isRunning: false, trouble: null };
+const EMPTY: Counts = { scenario: '', others: '', cells: [], isRunning: false, trouble: null };
 
-export const counts = createStore<Counts>(() => NOTHING);
+export const counts = createStore<Counts>(() => EMPTY);
 
 /** Returns the table for a run. The run's other parameters apply to every cell. */
-export function rowsOf(
+export function getRows(
   { spec, lesson }: Pick<OpenRun, 'spec' | 'lesson'>,
   { parameter: name }: OutcomeTable,
   counted: Counts,
 ): readonly Row[] {
-  const others = othersIn(spec, name);
+  const others = getOtherParameters(spec, name);
   const isCounted = counted.scenario === spec.scenario && counted.others === canonical(others);
   const parameter = lesson.parameters.find((one) => one.name === name);
   if (!parameter || parameter.unit === 'text') return [];
@@ -70,19 +70,19 @@ export function rowsOf(
 
 /** Recounts every cell, starting at seed 1. */
 export function countAll(run: OpenRun, table: OutcomeTable): void {
-  crew?.stop();
-  const cells = rowsOf(run, table, NOTHING).flatMap((row) => row.cells);
-  const others = canonical(othersIn(run.spec, table.parameter));
-  counts.setState({ ...NOTHING, scenario: run.spec.scenario, others, cells, isRunning: true });
+  pool?.stop();
+  const cells = getRows(run, table, EMPTY).flatMap((row) => row.cells);
+  const others = canonical(getOtherParameters(run.spec, table.parameter));
+  counts.setState({ ...EMPTY, scenario: run.spec.scenario, others, cells, isRunning: true });
   const wanted = cells.map(({ variant, parameters }) => {
     return { spec: { ...run.spec, variant, parameters, interventions: [] }, seeds: SEEDS };
   });
-  crew = runSeeds('tally', wanted, {
+  pool = runSeeds('tally', wanted, {
     onResult(place, { tally }) {
       const { times = 0, first = null } = tally.claims[table.claim]?.violated ?? {};
       counts.setState((before) => ({
         cells: before.cells.map((cell, at) => {
-          return at === place ? withMore(cell, tally.runs, times, first) : cell;
+          return at === place ? addRuns(cell, tally.runs, times, first) : cell;
         }),
       }));
     },
@@ -91,14 +91,14 @@ export function countAll(run: OpenRun, table: OutcomeTable): void {
 }
 
 export function stopCounting(): void {
-  crew?.stop();
-  crew = null;
+  pool?.stop();
+  pool = null;
   counts.setState({ isRunning: false });
 }
 
-let crew: Crew | null = null;
+let pool: WorkerPool | null = null;
 
-function withMore(cell: Cell, runs: number, violated: number, first: number | null): Cell {
+function addRuns(cell: Cell, runs: number, violated: number, first: number | null): Cell {
   const firsts = [cell.first, first].filter((one) => one !== null);
   return {
     ...cell,
@@ -108,7 +108,7 @@ function withMore(cell: Cell, runs: number, violated: number, first: number | nu
   };
 }
 
-function othersIn({ parameters }: RunSpec, parameter: string): Settings {
+function getOtherParameters({ parameters }: RunSpec, parameter: string): Settings {
   const { [parameter]: _, ...others } = parameters;
   return others;
 }
@@ -116,6 +116,6 @@ function othersIn({ parameters }: RunSpec, parameter: string): Settings {
 // Stop counting when the user leaves the lesson.
 current.subscribe(({ run, place }) => {
   const { isRunning, scenario } = counts.getState();
-  const isOpen = place === 'lab' && run && hasRecipe(run) && run.spec.scenario === scenario;
+  const isOpen = place === 'lab' && run && hasSpec(run) && run.spec.scenario === scenario;
   if (isRunning && !isOpen) stopCounting();
 });

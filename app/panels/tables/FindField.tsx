@@ -2,11 +2,11 @@
 import { Popover } from 'radix-ui';
 import { useId, useRef, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { MOST_FIND } from '../../../sim-core/run/schema.ts';
+import { MAX_SEARCH_LENGTH } from '../../../sim-core/run/schema.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { findEvents, player } from '../../session/player.ts';
-import { completionsOf, type Completion } from './completions.ts';
-import styles from './find.module.css';
+import { getCompletions, type Completion } from './completions.ts';
+import styles from './query.module.css';
 import controls from '../../style/controls.module.css';
 
 export interface FindFieldProps {
@@ -19,7 +19,7 @@ export function FindField({ trace, errorId }: FindFieldProps) {
   const find = useStore(player, (state) => state.find);
   const field = useRef<HTMLInputElement>(null);
   const list = useId();
-  const offered = useOffered(trace, field);
+  const offered = useSuggestions(trace, field);
   const { open, at } = offered;
   return (
     <Popover.Root open={open} modal={false}>
@@ -40,28 +40,28 @@ export function FindField({ trace, errorId }: FindFieldProps) {
           placeholder="Search ( / )"
           autoComplete="off"
           spellCheck={false}
-          maxLength={MOST_FIND}
+          maxLength={MAX_SEARCH_LENGTH}
           value={find}
           onChange={({ target }) => {
             player.setState(findEvents(target.value));
             offered.suggest(target);
           }}
-          onKeyDown={(event) => press(event, offered)}
+          onKeyDown={(event) => handleKey(event, offered)}
           onBlur={offered.close}
         />
       </Popover.Anchor>
       {/* No portal, so that the suggestions stay inside the field's landmark. */}
-      <Offered id={list} suggestions={offered} />
+      <SuggestionList id={list} suggestions={offered} />
     </Popover.Root>
   );
 }
 
-interface OfferedProps {
+interface SuggestionListProps {
   readonly id: string;
-  readonly suggestions: Offers;
+  readonly suggestions: Suggestions;
 }
 
-function Offered({ id, suggestions: { items, at, accept } }: OfferedProps) {
+function SuggestionList({ id, suggestions: { items, at, accept } }: SuggestionListProps) {
   return (
     <Popover.Content
       className={styles['offered'] ?? ''}
@@ -74,12 +74,12 @@ function Offered({ id, suggestions: { items, at, accept } }: OfferedProps) {
       onOpenAutoFocus={(event) => event.preventDefault()}
       onCloseAutoFocus={(event) => event.preventDefault()}
     >
-      {items.map((item, place) => (
+      {items.map((item, index) => (
         <Option
           key={item.text}
-          id={`${id}-${place}`}
+          id={`${id}-${index}`}
           item={item}
-          chosen={place === at}
+          chosen={index === at}
           onTake={() => accept(item)}
         />
       ))}
@@ -111,7 +111,7 @@ function Option({ id, item, chosen, onTake }: OptionProps) {
   );
 }
 
-interface Offers {
+interface Suggestions {
   readonly open: boolean;
   readonly items: readonly Completion[];
   /** Index of the suggestion that Enter accepts, or -1. */
@@ -122,11 +122,14 @@ interface Offers {
   close(): void;
 }
 
-function useOffered(trace: Trace, field: React.RefObject<HTMLInputElement | null>): Offers {
+function useSuggestions(
+  trace: Trace,
+  field: React.RefObject<HTMLInputElement | null>,
+): Suggestions {
   const [items, setItems] = useState<readonly Completion[]>([]);
   const [at, setAt] = useState(-1);
   const show = (line: string, caret: number): void => {
-    setItems(completionsOf(trace, line, caret));
+    setItems(getCompletions(trace, line, caret));
     setAt(-1);
   };
   return {
@@ -139,7 +142,7 @@ function useOffered(trace: Trace, field: React.RefObject<HTMLInputElement | null
       setAt((from + by + items.length) % items.length);
     },
     accept: ({ line, caret }) => {
-      if (line.length > MOST_FIND) return;
+      if (line.length > MAX_SEARCH_LENGTH) return;
       player.setState(findEvents(line));
       show(line, caret);
       // Set the caret after the new text is rendered.
@@ -149,7 +152,7 @@ function useOffered(trace: Trace, field: React.RefObject<HTMLInputElement | null
   };
 }
 
-function press(event: KeyboardEvent<HTMLInputElement>, offered: Offers): void {
+function handleKey(event: KeyboardEvent<HTMLInputElement>, offered: Suggestions): void {
   const { open, items, at } = offered;
   const chosen = items[at];
   if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {

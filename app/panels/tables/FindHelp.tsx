@@ -1,11 +1,11 @@
 /** Search help with clickable examples. */
 import { Popover } from 'radix-ui';
-import { listed } from '../../../sim-core/run/resolve.ts';
+import { formatListOrNone } from '../../../sim-core/run/resolve.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { findEvents, player } from '../../session/player.ts';
-import { FIELDS, written } from './find.ts';
-import { nodesOf } from './search.ts';
-import styles from './find.module.css';
+import { FIELDS, quoteValue } from './query.ts';
+import { getNodeNames } from './search.ts';
+import styles from './query.module.css';
 import controls from '../../style/controls.module.css';
 
 export function FindHelp({ trace }: { readonly trace: Trace }) {
@@ -28,7 +28,7 @@ export function FindHelp({ trace }: { readonly trace: Trace }) {
         >
           <p>Plain words match the event text. Use a field for a more precise search.</p>
           <ul>
-            {examplesFor(trace).map(([text, words]) => (
+            {createExamples(trace).map(([text, words]) => (
               <li key={text}>
                 <Popover.Close
                   className={styles['example'] ?? ''}
@@ -41,7 +41,8 @@ export function FindHelp({ trace }: { readonly trace: Trace }) {
             ))}
           </ul>
           <p>
-            The fields are {listed(FIELDS)}. All terms must match. A leading minus negates a term.
+            The fields are {formatListOrNone(FIELDS)}. All terms must match. A leading minus negates
+            a term.
           </p>
         </Popover.Content>
       </Popover.Portal>
@@ -49,10 +50,10 @@ export function FindHelp({ trace }: { readonly trace: Trace }) {
   );
 }
 
-function examplesFor(trace: Trace): readonly (readonly [find: string, words: string])[] {
-  const [first = 'A'] = nodesOf(trace);
+function createExamples(trace: Trace): readonly (readonly [find: string, words: string])[] {
+  const [first = 'A'] = getNodeNames(trace);
   return [
-    [`node=${written(first)}`, `events on ${first}’s lane`],
+    [`node=${quoteValue(first)}`, `events on ${first}’s lane`],
     ['kind=lose', 'lost messages'],
     ['kind=lose -why=partition', '… except those lost to a partition'],
     ['at>10ms at<=20ms', 'events in a time range'],

@@ -6,7 +6,7 @@ import type { OpenRecording } from '../../run/open-run.ts';
 import { Grid } from '../../controls/grid/Grid.tsx';
 import type { GridColumn } from '../../controls/grid/grid-props.ts';
 import { ROW_OF_TWO_LINES } from '../../controls/grid/rows.ts';
-import { stateRows, type FieldRow, type PartRow } from './state-rows.ts';
+import { getStateRows, type FieldRow, type PartRow } from './state-rows.ts';
 import { PHONE, useMedia } from '../../page/use-media.ts';
 import styles from './tables.module.css';
 import controls from '../../style/controls.module.css';
@@ -38,12 +38,12 @@ export function StatesTable({ run }: { readonly run: OpenRecording }) {
   const all = useStore(player, (state) => state.all);
   const phone = useMedia(PHONE);
   const [opened, setOpened] = useState<ReadonlySet<string>>(new Set());
-  const rows = unfold(stateRows(run, event, all), opened);
+  const rows = expandRows(getStateRows(run, event, all), opened);
   const isOpen = (row: number) => {
     const { part, field } = rows[row] ?? {};
     return part && !field && part.fields.length > 0 ? opened.has(part.key) : null;
   };
-  const turn = (row: number) => setOpened(toggled(opened, rows[row]?.part.key ?? ''));
+  const turn = (row: number) => setOpened(toggle(opened, rows[row]?.part.key ?? ''));
   return (
     <Grid
       label="States at the playhead"
@@ -51,9 +51,9 @@ export function StatesTable({ run }: { readonly run: OpenRecording }) {
       count={rows.length}
       current={-1}
       tree={{ level: (row) => (rows[row]?.field ? 2 : 1), isOpen, toggle: turn }}
-      keyOf={(row) => keyOf(rows[row])}
-      cells={(row) => cellsOf(rows[row], isOpen(row), phone)}
-      text={(row) => textOf(rows[row])}
+      keyOf={(row) => getKey(rows[row])}
+      cells={(row) => renderCells(rows[row], isOpen(row), phone)}
+      text={(row) => formatCells(rows[row])}
       onEnter={(row) => player.setState(goTo(rows[row]?.part.step ?? 0, trace))}
       empty="No node has started yet."
     />
@@ -61,58 +61,58 @@ export function StatesTable({ run }: { readonly run: OpenRecording }) {
 }
 
 /** A row for a part, or for one field of an expanded part. */
-interface Shown {
+interface StateRow {
   readonly part: PartRow;
   readonly field: FieldRow | null;
 }
 
-function unfold(parts: readonly PartRow[], opened: ReadonlySet<string>): readonly Shown[] {
+function expandRows(parts: readonly PartRow[], opened: ReadonlySet<string>): readonly StateRow[] {
   return parts.flatMap((part) => {
     const fields = opened.has(part.key) ? part.fields : [];
     return [{ part, field: null }, ...fields.map((field) => ({ part, field }))];
   });
 }
 
-function toggled(opened: ReadonlySet<string>, key: string): ReadonlySet<string> {
+function toggle(opened: ReadonlySet<string>, key: string): ReadonlySet<string> {
   const others = [...opened].filter((one) => one !== key);
   return new Set(opened.has(key) ? others : [...others, key]);
 }
 
-function keyOf(shown: Shown | undefined): string {
-  return `${shown?.part.key} ${shown?.field?.name ?? ''}`;
+function getKey(entry: StateRow | undefined): string {
+  return `${entry?.part.key} ${entry?.field?.name ?? ''}`;
 }
 
-function cellsOf(
-  shown: Shown | undefined,
+function renderCells(
+  entry: StateRow | undefined,
   isOpen: boolean | null,
   phone: boolean,
 ): readonly ReactNode[] {
-  if (!shown) return [];
-  const { part, field } = shown;
+  if (!entry) return [];
+  const { part, field } = entry;
   if (field) {
     const name = <code key="name">{field.name}</code>;
     const value = <Value key="value" {...field} />;
     // Align the stacked name and value on the left.
     return phone ? [name, '', '', value] : ['', name, '', value];
   }
-  const sign = isOpen === null ? '' : isOpen ? '▾' : '▸';
+  const arrow = isOpen === null ? '' : isOpen ? '▾' : '▸';
   return [
     <span key="node">
       <span className={styles['turn']} aria-hidden>
-        {sign}
+        {arrow}
       </span>
       {part.node}
     </span>,
     part.part,
     <Value key="state" words={part.state} was={part.stateWas} />,
-    isOpen ? '' : <Holds key="holds" fields={part.fields} />,
+    isOpen ? '' : <FieldList key="holds" fields={part.fields} />,
   ];
 }
 
-type Changed = Pick<FieldRow, 'words' | 'was'>;
+type FieldChange = Pick<FieldRow, 'words' | 'was'>;
 
 /** Highlights a changed value and shows the previous one. */
-function Value({ words, was }: Changed) {
+function Value({ words, was }: FieldChange) {
   if (was === null) return <>{words}</>;
   return (
     <>
@@ -121,10 +121,10 @@ function Value({ words, was }: Changed) {
   );
 }
 
-function Holds({ fields }: { readonly fields: readonly FieldRow[] }) {
-  return fields.map(({ name, words, was }, place) => (
+function FieldList({ fields }: { readonly fields: readonly FieldRow[] }) {
+  return fields.map(({ name, words, was }, index) => (
     <span key={name}>
-      {place === 0 ? '' : ', '}
+      {index === 0 ? '' : ', '}
       {was === null ? (
         `${name} ${words}`
       ) : (
@@ -137,14 +137,14 @@ function Holds({ fields }: { readonly fields: readonly FieldRow[] }) {
   ));
 }
 
-function textOf(shown: Shown | undefined): readonly string[] {
-  if (!shown) return [];
-  const { part, field } = shown;
-  if (field) return [part.node, field.name, '', withWas(field)];
-  const holds = part.fields.map((one) => `${one.name} ${withWas(one)}`).join(', ');
-  return [part.node, part.part, withWas({ words: part.state, was: part.stateWas }), holds];
+function formatCells(entry: StateRow | undefined): readonly string[] {
+  if (!entry) return [];
+  const { part, field } = entry;
+  if (field) return [part.node, field.name, '', formatChange(field)];
+  const holds = part.fields.map((one) => `${one.name} ${formatChange(one)}`).join(', ');
+  return [part.node, part.part, formatChange({ words: part.state, was: part.stateWas }), holds];
 }
 
-function withWas({ words, was }: Changed): string {
+function formatChange({ words, was }: FieldChange): string {
   return was === null ? words : `${words} (was ${was})`;
 }

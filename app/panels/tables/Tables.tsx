@@ -4,24 +4,26 @@ import { useStore } from 'zustand';
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import { Section } from '../../failures/Section.tsx';
 import { openTab, player, type Tab } from '../../session/player.ts';
-import { tabOf, tabsOf, tabTitle } from '../../session/tabs.ts';
+import { getActiveTab, listTabs, tabTitle } from '../../session/tabs.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { EventsTable } from './EventsTable.tsx';
-import { fetched } from '../../controls/fetched.tsx';
+import { lazyComponent } from '../../controls/lazy-component.tsx';
 import { leaveFocus } from '../../page/leave-focus.ts';
 import { OperationsTable } from './OperationsTable.tsx';
 import { StatesTable } from './StatesTable.tsx';
 import { VerdictsTable } from './VerdictsTable.tsx';
 import styles from './tables.module.css';
 
-const WaitsPanel = fetched(async () => (await import('../waits/WaitsPanel.tsx')).default);
-const Majorities = fetched(async () => (await import('../majorities/MajoritiesPanel.tsx')).default);
-const Stores = fetched(async () => (await import('../stores/Stores.tsx')).default);
+const WaitsPanel = lazyComponent(async () => (await import('../waits/WaitsPanel.tsx')).default);
+const Majorities = lazyComponent(
+  async () => (await import('../majorities/MajoritiesPanel.tsx')).default,
+);
+const Stores = lazyComponent(async () => (await import('../stores/Stores.tsx')).default);
 
 export function Tables({ run }: { readonly run: OpenRecording }) {
   const { trace } = run;
-  const tabs = tabsOf(trace);
-  const tab = useStore(player, (state) => tabOf(state, trace));
+  const tabs = listTabs(trace);
+  const tab = useStore(player, (state) => getActiveTab(state, trace));
   return (
     <Tabs.Root
       className={styles['tables'] ?? ''}

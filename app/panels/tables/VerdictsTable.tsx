@@ -23,7 +23,7 @@ const WIDE = {
     { title: SENTENCE, width: 'minmax(0, 1fr)' },
   ],
 } as const;
-const MIDDLING = { ...WIDE, each: ROW_OF_TWO_LINES } as const;
+const MEDIUM = { ...WIDE, each: ROW_OF_TWO_LINES } as const;
 /** Layout on a phone, with the sentence below the claim. */
 const STACKED = {
   columns: [OUTCOME, { title: CLAIM, width: 'minmax(0, 1fr)' }, { title: SENTENCE, width: '' }],
@@ -40,7 +40,7 @@ export function VerdictsTable({ run: { verdicts } }: { readonly run: OpenRecordi
   return (
     <Grid
       label="Verdicts"
-      {...(phone ? STACKED : narrow ? MIDDLING : WIDE)}
+      {...(phone ? STACKED : narrow ? MEDIUM : WIDE)}
       count={verdicts.length}
       current={current}
       keyOf={(row) => verdicts[row]?.claim ?? row}

@@ -2,10 +2,17 @@
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import { openTexts } from '../../../sim-core/trace/texts.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { once } from '../../page/once.ts';
-import { COUNTED, NAMED, SIDES, wordsOf, written, type NameField } from './find.ts';
-import { formatKind } from '../../words/words.ts';
-import { nodesOf } from './search.ts';
+import { memoize } from '../../page/memoize.ts';
+import {
+  NUMBER_FIELDS,
+  NAME_FIELDS,
+  SIDES,
+  tokenize,
+  quoteValue,
+  type NameField,
+} from './query.ts';
+import { formatKind } from '../../words/format-data.ts';
+import { getNodeNames } from './search.ts';
 
 export interface Completion {
   /** The whole query after accepting the completion. */
@@ -17,9 +24,11 @@ export interface Completion {
   readonly words: string;
 }
 
-const MOST = 12;
+const MAX_COMPLETIONS = 12;
 
-const WORDS: Readonly<Record<(typeof NAMED | typeof COUNTED | typeof SIDES)[number], string>> = {
+const HINTS: Readonly<
+  Record<(typeof NAME_FIELDS | typeof NUMBER_FIELDS | typeof SIDES)[number], string>
+> = {
   node: 'the event’s node',
   kind: 'send, lose, crash …',
   type: 'message, timer or call name',
@@ -37,24 +46,26 @@ const WORDS: Readonly<Record<(typeof NAMED | typeof COUNTED | typeof SIDES)[numb
 };
 
 /** @param caret the caret's index in `line` */
-export function completionsOf(trace: Trace, line: string, caret: number): readonly Completion[] {
-  const word = wordsOf(line).find(({ from, until }) => from <= caret && caret <= until);
+export function getCompletions(trace: Trace, line: string, caret: number): readonly Completion[] {
+  const word = tokenize(line).find(({ from, until }) => from <= caret && caret <= until);
   const { from, text } = word ?? { from: caret, text: '' };
   const [, minus = '', name = '', is = '', value = ''] =
     /^(-?)([a-z]*)(!=|=|:)?(.*)$/is.exec(text) ?? [];
-  const put = (taken: string, words: string, after = ''): Completion => {
+  const complete = (inserted: string, words: string, after = ''): Completion => {
     const rest = line.slice(word?.until ?? caret).trimStart();
-    const start = `${line.slice(0, from)}${minus}${taken}${after}`;
-    return { line: `${start}${rest}`, caret: start.length, text: taken, words };
+    const start = `${line.slice(0, from)}${minus}${inserted}${after}`;
+    return { line: `${start}${rest}`, caret: start.length, text: inserted, words };
   };
   if (is === '')
-    return bare(name, value).map(([one, sign]) => put(one + sign, WORDS[one], after(sign)));
-  const field = NAMED.find((one) => one === name.toLowerCase());
-  const begun = value.replaceAll('"', '').toLowerCase();
-  return (field ? valuesOf(trace, field) : [])
-    .filter((one) => one.toLowerCase().includes(begun) && one.toLowerCase() !== begun)
-    .slice(0, MOST)
-    .map((one) => put(`${field}${is}${written(one)}`, describeValue(field, one), ' '));
+    return matchKeywords(name, value).map(([one, operator]) =>
+      complete(one + operator, HINTS[one], after(operator)),
+    );
+  const field = NAME_FIELDS.find((one) => one === name.toLowerCase());
+  const prefix = value.replaceAll('"', '').toLowerCase();
+  return (field ? getValues(trace, field) : [])
+    .filter((one) => one.toLowerCase().includes(prefix) && one.toLowerCase() !== prefix)
+    .slice(0, MAX_COMPLETIONS)
+    .map((one) => complete(`${field}${is}${quoteValue(one)}`, describeValue(field, one), ' '));
 }
 
 /** Returns the display name of an event kind if it differs from the id, otherwise ''. */
@@ -63,35 +74,35 @@ function describeValue(field: NameField | undefined, value: string): string {
 }
 
 /** Returns a space after a light-cone keyword. A field's value follows without one. */
-function after(sign: string): string {
-  return sign === '' ? ' ' : '';
+function after(operator: string): string {
+  return operator === '' ? ' ' : '';
 }
 
-type Begun = readonly [keyof typeof WORDS, sign: string];
+type Keyword = readonly [keyof typeof HINTS, sign: string];
 
-function bare(begun: string, rest: string): readonly Begun[] {
+function matchKeywords(prefix: string, rest: string): readonly Keyword[] {
   if (rest !== '') return [];
-  const fields: readonly Begun[] = [
-    ...NAMED.map((name) => [name, '='] as const),
-    ...COUNTED.map((name) => [name, '>'] as const),
+  const fields: readonly Keyword[] = [
+    ...NAME_FIELDS.map((name) => [name, '='] as const),
+    ...NUMBER_FIELDS.map((name) => [name, '>'] as const),
     ...SIDES.map((name) => [name, ''] as const),
   ];
-  return fields.filter(([name]) => name.startsWith(begun.toLowerCase()) && name !== begun);
+  return fields.filter(([name]) => name.startsWith(prefix.toLowerCase()) && name !== prefix);
 }
 
 /** Cache of each field's distinct values, per trace. */
-const known = new WeakMap<Trace, Map<NameField, readonly string[]>>();
+const cache = new WeakMap<Trace, Map<NameField, readonly string[]>>();
 
-function valuesOf(trace: Trace, field: NameField): readonly string[] {
-  const fields = once(known, trace, () => new Map<NameField, readonly string[]>());
-  return once(fields, field, () => [...new Set(readValues(trace, field))].filter(Boolean));
+function getValues(trace: Trace, field: NameField): readonly string[] {
+  const fields = memoize(cache, trace, () => new Map<NameField, readonly string[]>());
+  return memoize(fields, field, () => [...new Set(readValues(trace, field))].filter(Boolean));
 }
 
 function readValues(trace: Trace, field: NameField): readonly string[] {
   switch (field) {
     case 'node':
     case 'peer':
-      return nodesOf(trace);
+      return getNodeNames(trace);
     case 'part':
       return trace.nodes.flatMap(({ parts }) => parts);
     case 'type':
@@ -99,14 +110,14 @@ function readValues(trace: Trace, field: NameField): readonly string[] {
     case 'kind':
       return [...new Set(trace.data.kind)].map((kind) => EVENT_KINDS[kind] ?? '');
     case 'why':
-      return textsIn(trace, 2);
+      return readTexts(trace, 2);
     default:
-      return textsIn(trace, 1);
+      return readTexts(trace, 1);
   }
 }
 
 /** Returns the strings in one column of the trace's details table. */
-function textsIn({ data: { details, texts } }: Trace, word: number): readonly string[] {
+function readTexts({ data: { details, texts } }: Trace, word: number): readonly string[] {
   const text = openTexts(texts);
   const numbers = new Set<number>();
   for (let row = word; row < details.length && numbers.size < 500; row += 4) {

@@ -3,12 +3,12 @@ import fc from 'fast-check';
 import { expect, it, test } from 'vitest';
 import { lightCone, relation } from '../../../sim-core/trace/causality.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { sentenceOf } from '../../words/sentences.ts';
+import { describeEvent } from '../../words/sentences.ts';
 import { isShown } from '../../axis/steps.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { calls } from '../../timeline/testing/calls.ts';
-import { parseFind } from './find.ts';
-import { startSearch, strangersIn } from './search.ts';
+import { parseQuery } from './query.ts';
+import { startSearch, validateQuery } from './search.ts';
 
 const { trace } = sampleRun();
 const small = calls();
@@ -25,45 +25,48 @@ test.each<readonly [string, (event: TraceEvent) => boolean]>([
   ['request="A#1"', ({ request }) => request === 'A#1'],
   ['-request="A#1"', ({ request }) => request !== 'A#1'],
   ['why=ok', ({ why }) => why === 'ok'],
-  ['pause fired', (event) => /pause.*fired/.test(told(event))],
-  ['SENT', (event) => sentenceOf(event).includes('sent')],
-  ['sent server -reply', (event) => /sent.*server/.test(told(event)) && !/reply/.test(told(event))],
-])('“%s” matches the same events as a naive scan', (text, isMeant) => {
+  ['pause fired', (event) => /pause.*fired/.test(getSentence(event))],
+  ['SENT', (event) => describeEvent(event).includes('sent')],
+  [
+    'sent server -reply',
+    (event) => /sent.*server/.test(getSentence(event)) && !/reply/.test(getSentence(event)),
+  ],
+])('“%s” matches the same events as a naive scan', (text, isMatch) => {
   const wide = text.includes('kind=step');
-  const meant = indices(trace.length).filter((index) => {
-    return isShown(trace.kind(index), wide) && isMeant(trace.event(index));
+  const expected = indices(trace.length).filter((index) => {
+    return isShown(trace.kind(index), wide) && isMatch(trace.event(index));
   });
-  expect(meant.length).toBeGreaterThan(0);
-  expect(foundBy(text)).toEqual(meant);
+  expect(expected.length).toBeGreaterThan(0);
+  expect(findEvents(text)).toEqual(expected);
 });
 
 it('finds lost messages by reason, and duplicates', () => {
-  expect(foundBy('kind=lose why=partition', small)).toEqual([13]);
-  expect(foundBy('copy>0', small)).toEqual([4, 7]);
+  expect(findEvents('kind=lose why=partition', small)).toEqual([13]);
+  expect(findEvents('copy>0', small)).toEqual([4, 7]);
 });
 
 it('searches the light cone of the selected or given event', () => {
   const selected = 30;
   const cone = lightCone(trace, selected);
   for (const side of ['past', 'future', 'concurrent'] as const) {
-    const meant = indices(trace.length).filter(
+    const expected = indices(trace.length).filter(
       (index) => relation(trace, cone, selected, index) === side,
     );
-    expect(foundBy(side, trace, { all: true, selected })).toEqual(meant);
-    expect(foundBy(`${side}=30`, trace, { all: true })).toEqual(meant);
+    expect(findEvents(side, trace, { all: true, selected })).toEqual(expected);
+    expect(findEvents(`${side}=30`, trace, { all: true })).toEqual(expected);
   }
 });
 
 it('includes internal events if their kind or number is given', () => {
-  expect(foundBy('kind=step').length).toBeGreaterThan(0);
-  const [step = -1] = foundBy('kind=step');
-  expect(foundBy(`event=${step}`)).toEqual([step]);
-  expect(foundBy('node=A').some((index) => trace.kind(index) === 'step')).toBe(false);
+  expect(findEvents('kind=step').length).toBeGreaterThan(0);
+  const [step = -1] = findEvents('kind=step');
+  expect(findEvents(`event=${step}`)).toEqual([step]);
+  expect(findEvents('node=A').some((index) => trace.kind(index) === 'step')).toBe(false);
 });
 
 it('gives the same result for any slice size and reports progress', () => {
-  const question = { find: parseFind('server -"reply"'), all: true, selected: null };
-  const whole = foundBy('server -"reply"', trace, { all: true });
+  const question = { find: parseQuery('server -"reply"'), all: true, selected: null };
+  const whole = findEvents('server -"reply"', trace, { all: true });
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 60 }), (slice) => {
       const search = startSearch(trace, question);
@@ -85,17 +88,15 @@ test.each([
   ['type=putt', 'This run has no type “putt”.'],
   ['concurrent', /^Select an event first/],
   ['past=9999', 'This run has no event 9999.'],
-])('reports that “%s” cannot match in this run', (text, sentence) => {
-  const trouble = strangersIn(parseFind(text), trace, null);
-  expect(trouble).toEqual([
-    typeof sentence === 'string' ? sentence : expect.stringMatching(sentence),
-  ]);
-  expect(foundBy(text)).toEqual([]);
-  expect(strangersIn(parseFind('node=a type=update past=3'), trace, null)).toEqual([]);
+])('reports that “%s” cannot match in this run', (text, message) => {
+  const errors = validateQuery(parseQuery(text), trace, null);
+  expect(errors).toEqual([typeof message === 'string' ? message : expect.stringMatching(message)]);
+  expect(findEvents(text)).toEqual([]);
+  expect(validateQuery(parseQuery('node=a type=update past=3'), trace, null)).toEqual([]);
 });
 
-function foundBy(text: string, among = trace, how = {}): readonly number[] {
-  const question = { find: parseFind(text), all: false, selected: null, ...how };
+function findEvents(text: string, among = trace, how = {}): readonly number[] {
+  const question = { find: parseQuery(text), all: false, selected: null, ...how };
   const search = startSearch(among, question);
   search.advance(among.length);
   return search.found;
@@ -105,6 +106,6 @@ function indices(length: number): number[] {
   return Array.from({ length }, (_none, index) => index);
 }
 
-function told(event: TraceEvent): string {
-  return sentenceOf(event);
+function getSentence(event: TraceEvent): string {
+  return describeEvent(event);
 }

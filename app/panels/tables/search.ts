@@ -3,19 +3,19 @@
  * Numeric columns are tested first. Text is tested last, once per distinct sentence.
  */
 import { unreachable } from '../../../sim-core/base/assert.ts';
-import { parsePlace } from '../../../sim-core/trace/places.ts';
+import { parseLocation } from '../../../sim-core/trace/locations.ts';
 import { quoted } from '../../../sim-core/base/quoted.ts';
 import { lightCone, relation } from '../../../sim-core/trace/causality.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
-import type { Narrow } from '../../../sim-core/trace/columns.ts';
+import type { NarrowArray } from '../../../sim-core/trace/columns.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { openTexts } from '../../../sim-core/trace/texts.ts';
-import { sentenceOf } from '../../words/sentences.ts';
+import { describeEvent } from '../../words/sentences.ts';
 import { isShown } from '../../axis/steps.ts';
-import { sameName, type Comparator, type Find, type NameField, type Term } from './find.ts';
+import { isSameName, type Comparator, type Query, type NameField, type Term } from './query.ts';
 
-export interface Question {
-  readonly find: Find;
+export interface SearchRequest {
+  readonly find: Query;
   /** True to include internal events. */
   readonly all: boolean;
   /** The event that `past`, `future` and `concurrent` refer to. */
@@ -35,11 +35,11 @@ export interface Search {
 
 type Test = (event: number) => boolean;
 
-export function startSearch(trace: Trace, { find, all, selected }: Question): Search {
-  const wide = all || find.terms.some(asksForBookkeeping);
+export function startSearch(trace: Trace, { find, all, selected }: SearchRequest): Search {
+  const wide = all || find.terms.some(isForInternalEvents);
   const kinds = EVENT_KINDS.map((kind) => isShown(kind, wide));
   const isAmong: Test = (event) => kinds[trace.data.kind[event] ?? 0] ?? true;
-  const tests = testsOf(trace, find.terms, selected);
+  const tests = compileTerms(trace, find.terms, selected);
   const found: number[] = [];
   let [among, next] = [0, 0];
   return {
@@ -63,21 +63,21 @@ export function startSearch(trace: Trace, { find, all, selected }: Question): Se
 }
 
 /** Returns error messages for unknown nodes, types and events, and for a missing selection. */
-export function strangersIn({ terms }: Find, trace: Trace, selected: number | null): string[] {
+export function validateQuery({ terms }: Query, trace: Trace, selected: number | null): string[] {
   return terms.flatMap((term) => {
-    if (term.by === 'cone') return coneTrouble(term, trace, selected) ?? [];
+    if (term.by === 'cone') return validateCone(term, trace, selected) ?? [];
     if (term.by !== 'name' || !(term.field === 'node' || term.field === 'type')) return [];
-    const known = term.field === 'node' ? nodesOf(trace) : trace.data.types;
-    if (known.some((name) => sameName(name, term.value))) return [];
+    const known = term.field === 'node' ? getNodeNames(trace) : trace.data.types;
+    if (known.some((name) => isSameName(name, term.value))) return [];
     return `This run has no ${term.field} ${quoted(term.value)}.`;
   });
 }
 
-export function nodesOf({ nodes }: Trace): readonly string[] {
+export function getNodeNames({ nodes }: Trace): readonly string[] {
   return nodes.map(({ name }) => name);
 }
 
-function coneTrouble(term: Term & { by: 'cone' }, trace: Trace, selected: number | null) {
+function validateCone(term: Term & { by: 'cone' }, trace: Trace, selected: number | null) {
   const { side, of } = term;
   if (of === null && selected === null) {
     return `Select an event first, or give “${side}” an event number, as in ${side}=42.`;
@@ -86,10 +86,10 @@ function coneTrouble(term: Term & { by: 'cone' }, trace: Trace, selected: number
 }
 
 /** True if a term names internal events, which are then included. */
-function asksForBookkeeping(term: Term): boolean {
+function isForInternalEvents(term: Term): boolean {
   if (term.by === 'number') return term.field === 'event' && term.is === '=';
   if (term.by !== 'name' || term.field !== 'kind' || term.not) return false;
-  return !EVENT_KINDS.some((kind) => sameName(kind, term.value) && isShown(kind, false));
+  return !EVENT_KINDS.some((kind) => isSameName(kind, term.value) && isShown(kind, false));
 }
 
 function passes(tests: readonly Test[], event: number): boolean {
@@ -98,28 +98,32 @@ function passes(tests: readonly Test[], event: number): boolean {
 }
 
 /** Returns one test per term, cheapest first. */
-function testsOf(trace: Trace, terms: readonly Term[], selected: number | null): readonly Test[] {
+function compileTerms(
+  trace: Trace,
+  terms: readonly Term[],
+  selected: number | null,
+): readonly Test[] {
   const cost = { number: 0, name: 1, cone: 2, text: 3 } as const;
   const cheapest = terms.toSorted((a, b) => cost[a.by] - cost[b.by]);
-  return cheapest.map((term) => testOf(trace, term, selected));
+  return cheapest.map((term) => compileTerm(trace, term, selected));
 }
 
-function testOf(trace: Trace, term: Term, selected: number | null): Test {
+function compileTerm(trace: Trace, term: Term, selected: number | null): Test {
   switch (term.by) {
     case 'number':
       return numberTest(trace, term);
     case 'name':
-      return turned(nameTest(trace, term.field, term.value), term.not);
+      return negateIf(nameTest(trace, term.field, term.value), term.not);
     case 'cone':
       return coneTest(trace, term, selected);
     case 'text':
-      return turned(textTest(trace, term.words), term.not);
+      return negateIf(textTest(trace, term.words), term.not);
     default:
       return unreachable(term);
   }
 }
 
-function turned(test: Test, not: boolean): Test {
+function negateIf(test: Test, not: boolean): Test {
   return not ? (event) => !test(event) : test;
 }
 
@@ -153,45 +157,45 @@ function nameTest(trace: Trace, field: NameField, value: string): Test {
   const { place, peer, type, kind, places, types } = trace.data;
   switch (field) {
     case 'node':
-      return inColumn(place, places, (name) => sameName(parsePlace(name).node, value));
+      return matchColumn(place, places, (name) => isSameName(parseLocation(name).node, value));
     case 'peer':
-      return inColumn(peer, places, (name) => sameName(parsePlace(name).node, value));
+      return matchColumn(peer, places, (name) => isSameName(parseLocation(name).node, value));
     case 'part':
-      return inColumn(place, places, (name) => sameName(parsePlace(name).part, value));
+      return matchColumn(place, places, (name) => isSameName(parseLocation(name).part, value));
     case 'type':
-      return inColumn(type, types, (name) => sameName(name, value));
+      return matchColumn(type, types, (name) => isSameName(name, value));
     case 'kind':
-      return inColumn(kind, EVENT_KINDS, (name) => sameName(name, value));
+      return matchColumn(kind, EVENT_KINDS, (name) => isSameName(name, value));
     case 'why':
-      return inDetails(trace, 2, value);
+      return matchDetails(trace, 2, value);
     case 'request':
-      return inDetails(trace, 1, value);
+      return matchDetails(trace, 1, value);
     default:
       return unreachable(field);
   }
 }
 
 /** Compares each distinct name only once. */
-function inColumn(
-  column: Narrow,
+function matchColumn(
+  column: NarrowArray,
   names: readonly string[],
-  isMeant: (name: string) => boolean,
+  isMatch: (name: string) => boolean,
 ): Test {
-  const meant = Uint8Array.from(names, (name) => (isMeant(name) ? 1 : 0));
-  return (event) => meant[column[event] ?? 0] === 1;
+  const matches = Uint8Array.from(names, (name) => (isMatch(name) ? 1 : 0));
+  return (event) => matches[column[event] ?? 0] === 1;
 }
 
 /** Matches a text column of the details table. An odd detail is a plain number without a row. */
-function inDetails({ data }: Trace, word: number, value: string): Test {
+function matchDetails({ data }: Trace, word: number, value: string): Test {
   const { detail, details, texts } = data;
   const text = openTexts(texts);
-  const meant = new Map<number, boolean>();
+  const matches = new Map<number, boolean>();
   return (event) => {
     const row = detail[event] ?? 0;
     if (row % 2 === 1) return false;
     const number = details[2 * row + word] ?? 0;
-    const known = meant.get(number) ?? sameName(text(number), value);
-    meant.set(number, known);
+    const known = matches.get(number) ?? isSameName(text(number), value);
+    matches.set(number, known);
     return known;
   };
 }
@@ -201,22 +205,23 @@ function coneTest(trace: Trace, term: Term & { by: 'cone' }, selected: number | 
   const event = term.of ?? selected;
   if (event === null || event >= trace.length || trace.lane(event) < 0) return () => false;
   const cone = lightCone(trace, event);
-  return turned((other) => relation(trace, cone, event, other) === side, not);
+  return negateIf((other) => relation(trace, cone, event, other) === side, not);
 }
 
 /** Caches results by sentence, which does not depend on an event's time, ordinal or cause. */
 function textTest(trace: Trace, words: string): Test {
   const { kind, place, peer, type, detail, places, types } = trace.data;
   const known = new Map<number, Map<number, boolean>>();
-  const says = (event: number) => sentenceOf(trace.event(event)).toLowerCase().includes(words);
+  const hasText = (event: number) =>
+    describeEvent(trace.event(event)).toLowerCase().includes(words);
   return (event) => {
     const where = ((kind[event] ?? 0) * places.length + (place[event] ?? 0)) * places.length;
     const what = (where + (peer[event] ?? 0)) * types.length + (type[event] ?? 0);
     let same = known.get(what);
     if (!same) known.set(what, (same = new Map()));
     const row = detail[event] ?? 0;
-    const said = same.get(row) ?? says(event);
-    same.set(row, said);
-    return said;
+    const result = same.get(row) ?? hasText(event);
+    same.set(row, result);
+    return result;
   };
 }

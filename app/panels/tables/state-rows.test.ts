@@ -1,27 +1,27 @@
 /** Tests that the states table highlights exactly what a step changed. */
 import { expect, it } from 'vitest';
-import { shownEvents } from '../../axis/steps.ts';
+import { listVisibleEvents } from '../../axis/steps.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
-import { stateRows } from './state-rows.ts';
+import { getStateRows } from './state-rows.ts';
 
 const run = sampleRun();
 const { trace } = run;
-const shown = shownEvents(trace, false);
+const shown = listVisibleEvents(trace, false);
 
 it('has a row for each part of each node that has started', () => {
-  const rows = stateRows(run, trace.length - 1, false);
+  const rows = getStateRows(run, trace.length - 1, false);
   expect(rows.map(({ node, part }) => `${node}/${part}`)).toEqual(
     trace.nodes.flatMap(({ name, parts }) => parts.map((part) => `${name}/${part}`)),
   );
-  expect(stateRows(run, 0, false).length).toBeLessThanOrEqual(rows.length);
+  expect(getStateRows(run, 0, false).length).toBeLessThanOrEqual(rows.length);
 });
 
 it('highlights changes since the previous visible event, with old values', () => {
-  for (const [place, event] of shown.entries()) {
-    const before = shown[place - 1];
+  for (const [index, event] of shown.entries()) {
+    const before = shown[index - 1];
     if (before === undefined) continue;
-    const old = new Map(stateRows(run, before, false).map((row) => [row.key, row]));
-    for (const row of stateRows(run, event, false)) {
+    const old = new Map(getStateRows(run, before, false).map((row) => [row.key, row]));
+    for (const row of getStateRows(run, event, false)) {
       const was = old.get(row.key);
       if (!was) continue;
       expect(row.stateWas).toBe(was.state === row.state ? null : was.state);
@@ -36,8 +36,8 @@ it('highlights changes since the previous visible event, with old values', () =>
 it('keeps the last visible event’s highlights during internal events', () => {
   const end = trace.length - 1;
   expect(end).toBeGreaterThan(shown.at(-1) ?? end);
-  const old = new Map(stateRows(run, shown.at(-2) ?? 0, false).map((row) => [row.key, row]));
-  const rows = stateRows(run, end, false);
+  const old = new Map(getStateRows(run, shown.at(-2) ?? 0, false).map((row) => [row.key, row]));
+  const rows = getStateRows(run, end, false);
   expect(rows.some(({ stateWas }) => stateWas !== null)).toBe(true);
   for (const { key, state, stateWas } of rows) {
     const was = old.get(key)?.state;

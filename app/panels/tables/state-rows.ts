@@ -2,8 +2,8 @@
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
-import { chartWords } from '../../survey/changes.ts';
-import { dataWords, fieldsOf } from '../../words/words.ts';
+import { formatState } from '../../survey/changes.ts';
+import { formatData, getFields } from '../../words/format-data.ts';
 import { isShown } from '../../axis/steps.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 
@@ -28,12 +28,12 @@ export interface FieldRow {
 }
 
 /** @param all true if stepping includes internal events */
-export function stateRows(run: OpenRecording, event: number, all: boolean): readonly PartRow[] {
+export function getStateRows(run: OpenRecording, event: number, all: boolean): readonly PartRow[] {
   const { trace, momentAt } = run;
   const before = stepBefore(run, event, all);
   return momentAt(event).nodes.flatMap((node, lane) => {
     const old = before < 0 ? null : trace.stateAt(lane, before);
-    return rowsOf(node, old?.parts ?? null, event);
+    return getNodeRows(node, old?.parts ?? null, event);
   });
 }
 
@@ -48,7 +48,7 @@ function stepBefore({ trace }: OpenRecording, event: number, all: boolean): numb
 }
 
 /** Returns one row per part. For a crashed node, the rows show its durable state, if any. */
-function rowsOf(
+function getNodeRows(
   moment: NodeMoment,
   before: readonly PartSnapshot[] | null,
   event: number,
@@ -69,21 +69,21 @@ function rowsOf(
       node,
       part: name,
       step,
-      state: stateWords(moment, value),
-      stateWas: isNew ? chartWords(old.value) : null,
-      fields: fieldRows(down ? part.durable : part.context, old && !down ? old.context : null),
+      state: describeState(moment, value),
+      stateWas: isNew ? formatState(old.value) : null,
+      fields: getFieldRows(down ? part.durable : part.context, old && !down ? old.context : null),
     };
   });
 }
 
-function stateWords({ down, paused }: NodeMoment, value: Json): string {
-  return down ? 'down (disk contents)' : `${paused ? 'paused · ' : ''}${chartWords(value)}`;
+function describeState({ down, paused }: NodeMoment, value: Json): string {
+  return down ? 'down (disk contents)' : `${paused ? 'paused · ' : ''}${formatState(value)}`;
 }
 
-function fieldRows(held: Json, before: PartSnapshot['context'] | null): readonly FieldRow[] {
-  return Object.entries(fieldsOf(held)).map(([name, value]) => {
+function getFieldRows(held: Json, before: PartSnapshot['context'] | null): readonly FieldRow[] {
+  return Object.entries(getFields(held)).map(([name, value]) => {
     const old = before?.[name] ?? null;
     const isNew = before !== null && canonical(old) !== canonical(value);
-    return { name, words: dataWords(value), was: isNew ? dataWords(old) : null };
+    return { name, words: formatData(value), was: isNew ? formatData(old) : null };
   });
 }

@@ -4,7 +4,7 @@
 import { useEffect, useMemo, useReducer } from 'react';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { onEveryFrame } from '../../page/frames.ts';
-import type { Find } from './find.ts';
+import type { Query } from './query.ts';
 import { startSearch, type Search } from './search.ts';
 
 /** Time budget per frame, in milliseconds. */
@@ -12,7 +12,7 @@ const SLICE = 8;
 /** Number of events between checks of the clock. */
 const EVENTS = 500;
 
-export interface Searched {
+export interface SearchProgress {
   readonly search: Search;
   /** Number of matches so far. The list itself grows in place. */
   readonly count: number;
@@ -21,28 +21,28 @@ export interface Searched {
 
 export function useSearch(
   trace: Trace,
-  find: Find,
+  find: Query,
   all: boolean,
   selected: number | null,
-): Searched {
+): SearchProgress {
   const search = useMemo(() => {
     const started = startSearch(trace, { find, all, selected });
-    lookFor(started, SLICE);
+    advanceFor(started, SLICE);
     return started;
   }, [trace, find, all, selected]);
-  const [, tell] = useReducer((told: number) => told + 1, 0);
+  const [, rerender] = useReducer((version: number) => version + 1, 0);
   useEffect(() => {
     if (search.done === 1) return;
     return onEveryFrame(() => {
-      const over = lookFor(search, SLICE);
-      tell();
+      const over = advanceFor(search, SLICE);
+      rerender();
       return !over;
     });
   }, [search]);
   return { search, count: search.found.length, over: search.done === 1 };
 }
 
-function lookFor(search: Search, millis: number): boolean {
+function advanceFor(search: Search, millis: number): boolean {
   const until = performance.now() + millis;
   while (performance.now() < until) if (search.advance(EVENTS)) return true;
   return false;

@@ -1,13 +1,13 @@
 /** Topology legend. Lists only the marks that are currently visible. */
 import { useStore } from 'zustand';
 import { player } from '../../session/player.ts';
-import { legendAt, type LegendMark } from './legend-words.ts';
+import { computeLegend, type LegendMark } from './legend-items.ts';
 import type { Stage } from './scene.ts';
 import styles from './topology.module.css';
 
 export function Legend({ world }: { readonly world: Stage }) {
   const at = useStore(player, (state) => (state.playing ? null : state.at));
-  const items = legendAt(world, at);
+  const items = computeLegend(world, at);
   return (
     <ul className={styles.legend} aria-label="Legend">
       {items.map(({ mark, words }) => (
@@ -23,7 +23,7 @@ export function Legend({ world }: { readonly world: Stage }) {
 function Swatch({ mark }: { readonly mark: LegendMark }) {
   return (
     <svg className={styles.swatch} data-mark={mark} viewBox="0 0 18 18" aria-hidden="true">
-      <path d={DRAWN[mark]} />
+      <path d={SWATCH_PATHS[mark]} />
     </svg>
   );
 }
@@ -32,7 +32,7 @@ const DISC = 'M4.5 9a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0 -9 0';
 
 const TILE = 'M4.5 3h9v12h-9z';
 
-const DRAWN: Readonly<Record<LegendMark, string>> = {
+const SWATCH_PATHS: Readonly<Record<LegendMark, string>> = {
   request: DISC,
   reply: DISC,
   held: 'M6.5 4v10M11.5 4v10',

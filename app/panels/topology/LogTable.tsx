@@ -7,7 +7,7 @@ import {
   type LogRow,
   type RowSnapshot,
 } from '../../survey/logs/log-table.ts';
-import { snapshotName, snapshotWords } from '../../survey/logs/snapshots.ts';
+import { snapshotName, describeSnapshot } from '../../survey/logs/snapshots.ts';
 import styles from './log.module.css';
 import terms from '../../style/terms.module.css';
 import controls from '../../style/controls.module.css';
@@ -60,8 +60,8 @@ export function LogTable({ run: { trace }, event }: LogTableProps) {
           </table>
         </div>
       )}
-      {open && <Reading rows={rows} />}
-      {open && <Key leader={leader} />}
+      {open && <PendingReads rows={rows} />}
+      {open && <Legend leader={leader} />}
     </section>
   );
 }
@@ -112,7 +112,7 @@ function Snapshot({ last, term, changed }: RowSnapshot) {
   return (
     <span
       className={`${styles.cell} ${styles.snapshot} ${terms['term']}`}
-      title={`${snapshotWords(last)}${term === null ? '' : `; last term ${term}`}`}
+      title={`${describeSnapshot(last)}${term === null ? '' : `; last term ${term}`}`}
       data-term={term === null ? undefined : term % 6}
       data-committed
       data-changed={changed || undefined}
@@ -120,7 +120,7 @@ function Snapshot({ last, term, changed }: RowSnapshot) {
       {term !== null && <b>{term}</b>}{' '}
       <span>
         <span aria-hidden>snapshot {snapshotName(last)}</span>
-        <span className={controls['hidden']}>{snapshotWords(last)}</span>
+        <span className={controls['hidden']}>{describeSnapshot(last)}</span>
       </span>
       {changed && <span className={controls['hidden']}>, changed</span>}
     </span>
@@ -156,7 +156,7 @@ function Mark({ sign, words }: { readonly sign: string; readonly words: string }
 }
 
 /** Shows what each server's pending reads are waiting for. */
-function Reading({ rows }: { readonly rows: readonly LogRow[] }) {
+function PendingReads({ rows }: { readonly rows: readonly LogRow[] }) {
   return rows.map(({ name, reading }) => {
     return (
       reading !== null && (
@@ -169,7 +169,7 @@ function Reading({ rows }: { readonly rows: readonly LogRow[] }) {
 }
 
 /** Legend for the borders and marks. The leader's marks appear only if there is a leader. */
-function Key({ leader }: { readonly leader: string | null }) {
+function Legend({ leader }: { readonly leader: string | null }) {
   return (
     <p className={styles.key}>
       <span className={styles.solid}>committed</span>

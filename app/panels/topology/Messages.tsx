@@ -2,12 +2,12 @@
  * Focusable list of in-flight messages. The canvas draws them, and this list makes them accessible.
  */
 import type { CSSProperties } from 'react';
-import { pointAt } from '../../editing/do.ts';
-import { sentenceOf } from '../../words/sentences.ts';
-import { count as counted } from '../../../sim-core/base/numbers-in-words.ts';
+import { handlePointer } from '../../editing/apply-edit.ts';
+import { describeEvent } from '../../words/sentences.ts';
+import { count as counted } from '../../../sim-core/base/format.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { inspect } from './edits.ts';
-import { progressWords } from './node-words.ts';
+import { describeProgress } from './node-words.ts';
 import type { MessageMark, Traffic } from './scene.ts';
 import { useLongPress } from './use-long-press.ts';
 import styles from './topology.module.css';
@@ -21,10 +21,10 @@ export interface MessagesProps {
 }
 
 /** The events table lists the rest. */
-const MOST = 60;
+const MAX_MESSAGES = 60;
 
 export function Messages({ run, traffic: { messages }, playing }: MessagesProps) {
-  const shown = playing ? [] : messages.slice(0, MOST);
+  const shown = playing ? [] : messages.slice(0, MAX_MESSAGES);
   const words = messages.length === 0 ? 'No messages' : counted(messages.length, 'message');
   return (
     <>
@@ -45,9 +45,9 @@ export function Messages({ run, traffic: { messages }, playing }: MessagesProps)
  */
 function Message({ run, mark }: { readonly run: OpenRecording; readonly mark: MessageMark }) {
   const { event, at, fraction, left, held } = mark;
-  const tools = useLongPress((point) => pointAt(run, { on: 'event', event }, point));
+  const tools = useLongPress((point) => handlePointer(run, { on: 'event', event }, point));
   const place: CSSProperties = { left: at.x, top: at.y };
-  const words = [sentenceOf(run.trace.event(event)), held, progressWords(fraction, left)];
+  const words = [describeEvent(run.trace.event(event)), held, describeProgress(fraction, left)];
   return (
     <li style={place}>
       <button

@@ -1,15 +1,21 @@
 /** Topology nodes. The user can select a node, drag it, or open its menu of edits. */
 import { memo, useMemo, useRef, type CSSProperties, type KeyboardEvent } from 'react';
-import { pointAt } from '../../editing/do.ts';
+import { handlePointer } from '../../editing/apply-edit.ts';
 import { player } from '../../session/player.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { holdPointer } from '../../page/hold-pointer.ts';
+import { capturePointer } from '../../page/capture-pointer.ts';
 import type { Point } from '../../canvas/geometry.ts';
-import { lastEventOn, nodeTarget, touch } from './edits.ts';
+import { findLastEvent, nodeTarget, handleClick } from './edits.ts';
 import type { Layout } from './layout.ts';
-import { inboxWords, nodeSentence, nodeWords, timerWords, type NodeWords } from './node-words.ts';
-import { moveNode, placesKey } from './places.ts';
-import { queuesOn } from './queues.ts';
+import {
+  describeInbox,
+  describeNode,
+  getNodeCaption,
+  describeTimer,
+  type NodeCaption,
+} from './node-words.ts';
+import { moveNode, getArrangementKey } from './arrangement.ts';
+import { getQueueMarks } from './queues.ts';
 import type { Stage, TimerMark } from './scene.ts';
 import { useLongPress } from './use-long-press.ts';
 import styles from './topology.module.css';
@@ -26,10 +32,11 @@ export function Nodes({ run, world, timers, selected }: NodesProps) {
   const { moment, talk, layout } = world;
   const { trace } = run;
   const words = useMemo(
-    () => trace.nodes.map((_, lane) => nodeWords(moment, lane, trace.data.guide?.words?.states)),
+    () =>
+      trace.nodes.map((_, lane) => getNodeCaption(moment, lane, trace.data.guide?.words?.states)),
     [trace, moment],
   );
-  const looked = selected !== null && selected < trace.length ? trace.lane(selected) : -1;
+  const selectedLane = selected !== null && selected < trace.length ? trace.lane(selected) : -1;
   return (
     <ol className={styles.nodes} aria-label="Nodes" data-size={layout.size.name}>
       {trace.nodes.map(({ name }, lane) => (
@@ -40,31 +47,31 @@ export function Nodes({ run, world, timers, selected }: NodesProps) {
           layout={layout}
           words={words[lane]!}
           waiting={talk.waiting(lane, moment.event)}
-          queued={queuedAt(world, lane)}
-          timers={timersOf(timers, lane, world)}
-          isSelected={lane === looked}
+          queued={describeQueues(world, lane)}
+          timers={describeTimers(timers, lane, world)}
+          isSelected={lane === selectedLane}
         />
       ))}
     </ol>
   );
 }
 
-function queuedAt(world: Stage, lane: number): string {
-  const own = queuesOn(world).filter((queue) => queue.lane === lane);
+function describeQueues(world: Stage, lane: number): string {
+  const own = getQueueMarks(world).filter((queue) => queue.lane === lane);
   return own.map(({ words }) => words).join('; ');
 }
 
 /** Returns one string, so that a memoized node does not re-render while its timers count down. */
-function timersOf(timers: readonly TimerMark[], lane: number, { trace }: Stage): string {
+function describeTimers(timers: readonly TimerMark[], lane: number, { trace }: Stage): string {
   const words = trace.data.guide?.words;
   return timers
     .filter((timer) => timer.lane === lane)
-    .map(({ name, left }) => timerWords(name, player.getState().playing ? null : left, words))
+    .map(({ name, left }) => describeTimer(name, player.getState().playing ? null : left, words))
     .join('; ');
 }
 
 /** Maximum width of a node together with its tooltip. */
-const ABOUT = 310;
+const TOOLTIP_WIDTH = 310;
 
 /** Maximum length of a name that fits inside the node. */
 const SHORT = 2;
@@ -73,7 +80,7 @@ interface NodeProps {
   readonly run: OpenRecording;
   readonly lane: number;
   readonly layout: Layout;
-  readonly words: NodeWords;
+  readonly words: NodeCaption;
   readonly waiting: number;
   /** Description of the messages in its socket queues. */
   readonly queued: string;
@@ -85,13 +92,18 @@ const Node = memo(function Node(props: NodeProps) {
   const { run, lane, layout, words, waiting, queued, timers, isSelected } = props;
   const { name = '', group = '' } = run.trace.nodes[lane] ?? {};
   const { x, y } = layout.at[lane] ?? { x: 0, y: 0 };
-  const sentence = nodeSentence(name, words, [inboxWords(waiting), queued, timers]);
+  const sentence = describeNode(name, words, [describeInbox(waiting), queued, timers]);
   const isSmall = layout.size.name === 'small';
   const inside = isSmall ? '' : (words.term ?? (name.length <= SHORT ? name : ''));
-  const look = { '--radius': `${layout.size.radius}px`, left: x, top: y } as CSSProperties;
+  const style = { '--radius': `${layout.size.radius}px`, left: x, top: y } as CSSProperties;
   return (
-    <li style={look} data-standing={words.condition} data-role={words.role ?? undefined}>
-      <button type="button" aria-label={sentence} aria-pressed={isSelected} {...useHands(props)}>
+    <li style={style} data-standing={words.condition} data-role={words.role ?? undefined}>
+      <button
+        type="button"
+        aria-label={sentence}
+        aria-pressed={isSelected}
+        {...useNodeHandlers(props)}
+      >
         <span
           className={styles.body}
           data-term={words.term === null ? undefined : words.term % 6}
@@ -106,7 +118,7 @@ const Node = memo(function Node(props: NodeProps) {
         </span>
         <span
           className={styles.about}
-          data-side={x + ABOUT > layout.room.width ? 'left' : 'right'}
+          data-side={x + TOOLTIP_WIDTH > layout.room.width ? 'left' : 'right'}
           data-above={y > layout.room.height / 2 || undefined}
           aria-hidden
         >
@@ -123,7 +135,7 @@ function isCaller({ run, lane }: NodeProps): boolean {
 }
 
 /** A shorter movement counts as a click, not a drag. */
-const STILL = 4;
+const DRAG_THRESHOLD = 4;
 
 interface Drag {
   readonly pointer: ClientPoint;
@@ -132,16 +144,16 @@ interface Drag {
 }
 
 /** Returns a node's handlers for drag, click, long press and keys. */
-function useHands({ run, lane, layout }: NodeProps) {
+function useNodeHandlers({ run, lane, layout }: NodeProps) {
   const drag = useRef<Drag | null>(null);
   const dragged = useRef(false);
   const at = layout.at[lane] ?? { x: 0, y: 0 };
   const name = run.trace.nodes[lane]?.name ?? '';
-  const move = (to: Point) => moveNode(placesKey(run), name, to, layout.room);
+  const move = (to: Point) => moveNode(getArrangementKey(run), name, to, layout.room);
   const tools = useLongPress((point) => {
     drag.current = null;
     dragged.current = true;
-    pointAt(run, nodeTarget(lane), point);
+    handlePointer(run, nodeTarget(lane), point);
   });
   return {
     ...tools,
@@ -150,14 +162,14 @@ function useHands({ run, lane, layout }: NodeProps) {
       if (event.button !== 0) return;
       tools.onPointerDown(event);
       event.stopPropagation();
-      holdPointer(event.currentTarget, event.pointerId);
+      capturePointer(event.currentTarget, event.pointerId);
       drag.current = { pointer: { x: event.clientX, y: event.clientY }, node: at, moved: false };
     },
     onPointerMove: ({ clientX, clientY }: React.PointerEvent<HTMLElement>) => {
       const held = drag.current;
       if (!held) return;
       const by = { x: clientX - held.pointer.x, y: clientY - held.pointer.y };
-      held.moved ||= Math.hypot(by.x, by.y) > STILL;
+      held.moved ||= Math.hypot(by.x, by.y) > DRAG_THRESHOLD;
       if (!held.moved) return;
       dragged.current = true;
       move({ x: held.node.x + by.x, y: held.node.y + by.y });
@@ -169,7 +181,7 @@ function useHands({ run, lane, layout }: NodeProps) {
       const { trace } = run;
       const until = trace.lastBefore(player.getState().at);
       const point = { x: event.clientX, y: event.clientY };
-      touch(run, lastEventOn(trace, lane, until), nodeTarget(lane), point);
+      handleClick(run, findLastEvent(trace, lane, until), nodeTarget(lane), point);
     },
     onKeyDown: (event: KeyboardEvent) => {
       const by = STEPS.get(event.key);

@@ -4,23 +4,23 @@
  */
 import { useCallback, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
-import { pointAt } from '../../editing/do.ts';
-import { timedSentence } from '../../words/sentences.ts';
+import { handlePointer } from '../../editing/apply-edit.ts';
+import { describeTimedEvent } from '../../words/sentences.ts';
 import { player } from '../../session/player.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import type { Brush } from '../../canvas/brush.ts';
 import type { Point } from '../../canvas/geometry.ts';
 import { Layer } from '../../canvas/Layer.tsx';
 import { onPalette, palette } from '../../canvas/palette.ts';
-import { journeyAt } from '../../survey/survey.ts';
-import { inspectNothing, touch } from './edits.ts';
-import { hitAt } from './hit.ts';
-import { labelsOf } from './labels.ts';
+import { findSpanByEvent } from '../../survey/trace-index.ts';
+import { inspectNothing, handleClick } from './edits.ts';
+import { hitTest } from './hit.ts';
+import { placeLabels } from './labels.ts';
 import type { Layout } from './layout.ts';
 import { Messages } from './Messages.tsx';
 import { Nodes } from './Nodes.tsx';
 import { paintGround, paintTraffic } from './paint.ts';
-import { groundOf, trafficAt, type Stage as World } from './scene.ts';
+import { computeGround, computeTraffic, type Stage as World } from './scene.ts';
 import { useLongPress } from './use-long-press.ts';
 import styles from './topology.module.css';
 
@@ -31,19 +31,19 @@ export interface StageProps {
 }
 
 export function Stage({ run, world, layout }: StageProps) {
-  const sheet = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const [pointer, setPointer] = useState<Point | null>(null);
   const at = useStore(player, (state) => state.at);
   const playing = useStore(player, (state) => state.playing);
   const selected = useStore(player, (state) => state.selected);
   const colors = useSyncExternalStore(onPalette, palette);
-  const ground = useMemo(() => groundOf(world), [world]);
-  const traffic = useMemo(() => trafficAt(world, at), [world, at]);
+  const ground = useMemo(() => computeGround(world), [world]);
+  const traffic = useMemo(() => computeTraffic(world, at), [world, at]);
   const labels = useMemo(
-    () => (playing ? [] : labelsOf(traffic, layout)),
+    () => (playing ? [] : placeLabels(traffic, layout)),
     [playing, traffic, layout],
   );
-  const marked = markedBy(run, selected);
+  const marked = findMarked(run, selected);
   const drawGround = useCallback(
     (brush: Brush) => paintGround(brush, ground, colors),
     [ground, colors],
@@ -53,24 +53,24 @@ export function Stage({ run, world, layout }: StageProps) {
       paintTraffic(brush, traffic, layout, { palette: colors, playing, marked, labels }),
     [traffic, layout, colors, playing, marked, labels],
   );
-  const hit = pointer && hitAt(ground, traffic, pointer);
+  const hit = pointer && hitTest(ground, traffic, pointer);
   const tools = useLongPress((point) => {
-    const event = hitAt(ground, traffic, within(sheet.current, point));
-    if (event !== null) pointAt(run, { on: 'event', event }, point);
+    const event = hitTest(ground, traffic, toLocal(container.current, point));
+    if (event !== null) handlePointer(run, { on: 'event', event }, point);
   });
   return (
     <div
-      ref={sheet}
+      ref={container}
       className={styles.stage}
       data-over={hit === null ? undefined : 'event'}
       {...tools}
-      onPointerMove={(event) => setPointer(within(sheet.current, pointOf(event)))}
+      onPointerMove={(event) => setPointer(toLocal(container.current, getPoint(event)))}
       onPointerLeave={() => setPointer(null)}
       onClick={(event) => {
-        const point = pointOf(event);
-        const found = hitAt(ground, traffic, within(sheet.current, point));
+        const point = getPoint(event);
+        const found = hitTest(ground, traffic, toLocal(container.current, point));
         if (found === null) inspectNothing();
-        else touch(run, found, { on: 'event', event: found }, point);
+        else handleClick(run, found, { on: 'event', event: found }, point);
       }}
     >
       <Layer {...layout.room} draw={drawGround} />
@@ -78,7 +78,7 @@ export function Stage({ run, world, layout }: StageProps) {
       <Nodes run={run} world={world} timers={traffic.timers} selected={selected} />
       <Messages run={run} traffic={traffic} playing={playing} />
       {pointer && hit !== null && (
-        <Hint at={pointer} layout={layout} words={timedSentence(run.trace.event(hit))} />
+        <Hint at={pointer} layout={layout} words={describeTimedEvent(run.trace.event(hit))} />
       )}
     </div>
   );
@@ -91,11 +91,12 @@ interface HintProps {
 }
 
 /** Maximum tooltip width. The tooltip opens to the left if it would leave the diagram. */
-const WIDEST = 260;
+const MAX_HINT_WIDTH = 260;
 
 /** Tooltip for the item under the pointer. `Messages` gives the same text without a pointer. */
 function Hint({ at: { x, y }, layout: { room }, words }: HintProps) {
-  const across = x + WIDEST > room.width ? { right: room.width - x + 12 } : { left: x + 14 };
+  const across =
+    x + MAX_HINT_WIDTH > room.width ? { right: room.width - x + 12 } : { left: x + 14 };
   const down = y > room.height - 80 ? { bottom: room.height - y + 12 } : { top: y + 16 };
   return (
     <div className={styles.hint} style={{ ...across, ...down }} aria-hidden>
@@ -105,12 +106,12 @@ function Hint({ at: { x, y }, layout: { room }, words }: HintProps) {
 }
 
 /** Returns the departure event of the selected event's message, or else the selected event. */
-function markedBy({ trace, spans }: OpenRecording, selected: number | null): number | null {
+function findMarked({ trace, spans }: OpenRecording, selected: number | null): number | null {
   if (selected === null || selected >= trace.length) return null;
-  return journeyAt(trace, spans, selected)?.from ?? selected;
+  return findSpanByEvent(trace, spans, selected)?.from ?? selected;
 }
 
-function pointOf({
+function getPoint({
   clientX: x,
   clientY: y,
 }: {
@@ -120,7 +121,7 @@ function pointOf({
   return { x, y };
 }
 
-function within(element: HTMLElement | null, { x, y }: Point): Point {
+function toLocal(element: HTMLElement | null, { x, y }: Point): Point {
   const box = element?.getBoundingClientRect();
   return { x: x - (box?.left ?? 0), y: y - (box?.top ?? 0) };
 }

@@ -4,20 +4,26 @@
  */
 import { useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { handlingOf } from '../../survey/changes.ts';
-import { hasLogs } from '../../survey/logs/keepers.ts';
+import { findInputRange } from '../../survey/changes.ts';
+import { hasLogs } from '../../survey/logs/log-parts.ts';
 import { leaveFocus } from '../../page/leave-focus.ts';
 import { currentEvent, player } from '../../session/player.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Segments } from '../../controls/Segments.tsx';
-import { useMostHeight, useSize, type Size } from '../../page/use-size.ts';
-import { layOutNodes, shapeFor, type Layout, type LayoutShape } from './layout.ts';
+import { useMaxHeight, useSize, type Size } from '../../page/use-size.ts';
+import { layOutNodes, chooseShape, type Layout, type LayoutShape } from './layout.ts';
 import { Legend } from './Legend.tsx';
 import { LogTable } from './LogTable.tsx';
-import { placesKey, placesOf, places, standAs, withMoved } from './places.ts';
+import {
+  getArrangementKey,
+  getArrangement,
+  arrangements,
+  setShape,
+  withMoved,
+} from './arrangement.ts';
 import type { Stage as World } from './scene.ts';
 import { Stage } from './Stage.tsx';
-import { talkOf } from './talk.ts';
+import { getCommunication } from './communication.ts';
 import styles from './topology.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -28,7 +34,7 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
   const layout = useLayout(run, useSize(room));
   // Prevents a layout loop: a larger diagram has more marks, and their legend would shrink it
   // again.
-  const minHeight = useMostHeight(foot, run, useSize(frame)?.height ?? 0);
+  const minHeight = useMaxHeight(foot, run, useSize(frame)?.height ?? 0);
   const event = useStore(player, (state) => currentEvent(state, run.trace));
   const world = useWorld(run, layout, event);
   const withLogs = useMemo(() => hasLogs(run.trace), [run]);
@@ -54,12 +60,12 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
 
 function useLayout(run: OpenRecording, size: Size | null): Layout | null {
   const { trace, spans } = run;
-  const key = placesKey(run);
-  const { shape, moved } = useStore(places, (all) => placesOf(all, key));
+  const key = getArrangementKey(run);
+  const { shape, moved } = useStore(arrangements, (all) => getArrangement(all, key));
   const laidOut = useMemo(() => {
     if (!size || size.width === 0 || size.height === 0) return null;
-    const talk = talkOf(trace, spans);
-    return layOutNodes(trace.nodes, talk, shape ?? shapeFor(trace.nodes, talk), size);
+    const talk = getCommunication(trace, spans);
+    return layOutNodes(trace.nodes, talk, shape ?? chooseShape(trace.nodes, talk), size);
   }, [trace, spans, shape, size]);
   return useMemo(() => {
     const names = trace.nodes.map(({ name }) => name);
@@ -71,33 +77,33 @@ function useLayout(run: OpenRecording, size: Size | null): Layout | null {
 function useWorld(run: OpenRecording, layout: Layout | null, event: number): World | null {
   const { trace, spans, momentAt } = run;
   const moment = useMemo(
-    () => momentAt(event < 0 ? event : handlingOf(trace, event).last),
+    () => momentAt(event < 0 ? event : findInputRange(trace, event).last),
     [momentAt, trace, event],
   );
   return useMemo(
-    () => layout && { trace, spans, talk: talkOf(trace, spans), layout, moment, event },
+    () => layout && { trace, spans, talk: getCommunication(trace, spans), layout, moment, event },
     [trace, spans, layout, moment, event],
   );
 }
 
-const SHAPE_WORDS: Readonly<Record<LayoutShape, string>> = { ring: 'Ring', columns: 'Columns' };
+const SHAPE_LABELS: Readonly<Record<LayoutShape, string>> = { ring: 'Ring', columns: 'Columns' };
 
 function ShapeChoice({ run }: { readonly run: OpenRecording }) {
   const { trace, spans } = run;
-  const key = placesKey(run);
-  const { shape, moved } = useStore(places, (all) => placesOf(all, key));
-  const shown = shape ?? shapeFor(trace.nodes, talkOf(trace, spans));
+  const key = getArrangementKey(run);
+  const { shape, moved } = useStore(arrangements, (all) => getArrangement(all, key));
+  const shown = shape ?? chooseShape(trace.nodes, getCommunication(trace, spans));
   return (
     <div className={styles.shapes}>
       <Segments
         name="Node layout"
-        words={SHAPE_WORDS}
+        words={SHAPE_LABELS}
         value={shown}
-        onChange={(chosen) => standAs(key, chosen)}
+        onChange={(chosen) => setShape(key, chosen)}
         onMouseDown={leaveFocus}
       />
       {Object.keys(moved).length > 0 && (
-        <button type="button" className={controls['button']} onClick={() => standAs(key, shape)}>
+        <button type="button" className={controls['button']} onClick={() => setShape(key, shape)}>
           Reset positions
         </button>
       )}

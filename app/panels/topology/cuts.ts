@@ -9,10 +9,10 @@
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import { separates, type Wall } from '../../../sim-core/run/spec.ts';
+import { separates, type Partition } from '../../../sim-core/run/spec.ts';
 import { between, distance, type Point } from '../../canvas/geometry.ts';
 import type { Layout } from './layout.ts';
-import type { TalkingPair } from './talk.ts';
+import type { LanePair } from './communication.ts';
 
 export interface Cut {
   readonly from: Point;
@@ -22,8 +22,13 @@ export interface Cut {
 }
 
 /** True if a partition blocks messages from one lane to another. */
-export function isClosed(wall: Json, names: readonly NodeId[], from: number, to: number): boolean {
-  return separates(wallOf(wall), names[from] ?? '', names[to] ?? '');
+export function isBlocked(
+  partition: Json,
+  names: readonly NodeId[],
+  from: number,
+  to: number,
+): boolean {
+  return separates(asPartition(partition), names[from] ?? '', names[to] ?? '');
 }
 
 export interface CutContext {
@@ -31,21 +36,21 @@ export interface CutContext {
   readonly names: readonly NodeId[];
   readonly layout: Layout;
   /** Every pair of lanes that exchange messages. */
-  readonly pairs: readonly TalkingPair[];
+  readonly pairs: readonly LanePair[];
   /**
    * The nodes on the ring. If no line separates all nodes, a line that separates these is drawn.
    */
   readonly peers: readonly number[];
 }
 
-export function cutsOf(wall: Json, standing: CutContext): readonly Cut[] {
-  const { names, layout, peers } = standing;
-  return sidesOf(wallOf(wall), names).flatMap((sides) => {
+export function computeCuts(partition: Json, context: CutContext): readonly Cut[] {
+  const { names, layout, peers } = context;
+  return listSides(asPartition(partition), names).flatMap((sides) => {
     const whole = lineCut(sides, layout);
     if (whole) return [whole];
     const among = (lanes: readonly number[]) => lanes.filter((lane) => peers.includes(lane));
     const part = lineCut({ ...sides, near: among(sides.near), far: among(sides.far) }, layout);
-    return [...(part ? [part] : []), ...linkCuts(sides, standing, part)];
+    return [...(part ? [part] : []), ...linkCuts(sides, context, part)];
   });
 }
 
@@ -62,7 +67,7 @@ function linkCuts(
       ? [layout.at[low], layout.at[high]]
       : [layout.at[high], layout.at[low]];
     if (!from || !to || (line && crosses(line, from, to))) return [];
-    return [across(from, to, oneWay)];
+    return [cutAcross(from, to, oneWay)];
   });
 }
 
@@ -76,14 +81,14 @@ function turns(a: Point, b: Point, c: Point): boolean {
 }
 
 /** Returns the fraction of the distance between two points at which a cut lies. */
-export function shareOfCut(cut: Cut, from: Point, to: Point): number {
+export function getCutFraction(cut: Cut, from: Point, to: Point): number {
   const along = { x: cut.to.x - cut.from.x, y: cut.to.y - cut.from.y };
-  const way = { x: to.x - from.x, y: to.y - from.y };
-  const turn = way.x * along.y - way.y * along.x;
+  const direction = { x: to.x - from.x, y: to.y - from.y };
+  const turn = direction.x * along.y - direction.y * along.x;
   if (turn === 0) return 0.5;
   const gap = { x: cut.from.x - from.x, y: cut.from.y - from.y };
-  const share = (gap.x * along.y - gap.y * along.x) / turn;
-  return Math.max(0.2, Math.min(0.8, share));
+  const fraction = (gap.x * along.y - gap.y * along.x) / turn;
+  return Math.max(0.2, Math.min(0.8, fraction));
 }
 
 interface Sides {
@@ -93,33 +98,33 @@ interface Sides {
   readonly oneWay: boolean;
 }
 
-function sidesOf(wall: Wall, names: readonly NodeId[]): Sides[] {
+function listSides(partition: Partition, names: readonly NodeId[]): Sides[] {
   const lanes = (some: readonly NodeId[]) =>
     some.map((name) => names.indexOf(name)).filter((lane) => lane >= 0);
   const all = names.map((_, lane) => lane);
-  switch (wall.type) {
+  switch (partition.type) {
     case 'groups':
-      return apart(wall.groups.map(lanes));
+      return pairGroups(partition.groups.map(lanes));
     case 'bridge':
-      return apart(wall.sides.map(lanes));
+      return pairGroups(partition.sides.map(lanes));
     case 'oneWay':
-      return [{ near: lanes(wall.from), far: lanes(wall.to), oneWay: true }];
+      return [{ near: lanes(partition.from), far: lanes(partition.to), oneWay: true }];
     case 'isolate': {
-      const near = lanes([wall.node]);
+      const near = lanes([partition.node]);
       return [{ near, far: all.filter((lane) => !near.includes(lane)), oneWay: false }];
     }
     case 'majorityRing':
       return all.flatMap((a) =>
         all
-          .filter((b) => a < b && separates(wall, names[a] ?? '', names[b] ?? ''))
+          .filter((b) => a < b && separates(partition, names[a] ?? '', names[b] ?? ''))
           .map((b) => ({ near: [a], far: [b], oneWay: false })),
       );
     default:
-      return unreachable(wall);
+      return unreachable(partition);
   }
 }
 
-function apart(groups: readonly (readonly number[])[]): Sides[] {
+function pairGroups(groups: readonly (readonly number[])[]): Sides[] {
   return groups.flatMap((near, place) =>
     groups.slice(place + 1).map((far) => ({ near, far, oneWay: false })),
   );
@@ -143,27 +148,27 @@ function lineCut(sides: Sides, layout: Layout): Cut | null {
   for (let turn = 0; turn < ANGLES; turn++) {
     const angle = (turn / ANGLES) * 2 * Math.PI;
     const normal = { x: Math.cos(angle), y: Math.sin(angle) };
-    const high = Math.max(...near.map((lane) => product(at[lane], normal)));
-    const low = Math.min(...far.map((lane) => product(at[lane], normal)));
+    const high = Math.max(...near.map((lane) => dot(at[lane], normal)));
+    const low = Math.min(...far.map((lane) => dot(at[lane], normal)));
     if (low - high <= most + 1e-6) continue;
     most = low - high;
     best = { normal, offset: (low + high) / 2 };
   }
-  return best && lengthOf(best, sides, layout);
+  return best && clipLine(best, sides, layout);
 }
 
 /** Overhang of a cut. It is short, so that the cut does not seem to cross open links. */
-const PAST = 14;
+const OVERHANG = 14;
 
 /** Clips a line to a segment that extends just past every link that it cuts. */
-function lengthOf({ normal, offset }: Line, { near, far, oneWay }: Sides, layout: Layout): Cut {
+function clipLine({ normal, offset }: Line, { near, far, oneWay }: Sides, layout: Layout): Cut {
   const { at } = layout;
   const ahead = { x: -normal.y, y: normal.x };
   const places = near.flatMap((a) =>
     far.map((b) => {
-      const [low, high] = [product(at[a], normal), product(at[b], normal)];
-      const share = (offset - low) / (high - low);
-      return product(at[a], ahead) * (1 - share) + product(at[b], ahead) * share;
+      const [low, high] = [dot(at[a], normal), dot(at[b], normal)];
+      const fraction = (offset - low) / (high - low);
+      return dot(at[a], ahead) * (1 - fraction) + dot(at[b], ahead) * fraction;
     }),
   );
   const point = (place: number): Point => ({
@@ -171,8 +176,8 @@ function lengthOf({ normal, offset }: Line, { near, far, oneWay }: Sides, layout
     y: normal.y * offset + ahead.y * place,
   });
   return {
-    from: point(Math.min(...places) - PAST),
-    to: point(Math.max(...places) + PAST),
+    from: point(Math.min(...places) - OVERHANG),
+    to: point(Math.max(...places) + OVERHANG),
     blocks: oneWay ? normal : null,
   };
 }
@@ -180,7 +185,7 @@ function lengthOf({ normal, offset }: Line, { near, far, oneWay }: Sides, layout
 const SHORT = 13;
 
 /** Returns a cut across the middle of one link. */
-function across(from: Point, to: Point, oneWay: boolean): Cut {
+function cutAcross(from: Point, to: Point, oneWay: boolean): Cut {
   const whole = Math.max(1, distance(from, to));
   const ahead = { x: (to.x - from.x) / whole, y: (to.y - from.y) / whole };
   const middle = between(from, to, 0.5);
@@ -191,11 +196,11 @@ function across(from: Point, to: Point, oneWay: boolean): Cut {
   };
 }
 
-function product(point: Point | undefined, { x, y }: Point): number {
+function dot(point: Point | undefined, { x, y }: Point): number {
   return (point?.x ?? 0) * x + (point?.y ?? 0) * y;
 }
 
 /** The cast is safe because the network recorded the partition. */
-function wallOf(wall: Json): Wall {
-  return wall as unknown as Wall;
+function asPartition(partition: Json): Partition {
+  return partition as unknown as Partition;
 }

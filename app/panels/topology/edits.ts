@@ -1,7 +1,7 @@
 /** User actions in the topology panel. Selecting an event here does not move the playhead. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { pointAt } from '../../editing/do.ts';
-import { holding } from '../../editing/holding.ts';
+import { handlePointer } from '../../editing/apply-edit.ts';
+import { editorStore } from '../../editing/editor-state.ts';
 import { clearSelection, pause, player } from '../../session/player.ts';
 import { isShown } from '../../axis/steps.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
@@ -17,7 +17,7 @@ export function inspectNothing(): void {
 }
 
 /** Returns a node's last visible event up to `until`, or 0 if it has no events. */
-export function lastEventOn(trace: Trace, lane: number, until: number): number {
+export function findLastEvent(trace: Trace, lane: number, until: number): number {
   const { all } = player.getState();
   let found = 0;
   for (let event = until; event >= 0; event--) {
@@ -29,14 +29,14 @@ export function lastEventOn(trace: Trace, lane: number, until: number): number {
 }
 
 /** Applies the selected tool, or selects the clicked event if there is no tool. */
-export function touch(
+export function handleClick(
   run: OpenRecording,
   event: number,
   target: ToolTarget,
   at: ClientPoint,
 ): void {
-  if (holding.getState().tool === null) inspect(event);
-  else pointAt(run, target, at);
+  if (editorStore.getState().tool === null) inspect(event);
+  else handlePointer(run, target, at);
 }
 
 /** Returns a node at the playhead as a tool target. */

@@ -4,10 +4,14 @@ import type { Ground, Traffic } from './scene.ts';
 
 /** The hit radius is larger than a message, to suit touch input. */
 const REACH = 14;
-const WALL_REACH = 9;
+const PARTITION_REACH = 9;
 
 /** Returns the event of the mark at a point, or null. */
-export function hitAt({ partitions, queues }: Ground, { messages, losses }: Traffic, point: Point) {
+export function hitTest(
+  { partitions, queues }: Ground,
+  { messages, losses }: Traffic,
+  point: Point,
+) {
   const marks = [...losses, ...messages, ...queues];
   let [found, least] = [null as number | null, REACH];
   for (const { event, at } of marks) {
@@ -15,6 +19,8 @@ export function hitAt({ partitions, queues }: Ground, { messages, losses }: Traf
     if (away >= least) continue;
     [found, least] = [event, away];
   }
-  const wall = partitions.find(({ from, to }) => distanceTo([from, to], point) < WALL_REACH);
-  return found ?? wall?.event ?? null;
+  const partition = partitions.find(
+    ({ from, to }) => distanceTo([from, to], point) < PARTITION_REACH,
+  );
+  return found ?? partition?.event ?? null;
 }

@@ -1,24 +1,31 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { distance, type Point } from '../../canvas/geometry.ts';
-import { layOutNodes, peersOf, SHAPES, shapeFor, type Layout, type Who } from './layout.ts';
-import { moveNode, places, placesOf, withMoved } from './places.ts';
-import type { TalkingPair } from './talk.ts';
-import { runOf, worldAt } from './testing/world.ts';
+import {
+  layOutNodes,
+  findPeers,
+  SHAPES,
+  chooseShape,
+  type Layout,
+  type NodeGroups,
+} from './layout.ts';
+import { moveNode, arrangements, getArrangement, withMoved } from './arrangement.ts';
+import type { LanePair } from './communication.ts';
+import { getRun, worldAt } from './testing/world.ts';
 
 describe('the shape', () => {
   it('is a ring where peers talk to each other, and columns where clients share a server', () => {
-    expect(worldAt(runOf('raft/election', 'nearly-equal'), 0).layout.shape).toBe('ring');
-    expect(worldAt(runOf('store/put-versus-update', 'both-update'), 0).layout.shape).toBe(
+    expect(worldAt(getRun('raft/election', 'nearly-equal'), 0).layout.shape).toBe('ring');
+    expect(worldAt(getRun('store/put-versus-update', 'both-update'), 0).layout.shape).toBe(
       'columns',
     );
   });
 
   it('is not a ring if a group’s members only share a server', () => {
-    const who = groups('clients', 4, 'servers', 1);
+    const nodes = groups('clients', 4, 'servers', 1);
     expect(
-      peersOf(
-        who,
+      findPeers(
+        nodes,
         [0, 1, 2, 3].map((lane) => pair(lane, 4)),
       ),
     ).toEqual([]);
@@ -28,10 +35,10 @@ describe('the shape', () => {
 describe('nodes', () => {
   it('never overlap or leave the diagram, for up to sixteen nodes', () => {
     fc.assert(
-      fc.property(crowd(), ({ who, pairs, shape, room }) => {
+      fc.property(layoutInputs(), ({ who, pairs, shape, room }) => {
         const layout = layOutNodes(who, { pairs, callers: new Set([0]) }, shape, room);
         expect(layout.at).toHaveLength(who.length);
-        expect(overlapping(layout)).toEqual([]);
+        expect(findOverlaps(layout)).toEqual([]);
         expect(layout.at.filter((at) => !isWithin(at, layout))).toEqual([]);
       }),
       { numRuns: 300 },
@@ -39,7 +46,7 @@ describe('nodes', () => {
   });
 
   it('are placed clockwise in order, with the first at the top', () => {
-    const { at } = worldAt(runOf('raft/election', 'nearly-equal'), 0).layout;
+    const { at } = worldAt(getRun('raft/election', 'nearly-equal'), 0).layout;
     const middle = { x: mean(at.map(({ x }) => x)), y: mean(at.map(({ y }) => y)) };
     const turns = at.map(({ x, y }) => Math.atan2(x - middle.x, middle.y - y));
     const clockwise = turns.map((turn) => (turn + 2 * Math.PI + 0.001) % (2 * Math.PI));
@@ -48,28 +55,28 @@ describe('nodes', () => {
   });
 
   it('that talk to a ring are outside it, near their peers', () => {
-    const who = groups('servers', 5, 'clients', 2);
+    const nodes = groups('servers', 5, 'clients', 2);
     const peers = [pair(0, 1), pair(1, 2), pair(2, 3), pair(3, 4), pair(0, 4)];
     const pairs = [...peers, pair(1, 5), pair(4, 6)];
-    const { at } = layOutNodes(who, { pairs, callers: new Set() }, 'ring', WIDE);
+    const { at } = layOutNodes(nodes, { pairs, callers: new Set() }, 'ring', WIDE);
     const ring = at.slice(0, 5).map(({ x }) => x);
     expect(at[5]!.x).toBeGreaterThan(Math.max(...ring) + 60);
     expect(at[6]!.x).toBeLessThan(Math.min(...ring) - 60);
   });
 
   it('that call are to the left of those that reply', () => {
-    const who = groups('servers', 1, 'clients', 2);
+    const nodes = groups('servers', 1, 'clients', 2);
     const talk = { pairs: [pair(0, 1), pair(0, 2)], callers: new Set([1, 2]) };
-    const [server, a, b] = layOutNodes(who, talk, 'columns', WIDE).at;
+    const [server, a, b] = layOutNodes(nodes, talk, 'columns', WIDE).at;
     expect(a!.x).toBe(b!.x);
     expect(server!.x).toBeGreaterThan(a!.x);
     expect(server!.y).toBe((a!.y + b!.y) / 2);
   });
 
   it('are small when there are many', () => {
-    const who = groups('servers', 50);
+    const nodes = groups('servers', 50);
     const room = { width: 500, height: 360 };
-    const { size, at } = layOutNodes(who, { pairs: [], callers: new Set() }, 'columns', room);
+    const { size, at } = layOutNodes(nodes, { pairs: [], callers: new Set() }, 'columns', room);
     expect(size.name).toBe('small');
     expect(at).toHaveLength(50);
   });
@@ -79,9 +86,9 @@ describe('a node that was moved', () => {
   it('keeps its relative position in another window, and stays fully visible', () => {
     moveNode('key', 'b', { x: 300, y: 100 }, { width: 600, height: 400 });
     moveNode('key', 'a', { x: -50, y: 900 }, { width: 600, height: 400 });
-    const { moved } = placesOf(places.getState(), 'key');
-    const who = groups('servers', 2);
-    const laidOut = layOutNodes(who, { pairs: [], callers: new Set() }, 'columns', WIDE);
+    const { moved } = getArrangement(arrangements.getState(), 'key');
+    const nodes = groups('servers', 2);
+    const laidOut = layOutNodes(nodes, { pairs: [], callers: new Set() }, 'columns', WIDE);
     const { at } = withMoved(laidOut, ['a', 'b'], moved);
     expect(at[1]).toEqual({ x: WIDE.width / 2, y: WIDE.height / 4 });
     expect(isWithin(at[0]!, laidOut)).toBe(true);
@@ -90,14 +97,14 @@ describe('a node that was moved', () => {
 
 const WIDE = { width: 800, height: 500 };
 
-interface Crowd {
-  readonly who: Who;
-  readonly pairs: readonly TalkingPair[];
+interface LayoutInput {
+  readonly who: NodeGroups;
+  readonly pairs: readonly LanePair[];
   readonly shape: (typeof SHAPES)[number];
   readonly room: Layout['room'];
 }
 
-function crowd(): fc.Arbitrary<Crowd> {
+function layoutInputs(): fc.Arbitrary<LayoutInput> {
   const numbers = fc.record({
     servers: fc.integer({ min: 1, max: 12 }),
     clients: fc.integer({ min: 0, max: 4 }),
@@ -107,20 +114,20 @@ function crowd(): fc.Arbitrary<Crowd> {
     height: fc.integer({ min: 260, max: 900 }),
   });
   return numbers.map(({ servers, clients, talks, shape, width, height }) => {
-    const who = groups('servers', servers, 'clients', clients);
+    const nodes = groups('servers', servers, 'clients', clients);
     const pairs = talks
       .map(([a, b]) => pair(Math.min(a, b), Math.max(a, b)))
-      .filter(({ lanes: [a, b] }) => a !== b && b < who.length);
+      .filter(({ lanes: [a, b] }) => a !== b && b < nodes.length);
     return {
-      who,
+      who: nodes,
       pairs,
-      shape: shape ?? shapeFor(who, { pairs, callers: new Set() }),
+      shape: shape ?? chooseShape(nodes, { pairs, callers: new Set() }),
       room: { width, height },
     };
   });
 }
 
-function overlapping({ at, size }: Layout): readonly (readonly [number, number])[] {
+function findOverlaps({ at, size }: Layout): readonly (readonly [number, number])[] {
   return at.flatMap((a, i) =>
     at.slice(i + 1).flatMap((b, j) => {
       return distance(a, b) < 2 * size.radius ? [[i, i + 1 + j] as const] : [];
@@ -133,15 +140,15 @@ function isWithin({ x, y }: Point, { size: { radius }, room }: Layout): boolean 
   return across && radius <= y && y <= room.height - radius;
 }
 
-function groups(...told: readonly (string | number)[]): { readonly group: string }[] {
+function groups(...pairs: readonly (string | number)[]): { readonly group: string }[] {
   const found: { readonly group: string }[] = [];
-  for (let i = 0; i < told.length; i += 2) {
-    for (let n = 0; n < Number(told[i + 1]); n++) found.push({ group: String(told[i]) });
+  for (let i = 0; i < pairs.length; i += 2) {
+    for (let n = 0; n < Number(pairs[i + 1]); n++) found.push({ group: String(pairs[i]) });
   }
   return found;
 }
 
-function pair(a: number, b: number): TalkingPair {
+function pair(a: number, b: number): LanePair {
   return { lanes: [a, b], messages: 1 };
 }
 

@@ -8,7 +8,7 @@
  */
 import type { NodeInfo } from '../../../sim-core/trace/columns.ts';
 import type { Point } from '../../canvas/geometry.ts';
-import type { TalkingPair, Talk } from './talk.ts';
+import type { LanePair, Communication } from './communication.ts';
 
 export const SHAPES = ['ring', 'columns'] as const;
 export type LayoutShape = (typeof SHAPES)[number];
@@ -44,27 +44,35 @@ const SIZES: readonly NodeSize[] = [
   { name: 'small', radius: 11, aside: 14, above: 14, below: 14 },
 ];
 
-export type Who = readonly Pick<NodeInfo, 'group'>[];
-export type Talks = Pick<Talk, 'pairs' | 'callers'>;
+export type NodeGroups = readonly Pick<NodeInfo, 'group'>[];
+export type Connectivity = Pick<Communication, 'pairs' | 'callers'>;
 
 /** Chooses a ring if peers talk to each other, and columns otherwise. */
-export function shapeFor(who: Who, talk: Talks): LayoutShape {
-  return peersOf(who, talk.pairs).length > 0 ? 'ring' : 'columns';
+export function chooseShape(nodes: NodeGroups, talk: Connectivity): LayoutShape {
+  return findPeers(nodes, talk.pairs).length > 0 ? 'ring' : 'columns';
 }
 
-export function layOutNodes(who: Who, talk: Talks, shape: LayoutShape, room: StageSize): Layout {
+export function layOutNodes(
+  nodes: NodeGroups,
+  talk: Connectivity,
+  shape: LayoutShape,
+  room: StageSize,
+): Layout {
   let at: readonly Point[] = [];
   for (const size of SIZES) {
-    at = shape === 'ring' ? onRing(who, talk, size, room) : inColumns(who, talk, size, room);
+    at =
+      shape === 'ring'
+        ? layOutOnRing(nodes, talk, size, room)
+        : layOutInColumns(nodes, talk, size, room);
     if (fits(at, size, room)) return { shape, size, room, at };
   }
   return { shape, size: SIZES.at(-1)!, room, at };
 }
 
 /** Returns the largest group whose members talk to each other, or an empty list. */
-export function peersOf(who: Who, pairs: readonly TalkingPair[]): readonly number[] {
+export function findPeers(nodes: NodeGroups, pairs: readonly LanePair[]): readonly number[] {
   const groups = new Map<string, number[]>();
-  who.forEach(({ group }, lane) => groups.set(group, [...(groups.get(group) ?? []), lane]));
+  nodes.forEach(({ group }, lane) => groups.set(group, [...(groups.get(group) ?? []), lane]));
   const rings = [...groups.values()].filter((lanes) => {
     const within = pairs.filter((pair) => pair.lanes.every((lane) => lanes.includes(lane)));
     return lanes.length >= 3 && within.length >= lanes.length - 1;
@@ -72,18 +80,23 @@ export function peersOf(who: Who, pairs: readonly TalkingPair[]): readonly numbe
   return rings.toSorted((a, b) => b.length - a.length)[0] ?? [];
 }
 
-function onRing(who: Who, { pairs }: Talks, size: NodeSize, room: StageSize): Point[] {
-  const peers = peersOf(who, pairs);
-  const inside = peers.length > 0 ? peers : who.map((_, lane) => lane);
-  const outside = who.map((_, lane) => lane).filter((lane) => !inside.includes(lane));
+function layOutOnRing(
+  nodes: NodeGroups,
+  { pairs }: Connectivity,
+  size: NodeSize,
+  room: StageSize,
+): Point[] {
+  const peers = findPeers(nodes, pairs);
+  const inside = peers.length > 0 ? peers : nodes.map((_, lane) => lane);
+  const outside = nodes.map((_, lane) => lane).filter((lane) => !inside.includes(lane));
   const isWide = room.width >= 0.8 * room.height;
-  const facing = facingOf(inside, outside, pairs, isWide);
-  const circle = circleIn(size, room, isWide, facing);
+  const facing = assignSides(inside, outside, pairs, isWide);
+  const circle = fitCircle(size, room, isWide, facing);
   const at: Point[] = [];
   inside.forEach((lane, place) => (at[lane] = onCircle(circle, place / inside.length)));
   const [before, behind] = facing;
   for (const [lanes, side] of [[before, -1] as const, [behind, 1] as const]) {
-    standBeside(at, lanes, { circle, side, isWide, size, room });
+    placeOutside(at, lanes, { circle, side, isWide, size, room });
   }
   return at;
 }
@@ -104,10 +117,10 @@ type Facing = readonly [before: readonly number[], behind: readonly number[]];
  * Puts each outer node on the side of the nodes that it talks to most. The default is the first
  * side.
  */
-function facingOf(
+function assignSides(
   inside: readonly number[],
   outside: readonly number[],
-  pairs: readonly TalkingPair[],
+  pairs: readonly LanePair[],
   isWide: boolean,
 ): Facing {
   const unit = { x: 0, y: 0, radius: 1 };
@@ -133,8 +146,8 @@ function facingOf(
 /**
  * Returns the largest circle that leaves room for the outer nodes, with the whole layout centred.
  */
-function circleIn(size: NodeSize, room: StageSize, isWide: boolean, facing: Facing): Circle {
-  const [before, behind] = facing.map((lanes) => depthOf(lanes.length, size, room, isWide));
+function fitCircle(size: NodeSize, room: StageSize, isWide: boolean, facing: Facing): Circle {
+  const [before, behind] = facing.map((lanes) => getDepth(lanes.length, size, room, isWide));
   const taken = (before ?? 0) + (behind ?? 0);
   const width = room.width - (isWide ? taken : 0) - 2 * size.aside;
   const height = room.height - (isWide ? 0 : taken) - size.above - size.below;
@@ -148,19 +161,19 @@ function circleIn(size: NodeSize, room: StageSize, isWide: boolean, facing: Faci
 }
 
 /** Returns the space needed by the nodes outside the ring, including their links. */
-function depthOf(count: number, size: NodeSize, room: StageSize, isWide: boolean): number {
+function getDepth(count: number, size: NodeSize, room: StageSize, isWide: boolean): number {
   if (count === 0) return 0;
   const one = isWide ? 2 * size.aside : size.above + size.below;
-  return one * ranksOf(count, size, room, isWide) + size.radius;
+  return one * countRanks(count, size, room, isWide) + size.radius;
 }
 
-function ranksOf(count: number, size: NodeSize, room: StageSize, isWide: boolean): number {
+function countRanks(count: number, size: NodeSize, room: StageSize, isWide: boolean): number {
   const one = isWide ? size.above + size.below : 2 * size.aside;
   const most = Math.max(1, Math.floor((isWide ? room.height : room.width) / one));
   return Math.ceil(count / most);
 }
 
-interface Beside {
+interface SidePlacement {
   readonly circle: Circle;
   readonly side: 1 | -1;
   readonly isWide: boolean;
@@ -169,25 +182,25 @@ interface Beside {
 }
 
 /** Maximum gap to the ring. Spare space widens the gap, so that in-flight messages are visible. */
-const FARTHEST = 150;
+const MAX_GAP = 150;
 
-function standBeside(at: Point[], lanes: readonly number[], beside: Beside): void {
-  const { circle, side, isWide, size, room } = beside;
-  const ranks = ranksOf(lanes.length, size, room, isWide);
+function placeOutside(at: Point[], lanes: readonly number[], placement: SidePlacement): void {
+  const { circle, side, isWide, size, room } = placement;
+  const ranks = countRanks(lanes.length, size, room, isWide);
   const perRank = Math.ceil(lanes.length / Math.max(1, ranks));
   const deep = isWide ? 2 * size.aside : size.above + size.below;
   const [reach, free] = isWide
     ? [size.aside, side < 0 ? circle.x : room.width - circle.x]
     : [side < 0 ? size.above : size.below, side < 0 ? circle.y : room.height - circle.y];
   const edge = free - circle.radius - deep / 2 - reach - deep * (ranks - 1);
-  const away = circle.radius + deep / 2 + Math.max(size.radius, Math.min(edge, FARTHEST));
+  const away = circle.radius + deep / 2 + Math.max(size.radius, Math.min(edge, MAX_GAP));
   lanes.forEach((lane, place) => {
     const rank = Math.floor(place / perRank);
     const inRank = Math.min(perRank, lanes.length - rank * perRank);
     const across = side * (away + deep * rank);
     const spread = isWide ? room.height : room.width;
     const lead = isWide ? (size.above - size.below) / 2 : 0;
-    const along = spread / 2 + lead + offsetIn(place % perRank, inRank, { spread, size, isWide });
+    const along = spread / 2 + lead + getOffset(place % perRank, inRank, { spread, size, isWide });
     at[lane] = isWide ? { x: circle.x + across, y: along } : { x: along, y: circle.y + across };
   });
 }
@@ -201,37 +214,42 @@ interface Rank {
 }
 
 /** Returns the offset from the middle of a row or column. */
-function offsetIn(place: number, count: number, { spread, size, isWide }: Rank): number {
+function getOffset(place: number, count: number, { spread, size, isWide }: Rank): number {
   const one = isWide ? size.above + size.below : 2 * size.aside;
   return (place - (count - 1) / 2) * Math.min(spread / count, one * 1.5);
 }
 
 /** With wider spacing, a group would no longer look like a group. */
-const WIDEST_COLUMN = 340;
+const MAX_COLUMN_WIDTH = 340;
 
 /**
  * Puts callers on the left and servers on the right. Each group gets as many columns as it needs.
  */
-function inColumns(who: Who, { callers }: Talks, size: NodeSize, room: StageSize): Point[] {
+function layOutInColumns(
+  nodes: NodeGroups,
+  { callers }: Connectivity,
+  size: NodeSize,
+  room: StageSize,
+): Point[] {
   const groups = new Map<string, number[]>();
-  who.forEach(({ group }, lane) => groups.set(group, [...(groups.get(group) ?? []), lane]));
+  nodes.forEach(({ group }, lane) => groups.set(group, [...(groups.get(group) ?? []), lane]));
   const isCalling = (lanes: readonly number[]) => lanes.some((lane) => callers.has(lane));
   const ordered = [...groups.values()].toSorted(
     (a, b) => Number(isCalling(b)) - Number(isCalling(a)),
   );
   const columns = ordered.flatMap((lanes) => {
-    const ranks = ranksOf(lanes.length, size, room, true);
+    const ranks = countRanks(lanes.length, size, room, true);
     const rows = Math.ceil(lanes.length / ranks);
     return Array.from({ length: ranks }, (_, rank) => lanes.slice(rank * rows, (rank + 1) * rows));
   });
-  const across = Math.min(room.width / Math.max(1, columns.length), WIDEST_COLUMN);
+  const across = Math.min(room.width / Math.max(1, columns.length), MAX_COLUMN_WIDTH);
   const at: Point[] = [];
   const rank: Rank = { spread: room.height, size, isWide: true };
   columns.forEach((lanes, column) => {
     const x = room.width / 2 + (column - (columns.length - 1) / 2) * across;
     const middle = (room.height + size.above - size.below) / 2;
     lanes.forEach((lane, row) => {
-      at[lane] = { x, y: middle + offsetIn(row, lanes.length, rank) };
+      at[lane] = { x, y: middle + getOffset(row, lanes.length, rank) };
     });
   });
   return at;

@@ -1,17 +1,22 @@
 /** Node captions: the state, the stored value, and whether the node can run. */
 import type { Json } from '../../../sim-core/base/json.ts';
-import { count as counted } from '../../../sim-core/base/numbers-in-words.ts';
-import { timeWords } from '../../../sim-core/base/time.ts';
+import { count as counted } from '../../../sim-core/base/format.ts';
+import { formatTime } from '../../../sim-core/base/time.ts';
 import type { Moment, NodeMoment } from '../../../sim-core/trace/moment.ts';
-import type { Operation, Stretch } from '../../../sim-core/trace/spans.ts';
+import type { Operation, StatusInterval } from '../../../sim-core/trace/spans.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
-import { chartWords } from '../../survey/changes.ts';
-import { termOf } from '../../survey/terms.ts';
-import { messageWords } from '../../words/wording.ts';
-import { dataWords, fieldsOf, shortTime, timerName } from '../../words/words.ts';
-import type { Names, PlainWords } from '../../../sim-core/trace/guide.ts';
+import { formatState } from '../../survey/changes.ts';
+import { findTerm } from '../../survey/terms.ts';
+import { getMessageLabels } from '../../words/labels.ts';
+import {
+  formatData,
+  getFields,
+  formatShortTime,
+  formatTimerName,
+} from '../../words/format-data.ts';
+import type { Names, DisplayNames } from '../../../sim-core/trace/guide.ts';
 
-export interface NodeWords {
+export interface NodeCaption {
   /** The node's term, if any. Shown inside the node. */
   readonly term: number | null;
   /** Shown below the name: `leader`, `down`, `waiting`. */
@@ -27,86 +32,89 @@ export interface NodeWords {
 type NodeCondition = 'down' | 'paused' | 'blocked' | 'busy' | 'up';
 
 /** @param names display names of states */
-export function nodeWords(moment: Moment, lane: number, names: Names = {}): NodeWords {
+export function getNodeCaption(moment: Moment, lane: number, names: Names = {}): NodeCaption {
   const node = moment.nodes[lane];
-  const standing = standingOf(moment, lane);
+  const condition = getCondition(moment, lane);
   const parts = node?.state?.parts ?? [];
-  const charts = parts.filter(({ value }) => value !== null);
+  const machines = parts.filter(({ value }) => value !== null);
   const call = moment.operations.find((operation) => operation.lane === lane);
   return {
-    term: termOf(parts),
-    state: stateOf(
+    term: findTerm(parts),
+    state: describeNodeState(
       node,
-      charts.map((part) => called(part, names)),
-      standing,
+      machines.map((part) => applyDisplayName(part, names)),
+      condition,
     ),
-    holds: call ? `${callWords(call)} …` : heldBy(charts),
-    condition: standing,
-    role: charts.map(({ value }) => value).find(isRole) ?? null,
+    holds: call ? `${formatCall(call)} …` : formatStored(machines),
+    condition,
+    role: machines.map(({ value }) => value).find(isRole) ?? null,
   };
 }
 
 /** Formats a pending call: "put car=roadster". */
-function callWords({ name, args }: Operation): string {
-  return messageWords(name, args)[0] ?? name;
+function formatCall({ name, args }: Operation): string {
+  return getMessageLabels(name, args)[0] ?? name;
 }
 
 /** Describes a node in full, for the tooltip and for screen readers. */
-export function nodeSentence(name: string, words: NodeWords, more: readonly string[]): string {
+export function describeNode(name: string, words: NodeCaption, more: readonly string[]): string {
   const { term, state, holds } = words;
   const what = term === null ? state : `${state}, term ${term}`;
   return [`${name}: ${what}`, holds, ...more].filter((part) => part !== '').join('; ');
 }
 
 /** Returns "timer electionTimeout due in 57.6 ms". Omits the time during playback. */
-export function timerWords(name: string, left: number | null, words?: PlainWords): string {
-  const due = left === null ? 'running' : `due in ${shortTime(Math.max(0, Math.round(left)))}`;
-  return `timer ${timerName(name, words)} ${due}`;
+export function describeTimer(name: string, left: number | null, words?: DisplayNames): string {
+  const due =
+    left === null ? 'running' : `due in ${formatShortTime(Math.max(0, Math.round(left)))}`;
+  return `timer ${formatTimerName(name, words)} ${due}`;
 }
 
-export function inboxWords(waiting: number): string {
+export function describeInbox(waiting: number): string {
   return waiting === 0 ? '' : `${counted(waiting, 'message')} queued`;
 }
 
 /** Returns "40% of the way, 12.4 ms to go". */
-export function progressWords(share: number, left: number | null): string {
-  const way = `${Math.round(share * 100)}% of the way`;
-  return left === null ? way : `${way}, ${timeWords(Math.max(0, Math.round(left)))} to go`;
+export function describeProgress(fraction: number, left: number | null): string {
+  const progress = `${Math.round(fraction * 100)}% of the way`;
+  return left === null
+    ? progress
+    : `${progress}, ${formatTime(Math.max(0, Math.round(left)))} to go`;
 }
 
-function standingOf({ nodes, intervals }: Moment, lane: number): NodeCondition {
+function getCondition({ nodes, intervals }: Moment, lane: number): NodeCondition {
   const node = nodes[lane];
   if (node?.down) return 'down';
   if (node?.paused) return 'paused';
-  const is = (kind: Stretch['kind']) =>
+  const is = (kind: StatusInterval['kind']) =>
     intervals.some((stretch) => stretch.kind === kind && stretch.lane === lane);
   if (is('blocked')) return 'blocked';
   return is('busy') ? 'busy' : 'up';
 }
 
 /** Applies a state's display name. An empty name means idle. */
-function called(part: PartSnapshot, names: Names): PartSnapshot {
+function applyDisplayName(part: PartSnapshot, names: Names): PartSnapshot {
   const name = typeof part.value === 'string' ? names[part.value] : undefined;
   return name === undefined ? part : { ...part, value: name === '' ? 'idle' : name };
 }
 
-function stateOf(
+function describeNodeState(
   node: NodeMoment | undefined,
-  charts: readonly PartSnapshot[],
-  standing: NodeCondition,
+  machines: readonly PartSnapshot[],
+  condition: NodeCondition,
 ): string {
-  if (!node?.state && standing === 'up') return 'not started';
-  if (standing === 'down') return 'down';
-  const [first] = charts.filter(({ value }) => !isResting(value));
-  const doing = first ?? charts[0];
-  const words = doing ? `${chartWords(doing.value)}${votesOf(doing)}` : 'up';
-  return standing === 'up' ? words : `${words} · ${standing}`;
+  if (!node?.state && condition === 'up') return 'not started';
+  if (condition === 'down') return 'down';
+  const [first] = machines.filter(({ value }) => !isResting(value));
+  const doing = first ?? machines[0];
+  const words = doing ? `${formatState(doing.value)}${formatVotes(doing)}` : 'up';
+  return condition === 'up' ? words : `${words} · ${condition}`;
 }
 
 /** Returns the vote count in "candidate 2/5". Only voters count. */
-function votesOf({ value, context }: PartSnapshot): string {
+function formatVotes({ value, context }: PartSnapshot): string {
   const { votesGranted, configuration, servers } = context;
-  const { voters = servers } = fieldsOf(configuration ?? null);
+  const { voters = servers } = getFields(configuration ?? null);
   if (value !== 'candidate' || !Array.isArray(votesGranted) || !Array.isArray(voters)) return '';
   return ` ${voters.filter((voter) => votesGranted.includes(voter)).length}/${voters.length}`;
 }
@@ -122,14 +130,14 @@ function isRole(value: Json): value is 'leader' | 'candidate' {
 }
 
 /** Returns a store's first entry and the number of others. */
-function heldBy(charts: readonly PartSnapshot[]): string {
-  for (const { context } of charts) {
-    const [first, ...others] = Object.entries(fieldsOf(context['entries'] ?? null));
+function formatStored(machines: readonly PartSnapshot[]): string {
+  for (const { context } of machines) {
+    const [first, ...others] = Object.entries(getFields(context['entries'] ?? null));
     if (!first) continue;
     const [key, entry] = first;
-    const { content } = fieldsOf(entry);
+    const { content } = getFields(entry);
     const more = others.length === 0 ? '' : ` +${others.length}`;
-    return `${key}=${dataWords(content ?? entry)}${more}`;
+    return `${key}=${formatData(content ?? entry)}${more}`;
   }
   return '';
 }

@@ -2,11 +2,11 @@
  * Topology painter. The scene supplies the shapes and positions, and the theme supplies the
  * colours.
  */
-import { fillBox, strokeBox, strokePath, write } from '../../canvas/brush.ts';
+import { fillBox, strokeBox, strokePath, drawLabel } from '../../canvas/brush.ts';
 import type { Brush, Pen } from '../../canvas/brush.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { boxAbout, line, type Point } from '../../canvas/geometry.ts';
-import type { Wording } from './labels.ts';
+import { boxAround, line, type Point } from '../../canvas/geometry.ts';
+import type { TrafficLabel } from './labels.ts';
 import type { Layout } from './layout.ts';
 import type { QueueMark } from './queues.ts';
 import type {
@@ -16,37 +16,42 @@ import type {
   MessageMark,
   TimerMark,
   Traffic,
-  TopologyWall,
+  PartitionMark,
 } from './scene.ts';
-import type { LinkCurve } from './way.ts';
+import type { LinkCurve } from './curve.ts';
 
-export interface Look {
+export interface PaintOptions {
   readonly palette: Palette;
   /** Arrowheads and labels are hidden during playback. */
   readonly playing: boolean;
   /** The selected event, whose message is highlighted. */
   readonly marked: number | null;
-  readonly labels: readonly Wording[];
+  readonly labels: readonly TrafficLabel[];
 }
 
 export function paintGround(brush: Brush, ground: Ground, palette: Palette): void {
   const { links, partitions, queues } = ground;
   for (const link of links) paintLink(brush, link, palette);
-  for (const wall of partitions) paintWall(brush, wall, palette);
+  for (const partition of partitions) paintPartition(brush, partition, palette);
   for (const queue of queues) paintQueue(brush, queue, palette);
 }
 
-export function paintTraffic(brush: Brush, traffic: Traffic, layout: Layout, look: Look): void {
-  for (const timer of traffic.timers) paintTimer(brush, timer, layout, look.palette);
-  for (const loss of traffic.losses) paintLoss(brush, loss, look.palette);
-  const radius = radiusOf(traffic.messages.length, layout);
-  for (const message of traffic.messages) paintMessage(brush, message, radius, look);
+export function paintTraffic(
+  brush: Brush,
+  traffic: Traffic,
+  layout: Layout,
+  options: PaintOptions,
+): void {
+  for (const timer of traffic.timers) paintTimer(brush, timer, layout, options.palette);
+  for (const loss of traffic.losses) paintLoss(brush, loss, options.palette);
+  const radius = getRadius(traffic.messages.length, layout);
+  for (const message of traffic.messages) paintMessage(brush, message, radius, options);
   brush.globalAlpha = 1;
-  for (const { label, of } of look.labels) {
-    const { palette } = look;
+  for (const { label, of } of options.labels) {
+    const { palette } = options;
     const color = { message: palette.soft, held: palette.unknown, loss: palette.bad }[of];
     const face = of === 'message' ? 'code' : 'words';
-    write(brush, label, { face, color, halo: palette.paper });
+    drawLabel(brush, label, { face, color, halo: palette.paper });
   }
 }
 
@@ -60,11 +65,11 @@ const LINKS: Readonly<Record<LinkMark['state'], { width: number; dash: readonly 
 function paintLink(brush: Brush, { curve, state }: LinkMark, palette: Palette): void {
   const colors = { open: palette.rule, closed: palette.rule, clogged: palette.wall };
   const color = state === 'broken' ? palette.bad : colors[state];
-  strokeWay(brush, curve, { color, ...LINKS[state] });
+  strokeCurve(brush, curve, { color, ...LINKS[state] });
 }
 
 /** Approximates a curve with segments, because a `Brush` draws only straight lines. */
-function strokeWay(brush: Brush, { start, over, end }: LinkCurve, pen: Pen): void {
+function strokeCurve(brush: Brush, { start, over, end }: LinkCurve, pen: Pen): void {
   const isStraight = Math.hypot(start.x + end.x - 2 * over.x, start.y + end.y - 2 * over.y) < 24;
   const path = isStraight
     ? [start, end]
@@ -80,17 +85,17 @@ function onCurve(a: Point, b: Point, c: Point, t: number): Point {
 /** Uses the tiles of the sockets panel: hollow before sending, and filled after arrival. */
 function paintQueue(brush: Brush, { at, stage, label }: QueueMark, palette: Palette): void {
   const color = stage === 'to be read' ? palette.message : palette.unknown;
-  const box = boxAbout(at, 10, 12);
+  const box = boxAround(at, 10, 12);
   fillBox(brush, box, stage === 'to be read' ? color : palette.unknownSoft, 2);
   strokeBox(brush, box, { color, width: 1.5 }, 2);
-  write(brush, label, { face: 'words', color, halo: palette.paper });
+  drawLabel(brush, label, { face: 'words', color, halo: palette.paper });
 }
 
 /** Half the thickness of a partition, and the spacing of its hatching. */
 const HALF = 5;
 const HATCH = 6;
 
-function paintWall(brush: Brush, { from, to, blocks }: TopologyWall, palette: Palette): void {
+function paintPartition(brush: Brush, { from, to, blocks }: PartitionMark, palette: Palette): void {
   const whole = Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
   const ahead = { x: (to.x - from.x) / whole, y: (to.y - from.y) / whole };
   const on = (along: number, aside: number): Point => ({
@@ -137,18 +142,19 @@ function fillHead(
 }
 
 /** Messages are smaller when there are many. */
-function radiusOf(messages: number, { size }: Layout): number {
+function getRadius(messages: number, { size }: Layout): number {
   if (messages > 80 || size.name === 'small') return 4;
   return size.name === 'large' ? 7 : 6;
 }
 
-function paintMessage(brush: Brush, mark: MessageMark, whole: number, look: Look): void {
-  const { palette, playing, marked } = look;
+function paintMessage(brush: Brush, mark: MessageMark, whole: number, options: PaintOptions): void {
+  const { palette, playing, marked } = options;
   const { at, shape, copy, held, event, curve, heading } = mark;
   const radius = copy ? whole * 0.7 : whole;
   const isReply = shape === 'reply';
   const color = isReply ? palette.reply : palette.message;
-  if (event === marked) strokeWay(brush, curve, { color, width: 1.5, dash: isReply ? [5, 4] : [] });
+  if (event === marked)
+    strokeCurve(brush, curve, { color, width: 1.5, dash: isReply ? [5, 4] : [] });
   if (!playing) {
     const reach = radius + 6;
     const tip = { x: at.x + Math.cos(heading) * reach, y: at.y + Math.sin(heading) * reach };

@@ -2,14 +2,14 @@
  * Socket queue marks on links. Unsent messages are at the sender's end, and unread ones at the
  * receiver's. In-flight messages are drawn separately.
  */
-import { count } from '../../../sim-core/base/numbers-in-words.ts';
+import { count } from '../../../sim-core/base/format.ts';
 import type { Label, Point } from '../../canvas/geometry.ts';
-import { once } from '../../page/once.ts';
-import { lastOfQueue } from '../../survey/socket-steps.ts';
+import { memoize } from '../../page/memoize.ts';
+import { findLastQueueChange } from '../../survey/socket-steps.ts';
 import { isFilled, socketsAt, type Queue } from '../../survey/sockets.ts';
-import { wayOf } from './link-ways.ts';
+import { getCurve } from './link-curves.ts';
 import type { Stage } from './scene.ts';
-import { pointOn } from './way.ts';
+import { pointOn } from './curve.ts';
 
 export interface QueueMark {
   /** The queue's latest event. */
@@ -27,43 +27,43 @@ export interface QueueMark {
 /** Positions along the link, as fractions of its length. */
 const ENDS = { 'to be sent': 0.05, 'to be read': 0.95 } as const;
 
-const known = new WeakMap<Stage, readonly QueueMark[]>();
+const cache = new WeakMap<Stage, readonly QueueMark[]>();
 
-export function queuesOn(stage: Stage): readonly QueueMark[] {
-  return once(known, stage, () => queuesIn(stage));
+export function getQueueMarks(stage: Stage): readonly QueueMark[] {
+  return memoize(cache, stage, () => computeQueueMarks(stage));
 }
 
-function queuesIn(stage: Stage): readonly QueueMark[] {
+function computeQueueMarks(stage: Stage): readonly QueueMark[] {
   const { trace, moment } = stage;
   const queues = socketsAt(trace, moment).links.flatMap((link) => link.queues);
   return queues.flatMap((queue) => {
-    return [...markAt(stage, queue, 'to be sent'), ...markAt(stage, queue, 'to be read')];
+    return [...createMark(stage, queue, 'to be sent'), ...createMark(stage, queue, 'to be read')];
   });
 }
 
-function markAt(world: Stage, queue: Queue, stage: QueueMark['stage']): readonly QueueMark[] {
+function createMark(world: Stage, queue: Queue, stage: QueueMark['stage']): readonly QueueMark[] {
   const { trace, layout, moment } = world;
   const { from, to, messages } = queue;
-  const way = wayOf(layout, from.lane, to.lane);
+  const curve = getCurve(layout, from.lane, to.lane);
   const held = messages.filter((message) => message.stage === stage).length;
-  if (!way || held === 0) return [];
+  if (!curve || held === 0) return [];
   const [node, peer] = stage === 'to be sent' ? [from, `to ${to.node}`] : [to, `from ${from.node}`];
-  const at = pointOn(way, ENDS[stage]);
+  const at = pointOn(curve, ENDS[stage]);
   const isFull = isFilled(queue);
   const text = [held === 1 ? '' : String(held), isFull ? 'full' : ''].filter(Boolean).join(', ');
   return [
     {
-      event: lastOfQueue(trace, queue, moment.event) ?? 0,
+      event: findLastQueueChange(trace, queue, moment.event) ?? 0,
       lane: node.lane,
       at,
       stage,
-      label: labelAt(at, layout.at[node.lane] ?? at, text),
+      label: placeLabel(at, layout.at[node.lane] ?? at, text),
       words: `${count(held, 'message')} ${peer} ${stage}${isFull ? ', the queue is full' : ''}`,
     },
   ];
 }
 
-function labelAt({ x, y }: Point, node: Point, text: string): Label {
+function placeLabel({ x, y }: Point, node: Point, text: string): Label {
   return node.x > x
     ? { text, x: x - 9, y: y + 1, align: 'right', turn: 0 }
     : { text, x: x + 9, y: y + 1, align: 'left', turn: 0 };

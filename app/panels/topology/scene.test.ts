@@ -1,38 +1,38 @@
 import { describe, expect, it } from 'vitest';
-import { labelsOf } from './labels.ts';
-import { legendAt } from './legend-words.ts';
-import { trafficAt } from './scene.ts';
-import { toldScene } from './testing/told.ts';
-import { runOf, worldAt } from './testing/world.ts';
+import { placeLabels } from './labels.ts';
+import { computeLegend } from './legend-items.ts';
+import { computeTraffic } from './scene.ts';
+import { formatScene } from './testing/format-scene.ts';
+import { getRun, worldAt } from './testing/world.ts';
 
-const STORE = runOf('store/put-versus-update', 'both-update');
-const ELECTION = runOf('raft/election', 'nearly-equal');
-const BLOCKED = runOf('rpc/blocked-forever', 'no-time-out', { seed: 11 });
-const MINORITY = runOf('raft/leader-in-the-minority', 'keeps-on');
+const STORE = getRun('store/put-versus-update', 'both-update');
+const ELECTION = getRun('raft/election', 'nearly-equal');
+const BLOCKED = getRun('rpc/blocked-forever', 'no-time-out', { seed: 11 });
+const MINORITY = getRun('raft/leader-in-the-minority', 'keeps-on');
 
 describe('the scene matches its golden file', () => {
   it('for two clients and a server', async () => {
     const at = 32_000;
     const world = worldAt(STORE, STORE.trace.lastBefore(at));
-    await expect(toldScene(world, at)).toMatchFileSnapshot('testdata/store.txt');
+    await expect(formatScene(world, at)).toMatchFileSnapshot('testdata/store.txt');
   });
 
   it('for an election', async () => {
     const at = 771_800;
     const world = worldAt(ELECTION, ELECTION.trace.lastBefore(at));
-    await expect(toldScene(world, at)).toMatchFileSnapshot('testdata/election.txt');
+    await expect(formatScene(world, at)).toMatchFileSnapshot('testdata/election.txt');
   });
 
   it('for a request that waits for a server', async () => {
     const at = 430_000;
     const world = worldAt(BLOCKED, BLOCKED.trace.lastBefore(at));
-    await expect(toldScene(world, at)).toMatchFileSnapshot('testdata/queues.txt');
+    await expect(formatScene(world, at)).toMatchFileSnapshot('testdata/queues.txt');
   });
 
   it('for a partitioned leader', async () => {
     const at = 884_116;
     const world = worldAt(MINORITY, MINORITY.trace.lastBefore(at));
-    await expect(toldScene(world, at)).toMatchFileSnapshot('testdata/minority.txt');
+    await expect(formatScene(world, at)).toMatchFileSnapshot('testdata/minority.txt');
   });
 });
 
@@ -42,7 +42,7 @@ describe('a lost message', () => {
 
   it('is marked with a cross that fades out', () => {
     const shown = (at: number) =>
-      trafficAt(worldAt(MINORITY, MINORITY.trace.lastBefore(at)), at).losses.filter(
+      computeTraffic(worldAt(MINORITY, MINORITY.trace.lastBefore(at)), at).losses.filter(
         ({ event }) => event === lost.until,
       );
     expect(shown(when)).toEqual([expect.objectContaining({ ink: 1, words: 'lost: partition' })]);
@@ -52,8 +52,8 @@ describe('a lost message', () => {
 
   it('is marked where the partition stopped it', () => {
     const before = worldAt(MINORITY, lost.until - 1);
-    const going = trafficAt(before, when).messages.find(({ event }) => event === lost.from)!;
-    const { losses } = trafficAt(worldAt(MINORITY, lost.until), when);
+    const going = computeTraffic(before, when).messages.find(({ event }) => event === lost.from)!;
+    const { losses } = computeTraffic(worldAt(MINORITY, lost.until), when);
     const mark = losses.find(({ event }) => event === lost.until);
     expect(mark!.at).toEqual(going.at);
   });
@@ -63,7 +63,7 @@ it('a timer counts down and then disappears', () => {
   const [timer] = ELECTION.spans.timers.filter(({ ended }) => ended > 0);
   const { trace } = ELECTION;
   const share = (at: number) => {
-    const { timers } = trafficAt(worldAt(ELECTION, trace.lastBefore(at)), at);
+    const { timers } = computeTraffic(worldAt(ELECTION, trace.lastBefore(at)), at);
     return timers.find(({ event }) => event === timer!.set)?.fraction;
   };
   const [from, until] = [trace.at(timer!.set), trace.at(timer!.ended)];
@@ -74,7 +74,7 @@ it('a timer counts down and then disappears', () => {
 it('the legend lists the visible marks', () => {
   const at = 884_116;
   const world = worldAt(MINORITY, MINORITY.trace.lastBefore(at));
-  expect(legendAt(world, at).map(({ words }) => words)).toEqual([
+  expect(computeLegend(world, at).map(({ words }) => words)).toEqual([
     'message',
     'reply',
     'lost',
@@ -86,27 +86,27 @@ it('the legend lists the visible marks', () => {
 
 it('the legend omits old losses and very long timers', () => {
   const { trace } = MINORITY;
-  const quiet = legendAt(worldAt(MINORITY, trace.length - 1), trace.ends + 1_000_000);
+  const quiet = computeLegend(worldAt(MINORITY, trace.length - 1), trace.ends + 1_000_000);
   expect(quiet.map(({ mark }) => mark)).not.toContain('lost');
   const waits = STORE.spans.timers.find(({ name }) => name === 'store/timeout')!;
   const at = STORE.trace.at(waits.set);
-  const asks = legendAt(worldAt(STORE, waits.set), at).map(({ words }) => words);
+  const asks = computeLegend(worldAt(STORE, waits.set), at).map(({ words }) => words);
   expect(asks.join()).not.toContain('timeout');
 });
 
 it('labels each reason for a loss only once', () => {
   const at = 884_116;
   const world = worldAt(MINORITY, MINORITY.trace.lastBefore(at));
-  const traffic = trafficAt(world, at);
+  const traffic = computeTraffic(world, at);
   expect(traffic.losses.length).toBeGreaterThan(2);
-  const told = labelsOf(traffic, world.layout).filter(({ of }) => of === 'loss');
-  expect(told.map(({ label }) => label.text)).toEqual(['lost: partition']);
+  const labels = placeLabels(traffic, world.layout).filter(({ of }) => of === 'loss');
+  expect(labels.map(({ label }) => label.text)).toEqual(['lost: partition']);
 });
 
 it('message labels never overlap', () => {
   const at = 771_800;
   const world = worldAt(ELECTION, ELECTION.trace.lastBefore(at));
-  const labels = labelsOf(trafficAt(world, at), world.layout);
+  const labels = placeLabels(computeTraffic(world, at), world.layout);
   const boxes = labels.map(({ label }) => `${Math.round(label.x)},${Math.round(label.y)}`);
   expect(labels.length).toBeGreaterThan(0);
   expect(new Set(boxes).size).toBe(boxes.length);

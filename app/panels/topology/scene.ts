@@ -5,27 +5,34 @@
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Moment } from '../../../sim-core/trace/moment.ts';
-import type { Journey, Spans, TimerSpan } from '../../../sim-core/trace/spans.ts';
+import type { MessageSpan, Spans, TimerSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { fieldsOf } from '../../words/words.ts';
+import { getFields } from '../../words/format-data.ts';
 import { countUpTo } from '../../axis/steps.ts';
-import { once } from '../../page/once.ts';
+import { memoize } from '../../page/memoize.ts';
 import type { Point } from '../../canvas/geometry.ts';
-import { paceOf } from '../../axis/pace.ts';
-import { journeyAt, surveyOf } from '../../survey/survey.ts';
-import { delayWords, lossWords, messageWords } from '../../words/wording.ts';
-import { crosses, cutsOf, isClosed, shareOfCut, type Cut, type CutContext } from './cuts.ts';
-import { peersOf, type Layout } from './layout.ts';
-import { bendBetween, wayOf } from './link-ways.ts';
-import { queuesOn, type QueueMark } from './queues.ts';
-import type { Talk } from './talk.ts';
-import { headingOn, linkBetween, NEARLY, pointOn, shareAt, type LinkCurve } from './way.ts';
+import { getTimeScale } from '../../axis/time-scale.ts';
+import { findSpanByEvent, getTraceIndex } from '../../survey/trace-index.ts';
+import { getDelayLabel, getLossLabel, getMessageLabels } from '../../words/labels.ts';
+import {
+  crosses,
+  computeCuts,
+  isBlocked,
+  getCutFraction,
+  type Cut,
+  type CutContext,
+} from './cuts.ts';
+import { findPeers, type Layout } from './layout.ts';
+import { getBend, getCurve } from './link-curves.ts';
+import { getQueueMarks, type QueueMark } from './queues.ts';
+import type { Communication } from './communication.ts';
+import { headingOn, linkBetween, NEARLY, pointOn, getProgress, type LinkCurve } from './curve.ts';
 
 /** Marks that change only at events. */
 export interface Ground {
   readonly layout: Layout;
   readonly links: readonly LinkMark[];
-  readonly partitions: readonly TopologyWall[];
+  readonly partitions: readonly PartitionMark[];
   readonly queues: readonly QueueMark[];
 }
 
@@ -36,7 +43,7 @@ export interface LinkMark {
   readonly state: 'open' | 'closed' | 'clogged' | 'broken';
 }
 
-export interface TopologyWall extends Cut {
+export interface PartitionMark extends Cut {
   /** The event that started the partition. */
   readonly event: number;
 }
@@ -89,44 +96,44 @@ export interface TimerMark {
 export interface Stage {
   readonly trace: Trace;
   readonly spans: Spans;
-  readonly talk: Talk;
+  readonly talk: Communication;
   readonly layout: Layout;
   readonly moment: Moment;
   /** The event at the playhead. `moment` is the state after its immediate consequences. */
   readonly event: number;
 }
 
-export function groundOf(stage: Stage): Ground {
+export function computeGround(stage: Stage): Ground {
   const { trace, talk, layout, moment } = stage;
   const names = trace.nodes.map(({ name }) => name);
-  const walls = moment.partitions.flatMap(({ started, wall }) =>
-    cutsOf(wall, standingOf(stage)).map((cut) => ({ ...cut, event: started })),
+  const partitions = moment.partitions.flatMap(({ started, wall }) =>
+    computeCuts(wall, getCutContext(stage)).map((cut) => ({ ...cut, event: started })),
   );
   const links = talk.pairs.flatMap(({ lanes }): LinkMark[] => {
     const [a, b] = [layout.at[lanes[0]], layout.at[lanes[1]]];
     if (!a || !b) return [];
-    const way = linkBetween(a, b, bendBetween(layout, ...lanes));
-    return [{ lanes, curve: way, state: linkState(stage, names, lanes) }];
+    const curve = linkBetween(a, b, getBend(layout, ...lanes));
+    return [{ lanes, curve, state: linkState(stage, names, lanes) }];
   });
-  return { layout, links, partitions: walls, queues: queuesOn(stage) };
+  return { layout, links, partitions, queues: getQueueMarks(stage) };
 }
 
 /** @param at in microseconds. During playback, it can lie between two events. */
-export function trafficAt(stage: Stage, at: number): Traffic {
+export function computeTraffic(stage: Stage, at: number): Traffic {
   return {
-    messages: [...stage.moment.underway, ...arrivedAt(stage, at)].flatMap((journey) =>
-      messageAt(stage, journey, at),
+    messages: [...stage.moment.underway, ...findJustArrived(stage, at)].flatMap((span) =>
+      createMessageMark(stage, span, at),
     ),
-    losses: lossesAt(stage, at),
-    timers: stage.moment.timers.flatMap((timer) => timerAt(stage, timer, at)),
+    losses: listLosses(stage, at),
+    timers: stage.moment.timers.flatMap((timer) => createTimerMark(stage, timer, at)),
   };
 }
 
 /** A message stays visible while the playhead is at its delivery. */
-function arrivedAt({ trace, spans, event }: Stage, at: number): Journey[] {
+function findJustArrived({ trace, spans, event }: Stage, at: number): MessageSpan[] {
   if (event < 0 || trace.kind(event) !== 'deliver' || trace.at(event) !== at) return [];
-  const journey = journeyAt(trace, spans, event);
-  return journey?.until === event ? [journey] : [];
+  const span = findSpanByEvent(trace, spans, event);
+  return span?.until === event ? [span] : [];
 }
 
 const stops = new WeakMap<Layout, Map<number, number>>();
@@ -135,136 +142,142 @@ const stops = new WeakMap<Layout, Map<number, number>>();
  * Returns how far a message got before an event dropped or delayed it: to the partition, or most of
  * the way.
  */
-function stopOf(stage: Stage, event: number): number {
+function getStopFraction(stage: Stage, event: number): number {
   const { trace, layout } = stage;
   if (trace.why(event) !== 'partition') return NEARLY;
-  const known = once(stops, layout, () => new Map<number, number>());
-  return once(known, event, () => stopAtWall(stage, event));
+  const cache = memoize(stops, layout, () => new Map<number, number>());
+  return memoize(cache, event, () => stopAtPartition(stage, event));
 }
 
-function stopAtWall(stage: Stage, event: number): number {
+function stopAtPartition(stage: Stage, event: number): number {
   const { trace, spans, layout } = stage;
-  const standing = standingOf(stage);
+  const context = getCutContext(stage);
   const [lane, peer] = [trace.peerLane(event), trace.lane(event)];
   const wall = spans.partitions.find(
     ({ started, healed, wall: one }) =>
       started < event &&
       (healed < 0 || event < healed) &&
-      isClosed(one, standing.names, lane, peer),
+      isBlocked(one, context.names, lane, peer),
   );
   const [from, to] = [layout.at[lane], layout.at[peer]];
   if (!wall || !from || !to) return 0.5;
-  const met = cutsOf(wall.wall, standing).filter((cut) => crosses(cut, from, to));
-  const shares = met.map((cut) => shareOfCut(cut, from, to));
-  return shares.length === 0 ? 0.5 : Math.max(0.1, Math.min(...shares) - 0.05);
+  const met = computeCuts(wall.wall, context).filter((cut) => crosses(cut, from, to));
+  const fractions = met.map((cut) => getCutFraction(cut, from, to));
+  return fractions.length === 0 ? 0.5 : Math.max(0.1, Math.min(...fractions) - 0.05);
 }
 
-function standingOf({ trace, talk, layout }: Stage): CutContext {
+function getCutContext({ trace, talk, layout }: Stage): CutContext {
   const names = trace.nodes.map(({ name }) => name);
-  return { names, layout, pairs: talk.pairs, peers: peersOf(trace.nodes, talk.pairs) };
+  return { names, layout, pairs: talk.pairs, peers: findPeers(trace.nodes, talk.pairs) };
 }
 
-function messageAt(stage: Stage, journey: Journey, at: number): MessageMark[] {
+function createMessageMark(stage: Stage, span: MessageSpan, at: number): MessageMark[] {
   const { trace, spans, layout } = stage;
-  const [lane, peer] = [trace.lane(journey.sent), trace.peerLane(journey.sent)];
-  const way = wayOf(layout, lane, peer);
-  if (!way) return [];
-  const share = shareAt(trace, journey, at, (event) => stopOf(stage, event));
-  const { event, shape, words } = sayingOf(trace, spans, journey);
-  const held = journey.delays.findLast((delay) => delay <= stage.moment.event);
+  const [lane, peer] = [trace.lane(span.sent), trace.peerLane(span.sent)];
+  const curve = getCurve(layout, lane, peer);
+  if (!curve) return [];
+  const fraction = getProgress(trace, span, at, (event) => getStopFraction(stage, event));
+  const { event, shape, words } = getLabels(trace, spans, span);
+  const held = span.delays.findLast((delay) => delay <= stage.moment.event);
   return [
     {
       event,
       lane,
       peer,
-      curve: way,
-      fraction: share,
+      curve,
+      fraction,
       shape,
       words,
-      at: pointOn(way, share),
-      heading: headingOn(way, share),
-      copy: journey.copy > 0,
-      held: held === undefined ? '' : delayWords(trace.why(held)),
-      left: journey.fate === 'delivered' ? trace.at(journey.until) - at : null,
+      at: pointOn(curve, fraction),
+      heading: headingOn(curve, fraction),
+      copy: span.copy > 0,
+      held: held === undefined ? '' : getDelayLabel(trace.why(held)),
+      left: span.fate === 'delivered' ? trace.at(span.until) - at : null,
     },
   ];
 }
 
-interface Saying {
+interface MessageLabels {
   readonly event: number;
   readonly shape: 'request' | 'reply';
   readonly words: readonly string[];
 }
 
-const sayings = new WeakMap<Journey, Saying>();
+const labelCache = new WeakMap<MessageSpan, MessageLabels>();
 
 /** A message's labels do not change in flight, so they are cached. */
-function sayingOf(trace: Trace, spans: Spans, journey: Journey): Saying {
-  return once(sayings, journey, () => {
-    const survey = surveyOf(trace, spans);
-    const number = survey.spanByEvent[journey.from] ?? -1;
-    const event = trace.event(journey.sent);
+function getLabels(trace: Trace, spans: Spans, span: MessageSpan): MessageLabels {
+  return memoize(labelCache, span, () => {
+    const survey = getTraceIndex(trace, spans);
+    const number = survey.spanByEvent[span.from] ?? -1;
+    const event = trace.event(span.sent);
     const { type, data, short } = event.said ?? { ...event, short: undefined };
     const shape = survey.replies[number] === 1 ? 'reply' : 'request';
-    return { event: journey.from, shape, words: messageWords(type, data, short) };
+    return { event: span.from, shape, words: getMessageLabels(type, data, short) };
   });
 }
 
 /** Lifetime of a ✕, as a fraction of the run's playback time. */
 const LINGERS = 0.04;
-const MOST_LOSSES = 40;
+const MAX_LOSSES = 40;
 
 /** Returns recent losses. Keeps only the last per direction, because it would cover the others. */
-function lossesAt(stage: Stage, at: number): LossMark[] {
+function listLosses(stage: Stage, at: number): LossMark[] {
   const { trace, talk, moment } = stage;
-  const pace = paceOf(trace);
+  const pace = getTimeScale(trace);
   const whole = LINGERS * pace.toAxis(trace.ends);
   const last = countUpTo(talk.lostBy, moment.event);
   const shown = new Map<number, LossMark>();
-  for (const journey of talk.lost.slice(Math.max(0, last - MOST_LOSSES), last)) {
-    const age = pace.toAxis(at) - pace.toAxis(trace.at(journey.until));
+  for (const span of talk.lost.slice(Math.max(0, last - MAX_LOSSES), last)) {
+    const age = pace.toAxis(at) - pace.toAxis(trace.at(span.until));
     if (age >= whole) continue;
-    const [lane, peer] = [trace.lane(journey.sent), trace.peerLane(journey.sent)];
-    const mark = lossAt(stage, journey, whole === 0 ? 1 : 1 - age / whole);
+    const [lane, peer] = [trace.lane(span.sent), trace.peerLane(span.sent)];
+    const mark = createLossMark(stage, span, whole === 0 ? 1 : 1 - age / whole);
     if (mark) shown.set(lane * trace.nodes.length + peer, mark);
   }
   return [...shown.values()];
 }
 
-function lossAt(stage: Stage, journey: Journey, ink: number): LossMark | null {
+function createLossMark(stage: Stage, span: MessageSpan, ink: number): LossMark | null {
   const { trace, layout } = stage;
-  const { sent, until, why } = journey;
-  const way = wayOf(layout, trace.lane(sent), trace.peerLane(sent));
-  if (!way) return null;
-  const share = shareAt(trace, journey, trace.at(until), (event) => stopOf(stage, event));
-  return { event: until, at: pointOn(way, share), ink, words: lossWords(why) };
+  const { sent, until, why } = span;
+  const curve = getCurve(layout, trace.lane(sent), trace.peerLane(sent));
+  if (!curve) return null;
+  const fraction = getProgress(trace, span, trace.at(until), (event) =>
+    getStopFraction(stage, event),
+  );
+  return { event: until, at: pointOn(curve, fraction), ink, words: getLossLabel(why) };
 }
 
 /** Timers longer than this multiple of the run's length are hidden. */
 const ENDLESS = 4;
 
-function timerAt({ trace, talk, layout }: Stage, timer: TimerSpan, at: number): TimerMark[] {
+function createTimerMark(
+  { trace, talk, layout }: Stage,
+  timer: TimerSpan,
+  at: number,
+): TimerMark[] {
   const { set, lane, name } = timer;
-  const length = lengthOf(trace, timer);
+  const length = getDuration(trace, timer);
   if (length === null || length > trace.ends * ENDLESS || layout.size.name === 'small') return [];
   const left = Math.max(0, trace.at(set) + length - at);
   const longest = talk.longest.get(name) ?? length;
-  const ring = ringOf(talk, name);
+  const ring = getRingIndex(talk, name);
   return [{ event: set, lane, name, ring, fraction: longest === 0 ? 0 : left / longest, left }];
 }
 
 const lengths = new WeakMap<TimerSpan, number | null>();
 
 /** Returns a timer's duration. Cached, so that it is not read on every frame. */
-function lengthOf(trace: Trace, timer: TimerSpan): number | null {
-  return once(lengths, timer, () => {
-    const { length } = fieldsOf(trace.event(timer.set).data);
+function getDuration(trace: Trace, timer: TimerSpan): number | null {
+  return memoize(lengths, timer, () => {
+    const { length } = getFields(trace.event(timer.set).data);
     return typeof length === 'number' ? length : null;
   });
 }
 
 /** Returns a timer's index among its part's timers, in order of first use. */
-function ringOf({ longest }: Talk, name: string): number {
+function getRingIndex({ longest }: Communication, name: string): number {
   const part = name.slice(0, name.lastIndexOf('/') + 1);
   return Math.max(0, [...longest.keys()].filter((other) => other.startsWith(part)).indexOf(name));
 }
@@ -275,7 +288,7 @@ function linkState(
   [a, b]: readonly [number, number],
 ): LinkMark['state'] {
   const isShut = moment.partitions.some(
-    ({ wall }) => isClosed(wall, names, a, b) || isClosed(wall, names, b, a),
+    ({ wall }) => isBlocked(wall, names, a, b) || isBlocked(wall, names, b, a),
   );
   if (isShut) return 'closed';
   for (const { kind, from } of moment.intervals) {
@@ -291,7 +304,7 @@ function linkState(
 
 /** True if a clog holds messages between two nodes, in either direction. */
 function isClogged(data: Json, a: string | undefined, b: string | undefined): boolean {
-  const { from, to } = fieldsOf(data);
+  const { from, to } = getFields(data);
   const fits = (named: Json | undefined, name: string | undefined) =>
     named === undefined || named === '' || named === name;
   return (fits(from, a) && fits(to, b)) || (fits(from, b) && fits(to, a));

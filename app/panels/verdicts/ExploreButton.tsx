@@ -16,7 +16,7 @@ export function ExploreButton() {
 }
 
 /** Opens the minimal counterexample for a violated claim. */
-export function ShortestButton({ claim }: { readonly claim: string }) {
+export function CounterexampleButton({ claim }: { readonly claim: string }) {
   return (
     <button type="button" className={controls['button']} onClick={() => explore(claim)}>
       Minimal counterexample

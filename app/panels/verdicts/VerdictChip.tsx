@@ -3,7 +3,7 @@
  * Clicking it shows the witness.
  */
 import { unreachable } from '../../../sim-core/base/assert.ts';
-import { solvedWords, toldWith, verdictWords } from '../../words/claim-words.ts';
+import { describeSolution, splitVerdict, describeVerdict } from '../../words/claim-words.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import type { Tone } from '../../words/tone.ts';
 import {
@@ -19,10 +19,10 @@ import { showVerdict } from '../../session/navigate.ts';
 import styles from './verdict-chip.module.css';
 
 export function VerdictChip({ run }: { readonly run: OpenRecording }) {
-  const gravest = run.verdicts[0];
-  if (!gravest) return null;
-  const words = endWords(run);
-  const solved = solvedWords(run);
+  const worst = run.verdicts[0];
+  if (!worst) return null;
+  const words = summariseVerdicts(run);
+  const solved = describeSolution(run);
   const alarms = run.verdicts.filter(
     ({ tone }) => tone === 'violated' || tone === 'unknown',
   ).length;
@@ -30,13 +30,15 @@ export function VerdictChip({ run }: { readonly run: OpenRecording }) {
     <button
       type="button"
       className={styles['verdict']}
-      data-tone={gravest.tone}
-      title={solved ?? gravest.sentence}
-      aria-label={['Verdict:', toldWith(words, gravest).join(''), solved].filter(Boolean).join(' ')}
-      onClick={() => showVerdict(gravest)}
+      data-tone={worst.tone}
+      title={solved ?? worst.sentence}
+      aria-label={['Verdict:', splitVerdict(words, worst).join(''), solved]
+        .filter(Boolean)
+        .join(' ')}
+      onClick={() => showVerdict(worst)}
     >
       {solved !== null && <strong className={styles['solved']}>Solved</strong>}
-      <ToneIcon tone={gravest.tone} />
+      <ToneIcon tone={worst.tone} />
       <span>{words}</span>
       {alarms > 1 && `+${alarms - 1}`}
     </button>
@@ -44,19 +46,19 @@ export function VerdictChip({ run }: { readonly run: OpenRecording }) {
 }
 
 /** "An update was lost", "every claim holds" or "every exercised claim holds". */
-function endWords({ verdicts, conflict }: OpenRecording): string {
-  const gravest = verdicts[0];
-  if (gravest?.tone === 'absent') return 'nothing went wrong';
-  if (gravest?.tone === 'untested') return 'no claim was exercised';
-  if (!gravest || gravest.tone === 'holds') {
-    const promised = verdicts.filter(({ isObservation }) => !isObservation);
-    const tested = promised.filter(({ tone }) => tone !== 'untested');
+function summariseVerdicts({ verdicts, conflict }: OpenRecording): string {
+  const worst = verdicts[0];
+  if (worst?.tone === 'absent') return 'nothing went wrong';
+  if (worst?.tone === 'untested') return 'no claim was exercised';
+  if (!worst || worst.tone === 'holds') {
+    const claims = verdicts.filter(({ isObservation }) => !isObservation);
+    const tested = claims.filter(({ tone }) => tone !== 'untested');
     const held = tested.filter(({ tone }) => tone === 'holds').length;
     if (held < tested.length) return `${held} of ${tested.length} claims hold`;
-    return tested.length < promised.length ? 'every exercised claim holds' : 'every claim holds';
+    return tested.length < claims.length ? 'every exercised claim holds' : 'every claim holds';
   }
-  const words = verdictWords(gravest);
-  const isSeen = gravest.tone === 'violated' && conflict === 'noticed';
+  const words = describeVerdict(worst);
+  const isSeen = worst.tone === 'violated' && conflict === 'noticed';
   return isSeen ? `${words}, and it was noticed` : words;
 }
 

@@ -5,25 +5,40 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { jumpTo } from '../../session/navigate.ts';
 import { currentEvent, player } from '../../session/player.ts';
-import { handlingOf } from '../../survey/changes.ts';
-import { lengthWords } from '../../words/wording.ts';
-import { boxFor, pathOf, spotsOf, TALL, WIDE, type Box, type Spot } from './lay-out.ts';
-import { pastWaits, thingsOf, waitsAt, type Arrow, type Thing, type WaitsAt } from './waits-at.ts';
-import { findingOf, sentencesOf } from './waits-words.ts';
+import { findInputRange } from '../../survey/changes.ts';
+import { formatDuration } from '../../words/labels.ts';
+import {
+  getBoxSize,
+  arrowPath,
+  placeVertices,
+  HEIGHT,
+  WIDTH,
+  type Box,
+  type Spot,
+} from './layout.ts';
+import {
+  listPastWaits,
+  listVertices,
+  computeWaits,
+  type Arrow,
+  type WaitVertex,
+  type WaitsView,
+} from './waits-at.ts';
+import { summarizeWaits, describeWaits } from './waits-words.ts';
 import beside from '../../style/beside.module.css';
 import styles from './waits.module.css';
 
 export default function WaitsPanel({ run: { trace } }: { readonly run: OpenRecording }) {
   const event = useStore(player, (state) => currentEvent(state, trace));
-  const until = event < 0 ? event : handlingOf(trace, event).last;
-  const waits = useMemo(() => waitsAt(trace, until), [trace, until]);
+  const until = event < 0 ? event : findInputRange(trace, event).last;
+  const waits = useMemo(() => computeWaits(trace, until), [trace, until]);
   return (
     <section className={`${beside['panel']} ${styles['panel']}`} aria-label="Who waits for whom">
-      <h2 data-stuck={waits.stuck.length > 0 || undefined}>{findingOf(waits)}</h2>
-      {waits.vertices.length > 0 && <Picture trace={trace} waits={waits} />}
+      <h2 data-stuck={waits.stuck.length > 0 || undefined}>{summarizeWaits(waits)}</h2>
+      {waits.vertices.length > 0 && <Graph trace={trace} waits={waits} />}
       <div className={`${beside['told']} ${styles['told']}`}>
         <ol>
-          {sentencesOf(waits).map(({ event: began, text }) => (
+          {describeWaits(waits).map(({ event: began, text }) => (
             <li key={`${began} ${text}`}>
               <button type="button" {...jumpTo(trace, began)}>
                 {text}
@@ -32,9 +47,9 @@ export default function WaitsPanel({ run: { trace } }: { readonly run: OpenRecor
           ))}
         </ol>
         {waits.arrows.some(({ relation }) => relation === 'waits') ? (
-          <Signs waits={waits} />
+          <Legend waits={waits} />
         ) : (
-          <Past trace={trace} until={until} />
+          <PastWaits trace={trace} until={until} />
         )}
       </div>
     </section>
@@ -42,8 +57,8 @@ export default function WaitsPanel({ run: { trace } }: { readonly run: OpenRecor
 }
 
 /** Lists earlier waits, with links to them. Shown when nothing is waiting. */
-function Past({ trace, until }: { readonly trace: Trace; readonly until: number }) {
-  const waits = pastWaits(trace, until);
+function PastWaits({ trace, until }: { readonly trace: Trace; readonly until: number }) {
+  const waits = listPastWaits(trace, until);
   if (waits.length === 0) return <p className={styles['signs']}>There were no earlier waits.</p>;
   return (
     <>
@@ -52,7 +67,7 @@ function Past({ trace, until }: { readonly trace: Trace; readonly until: number 
         {waits.map(({ event, by, of, took }) => (
           <li key={event}>
             <button type="button" {...jumpTo(trace, event)}>
-              {by} waited for {of}, {lengthWords(took)}
+              {by} waited for {of}, {formatDuration(took)}
             </button>
           </li>
         ))}
@@ -61,42 +76,42 @@ function Past({ trace, until }: { readonly trace: Trace; readonly until: number 
   );
 }
 
-interface PictureProps {
+interface GraphProps {
   readonly trace: Trace;
-  readonly waits: WaitsAt;
+  readonly waits: WaitsView;
 }
 
-function Picture({ trace, waits: { vertices, arrows, stuck } }: PictureProps) {
-  const spots = useMemo(() => spotsOf(thingsOf(trace), vertices), [trace, vertices]);
-  const isStuck = ({ id }: Thing) =>
+function Graph({ trace, waits: { vertices, arrows, stuck } }: GraphProps) {
+  const spots = useMemo(() => placeVertices(listVertices(trace), vertices), [trace, vertices]);
+  const isStuck = ({ id }: WaitVertex) =>
     stuck.includes(id) || arrows.some((arrow) => arrow.isStuck && arrow.to === id);
   return (
     <div className={`${beside['picture']} ${styles['picture']}`}>
-      <svg viewBox={`0 0 ${WIDE} ${TALL}`} aria-hidden>
-        <Heads />
+      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden>
+        <Arrowheads />
         {arrows.map((arrow) => (
           <path
             key={`${arrow.from}>${arrow.to}`}
-            d={pathOf(arrow, spots, arrows.some(isOpposite(arrow)))}
+            d={arrowPath(arrow, spots, arrows.some(isOpposite(arrow)))}
             data-says={arrow.relation}
             data-stuck={arrow.isStuck || undefined}
             markerEnd={`url(#${arrow.isStuck ? 'waits-stuck' : 'waits-plain'})`}
           />
         ))}
       </svg>
-      {vertices.map((thing) => (
+      {vertices.map((vertex) => (
         <button
-          key={thing.id}
+          key={vertex.id}
           type="button"
           className={styles['thing']}
-          data-resource={thing.isResource || undefined}
-          data-stuck={isStuck(thing) || undefined}
-          style={placeAt(spots.get(thing.id), boxFor(spots.size))}
-          title={thing.name}
-          {...jumpTo(trace, lastAbout(thing, arrows))}
+          data-resource={vertex.isResource || undefined}
+          data-stuck={isStuck(vertex) || undefined}
+          style={placeAt(spots.get(vertex.id), getBoxSize(spots.size))}
+          title={vertex.name}
+          {...jumpTo(trace, findLastEvent(vertex, arrows))}
         >
-          <b>{thing.name}</b>
-          {thing.system && <span>{thing.system}</span>}
+          <b>{vertex.name}</b>
+          {vertex.system && <span>{vertex.system}</span>}
         </button>
       ))}
     </div>
@@ -104,7 +119,7 @@ function Picture({ trace, waits: { vertices, arrows, stuck } }: PictureProps) {
 }
 
 /** One arrowhead per colour, because a marker cannot inherit its path's colour in every browser. */
-function Heads() {
+function Arrowheads() {
   return (
     <defs>
       {['plain', 'stuck'].map((kind) => (
@@ -129,7 +144,7 @@ function Heads() {
   );
 }
 
-function Signs({ waits: { arrows } }: { readonly waits: WaitsAt }) {
+function Legend({ waits: { arrows } }: { readonly waits: WaitsView }) {
   return (
     <p className={styles['signs']}>
       <span data-says="waits">waits for</span>
@@ -145,7 +160,7 @@ function isOpposite({ from, to }: Arrow) {
 }
 
 /** Returns the latest event that involves a vertex. */
-function lastAbout({ id }: Thing, arrows: readonly Arrow[]): number {
+function findLastEvent({ id }: WaitVertex, arrows: readonly Arrow[]): number {
   const own = arrows.filter(({ from, to }) => from === id || to === id);
   return Math.max(...own.map(({ event }) => event));
 }
@@ -153,6 +168,6 @@ function lastAbout({ id }: Thing, arrows: readonly Arrow[]): number {
 /** Uses percentages, because the diagram scales to the available space. */
 function placeAt(spot: Spot | undefined, box: Box): CSSProperties {
   const { x, y } = spot ?? { x: 0, y: 0 };
-  const [width, height] = [`${(100 * box.width) / WIDE}cqw`, `${(100 * box.height) / WIDE}cqw`];
-  return { left: `${(100 * x) / WIDE}%`, top: `${(100 * y) / TALL}%`, width, height };
+  const [width, height] = [`${(100 * box.width) / WIDTH}cqw`, `${(100 * box.height) / WIDTH}cqw`];
+  return { left: `${(100 * x) / WIDTH}%`, top: `${(100 * y) / HEIGHT}%`, width, height };
 }

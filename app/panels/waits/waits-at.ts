@@ -2,13 +2,17 @@
  * Wait-for graph at one moment. A party can wait for a resource that another party holds, for
  * another party's reply, or behind another party's request.
  */
-import { stated } from '../../../sim-core/checkers/stated.ts';
-import { WaitFor, type Cycle, type Edge } from '../../../sim-core/checkers/waiting/wait-for.ts';
+import { readFact } from '../../../sim-core/checkers/stated.ts';
+import {
+  WaitForGraph,
+  type Cycle,
+  type Edge,
+} from '../../../sim-core/checkers/waiting/wait-for.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { once } from '../../page/once.ts';
-import { tellingOf, waitForAt } from '../../survey/wait-graph.ts';
+import { memoize } from '../../page/memoize.ts';
+import { getWaitEvents, buildWaitGraph } from '../../survey/wait-graph.ts';
 
-export interface Thing {
+export interface WaitVertex {
   /** A resource's id starts with a space, and a party's does not. */
   readonly id: string;
   readonly name: string;
@@ -27,17 +31,17 @@ export interface Arrow {
   readonly isStuck: boolean;
 }
 
-export interface WaitsAt {
-  readonly vertices: readonly Thing[];
+export interface WaitsView {
+  readonly vertices: readonly WaitVertex[];
   readonly arrows: readonly Arrow[];
   /** Deadlocked parties, in cycle order. */
   readonly stuck: readonly string[];
-  readonly graph: WaitFor;
+  readonly graph: WaitForGraph;
 }
 
 /** @param until the last event to include */
-export function waitsAt(trace: Trace, until: number): WaitsAt {
-  return drawn(waitForAt(trace, until), systemsOf(trace));
+export function computeWaits(trace: Trace, until: number): WaitsView {
+  return toView(buildWaitGraph(trace, until), getSystems(trace));
 }
 
 /** A wait that has ended. */
@@ -49,13 +53,13 @@ export interface PastWait {
   readonly took: number;
 }
 
-const MOST_PAST = 6;
+const MAX_PAST_WAITS = 6;
 
 /** Returns the longest finished waits, in order of their start. */
-export function pastWaits(trace: Trace, until: number): readonly PastWait[] {
+export function listPastWaits(trace: Trace, until: number): readonly PastWait[] {
   const open = new Map<string, PastWait>();
   const over: PastWait[] = [];
-  for (const event of tellingOf(trace)) {
+  for (const event of getWaitEvents(trace)) {
     if (event > until) break;
     const { kind, type, node, at, data } = trace.event(event);
     if (kind !== 'fact') continue;
@@ -70,24 +74,24 @@ export function pastWaits(trace: Trace, until: number): readonly PastWait[] {
     }
   }
   const longest = over.toSorted((a, b) => b.took - a.took || a.event - b.event);
-  return longest.slice(0, MOST_PAST).toSorted((a, b) => a.event - b.event);
+  return longest.slice(0, MAX_PAST_WAITS).toSorted((a, b) => a.event - b.event);
 }
 
 /** Returns every party and resource that is ever part of a wait, starting with the first cycle. */
-export function thingsOf(trace: Trace): readonly Thing[] {
-  return once(knownThings, trace, () => {
-    const graph = new WaitFor();
-    const systems = systemsOf(trace);
-    const met = new Map<string, Thing>();
-    let first: readonly Thing[] = [];
-    for (const event of tellingOf(trace)) {
+export function listVertices(trace: Trace): readonly WaitVertex[] {
+  return memoize(vertexCache, trace, () => {
+    const graph = new WaitForGraph();
+    const systems = getSystems(trace);
+    const met = new Map<string, WaitVertex>();
+    let first: readonly WaitVertex[] = [];
+    for (const event of getWaitEvents(trace)) {
       const change = graph.see(trace.event(event));
       if (change?.type !== 'waits' && change?.type !== 'has') continue;
-      const { vertices, arrows, stuck } = drawn(graph, systems);
-      for (const thing of vertices) if (!met.has(thing.id)) met.set(thing.id, thing);
+      const { vertices, arrows, stuck } = toView(graph, systems);
+      for (const vertex of vertices) if (!met.has(vertex.id)) met.set(vertex.id, vertex);
       if (first.length > 0 || stuck.length === 0) continue;
-      const inCircle = arrows.filter(({ isStuck }) => isStuck).map(({ from }) => from);
-      first = inCircle.flatMap((id) => vertices.find((thing) => thing.id === id) ?? []);
+      const inCycle = arrows.filter(({ isStuck }) => isStuck).map(({ from }) => from);
+      first = inCycle.flatMap((id) => vertices.find((vertex) => vertex.id === id) ?? []);
     }
     return [...new Set([...first.map(({ id }) => id), ...met.keys()])].flatMap((id) => {
       return met.get(id) ?? [];
@@ -95,54 +99,55 @@ export function thingsOf(trace: Trace): readonly Thing[] {
   });
 }
 
-const knownThings = new WeakMap<Trace, readonly Thing[]>();
-const knownSystems = new WeakMap<Trace, ReadonlyMap<string, string>>();
+const vertexCache = new WeakMap<Trace, readonly WaitVertex[]>();
+const systemCache = new WeakMap<Trace, ReadonlyMap<string, string>>();
 
 /** Returns the system of each resource. The map is empty unless there are several systems. */
-function systemsOf(trace: Trace): ReadonlyMap<string, string> {
-  return once(knownSystems, trace, () => {
+function getSystems(trace: Trace): ReadonlyMap<string, string> {
+  return memoize(systemCache, trace, () => {
     const systems = new Map<string, string>();
-    for (const event of tellingOf(trace)) {
-      const told = trace.event(event);
-      const share = stated(told, 'wants') ?? stated(told, 'holds');
+    for (const event of getWaitEvents(trace)) {
+      const fact = trace.event(event);
+      const share = readFact(fact, 'wants') ?? readFact(fact, 'holds');
       if (share?.in) systems.set(share.resource, share.in);
     }
     return new Set(systems.values()).size > 1 ? systems : new Map<string, string>();
   });
 }
 
-function drawn(graph: WaitFor, systems: ReadonlyMap<string, string>): WaitsAt {
+function toView(graph: WaitForGraph, systems: ReadonlyMap<string, string>): WaitsView {
   const waiting = [...graph.pendingRequests, ...graph.currentCalls.filter((one) => !one.isDone)];
   const parties = [...new Set(waiting.map(({ by }) => by))];
-  const cycle = cycleIn(graph, parties);
+  const cycle = findCycle(graph, parties);
   const arrows = new Map<string, Arrow>();
   const put = (arrow: Arrow): void => {
     const id = `${arrow.from}>${arrow.to}`;
     if (!arrows.has(id)) arrows.set(id, arrow);
   };
   // The cycle comes first, and its arrows are red. For a pool, it includes all holders.
-  for (const edge of cycle ?? []) for (const arrow of arrowsOf(edge, true)) put(arrow);
+  for (const edge of cycle ?? []) for (const arrow of toArrows(edge, true)) put(arrow);
   const isPool = cycle?.some(({ wait }) => 'pool' in wait && wait.pool) ?? false;
   const others = isPool ? graph.stuckParties() : new Set<string>();
   for (const party of parties) {
     for (const edge of graph.edgesFrom(party)) {
       const isStuck = others.has(party) && others.has(edge.to);
-      for (const arrow of arrowsOf(edge, isStuck)) put(arrow);
+      for (const arrow of toArrows(edge, isStuck)) put(arrow);
     }
   }
   for (const { by, resource, event } of graph.pendingRequests) {
     const isBehind = graph.edgesFrom(by).length > 0;
-    if (!isBehind) put({ from: by, to: idOf(resource), relation: 'waits', event, isStuck: false });
+    if (!isBehind)
+      put({ from: by, to: toResourceId(resource), relation: 'waits', event, isStuck: false });
   }
   const wanted = new Set(graph.pendingRequests.map(({ resource }) => resource));
   for (const { by, resource, event } of graph.currentHolds) {
     // A resource that no party wants blocks nothing.
     if (!wanted.has(resource)) continue;
-    put({ from: idOf(resource), to: by, relation: 'in hands', event, isStuck: false });
+    put({ from: toResourceId(resource), to: by, relation: 'in hands', event, isStuck: false });
   }
   const ids = [...new Set([...arrows.values()].flatMap(({ from, to }) => [from, to]))];
   return {
-    vertices: ids.map((id) => thingOf(id, systems)),
+    vertices: ids.map((id) => toVertex(id, systems)),
     arrows: [...arrows.values()],
     stuck: [...new Set([...(cycle ?? []).map(({ from }) => from), ...[...others].toSorted()])],
     graph,
@@ -150,7 +155,7 @@ function drawn(graph: WaitFor, systems: ReadonlyMap<string, string>): WaitsAt {
 }
 
 /** The cycle starts with the alphabetically first party, regardless of which one closed it. */
-function cycleIn(graph: WaitFor, parties: readonly string[]): Cycle | null {
+function findCycle(graph: WaitForGraph, parties: readonly string[]): Cycle | null {
   for (const party of parties) {
     const cycle = graph.cycleThrough(party);
     if (!cycle) continue;
@@ -162,22 +167,22 @@ function cycleIn(graph: WaitFor, parties: readonly string[]): Cycle | null {
 }
 
 /** A request points to its resource and from there to the holder, or to the party ahead of it. */
-function arrowsOf({ from, to, wait, held }: Edge, isStuck: boolean): readonly Arrow[] {
+function toArrows({ from, to, wait, held }: Edge, isStuck: boolean): readonly Arrow[] {
   if (held === null || !('asked' in held) || !('resource' in wait)) {
     return [{ from, to, relation: 'waits', event: wait.event, isStuck }];
   }
-  const resource = idOf(wait.resource);
+  const resource = toResourceId(wait.resource);
   return [
     { from, to: resource, relation: 'waits', event: wait.event, isStuck },
     { from: resource, to, relation: 'in hands', event: held.event, isStuck },
   ];
 }
 
-function idOf(resource: string): string {
+function toResourceId(resource: string): string {
   return ` ${resource}`;
 }
 
-function thingOf(id: string, systems: ReadonlyMap<string, string>): Thing {
+function toVertex(id: string, systems: ReadonlyMap<string, string>): WaitVertex {
   const isResource = id.startsWith(' ');
   const name = id.trimStart();
   return { id, name, isResource, system: isResource ? (systems.get(name) ?? '') : '' };

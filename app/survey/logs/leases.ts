@@ -2,11 +2,11 @@
  * Leader leases. Other nodes' leases are omitted, because the states on their lanes already show
  * them.
  */
-import { stated } from '../../../sim-core/checkers/stated.ts';
-import { once } from '../../page/once.ts';
+import { readFact } from '../../../sim-core/checkers/stated.ts';
+import { memoize } from '../../page/memoize.ts';
 import type { Intervals } from '../../axis/intervals.ts';
-import { over } from '../resources.ts';
-import type { Survey } from '../survey.ts';
+import { indexByTime } from '../resources.ts';
+import type { TraceIndex } from '../trace-index.ts';
 
 interface Lease {
   /** Index of the fact that started the interval. */
@@ -23,17 +23,19 @@ export interface Leases {
   readonly intervals: Intervals;
 }
 
-const known = new WeakMap<Survey, Leases>();
+const cache = new WeakMap<TraceIndex, Leases>();
 
-export function leasesOf(survey: Survey): Leases {
-  return once(known, survey, () => {
-    const leases = survey.states.some(({ stance }) => stance === 'leads') ? leasesIn(survey) : [];
-    return { leases, intervals: over(leases) };
+export function getLeases(traceIndex: TraceIndex): Leases {
+  return memoize(cache, traceIndex, () => {
+    const leases = traceIndex.states.some(({ stance }) => stance === 'leads')
+      ? computeLeases(traceIndex)
+      : [];
+    return { leases, intervals: indexByTime(leases) };
   });
 }
 
 /** Each lane has at most one lease at a time. A crash ends it. */
-function leasesIn({ trace, states }: Survey): readonly Lease[] {
+function computeLeases({ trace, states }: TraceIndex): readonly Lease[] {
   const leases: Lease[] = [];
   const open = new Map<number, Lease>();
   const close = (lane: number, until: number): void => {
@@ -45,11 +47,16 @@ function leasesIn({ trace, states }: Survey): readonly Lease[] {
     const [type, at, lane] = [trace.type(event), trace.at(event), trace.lane(event)];
     if (trace.kind(event) === 'crash' || type === 'releases') close(lane, at);
     if (type !== 'holds' || open.has(lane)) continue;
-    const { by, resource = '' } = stated(trace.event(event), 'holds') ?? {};
-    const leads = states.some((stay) => {
-      return stay.lane === lane && stay.stance === 'leads' && stay.from <= at && at <= stay.until;
+    const { by, resource = '' } = readFact(trace.event(event), 'holds') ?? {};
+    const isLeader = states.some((interval) => {
+      return (
+        interval.lane === lane &&
+        interval.stance === 'leads' &&
+        interval.from <= at &&
+        at <= interval.until
+      );
     });
-    if (!by && leads) open.set(lane, { event, name: resource, from: at, until: at });
+    if (!by && isLeader) open.set(lane, { event, name: resource, from: at, until: at });
   }
   for (const lane of open.keys()) close(lane, trace.ends);
   return leases;

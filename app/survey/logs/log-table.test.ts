@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { sampleRun } from '../../testing/sample-run.ts';
-import { recorded, type WrittenEvent } from '../../timeline/testing/recorded.ts';
-import { hasLogs } from './keepers.ts';
+import { buildTrace, type EventSpec } from '../../timeline/testing/build-trace.ts';
+import { hasLogs } from './log-parts.ts';
 import { logTableAt } from './log-table.ts';
-import { toldLogs } from './testing/told-logs.ts';
+import { formatLogTable } from './testing/format-log-table.ts';
 
 const REPLICATION = sampleRun({ scenario: 'raft/replication', variant: 'after-one' });
 const { trace } = REPLICATION;
 
 describe('the log table', () => {
   it('matches the golden file just after an entry arrives', async () => {
-    const event = appended(3);
-    await expect(toldLogs(logTableAt(trace, event))).toMatchFileSnapshot('testdata/logs.txt');
+    const event = findAppend(3);
+    await expect(formatLogTable(logTableAt(trace, event))).toMatchFileSnapshot('testdata/logs.txt');
   });
 
   it('shows the durable log of a crashed server, with nothing committed', () => {
@@ -25,10 +25,10 @@ describe('the log table', () => {
   });
 
   it('marks what an event changed, and nothing at the next event', () => {
-    const event = appended(3);
+    const event = findAppend(3);
     const changed = (at: number) =>
       logTableAt(trace, at).rows.flatMap(({ name, cells }) =>
-        cells.flatMap((cell, place) => (cell?.changed ? [`${name} ${place + 1}`] : [])),
+        cells.flatMap((cell, column) => (cell?.changed ? [`${name} ${column + 1}`] : [])),
       );
     expect(changed(event)).toEqual([`${trace.event(event).node} 3`]);
     const later = trace.lastBefore(trace.at(event) + 900);
@@ -36,7 +36,7 @@ describe('the log table', () => {
   });
 
   it('shows the leader’s nextIndex in the other rows', () => {
-    const { rows, leader } = logTableAt(trace, appended(3));
+    const { rows, leader } = logTableAt(trace, findAppend(3));
     const marked = rows.filter(({ nextIndex }) => nextIndex !== null);
     expect(leader).not.toBeNull();
     expect(marked.map(({ name }) => name)).toEqual(
@@ -51,7 +51,11 @@ describe('the log table', () => {
 });
 
 it('reads wait for a majority to acknowledge the next heartbeat round', () => {
-  const told = (acknowledged: { readonly [server: string]: number }, reads: number, round = 3) => {
+  const summarise = (
+    acknowledged: { readonly [server: string]: number },
+    reads: number,
+    round = 3,
+  ) => {
     const waiting = Array.from({ length: reads }, () => ({
       request: 'A#1',
       readIndex: 1,
@@ -59,22 +63,34 @@ it('reads wait for a majority to acknowledge the next heartbeat round', () => {
     }));
     const reading = { round: 3, acknowledged, waiting, ended: 2 };
     const context = { log: [{ term: 1, command: null }], reading };
-    const trace = recorded(['S1'], [{ ms: 1, kind: 'step', node: 'S1', state: 'leader', context }]);
+    const trace = buildTrace(
+      ['S1'],
+      [{ ms: 1, kind: 'step', node: 'S1', state: 'leader', context }],
+    );
     return logTableAt(trace, 0).rows[0]?.reading;
   };
-  expect([told({ S2: 2 }, 0), told({ S2: 2 }, 2), told({ S2: 3, S3: 2 }, 1)]).toEqual([
+  expect([
+    summarise({ S2: 2 }, 0),
+    summarise({ S2: 2 }, 2),
+    summarise({ S2: 3, S3: 2 }, 1),
+  ]).toEqual([
     null,
     'heartbeat round 3: no server has replied; 2 reads wait for a majority',
     'heartbeat round 3: S2 has replied; 1 read waits for a majority',
   ]);
-  expect(told({}, 1, 0)).toBe('1 read waits for the leader’s first entry to commit');
+  expect(summarise({}, 1, 0)).toBe('1 read waits for the leader’s first entry to commit');
 });
 
 describe('compacted logs', () => {
   /** S1 has entry 1, S2 a snapshot up to entry 2, S3 one up to entry 3, and S4 nothing. */
-  const begun = [has('S1', 'abcde', 1), has('S2', 'cde', 3), has('S3', 'de', 4), has('S4', '', 1)];
-  const told = (events: WrittenEvent[]) => {
-    const table = logTableAt(recorded(['S1', 'S2', 'S3', 'S4'], events), events.length - 1);
+  const begun = [
+    logStep('S1', 'abcde', 1),
+    logStep('S2', 'cde', 3),
+    logStep('S3', 'de', 4),
+    logStep('S4', '', 1),
+  ];
+  const summarise = (events: EventSpec[]) => {
+    const table = logTableAt(buildTrace(['S1', 'S2', 'S3', 'S4'], events), events.length - 1);
     const rows = table.rows.map(({ snapshot, cells }) => {
       const { last = 0, term = 0, columns = 0 } = snapshot ?? {};
       const own = cells.map((cell) => cell?.name ?? '.').join('');
@@ -84,7 +100,7 @@ describe('compacted logs', () => {
   };
 
   it('show a snapshot where other servers still have entries', () => {
-    expect(told(begun)).toEqual({
+    expect(summarise(begun)).toEqual({
       columns: [1, 2, 3, 4, 5],
       packed: 0,
       rows: ['abcde', '..cde 1 to 2 of term 7 over 2', '...de 1 to 3 of term 7 over 3', '.....'],
@@ -92,15 +108,15 @@ describe('compacted logs', () => {
   });
 
   it('share one column for the entries that every server has compacted', () => {
-    expect(told(begun.slice(1))).toEqual({
+    expect(summarise(begun.slice(1))).toEqual({
       columns: [2, 3, 4, 5],
       packed: 2,
       rows: ['.cde 1 to 2 of term 7 over 1', '..de 1 to 3 of term 7 over 2', '....'],
     });
-    expect(told([has('S1', '', 6)])).toMatchObject({ columns: [5, 6], packed: 5 });
+    expect(summarise([logStep('S1', '', 6)])).toMatchObject({ columns: [5, 6], packed: 5 });
   });
 
-  function has(node: string, entries: string, firstIndex: number): WrittenEvent {
+  function logStep(node: string, entries: string, firstIndex: number): EventSpec {
     const log = [...entries].map((value) => ({ term: 7, command: { op: 'write', value } }));
     const snapshot = firstIndex === 1 ? null : { lastIndex: firstIndex - 1, lastTerm: 7 };
     return { ms: 1, kind: 'step', node, state: 'follower', context: { log, firstIndex, snapshot } };
@@ -108,7 +124,7 @@ describe('compacted logs', () => {
 });
 
 /** Returns the first event at which a server reports an entry at this index. */
-function appended(index: number): number {
+function findAppend(index: number): number {
   for (let event = 0; event < trace.length; event++) {
     if (trace.kind(event) !== 'fact' || trace.type(event) !== 'appended') continue;
     const { data } = trace.event(event);

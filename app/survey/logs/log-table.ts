@@ -4,23 +4,23 @@
  */
 import { canonical } from '../../../sim-core/base/json.ts';
 import type { TraceData } from '../../../sim-core/trace/columns.ts';
-import { nameOf, type PartSnapshot } from '../../../sim-core/trace/states.ts';
+import { parseSlotName, type PartSnapshot } from '../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { after } from '../../axis/intervals.ts';
-import { once } from '../../page/once.ts';
-import { chartWords, handlingOf } from '../changes.ts';
+import { memoize } from '../../page/memoize.ts';
+import { formatState, findInputRange } from '../changes.ts';
 import {
-  askedWords,
-  changeName,
-  dataWords,
-  entryName,
-  fieldsOf,
+  formatCommand,
+  formatMembershipChange,
+  formatData,
+  formatEntryName,
+  getFields,
   type DataFields,
-} from '../../words/words.ts';
-import { entriesIn, fieldsIn, firstIndexIn, keeperIn } from './keepers.ts';
-import { readingWords } from './reading.ts';
-import { snapshotIn, type LogSnapshot } from './snapshots.ts';
-import { termOf } from '../terms.ts';
+} from '../../words/format-data.ts';
+import { getEntries, getPartFields, getFirstIndex, findLogPart } from './log-parts.ts';
+import { describePendingReads } from './pending-reads.ts';
+import { getSnapshot, type LogSnapshot } from './snapshots.ts';
+import { findTerm } from '../terms.ts';
 
 export interface LogTable {
   /** Log index of each visible column. */
@@ -75,7 +75,7 @@ export interface LogCell {
 }
 
 /** A part that has a log, in memory or on disk. */
-interface Keeper {
+interface Replica {
   readonly lane: number;
   readonly name: string;
   readonly part: PartSnapshot;
@@ -86,17 +86,17 @@ interface Keeper {
 }
 
 /** Earlier columns beyond this limit are omitted, because changes happen at the end of a log. */
-const MOST_COLUMNS = 64;
+const MAX_COLUMNS = 64;
 
 /** Returns the last event up to `event` that changed a log or a server's state, such as a crash. */
 export function logStepAt(trace: Trace, event: number): number {
-  const steps = once(changes, trace, () => logSteps(trace.data));
+  const steps = memoize(changes, trace, () => logSteps(trace.data));
   return steps[after(steps, event) - 1] ?? -1;
 }
 
 const changes = new WeakMap<Trace, Uint32Array>();
 
-const OF_LOGS: ReadonlySet<string> = new Set([
+const LOG_FIELDS: ReadonlySet<string> = new Set([
   'log',
   'commitIndex',
   'firstIndex',
@@ -105,113 +105,117 @@ const OF_LOGS: ReadonlySet<string> = new Set([
 ]);
 
 function logSteps({ states }: TraceData): Uint32Array {
-  const isOfLogs = states.fields.map(nameOf).map(({ what, field }) => {
-    return what === 'value' || what === 'durable' || OF_LOGS.has(field);
+  const isLogSlot = states.fields.map(parseSlotName).map(({ what, field }) => {
+    return what === 'value' || what === 'durable' || LOG_FIELDS.has(field);
   });
-  return states.step.filter((_step, row) => isOfLogs[states.slot[row] ?? 0]);
+  return states.step.filter((_step, row) => isLogSlot[states.slot[row] ?? 0]);
 }
 
 /** Returns the table after the node has fully handled the event. */
 export function logTableAt(trace: Trace, event: number): LogTable {
-  const { first, last } = event < 0 ? { first: -1, last: -1 } : handlingOf(trace, event);
-  const keepers = trace.nodes.flatMap(({ name }, lane): Keeper[] => {
-    const part = keeperIn(trace.stateAt(lane, last));
+  const { first, last } = event < 0 ? { first: -1, last: -1 } : findInputRange(trace, event);
+  const replicas = trace.nodes.flatMap(({ name }, lane): Replica[] => {
+    const part = findLogPart(trace.stateAt(lane, last));
     if (!part) return [];
-    const fields = fieldsIn(part);
-    const old = first > 0 ? keeperIn(trace.stateAt(lane, first - 1)) : null;
-    return [{ lane, name, part, fields, log: entriesIn(fields), before: old && fieldsIn(old) }];
+    const fields = getPartFields(part);
+    const old = first > 0 ? findLogPart(trace.stateAt(lane, first - 1)) : null;
+    return [
+      { lane, name, part, fields, log: getEntries(fields), before: old && getPartFields(old) },
+    ];
   });
-  const leader = leaderOf(keepers);
-  const { columns, packed } = columnsOf(keepers, leader);
-  const rows = keepers.map((keeper) => rowOf(keeper, leader, columns));
+  const leader = findLeader(replicas);
+  const { columns, packed } = computeColumns(replicas, leader);
+  const rows = replicas.map((replica) => buildRow(replica, leader, columns));
   return {
     columns,
     packed,
     rows,
     leader: leader?.name ?? null,
-    focus: focusOf(rows, columns),
+    focus: findFocus(rows, columns),
     omitted: packed > 0 ? 0 : (columns[0] ?? 1) - 1,
   };
 }
 
 /** The columns extend to the last entry that any server has or is due to receive next. */
-function columnsOf(
-  keepers: readonly Keeper[],
-  leader: Keeper | null,
+function computeColumns(
+  replicas: readonly Replica[],
+  leader: Replica | null,
 ): Pick<LogTable, 'columns' | 'packed'> {
-  const first = beginningOf(keepers);
-  const ends = keepers.map(({ fields, log }) => firstIndexIn(fields) + log.length - 1);
-  const next = Object.values(fieldsOf(leader?.fields['nextIndex'] ?? null)).map(Number);
+  const first = findFirstIndex(replicas);
+  const ends = replicas.map(({ fields, log }) => getFirstIndex(fields) + log.length - 1);
+  const next = Object.values(getFields(leader?.fields['nextIndex'] ?? null)).map(Number);
   const until = Math.max(first, ...ends, ...next);
-  const from = Math.max(first, until - MOST_COLUMNS + 1);
-  const columns = Array.from({ length: until - from + 1 }, (_, place) => from + place);
+  const from = Math.max(first, until - MAX_COLUMNS + 1);
+  const columns = Array.from({ length: until - from + 1 }, (_, offset) => from + offset);
   const packed = from === first ? first - 1 : 0;
   return { columns: packed > 0 ? [packed, ...columns] : columns, packed };
 }
 
 /** Returns the first index that any server still has. Ignores servers that never had an entry. */
-function beginningOf(keepers: readonly Keeper[]): number {
-  const firsts = keepers.flatMap(({ fields, log }) => {
-    const first = firstIndexIn(fields);
+function findFirstIndex(replicas: readonly Replica[]): number {
+  const firsts = replicas.flatMap(({ fields, log }) => {
+    const first = getFirstIndex(fields);
     return log.length > 0 || first > 1 ? first : [];
   });
   return firsts.length === 0 ? 1 : Math.min(...firsts);
 }
 
 /** If several servers believe that they are leader, returns the one with the highest term. */
-function leaderOf(keepers: readonly Keeper[]): Keeper | null {
-  const leaders = keepers.filter(({ part, fields }) => {
-    return part.value === 'leader' && Object.keys(fieldsOf(fields['nextIndex'] ?? null)).length > 0;
+function findLeader(replicas: readonly Replica[]): Replica | null {
+  const leaders = replicas.filter(({ part, fields }) => {
+    return (
+      part.value === 'leader' && Object.keys(getFields(fields['nextIndex'] ?? null)).length > 0
+    );
   });
-  const term = ({ part }: Keeper) => termOf([part]) ?? 0;
+  const term = ({ part }: Replica) => findTerm([part]) ?? 0;
   return leaders.toSorted((a, b) => term(b) - term(a))[0] ?? null;
 }
 
-function rowOf(keeper: Keeper, leader: Keeper | null, columns: readonly number[]): LogRow {
-  const { lane, name, part, fields, log, before } = keeper;
-  const old = before === null ? null : entriesIn(before);
-  const committed = numberIn(fields, 'commitIndex') ?? 0;
-  const first = firstIndexIn(fields);
-  const snapshot = snapshotIn(fields, before);
+function buildRow(replica: Replica, leader: Replica | null, columns: readonly number[]): LogRow {
+  const { lane, name, part, fields, log, before } = replica;
+  const old = before === null ? null : getEntries(before);
+  const committed = getNumber(fields, 'commitIndex') ?? 0;
+  const first = getFirstIndex(fields);
+  const snapshot = getSnapshot(fields, before);
   const covered = columns.filter((index) => index < first).length;
   const cells = columns.map((index): LogCell | null => {
     const entry = log[index - first];
     if (!entry) return null;
-    const was = old?.[index - firstIndexIn(before ?? {})];
+    const was = old?.[index - getFirstIndex(before ?? {})];
     return {
       term: Number(entry['term']),
-      words: changeName(entry) ?? askedWords(entry['command']),
-      name: changeName(entry) ?? entryName(entry['command']),
+      words: formatMembershipChange(entry) ?? formatCommand(entry['command']),
+      name: formatMembershipChange(entry) ?? formatEntryName(entry['command']),
       committed: index <= committed,
       changed: old !== null && (!was || canonical(was) !== canonical(entry)),
     };
   });
-  const placed = (places: string) =>
-    leader === null || leader === keeper
+  const leaderIndex = (field: string) =>
+    leader === null || leader === replica
       ? null
-      : numberIn(fieldsOf(leader.fields[places] ?? null), name);
+      : getNumber(getFields(leader.fields[field] ?? null), name);
   return {
     lane,
     name,
     cells,
     snapshot: snapshot && covered > 0 ? { ...snapshot, columns: covered } : null,
     isDown: part.value === null,
-    state: part.value === null ? 'down, on its disk' : chartWords(part.value),
-    facts: factsOf(keeper),
-    reading: readingWords(fields),
-    matchIndex: placed('matchIndex'),
-    nextIndex: placed('nextIndex'),
+    state: part.value === null ? 'down, on its disk' : formatState(part.value),
+    facts: buildFacts(replica),
+    reading: describePendingReads(fields),
+    matchIndex: leaderIndex('matchIndex'),
+    nextIndex: leaderIndex('nextIndex'),
   };
 }
 
-function factsOf({ part, fields, before }: Keeper): LogFact[] {
+function buildFacts({ part, fields, before }: Replica): LogFact[] {
   const { votedFor, commitIndex } = fields;
   const differs = (name: string) =>
     before !== null && canonical(before[name] ?? null) !== canonical(fields[name] ?? null);
-  const term = termOf([part]);
+  const term = findTerm([part]);
   return [
     { words: term === null ? '' : `term ${term}`, changed: differs('currentTerm') },
-    { words: votedFor ? `voted ${dataWords(votedFor)}` : '', changed: differs('votedFor') },
+    { words: votedFor ? `voted ${formatData(votedFor)}` : '', changed: differs('votedFor') },
     {
       words: typeof commitIndex === 'number' ? `commit ${commitIndex}` : '',
       changed: differs('commitIndex'),
@@ -219,7 +223,7 @@ function factsOf({ part, fields, before }: Keeper): LogFact[] {
   ].filter(({ words }) => words !== '');
 }
 
-function focusOf(rows: readonly LogRow[], columns: readonly number[]): number {
+function findFocus(rows: readonly LogRow[], columns: readonly number[]): number {
   const last = (is: (cell: LogCell) => boolean) =>
     Math.max(
       0,
@@ -229,7 +233,7 @@ function focusOf(rows: readonly LogRow[], columns: readonly number[]): number {
   return columns[changed > 0 ? changed : last((cell) => cell.committed)] ?? 1;
 }
 
-function numberIn(fields: DataFields, name: string): number | null {
+function getNumber(fields: DataFields, name: string): number | null {
   const value = fields[name];
   return typeof value === 'number' ? value : null;
 }

@@ -2,13 +2,13 @@
  * Lost log entries. A server loses an entry when another leader overwrites it, when it crashes
  * before the entry is on disk, or when it installs a conflicting snapshot. Computed once per run.
  */
-import { stated } from '../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../sim-core/checkers/stated.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
-import { chartChanges } from '../../../sim-core/trace/states.ts';
+import { listMachineChanges } from '../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { once } from '../../page/once.ts';
-import { changeName, entryName, fieldsOf } from '../../words/words.ts';
-import { hasLogs } from './keepers.ts';
+import { memoize } from '../../page/memoize.ts';
+import { formatMembershipChange, formatEntryName, getFields } from '../../words/format-data.ts';
+import { hasLogs } from './log-parts.ts';
 
 export interface LogLoss {
   readonly lane: number;
@@ -22,11 +22,11 @@ export interface LogLoss {
   readonly committed: boolean;
 }
 
-const known = new WeakMap<Trace, readonly LogLoss[]>();
+const cache = new WeakMap<Trace, readonly LogLoss[]>();
 
 /** Returns the losses in step order. */
-export function lossesIn(trace: Trace): readonly LogLoss[] {
-  return once(known, trace, () => (hasLogs(trace) ? found(trace) : []));
+export function getLogLosses(trace: Trace): readonly LogLoss[] {
+  return memoize(cache, trace, () => (hasLogs(trace) ? computeLosses(trace) : []));
 }
 
 /** Field in which a recording may give the end of the snapshot, as Figure 13 does. */
@@ -41,7 +41,7 @@ const FIELDS: ReadonlySet<string> = new Set([
 ]);
 
 /** The log state of one server. */
-interface Kept {
+interface LogState {
   readonly log: readonly Json[];
   readonly commitIndex: number;
   /** Index of `log[0]`. */
@@ -50,47 +50,47 @@ interface Kept {
   readonly snapshot: Json;
 }
 
-const NOTHING: Kept = { log: [], commitIndex: 0, firstIndex: 1, snapshot: null };
+const EMPTY_LOG: LogState = { log: [], commitIndex: 0, firstIndex: 1, snapshot: null };
 
-function found(trace: Trace): LogLoss[] {
-  const servers = new Map<number, Kept>();
+function computeLosses(trace: Trace): LogLoss[] {
+  const servers = new Map<number, LogState>();
   const losses: LogLoss[] = [];
   // A crashed server has no state. Its losses appear when it restarts.
-  const changes = chartChanges(trace.data, FIELDS).filter(({ field, value }) => {
+  const changes = listMachineChanges(trace.data, FIELDS).filter(({ field, value }) => {
     return FIELDS.has(field) && value !== null;
   });
   for (let from = 0, next = 0; from < changes.length; from = next) {
     const { lane, step } = changes[from]!;
     while (changes[next]?.lane === lane && changes[next]?.step === step) next++;
-    const before = servers.get(lane) ?? NOTHING;
+    const before = servers.get(lane) ?? EMPTY_LOG;
     const changed = changes.slice(from, next).map(({ field, value }) => {
       return field === INCLUDED ? ['firstIndex', Number(value) + 1] : [field, value];
     });
     // The field names match `LogState`.
-    const after = { ...before, ...Object.fromEntries(changed) } as Kept;
+    const after = { ...before, ...Object.fromEntries(changed) } as LogState;
     servers.set(lane, after);
-    for (const loss of lostBetween(trace, before, after)) losses.push({ lane, step, ...loss });
+    for (const loss of findLostEntries(trace, before, after)) losses.push({ lane, step, ...loss });
   }
   return losses;
 }
 
-type Lost = Omit<LogLoss, 'lane' | 'step'>;
+type LostEntry = Omit<LogLoss, 'lane' | 'step'>;
 
 /** Scans backwards. By the Log Matching Property, the logs are equal up to the first match. */
-function lostBetween(trace: Trace, before: Kept, after: Kept): Lost[] {
-  const lost: Lost[] = [];
-  for (let place = before.log.length - 1; place >= 0; place--) {
-    const index = before.firstIndex + place;
-    const entry = fieldsOf(before.log[place] ?? null);
+function findLostEntries(trace: Trace, before: LogState, after: LogState): LostEntry[] {
+  const lost: LostEntry[] = [];
+  for (let offset = before.log.length - 1; offset >= 0; offset--) {
+    const index = before.firstIndex + offset;
+    const entry = getFields(before.log[offset] ?? null);
     const term = Number(entry['term']);
     const now = after.log[index - after.firstIndex];
     const isKept =
       index < after.firstIndex
-        ? index <= before.commitIndex || isPacked(trace, after, { index, term })
-        : fieldsOf(now ?? null)['term'] === term;
+        ? index <= before.commitIndex || isInSnapshot(trace, after, { index, term })
+        : getFields(now ?? null)['term'] === term;
     if (isKept) break;
     const committed = index <= before.commitIndex;
-    const name = changeName(entry) ?? entryName(entry['command']);
+    const name = formatMembershipChange(entry) ?? formatEntryName(entry['command']);
     lost.unshift({ index, term, name, committed });
   }
   return lost;
@@ -100,23 +100,25 @@ function lostBetween(trace: Trace, before: Kept, after: Kept): Lost[] {
  * True if the snapshot includes the entry. It does if it ends in the entry's term, because one
  * leader wrote both. An entry of an older term is included if any server applied it.
  */
-function isPacked(
+function isInSnapshot(
   trace: Trace,
-  { snapshot }: Kept,
+  { snapshot }: LogState,
   { index, term }: { readonly index: number; readonly term: number },
 ): boolean {
-  return fieldsOf(snapshot)['lastTerm'] === term || appliedIn(trace).has(`${index} ${term}`);
+  return (
+    getFields(snapshot)['lastTerm'] === term || getAppliedEntries(trace).has(`${index} ${term}`)
+  );
 }
 
 const applied = new WeakMap<Trace, ReadonlySet<string>>();
 
 /** Returns `index term` for every entry that a server reported as applied. */
-function appliedIn(trace: Trace): ReadonlySet<string> {
-  return once(applied, trace, () => {
+function getAppliedEntries(trace: Trace): ReadonlySet<string> {
+  return memoize(applied, trace, () => {
     const all = new Set<string>();
     for (let event = 0; event < trace.length; event++) {
       if (trace.kind(event) !== 'fact' || trace.type(event) !== 'applied') continue;
-      const entry = stated(trace.event(event), 'applied');
+      const entry = readFact(trace.event(event), 'applied');
       if (entry) all.add(`${entry.index} ${entry.term}`);
     }
     return all;

@@ -2,17 +2,19 @@
  * Membership change detection, based on each server's `configuration`. This file is small because
  * the page loads it for every run.
  */
-import { BETWEEN } from '../../../sim-core/trace/columns.ts';
+import { FIELD_SEPARATOR } from '../../../sim-core/trace/columns.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { once } from '../../page/once.ts';
-import { fieldsOf } from '../../words/words.ts';
-import { fieldsIn, keeperIn } from './keepers.ts';
+import { memoize } from '../../page/memoize.ts';
+import { getFields } from '../../words/format-data.ts';
+import { getPartFields, findLogPart } from './log-parts.ts';
 
 /** Learners and servers that have no configuration yet also indicate a membership change. */
 export function hasChangingMembers(trace: Trace): boolean {
-  return once(known, trace, () => {
+  return memoize(cache, trace, () => {
     const { slot, value } = trace.data.states;
-    const slots = trace.nodes.some((_, lane) => hasVoters(trace, lane)) ? slotsOf(trace) : [];
+    const slots = trace.nodes.some((_, lane) => hasVoters(trace, lane))
+      ? findConfigurationSlots(trace)
+      : [];
     // Values are interned, so different ids mean different members. 0 means that the server is
     // down.
     const values = slots.length === 0 ? [] : value.filter((_, row) => slots.includes(slot[row]!));
@@ -20,16 +22,16 @@ export function hasChangingMembers(trace: Trace): boolean {
   });
 }
 
-const known = new WeakMap<Trace, boolean>();
+const cache = new WeakMap<Trace, boolean>();
 
 /** Other protocols also have a `configuration`. This one must be beside a log and have voters. */
 function hasVoters(trace: Trace, lane: number): boolean {
-  const part = keeperIn(trace.stateAt(lane, trace.length - 1));
-  return Array.isArray(fieldsOf((part && fieldsIn(part)['configuration']) ?? null)['voters']);
+  const part = findLogPart(trace.stateAt(lane, trace.length - 1));
+  return Array.isArray(getFields((part && getPartFields(part)['configuration']) ?? null)['voters']);
 }
 
 /** Returns the state slots that store each server's configuration. */
-export function slotsOf({ data: { states } }: Trace): readonly number[] {
-  const field = `${BETWEEN}context${BETWEEN}configuration`;
+export function findConfigurationSlots({ data: { states } }: Trace): readonly number[] {
+  const field = `${FIELD_SEPARATOR}context${FIELD_SEPARATOR}configuration`;
   return states.fields.flatMap((name, slot) => (name.endsWith(field) ? slot : []));
 }

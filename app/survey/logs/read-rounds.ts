@@ -3,12 +3,12 @@
  * step that sent it until a majority has acknowledged it or the leader gives up.
  */
 import type { Json } from '../../../sim-core/base/json.ts';
-import { chartChanges } from '../../../sim-core/trace/states.ts';
+import { listMachineChanges } from '../../../sim-core/trace/states.ts';
 import type { Intervals } from '../../axis/intervals.ts';
-import { once } from '../../page/once.ts';
-import { fieldsOf } from '../../words/words.ts';
-import { over } from '../resources.ts';
-import type { Survey } from '../survey.ts';
+import { memoize } from '../../page/memoize.ts';
+import { getFields } from '../../words/format-data.ts';
+import { indexByTime } from '../resources.ts';
+import type { TraceIndex } from '../trace-index.ts';
 
 interface ReadRound {
   /** The step that started the round. */
@@ -26,20 +26,22 @@ export interface ReadRounds {
   readonly intervals: Intervals;
 }
 
-const known = new WeakMap<Survey, ReadRounds>();
+const cache = new WeakMap<TraceIndex, ReadRounds>();
 
-export function readRoundsOf(survey: Survey): ReadRounds {
-  return once(known, survey, () => {
-    const rounds = survey.trace.data.states.fields.some(isReading) ? roundsIn(survey) : [];
-    return { rounds, intervals: over(rounds) };
+export function getReadRounds(traceIndex: TraceIndex): ReadRounds {
+  return memoize(cache, traceIndex, () => {
+    const rounds = traceIndex.trace.data.states.fields.some(isReading)
+      ? computeRounds(traceIndex)
+      : [];
+    return { rounds, intervals: indexByTime(rounds) };
   });
 }
 
 /** Returns the rounds that a leader's pending reads wait for. Round 0 means no round. */
-export function awaitedIn(reading: Json): readonly number[] {
-  const { waiting } = fieldsOf(reading);
+export function getAwaitedRounds(reading: Json): readonly number[] {
+  const { waiting } = getFields(reading);
   const reads = Array.isArray(waiting) ? (waiting as readonly Json[]) : [];
-  return reads.map((read) => Number(fieldsOf(read)['round'])).filter(Boolean);
+  return reads.map((read) => Number(getFields(read)['round'])).filter(Boolean);
 }
 
 function isReading(field: string): boolean {
@@ -47,16 +49,16 @@ function isReading(field: string): boolean {
 }
 
 /** Reports only the oldest round if a leader waits for several at once. */
-function roundsIn({ trace }: Survey): readonly ReadRound[] {
+function computeRounds({ trace }: TraceIndex): readonly ReadRound[] {
   const rounds: ReadRound[] = [];
   const open = new Map<number, ReadRound>();
-  for (const { step, lane, field, value } of chartChanges(trace.data, new Set(['reading']))) {
+  for (const { step, lane, field, value } of listMachineChanges(trace.data, new Set(['reading']))) {
     const isDown = field !== 'reading' && value === null;
     if (field !== 'reading' && !isDown) continue;
-    const [at, before, [round]] = [trace.at(step), open.get(lane), awaitedIn(value)];
+    const [at, before, [round]] = [trace.at(step), open.get(lane), getAwaitedRounds(value)];
     if (before?.round === round) continue;
     // The round counter resets when a leader steps down.
-    const isAnswered = Number(fieldsOf(value)['round']) > 0;
+    const isAnswered = Number(getFields(value)['round']) > 0;
     if (before) rounds.push({ ...before, until: at, isAcknowledged: isAnswered });
     if (round === undefined) open.delete(lane);
     else open.set(lane, { event: step, round, from: at, until: trace.ends, isAcknowledged: false });

@@ -6,8 +6,8 @@
  *     S2       a   b   c   d   e   x   y    firstIndex 1
  */
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
-import { fieldsOf, type DataFields } from '../../words/words.ts';
-import { firstIndexIn } from './keepers.ts';
+import { getFields, type DataFields } from '../../words/format-data.ts';
+import { getFirstIndex } from './log-parts.ts';
 
 export interface LogSnapshot {
   /** Index of the last entry that the snapshot replaces. */
@@ -18,11 +18,12 @@ export interface LogSnapshot {
 }
 
 /** Returns the snapshot before the log's first entry, or null if the log starts at index 1. */
-export function snapshotIn(fields: DataFields, before: DataFields | null): LogSnapshot | null {
-  const last = firstIndexIn(fields) - 1;
+export function getSnapshot(fields: DataFields, before: DataFields | null): LogSnapshot | null {
+  const last = getFirstIndex(fields) - 1;
   if (last < 1) return null;
-  const { lastIndex, lastTerm } = fieldsOf(fields['snapshot'] ?? null);
-  const isSame = before === null || canonical(endOf(before)) === canonical(endOf(fields));
+  const { lastIndex, lastTerm } = getFields(fields['snapshot'] ?? null);
+  const isSame =
+    before === null || canonical(getSnapshotEnd(before)) === canonical(getSnapshotEnd(fields));
   return {
     last,
     term: lastIndex === last && typeof lastTerm === 'number' ? lastTerm : null,
@@ -36,10 +37,10 @@ export function snapshotName(last: number): string {
 }
 
 /** `a snapshot of entries 1 to 5` */
-export function snapshotWords(last: number): string {
+export function describeSnapshot(last: number): string {
   return last === 1 ? 'a snapshot of entry 1' : `a snapshot of entries 1 to ${last}`;
 }
 
-function endOf(fields: DataFields): Json {
-  return [firstIndexIn(fields), fieldsOf(fields['snapshot'] ?? null)['lastIndex'] ?? null];
+function getSnapshotEnd(fields: DataFields): Json {
+  return [getFirstIndex(fields), getFields(fields['snapshot'] ?? null)['lastIndex'] ?? null];
 }

@@ -3,9 +3,9 @@ import { memo, useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { logStepAt, type LogCell } from '../../survey/logs/log-table.ts';
 import type { LogLoss } from '../../survey/logs/losses.ts';
-import { snapshotName, snapshotWords } from '../../survey/logs/snapshots.ts';
-import { laneLogsAt, type LaneLog, type LaneSnapshot, type LogColumn } from './lane-logs.ts';
-import type { Row } from '../sheet/sheet.ts';
+import { snapshotName, describeSnapshot } from '../../survey/logs/snapshots.ts';
+import { layOutLaneLogs, type LaneLog, type LaneSnapshot, type LogColumn } from './lane-logs.ts';
+import type { Row } from '../sheet/plot.ts';
 import styles from './lane-logs.module.css';
 import controls from '../../style/controls.module.css';
 import terms from '../../style/terms.module.css';
@@ -23,12 +23,12 @@ export interface LaneLogsProps {
 }
 
 /** Entry height, which shrinks when lanes are close, and the gap between logs. In CSS pixels. */
-const TALL = 26;
+const ENTRY_HEIGHT = 26;
 const GAP = 2;
 
 export default function LaneLogs({ rows, trace, playhead, stepped, width }: LaneLogsProps) {
   const step = logStepAt(trace, stepped ?? trace.lastBefore(playhead));
-  const table = useMemo(() => laneLogsAt(trace, step, width), [trace, step, width]);
+  const table = useMemo(() => layOutLaneLogs(trace, step, width), [trace, step, width]);
   const { columns, before, logs } = table;
   const placed = logs.flatMap((log) => {
     const row = rows.find(({ lane, first, folded }) => lane === log.lane && first && !folded);
@@ -36,8 +36,8 @@ export default function LaneLogs({ rows, trace, playhead, stepped, width }: Lane
   });
   const top = Math.min(...placed.map(({ y }) => y));
   const down = placed.map(({ y }) => y).sort((a, b) => a - b);
-  const apart = down.slice(1).map((y, place) => y - (down[place] ?? 0));
-  const tall = `${Math.min(TALL, ...apart.map((gap) => gap - GAP))}px`;
+  const gaps = down.slice(1).map((y, position) => y - (down[position] ?? 0));
+  const tall = `${Math.min(ENTRY_HEIGHT, ...gaps.map((gap) => gap - GAP))}px`;
   return (
     <section
       className={styles['logs']}
@@ -80,11 +80,16 @@ const Log = memo(function Log({ log, columns }: LogProps) {
         {down && ', down'}:
       </span>
       {snapshot && <Snapshot {...snapshot} down={down} />}
-      {columns.slice(covered).map((column, place) => (
-        <Entry key={column.index} {...column} cell={cells[covered + place] ?? null} down={down} />
+      {columns.slice(covered).map((column, position) => (
+        <Entry
+          key={column.index}
+          {...column}
+          cell={cells[covered + position] ?? null}
+          down={down}
+        />
       ))}
       {lost.map((loss) => (
-        <Lost key={loss.index} loss={loss} />
+        <LostEntry key={loss.index} loss={loss} />
       ))}
     </>
   );
@@ -96,19 +101,19 @@ interface SnapshotProps extends LaneSnapshot {
 
 /** A snapshot, which replaces several entries. Text that does not fit wraps to a hidden line. */
 function Snapshot({ last, term, width, down }: SnapshotProps) {
-  const said = snapshotWords(last);
+  const text = describeSnapshot(last);
   const ends = term === null ? '' : `, last term ${term}`;
   return (
     <span
       className={`${styles['entry']} ${styles['snapshot']} ${terms['term']}`}
       style={{ width }}
-      title={`Contains ${said}${ends}`}
+      title={`Contains ${text}${ends}`}
       data-term={term === null ? undefined : term % 6}
       data-committed
       data-down={down || undefined}
     >
       <span className={controls['hidden']}>
-        {said}
+        {text}
         {ends};
       </span>
       <b aria-hidden>{snapshotName(last)}</b>
@@ -146,17 +151,17 @@ function Entry({ index, cell, down, width }: EntryProps) {
 }
 
 /** An entry that the server had at this index, and that was overwritten or removed. */
-function Lost({ loss: { index, term, name, committed } }: { readonly loss: LogLoss }) {
+function LostEntry({ loss: { index, term, name, committed } }: { readonly loss: LogLoss }) {
   const was = committed ? ', which was committed' : '';
-  const said = `lost ${name} (term ${term}) at index ${index}${was}`;
+  const text = `lost ${name} (term ${term}) at index ${index}${was}`;
   return (
     <span
       className={styles['lost']}
-      title={`The server ${said}`}
+      title={`The server ${text}`}
       data-committed={committed || undefined}
     >
       <s aria-hidden>{name}</s>
-      <span className={controls['hidden']}>{said}; </span>
+      <span className={controls['hidden']}>{text}; </span>
     </span>
   );
 }

@@ -3,7 +3,7 @@
  * last entry that any server has.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { lossesIn, type LogLoss } from '../../survey/logs/losses.ts';
+import { getLogLosses, type LogLoss } from '../../survey/logs/losses.ts';
 import {
   logTableAt,
   type LogCell,
@@ -47,26 +47,28 @@ export interface LaneSnapshot extends RowSnapshot {
 /** Widths: an entry (limits, per character, term), the gap between entries, and the left margin. */
 const ENTRY = { least: 40, most: 96, letter: 9, term: 28 } as const;
 const GAP = 3;
-const BEFORE = 10;
+const LEFT_MARGIN = 10;
 /** Maximum number of lost entries shown after a log. */
-const MOST_LOST = 2;
+const MAX_LOST = 2;
 /** Widths of a lost entry in CSS pixels: per character, padding, and the space always reserved. */
 const LOST = { letter: 9, around: 11, least: 34 } as const;
 
 /** @param width total width available to a log */
-export function laneLogsAt(trace: Trace, event: number, width: number): LaneLogs {
+export function layOutLaneLogs(trace: Trace, event: number, width: number): LaneLogs {
   const { columns: all, packed, rows } = logTableAt(trace, event);
-  const ends = all.findLastIndex((_, place) => {
-    return rows.some(({ cells, snapshot }) => cells[place] || place < (snapshot?.columns ?? 0));
+  const ends = all.findLastIndex((_, position) => {
+    return rows.some(
+      ({ cells, snapshot }) => cells[position] || position < (snapshot?.columns ?? 0),
+    );
   });
   const columns: LogColumn[] = [];
-  const losses = rows.map((row) => lostBy(trace, event, row, all[0] ?? 1));
-  let room = width - BEFORE - Math.max(LOST.least, ...losses.map(lossesWidth));
-  for (let place = ends; place >= 0; place--) {
-    const own = entryWidth(rows, place);
-    room -= own + GAP;
-    if (room < 0 && place < ends) break;
-    const index = all[place] ?? 0;
+  const losses = rows.map((row) => findLostEntries(trace, event, row, all[0] ?? 1));
+  let remaining = width - LEFT_MARGIN - Math.max(LOST.least, ...losses.map(lossesWidth));
+  for (let position = ends; position >= 0; position--) {
+    const own = entryWidth(rows, position);
+    remaining -= own + GAP;
+    if (remaining < 0 && position < ends) break;
+    const index = all[position] ?? 0;
     const label = index === packed ? snapshotName(index) : String(index);
     columns.unshift({ index, label, width: own });
   }
@@ -78,7 +80,7 @@ export function laneLogsAt(trace: Trace, event: number, width: number): LaneLogs
       name,
       down: isDown,
       cells: shown,
-      snapshot: snapshot && shownOf(snapshot, columns, first),
+      snapshot: snapshot && clipSnapshot(snapshot, columns, first),
       lost: losses[row] ?? [],
     };
   });
@@ -86,7 +88,7 @@ export function laneLogsAt(trace: Trace, event: number, width: number): LaneLogs
   return { columns, before, logs };
 }
 
-function shownOf(
+function clipSnapshot(
   snapshot: RowSnapshot,
   columns: readonly LogColumn[],
   first: number,
@@ -97,41 +99,43 @@ function shownOf(
   return { ...snapshot, columns: own.length, width };
 }
 
-function entryWidth(rows: readonly LogRow[], place: number): number {
+function entryWidth(rows: readonly LogRow[], position: number): number {
   const longest = Math.max(
     ...rows.map(({ cells, snapshot }) => {
       // The snapshot's last column may be its only visible one, and its border is wider.
-      const isLast = place + 1 === snapshot?.columns;
-      return isLast ? snapshotName(snapshot.last).length + 1 : (cells[place]?.name.length ?? 0);
+      const isLast = position + 1 === snapshot?.columns;
+      return isLast ? snapshotName(snapshot.last).length + 1 : (cells[position]?.name.length ?? 0);
     }),
   );
   return Math.min(ENTRY.most, Math.max(ENTRY.least, longest * ENTRY.letter + ENTRY.term));
 }
 
 /** @param first the index of a log's first cell */
-function lostBy(
+function findLostEntries(
   trace: Trace,
   event: number,
   { lane, cells }: LogRow,
   first: number,
 ): readonly LogLoss[] {
-  const lost = lossesIn(trace).filter((loss) => {
-    return loss.lane === lane && loss.step <= event && !isThere(cells[loss.index - first], loss);
+  const lost = getLogLosses(trace).filter((loss) => {
+    return (
+      loss.lane === lane && loss.step <= event && !isSameEntry(cells[loss.index - first], loss)
+    );
   });
-  return lastOfEach(lost).slice(-MOST_LOST);
+  return newestPerIndex(lost).slice(-MAX_LOST);
 }
 
 function lossesWidth(losses: readonly LogLoss[]): number {
   return losses.reduce((sum, { name }) => sum + name.length * LOST.letter + LOST.around, 0);
 }
 
-function isThere(cell: LogCell | null | undefined, { term, name }: LogLoss): boolean {
+function isSameEntry(cell: LogCell | null | undefined, { term, name }: LogLoss): boolean {
   return cell?.term === term && cell.name === name;
 }
 
 /** Keeps only the newest loss at each index. */
-function lastOfEach(losses: readonly LogLoss[]): readonly LogLoss[] {
-  return losses.filter(({ index }, place) => {
-    return losses.findLastIndex((other) => other.index === index) === place;
+function newestPerIndex(losses: readonly LogLoss[]): readonly LogLoss[] {
+  return losses.filter(({ index }, position) => {
+    return losses.findLastIndex((other) => other.index === index) === position;
   });
 }

@@ -1,16 +1,16 @@
 /** Width reserved for the lane logs. The component itself is loaded only if a run has logs. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { hasCommands } from '../../survey/logs/keepers.ts';
+import { hasCommands } from '../../survey/logs/log-parts.ts';
 
 /**
  * Minimum diagram width, the fraction of it that logs take, and their maximum width in CSS pixels.
  */
-const ROOM = { from: 560, share: 0.28, most: 260 } as const;
+const LIMITS = { from: 560, share: 0.28, most: 260 } as const;
 /**
  * Returns the width of the logs. Returns 0 if the diagram is too narrow, or if the logs hold only
  * leaders' no-op entries.
  */
 export function logsWidth(trace: Trace, width: number): number {
-  if (width < ROOM.from || !hasCommands(trace)) return 0;
-  return Math.min(ROOM.most, Math.round(width * ROOM.share));
+  if (width < LIMITS.from || !hasCommands(trace)) return 0;
+  return Math.min(LIMITS.most, Math.round(width * LIMITS.share));
 }

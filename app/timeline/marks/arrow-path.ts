@@ -2,12 +2,12 @@
  * Message paths. A path runs from the sender's lane through any delays to the receiver's lane, or
  * to the point where the message was lost. If either lane is hidden, the path is a short stub.
  */
-import type { Journey } from '../../../sim-core/trace/spans.ts';
+import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import { clipX, distance, pointAtX, towards } from '../../canvas/geometry.ts';
 import type { Polyline, Point } from '../../canvas/geometry.ts';
-import { wayAhead } from './cover.ts';
-import { stripBetween, type Strip } from './walls.ts';
+import { pathToQuestion } from './cover.ts';
+import { findStripBetween, type PartitionStrip } from './partitions.ts';
 
 export interface ArrowPath {
   readonly points: Polyline;
@@ -19,15 +19,15 @@ export interface ArrowPath {
 }
 
 /** Gap between a dot's centre and the start or tip of an arrow. */
-const CLEAR_OF_DOT = 5;
+const DOT_CLEARANCE = 5;
 
 /** Returns null if the message is not visible. */
-export function pathOf(drawing: Drawing, journey: Journey): ArrowPath | null {
-  return stubOf(drawing, journey) ?? wholeOf(drawing, journey);
+export function computeArrowPath(drawing: Drawing, message: MessageSpan): ArrowPath | null {
+  return computeStub(drawing, message) ?? computeFullPath(drawing, message);
 }
 
 /** Returns a slim arrowhead with its tip at the arrival point. */
-export function headAt(from: Point, tip: Point, length: number): Polyline {
+export function arrowHead(from: Point, tip: Point, length: number): Polyline {
   const angle = Math.atan2(tip.y - from.y, tip.x - from.x);
   const side = (turn: number): Point => ({
     x: tip.x - Math.cos(angle + turn) * length,
@@ -40,15 +40,17 @@ export function headAt(from: Point, tip: Point, length: number): Polyline {
   return [tip, side(0.4), notch, side(-0.4)];
 }
 
-function wholeOf(drawing: Drawing, journey: Journey): ArrowPath | null {
+function computeFullPath(drawing: Drawing, message: MessageSpan): ArrowPath | null {
   const { traceIndex, plot } = drawing;
-  const way = wayOf(drawing, journey);
-  if (!way) return null;
-  const delays = journey.delays.map((event) => stopAt(way, event, traceIndex.trace.why(event)));
+  const endpoints = findEndpoints(drawing, message);
+  if (!endpoints) return null;
+  const delays = message.delays.map((event) =>
+    findStopPoint(endpoints, event, traceIndex.trace.why(event)),
+  );
   const { left, right } = plot.area;
-  const points = clipX(throughDelays(way, journey, delays), left - 30, right + 30);
+  const points = clipX(throughDelays(endpoints, message, delays), left - 30, right + 30);
   if (points.length < 2) return null;
-  return { points, end: journey.fate === 'delivered' ? 'head' : journey.fate, fades: null, delays };
+  return { points, end: message.fate === 'delivered' ? 'head' : message.fate, fades: null, delays };
 }
 
 /** Height of a stub, and the assumed distance to the hidden row. */
@@ -59,13 +61,16 @@ const STUB_GAP = 80;
  * Returns a stub that points towards the hidden sender or receiver. Returns null if both ends are
  * visible or both are hidden.
  */
-function stubOf({ plot, traceIndex }: Drawing, { sent, until, fate }: Journey): ArrowPath | null {
+function computeStub(
+  { plot, traceIndex }: Drawing,
+  { sent, until, fate: outcome }: MessageSpan,
+): ArrowPath | null {
   const [from, to] = [plot.rowOf(sent), plot.peerRowOf(sent)];
   if (from && to) return null;
   const [lane, peer] = [traceIndex.trace.lane(sent), traceIndex.trace.peerLane(sent)];
   const row = to ?? from;
   if (!row || peer < 0) return null;
-  if (!from && fate !== 'delivered') return null;
+  if (!from && outcome !== 'delivered') return null;
   const here = { x: plot.xOf(from ? sent : until), y: row.y };
   const there = plot.xOf(from ? (until < 0 ? sent : until) : sent);
   const down = (from ? peer > lane : lane > peer) ? 1 : -1;
@@ -75,15 +80,15 @@ function stubOf({ plot, traceIndex }: Drawing, { sent, until, fate }: Journey): 
   if (Math.max(here.x, beyond.x) < left - 30 || Math.min(here.x, beyond.x) > right + 30)
     return null;
   if (from) {
-    const points = [towards(here, beyond, CLEAR_OF_DOT - 1), beyond];
+    const points = [towards(here, beyond, DOT_CLEARANCE - 1), beyond];
     return { points, end: 'underway', fades: 'to', delays: [] };
   }
-  const points = [beyond, towards(beyond, here, distance(beyond, here) - CLEAR_OF_DOT)];
+  const points = [beyond, towards(beyond, here, distance(beyond, here) - DOT_CLEARANCE)];
   return { points, end: 'head', fades: 'from', delays: [] };
 }
 
 /** Source and destination rows of a message. */
-interface Way {
+interface Endpoints {
   readonly drawing: Drawing;
   readonly row: number;
   readonly peer: number;
@@ -92,7 +97,7 @@ interface Way {
   readonly target: number;
 }
 
-function wayOf(drawing: Drawing, { sent }: Journey): Way | null {
+function findEndpoints(drawing: Drawing, { sent }: MessageSpan): Endpoints | null {
   const { plot } = drawing;
   const [from, to] = [plot.rowOf(sent), plot.peerRowOf(sent)];
   if (!from) return null;
@@ -102,34 +107,45 @@ function wayOf(drawing: Drawing, { sent }: Journey): Way | null {
   return { drawing, row: from.row, peer: to?.row ?? -1, start, target };
 }
 
-function throughDelays(way: Way, journey: Journey, delays: readonly Point[]): Polyline {
-  const { start } = way;
-  const last = lastPointOf(way, journey);
+function throughDelays(
+  endpoints: Endpoints,
+  message: MessageSpan,
+  delays: readonly Point[],
+): Polyline {
+  const { start } = endpoints;
+  const last = findEndPoint(endpoints, message);
   const before = delays.at(-1) ?? start;
-  const tip = journey.fate === 'delivered' ? trimmed(before, last) : last;
-  return [towards(start, delays[0] ?? tip, CLEAR_OF_DOT - 1), ...delays, tip];
+  const tip = message.fate === 'delivered' ? trimToDot(before, last) : last;
+  return [towards(start, delays[0] ?? tip, DOT_CLEARANCE - 1), ...delays, tip];
 }
 
-function lastPointOf(way: Way, { sent, fate, until, why }: Journey): Point {
-  const { drawing, start, target } = way;
+function findEndPoint(
+  endpoints: Endpoints,
+  { sent, fate: outcome, until, why }: MessageSpan,
+): Point {
+  const { drawing, start, target } = endpoints;
   const { plot, traceIndex } = drawing;
-  const ahead = fate === 'underway' && plot.stop !== null && wayAhead(plot, sent);
+  const ahead = outcome === 'underway' && plot.stop !== null && pathToQuestion(plot, sent);
   if (ahead) return pointAtX(ahead, Math.max(start.x, plot.stop ?? 0)) ?? start;
-  if (fate === 'lost') return stopAt(way, until, why);
-  if (fate === 'delivered') return { x: plot.xOf(until), y: target };
+  if (outcome === 'lost') return findStopPoint(endpoints, until, why);
+  if (outcome === 'delivered') return { x: plot.xOf(until), y: target };
   return { x: plot.x(traceIndex.trace.ends), y: start.y + (target - start.y) * 0.5 };
 }
 
 /** Returns the point of a loss or delay: at the partition that caused it, or near the receiver. */
-function stopAt({ drawing, row, peer, start, target }: Way, event: number, why: string): Point {
+function findStopPoint(
+  { drawing, row, peer, start, target }: Endpoints,
+  event: number,
+  why: string,
+): Point {
   const at = drawing.traceIndex.trace.at(event);
-  const strip = why === 'partition' ? stripBetween(drawing, at, row, peer) : null;
+  const strip = why === 'partition' ? findStripBetween(drawing, at, row, peer) : null;
   const y = strip ? nearSide(strip, start.y) : justShort(start.y, target);
   return { x: drawing.plot.xOf(event), y };
 }
 
-function trimmed(from: Point, to: Point): Point {
-  return towards(from, to, Math.max(0, distance(from, to) - CLEAR_OF_DOT));
+function trimToDot(from: Point, to: Point): Point {
+  return towards(from, to, Math.max(0, distance(from, to) - DOT_CLEARANCE));
 }
 
 /** Returns a y just short of the receiver's lane, to show that the message never arrived. */
@@ -138,6 +154,6 @@ function justShort(from: number, to: number): number {
   return to - Math.sign(gap) * Math.min(26, Math.abs(gap) * 0.3);
 }
 
-function nearSide({ top, bottom }: Strip, from: number): number {
+function nearSide({ top, bottom }: PartitionStrip, from: number): number {
   return from < top ? top - 5 : bottom + 5;
 }

@@ -3,25 +3,25 @@
  * delivered message has a head, a lost one ends in a cross, and a delayed one has a kink. A message
  * may also still be in flight when the run ends.
  */
-import type { Journey } from '../../../sim-core/trace/spans.ts';
+import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { once } from '../../page/once.ts';
-import { headAt, pathOf, type ArrowPath } from './arrow-path.ts';
-import { nameArrow } from './arrow-words.ts';
+import { memoize } from '../../page/memoize.ts';
+import { arrowHead, computeArrowPath, type ArrowPath } from './arrow-path.ts';
+import { placeArrowLabel } from './arrow-labels.ts';
 import { fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
-import { write, type Brush, type Pen } from '../../canvas/brush.ts';
+import { drawLabel, type Brush, type Pen } from '../../canvas/brush.ts';
 import type { Dots } from './dots.ts';
-import { weightOf, type Drawing } from '../sheet/drawing.ts';
-import { between, boxAbout, distance, distanceTo } from '../../canvas/geometry.ts';
-import { line, longestPiece, type Label, type Point } from '../../canvas/geometry.ts';
-import { INK, type Weight } from '../../canvas/ink.ts';
+import { getEmphasis, type Drawing } from '../sheet/drawing.ts';
+import { between, boxAround, distance, distanceTo } from '../../canvas/geometry.ts';
+import { line, longestSegment, type Label, type Point } from '../../canvas/geometry.ts';
+import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import { nearest } from '../sheet/nearest.ts';
 import { boxPath, discPath, type LegendEntry } from '../sheet/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { levelBox } from '../../canvas/room.ts';
-import { backgroundOf } from '../../survey/background.ts';
-import type { Survey } from '../../survey/survey.ts';
-import { delayWords, lossWords } from '../../words/wording.ts';
+import { labelBox } from '../../canvas/label-placer.ts';
+import { getBackground } from '../../survey/background.ts';
+import type { TraceIndex } from '../../survey/trace-index.ts';
+import { getDelayLabel, getLossLabel } from '../../words/labels.ts';
 
 export interface ArrowMark extends ArrowPath {
   readonly message: number;
@@ -36,7 +36,7 @@ export interface ArrowMark extends ArrowPath {
   readonly idle: boolean;
   /** True for background traffic that is not highlighted. */
   readonly isBackground: boolean;
-  readonly weight: Weight;
+  readonly weight: Emphasis;
   /** True if the user changed the delivery outcome. */
   readonly isEdited: boolean;
   readonly label: Label | null;
@@ -51,7 +51,7 @@ export interface Arrows {
 export const arrows = {
   /** Cached per drawing, because the ring around a loss also needs the arrow's end point. */
   layOut(drawing: Drawing): readonly ArrowMark[] {
-    return once(known, drawing, () => arrowsIn(drawing));
+    return memoize(cache, drawing, () => layOutArrows(drawing));
   },
 
   paint(brush: Brush, { arrows }: Arrows, palette: Palette): void {
@@ -65,15 +65,19 @@ export const arrows = {
   paintWords(brush: Brush, { arrows }: Arrows, palette: Palette): void {
     for (const arrow of arrows) {
       brush.globalAlpha = arrow.weight === 'dim' ? 0.5 : 1;
-      const style = { face: 'code', color: colorOf(arrow, palette), halo: palette.paper } as const;
-      write(brush, arrow.label, style);
+      const style = {
+        face: 'code',
+        color: arrowColor(arrow, palette),
+        halo: palette.paper,
+      } as const;
+      drawLabel(brush, arrow.label, style);
     }
     brush.globalAlpha = 1;
   },
 
   /** Returns the event at the nearer end of the arrow. */
   eventAt({ arrows }: Arrows, point: Point): number | null {
-    const arrow = nearest(arrows, ({ points }) => distanceTo(points, point), REACH.line);
+    const arrow = nearest(arrows, ({ points }) => distanceTo(points, point), HIT_RADIUS.line);
     const [first, last] = [arrow?.points[0], arrow?.points.at(-1)];
     if (!arrow || !first || !last) return null;
     const early = distance(first, point) < distance(last, point);
@@ -84,7 +88,7 @@ export const arrows = {
   lossAt({ arrows }: Arrows, point: Point): number | null {
     const lost = arrows.filter(({ end }) => end === 'lost');
     const away = ({ points }: ArrowMark): number => distance(points.at(-1) ?? point, point);
-    return nearest(lost, away, REACH.loss)?.until ?? null;
+    return nearest(lost, away, HIT_RADIUS.loss)?.until ?? null;
   },
 
   legend: [
@@ -103,7 +107,8 @@ export const arrows = {
       label: 'message',
       swatch: [{ path: 'M1 7h18M18 4l6 3-6 3z', color: 'message', fill: 'message' }],
       isPresent: ({ arrows }) => arrows.some(({ shape }) => shape === 'request'),
-      findEvents: (survey) => sentOf(survey, (number) => survey.replies[number] !== 1),
+      findEvents: (traceIndex) =>
+        findSends(traceIndex, (number) => traceIndex.replies[number] !== 1),
     },
     {
       kind: 'reply',
@@ -113,7 +118,8 @@ export const arrows = {
         { path: 'M18 4l6 3-6 3z', color: 'reply', fill: 'reply' },
       ],
       isPresent: ({ arrows }) => arrows.some(({ shape }) => shape === 'reply'),
-      findEvents: (survey) => sentOf(survey, (number) => survey.replies[number] === 1),
+      findEvents: (traceIndex) =>
+        findSends(traceIndex, (number) => traceIndex.replies[number] === 1),
     },
     {
       kind: 'lost',
@@ -124,7 +130,7 @@ export const arrows = {
       ],
       isPresent: ({ arrows }) => arrows.some(({ end }) => end === 'lost'),
       findEvents: ({ spans }) =>
-        spans.messages.filter(({ fate }) => fate === 'lost').map(({ until }) => until),
+        spans.messages.filter(({ fate: outcome }) => outcome === 'lost').map(({ until }) => until),
     },
     {
       kind: 'copy',
@@ -139,7 +145,8 @@ export const arrows = {
       label: 'heartbeat',
       swatch: [{ path: [6, 13, 20].map((x) => discPath(x, 1.6)).join(''), fill: 'soft', width: 0 }],
       isPresent: ({ arrows, dots }) => [...dots, ...arrows].some(({ idle }) => idle),
-      findEvents: (survey) => sentOf(survey, (number) => survey.idle.messages[number] === 1),
+      findEvents: (traceIndex) =>
+        findSends(traceIndex, (number) => traceIndex.idle.messages[number] === 1),
     },
     {
       kind: 'aside',
@@ -161,38 +168,43 @@ export const arrows = {
  * Thresholds on the number of visible messages. Above `idle`, heartbeats and background traffic are
  * omitted. Above `loud`, the remaining arrows are drawn fainter. Thumbnails have lower thresholds.
  */
-const ROOM = { whole: { idle: 200, loud: 400 }, bare: { idle: 40, loud: 40 } } as const;
+const THRESHOLDS = { whole: { idle: 200, loud: 400 }, bare: { idle: 40, loud: 40 } } as const;
 /** Maximum number of arrows. The longest are kept. */
-const MOST = 400;
+const MAX_ARROWS = 400;
 /** Above this many messages, where events are no longer dots, only the longest few are drawn. */
-const CROWD = 2500;
-const LONGEST = 120;
+const DENSE_THRESHOLD = 2500;
+const MAX_DENSE_ARROWS = 120;
 
 /** Above this many arrows, labels would be unreadable. */
-const MOST_LABELLED = 160;
+const MAX_LABELLED = 160;
 
 /** Hit radii. A finger is wider than a line, and so is a ✕. */
-const REACH = { line: 6, loss: 9 } as const;
+const HIT_RADIUS = { line: 6, loss: 9 } as const;
 
-const known = new WeakMap<Drawing, readonly ArrowMark[]>();
+const cache = new WeakMap<Drawing, readonly ArrowMark[]>();
 
-function arrowsIn(drawing: Drawing): readonly ArrowMark[] {
+function layOutArrows(drawing: Drawing): readonly ArrowMark[] {
   const { traceIndex, plot } = drawing;
   const { from, until } = plot.visible;
   const all = traceIndex.messages.count(from, until);
-  const { idle, loud } = ROOM[drawing.furniture];
-  const telling = backgroundOf(traceIndex, drawing.picture)?.significant ?? traceIndex.significant;
-  const shown = all > idle ? telling : traceIndex.messages;
+  const { idle, loud } = THRESHOLDS[drawing.furniture];
+  const significant =
+    getBackground(traceIndex, drawing.picture)?.significant ?? traceIndex.significant;
+  const shown = all > idle ? significant : traceIndex.messages;
   const total = shown.count(from, until);
-  const found = shown.longest(plot.visible, total > CROWD ? LONGEST : MOST);
-  const numbers = [...new Set([...found, ...markedJourneys(drawing)])].sort((a, b) => a - b);
-  const quiet = total > loud && total <= CROWD;
+  const found = shown.longest(
+    plot.visible,
+    total > DENSE_THRESHOLD ? MAX_DENSE_ARROWS : MAX_ARROWS,
+  );
+  const numbers = [...new Set([...found, ...findMarkedMessages(drawing)])].sort((a, b) => a - b);
+  const quiet = total > loud && total <= DENSE_THRESHOLD;
   const arrows: ArrowMark[] = [];
   for (const number of numbers) {
-    const arrow = arrowOf(drawing, number, quiet);
+    const arrow = layOutArrow(drawing, number, quiet);
     if (arrow) arrows.push(arrow);
   }
-  const named = arrows.length <= MOST_LABELLED && total <= MOST && drawing.furniture === 'whole';
+  const named =
+    arrows.length <= MAX_LABELLED && total <= MAX_ARROWS && drawing.furniture === 'whole';
   // Background traffic is not reported as omitted, because "Show all" reveals it and zooming may
   // not.
   const others = traceIndex.significant.count(from, until);
@@ -200,37 +212,37 @@ function arrowsIn(drawing: Drawing): readonly ArrowMark[] {
     { number: total - found.length, noun: 'message' },
     { number: all - Math.max(total, others), noun: 'heartbeat' },
   );
-  return named ? withWords(drawing, arrows) : arrows;
+  return named ? addLabels(drawing, arrows) : arrows;
 }
 
-function markedJourneys({ traceIndex, marked, request }: Drawing): number[] {
+function findMarkedMessages({ traceIndex, marked, request }: Drawing): number[] {
   return [...marked, ...request]
     .map((event) => traceIndex.spanByEvent[event] ?? -1)
     .filter((number) => number >= 0);
 }
 
 /** @param quiet true to draw the arrow fainter */
-function arrowOf(drawing: Drawing, number: number, quiet: boolean): ArrowMark | null {
+function layOutArrow(drawing: Drawing, number: number, quiet: boolean): ArrowMark | null {
   const { traceIndex } = drawing;
-  const journey = traceIndex.spans.messages[number];
-  const path = journey && pathOf(drawing, journey);
+  const message = traceIndex.spans.messages[number];
+  const path = message && computeArrowPath(drawing, message);
   if (!path) return null;
-  const weight = weightOf(drawing, journey.sent, journey.until);
-  const byViewer = isByViewer(traceIndex.trace, journey);
-  const isBehind = backgroundOf(traceIndex, drawing.picture)?.messages[number] === 1;
+  const weight = getEmphasis(drawing, message.sent, message.until);
+  const byViewer = isEditedByUser(traceIndex.trace, message);
+  const inBackground = getBackground(traceIndex, drawing.picture)?.messages[number] === 1;
   return {
     message: number,
-    sent: journey.sent,
-    until: journey.until,
+    sent: message.sent,
+    until: message.until,
     points: path.points,
     shape: traceIndex.replies[number] === 1 ? 'reply' : 'request',
-    copy: journey.copy > 0,
+    copy: message.copy > 0,
     quiet: quiet || traceIndex.quiet[number] === 1,
     idle: traceIndex.idle.messages[number] === 1,
     end: path.end,
     fades: path.fades,
     delays: path.delays,
-    isBackground: isBehind && weight !== 'lit' && !byViewer,
+    isBackground: inBackground && weight !== 'lit' && !byViewer,
     weight,
     isEdited: byViewer,
     label: null,
@@ -239,28 +251,32 @@ function arrowOf(drawing: Drawing, number: number, quiet: boolean): ArrowMark | 
 }
 
 /** True if one of the message's events was caused by the user. */
-function isByViewer(trace: Trace, { sent, from, delays, why }: Journey): boolean {
+function isEditedByUser(trace: Trace, { sent, from, delays, why }: MessageSpan): boolean {
   if (why === 'you' || (from !== sent && trace.why(from) === 'you')) return true;
   return delays.some((event) => trace.why(event) === 'you');
 }
 
 /** Places loss and delay reasons first, then labels for highlighted arrows, then for long ones. */
-function withWords(drawing: Drawing, arrows: readonly ArrowMark[]): ArrowMark[] {
+function addLabels(drawing: Drawing, arrows: readonly ArrowMark[]): ArrowMark[] {
   const { trace } = drawing.traceIndex;
   const transport = new Set(trace.data.guide?.transport);
   const polls = trace.data.guide?.polls !== undefined;
-  const reasons = arrows.map((arrow) => (arrow.isBackground ? null : reasonFor(drawing, arrow)));
+  const reasons = arrows.map((arrow) => (arrow.isBackground ? null : placeReason(drawing, arrow)));
   const labels = new Map<ArrowMark, Label | null>();
   const named = new Set<string>();
-  for (const arrow of [...arrows].sort((a, b) => urgency(b) - urgency(a))) {
+  for (const arrow of [...arrows].sort((a, b) => labelPriority(b) - labelPriority(a))) {
     if (arrow.copy || arrow.fades !== null || arrow.isBackground) continue;
-    const standsBack = transport.has(trace.type(arrow.sent)) || (polls && arrow.idle);
-    if (standsBack && arrow.weight !== 'lit') continue;
+    const isMinor = transport.has(trace.type(arrow.sent)) || (polls && arrow.idle);
+    if (isMinor && arrow.weight !== 'lit') continue;
     // A broadcast gets at most one label beside its arrows. Labels along the arrows are not
     // limited.
     const step = `${trace.cause(arrow.sent)} ${trace.type(arrow.sent)}`;
     const beside = !named.has(step) && !arrow.idle;
-    const label = nameArrow(drawing, { sent: arrow.sent, points: arrow.points, beside }, arrows);
+    const label = placeArrowLabel(
+      drawing,
+      { sent: arrow.sent, points: arrow.points, beside },
+      arrows,
+    );
     if (label) named.add(step);
     labels.set(arrow, label);
   }
@@ -271,9 +287,9 @@ function withWords(drawing: Drawing, arrows: readonly ArrowMark[]): ArrowMark[] 
   }));
 }
 
-function urgency({ weight, points, shape, idle }: ArrowMark): number {
-  const piece = longestPiece(points);
-  const length = piece ? distance(...piece) : 0;
+function labelPriority({ weight, points, shape, idle }: ArrowMark): number {
+  const segment = longestSegment(points);
+  const length = segment ? distance(...segment) : 0;
   return (
     length +
     (weight === 'lit' ? 10_000 : 0) -
@@ -284,16 +300,16 @@ function urgency({ weight, points, shape, idle }: ArrowMark): number {
 }
 
 /** Places the reason beside the ✕ or the kink: on the right if it fits, otherwise on the left. */
-function reasonFor({ traceIndex, placer, plot }: Drawing, arrow: ArrowMark): Label | null {
+function placeReason({ traceIndex, placer, plot }: Drawing, arrow: ArrowMark): Label | null {
   const { end, delays, until } = arrow;
-  const spot = end === 'lost' ? arrow.points.at(-1) : (delays[0] ?? doubledAt(arrow));
+  const spot = end === 'lost' ? arrow.points.at(-1) : (delays[0] ?? duplicateLabelPoint(arrow));
   if (!spot || spot.x < plot.area.left || spot.x > plot.area.right) return null;
-  placer.block(boxAbout(spot, 12, 12));
+  placer.block(boxAround(spot, 12, 12));
   const delay = traceIndex.spans.messages[arrow.message]?.delays[0] ?? -1;
   const event = end === 'lost' ? until : delay;
   const why = event < 0 ? '' : traceIndex.trace.why(event);
-  const delayed = delays.length > 0 ? delayWords(why) : 'duplicated by you';
-  const text = end === 'lost' ? lossWords(why) : delayed;
+  const delayed = delays.length > 0 ? getDelayLabel(why) : 'duplicated by you';
+  const text = end === 'lost' ? getLossLabel(why) : delayed;
   return (
     placer.place(text, 'words', { x: spot.x + 10, y: spot.y, align: 'left' }) ??
     placer.place(text, 'words', { x: spot.x - 10, y: spot.y, align: 'right' })
@@ -301,26 +317,26 @@ function reasonFor({ traceIndex, placer, plot }: Drawing, arrow: ArrowMark): Lab
 }
 
 /** Returns the label position for a duplicate that the user created, early on its path. */
-function doubledAt({ points, copy, isEdited }: ArrowMark): Point | undefined {
-  const piece = copy && isEdited ? longestPiece(points) : null;
-  return piece ? between(...piece, 0.3) : undefined;
+function duplicateLabelPoint({ points, copy, isEdited }: ArrowMark): Point | undefined {
+  const segment = copy && isEdited ? longestSegment(points) : null;
+  return segment ? between(...segment, 0.3) : undefined;
 }
 
 /** Opacity of messages between servers, and of heartbeats. */
-const QUIET = 0.5;
-const IDLE = 0.28;
+const QUIET_OPACITY = 0.5;
+const IDLE_OPACITY = 0.28;
 
 function paintArrow(brush: Brush, arrow: ArrowMark, palette: Palette): void {
   const { points, shape, copy, quiet, end, delays, weight } = arrow;
   const idle = arrow.idle || arrow.isBackground;
-  const color = colorOf(arrow, palette);
+  const color = arrowColor(arrow, palette);
   const width = weight === 'lit' ? 2.4 : copy || quiet || idle ? 1 : 1.5;
-  const ink = idle ? IDLE : quiet ? QUIET : INK.plain;
-  brush.globalAlpha = weight === 'plain' ? ink : INK[weight];
+  const opacity = idle ? IDLE_OPACITY : quiet ? QUIET_OPACITY : OPACITY.plain;
+  brush.globalAlpha = weight === 'plain' ? opacity : OPACITY[weight];
   paintLine(brush, arrow, { color, width, dash: shape === 'reply' ? [5, 4] : [] });
   const tip = points.at(-1);
   const before = points.at(-2);
-  if (tip && before && end === 'head') fillPath(brush, headAt(before, tip, copy ? 6 : 8), color);
+  if (tip && before && end === 'head') fillPath(brush, arrowHead(before, tip, copy ? 6 : 8), color);
   for (const { x, y } of delays) {
     const pen = { color: palette.unknown, width: 2 };
     for (const side of [x - 2, x + 2]) strokePath(brush, line(side, y - 5, side, y + 5), pen);
@@ -329,7 +345,7 @@ function paintArrow(brush: Brush, arrow: ArrowMark, palette: Palette): void {
   brush.globalAlpha = 1;
 }
 
-function colorOf({ shape }: ArrowMark, palette: Palette): string {
+function arrowColor({ shape }: ArrowMark, palette: Palette): string {
   return shape === 'reply' ? palette.reply : palette.message;
 }
 
@@ -348,10 +364,10 @@ function paintLine(brush: Brush, { points, fades }: ArrowMark, pen: Pen): void {
   const solid = Math.max(0, 1 - FADE / length);
   if (solid > 0) strokePath(brush, [before, between(before, tip, solid)], pen);
   for (let step = 0; step < FADE_STEPS; step++) {
-    const share = (part: number): Point =>
+    const fraction = (part: number): Point =>
       between(before, tip, solid + ((1 - solid) * part) / FADE_STEPS);
     brush.globalAlpha = alpha * (1 - (step + 0.5) / FADE_STEPS);
-    strokePath(brush, [share(step), share(step + 1)], pen);
+    strokePath(brush, [fraction(step), fraction(step + 1)], pen);
   }
   brush.globalAlpha = alpha;
 }
@@ -379,19 +395,22 @@ function paintReason(brush: Brush, arrow: ArrowMark, reason: Label, palette: Pal
   const { end, weight, isEdited } = arrow;
   brush.globalAlpha = weight === 'dim' ? 0.5 : 1;
   if (isEdited) {
-    const { left, right, top, bottom } = levelBox(reason.text, 'words', reason);
+    const { left, right, top, bottom } = labelBox(reason.text, 'words', reason);
     const tag = { left: left - 2, right: right + 2, top: top - 1, bottom: bottom + 1 };
     fillBox(brush, tag, palette.accentSoft, 4);
     strokeBox(brush, tag, { color: palette.accent, width: 1 }, 4);
-    write(brush, reason, { face: 'words', color: palette.accent });
+    drawLabel(brush, reason, { face: 'words', color: palette.accent });
   } else {
     const color = end === 'lost' ? palette.bad : palette.unknown;
-    write(brush, reason, { face: 'words', color, halo: palette.paper });
+    drawLabel(brush, reason, { face: 'words', color, halo: palette.paper });
   }
   brush.globalAlpha = 1;
 }
 
 /** Returns the send events of the messages whose indices match the predicate. */
-function sentOf({ spans }: Survey, isOfKind: (number: number) => boolean): readonly number[] {
+function findSends(
+  { spans }: TraceIndex,
+  isOfKind: (number: number) => boolean,
+): readonly number[] {
   return spans.messages.filter((_one, number) => isOfKind(number)).map(({ sent }) => sent);
 }

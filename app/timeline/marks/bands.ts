@@ -1,22 +1,22 @@
 /** State bands: intervals of a lane during which a node is in one state, or is blocked. */
-import { fillBox, hatch, strokeBox, write, type Brush } from '../../canvas/brush.ts';
-import { doingsOf, type Block } from '../../survey/doings.ts';
+import { fillBox, hatch, strokeBox, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { getThreadActivity, type BlockedInterval } from '../../survey/thread-activity.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import type { Box, Label } from '../../canvas/geometry.ts';
-import { heldOf } from '../../survey/held.ts';
+import { getLaneValues } from '../../survey/lane-values.ts';
 import type { Intervals } from '../../axis/intervals.ts';
 import { BAR, boxPath, type LegendEntry } from '../sheet/legend-entry.ts';
 import { termColors, type Palette } from '../../canvas/palette.ts';
-import { firstOf, LINE, TYPE_SIZE, widthOf } from '../../canvas/room.ts';
-import type { Row } from '../sheet/sheet.ts';
-import type { Stay } from '../../survey/stays.ts';
-import type { Stance } from '../../survey/terms.ts';
+import { findFirst, LINE_HEIGHT, FONT_SIZE, textWidth } from '../../canvas/label-placer.ts';
+import type { Row } from '../sheet/plot.ts';
+import type { StateInterval } from '../../survey/state-intervals.ts';
+import type { ElectionRole } from '../../survey/terms.ts';
 
 export interface BandMark extends Box {
   readonly tone: 'busy' | 'waiting' | 'blocked';
   /** The term, in protocols that elect a leader. It sets the band's colours. */
   readonly term: number | null;
-  readonly stance: Stance | null;
+  readonly stance: ElectionRole | null;
   /** The protocol's own word for a term, if it has one. */
   readonly termName?: string;
   readonly label: Label | null;
@@ -29,21 +29,22 @@ interface Bands {
 export const bands = {
   layOut(drawing: Drawing): readonly BandMark[] {
     const { traceIndex } = drawing;
-    const { blocks, blockIntervals } = doingsOf(traceIndex);
-    const blocked = longestIn(drawing, blockIntervals).flatMap((number) => {
+    const { blocks, blockIntervals } = getThreadActivity(traceIndex);
+    const blocked = findVisibleIntervals(drawing, blockIntervals).flatMap((number) => {
       const block = blocks[number];
-      return block ? blockedBands(drawing, block) : [];
+      return block ? layOutBlockedBands(drawing, block) : [];
     });
     // A state that blocks its thread is already shown by the blocked band.
-    const isTold = ({ left, top }: Box): boolean =>
+    const isBlocked = ({ left, top }: Box): boolean =>
       blocked.some((block) => block.top === top && Math.abs(block.left - left) < 1);
     // Label leaders before followers, in case there is no space for both.
-    const inSight = longestIn(drawing, traceIndex.stateIntervals).flatMap(
+    const visible = findVisibleIntervals(drawing, traceIndex.stateIntervals).flatMap(
       (n) => traceIndex.states[n] ?? [],
     );
-    const stays = [...inSight.filter(leads), ...inSight.filter((stay) => !leads(stay))].flatMap(
-      (stay) => stayBands(drawing, stay, isTold),
-    );
+    const stays = [
+      ...visible.filter(isLeader),
+      ...visible.filter((interval) => !isLeader(interval)),
+    ].flatMap((interval) => layOutStateBands(drawing, interval, isBlocked));
     return [...stays, ...blocked];
   },
 
@@ -59,8 +60,12 @@ export const bands = {
     for (const { label, top, term, tone } of bands) {
       const over = label !== null && label.y < top;
       const color = term === null ? palette.soft : palette.ink;
-      const rim = over ? { halo: palette.paper } : tone === 'blocked' ? { halo: palette.lane } : {};
-      write(brush, label, { face: 'words', color, ...rim });
+      const halo = over
+        ? { halo: palette.paper }
+        : tone === 'blocked'
+          ? { halo: palette.lane }
+          : {};
+      drawLabel(brush, label, { face: 'words', color, ...halo });
     }
   },
 
@@ -71,28 +76,28 @@ export const bands = {
       getLabel: ({ bands }) => `leader; colour is the ${bands[0]?.termName ?? 'term'}`,
       swatch: [{ path: BAR, color: 'term0', fill: 'term0Soft' }],
       isPresent: ({ bands }) => bands.some(({ stance }) => stance === 'leads'),
-      findEvents: ({ states }) => stepsInto(states, ({ stance }) => stance === 'leads'),
+      findEvents: ({ states }) => findEntrySteps(states, ({ stance }) => stance === 'leads'),
     },
     {
       kind: 'stands',
       label: 'candidate',
       swatch: [{ path: BAR, color: 'term0', fill: 'term0Soft', dash: '3 2' }],
       isPresent: ({ bands }) => bands.some(({ stance }) => stance === 'stands'),
-      findEvents: ({ states }) => stepsInto(states, ({ stance }) => stance === 'stands'),
+      findEvents: ({ states }) => findEntrySteps(states, ({ stance }) => stance === 'stands'),
     },
     {
       kind: 'follows',
       label: 'follower',
       swatch: [{ path: BAR, fill: 'term0Soft', width: 0 }],
       isPresent: ({ bands }) => bands.some(({ stance }) => stance === 'follows'),
-      findEvents: ({ states }) => stepsInto(states, ({ stance }) => stance === 'follows'),
+      findEvents: ({ states }) => findEntrySteps(states, ({ stance }) => stance === 'follows'),
     },
     {
       kind: 'waiting',
       label: 'waiting',
       swatch: [{ path: 'M1 12l8-10M7 12l8-10M13 12l8-10M19 12l6-8', color: 'soft' }],
       isPresent: ({ bands }) => bands.some(({ tone }) => tone === 'waiting'),
-      findEvents: ({ states }) => stepsInto(states, isWaiting),
+      findEvents: ({ states }) => findEntrySteps(states, isWaiting),
     },
     {
       kind: 'blocked',
@@ -102,62 +107,68 @@ export const bands = {
         { path: 'M2 11l7-9M7 12l8-10M12 12l8-10M17 12l7-9', color: 'soft' },
       ],
       isPresent: ({ bands }) => bands.some(({ tone }) => tone === 'blocked'),
-      findEvents: (survey) => doingsOf(survey).blocks.map(({ event }) => event),
+      findEvents: (traceIndex) => getThreadActivity(traceIndex).blocks.map(({ event }) => event),
     },
   ] satisfies readonly LegendEntry<Bands>[],
 };
 
-const MOST = 600;
+const MAX_MARKS = 600;
 /** Minimum width in pixels. Narrower bands cannot be distinguished. */
-const LEAST = 3;
+const MIN_WIDTH = 3;
 const PADDING = 7;
 /** A band is labelled above its lane if it is at least this many times as wide as the label. */
-const LONG = 4;
+const STATE_RATIO = 4;
 /** The same ratio for terms, which matter most and are labelled wherever they fit. */
-const SHORT = 1.1;
+const TERM_RATIO = 1.1;
 /** Half the height that a digit needs. */
-const FIGURE = 5;
+const DIGIT_HALF_HEIGHT = 5;
 /** Number of positions to try for the shortest label. */
-const TRIES = 16;
+const MAX_TRIES = 16;
 /** The same ratio for leaders, whose label may be wider than the band. */
-const LEADS = 0.5;
+const LEADER_RATIO = 0.5;
 
 /** Returns the longest visible intervals that are wide enough to see. */
-export function longestIn({ plot }: Drawing, intervals: Intervals): number[] {
-  const least = LEAST * plot.pixel;
-  return intervals.longest({ ...plot.visible, minLength: least }, MOST).sort((a, b) => a - b);
+export function findVisibleIntervals({ plot }: Drawing, intervals: Intervals): number[] {
+  const least = MIN_WIDTH * plot.pixel;
+  return intervals.longest({ ...plot.visible, minLength: least }, MAX_MARKS).sort((a, b) => a - b);
 }
 
-function stayBands(drawing: Drawing, stay: Stay, isTold: (box: Box) => boolean): BandMark[] {
-  const { term, stance } = stay;
-  const rows = drawing.plot.rowsOf(stay.lane).filter(({ strand }) => strand === stay.strand);
+function layOutStateBands(
+  drawing: Drawing,
+  interval: StateInterval,
+  isBlocked: (box: Box) => boolean,
+): BandMark[] {
+  const { term, stance } = interval;
+  const rows = drawing.plot
+    .rowsOf(interval.lane)
+    .filter(({ strand }) => strand === interval.strand);
   const termName = drawing.traceIndex.trace.data.guide?.words?.term;
-  const names = namesOf(stay, termName);
-  const tone = isWaiting(stay) ? 'waiting' : 'busy';
+  const names = getBandLabels(interval, termName);
+  const tone = isWaiting(interval) ? 'waiting' : 'busy';
   // A stored value is more informative than a state name, so it gets the space.
-  const isHolding = heldOf(drawing.traceIndex, drawing.picture).lanes.has(stay.lane);
+  const isHolding = getLaneValues(drawing.traceIndex, drawing.picture).lanes.has(interval.lane);
   const makesRoom = isHolding && term === null && tone === 'busy';
   return rows.flatMap((row): BandMark[] => {
-    const box = boxIn(drawing, row, stay);
-    if (term === null && isTold(box)) return [];
+    const box = intervalBox(drawing, row, interval);
+    if (term === null && isBlocked(box)) return [];
     // Skip bands narrower than one character, which most bands of a long run are.
     const isNamed = !makesRoom && box.right - box.left >= 2 * PADDING;
-    const label = isNamed ? labelIn(drawing, row, box, names) : null;
+    const label = isNamed ? placeBandLabel(drawing, row, box, names) : null;
     return [{ ...box, tone, term, stance, label, ...(termName ? { termName } : {}) }];
   });
 }
 
-function leads({ stance }: Stay): boolean {
+function isLeader({ stance }: StateInterval): boolean {
   return stance === 'leads';
 }
 
 /** Decides by the state's name, which is all that the page knows about it. */
-function isWaiting({ states, term }: Stay): boolean {
+function isWaiting({ states, term }: StateInterval): boolean {
   return term === null && states.some((state) => /wait|block/.test(state));
 }
 
 /** Candidate labels for a band. */
-interface Names {
+interface BandLabels {
   /** Labels to try inside the band, from longest to shortest. */
   readonly inside: readonly string[];
   /** Fallback above the band, used if the band is `least` times as wide as the label. */
@@ -168,12 +179,12 @@ interface Names {
 }
 
 /** Lists the states of all parts, or only of the last part, which is closest to the network. */
-function namesOf({ states, term, stance }: Stay, termName = 'term'): Names {
+function getBandLabels({ states, term, stance }: StateInterval, termName = 'term'): BandLabels {
   const [all, last] = [states.join(' · '), states.at(-1) ?? ''];
-  if (term === null) return { inside: [all, last], above: last, least: LONG };
-  if (last === '') return { inside: [String(term)], above: '', least: LONG };
+  if (term === null) return { inside: [all, last], above: last, least: STATE_RATIO };
+  if (last === '') return { inside: [String(term)], above: '', least: STATE_RATIO };
   const short = `${last} · ${term}`;
-  const least = stance === 'leads' ? LEADS : SHORT;
+  const least = stance === 'leads' ? LEADER_RATIO : TERM_RATIO;
   return {
     inside: [`${all} · ${termName} ${term}`, short],
     above: short,
@@ -182,61 +193,63 @@ function namesOf({ states, term, stance }: Stay, termName = 'term'): Names {
   };
 }
 
-function blockedBands(drawing: Drawing, block: Block): BandMark[] {
+function layOutBlockedBands(drawing: Drawing, block: BlockedInterval): BandMark[] {
   const row = drawing.plot.rowOf(block.event);
   if (!row) return [];
-  const box = boxIn(drawing, row, block);
+  const box = intervalBox(drawing, row, block);
   const { state, isNamed } = block;
   const inside = isNamed ? [state] : [`blocked: ${state}`, 'blocked'];
   const above = isNamed ? state : 'blocked';
-  const label = labelIn(drawing, row, box, { inside, above, least: SHORT });
+  const label = placeBandLabel(drawing, row, box, { inside, above, least: TERM_RATIO });
   return [{ ...box, tone: 'blocked', term: null, stance: null, label }];
 }
 
 /** Returns the box of an interval on a lane, clipped to slightly beyond the plot area. */
-export function boxIn(
+export function intervalBox(
   { plot }: Drawing,
   { y, half }: Row,
-  stretch: { readonly from: number; readonly until: number },
+  interval: { readonly from: number; readonly until: number },
 ): Box {
   const { area, x } = plot;
-  const left = Math.max(x(stretch.from), area.left - 10);
-  const right = Math.min(x(stretch.until), area.right + 10);
+  const left = Math.max(x(interval.from), area.left - 10);
+  const right = Math.min(x(interval.until), area.right + 10);
   return { left, right, top: y - half, bottom: y + half };
 }
 
 /** Places the first label that fits inside the band, or else above it. */
-export function labelIn(
+export function placeBandLabel(
   { plot, placer, furniture }: Drawing,
   row: Row,
   box: Box,
-  { inside, above, least, shortest }: Names,
+  { inside, above, least, shortest }: BandLabels,
 ): Label | null {
   if (furniture !== 'whole' || row.folded) return null;
   const x = Math.max(box.left, plot.area.left) + PADDING;
   const space = Math.min(box.right, plot.area.right) - x - PADDING;
   const within = (text: string): Label | null => {
-    if (plot.half < 7 || widthOf(text, 'words') > space) return null;
+    if (plot.half < 7 || textWidth(text, 'words') > space) return null;
     return placer.place(text, 'words', { x, y: (box.top + box.bottom) / 2, align: 'left' });
   };
   const over = (): Label | null => {
-    if (above === '' || widthOf(above, 'words') * least > space) return null;
+    if (above === '' || textWidth(above, 'words') * least > space) return null;
     return placer.place(above, 'words', {
       x: x - PADDING,
-      y: box.top - LINE / 2 - 1,
+      y: box.top - LINE_HEIGHT / 2 - 1,
       align: 'left',
     });
   };
   const along = (text: string): Label | null => {
     const y = (box.top + box.bottom) / 2;
-    const places = Array.from({ length: TRIES }, (_none, n) => x + n * TYPE_SIZE);
-    const last = x + space - widthOf(text, 'words');
-    return firstOf(places, (at) =>
+    const positions = Array.from({ length: MAX_TRIES }, (_none, n) => x + n * FONT_SIZE);
+    const last = x + space - textWidth(text, 'words');
+    return findFirst(positions, (at) =>
       at > last ? null : placer.place(text, 'words', { x: at, y, align: 'left' }),
     );
   };
   return (
-    firstOf(inside, within) ?? over() ?? (shortest && plot.half >= FIGURE ? along(shortest) : null)
+    findFirst(inside, within) ??
+    over() ??
+    (shortest && plot.half >= DIGIT_HALF_HEIGHT ? along(shortest) : null)
   );
 }
 
@@ -244,13 +257,13 @@ export function labelIn(
 export const TERM_TINT = { strong: 1, faint: 0.78 } as const;
 
 /** Minimum width at which rounded corners are visible. */
-const ROUND_FROM = 10;
+const MIN_ROUNDED_WIDTH = 10;
 
 function paintState(brush: Brush, band: BandMark, palette: Palette): void {
   const { tone } = band;
   if (tone !== 'blocked') {
     brush.globalAlpha = 0.07;
-    fillBox(brush, band, palette.ink, band.right - band.left < ROUND_FROM ? 0 : 3);
+    fillBox(brush, band, palette.ink, band.right - band.left < MIN_ROUNDED_WIDTH ? 0 : 3);
   }
   if (tone !== 'busy') {
     brush.globalAlpha = tone === 'blocked' ? 0.42 : 0.15;
@@ -276,6 +289,9 @@ function paintTerm(brush: Brush, band: BandMark, term: number, palette: Palette)
 }
 
 /** Returns the step that began each matching interval. */
-function stepsInto(stays: readonly Stay[], isOfKind: (stay: Stay) => boolean): readonly number[] {
+function findEntrySteps(
+  stays: readonly StateInterval[],
+  isOfKind: (interval: StateInterval) => boolean,
+): readonly number[] {
   return stays.filter(isOfKind).map(({ step }) => step);
 }

@@ -3,9 +3,9 @@
  * outcome.
  */
 import type { Spans } from '../../../sim-core/trace/spans.ts';
-import { cornerOf, fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
-import { write, type Brush } from '../../canvas/brush.ts';
-import { stretchWeight, type Drawing } from '../sheet/drawing.ts';
+import { getCornerRadius, fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
+import { drawLabel, type Brush } from '../../canvas/brush.ts';
+import { getIntervalEmphasis, type Drawing } from '../sheet/drawing.ts';
 import {
   contains,
   type Box,
@@ -13,14 +13,14 @@ import {
   type Polyline,
   type Point,
 } from '../../canvas/geometry.ts';
-import { INK, type Weight } from '../../canvas/ink.ts';
-import { order, takenOf } from './order.ts';
-import { routeOf, type Route } from './order-route.ts';
+import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
+import { order, getOccupiedRange } from './order.ts';
+import { getRoute, type Route } from './order-route.ts';
 import { BAR, type LegendEntry } from '../sheet/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, LINE, widthOf, type Spot } from '../../canvas/room.ts';
-import { barBox } from '../sheet/sheet.ts';
-import { operationWords } from '../../words/wording.ts';
+import { findFirst, LINE_HEIGHT, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
+import { barBox } from '../sheet/plot.ts';
+import { getOperationLabels } from '../../words/labels.ts';
 
 export interface BarMark extends Box {
   readonly operation: number;
@@ -28,7 +28,7 @@ export interface BarMark extends Box {
   readonly ended: number;
   /** `to come` marks a call that is still pending when the run stops. */
   readonly outcome: 'ok' | 'fail' | 'info' | 'to come';
-  readonly weight: Weight;
+  readonly weight: Emphasis;
   readonly label: Label | null;
 }
 
@@ -41,10 +41,10 @@ export const bars = {
    * Lays out the bars, then the order through them, then the labels, which must avoid the order.
    */
   layOut(drawing: Drawing): readonly BarMark[] {
-    const route = routeOf(drawing);
-    const bars = withoutWords(drawing, route);
+    const route = getRoute(drawing);
+    const bars = layOutBars(drawing, route);
     order.layOut(drawing);
-    return withWords(drawing, bars, route);
+    return addLabels(drawing, bars, route);
   },
 
   paint(brush: Brush, { bars }: Bars, palette: Palette): void {
@@ -54,7 +54,7 @@ export const bars = {
   paintWords(brush: Brush, { bars }: Bars, palette: Palette): void {
     for (const { label, outcome, weight } of bars) {
       brush.globalAlpha = weight === 'dim' ? 0.5 : 1;
-      write(brush, label, { face: 'code', color: palette[OUTCOMES[outcome].line] });
+      drawLabel(brush, label, { face: 'code', color: palette[OUTCOMES[outcome].line] });
     }
     brush.globalAlpha = 1;
   },
@@ -73,7 +73,7 @@ export const bars = {
       label: 'call succeeded',
       swatch: [{ path: BAR, color: 'ok', fill: 'okSoft' }],
       isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'ok'),
-      findEvents: ({ spans }) => endsOf(spans, 'ok'),
+      findEvents: ({ spans }) => findEndEvents(spans, 'ok'),
     },
     {
       kind: 'to come',
@@ -86,7 +86,7 @@ export const bars = {
       label: 'call failed',
       swatch: [{ path: BAR, color: 'fail', fill: 'failSoft', dash: '4 2' }],
       isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'fail'),
-      findEvents: ({ spans }) => endsOf(spans, 'fail'),
+      findEvents: ({ spans }) => findEndEvents(spans, 'fail'),
     },
     {
       kind: 'unknown',
@@ -102,44 +102,46 @@ export const bars = {
 };
 
 /** Above this many visible operations, only the longest few are drawn. */
-const MOST = 240;
-const LONGEST = 120;
+const MAX_BARS = 240;
+const MAX_DENSE_BARS = 120;
 /** Above this many bars, labels go only inside them. */
-const MOST_NAMED = 80;
+const MAX_LABELLED = 80;
 const PADDING = 5;
 /** Minimum height of a bar that can hold a label. */
-const LEAST_HEIGHT = 15;
+const MIN_LABEL_HEIGHT = 15;
 /** Distance from a bar's edge to the centre of a label above or below it. */
-const LINE_OFF = 9;
+const LABEL_OFFSET = 9;
 
 /** @param route the displayed order, whose bars are highlighted */
-function withoutWords(drawing: Drawing, route: Route | null): readonly BarMark[] {
+function layOutBars(drawing: Drawing, route: Route | null): readonly BarMark[] {
   const { traceIndex, plot } = drawing;
   const { from, until } = plot.visible;
   const total = traceIndex.operations.count(from, until);
   const found = traceIndex.operations
-    .longest(plot.visible, total > MOST ? LONGEST : MOST)
+    .longest(plot.visible, total > MAX_BARS ? MAX_DENSE_BARS : MAX_BARS)
     .sort((a, b) => a - b);
-  const bars = found.map((number) => barOf(drawing, number, route)).filter((bar) => bar !== null);
+  const bars = found
+    .map((number) => layOutBar(drawing, number, route))
+    .filter((bar) => bar !== null);
   for (const bar of bars) drawing.placer.block(bar);
   drawing.omissions.note({ number: total - found.length, noun: 'operation' });
   return bars;
 }
 
 /** Adds labels that avoid the order's ticks. */
-function withWords(
+function addLabels(
   drawing: Drawing,
   bars: readonly BarMark[],
   route: Route | null,
 ): readonly BarMark[] {
   if (drawing.furniture !== 'whole') return bars;
-  const taken = new Map(route?.stops.map((stop) => [stop.begun, takenOf(stop, false)]));
-  if (route?.stuck) taken.set(route.stuck.begun, takenOf(route.stuck, true));
-  const label = bars.length > MOST_NAMED ? labelInside : labelFor;
-  return bars.map((bar) => ({ ...bar, label: label(drawing, bar, taken.get(bar.begun)) }));
+  const occupied = new Map(route?.stops.map((stop) => [stop.begun, getOccupiedRange(stop, false)]));
+  if (route?.stuck) occupied.set(route.stuck.begun, getOccupiedRange(route.stuck, true));
+  const label = bars.length > MAX_LABELLED ? placeInnerLabel : placeBestLabel;
+  return bars.map((bar) => ({ ...bar, label: label(drawing, bar, occupied.get(bar.begun)) }));
 }
 
-function barOf(drawing: Drawing, number: number, route: Route | null): BarMark | null {
+function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMark | null {
   const { traceIndex, plot } = drawing;
   const operation = traceIndex.spans.operations[number];
   if (!operation) return null;
@@ -157,7 +159,9 @@ function barOf(drawing: Drawing, number: number, route: Route | null): BarMark |
     ...barBox(plot, row, traceIndex.rows[number] ?? 0),
     left: Math.max(left, plot.area.left - 10),
     right: Math.min(Math.max(right, left + 2), plot.area.right + 10),
-    weight: route?.has(begun) ? 'lit' : stretchWeight(drawing, begun, ended < 0 ? begun : ended),
+    weight: route?.has(begun)
+      ? 'lit'
+      : getIntervalEmphasis(drawing, begun, ended < 0 ? begun : ended),
     label: null,
   };
 }
@@ -166,55 +170,71 @@ function barOf(drawing: Drawing, number: number, route: Route | null): BarMark |
  * Places the longest label that fits inside the bar. A full label beside the bar is preferred to
  * one inside that omits the written value or the error.
  */
-function labelFor(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): Label | null {
+function placeBestLabel(
+  drawing: Drawing,
+  bar: BarMark,
+  occupied: OccupiedRange = EMPTY_RANGE,
+): Label | null {
   const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation) return null;
   const words = drawing.traceIndex.trace.data.guide?.words;
-  const [whole = '', ...shorter] = operationWords(operation, words);
+  const [whole = '', ...shorter] = getOperationLabels(operation, words);
   return (
-    inside(drawing, whole, bar, taken) ??
-    firstOf(shorter, (text) => inside(drawing, text, bar, taken) ?? beside(drawing, bar, text))
+    placeInside(drawing, whole, bar, occupied) ??
+    findFirst(
+      shorter,
+      (text) => placeInside(drawing, text, bar, occupied) ?? placeBeside(drawing, bar, text),
+    )
   );
 }
 
 /** Places the longest label that fits inside the bar, if any does. */
-function labelInside(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): Label | null {
+function placeInnerLabel(
+  drawing: Drawing,
+  bar: BarMark,
+  occupied: OccupiedRange = EMPTY_RANGE,
+): Label | null {
   const operation = drawing.traceIndex.spans.operations[bar.operation];
-  if (!operation || bar.right - bar.left < 2 * LINE) return null;
-  const labels = operationWords(operation, drawing.traceIndex.trace.data.guide?.words);
-  return firstOf(labels, (text) => inside(drawing, text, bar, taken));
+  if (!operation || bar.right - bar.left < 2 * LINE_HEIGHT) return null;
+  const labels = getOperationLabels(operation, drawing.traceIndex.trace.data.guide?.words);
+  return findFirst(labels, (text) => placeInside(drawing, text, bar, occupied));
 }
 
 /** The occupied x range within a bar. */
-type Taken = Pick<Box, 'left' | 'right'>;
+type OccupiedRange = Pick<Box, 'left' | 'right'>;
 
-const NOWHERE: Taken = { left: Infinity, right: -Infinity };
+const EMPTY_RANGE: OccupiedRange = { left: Infinity, right: -Infinity };
 
 /**
  * Places a label at the start of the bar if it fits before the occupied range, or else after it.
  */
-function inside({ plot }: Drawing, text: string, bar: BarMark, taken: Taken): Label | null {
-  if (bar.bottom - bar.top < LEAST_HEIGHT) return null;
+function placeInside(
+  { plot }: Drawing,
+  text: string,
+  bar: BarMark,
+  occupied: OccupiedRange,
+): Label | null {
+  if (bar.bottom - bar.top < MIN_LABEL_HEIGHT) return null;
   const left = Math.max(bar.left, plot.area.left);
   const right = Math.min(bar.right, plot.area.right);
-  const needed = widthOf(text, 'code') + 2 * PADDING;
-  const behind = Math.max(left, taken.right);
-  const start = left + needed <= Math.min(right, taken.left) ? left : behind;
+  const needed = textWidth(text, 'code') + 2 * PADDING;
+  const behind = Math.max(left, occupied.right);
+  const start = left + needed <= Math.min(right, occupied.left) ? left : behind;
   if (start + needed > right) return null;
-  return { text, x: start + PADDING, y: middleOf(bar), align: 'left', turn: 0 };
+  return { text, x: start + PADDING, y: centreY(bar), align: 'left', turn: 0 };
 }
 
 /** Tries the side without messages first, then after the bar, then before it. */
-function beside({ plot, placer }: Drawing, bar: BarMark, text: string): Label | null {
-  const isLow = middleOf(bar) > (plot.rows[0]?.y ?? 0);
+function placeBeside({ plot, placer }: Drawing, bar: BarMark, text: string): Label | null {
+  const isLow = centreY(bar) > (plot.rows[0]?.y ?? 0);
   const off = (lines: number): number => {
-    const away = LINE_OFF + lines * LINE;
+    const away = LABEL_OFFSET + lines * LINE_HEIGHT;
     return isLow ? bar.bottom + away : bar.top - away;
   };
   const left = Math.max(bar.left, plot.area.left) + 1;
   const right = Math.min(bar.right, plot.area.right) - 1;
-  const level = middleOf(bar);
-  const spots: Spot[] = [
+  const level = centreY(bar);
+  const spots: LabelAnchor[] = [
     { x: left, y: off(0), align: 'left' },
     { x: right, y: off(0), align: 'right' },
     { x: bar.right + PADDING, y: level, align: 'left' },
@@ -222,10 +242,10 @@ function beside({ plot, placer }: Drawing, bar: BarMark, text: string): Label | 
     { x: left, y: off(1), align: 'left' },
     { x: right, y: off(1), align: 'right' },
   ];
-  return firstOf(spots, (spot) => placer.place(text, 'code', spot));
+  return findFirst(spots, (spot) => placer.place(text, 'code', spot));
 }
 
-function middleOf({ top, bottom }: BarMark): number {
+function centreY({ top, bottom }: BarMark): number {
   return (top + bottom) / 2;
 }
 
@@ -238,8 +258,8 @@ const OUTCOMES = {
 
 function paintBar(brush: Brush, bar: BarMark, palette: Palette): void {
   const { line, fill, dash } = OUTCOMES[bar.outcome];
-  const radius = cornerOf(bar);
-  brush.globalAlpha = INK[bar.weight];
+  const radius = getCornerRadius(bar);
+  brush.globalAlpha = OPACITY[bar.weight];
   const pen = { color: palette[line], width: 1.2, dash };
   if (bar.outcome === 'info') {
     const ragged = raggedBar(bar);
@@ -265,6 +285,6 @@ function raggedBar({ left, right, top, bottom }: BarMark): Polyline {
   return [{ x: left, y: top }, ...edge, { x: left, y: bottom }];
 }
 
-function endsOf({ operations }: Spans, outcome: BarMark['outcome']): readonly number[] {
+function findEndEvents({ operations }: Spans, outcome: BarMark['outcome']): readonly number[] {
   return operations.filter((one) => one.outcome === outcome).map(({ ended }) => ended);
 }

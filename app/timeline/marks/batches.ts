@@ -8,10 +8,10 @@
 import { fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
 import type { Point, Polyline } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { batchesOf, type Batch } from '../../survey/batches.ts';
+import { getBatches, type Batch } from '../../survey/batches.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import { discPath, type LegendEntry } from '../sheet/legend-entry.ts';
-import { barBox } from '../sheet/sheet.ts';
+import { barBox } from '../sheet/plot.ts';
 import { arrows } from './arrows.ts';
 
 export interface BatchMark {
@@ -32,7 +32,7 @@ export interface Batches {
 export const batches = {
   layOut(drawing: Drawing): readonly BatchMark[] {
     if (drawing.furniture === 'bare') return [];
-    return batchesOf(drawing.traceIndex).flatMap((batch) => markOf(drawing, batch) ?? []);
+    return getBatches(drawing.traceIndex).flatMap((batch) => layOutBatch(drawing, batch) ?? []);
   },
 
   paint(brush: Brush, { batches }: Batches, palette: Palette): void {
@@ -48,14 +48,16 @@ export const batches = {
         { path: discPath(4, 3) + discPath(14, 3), fill: 'accent', width: 0 },
       ],
       isPresent: ({ batches }) => batches.length > 0,
-      findEvents: (survey) =>
-        batchesOf(survey).map(({ operation }) => survey.spans.operations[operation]?.begun ?? -1),
+      findEvents: (traceIndex) =>
+        getBatches(traceIndex).map(
+          ({ operation }) => traceIndex.spans.operations[operation]?.begun ?? -1,
+        ),
     },
   ] satisfies readonly LegendEntry<Batches>[],
 };
 
 /** Returns the latest batch whose handler is running at this x, or has just finished. */
-export function batchAt({ batches }: Batches, x: number): BatchMark | null {
+export function findBatchAt({ batches }: Batches, x: number): BatchMark | null {
   return batches.findLast(({ left, right }) => left <= x && x < right) ?? null;
 }
 
@@ -66,31 +68,31 @@ export function paintBatch(brush: Brush, batch: BatchMark, palette: Palette): vo
   brush.globalAlpha = 1;
   for (const path of paths) strokePath(brush, path, { color: palette.accent, width: 2 });
   brush.fillStyle = palette.accent;
-  for (const { x, y } of arrivals) fillDisc(brush, x, y, DISC);
+  for (const { x, y } of arrivals) fillDisc(brush, x, y, DISC_RADIUS);
 }
 
 /** Radius of an arrival's disc, in CSS pixels. */
-const DISC = 5;
+const DISC_RADIUS = 5;
 /** Minimum distance that the playhead travels while the batch is highlighted. */
-const LEAST = 48;
+const MIN_WIDTH = 48;
 
-function markOf(drawing: Drawing, { operation, messages }: Batch): BatchMark | null {
+function layOutBatch(drawing: Drawing, { operation, messages }: Batch): BatchMark | null {
   const { traceIndex, plot, selection } = drawing;
   const call = traceIndex.spans.operations[operation];
   const row = call && plot.rowOf(call.begun);
   if (!row || row.folded) return null;
   const left = plot.xOf(call.begun);
-  const right = Math.max(plot.xOf(call.ended), left + LEAST);
-  const known = messages.filter(({ arrived }) => arrived >= 0 && plot.rowOf(arrived));
-  const first = Math.min(left, ...known.map(({ arrived }) => plot.xOf(arrived)));
+  const right = Math.max(plot.xOf(call.ended), left + MIN_WIDTH);
+  const received = messages.filter(({ arrived }) => arrived >= 0 && plot.rowOf(arrived));
+  const first = Math.min(left, ...received.map(({ arrived }) => plot.xOf(arrived)));
   if (right < plot.area.left || first > plot.area.right) return null;
   const bar = barBox(plot, row, traceIndex.rows[operation] ?? 0);
   const edge = bar.top > row.y ? bar.top : bar.bottom;
   const aisle = (edge + row.y + Math.sign(edge - row.y) * row.half) / 2;
-  const arrivals = known.map(({ arrived }) => {
+  const arrivals = received.map(({ arrived }) => {
     return { x: plot.xOf(arrived), y: plot.rowOf(arrived)?.y ?? row.y };
   });
-  const events = new Set(known.map(({ arrived }) => arrived));
+  const events = new Set(received.map(({ arrived }) => arrived));
   const own = arrows.layOut(drawing).filter(({ until }) => events.has(until));
   return {
     isSelected: selection === call.begun || selection === call.ended,

@@ -1,31 +1,31 @@
 /** Axis breaks, drawn as a torn strip across all lanes. */
-import { breaksOf } from './axis.ts';
+import { layOutBreaks } from './axis.ts';
 import { fillPath, strokePath, type Brush } from '../../canvas/brush.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { BreakMark } from '../sheet/foot.ts';
+import type { BreakMark } from '../sheet/footer.ts';
 import type { LegendEntry } from '../sheet/legend-entry.ts';
-import type { Sheet } from '../sheet/sheet.ts';
+import type { Plot } from '../sheet/plot.ts';
 
 interface Breaks {
   readonly breaks: readonly BreakMark[];
-  readonly plot: Sheet;
+  readonly plot: Plot;
 }
 
 export const breaks = {
   /** Reserves the tear, so that no label crosses it. */
   layOut(drawing: Drawing): readonly BreakMark[] {
-    const breaks = breaksOf(drawing);
+    const breaks = layOutBreaks(drawing);
     for (const one of breaks) {
-      const middle = middleOf(one);
+      const middle = centreX(one);
       drawing.placer.block({ ...drawing.plot.area, left: middle - 8, right: middle + 8 });
     }
     return breaks;
   },
 
   paint(brush: Brush, { breaks, plot }: Breaks, palette: Palette): void {
-    for (const one of breaks) paintTear(brush, middleOf(one), plot, palette);
+    for (const one of breaks) paintTear(brush, centreX(one), plot, palette);
   },
 
   legend: [
@@ -40,11 +40,11 @@ export const breaks = {
   ] satisfies readonly LegendEntry<Breaks>[],
 };
 
-function middleOf({ left, right }: BreakMark): number {
+function centreX({ left, right }: BreakMark): number {
   return (left + right) / 2;
 }
 
-function paintTear(brush: Brush, middle: number, { area, axis }: Sheet, palette: Palette): void {
+function paintTear(brush: Brush, middle: number, { area, axis }: Plot, palette: Palette): void {
   const steps = Math.round(((axis ?? area.bottom) - area.top) / 7);
   const edge = (x: number): Polyline =>
     Array.from({ length: steps + 1 }, (_, i) => ({ x: x + (i % 2) * 4 - 2, y: area.top + i * 7 }));

@@ -2,8 +2,8 @@
  * Causal chain. Repeated "Why?" steps are drawn as one heavy line along lanes and messages, from
  * the earliest cause found to the original event.
  */
-import { headAt } from './arrow-path.ts';
-import { fillDisc, fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
+import { arrowHead } from './arrow-path.ts';
+import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import { between, clipX, type Polyline, type Point } from '../../canvas/geometry.ts';
 import type { LegendEntry } from '../sheet/legend-entry.ts';
@@ -24,27 +24,27 @@ export const causes = {
   /** Skips events on hidden lanes. */
   layOut({ plot, causes, selection }: Drawing): CausesMark | null {
     if (causes.length === 0 || selection === null) return null;
-    const way = [...causes.filter((event) => event !== selection), selection];
-    const events = way.flatMap((event, asked) => {
+    const chain = [...causes.filter((event) => event !== selection), selection];
+    const events = chain.flatMap((event, depth) => {
       const row = plot.rowOf(event);
-      return row ? [{ event, depth: asked, x: plot.xOf(event), y: row.y }] : [];
+      return row ? [{ event, depth, x: plot.xOf(event), y: row.y }] : [];
     });
-    const upwards: Point[] = events.map(({ x, y }) => ({ x, y })).reverse();
+    const causalOrder: Point[] = events.map(({ x, y }) => ({ x, y })).reverse();
     const { left, right } = plot.area;
-    const points = clipX(upwards, left - 20, right + 20);
-    const inSight = events.filter(({ x }) => x >= left && x <= right);
-    return points.length < 2 && inSight.length === 0 ? null : { points, events: inSight };
+    const points = clipX(causalOrder, left - 20, right + 20);
+    const visible = events.filter(({ x }) => x >= left && x <= right);
+    return points.length < 2 && visible.length === 0 ? null : { points, events: visible };
   },
 
   /** Paints a line heavier than any message. Each segment has an arrowhead from cause to effect. */
   paint(brush: Brush, { causes }: Causes, palette: Palette): void {
     if (!causes) return;
     const { points } = causes;
-    strokePath(brush, points, { color: palette.paper, width: LINE.rim });
-    strokePath(brush, points, { color: palette.past, width: LINE.width });
+    strokePath(brush, points, { color: palette.paper, width: STYLE.rim });
+    strokePath(brush, points, { color: palette.past, width: STYLE.width });
     points.slice(1).forEach((tip, i) => {
       const from = points[i];
-      if (from) fillPath(brush, headAt(from, between(from, tip, 0.58), 13), palette.past);
+      if (from) fillPath(brush, arrowHead(from, between(from, tip, 0.58), 13), palette.past);
     });
   },
 
@@ -53,9 +53,9 @@ export const causes = {
     for (const { x, y, depth } of causes?.events ?? []) {
       if (depth === 0) continue;
       brush.fillStyle = palette.past;
-      fillDisc(brush, x, y, LINE.disc);
+      fillDisc(brush, x, y, STYLE.disc);
       const label = { x, y: y + 0.5, text: String(depth), align: 'center', turn: 0 } as const;
-      write(brush, label, { face: 'words', color: palette.paper });
+      drawLabel(brush, label, { face: 'words', color: palette.paper });
     }
   },
 
@@ -73,4 +73,4 @@ export const causes = {
   ] satisfies readonly LegendEntry<Causes>[],
 };
 
-const LINE = { width: 4, rim: 7, disc: 8 } as const;
+const STYLE = { width: 4, rim: 7, disc: 8 } as const;

@@ -2,12 +2,12 @@
  * The light cone, drawn as two tinted regions: the causal past and the causal future of the
  * selected event. Each region's edge connects its frontier events from lane to lane.
  */
-import { fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
+import { fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import type { Point, Label } from '../../canvas/geometry.ts';
 import { BAR, type LegendEntry } from '../sheet/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf } from '../../canvas/room.ts';
+import { findFirst } from '../../canvas/label-placer.ts';
 
 export interface ConeMark {
   readonly side: 'past' | 'future';
@@ -28,7 +28,7 @@ export const cones = {
     const future = affectsNothing(drawing)
       ? []
       : cone.future.map((event) => (event >= trace.length ? null : event));
-    return [regionOf(drawing, 'past', past), regionOf(drawing, 'future', future)].filter(
+    return [layOutRegion(drawing, 'past', past), layOutRegion(drawing, 'future', future)].filter(
       (mark) => mark !== null,
     );
   },
@@ -45,7 +45,7 @@ export const cones = {
 
   paintWords(brush: Brush, { cones }: Cones, palette: Palette): void {
     for (const { label, side } of cones) {
-      write(brush, label, { face: 'words', color: palette[side], halo: palette.paper });
+      drawLabel(brush, label, { face: 'words', color: palette[side], halo: palette.paper });
     }
   },
 
@@ -66,12 +66,12 @@ export const cones = {
 };
 
 /** Minimum width of a labelled region. */
-const LEAST_FOOT = 48;
+const MIN_LABELLED_WIDTH = 48;
 /** Distances from the bottom and top of the plot area to the centre of a region's label. */
-const FOOT = 9;
-const HEAD = 10;
+const BOTTOM_OFFSET = 9;
+const TOP_OFFSET = 10;
 
-const WORDS = {
+const LABELS = {
   past: ['past: possible causes', 'past'],
   future: ['future: possible effects', 'future'],
 } as const;
@@ -94,15 +94,19 @@ type Frontier = readonly (number | null)[];
  * A lane without a frontier event is outside the cone, so the edge returns to the region's far
  * side.
  */
-function regionOf(drawing: Drawing, side: ConeMark['side'], frontier: Frontier): ConeMark | null {
+function layOutRegion(
+  drawing: Drawing,
+  side: ConeMark['side'],
+  frontier: Frontier,
+): ConeMark | null {
   if (frontier.every((event) => event === null)) return null;
   const { plot, traceIndex } = drawing;
   const { area } = plot;
-  const within = (x: number): number => Math.max(area.left, Math.min(area.right, x));
-  const far = within(plot.x(side === 'past' ? 0 : traceIndex.trace.ends));
+  const clampX = (x: number): number => Math.max(area.left, Math.min(area.right, x));
+  const far = clampX(plot.x(side === 'past' ? 0 : traceIndex.trace.ends));
   const edge = plot.rows.map(({ lane, y }) => {
     const event = frontier[lane] ?? null;
-    return { x: event === null ? far : within(plot.xOf(event)), y };
+    return { x: event === null ? far : clampX(plot.xOf(event)), y };
   });
   const [first, last] = [edge[0], edge.at(-1)];
   if (!first || !last || edge.every(({ x }) => Math.abs(x - far) < 1)) return null;
@@ -113,27 +117,27 @@ function regionOf(drawing: Drawing, side: ConeMark['side'], frontier: Frontier):
     { x: last.x, y: area.bottom },
     { x: far, y: area.bottom },
   ];
-  return { side, outline, label: labelFor(drawing, side, edge) };
+  return { side, outline, label: placeLabel(drawing, side, edge) };
 }
 
 /**
  * Places the label inside the edge, at the bottom or else at the top. Null if the region is too
  * narrow.
  */
-function labelFor(
+function placeLabel(
   { placer, plot, furniture }: Drawing,
   side: ConeMark['side'],
   edge: readonly Point[],
 ): Label | null {
   const { area } = plot;
   if (furniture === 'bare') return null;
-  const aside = side === 'past' ? -8 : 8;
+  const offset = side === 'past' ? -8 : 8;
   const align = side === 'past' ? 'right' : 'left';
   const spots = [
-    { x: edge.at(-1)?.x ?? area.left, y: area.bottom - FOOT },
-    { x: edge[0]?.x ?? area.left, y: area.top + HEAD },
-  ].filter(({ x }) => (side === 'past' ? x - area.left : area.right - x) >= LEAST_FOOT);
-  return firstOf(WORDS[side], (text) =>
-    firstOf(spots, ({ x, y }) => placer.place(text, 'words', { x: x + aside, y, align })),
+    { x: edge.at(-1)?.x ?? area.left, y: area.bottom - BOTTOM_OFFSET },
+    { x: edge[0]?.x ?? area.left, y: area.top + TOP_OFFSET },
+  ].filter(({ x }) => (side === 'past' ? x - area.left : area.right - x) >= MIN_LABELLED_WIDTH);
+  return findFirst(LABELS[side], (text) =>
+    findFirst(spots, ({ x, y }) => placer.place(text, 'words', { x: x + offset, y, align })),
   );
 }

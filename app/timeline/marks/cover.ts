@@ -7,11 +7,11 @@
  *                 ╲ ┃· · · (?)▒
  *     B  ───────────┃▒▒▒▒▒▒▒▒▒▒
  */
-import { fillBox, fillDisc, strokePath, write, type Brush } from '../../canvas/brush.ts';
+import { fillBox, fillDisc, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import { clipX, line, type Box, type Point, type Polyline } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, widthOf } from '../../canvas/room.ts';
-import type { Sheet } from '../sheet/sheet.ts';
+import { findFirst, textWidth } from '../../canvas/label-placer.ts';
+import type { Plot } from '../sheet/plot.ts';
 import type { Arrows } from './arrows.ts';
 
 export interface CoverMark {
@@ -23,53 +23,56 @@ export interface CoverMark {
 }
 
 interface Scene extends Arrows {
-  readonly plot: Sheet;
+  readonly plot: Plot;
   readonly ends: number;
 }
 
-/** @param asks true if the run stops at a question, false if the rest is being played */
-export function coverOn(scene: Scene, at: number, asks: boolean): CoverMark {
+/** @param hasQuestion true if the run stops at a question, false if the rest is being played */
+export function layOutCover(scene: Scene, at: number, hasQuestion: boolean): CoverMark {
   const { plot, ends } = scene;
   const { area } = plot;
   const left = Math.max(area.left, Math.min(plot.x(at), area.right));
   const bottom = plot.axis ?? area.bottom;
   const box = { left, right: area.right, top: 0, bottom };
-  if (!asks || at < ends) return { box, paths: [], questions: [], caption: '' };
+  if (!hasQuestion || at < ends) return { box, paths: [], questions: [], caption: '' };
   const ways = scene.arrows
     .filter(({ end, idle, isBackground, fades }) => {
       return end === 'underway' && !idle && !isBackground && fades === null;
     })
-    .map(({ sent }) => wayAhead(plot, sent))
-    .filter((way) => way !== null);
-  const tips = ways.flatMap((way) => way.at(-1) ?? []);
-  const questions = tips.filter(({ y }, place) => tips.findIndex((tip) => tip.y === y) === place);
-  const room = area.right - left;
-  const middle = { x: aheadOf(plot, left), y: (area.top + area.bottom) / 2 };
+    .map(({ sent }) => pathToQuestion(plot, sent))
+    .filter((path) => path !== null);
+  const tips = ways.flatMap((path) => path.at(-1) ?? []);
+  const questions = tips.filter(({ y }, index) => tips.findIndex((tip) => tip.y === y) === index);
+  const coverWidth = area.right - left;
+  const middle = { x: questionX(plot, left), y: (area.top + area.bottom) / 2 };
   return {
     box,
-    paths: ways.map((way) => clipX(way, left, area.right)),
+    paths: ways.map((path) => clipX(path, left, area.right)),
     questions: questions.length > 0 ? questions : [middle],
-    caption: firstOf(WORDS, (words) => (widthOf(words, 'words') + 24 < room ? words : null)) ?? '',
+    caption:
+      findFirst(CAPTIONS, (words) =>
+        textWidth(words, 'words') + 24 < coverWidth ? words : null,
+      ) ?? '',
   };
 }
 
-const WORDS = ['Pick an answer to see what happens.', 'Not played yet.'];
+const CAPTIONS = ['Pick an answer to see what happens.', 'Not played yet.'];
 
 /** Distance from the cover's edge to the question mark, if there is enough space. */
-const AHEAD = 96;
+const QUESTION_OFFSET = 96;
 
-function aheadOf({ area }: Sheet, x: number): number {
-  return Math.min(x + AHEAD, (x + area.right) / 2);
+function questionX({ area }: Plot, x: number): number {
+  return Math.min(x + QUESTION_OFFSET, (x + area.right) / 2);
 }
 
 /**
  * Returns the path of an in-flight message from its sender to the question mark on the receiver's
  * lane. Returns null if either lane is hidden.
  */
-export function wayAhead(sheet: Sheet, sent: number): Polyline | null {
-  const [from, to] = [sheet.rowOf(sent), sheet.peerRowOf(sent)];
+export function pathToQuestion(plot: Plot, sent: number): Polyline | null {
+  const [from, to] = [plot.rowOf(sent), plot.peerRowOf(sent)];
   if (!from || !to) return null;
-  return line(sheet.xOf(sent), from.y, aheadOf(sheet, sheet.stop ?? sheet.area.right), to.y);
+  return line(plot.xOf(sent), from.y, questionX(plot, plot.stop ?? plot.area.right), to.y);
 }
 
 const RADIUS = 15;
@@ -82,16 +85,16 @@ export function paintCover(brush: Brush, mark: CoverMark, palette: Palette): voi
   fillBox(brush, box, palette.lane);
   brush.globalAlpha = 1;
   strokePath(brush, line(left, top, left, bottom), { color: palette.ink, width: 2 });
-  for (const way of paths)
-    strokePath(brush, way, { color: palette.message, width: 2, dash: [2, 5] });
+  for (const path of paths)
+    strokePath(brush, path, { color: palette.message, width: 2, dash: [2, 5] });
   for (const { x, y } of questions) {
     brush.fillStyle = palette.ink;
     fillDisc(brush, x, y, RADIUS);
     brush.fillStyle = palette.paper;
     fillDisc(brush, x, y, RADIUS - 1.8);
     const mark = { text: '?', x, y: y + 0.5, align: 'center', turn: 0 } as const;
-    write(brush, mark, { face: 'words', color: palette.ink });
+    drawLabel(brush, mark, { face: 'words', color: palette.ink });
   }
-  const told = { text: caption, x: right - 12, y: bottom - 16, align: 'right', turn: 0 } as const;
-  if (caption !== '') write(brush, told, { face: 'words', color: palette.soft });
+  const label = { text: caption, x: right - 12, y: bottom - 16, align: 'right', turn: 0 } as const;
+  if (caption !== '') drawLabel(brush, label, { face: 'words', color: palette.soft });
 }

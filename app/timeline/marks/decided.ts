@@ -1,8 +1,8 @@
 /** The deciding event, marked after the user has predicted a run's outcome. */
-import { fillDisc, strokePath, write, type Brush } from '../../canvas/brush.ts';
+import { fillDisc, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import { line, type Label, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf } from '../../canvas/room.ts';
+import { findFirst } from '../../canvas/label-placer.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import { discPath, type LegendEntry } from '../sheet/legend-entry.ts';
 
@@ -11,7 +11,7 @@ export interface DecidedMark extends Point {
   readonly label: Label | null;
 }
 
-interface Decided {
+interface DecidedLayer {
   readonly decided: DecidedMark | null;
 }
 
@@ -22,16 +22,16 @@ export const decided = {
     if (!row) return null;
     const x = plot.xOf(wanted.event);
     if (x < plot.area.left || x > plot.area.right) return null;
-    const away = RADIUS + 18;
-    const spots = [away, -away, 2 * away, -2 * away].flatMap((down) => [
+    const offset = RADIUS + 18;
+    const spots = [offset, -offset, 2 * offset, -2 * offset].flatMap((down) => [
       { x: x - 12, y: row.y + down, align: 'right' } as const,
       { x: x + 12, y: row.y + down, align: 'left' } as const,
     ]);
-    const label = firstOf(spots, (spot) => placer.place(wanted.words, 'words', spot));
+    const label = findFirst(spots, (spot) => placer.place(wanted.words, 'words', spot));
     return { event: wanted.event, x, y: row.y, label };
   },
 
-  paint(brush: Brush, { decided: mark }: Decided, palette: Palette): void {
+  paint(brush: Brush, { decided: mark }: DecidedLayer, palette: Palette): void {
     if (!mark) return;
     const { x, y, label } = mark;
     const pen = { color: palette.ink, width: 1 };
@@ -44,9 +44,9 @@ export const decided = {
     fillDisc(brush, x, y, 4);
   },
 
-  paintWords(brush: Brush, { decided: mark }: Decided, palette: Palette): void {
+  paintWords(brush: Brush, { decided: mark }: DecidedLayer, palette: Palette): void {
     const style = { face: 'words', color: palette.ink, halo: palette.paper } as const;
-    write(brush, mark?.label ?? null, style);
+    drawLabel(brush, mark?.label ?? null, style);
   },
 
   legend: [
@@ -59,7 +59,7 @@ export const decided = {
       ],
       isPresent: ({ decided: mark }) => mark !== null,
     },
-  ] satisfies readonly LegendEntry<Decided>[],
+  ] satisfies readonly LegendEntry<DecidedLayer>[],
 };
 
 const RADIUS = 10;

@@ -1,13 +1,13 @@
 /** Divergence flag: marks the first event that differs from the compared run. */
 import { isShown } from '../../axis/steps.ts';
-import { fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
+import { fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import type { Dots } from './dots.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import { line, type Label, type Point } from '../../canvas/geometry.ts';
 import type { LegendEntry } from '../sheet/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, type Spot } from '../../canvas/room.ts';
-import type { Row, Sheet } from '../sheet/sheet.ts';
+import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
+import type { Row, Plot } from '../sheet/plot.ts';
 
 export interface DivergenceMark extends Point {
   readonly event: number;
@@ -23,24 +23,24 @@ interface Divergence {
 export const divergence = {
   layOut(drawing: Drawing): DivergenceMark | null {
     const { plot, placer, furniture } = drawing;
-    const event = firstDiffering(drawing);
+    const event = findDivergence(drawing);
     if (event < 0) return null;
     const x = plot.xOf(event);
     const { left, right } = plot.area;
     const row = plot.rowOf(event) ?? plot.rows[0];
     if (!row || x < left || x > right) return null;
-    const tip = tipOf(plot, row, plot.peerRowOf(event));
+    const tip = computeTipY(plot, row, plot.peerRowOf(event));
     const mark = { event, x, y: row.y, tip };
     if (furniture === 'bare') return { ...mark, label: null };
     const y = tip + 5 * Math.sign(row.y - tip);
     placer.block({ left: x - 2, right: x + 12, top: y - 5, bottom: y + 5 });
-    const spots: Spot[] = [
+    const spots: LabelAnchor[] = [
       { x: x + 15, y, align: 'left' },
       { x: x - 6, y, align: 'right' },
     ];
-    const words = ['runs diverge', 'diverge'];
-    const label = firstOf(words, (text) =>
-      firstOf(spots, (spot) => placer.place(text, 'words', spot)),
+    const texts = ['runs diverge', 'diverge'];
+    const label = findFirst(texts, (text) =>
+      findFirst(spots, (spot) => placer.place(text, 'words', spot)),
     );
     return { ...mark, label };
   },
@@ -56,7 +56,7 @@ export const divergence = {
       { x, y: tip + 10 * inwards },
     ];
     fillPath(brush, flag, palette.accent);
-    write(brush, label, { face: 'words', color: palette.accent, halo: palette.paper });
+    drawLabel(brush, label, { face: 'words', color: palette.accent, halo: palette.paper });
   },
 
   legend: [
@@ -73,21 +73,21 @@ export const divergence = {
 };
 
 /** Length of the flagpole. */
-const STAFF = 24;
+const POLE_LENGTH = 24;
 
 /** Bookkeeping events have no mark, so they are flagged only if nothing else differs. */
-function firstDiffering({ differs, traceIndex }: Drawing): number {
-  const isSeen = (one: number, event: number): boolean =>
+function findDivergence({ differs, traceIndex }: Drawing): number {
+  const isVisible = (one: number, event: number): boolean =>
     one > 0 && isShown(traceIndex.trace.kind(event), false);
-  const seen = differs?.findIndex(isSeen) ?? -1;
+  const seen = differs?.findIndex(isVisible) ?? -1;
   return seen < 0 ? (differs?.findIndex((one) => one > 0) ?? -1) : seen;
 }
 
 /** Chooses the side of the lane that has neither operations nor the event's own message. */
-function tipOf({ rows }: Sheet, { y, half, row, bars }: Row, peer: Row | null): number {
+function computeTipY({ rows }: Plot, { y, half, row, bars }: Row, peer: Row | null): number {
   const isLast = row > 0 && row === rows.length - 1;
   const hasBars = bars > 0;
   const above = row > 0 && !(hasBars && !isLast) && !(peer && peer.row < row);
   const below = !(hasBars && isLast) && !(peer && peer.row > row);
-  return above || !below ? y - half - STAFF : y + half + STAFF;
+  return above || !below ? y - half - POLE_LENGTH : y + half + POLE_LENGTH;
 }

@@ -1,24 +1,24 @@
 /** Events, drawn as dots or glyphs on their lanes. */
-import { once } from '../../page/once.ts';
+import { memoize } from '../../page/memoize.ts';
 import { fillDisc, fillPath, strokePath, type Brush } from '../../canvas/brush.ts';
-import { weightOf, type Drawing } from '../sheet/drawing.ts';
-import { boxAbout, diamond, distance, type Box, type Point } from '../../canvas/geometry.ts';
-import { paintSign, type DotShape } from './dot-signs.ts';
-import { INK, type Weight } from '../../canvas/ink.ts';
+import { getEmphasis, type Drawing } from '../sheet/drawing.ts';
+import { boxAround, diamond, distance, type Box, type Point } from '../../canvas/geometry.ts';
+import { paintGlyph, type DotShape } from './glyphs.ts';
+import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import { before } from '../../axis/intervals.ts';
-import { backgroundOf } from '../../survey/background.ts';
+import { getBackground } from '../../survey/background.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { nearest } from '../sheet/nearest.ts';
 import { boxPath, discPath, type LegendEntry } from '../sheet/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Row, Sheet } from '../sheet/sheet.ts';
+import type { Row, Plot } from '../sheet/plot.ts';
 
 export interface DotMark extends Point {
   /** The events at this point, in order. */
   readonly events: readonly number[];
   readonly shape: DotShape;
-  readonly weight: Weight;
+  readonly weight: Emphasis;
   /** True if none of the events changed anything. */
   readonly idle: boolean;
   /** True if all of the events are background traffic. */
@@ -28,20 +28,20 @@ export interface DotMark extends Point {
 }
 
 export interface Dots {
-  readonly plot: Sheet;
+  readonly plot: Plot;
   readonly dots: readonly DotMark[];
 }
 
 export const dots = {
   layOut(drawing: Drawing): readonly DotMark[] {
-    const marked = markedDots(drawing);
-    if (crowdIn(drawing) > 0) return marked;
-    const events = eventsInSight(drawing);
+    const marked = layOutMarkedDots(drawing);
+    if (countIfTooDense(drawing) > 0) return marked;
+    const events = getVisibleEvents(drawing);
     const dots = drawing.plot.rows.flatMap((row, number) => {
-      return dotsOn(drawing, row, inOrder(events[number] ?? []));
+      return layOutRow(drawing, row, mergeSorted(events[number] ?? []));
     });
     const others = marked.filter(({ events: [event = -1] }) => !isAmong(dots, event));
-    for (const box of crowdsOf(dots)) drawing.placer.block(box);
+    for (const box of mergeDotBoxes(dots)) drawing.placer.block(box);
     return [...dots, ...others];
   },
 
@@ -51,10 +51,10 @@ export const dots = {
 
   /** Returns the first event at the point, or the next one if one of them is already selected. */
   eventAt({ dots }: Dots, point: Point, selection: number | null): number | null {
-    const dot = nearest(dots, (mark) => distance(mark, point), REACH);
+    const dot = nearest(dots, (mark) => distance(mark, point), HIT_RADIUS);
     if (!dot) return null;
-    const place = selection === null ? -1 : dot.events.indexOf(selection);
-    return dot.events[(place + 1) % dot.events.length] ?? null;
+    const index = selection === null ? -1 : dot.events.indexOf(selection);
+    return dot.events[(index + 1) % dot.events.length] ?? null;
   },
 
   legend: [
@@ -75,66 +75,66 @@ export const dots = {
       label: 'crash',
       swatch: [{ path: 'M8.5 2.5l9 9m0-9l-9 9', color: 'bad' }],
       isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'crash'),
-      findEvents: ({ trace }) => eventsOf(trace, 'crash'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'crash'),
     },
     {
       kind: 'restart',
       label: 'restart',
       swatch: [{ path: 'M17.5 5.5a5 5 0 1 1-3-3M14 .5l3 2.2-3 2', color: 'ok' }],
       isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'restart'),
-      findEvents: ({ trace }) => eventsOf(trace, 'restart'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'restart'),
     },
     {
       kind: 'reset',
       label: 'connection reset',
       swatch: [{ path: 'M9.5 3.5l7 7m0-7l-7 7', color: 'wall' }],
       isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'linkDown'),
-      findEvents: ({ trace }) => eventsOf(trace, 'linkDown'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'linkDown'),
     },
     {
       kind: 'reconnect',
       label: 'reconnected',
       swatch: [{ path: discPath(13, 3.4), color: 'wall' }],
       isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'linkUp'),
-      findEvents: ({ trace }) => eventsOf(trace, 'linkUp'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'linkUp'),
     },
     {
       kind: 'change',
       label: 'clock or disk changed',
       swatch: [{ path: boxPath(9, 3, [8, 8]), color: 'unknown', fill: 'unknown' }],
       isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'change'),
-      findEvents: ({ trace }) => eventsOf(trace, 'clock', 'slowSync'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'clock', 'slowSync'),
     },
     {
       kind: 'timer',
       label: 'timer fired',
       swatch: [{ path: 'M9 2.5h8l-8 9h8z', color: 'ink', fill: 'ink' }],
       isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'timer'),
-      findEvents: ({ trace }) => eventsOf(trace, 'timerFired'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'timerFired'),
     },
   ] satisfies readonly LegendEntry<Dots>[],
 };
 
 /** Hit radius. A finger is wider than a dot. */
-const REACH = 9;
+const HIT_RADIUS = 9;
 /** Above this many visible events, lanes show density profiles instead of dots. */
-const MOST = 2500;
+const MAX_DOTS = 2500;
 /** Events closer than this many pixels share one mark. */
-const SAME_SPOT = 1;
+const MERGE_DISTANCE = 1;
 
 /** Returns the number of visible events if there are too many for dots, and 0 otherwise. */
-export function crowdIn(drawing: Drawing): number {
-  const total = eventsInSight(drawing)
+export function countIfTooDense(drawing: Drawing): number {
+  const total = getVisibleEvents(drawing)
     .flat()
     .reduce((sum, { length }) => sum + length, 0);
-  return total > MOST ? total : 0;
+  return total > MAX_DOTS ? total : 0;
 }
 
-const known = new WeakMap<Drawing, readonly (readonly Uint32Array[])[]>();
+const cache = new WeakMap<Drawing, readonly (readonly Uint32Array[])[]>();
 
 /** Returns the visible events by row and track. */
-function eventsInSight(drawing: Drawing): readonly (readonly Uint32Array[])[] {
-  return once(known, drawing, () => {
+function getVisibleEvents(drawing: Drawing): readonly (readonly Uint32Array[])[] {
+  return memoize(cache, drawing, () => {
     const { rows, timeScale, view } = drawing.plot;
     const [first, end] = [
       timeScale.firstEvent(timeScale.toAxis(view.from)),
@@ -151,63 +151,63 @@ function isAmong(dots: readonly DotMark[], event: number): boolean {
 }
 
 /** Merges touching dots into boxes. The dots must be ordered by lane and then by time. */
-function crowdsOf(dots: readonly DotMark[]): Box[] {
-  const crowds: { -readonly [side in keyof Box]: number }[] = [];
+function mergeDotBoxes(dots: readonly DotMark[]): Box[] {
+  const boxes: { -readonly [side in keyof Box]: number }[] = [];
   for (const dot of dots) {
-    const box = boxAbout(dot, 7, 7);
-    const last = crowds.at(-1);
+    const box = boxAround(dot, 7, 7);
+    const last = boxes.at(-1);
     const touches = last?.top === box.top && box.left <= last.right && box.left >= last.left;
     if (last && touches) last.right = box.right;
-    else crowds.push(box);
+    else boxes.push(box);
   }
-  return crowds;
+  return boxes;
 }
 
 /** Merges the events of a row's strands into one sorted list. */
-function inOrder(ranges: readonly Uint32Array[]): Uint32Array {
+function mergeSorted(ranges: readonly Uint32Array[]): Uint32Array {
   const [first = new Uint32Array(), ...others] = ranges;
   if (others.length === 0) return first;
   return Uint32Array.from(ranges.flatMap((range) => [...range])).sort();
 }
 
-function dotsOn(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[] {
+function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[] {
   const spots: { readonly x: number; readonly events: number[] }[] = [];
   for (const event of events) {
     const x = drawing.plot.xOf(event);
     const last = spots.at(-1);
-    if (last && x - last.x < SAME_SPOT) last.events.push(event);
+    if (last && x - last.x < MERGE_DISTANCE) last.events.push(event);
     else spots.push({ x, events: [event] });
   }
-  const background = backgroundOf(drawing.traceIndex, drawing.picture)?.events;
+  const background = getBackground(drawing.traceIndex, drawing.picture)?.events;
   const isIdle = (event: number): boolean => drawing.traceIndex.idle.events[event] === 1;
-  const isAside = (event: number): boolean => background?.[event] === 1;
+  const inBackground = (event: number): boolean => background?.[event] === 1;
   return spots.map(({ x, events: here }) => ({
     x,
     y,
     events: here,
-    shape: shapeOf(drawing, here),
-    weight: weightIn(drawing, here),
+    shape: chooseShape(drawing, here),
+    weight: getDotEmphasis(drawing, here),
     idle: here.every(isIdle),
     // A heartbeat shares its dot with the timer that sent it.
-    aside: here.some(isAside) && here.every((event) => isAside(event) || isIdle(event)),
+    aside: here.some(inBackground) && here.every((event) => inBackground(event) || isIdle(event)),
     differs: drawing.differs !== null && here.some((event) => drawing.differs?.[event] === 1),
   }));
 }
 
 /** A dot with a differing event is not dimmed just because it also has a common event. */
-function weightIn(drawing: Drawing, events: readonly number[]): Weight {
+function getDotEmphasis(drawing: Drawing, events: readonly number[]): Emphasis {
   if (drawing.isPlain) return 'plain';
-  const weights = events.map((event) => weightOf(drawing, event));
+  const weights = events.map((event) => getEmphasis(drawing, event));
   if (drawing.differs && weights.includes('plain') && !weights.includes('lit')) return 'plain';
-  return weightOf(drawing, ...events);
+  return getEmphasis(drawing, ...events);
 }
 
 /** The most severe event at a point determines the glyph. */
-function shapeOf({ traceIndex }: Drawing, events: readonly number[]): DotShape {
+function chooseShape({ traceIndex }: Drawing, events: readonly number[]): DotShape {
   const [first = 0] = events;
   if (events.length === 1) return SHAPES[traceIndex.trace.kind(first)] ?? 'event';
   const shapes = events.map((event) => SHAPES[traceIndex.trace.kind(event)] ?? 'event');
-  return GRAVEST.find((shape) => shapes.includes(shape)) ?? shapes[0] ?? 'event';
+  return BY_SEVERITY.find((shape) => shapes.includes(shape)) ?? shapes[0] ?? 'event';
 }
 
 const SHAPES: Partial<Readonly<Record<EventKind, DotShape>>> = {
@@ -223,30 +223,30 @@ const SHAPES: Partial<Readonly<Record<EventKind, DotShape>>> = {
   slowSync: 'change',
 };
 
-const GRAVEST: readonly DotShape[] = [
+const BY_SEVERITY: readonly DotShape[] = [
   ...(['crash', 'restart', 'pause', 'resume', 'linkDown', 'linkUp', 'change'] as const),
 ];
 
 /** Returns dots for the selection and the witness. Steps and facts get a dot only in this way. */
-function markedDots(drawing: Drawing): DotMark[] {
+function layOutMarkedDots(drawing: Drawing): DotMark[] {
   const { traceIndex, plot, marked } = drawing;
   const { trace } = traceIndex;
   return [...marked].flatMap((event) => {
     const row = plot.rowOf(event);
     if (!row || trace.kind(event) === 'lose') return [];
-    const shape = shapeOf(drawing, [event]);
+    const shape = chooseShape(drawing, [event]);
     const differs = drawing.differs?.[event] === 1;
     const spot = { x: plot.xOf(event), y: row.y };
-    const looked = { weight: 'lit', idle: false, aside: false } as const;
-    return { ...spot, events: [event], shape, differs, ...looked };
+    const highlight = { weight: 'lit', idle: false, aside: false } as const;
+    return { ...spot, events: [event], shape, differs, ...highlight };
   });
 }
 
 function paintDot(brush: Brush, dot: DotMark, radius: number, palette: Palette): void {
-  brush.globalAlpha = INK[dot.weight];
+  brush.globalAlpha = OPACITY[dot.weight];
   if (dot.differs) paintDiffers(brush, dot, radius, palette);
   else if ((dot.idle || dot.aside) && dot.weight !== 'lit') paintIdle(brush, dot, radius, palette);
-  else paintSign(brush, dot, radius, palette);
+  else paintGlyph(brush, dot, radius, palette);
   brush.globalAlpha = 1;
 }
 
@@ -265,11 +265,11 @@ function paintDiffers(brush: Brush, dot: DotMark, radius: number, palette: Palet
   if (isPlain) return fillPath(brush, diamond(dot, size), palette.accent);
   const outline = diamond(dot, size);
   strokePath(brush, [...outline, ...outline.slice(0, 2)], { color: palette.accent, width: 1.6 });
-  paintSign(brush, dot, radius, palette);
+  paintGlyph(brush, dot, radius, palette);
 }
 
 /** Yields all events of these kinds in the whole run. */
-export function* eventsOf(trace: Trace, ...kinds: readonly EventKind[]): Iterable<number> {
+export function* eventsOfKind(trace: Trace, ...kinds: readonly EventKind[]): Iterable<number> {
   const wanted = new Set(kinds);
   for (let event = 0; event < trace.length; event++) {
     if (wanted.has(trace.kind(event))) yield event;

@@ -6,17 +6,17 @@
  *     ──●────●────●──  P
  *       │    ☒    ☒ 12 dropped: queue full
  */
-import { fillBox, strokeBox, strokePath, write, type Brush } from '../../canvas/brush.ts';
-import { boxAbout, distance, line, type Label, type Point } from '../../canvas/geometry.ts';
-import { INK, type Weight } from '../../canvas/ink.ts';
+import { fillBox, strokeBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { boxAround, distance, line, type Label, type Point } from '../../canvas/geometry.ts';
+import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, type Spot } from '../../canvas/room.ts';
-import { dropsOf, type Drop } from '../../survey/drops.ts';
-import { weightOf, type Drawing } from '../sheet/drawing.ts';
+import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
+import { getDrops, type Drop } from '../../survey/drops.ts';
+import { getEmphasis, type Drawing } from '../sheet/drawing.ts';
 import { boxPath, type LegendEntry } from '../sheet/legend-entry.ts';
 import { nearest } from '../sheet/nearest.ts';
-import type { Row } from '../sheet/sheet.ts';
-import { sideOf } from './executions.ts';
+import type { Row } from '../sheet/plot.ts';
+import { getTagSide } from './executions.ts';
 
 export interface DropMark extends Point {
   /** The `dropped` facts at this point, in order. */
@@ -25,7 +25,7 @@ export interface DropMark extends Point {
   readonly edge: number;
   /** True if a message had already arrived and nothing at the receiver wanted it. */
   readonly hadArrived: boolean;
-  readonly weight: Weight;
+  readonly weight: Emphasis;
   readonly label: Label | null;
 }
 
@@ -36,25 +36,27 @@ interface Drops {
 export const drops = {
   layOut(drawing: Drawing): readonly DropMark[] {
     const { area } = drawing.plot;
-    const piles: Pile[] = [];
-    for (const drop of dropsOf(drawing.traceIndex.trace)) {
+    const groups: DropGroup[] = [];
+    for (const drop of getDrops(drawing.traceIndex.trace)) {
       const x = drawing.plot.xOf(drop.event);
       const row = x < area.left || x > area.right ? null : drawing.plot.rowOf(drop.event);
       if (!row || row.folded) continue;
-      const pile = piles.findLast((one) => one.row === row);
-      if (pile && x - pile.x < TILE + 2) pile.drops.push(drop);
-      else piles.push({ row, x, drops: [drop] });
+      const group = groups.findLast((one) => one.row === row);
+      if (group && x - group.x < TILE_SIZE + 2) group.drops.push(drop);
+      else groups.push({ row, x, drops: [drop] });
     }
-    const marks = piles.slice(0, MOST).map((pile) => ({ pile, mark: markOf(drawing, pile) }));
-    for (const { mark } of marks) drawing.placer.block(boxAbout(mark, TILE, TILE));
+    const marks = groups
+      .slice(0, MAX_MARKS)
+      .map((group) => ({ pile: group, mark: layOutTile(drawing, group) }));
+    for (const { mark } of marks) drawing.placer.block(boxAround(mark, TILE_SIZE, TILE_SIZE));
     if (drawing.furniture === 'bare') return marks.map(({ mark }) => mark);
-    return marks.map(({ pile, mark }) => ({ ...mark, label: labelOf(drawing, pile, mark) }));
+    return marks.map(({ pile, mark }) => ({ ...mark, label: placeLabel(drawing, pile, mark) }));
   },
 
   paint(brush: Brush, { drops }: Drops, palette: Palette): void {
     for (const { weight, edge, label, ...mark } of drops) {
-      brush.globalAlpha = INK[weight];
-      const { left, right, top, bottom } = boxAbout(mark, TILE, TILE);
+      brush.globalAlpha = OPACITY[weight];
+      const { left, right, top, bottom } = boxAround(mark, TILE_SIZE, TILE_SIZE);
       const near = edge < mark.y ? top : bottom;
       strokePath(brush, line(mark.x, edge, mark.x, near), { color: palette.message, width: 1.5 });
       fillBox(brush, { left, right, top, bottom }, palette.paper, 2);
@@ -62,16 +64,16 @@ export const drops = {
       strokeBox(brush, { left, right, top, bottom }, pen, 2);
       strokePath(brush, line(left + 2, top + 2, right - 2, bottom - 2), pen);
       strokePath(brush, line(left + 2, bottom - 2, right - 2, top + 2), pen);
-      write(brush, label, { face: 'words', color: palette.bad, halo: palette.paper });
+      drawLabel(brush, label, { face: 'words', color: palette.bad, halo: palette.paper });
       brush.globalAlpha = 1;
     }
   },
 
   /** Returns the first event at the point, or the next one if one of them is already selected. */
   eventAt({ drops }: Drops, point: Point, selection: number | null): number | null {
-    const { events = [] } = nearest(drops, (mark) => distance(mark, point), REACH) ?? {};
-    const place = selection === null ? -1 : events.indexOf(selection);
-    return events[(place + 1) % events.length] ?? null;
+    const { events = [] } = nearest(drops, (mark) => distance(mark, point), HIT_RADIUS) ?? {};
+    const index = selection === null ? -1 : events.indexOf(selection);
+    return events[(index + 1) % events.length] ?? null;
   },
 
   legend: [
@@ -82,54 +84,58 @@ export const drops = {
         drops.some(({ hadArrived }) => hadArrived) ? 'dropped' : 'dropped at sender',
       swatch: [{ path: `${boxPath(8, 2, [10, 10], 2)}M10 4l6 6M10 10l6-6`, color: 'bad' }],
       isPresent: ({ drops }) => drops.length > 0,
-      findEvents: ({ trace }) => dropsOf(trace).map(({ event }) => event),
+      findEvents: ({ trace }) => getDrops(trace).map(({ event }) => event),
     },
   ] satisfies readonly LegendEntry<Drops>[],
 };
 
 /** Tile size. All sizes here are in CSS pixels. */
-const TILE = 10;
+const TILE_SIZE = 10;
 /** Distance from the lane's edge to a tile's centre. */
-const OFF = 12;
+const OFFSET = 12;
 /** Hit radius. A finger is wider than a tile. */
-const REACH = 9;
-const MOST = 120;
+const HIT_RADIUS = 9;
+const MAX_MARKS = 120;
 
 /** Drops whose tiles would overlap. */
-interface Pile {
+interface DropGroup {
   readonly row: Row;
   readonly x: number;
   readonly drops: Drop[];
 }
 
 /** Places the tile opposite the execution tags, unless operations are on that side. */
-function markOf(drawing: Drawing, { row, x, drops: all }: Pile): DropMark {
-  const side = row.bars > 0 ? sideOf(row, drawing.plot) : -sideOf(row, drawing.plot);
+function layOutTile(drawing: Drawing, { row, x, drops: all }: DropGroup): DropMark {
+  const side = row.bars > 0 ? getTagSide(row, drawing.plot) : -getTagSide(row, drawing.plot);
   const edge = row.y + side * row.half;
   const events = all.map(({ event }) => event);
   return {
     x,
-    y: edge + side * OFF,
+    y: edge + side * OFFSET,
     edge,
     events,
     hadArrived: all.some(({ why }) => why === 'no condition' || why === 'no call'),
-    weight: weightOf(drawing, ...events),
+    weight: getEmphasis(drawing, ...events),
     label: null,
   };
 }
 
-function labelOf({ placer }: Drawing, { drops: all }: Pile, { x, y }: DropMark): Label | null {
+function placeLabel(
+  { placer }: Drawing,
+  { drops: all }: DropGroup,
+  { x, y }: DropMark,
+): Label | null {
   const what = all.length === 1 ? 'dropped' : `${all.length} dropped`;
-  const reasons = new Set(all.map(({ why }) => WHY[why] ?? why));
-  const spots: readonly Spot[] = [
-    { x: x + TILE, y, align: 'left' },
-    { x: x - TILE, y, align: 'right' },
+  const reasons = new Set(all.map(({ why }) => REASON_LABELS[why] ?? why));
+  const spots: readonly LabelAnchor[] = [
+    { x: x + TILE_SIZE, y, align: 'left' },
+    { x: x - TILE_SIZE, y, align: 'right' },
   ];
-  const words = [`${what}: ${[...reasons].join(', ')}`, what];
-  return firstOf(words, (text) => firstOf(spots, (spot) => placer.place(text, 'words', spot)));
+  const texts = [`${what}: ${[...reasons].join(', ')}`, what];
+  return findFirst(texts, (text) => findFirst(spots, (spot) => placer.place(text, 'words', spot)));
 }
 
-const WHY: Readonly<Record<string, string>> = {
+const REASON_LABELS: Readonly<Record<string, string>> = {
   full: 'queue full',
   'no peer': 'no such peer',
   'peer left': 'receiver left',

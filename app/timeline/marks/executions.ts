@@ -4,23 +4,23 @@
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
-import { write, type Brush } from '../../canvas/brush.ts';
-import { weightOf, type Drawing } from '../sheet/drawing.ts';
-import { executionsOf, type Execution } from '../../survey/executions.ts';
-import { boxAbout, distance, type Label, type Point } from '../../canvas/geometry.ts';
-import { INK, type Weight } from '../../canvas/ink.ts';
+import { drawLabel, type Brush } from '../../canvas/brush.ts';
+import { getEmphasis, type Drawing } from '../sheet/drawing.ts';
+import { getExecutions, type Execution } from '../../survey/executions.ts';
+import { boxAround, distance, type Label, type Point } from '../../canvas/geometry.ts';
+import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import { nearest } from '../sheet/nearest.ts';
 import { boxPath, type LegendEntry } from '../sheet/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, type Spot } from '../../canvas/room.ts';
-import type { Row, Sheet } from '../sheet/sheet.ts';
+import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
+import type { Row, Plot } from '../sheet/plot.ts';
 
 export interface ExecutionMark extends Point {
   readonly event: number;
   readonly kind: Execution['kind'];
   /** The number of this execution of the request, starting at 1. */
   readonly nth: number;
-  readonly weight: Weight;
+  readonly weight: Emphasis;
   readonly label: Label | null;
 }
 
@@ -32,18 +32,18 @@ export const executions = {
   layOut(drawing: Drawing): readonly ExecutionMark[] {
     const { plot, traceIndex, placer, request } = drawing;
     const { left, right } = plot.area;
-    const marks = executionsOf(traceIndex.trace).flatMap(({ event, kind, nth }) => {
+    const marks = getExecutions(traceIndex.trace).flatMap(({ event, kind, nth }) => {
       if (kind === 'first' && !request.has(event)) return [];
       const x = plot.xOf(event);
       const row = x < left || x > right ? null : plot.rowOf(event);
       if (!row || row.folded) return [];
-      const y = row.y + sideOf(row, plot) * (row.half + OFF);
-      return [{ event, kind, nth, x, y, weight: weightOf(drawing, event), label: null }];
+      const y = row.y + getTagSide(row, plot) * (row.half + OFFSET);
+      return [{ event, kind, nth, x, y, weight: getEmphasis(drawing, event), label: null }];
     });
-    const shown = marks.slice(0, MOST);
-    for (const mark of shown) placer.block(boxAbout(mark, TAG.width, TAG.height));
+    const shown = marks.slice(0, MAX_MARKS);
+    for (const mark of shown) placer.block(boxAround(mark, TAG_SIZE.width, TAG_SIZE.height));
     if (drawing.furniture === 'bare') return shown;
-    return shown.map((mark) => ({ ...mark, label: labelOf(drawing, mark) }));
+    return shown.map((mark) => ({ ...mark, label: placeLabel(drawing, mark) }));
   },
 
   paint(brush: Brush, { executions }: Executions, palette: Palette): void {
@@ -51,7 +51,7 @@ export const executions = {
   },
 
   eventAt({ executions }: Executions, point: Point): number | null {
-    return nearest(executions, (mark) => distance(mark, point), REACH)?.event ?? null;
+    return nearest(executions, (mark) => distance(mark, point), HIT_RADIUS)?.event ?? null;
   },
 
   legend: [
@@ -60,7 +60,7 @@ export const executions = {
       label: 'executed again',
       swatch: [{ path: boxPath(5, 1.5, [16, 11], 3), color: 'bad', fill: 'bad' }],
       isPresent: ({ executions }) => executions.some(({ kind }) => kind === 'again'),
-      findEvents: ({ trace }) => eventsWith(trace, 'again'),
+      findEvents: ({ trace }) => findExecutions(trace, 'again'),
     },
     {
       kind: 'recalled',
@@ -70,41 +70,41 @@ export const executions = {
         { path: 'M17 4v4H9m2-2l-2.4 2 2.4 2', color: 'ok' },
       ],
       isPresent: ({ executions }) => executions.some(({ kind }) => kind === 'recalled'),
-      findEvents: ({ trace }) => eventsWith(trace, 'recalled'),
+      findEvents: ({ trace }) => findExecutions(trace, 'recalled'),
     },
   ] satisfies readonly LegendEntry<Executions>[],
 };
 
 /** Hit radius. A finger is wider than a tag. */
-const REACH = 9;
+const HIT_RADIUS = 9;
 /** Maximum number of tags. More would add no information. */
-const MOST = 120;
+const MAX_MARKS = 120;
 /** Distance from the lane's edge to a tag's centre. */
-const OFF = 10;
-const TAG = { width: 18, height: 13 } as const;
+const OFFSET = 10;
+const TAG_SIZE = { width: 18, height: 13 } as const;
 
 /**
  * Returns the side for tags: above, or below the last lane, where no messages pass. Avoids
  * operations.
  */
-export function sideOf({ row, bars, y, half }: Row, { rows, axis, height }: Sheet): 1 | -1 {
-  const hasRoom = axis !== null || y + half + OFF + TAG.height / 2 <= height;
+export function getTagSide({ row, bars, y, half }: Row, { rows, axis, height }: Plot): 1 | -1 {
+  const hasRoom = axis !== null || y + half + OFFSET + TAG_SIZE.height / 2 <= height;
   const isLast = row > 0 && row === rows.length - 1 && hasRoom;
   return bars > 0 === isLast ? -1 : 1;
 }
 
-function labelOf({ placer }: Drawing, { x, y, kind, nth }: ExecutionMark): Label | null {
-  const aside = TAG.width / 2 + 4;
-  const spots: Spot[] = [
-    { x: x + aside, y, align: 'left' },
-    { x: x - aside, y, align: 'right' },
+function placeLabel({ placer }: Drawing, { x, y, kind, nth }: ExecutionMark): Label | null {
+  const offset = TAG_SIZE.width / 2 + 4;
+  const spots: LabelAnchor[] = [
+    { x: x + offset, y, align: 'left' },
+    { x: x - offset, y, align: 'right' },
   ];
   if (kind === 'first') return null;
-  const words = kind === 'recalled' ? ['cached reply', 'cached'] : wordsFor(nth);
-  return firstOf(words, (text) => firstOf(spots, (spot) => placer.place(text, 'words', spot)));
+  const texts = kind === 'recalled' ? ['cached reply', 'cached'] : repeatLabels(nth);
+  return findFirst(texts, (text) => findFirst(spots, (spot) => placer.place(text, 'words', spot)));
 }
 
-function wordsFor(nth: number): readonly string[] {
+function repeatLabels(nth: number): readonly string[] {
   return nth === 2 ? ['executed twice', 'twice'] : [`executed ${nth} times`];
 }
 
@@ -112,28 +112,28 @@ function wordsFor(nth: number): readonly string[] {
 function paintTag(brush: Brush, mark: ExecutionMark, palette: Palette): void {
   const { x, y, kind, nth, weight, label } = mark;
   const color = { first: palette.accent, again: palette.bad, recalled: palette.ok }[kind];
-  const box = boxAbout(mark, TAG.width, TAG.height);
-  brush.globalAlpha = INK[weight];
+  const box = boxAround(mark, TAG_SIZE.width, TAG_SIZE.height);
+  brush.globalAlpha = OPACITY[weight];
   fillBox(brush, box, kind === 'recalled' ? palette.paper : color, 3);
   if (kind !== 'recalled') {
     const times = { x, y: y + 0.5, text: `${nth}×`, align: 'center', turn: 0 } as const;
-    write(brush, times, { face: 'words', color: palette.paper });
+    drawLabel(brush, times, { face: 'words', color: palette.paper });
   } else {
     strokeBox(brush, box, { color, width: 1.4 }, 3);
-    paintBack(brush, mark, color);
+    paintReturnArrow(brush, mark, color);
   }
-  write(brush, label, { face: 'words', color, halo: palette.paper });
+  drawLabel(brush, label, { face: 'words', color, halo: palette.paper });
   brush.globalAlpha = 1;
 }
 
 /** Paints ↩ inside a tag. */
-function paintBack(brush: Brush, { x, y }: Point, color: string): void {
-  const way = [
+function paintReturnArrow(brush: Brush, { x, y }: Point, color: string): void {
+  const path = [
     { x: x + 5, y: y - 3 },
     { x: x + 5, y: y + 1.5 },
     { x: x - 2, y: y + 1.5 },
   ];
-  strokePath(brush, way, { color, width: 1.4 });
+  strokePath(brush, path, { color, width: 1.4 });
   const head = [
     { x: x - 6, y: y + 1.5 },
     { x: x - 1.5, y: y - 1.5 },
@@ -142,6 +142,6 @@ function paintBack(brush: Brush, { x, y }: Point, color: string): void {
   fillPath(brush, head, color);
 }
 
-function eventsWith(trace: Trace, kind: ExecutionMark['kind']): readonly number[] {
-  return executionsOf(trace).flatMap((one) => (one.kind === kind ? one.event : []));
+function findExecutions(trace: Trace, kind: ExecutionMark['kind']): readonly number[] {
+  return getExecutions(trace).flatMap((one) => (one.kind === kind ? one.event : []));
 }

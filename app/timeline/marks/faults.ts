@@ -4,16 +4,16 @@
  *     ▐ clogged S1 → S2 ▌
  *     S1  ────────────────────────────
  */
-import { fillBox, strokePath, write, type Brush } from '../../canvas/brush.ts';
+import { fillBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import type { FaultSpan } from '../../survey/outages.ts';
 import { contains, line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
 import type { LegendEntry } from '../sheet/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, widthOf, type Spot } from '../../canvas/room.ts';
-import type { MinimapFault } from '../sheet/foot.ts';
-import { FAULT_ROW } from '../sheet/sheet.ts';
-import type { Survey } from '../../survey/survey.ts';
+import { findFirst, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
+import type { MinimapFault } from '../sheet/footer.ts';
+import { FAULT_ROW } from '../sheet/plot.ts';
+import type { TraceIndex } from '../../survey/trace-index.ts';
 
 export interface FaultMark extends Box {
   readonly event: number;
@@ -32,11 +32,11 @@ export const faults = {
     const spans = drawing.traceIndex.faults.filter(
       ({ from, until }) => from <= visible.until && until >= visible.from,
     );
-    const boxes = spans.map((span) => boxOf(drawing, span));
+    const boxes = spans.map((span) => faultBox(drawing, span));
     for (const box of boxes) drawing.placer.block(box);
-    return spans.flatMap(({ event, words }, place) => {
-      const box = boxes[place];
-      return box ? [{ ...box, event, label: labelFor(drawing, box, words) }] : [];
+    return spans.flatMap(({ event, words }, index) => {
+      const box = boxes[index];
+      return box ? [{ ...box, event, label: placeLabel(drawing, box, words) }] : [];
     });
   },
 
@@ -51,7 +51,7 @@ export const faults = {
   },
 
   paintWords(brush: Brush, { faults }: Faults, palette: Palette): void {
-    for (const { label } of faults) write(brush, label, { face: 'words', color: palette.wall });
+    for (const { label } of faults) drawLabel(brush, label, { face: 'words', color: palette.wall });
   },
 
   eventAt({ faults }: Faults, point: Point): number | null {
@@ -71,7 +71,7 @@ export const faults = {
 
 const PADDING = 5;
 
-function boxOf({ plot }: Drawing, { from, until, row }: FaultSpan): Box {
+function faultBox({ plot }: Drawing, { from, until, row }: FaultSpan): Box {
   const { area, strip, x } = plot;
   const left = Math.max(x(from), area.left);
   const top = strip + row * FAULT_ROW;
@@ -80,21 +80,21 @@ function boxOf({ plot }: Drawing, { from, until, row }: FaultSpan): Box {
 }
 
 /** Places the longest label that fits inside the mark, or else after or before it. */
-function labelFor({ placer }: Drawing, box: Box, words: readonly string[]): Label | null {
+function placeLabel({ placer }: Drawing, box: Box, words: readonly string[]): Label | null {
   const { left, right } = box;
   const y = (box.top + box.bottom) / 2;
-  const text = words.find((one) => widthOf(one, 'words') + 2 * PADDING <= right - left);
+  const text = words.find((one) => textWidth(one, 'words') + 2 * PADDING <= right - left);
   if (text !== undefined) return { text, x: left + PADDING, y, align: 'left', turn: 0 };
-  const spots: Spot[] = [
+  const spots: LabelAnchor[] = [
     { x: right + PADDING, y, align: 'left' },
     { x: left - PADDING, y, align: 'right' },
   ];
-  return firstOf(words, (one) => firstOf(spots, (spot) => placer.place(one, 'words', spot)));
+  return findFirst(words, (one) => findFirst(spots, (spot) => placer.place(one, 'words', spot)));
 }
 
 /** Lays out outages in their node's minimap row. `x` maps a time to the minimap. */
-export function minimapFaults(
-  { outages }: Survey,
+export function layOutMinimapFaults(
+  { outages }: TraceIndex,
   x: (at: number) => number,
 ): readonly MinimapFault[] {
   return outages.map(({ kind, lane, from, until }) => {

@@ -6,16 +6,16 @@
  *          ▭▭▭▭▭▭▭▭▭▭▭▭
  *                 ▭▭▭▭▭▭▭▭  +12
  */
-import { fillBox, strokeBox, write, type Brush } from '../../canvas/brush.ts';
-import { doingsOf } from '../../survey/doings.ts';
-import { weightOf, type Drawing } from '../sheet/drawing.ts';
+import { fillBox, strokeBox, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { getThreadActivity } from '../../survey/thread-activity.ts';
+import { getEmphasis, type Drawing } from '../sheet/drawing.ts';
 import type { Box, Label, Point } from '../../canvas/geometry.ts';
-import { INK, type Weight } from '../../canvas/ink.ts';
+import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import { nearest } from '../sheet/nearest.ts';
 import type { LegendEntry } from '../sheet/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { levelBox } from '../../canvas/room.ts';
-import type { Row } from '../sheet/sheet.ts';
+import { labelBox } from '../../canvas/label-placer.ts';
+import type { Row } from '../sheet/plot.ts';
 import type { Wait } from '../../survey/waits.ts';
 
 export interface InboxMark {
@@ -29,7 +29,7 @@ export interface TileMark extends Box {
   /** The delivery event. */
   readonly event: number;
   readonly shape: 'request' | 'reply';
-  readonly weight: Weight;
+  readonly weight: Emphasis;
 }
 
 interface Inbox {
@@ -39,19 +39,19 @@ interface Inbox {
 export const inbox = {
   layOut(drawing: Drawing): InboxMark {
     const { plot, traceIndex } = drawing;
-    const { waits, waitIntervals } = doingsOf(traceIndex);
-    const found = waitIntervals.longest(plot.visible, MOST).sort((a, b) => a - b);
-    const seen = found.flatMap((number) => {
+    const { waits, waitIntervals } = getThreadActivity(traceIndex);
+    const found = waitIntervals.longest(plot.visible, MAX_MARKS).sort((a, b) => a - b);
+    const visible = found.flatMap((number) => {
       const wait = waits[number];
       const row = wait ? plot.rowOf(wait.event) : null;
       return wait && row && !row.folded ? [{ wait, row }] : [];
     });
-    const tiles = seen
-      .filter(({ wait }) => wait.slot < SLOTS)
-      .map(({ wait, row }) => tileOf(drawing, wait, row));
+    const tiles = visible
+      .filter(({ wait }) => wait.slot < MAX_SLOTS)
+      .map(({ wait, row }) => layOutTile(drawing, wait, row));
     for (const tile of tiles) drawing.placer.block(tile);
-    const surplus = crowdsIn(seen.filter(({ wait }) => wait.slot >= SLOTS));
-    return { tiles, surplus: surplus.flatMap((crowd) => surplusOf(drawing, crowd)) };
+    const surplus = findOverflows(visible.filter(({ wait }) => wait.slot >= MAX_SLOTS));
+    return { tiles, surplus: surplus.flatMap((overflow) => placeOverflowLabel(drawing, overflow)) };
   },
 
   /** Requests are solid and replies are hollow, to match their solid and dashed arrows. */
@@ -59,7 +59,7 @@ export const inbox = {
     for (const tile of inbox.tiles) {
       const { shape, weight } = tile;
       const color = shape === 'reply' ? palette.reply : palette.message;
-      brush.globalAlpha = INK[weight];
+      brush.globalAlpha = OPACITY[weight];
       if (shape === 'request') fillBox(brush, tile, color, 1);
       else {
         fillBox(brush, tile, palette.paper, 1);
@@ -71,14 +71,14 @@ export const inbox = {
 
   paintWords(brush: Brush, { inbox }: Inbox, palette: Palette): void {
     const style = { face: 'code', color: palette.soft, halo: palette.paper } as const;
-    for (const label of inbox.surplus) write(brush, label, style);
+    for (const label of inbox.surplus) drawLabel(brush, label, style);
   },
 
   /** Tiles are thin, so the nearest one counts as a hit. */
   eventAt({ inbox }: Inbox, point: Point): number | null {
     const within = inbox.tiles.filter(({ left, right }) => left <= point.x && point.x <= right);
-    const away = ({ top, bottom }: TileMark): number => Math.abs((top + bottom) / 2 - point.y);
-    return nearest(within, away, REACH)?.event ?? null;
+    const offset = ({ top, bottom }: TileMark): number => Math.abs((top + bottom) / 2 - point.y);
+    return nearest(within, offset, HIT_RADIUS)?.event ?? null;
   },
 
   legend: [
@@ -87,88 +87,88 @@ export const inbox = {
       label: 'queued',
       swatch: [{ path: 'M2 3h14M6 7h14M10 11h14', color: 'message', width: 2.4 }],
       isPresent: ({ inbox }) => inbox.tiles.length > 0,
-      findEvents: (survey) => doingsOf(survey).waits.map(({ event }) => event),
+      findEvents: (traceIndex) => getThreadActivity(traceIndex).waits.map(({ event }) => event),
     },
   ] satisfies readonly LegendEntry<Inbox>[],
 };
 
 /** Vertical hit radius around a tile's centre. */
-const REACH = 4;
-const MOST = 600;
+const HIT_RADIUS = 4;
+const MAX_MARKS = 600;
 /** Maximum number of stacked tiles. The rest are counted. */
-const SLOTS = 5;
-const TALL = 4;
+const MAX_SLOTS = 5;
+const TILE_HEIGHT = 4;
 const PITCH = 5;
 /** Distance from the lane's edge to the first tile. */
-const OFF = 3;
+const OFFSET = 3;
 /** Minimum visible width of a tile. */
-const LEAST = 5;
+const MIN_WIDTH = 5;
 
-function tileOf(drawing: Drawing, wait: Wait, row: Row): TileMark {
+function layOutTile(drawing: Drawing, wait: Wait, row: Row): TileMark {
   const { traceIndex } = drawing;
   const isReply = traceIndex.replies[traceIndex.spanByEvent[wait.event] ?? -1] === 1;
   return {
-    ...boxOf(drawing, wait, row),
+    ...tileBox(drawing, wait, row),
     event: wait.event,
     shape: isReply ? 'reply' : 'request',
-    weight: weightOf(drawing, wait.event),
+    weight: getEmphasis(drawing, wait.event),
   };
 }
 
-function boxOf({ plot }: Drawing, { event, until, slot }: Wait, row: Row): Box {
+function tileBox({ plot }: Drawing, { event, until, slot }: Wait, row: Row): Box {
   const { area } = plot;
   const left = Math.max(plot.xOf(event), area.left - 10);
-  const right = Math.min(Math.max(plot.x(until) - 1, left + LEAST), area.right + 10);
-  const away = row.half + OFF + slot * PITCH;
-  return isUnderneath(row, plot.rows.length)
-    ? { left, right, top: row.y - away - TALL, bottom: row.y - away }
-    : { left, right, top: row.y + away, bottom: row.y + away + TALL };
+  const right = Math.min(Math.max(plot.x(until) - 1, left + MIN_WIDTH), area.right + 10);
+  const offset = row.half + OFFSET + slot * PITCH;
+  return hasBarsBelow(row, plot.rows.length)
+    ? { left, right, top: row.y - offset - TILE_HEIGHT, bottom: row.y - offset }
+    : { left, right, top: row.y + offset, bottom: row.y + offset + TILE_HEIGHT };
 }
 
 /** The last row has its bars below it, so its tiles go above. */
-function isUnderneath({ row, bars }: Row, rows: number): boolean {
+function hasBarsBelow({ row, bars }: Row, rows: number): boolean {
   return row > 0 && row === rows - 1 && bars > 0;
 }
 
-interface Seen {
+interface VisibleWait {
   readonly wait: Wait;
   readonly row: Row;
 }
 
 /** A period in which a row's queue overflows, with the largest overflow. */
-interface Crowd extends Seen {
+interface Overflow extends VisibleWait {
   readonly count: number;
   readonly until: number;
 }
 
-function crowdsIn(seen: readonly Seen[]): Crowd[] {
-  const crowds: Crowd[] = [];
+function findOverflows(visible: readonly VisibleWait[]): Overflow[] {
+  const overflows: Overflow[] = [];
   const open = new Map<Row, number>();
-  for (const { wait, row } of seen) {
-    const place = open.get(row) ?? -1;
-    const crowd = crowds[place];
-    const most = wait.slot + 1 - SLOTS;
-    if (crowd && wait.from <= crowd.until) {
-      const until = Math.max(crowd.until, wait.until);
-      crowds[place] = { ...crowd, until, count: Math.max(crowd.count, most) };
+  for (const { wait, row } of visible) {
+    const index = open.get(row) ?? -1;
+    const overflow = overflows[index];
+    const most = wait.slot + 1 - MAX_SLOTS;
+    if (overflow && wait.from <= overflow.until) {
+      const until = Math.max(overflow.until, wait.until);
+      overflows[index] = { ...overflow, until, count: Math.max(overflow.count, most) };
       continue;
     }
-    open.set(row, crowds.length);
-    crowds.push({ wait, row, count: most, until: wait.until });
+    open.set(row, overflows.length);
+    overflows.push({ wait, row, count: most, until: wait.until });
   }
-  return crowds;
+  return overflows;
 }
 
 /**
  * Places the count where the next tile would be. It stands for undrawn tiles, so it is never
  * omitted.
  */
-function surplusOf(drawing: Drawing, { wait, row, count }: Crowd): Label[] {
-  const { left, top, bottom } = boxOf(drawing, { ...wait, slot: SLOTS }, row);
+function placeOverflowLabel(drawing: Drawing, { wait, row, count }: Overflow): Label[] {
+  const { left, top, bottom } = tileBox(drawing, { ...wait, slot: MAX_SLOTS }, row);
   if (drawing.furniture === 'bare' || left < drawing.plot.area.left) return [];
   const spot = { x: left, y: top < row.y ? top - 5 : bottom + 5, align: 'left' } as const;
   const text = `+${count}`;
-  drawing.placer.block(levelBox(text, 'code', spot));
+  drawing.placer.block(labelBox(text, 'code', spot));
   return [{ text, ...spot, turn: 0 }];
 }
 

@@ -2,9 +2,9 @@
 import { fillBox, type Brush } from '../../canvas/brush.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import type { Box } from '../../canvas/geometry.ts';
-import { gapsOf } from './outages.ts';
+import { findLaneGaps } from './outages.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Row } from '../sheet/sheet.ts';
+import type { Row } from '../sheet/plot.ts';
 
 export interface LaneMark extends Row {
   /** Horizontal extent: the run's duration, clipped to the plot area. */
@@ -20,7 +20,7 @@ export const lanes = {
     const { area } = plot;
     const left = Math.max(area.left, plot.x(0));
     const right = Math.min(area.right, plot.x(traceIndex.trace.ends));
-    return plot.rows.map((row) => ({ ...row, left, right, gaps: gapsOf(drawing, row.lane) }));
+    return plot.rows.map((row) => ({ ...row, left, right, gaps: findLaneGaps(drawing, row.lane) }));
   },
 
   paint(brush: Brush, { lanes }: { readonly lanes: readonly LaneMark[] }, palette: Palette): void {

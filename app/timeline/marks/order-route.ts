@@ -15,25 +15,25 @@
  * put an operation after one that began after it ended. The points are then clamped to their bars,
  * and the path may run backwards.
  */
-import type { OrderShown } from '../../../sim-core/checkers/evidence.ts';
-import { once } from '../../page/once.ts';
+import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
+import { memoize } from '../../page/memoize.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import type { Box } from '../../canvas/geometry.ts';
 import { after, before } from '../../axis/intervals.ts';
-import { barBox, type Sheet } from '../sheet/sheet.ts';
-import type { Survey } from '../../survey/survey.ts';
+import { barBox, type Plot } from '../sheet/plot.ts';
+import type { TraceIndex } from '../../survey/trace-index.ts';
 
 /** The visible steps of an order, plus one beyond each edge. */
 export interface Route {
-  readonly stops: readonly Stop[];
-  readonly stuck: Stop | null;
+  readonly stops: readonly RouteStop[];
+  readonly stuck: RouteStop | null;
   /**
    * True if the operation begun by this event is in the order, or is the one that cannot come next.
    */
   has(begun: number): boolean;
 }
 
-export interface Stop {
+export interface RouteStop {
   readonly begun: number;
   /** Position in the order, starting at 1. */
   readonly number: number;
@@ -49,36 +49,36 @@ export interface Stop {
 }
 
 /** Maximum number of visible steps. The last ones are kept, because they matter most. */
-const MOST = 400;
+const MAX_STEPS = 400;
 /** Horizontal distance between points that could be simultaneous. */
 const STEP = 9;
 /** Number of later points to leave space for. */
-const AHEAD = 24;
+const LOOKAHEAD = 24;
 /** Points are clamped to this distance beyond the plot area. */
-const BEYOND = 24;
+const OVERSHOOT = 24;
 /** Size of the mark for a point beyond its own bar. It lies between the bars and the lane. */
-const LATE = { off: 3, height: 7 } as const;
+const LATE_MARK = { off: 3, height: 7 } as const;
 
 const routes = new WeakMap<Drawing, Route | null>();
 
 /** Cached per drawing, because the bars also need the route. */
-export function routeOf(drawing: Drawing): Route | null {
-  return once(routes, drawing, () => findRoute(drawing));
+export function getRoute(drawing: Drawing): Route | null {
+  return memoize(routes, drawing, () => findRoute(drawing));
 }
 
 function findRoute(drawing: Drawing): Route | null {
   const { order, traceIndex, plot } = drawing;
   if (!order) return null;
-  const times = timesOf(traceIndex, order);
+  const times = getStepBounds(traceIndex, order);
   const { from, until } = plot.visible;
   const end = Math.min(times.size, after(times.earliest, until) + 1);
   const seen = Math.max(0, before(times.earliest, from) - 1);
-  const start = Math.max(seen, end - MOST);
-  const lead = Math.max(0, start - AHEAD);
-  const xs = spread(plot, times, { from: lead, until: end });
+  const start = Math.max(seen, end - MAX_STEPS);
+  const lead = Math.max(0, start - LOOKAHEAD);
+  const xs = spreadSteps(plot, times, { from: lead, until: end });
   const stops = xs
     .slice(start - lead)
-    .flatMap((x, i) => stopAt(drawing, times, start + i, x) ?? []);
+    .flatMap((x, i) => layOutStop(drawing, times, start + i, x) ?? []);
   const last = order.stuck && end === times.size ? (stops.at(-1) ?? null) : null;
   drawing.omissions.note({ number: start - seen, noun: 'step', which: 'of the order' });
   return {
@@ -89,7 +89,7 @@ function findRoute(drawing: Drawing): Route | null {
 }
 
 /** Time bounds of each step, in microseconds. Cached per order. */
-interface Times {
+interface StepBounds {
   /** Number of steps, including the one that cannot come next. */
   readonly size: number;
   /** Operation index by step, or -1 if the operation is not in this run. */
@@ -101,13 +101,16 @@ interface Times {
   readonly begun: ReadonlySet<number>;
 }
 
-const known = new WeakMap<OrderShown, Times>();
+const boundsCache = new WeakMap<EvidenceOrder, StepBounds>();
 
-function timesOf(survey: Survey, order: OrderShown): Times {
-  return once(known, order, () => timed(survey, order));
+function getStepBounds(traceIndex: TraceIndex, order: EvidenceOrder): StepBounds {
+  return memoize(boundsCache, order, () => computeStepBounds(traceIndex, order));
 }
 
-function timed({ trace, spans }: Survey, { steps, stuck }: OrderShown): Times {
+function computeStepBounds(
+  { trace, spans }: TraceIndex,
+  { steps, stuck }: EvidenceOrder,
+): StepBounds {
   const begun = [...steps, ...(stuck ? [stuck] : [])].map((step) => step.begun);
   const size = begun.length;
   const numbers = new Map(spans.operations.map((one, number) => [one.begun, number]));
@@ -130,31 +133,31 @@ function timed({ trace, spans }: Survey, { steps, stuck }: OrderShown): Times {
  * Returns the x of each step. A step goes at its earliest time, but `STEP` after the previous one,
  * or closer if later steps need the space. A step with a known time goes exactly there.
  */
-function spread(
-  sheet: Sheet,
-  times: Times,
-  { from, until }: Pick<Sheet['view'], 'from' | 'until'>,
+function spreadSteps(
+  plot: Plot,
+  times: StepBounds,
+  { from, until }: Pick<Plot['view'], 'from' | 'until'>,
 ) {
   const xs: number[] = [];
   for (let i = from; i < until; i++) {
-    const least = sheet.x(times.earliest[i] ?? 0);
-    const base = Math.max(xs.at(-1) ?? least, least);
+    const minX = plot.x(times.earliest[i] ?? 0);
+    const base = Math.max(xs.at(-1) ?? minX, minX);
     let step = STEP;
-    for (let k = i; k < Math.min(until, i + AHEAD); k++) {
-      step = Math.min(step, (sheet.x(times.latest[k] ?? 0) - base) / (k - i + 2));
+    for (let k = i; k < Math.min(until, i + LOOKAHEAD); k++) {
+      step = Math.min(step, (plot.x(times.latest[k] ?? 0) - base) / (k - i + 2));
     }
     xs.push(base + Math.max(0, step));
   }
   return xs;
 }
 
-function stopAt(
+function layOutStop(
   { traceIndex, plot }: Drawing,
-  times: Times,
-  place: number,
+  times: StepBounds,
+  index: number,
   x: number,
-): Stop | null {
-  const number = times.operations[place] ?? -1;
+): RouteStop | null {
+  const number = times.operations[index] ?? -1;
   const operation = traceIndex.spans.operations[number];
   if (!operation) return null;
   const { begun, ended, outcome } = operation;
@@ -164,22 +167,22 @@ function stopAt(
   const right = ended < 0 ? plot.x(traceIndex.trace.ends) : plot.xOf(ended);
   const bar = { left, right, ...barBox(plot, row, traceIndex.rows[number] ?? 0) };
   const inner = bar.bottom < row.y ? 'bottom' : 'top';
-  const stop = { begun, number: place + 1, inner } as const;
+  const stop = { begun, number: index + 1, inner } as const;
   if (outcome !== 'info' || x <= right) {
     const within = Math.max(left, Math.min(x, right));
-    return { ...stop, x: nearTo(plot, within), bar, since: null };
+    return { ...stop, x: clampNearPlot(plot, within), bar, since: null };
   }
-  const near = nearTo(plot, x);
-  return { ...stop, x: near, bar: besideBar(bar, inner, near), since: nearTo(plot, right) };
+  const near = clampNearPlot(plot, x);
+  return { ...stop, x: near, bar: besideBar(bar, inner, near), since: clampNearPlot(plot, right) };
 }
 
-function nearTo({ area }: Sheet, x: number): number {
-  return Math.max(area.left - BEYOND, Math.min(x, area.right + BEYOND));
+function clampNearPlot({ area }: Plot, x: number): number {
+  return Math.max(area.left - OVERSHOOT, Math.min(x, area.right + OVERSHOOT));
 }
 
 /** Moves the mark out of the bar's row, which may already hold the next bar. */
-function besideBar(bar: Box, inner: Stop['inner'], x: number): Box {
-  const { off, height } = LATE;
+function besideBar(bar: Box, inner: RouteStop['inner'], x: number): Box {
+  const { off, height } = LATE_MARK;
   const top = inner === 'bottom' ? bar.bottom + off : bar.top - off - height;
   return { left: x, right: x, top, bottom: top + height };
 }

@@ -3,16 +3,22 @@
  * through the gaps between bars and lanes. The line ends at the step that cannot come next, if
  * there is one.
  */
-import type { Stuck } from '../../../sim-core/checkers/evidence.ts';
-import { once } from '../../page/once.ts';
-import { cornerOf, strokeBox, strokePath, write, type Brush } from '../../canvas/brush.ts';
+import type { StuckOperation } from '../../../sim-core/checkers/evidence.ts';
+import { memoize } from '../../page/memoize.ts';
+import {
+  getCornerRadius,
+  strokeBox,
+  strokePath,
+  drawLabel,
+  type Brush,
+} from '../../canvas/brush.ts';
 import type { Drawing } from '../sheet/drawing.ts';
-import { boxAbout, line } from '../../canvas/geometry.ts';
+import { boxAround, line } from '../../canvas/geometry.ts';
 import type { Box, Label, Polyline, Point } from '../../canvas/geometry.ts';
-import { routeOf, type Stop } from './order-route.ts';
+import { getRoute, type RouteStop } from './order-route.ts';
 import type { LegendEntry } from '../sheet/legend-entry.ts';
 import { toneColor, type Palette } from '../../canvas/palette.ts';
-import { firstOf, LINE, widthOf, type Spot } from '../../canvas/room.ts';
+import { findFirst, LINE_HEIGHT, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
 import type { Tone } from '../../words/tone.ts';
 
 export interface OrderMark {
@@ -51,19 +57,19 @@ export interface OrderMarks {
 export const order = {
   /** Cached per drawing, because the bars' labels must avoid the order. */
   layOut(drawing: Drawing): OrderMark | null {
-    return once(known, drawing, () => markOf(drawing));
+    return memoize(cache, drawing, () => layOutOrder(drawing));
   },
 
   /** Paints the lines, which pass behind unrelated bars. */
   paint(brush: Brush, { order }: OrderMarks, palette: Palette): void {
     if (!order) return;
     const { path, stuck } = order;
-    const pens = pensFor(order);
+    const pens = choosePens(order);
     brush.lineJoin = 'round';
     strokePath(brush, path, { color: palette.paper, width: pens.halo });
     strokePath(brush, path, { color: palette.ink, width: pens.line });
     if (!stuck) return;
-    strokePath(brush, stuck.path, { color: palette.paper, width: FEW.halo });
+    strokePath(brush, stuck.path, { color: palette.paper, width: NORMAL_PENS.halo });
     strokePath(brush, stuck.path, { color: toneColor(stuck.tone, palette), width: 2, dash: DASH });
   },
 
@@ -71,9 +77,9 @@ export const order = {
   paintTicks(brush: Brush, { order }: OrderMarks, palette: Palette): void {
     if (!order) return;
     const { steps, stuck } = order;
-    const { tick } = pensFor(order);
+    const { tick } = choosePens(order);
     for (const step of steps) paintStep(brush, step, tick, palette);
-    for (const { label } of steps) write(brush, label, { face: 'words', color: palette.ink });
+    for (const { label } of steps) drawLabel(brush, label, { face: 'words', color: palette.ink });
     if (stuck) paintStuck(brush, stuck, palette);
   },
 
@@ -102,46 +108,46 @@ export const order = {
 /** Distance from a bar's edge to a line that runs along it. */
 const AISLE = 5;
 /** Label clearance on each side of a line or tick. */
-const CLEAR = 4;
+const CLEARANCE = 4;
 /** Distance from a bar's edge to the centre of a label above or below it. */
-const LINE_OFF = 9;
+const LABEL_OFFSET = 9;
 /** Minimum height of a bar that can hold a label. */
-const LEAST_HEIGHT = 15;
+const MIN_LABEL_HEIGHT = 15;
 /** Distance by which bars extend beyond the plot area. */
-const BEYOND = 10;
+const OVERSHOOT = 10;
 /** Half the width reserved for the ✕. */
 const CROSS = 8;
 
-const known = new WeakMap<Drawing, OrderMark | null>();
+const cache = new WeakMap<Drawing, OrderMark | null>();
 
-function markOf(drawing: Drawing): OrderMark | null {
-  const route = routeOf(drawing);
+function layOutOrder(drawing: Drawing): OrderMark | null {
+  const route = getRoute(drawing);
   if (!route) return null;
   const { stops, stuck } = route;
-  const path = stops.flatMap((stop, i) => legTo(stops[i - 1], stop));
-  for (const box of boxesOf(path)) drawing.placer.block(box);
-  const end = stuck && stuckMark(drawing, stops.at(-1), stuck);
-  const steps = stops.map((stop) => stepMark(drawing, stop));
+  const path = stops.flatMap((stop, i) => connectStops(stops[i - 1], stop));
+  for (const box of segmentBoxes(path)) drawing.placer.block(box);
+  const end = stuck && layOutStuckStep(drawing, stops.at(-1), stuck);
+  const steps = stops.map((stop) => layOutStep(drawing, stop));
   return { path, steps, stuck: end };
 }
 
 /** Returns the range of a bar that its numbered tick or ✕ occupies. The bar's label avoids it. */
-export function takenOf(stop: Stop, isStuck: boolean): Pick<Box, 'left' | 'right'> {
-  const half = isStuck ? CROSS : CLEAR;
+export function getOccupiedRange(stop: RouteStop, isStuck: boolean): Pick<Box, 'left' | 'right'> {
+  const half = isStuck ? CROSS : CLEARANCE;
   const tick = { left: stop.x - half, right: stop.x + half };
   const number = isStuck ? null : numberInside(stop);
   if (!number) return tick;
-  const width = widthOf(number.text, 'words') + CLEAR;
+  const width = textWidth(number.text, 'words') + CLEARANCE;
   return number.align === 'left'
     ? { ...tick, right: number.x + width }
     : { ...tick, left: number.x - width };
 }
 
-function stepMark(drawing: Drawing, stop: Stop): StepMark {
+function layOutStep(drawing: Drawing, stop: RouteStop): StepMark {
   const { begun, number, x, bar, since, inner } = stop;
   const { left, right } = drawing.plot.area;
-  const inSight = left <= x && x <= right;
-  const label = inSight ? (numberInside(stop) ?? numberBeside(drawing, stop)) : null;
+  const isVisible = left <= x && x <= right;
+  const label = isVisible ? (numberInside(stop) ?? numberBeside(drawing, stop)) : null;
   const y = inner === 'bottom' ? bar.top : bar.bottom;
   const lead =
     since === null
@@ -154,65 +160,73 @@ function stepMark(drawing: Drawing, stop: Stop): StepMark {
 }
 
 /** Places the number inside the bar, after or before its tick. */
-function numberInside({ number, x, bar, since }: Stop): Label | null {
-  if (since !== null || bar.bottom - bar.top < LEAST_HEIGHT) return null;
+function numberInside({ number, x, bar, since }: RouteStop): Label | null {
+  if (since !== null || bar.bottom - bar.top < MIN_LABEL_HEIGHT) return null;
   const text = String(number);
-  const width = widthOf(text, 'words') + 2 * CLEAR;
+  const width = textWidth(text, 'words') + 2 * CLEARANCE;
   const y = (bar.top + bar.bottom) / 2;
-  if (x + width <= bar.right) return { text, x: x + CLEAR, y, align: 'left', turn: 0 };
-  if (x - width >= bar.left) return { text, x: x - CLEAR, y, align: 'right', turn: 0 };
+  if (x + width <= bar.right) return { text, x: x + CLEARANCE, y, align: 'left', turn: 0 };
+  if (x - width >= bar.left) return { text, x: x - CLEARANCE, y, align: 'right', turn: 0 };
   return null;
 }
 
 /** Places the number on the side away from the lane, or else beside the tick. */
-function numberBeside({ placer }: Drawing, { number, x, bar, inner }: Stop): Label | null {
+function numberBeside({ placer }: Drawing, { number, x, bar, inner }: RouteStop): Label | null {
   const y = (bar.top + bar.bottom) / 2;
-  const spots: Spot[] = [
-    { x, y: inner === 'bottom' ? bar.top - LINE_OFF : bar.bottom + LINE_OFF, align: 'center' },
-    { x: x + CLEAR + 1, y, align: 'left' },
-    { x: x - CLEAR - 1, y, align: 'right' },
+  const spots: LabelAnchor[] = [
+    {
+      x,
+      y: inner === 'bottom' ? bar.top - LABEL_OFFSET : bar.bottom + LABEL_OFFSET,
+      align: 'center',
+    },
+    { x: x + CLEARANCE + 1, y, align: 'left' },
+    { x: x - CLEARANCE - 1, y, align: 'right' },
   ];
-  return firstOf(spots, (spot) => placer.place(String(number), 'words', spot));
+  return findFirst(spots, (spot) => placer.place(String(number), 'words', spot));
 }
 
 /** Lays out the path to the impossible step, its ✕ and, if it fits, the reason. */
-function stuckMark(drawing: Drawing, from: Stop | undefined, stop: Stop): StuckMark {
+function layOutStuckStep(
+  drawing: Drawing,
+  from: RouteStop | undefined,
+  stop: RouteStop,
+): StuckMark {
   const { begun, x, bar } = stop;
-  const way = legTo(from, stop);
-  for (const box of boxesOf(way)) drawing.placer.block(box);
+  const path = connectStops(from, stop);
+  for (const box of segmentBoxes(path)) drawing.placer.block(box);
   const y = (bar.top + bar.bottom) / 2;
-  const label = becauseOf(drawing, stop, drawing.order?.stuck ?? null);
+  const label = placeReason(drawing, stop, drawing.order?.stuck ?? null);
   const tone = drawing.tone ?? 'violated';
   const { area } = drawing.plot;
   // Clip the bar, because a very long dashed outline is slow to draw.
-  const left = Math.max(bar.left, area.left - BEYOND);
-  const right = Math.min(bar.right, area.right + BEYOND);
-  return { begun, path: way, x, y, ...bar, left, right, tone, label };
+  const left = Math.max(bar.left, area.left - OVERSHOOT);
+  const right = Math.min(bar.right, area.right + OVERSHOOT);
+  return { begun, path, x, y, ...bar, left, right, tone, label };
 }
 
-function becauseOf(
+function placeReason(
   { placer }: Drawing,
-  { x, bar, inner }: Stop,
-  stuck: Stuck | null,
+  { x, bar, inner }: RouteStop,
+  stuck: StuckOperation | null,
 ): Label | null {
   if (!stuck) return null;
-  const [over, under] = [bar.top - LINE_OFF, bar.bottom + LINE_OFF];
+  const [over, under] = [bar.top - LABEL_OFFSET, bar.bottom + LABEL_OFFSET];
   const [outer, within] = inner === 'bottom' ? [over, under] : [under, over];
-  const away = inner === 'bottom' ? -LINE : LINE;
-  const spots = [outer, outer + away, within, within - away].flatMap((y): Spot[] => [
+  const away = inner === 'bottom' ? -LINE_HEIGHT : LINE_HEIGHT;
+  const spots = [outer, outer + away, within, within - away].flatMap((y): LabelAnchor[] => [
     { x: x - CROSS, y, align: 'left' },
     { x, y, align: 'center' },
     { x: x + CROSS, y, align: 'right' },
   ]);
   const texts = [`cannot come next: ${stuck.because}`, stuck.because];
-  return firstOf(texts, (text) => firstOf(spots, (spot) => placer.place(text, 'words', spot)));
+  return findFirst(texts, (text) => findFirst(spots, (spot) => placer.place(text, 'words', spot)));
 }
 
 /**
  * Returns the path between two ticks. It leaves the bar towards the next one, runs along the bar,
  * and crosses over at the next tick's x.
  */
-function legTo(from: Stop | undefined, to: Stop): Point[] {
+function connectStops(from: RouteStop | undefined, to: RouteStop): Point[] {
   const { top, bottom } = to.bar;
   if (!from) return [];
   const below = top > from.bar.bottom;
@@ -228,11 +242,11 @@ function legTo(from: Stop | undefined, to: Stop): Point[] {
 }
 
 /** Returns boxes around the path's horizontal and vertical segments, for labels to avoid. */
-function boxesOf(path: Polyline): Box[] {
+function segmentBoxes(path: Polyline): Box[] {
   return path.slice(1).map((b, i) => {
     const a = path[i] ?? b;
     const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
-    return boxAbout(middle, Math.abs(b.x - a.x) + CLEAR, Math.abs(b.y - a.y) + CLEAR);
+    return boxAround(middle, Math.abs(b.x - a.x) + CLEARANCE, Math.abs(b.y - a.y) + CLEARANCE);
   });
 }
 
@@ -243,24 +257,27 @@ interface Pens {
   readonly tick: number;
 }
 
-const FEW: Pens = { halo: 5.5, line: 1.8, tick: 3 };
+const NORMAL_PENS: Pens = { halo: 5.5, line: 1.8, tick: 3 };
 /** Thinner pens for long orders, so that the marks between steps stay visible. */
-const MANY: Pens = { halo: 2.6, line: 1, tick: 2 };
+const THIN_PENS: Pens = { halo: 2.6, line: 1, tick: 2 };
 const MANY_STEPS = 100;
 /** Distance by which a tick extends beyond its bar. */
-const OVER = 2;
+const TICK_OVERHANG = 2;
 /** Half the width of the ✕. */
 const ARM = 5;
 const DASH = [5, 4] as const;
 
-function pensFor({ steps }: OrderMark): Pens {
-  return steps.length > MANY_STEPS ? MANY : FEW;
+function choosePens({ steps }: OrderMark): Pens {
+  return steps.length > MANY_STEPS ? THIN_PENS : NORMAL_PENS;
 }
 
 function paintStep(brush: Brush, step: StepMark, width: number, palette: Palette): void {
   const { x, top, bottom, lead } = step;
   if (lead.length > 0) strokePath(brush, lead, { color: palette.unknown, width: 1, dash: [2, 3] });
-  strokePath(brush, line(x, top - OVER, x, bottom + OVER), { color: palette.ink, width });
+  strokePath(brush, line(x, top - TICK_OVERHANG, x, bottom + TICK_OVERHANG), {
+    color: palette.ink,
+    width,
+  });
 }
 
 function paintStuck(brush: Brush, stuck: StuckMark, palette: Palette): void {
@@ -268,10 +285,14 @@ function paintStuck(brush: Brush, stuck: StuckMark, palette: Palette): void {
   const color = toneColor(stuck.tone, palette);
   // Replace the outcome's outline: the call got a response, but that response is impossible.
   if (left < right) {
-    strokeBox(brush, stuck, { color: palette.paper, width: 3 }, cornerOf(stuck));
-    strokeBox(brush, stuck, { color, width: 1.6, dash: DASH }, cornerOf(stuck));
+    strokeBox(brush, stuck, { color: palette.paper, width: 3 }, getCornerRadius(stuck));
+    strokeBox(brush, stuck, { color, width: 1.6, dash: DASH }, getCornerRadius(stuck));
   }
-  strokePath(brush, line(x, top - OVER, x, bottom + OVER), { color, width: 2, dash: DASH });
+  strokePath(brush, line(x, top - TICK_OVERHANG, x, bottom + TICK_OVERHANG), {
+    color,
+    width: 2,
+    dash: DASH,
+  });
   for (const pen of [
     { color: palette.paper, width: 6 },
     { color, width: 2.6 },
@@ -280,5 +301,5 @@ function paintStuck(brush: Brush, stuck: StuckMark, palette: Palette): void {
       strokePath(brush, line(x - ARM, y - rise, x + ARM, y + rise), pen);
     }
   }
-  write(brush, label, { face: 'words', color, halo: palette.paper });
+  drawLabel(brush, label, { face: 'words', color, halo: palette.paper });
 }

@@ -1,13 +1,13 @@
 /** Outages. A crashed process has a gap in its lane, and a paused process has a faded interval. */
-import { fillBox, strokePath, write, type Brush } from '../../canvas/brush.ts';
-import { eventsOf } from './dots.ts';
+import { fillBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { eventsOfKind } from './dots.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import type { Outage } from '../../survey/outages.ts';
 import { line, type Box, type Label } from '../../canvas/geometry.ts';
 import type { LegendEntry } from '../sheet/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, widthOf } from '../../canvas/room.ts';
-import { lengthWords } from '../../words/wording.ts';
+import { findFirst, textWidth } from '../../canvas/label-placer.ts';
+import { formatDuration } from '../../words/labels.ts';
 
 export interface OutageMark extends Box {
   readonly kind: Outage['kind'];
@@ -23,11 +23,11 @@ export const outages = {
   layOut(drawing: Drawing): readonly OutageMark[] {
     const { plot, furniture } = drawing;
     return (['down', 'paused'] as const).flatMap((kind) =>
-      inSight(drawing, kind).flatMap((outage) =>
+      findVisibleOutages(drawing, kind).flatMap((outage) =>
         plot.rowsOf(outage.lane).map(({ y, half, folded }) => {
-          const box = { ...extentOf(drawing, outage), top: y - half, bottom: y + half };
-          const words = [`${kind} ${lengthWords(outage.until - outage.from)}`, kind];
-          const label = furniture === 'whole' && !folded ? nameIn(drawing, box, words) : null;
+          const box = { ...getExtent(drawing, outage), top: y - half, bottom: y + half };
+          const texts = [`${kind} ${formatDuration(outage.until - outage.from)}`, kind];
+          const label = furniture === 'whole' && !folded ? placeLabel(drawing, box, texts) : null;
           return { ...box, kind, label };
         }),
       ),
@@ -50,7 +50,8 @@ export const outages = {
   },
 
   paintWords(brush: Brush, { outages }: Outages, palette: Palette): void {
-    for (const { label } of outages) write(brush, label, { face: 'words', color: palette.soft });
+    for (const { label } of outages)
+      drawLabel(brush, label, { face: 'words', color: palette.soft });
   },
 
   legend: [
@@ -59,40 +60,46 @@ export const outages = {
       label: 'paused',
       swatch: [{ path: 'M1 3h24M1 11h24', color: 'faint', dash: '2 3' }],
       isPresent: ({ outages }) => outages.some(({ kind }) => kind === 'paused'),
-      findEvents: ({ trace }) => eventsOf(trace, 'pause'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'pause'),
     },
   ] satisfies readonly LegendEntry<Outages>[],
 };
 
 const PADDING = 5;
 /** Width of the glyphs at each end of a gap. */
-const SIGN = 9;
+const GLYPH_WIDTH = 9;
 
 /** Returns the gaps in a lane, each from a crash to the restart. */
-export function gapsOf(drawing: Drawing, lane: number): readonly Pick<Box, 'left' | 'right'>[] {
-  return inSight(drawing, 'down')
+export function findLaneGaps(
+  drawing: Drawing,
+  lane: number,
+): readonly Pick<Box, 'left' | 'right'>[] {
+  return findVisibleOutages(drawing, 'down')
     .filter((outage) => outage.lane === lane)
-    .map((outage) => extentOf(drawing, outage));
+    .map((outage) => getExtent(drawing, outage));
 }
 
-function inSight({ traceIndex, plot }: Drawing, kind: Outage['kind']): readonly Outage[] {
+function findVisibleOutages(
+  { traceIndex, plot }: Drawing,
+  kind: Outage['kind'],
+): readonly Outage[] {
   const { from, until } = plot.visible;
   return traceIndex.outages.filter(
     (one) => one.kind === kind && one.from <= until && one.until >= from,
   );
 }
 
-function extentOf({ plot }: Drawing, { from, until }: Outage): Pick<Box, 'left' | 'right'> {
+function getExtent({ plot }: Drawing, { from, until }: Outage): Pick<Box, 'left' | 'right'> {
   const { area, x } = plot;
   return { left: Math.max(x(from), area.left - 10), right: Math.min(x(until), area.right + 10) };
 }
 
-function nameIn({ placer, plot }: Drawing, box: Box, words: readonly string[]): Label | null {
-  const x = Math.max(box.left, plot.area.left) + SIGN + PADDING;
-  const right = Math.min(box.right - SIGN, plot.area.right);
+function placeLabel({ placer, plot }: Drawing, box: Box, texts: readonly string[]): Label | null {
+  const x = Math.max(box.left, plot.area.left) + GLYPH_WIDTH + PADDING;
+  const right = Math.min(box.right - GLYPH_WIDTH, plot.area.right);
   const y = (box.top + box.bottom) / 2;
-  return firstOf(words, (text) => {
-    const fits = widthOf(text, 'words') <= right - x;
+  return findFirst(texts, (text) => {
+    const fits = textWidth(text, 'words') <= right - x;
     return fits ? placer.place(text, 'words', { x, y, align: 'left' }) : null;
   });
 }

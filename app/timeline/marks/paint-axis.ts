@@ -1,9 +1,9 @@
 /** Axis painter: the axis line, tick labels and verdict marks. */
-import { fillDisc, fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
+import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import { line } from '../../canvas/geometry.ts';
 import type { Tone } from '../../words/tone.ts';
 import { toneColor, type Palette } from '../../canvas/palette.ts';
-import type { AlongAxis as Scene, VerdictMark } from '../sheet/foot.ts';
+import type { AxisScene as Scene, VerdictMark } from '../sheet/footer.ts';
 
 export function paintAxis(brush: Brush, scene: Scene, palette: Palette): void {
   const { axis, area } = scene.plot;
@@ -12,9 +12,10 @@ export function paintAxis(brush: Brush, scene: Scene, palette: Palette): void {
   for (const { x, text } of scene.ticks) {
     strokePath(brush, line(x, axis, x, axis + 4), { color: palette.faint, width: 1 });
     const label = { x, y: axis + 13, text, align: 'center', turn: 0 } as const;
-    write(brush, label, { face: 'code', color: palette.soft });
+    drawLabel(brush, label, { face: 'code', color: palette.soft });
   }
-  for (const { label } of scene.breaks) write(brush, label, { face: 'words', color: palette.soft });
+  for (const { label } of scene.breaks)
+    drawLabel(brush, label, { face: 'words', color: palette.soft });
   for (const verdict of scene.verdicts) paintVerdict(brush, verdict, palette);
 }
 
@@ -27,7 +28,7 @@ function paintVerdict(brush: Brush, { x, y, tone, label }: VerdictMark, palette:
     fillDisc(brush, x, y, 4.5);
   } else if (tone !== 'unknown') fillPath(brush, outline, color);
   else strokePath(brush, [...outline, ...outline.slice(0, 2)], { color, width: 1.6 });
-  write(brush, label, { face: 'words', color, halo: palette.paper });
+  drawLabel(brush, label, { face: 'words', color, halo: palette.paper });
 }
 
 const TRIANGLE = [

@@ -5,42 +5,56 @@
 import { fillBox, fillPath, hatch, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
 import { line } from '../../canvas/geometry.ts';
 import { toneColor, type Palette } from '../../canvas/palette.ts';
-import { COLUMN, type MinimapFault, type MinimapGround, type MinimapMark } from '../sheet/foot.ts';
+import {
+  COLUMN_WIDTH,
+  type MinimapFault,
+  type MinimapBackground,
+  type MinimapMark,
+} from '../sheet/footer.ts';
 
-export function paintGround(brush: Brush, ground: MinimapGround, palette: Palette): void {
-  const { left, top, bottom, rows, partitions, faults, breaks } = ground;
-  fillBox(brush, ground, palette.lane, 4);
+export function paintMinimapBackground(
+  brush: Brush,
+  background: MinimapBackground,
+  palette: Palette,
+): void {
+  const { left, top, bottom, rows, partitions, faults, breaks } = background;
+  fillBox(brush, background, palette.lane, 4);
   const pen = { color: palette.wall, width: 1 };
-  for (const wall of partitions) hatch(brush, { ...ground, ...wall }, pen, 5);
+  for (const wall of partitions) hatch(brush, { ...background, ...wall }, pen, 5);
   brush.fillStyle = palette.message;
-  const pitch = pitchOf(ground);
+  const pitch = rowHeight(background);
   rows.forEach((row, lane) => {
     brush.beginPath();
     row.forEach((height, column) => {
       if (height === 0) return;
-      const tall = Math.max(1.5, height * (pitch - 1));
-      brush.rect(left + column * COLUMN, top + 2 + (lane + 0.5) * pitch - tall / 2, 1.6, tall);
+      const barHeight = Math.max(1.5, height * (pitch - 1));
+      brush.rect(
+        left + column * COLUMN_WIDTH,
+        top + 2 + (lane + 0.5) * pitch - barHeight / 2,
+        1.6,
+        barHeight,
+      );
     });
     brush.fill();
   });
-  for (const fault of faults) paintFault(brush, ground, fault, palette);
+  for (const fault of faults) paintFault(brush, background, fault, palette);
   for (const x of breaks) fillBox(brush, { left: x - 2, right: x + 2, top, bottom }, palette.paper);
 }
 
 /** Returns the height of one lane's row. */
-function pitchOf({ top, bottom, rows }: MinimapGround): number {
+function rowHeight({ top, bottom, rows }: MinimapBackground): number {
   return (bottom - top - 4) / Math.max(1, rows.length);
 }
 
 /** Paints a crash as a tick followed by a blank, and a pause as a dotted line. */
 function paintFault(
   brush: Brush,
-  ground: MinimapGround,
+  background: MinimapBackground,
   { row, left, right, kind }: MinimapFault,
   palette: Palette,
 ): void {
-  const pitch = pitchOf(ground);
-  const y = ground.top + 2 + (row + 0.5) * pitch;
+  const pitch = rowHeight(background);
+  const y = background.top + 2 + (row + 0.5) * pitch;
   const half = Math.max(1, pitch / 2 - 0.5);
   const box = { left, right, top: y - half, bottom: y + half };
   if (kind === 'down') {
@@ -53,7 +67,7 @@ function paintFault(
 }
 
 /** Paints the verdicts and the visible range over the background. */
-export function paintOverGround(
+export function paintMinimapOverlay(
   brush: Brush,
   { background, verdicts, window }: MinimapMark,
   palette: Palette,

@@ -5,26 +5,26 @@
 import { fillBox, fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
 import { line, pointAtX, type Box, type Polyline, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { levelBox } from '../../canvas/room.ts';
+import { labelBox } from '../../canvas/label-placer.ts';
 import type { Arrows } from './arrows.ts';
-import { batchAt, paintBatch, type Batches, type BatchMark } from './batches.ts';
+import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches.ts';
 import type { Cones } from './cones.ts';
 import type { OrderMarks } from './order.ts';
-import type { Sheet } from '../sheet/sheet.ts';
+import type { Plot } from '../sheet/plot.ts';
 import type { Verdicts } from './verdicts.ts';
 
 /** The parts of the scene that the playhead needs. */
 interface Scene extends Arrows, Batches, Cones, OrderMarks, Verdicts {
-  readonly plot: Sheet;
+  readonly plot: Plot;
   readonly ends: number;
 }
 
-type Piece = Pick<Box, 'top' | 'bottom'>;
+type Segment = Pick<Box, 'top' | 'bottom'>;
 
 export interface PlayheadMark {
   readonly x: number;
   /** Vertical segments of the line, which has gaps for important labels. */
-  readonly segments: readonly Piece[];
+  readonly segments: readonly Segment[];
   /** Veil over the future. Null while a light cone or an order provides the emphasis. */
   readonly veil: Box | null;
   readonly inFlight: readonly Point[];
@@ -36,7 +36,7 @@ export interface PlayheadMark {
  * Lays out the playhead. Returns null if it is beyond the right edge and veils nothing.
  * @param stepped the event that it was stepped to, which fixes its x among simultaneous events
  */
-export function playheadOn(
+export function layOutPlayhead(
   scene: Scene,
   at: number,
   stepped: number | null = null,
@@ -50,12 +50,12 @@ export function playheadOn(
   const isPlain = at < scene.ends && cones.length === 0 && order === null;
   return {
     x: Math.floor(x) + 0.5,
-    segments: without({ top: area.top, bottom }, wordsAt(scene, x)),
+    segments: subtractGaps({ top: area.top, bottom }, findCrossedLabels(scene, x)),
     veil: isPlain ? { ...area, left } : null,
     inFlight: arrows.flatMap(({ points, isBackground }) =>
-      isBackground ? [] : (onItsWay(points, x) ?? []),
+      isBackground ? [] : (inFlightPoint(points, x) ?? []),
     ),
-    batch: at < scene.ends ? batchAt(scene, x) : null,
+    batch: at < scene.ends ? findBatchAt(scene, x) : null,
   };
 }
 
@@ -63,23 +63,23 @@ export function playheadOn(
  * Returns the boxes of verdict labels and of the impossible step's reason that the line would
  * cross.
  */
-function wordsAt({ order, verdicts }: Scene, x: number): readonly Box[] {
+function findCrossedLabels({ order, verdicts }: Scene, x: number): readonly Box[] {
   return [order?.stuck, ...verdicts]
-    .flatMap((mark) => (mark?.label ? [levelBox(mark.label.text, 'words', mark.label)] : []))
+    .flatMap((mark) => (mark?.label ? [labelBox(mark.label.text, 'words', mark.label)] : []))
     .filter(({ left, right }) => left <= x && x <= right);
 }
 
-function without({ top, bottom }: Piece, gaps: readonly Box[]): readonly Piece[] {
+function subtractGaps({ top, bottom }: Segment, gaps: readonly Box[]): readonly Segment[] {
   const downwards = [...gaps].sort((a, b) => a.top - b.top);
   const starts = [top, ...downwards.map((gap) => gap.bottom)];
   const ends = [...downwards.map((gap) => gap.top), bottom];
   return starts
     .map((start, i) => ({ top: start, bottom: ends[i] ?? bottom }))
-    .filter((piece) => piece.top < piece.bottom);
+    .filter((segment) => segment.top < segment.bottom);
 }
 
 /** Returns the position of a message that is in flight at this x. */
-function onItsWay(points: Polyline, x: number): Point | null {
+function inFlightPoint(points: Polyline, x: number): Point | null {
   const [first, last] = [points[0], points.at(-1)];
   return first && last && first.x < x && x < last.x ? pointAtX(points, x) : null;
 }

@@ -1,11 +1,11 @@
 /** Density profiles, which replace dots when too many events are visible. */
 import type { Brush } from '../../canvas/brush.ts';
-import { crowdIn } from './dots.ts';
+import { countIfTooDense } from './dots.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import type { LegendEntry } from '../sheet/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { profileOf } from '../sheet/profile.ts';
-import { COLUMN } from '../sheet/foot.ts';
+import { computeDensity } from '../sheet/profile.ts';
+import { COLUMN_WIDTH } from '../sheet/footer.ts';
 
 export interface ProfileMark {
   readonly row: number;
@@ -23,14 +23,14 @@ interface Profiles {
 
 export const profiles = {
   layOut(drawing: Drawing): readonly ProfileMark[] {
-    const crowd = crowdIn(drawing);
-    if (crowd === 0) return [];
-    drawing.omissions.noteProfiled(crowd);
+    const eventCount = countIfTooDense(drawing);
+    if (eventCount === 0) return [];
+    drawing.omissions.noteProfiled(eventCount);
     const { rows, timeScale, view, area } = drawing.plot;
-    const columns = Math.max(1, Math.floor((area.right - area.left) / COLUMN));
-    const stretch = { from: timeScale.toAxis(view.from), until: timeScale.toAxis(view.until) };
+    const columns = Math.max(1, Math.floor((area.right - area.left) / COLUMN_WIDTH));
+    const range = { from: timeScale.toAxis(view.from), until: timeScale.toAxis(view.until) };
     const tracks = rows.map((row) => row.tracks);
-    const heights = profileOf(tracks, timeScale, stretch, columns);
+    const heights = computeDensity(tracks, timeScale, range, columns);
     return rows.map(({ row, y, half }, number) => {
       return { row, left: area.left, y, half, heights: heights[number] ?? [] };
     });
@@ -42,7 +42,7 @@ export const profiles = {
       brush.beginPath();
       heights.forEach((height, column) => {
         if (height === 0) return;
-        const x = Math.floor(left) + column * COLUMN + 0.5;
+        const x = Math.floor(left) + column * COLUMN_WIDTH + 0.5;
         brush.moveTo(x, y - half * height);
         brush.lineTo(x, y + half * height);
       });

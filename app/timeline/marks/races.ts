@@ -6,12 +6,12 @@
  *     ─────◆──────◆──────◆──────◆───
  *                 └─────(b)─────┘
  */
-import { fillDisc, fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
-import { boxAbout, diamond, distance, type Label, type Point } from '../../canvas/geometry.ts';
+import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { boxAround, diamond, distance, type Label, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Drawing, ShownRace } from '../sheet/drawing.ts';
+import type { Drawing, DiagramRace } from '../sheet/drawing.ts';
 import type { LegendEntry } from '../sheet/legend-entry.ts';
-import type { Row, Sheet } from '../sheet/sheet.ts';
+import type { Row, Plot } from '../sheet/plot.ts';
 
 export interface RaceMarks {
   readonly diamonds: readonly Point[];
@@ -19,7 +19,7 @@ export interface RaceMarks {
 }
 
 interface Bracket {
-  readonly race: ShownRace;
+  readonly race: DiagramRace;
   /** Path from the first delivery, parallel to the lane, to the second. */
   readonly path: readonly [Point, Point, Point, Point];
   readonly badge: Label;
@@ -32,14 +32,14 @@ interface Races {
 export const races = {
   layOut({ plot, placer, races: shown }: Drawing): RaceMarks {
     const { left, right } = plot.area;
-    const diamonds = [...new Set(shown.flatMap(eventsOf))].flatMap((event) => {
+    const diamonds = [...new Set(shown.flatMap(raceEvents))].flatMap((event) => {
       const [x, row] = [plot.xOf(event), plot.rowOf(event)];
       return row && left <= x && x <= right ? [{ x, y: row.y }] : [];
     });
     const brackets: Bracket[] = [];
-    for (const race of shown) brackets.push(...bracketOf(plot, race, brackets));
+    for (const race of shown) brackets.push(...layOutBracket(plot, race, brackets));
     for (const spot of [...diamonds, ...brackets.map(({ badge }) => badge)]) {
-      placer.block(boxAbout(spot, 2 * BADGE, 2 * BADGE));
+      placer.block(boxAround(spot, 2 * BADGE, 2 * BADGE));
     }
     return { diamonds, brackets };
   },
@@ -56,12 +56,12 @@ export const races = {
     for (const { badge } of brackets) {
       brush.fillStyle = palette.bad;
       fillDisc(brush, badge.x, badge.y, BADGE);
-      write(brush, badge, { face: 'value', color: palette.paper });
+      drawLabel(brush, badge, { face: 'value', color: palette.paper });
     }
   },
 
   /** Returns the race whose letter is at the point. */
-  raceAt({ races: { brackets } }: Races, point: Point): ShownRace | null {
+  raceAt({ races: { brackets } }: Races, point: Point): DiagramRace | null {
     return brackets.find(({ badge }) => distance(badge, point) <= BADGE + 3)?.race ?? null;
   },
 
@@ -74,7 +74,7 @@ export const races = {
         { path: 'M5 7l3 3-3 3-3-3zM21 7l3 3-3 3-3-3z', color: 'bad', fill: 'bad' },
       ],
       isPresent: ({ races: { diamonds } }) => diamonds.length > 0,
-      findEvents: (_survey, shown) => shown.races.flatMap(eventsOf),
+      findEvents: (_survey, shown) => shown.races.flatMap(raceEvents),
     },
   ] satisfies readonly LegendEntry<Races>[],
 };
@@ -83,22 +83,22 @@ export const races = {
 const DIAMOND = 6.5;
 const BADGE = 9;
 /** Distance from a lane's edge to the first bracket, and between brackets. */
-const STOREY = 2 * BADGE + 1;
+const LEVEL_HEIGHT = 2 * BADGE + 1;
 
-function eventsOf({ first, second }: ShownRace): readonly number[] {
+function raceEvents({ first, second }: DiagramRace): readonly number[] {
   return [first, second];
 }
 
 /** Places a bracket at the nearest free level above or below its lane. */
-function bracketOf(sheet: Sheet, race: ShownRace, others: readonly Bracket[]): Bracket[] {
-  const [row, end] = [sheet.rowOf(race.first), sheet.rowOf(race.second)];
-  const [from, until] = [sheet.xOf(race.first), sheet.xOf(race.second)];
-  const [left, right] = [Math.max(from, sheet.area.left), Math.min(until, sheet.area.right)];
+function layOutBracket(plot: Plot, race: DiagramRace, others: readonly Bracket[]): Bracket[] {
+  const [row, end] = [plot.rowOf(race.first), plot.rowOf(race.second)];
+  const [from, until] = [plot.xOf(race.first), plot.xOf(race.second)];
+  const [left, right] = [Math.max(from, plot.area.left), Math.min(until, plot.area.right)];
   if (race.letter === null || !row || !end || right < left) return [];
-  const y = storeysOf(sheet, row).find((storey) =>
+  const y = listLevels(plot, row).find((level) =>
     others.every(({ path: [, start, stop] }) => {
       const isApart = stop.x + 2 * BADGE < from || until + 2 * BADGE < start.x;
-      return isApart || Math.abs(start.y - storey) >= STOREY;
+      return isApart || Math.abs(start.y - level) >= LEVEL_HEIGHT;
     }),
   );
   if (y === undefined) return [];
@@ -113,10 +113,12 @@ function bracketOf(sheet: Sheet, race: ShownRace, others: readonly Bracket[]): B
 }
 
 /** Returns the candidate levels, trying the side without operation bars first. */
-function storeysOf({ area, rows }: Sheet, { y, half, row, bars }: Row): readonly number[] {
+function listLevels({ area, rows }: Plot, { y, half, row, bars }: Row): readonly number[] {
   const isLast = row > 0 && row === rows.length - 1;
   const side = bars > 0 && !isLast ? 1 : -1;
   return [1, 2, 3, 4]
-    .flatMap((storey) => [side, -side].map((way) => y + way * (half + storey * STOREY)))
-    .filter((storey) => BADGE <= storey && storey <= area.bottom + BADGE);
+    .flatMap((level) =>
+      [side, -side].map((direction) => y + direction * (half + level * LEVEL_HEIGHT)),
+    )
+    .filter((level) => BADGE <= level && level <= area.bottom + BADGE);
 }

@@ -7,25 +7,25 @@
  *     S1  ────●═══════●═══●────     executes, sends the cached reply
  */
 import { strokePath, type Brush } from '../../canvas/brush.ts';
-import { shownRequest, type Drawing } from '../sheet/drawing.ts';
+import { findHighlightedRequest, type Drawing } from '../sheet/drawing.ts';
 import { line, type Polyline } from '../../canvas/geometry.ts';
 import type { LegendEntry } from '../sheet/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Row } from '../sheet/sheet.ts';
+import type { Row } from '../sheet/plot.ts';
 import { arrows } from './arrows.ts';
 
-export interface RequestThread {
+export interface RequestPathMark {
   /** Lines along both edges of each lane, which leave the middle free for labels. */
   readonly lanes: readonly Polyline[];
   readonly messages: readonly Polyline[];
 }
 
 interface RequestPath {
-  readonly requestPath: RequestThread;
+  readonly requestPath: RequestPathMark;
 }
 
 export const requestPath = {
-  layOut(drawing: Drawing): RequestThread {
+  layOut(drawing: Drawing): RequestPathMark {
     const { traceIndex, plot, request } = drawing;
     if (request.size === 0) return { lanes: [], messages: [] };
     const spans = new Map<Row, { left: number; right: number }>();
@@ -33,14 +33,16 @@ export const requestPath = {
       const row = traceIndex.trace.kind(event) === 'lose' ? null : plot.rowOf(event);
       if (!row) continue;
       const x = plot.xOf(event);
-      const known = spans.get(row);
-      const [left, right] = known ? [Math.min(known.left, x), Math.max(known.right, x)] : [x, x];
+      const existing = spans.get(row);
+      const [left, right] = existing
+        ? [Math.min(existing.left, x), Math.max(existing.right, x)]
+        : [x, x];
       spans.set(row, { left, right });
     }
     const { area } = plot;
     const lanes = [...spans].flatMap(([row, { left, right }]) => {
       const [from, until] = [Math.max(left, area.left - 10), Math.min(right, area.right + 10)];
-      const edges = [row.y - row.half + EDGE / 2, row.y + row.half - EDGE / 2];
+      const edges = [row.y - row.half + EDGE_WIDTH / 2, row.y + row.half - EDGE_WIDTH / 2];
       return until > from ? edges.map((y) => line(from, y, until, y)) : [];
     });
     const own = arrows.layOut(drawing).filter(({ sent }) => request.has(sent));
@@ -51,7 +53,7 @@ export const requestPath = {
   paint(brush: Brush, { requestPath }: RequestPath, palette: Palette): void {
     const { lanes, messages } = requestPath;
     brush.globalAlpha = 0.5;
-    for (const path of lanes) strokePath(brush, path, { color: palette.accent, width: EDGE });
+    for (const path of lanes) strokePath(brush, path, { color: palette.accent, width: EDGE_WIDTH });
     brush.globalAlpha = 0.28;
     for (const path of messages) strokePath(brush, path, { color: palette.accent, width: 10 });
     brush.globalAlpha = 1;
@@ -63,10 +65,10 @@ export const requestPath = {
       label: 'request path',
       swatch: [{ path: 'M1 3h9l6 8h9', color: 'accent' }],
       isPresent: ({ requestPath }) => requestPath.lanes.length + requestPath.messages.length > 0,
-      findEvents: ({ trace }, shown) => shownRequest(trace, shown),
+      findEvents: ({ trace }, shown) => findHighlightedRequest(trace, shown),
     },
   ] satisfies readonly LegendEntry<RequestPath>[],
 };
 
 /** In CSS pixels. */
-const EDGE = 2.5;
+const EDGE_WIDTH = 2.5;

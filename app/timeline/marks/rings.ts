@@ -22,7 +22,7 @@ export const rings = {
   layOut(drawing: Drawing): readonly RingMark[] {
     const { selection, witness, tone } = drawing;
     const ring = (event: number, kind: RingMark['kind']): RingMark[] => {
-      const spot = spotOf(drawing, event);
+      const spot = locateEvent(drawing, event);
       const lit = kind === 'witness' ? tone : null;
       return spot ? [{ event, kind, tone: lit, x: spot.x, y: spot.y }] : [];
     };
@@ -61,7 +61,7 @@ export const rings = {
 };
 
 /** Returns an event's position. A loss is at the end of its message's arrow. */
-function spotOf(drawing: Drawing, event: number): Point | null {
+function locateEvent(drawing: Drawing, event: number): Point | null {
   const { plot } = drawing;
   const x = plot.xOf(event);
   if (x < plot.area.left - 1 || x > plot.area.right + 1) return null;

@@ -1,20 +1,20 @@
 /** Axis ticks, each with a grid line through the lanes. */
-import { ticksOf } from './axis.ts';
+import { computeTicks } from './axis.ts';
 import { strokePath, type Brush } from '../../canvas/brush.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import { line } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Tick } from '../sheet/foot.ts';
-import type { Sheet } from '../sheet/sheet.ts';
+import type { Tick } from '../sheet/footer.ts';
+import type { Plot } from '../sheet/plot.ts';
 
 export const ticks = {
   layOut(drawing: Drawing): readonly Tick[] {
-    return drawing.furniture === 'whole' ? ticksOf(drawing) : [];
+    return drawing.furniture === 'whole' ? computeTicks(drawing) : [];
   },
 
   paint(
     brush: Brush,
-    { ticks, plot }: { readonly ticks: readonly Tick[]; readonly plot: Sheet },
+    { ticks, plot }: { readonly ticks: readonly Tick[]; readonly plot: Plot },
     palette: Palette,
   ): void {
     const { top, bottom } = plot.area;

@@ -5,13 +5,19 @@
  *       silent conflict            the second row of names
  *     ──────────────▲● store is linearizable ──── axis
  */
-import { markWords } from '../../words/claim-words.ts';
-import { isMarked, type Tone, type ToldVerdict } from '../../words/tone.ts';
+import { formatMarkLabel } from '../../words/claim-words.ts';
+import { isMarked, type Tone, type DisplayVerdict } from '../../words/tone.ts';
 import type { Drawing } from '../sheet/drawing.ts';
-import { boxAbout, distance, type Label, type Point } from '../../canvas/geometry.ts';
-import { firstOf, levelBox, Room, widthOf, type Spot } from '../../canvas/room.ts';
+import { boxAround, distance, type Label, type Point } from '../../canvas/geometry.ts';
+import {
+  findFirst,
+  labelBox,
+  LabelPlacer,
+  textWidth,
+  type LabelAnchor,
+} from '../../canvas/label-placer.ts';
 import { boxPath, discPath, type LegendEntry } from '../sheet/legend-entry.ts';
-import type { VerdictMark } from '../sheet/foot.ts';
+import type { VerdictMark } from '../sheet/footer.ts';
 
 export interface Verdicts {
   readonly verdicts: readonly VerdictMark[];
@@ -21,18 +27,18 @@ export const verdicts = {
   layOut(drawing: Drawing): readonly VerdictMark[] {
     if (drawing.furniture === 'bare') return [];
     const marks: VerdictMark[] = [];
-    for (const spot of spotsOf(drawing)) {
-      const x = asideOf(drawing, marks, spot.x);
-      marks.push(markOf(drawing, spot, x));
+    for (const spot of groupVerdicts(drawing)) {
+      const x = findFreeX(drawing, marks, spot.x);
+      marks.push(createMark(drawing, spot, x));
     }
-    return nameVerdicts(
+    return addLabels(
       drawing,
       marks.sort((a, b) => a.x - b.x),
     );
   },
 
   markAt({ verdicts }: Verdicts, point: Point): VerdictMark | null {
-    return verdicts.find((mark) => distance(mark, point) < FINGER) ?? null;
+    return verdicts.find((mark) => distance(mark, point) < HIT_RADIUS) ?? null;
   },
 
   legend: [
@@ -41,42 +47,42 @@ export const verdicts = {
       label: 'violated',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'bad', fill: 'bad' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'violated'),
-      findEvents: (_survey, { verdicts }) => lastShown(verdicts, 'violated'),
+      findEvents: (_survey, { verdicts }) => lastWitnessEvents(verdicts, 'violated'),
     },
     {
       kind: 'undecided',
       label: 'verdict unknown',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'unknown' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'unknown'),
-      findEvents: (_survey, { verdicts }) => lastShown(verdicts, 'unknown'),
+      findEvents: (_survey, { verdicts }) => lastWitnessEvents(verdicts, 'unknown'),
     },
     {
       kind: 'noticed',
       label: 'conflict noticed',
       swatch: [{ path: 'M13 1l6 6-6 6-6-6z', color: 'unknown', fill: 'unknown' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'noticed'),
-      findEvents: (_survey, { verdicts }) => lastShown(verdicts, 'noticed'),
+      findEvents: (_survey, { verdicts }) => lastWitnessEvents(verdicts, 'noticed'),
     },
     {
       kind: 'refused',
       label: 'conflict rejected',
       swatch: [{ path: boxPath(8, 2, [10, 10]), color: 'fail', fill: 'fail' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'refused'),
-      findEvents: (_survey, { verdicts }) => lastShown(verdicts, 'refused'),
+      findEvents: (_survey, { verdicts }) => lastWitnessEvents(verdicts, 'refused'),
     },
     {
       kind: 'observed',
       label: 'observed',
       swatch: [{ path: 'M13 1l6 6-6 6-6-6z', color: 'unknown', fill: 'unknown' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'observed'),
-      findEvents: (_survey, { verdicts }) => lastShown(verdicts, 'observed'),
+      findEvents: (_survey, { verdicts }) => lastWitnessEvents(verdicts, 'observed'),
     },
     {
       kind: 'holds',
       label: 'holds',
       swatch: [{ path: discPath(13, 4), color: 'ok', fill: 'ok' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'holds'),
-      findEvents: (_survey, { verdicts }) => lastShown(verdicts, 'holds'),
+      findEvents: (_survey, { verdicts }) => lastWitnessEvents(verdicts, 'holds'),
     },
   ] satisfies readonly LegendEntry<Verdicts>[],
 };
@@ -85,32 +91,32 @@ export const verdicts = {
 const STEP = 14;
 
 /** Marks within this distance count as neighbours. */
-const NEIGHBOUR = 1.5 * STEP;
+const NEIGHBOUR_DISTANCE = 1.5 * STEP;
 
 /** Minimum distance at which two marks do not overlap. */
-const APART = 12;
+const MIN_DISTANCE = 12;
 
 /** Height of a row of labels. Rows stack upwards from the marks. */
-const ROW = 17;
+const ROW_HEIGHT = 17;
 
 /** Half the width of a mark. */
-const REACH = 7;
+const MARK_RADIUS = 7;
 
 /** Hit radius. A finger is wider than a mark. */
-const FINGER = 11;
+const HIT_RADIUS = 11;
 
 /** Horizontal padding of a label, which a neighbouring mark may overlap. */
 const PADDING = 2;
 
 /** Verdicts with the same tone and position. */
-interface VerdictSpot {
+interface VerdictGroup {
   readonly x: number;
-  readonly members: ToldVerdict[];
+  readonly members: DisplayVerdict[];
 }
 
 /** Groups the visible verdicts that get a mark. */
-function spotsOf({ verdicts, traceIndex, plot }: Drawing): VerdictSpot[] {
-  const spots: VerdictSpot[] = [];
+function groupVerdicts({ verdicts, traceIndex, plot }: Drawing): VerdictGroup[] {
+  const spots: VerdictGroup[] = [];
   for (const verdict of verdicts.filter(isMarked)) {
     const shown = Math.max(-1, ...verdict.witness);
     const at = shown < 0 ? traceIndex.trace.ends : traceIndex.trace.at(shown);
@@ -125,22 +131,22 @@ function spotsOf({ verdicts, traceIndex, plot }: Drawing): VerdictSpot[] {
   return spots;
 }
 
-function markOf({ plot }: Drawing, { members }: VerdictSpot, x: number): VerdictMark {
+function createMark({ plot }: Drawing, { members }: VerdictGroup, x: number): VerdictMark {
   const { claim = '', tone = 'holds' } = members[0] ?? {};
-  const words = members.map(markWords).join(' · ');
+  const words = members.map(formatMarkLabel).join(' · ');
   const sentence = members.map((verdict) => verdict.sentence).join(' ');
   const label = null;
   return { claim, tone, words, sentence, x, label, y: (plot.axis ?? plot.height) - 8 };
 }
 
 /** Returns the nearest free x on the axis. */
-function asideOf({ plot }: Drawing, marks: readonly VerdictMark[], x: number): number {
+function findFreeX({ plot }: Drawing, marks: readonly VerdictMark[], x: number): number {
   const { left, right } = plot.area;
-  const start = Math.max(left + REACH, Math.min(right - REACH, x));
-  const isFree = (place: number): boolean =>
-    left + REACH <= place &&
-    place <= right - REACH &&
-    marks.every((other) => Math.abs(other.x - place) >= APART);
+  const start = Math.max(left + MARK_RADIUS, Math.min(right - MARK_RADIUS, x));
+  const isFree = (position: number): boolean =>
+    left + MARK_RADIUS <= position &&
+    position <= right - MARK_RADIUS &&
+    marks.every((other) => Math.abs(other.x - position) >= MIN_DISTANCE);
   // Each mark blocks at most two positions.
   const steps = [...marks, ...marks].flatMap((_, i) => {
     return [start + (i + 1) * STEP, start - (i + 1) * STEP];
@@ -152,13 +158,13 @@ function asideOf({ plot }: Drawing, marks: readonly VerdictMark[], x: number): n
  * Labels the marks with their claims' names. Starts with the last mark, which has the fewest
  * options.
  */
-function nameVerdicts(drawing: Drawing, marks: readonly VerdictMark[]): VerdictMark[] {
+function addLabels(drawing: Drawing, marks: readonly VerdictMark[]): VerdictMark[] {
   const { plot } = drawing;
-  const free = new Room({ ...plot.area, top: plot.area.bottom, bottom: plot.height });
-  for (const mark of marks) free.block(boxAbout(mark, STEP, STEP));
+  const free = new LabelPlacer({ ...plot.area, top: plot.area.bottom, bottom: plot.height });
+  for (const mark of marks) free.block(boxAround(mark, STEP, STEP));
   const named = marks.toReversed().map((mark) => {
     const others = marks.filter((other) => other !== mark);
-    return { ...mark, label: nameOf(drawing, free, mark, others) };
+    return { ...mark, label: placeLabel(drawing, free, mark, others) };
   });
   return named.toReversed();
 }
@@ -168,45 +174,48 @@ function nameVerdicts(drawing: Drawing, marks: readonly VerdictMark[]): VerdictM
  * shortened to the first name instead. As a last resort, such as at the end of the axis, it may go
  * above a neighbouring mark.
  */
-function nameOf(
+function placeLabel(
   drawing: Drawing,
-  free: Room,
+  free: LabelPlacer,
   mark: VerdictMark,
   others: readonly VerdictMark[],
 ): Label | null {
   const [first = '', ...more] = mark.words.split(' · ');
   const texts = more.length > 0 ? [mark.words, `${first} +${more.length}`] : [mark.words];
-  const afar = others.filter(({ x }) => Math.abs(x - mark.x) > NEIGHBOUR);
-  return firstOf([others, afar], (shunned) =>
-    firstOf(texts, (text) => placeOf(drawing, free, { ...mark, words: text }, shunned)),
+  const distant = others.filter(({ x }) => Math.abs(x - mark.x) > NEIGHBOUR_DISTANCE);
+  return findFirst([others, distant], (avoided) =>
+    findFirst(texts, (text) => tryLabel(drawing, free, { ...mark, words: text }, avoided)),
   );
 }
 
 /** Tries beside the mark, then above it, then any free space in the plot area. */
-function placeOf(
+function tryLabel(
   { placer }: Drawing,
-  free: Room,
+  free: LabelPlacer,
   mark: VerdictMark,
-  shunned: readonly VerdictMark[],
+  avoided: readonly VerdictMark[],
 ): Label | null {
   const { x, y, words } = mark;
-  const beside: Spot[] = [
+  const beside: LabelAnchor[] = [
     { x: x + 11, y, align: 'left' },
     { x: x - 11, y, align: 'right' },
   ];
-  const isClear = (spot: Spot): boolean => !shunned.some((other) => isOver(other, words, spot));
-  const near = [...beside, ...over(mark, words, ROW)].filter(isClear);
-  const high = [ROW, 2 * ROW].flatMap((up) => over(mark, words, up)).filter(isClear);
+  const isClear = (spot: LabelAnchor): boolean =>
+    !avoided.some((other) => isOver(other, words, spot));
+  const near = [...beside, ...anchorsAbove(mark, words, ROW_HEIGHT)].filter(isClear);
+  const high = [ROW_HEIGHT, 2 * ROW_HEIGHT]
+    .flatMap((up) => anchorsAbove(mark, words, up))
+    .filter(isClear);
   return (
-    firstOf(near, (spot) => free.place(words, 'words', spot)) ??
-    firstOf(high, (spot) => placer.place(words, 'words', spot))
+    findFirst(near, (spot) => free.place(words, 'words', spot)) ??
+    findFirst(high, (spot) => placer.place(words, 'words', spot))
   );
 }
 
 /** True if a label at this anchor overlaps the mark horizontally, in any row. */
-function isOver({ x }: VerdictMark, words: string, spot: Spot): boolean {
-  const { left, right } = levelBox(words, 'words', spot);
-  return left < x + REACH - PADDING && right > x - REACH + PADDING;
+function isOver({ x }: VerdictMark, words: string, spot: LabelAnchor): boolean {
+  const { left, right } = labelBox(words, 'words', spot);
+  return left < x + MARK_RADIUS - PADDING && right > x - MARK_RADIUS + PADDING;
 }
 
 /**
@@ -214,12 +223,12 @@ function isOver({ x }: VerdictMark, words: string, spot: Spot): boolean {
  * a label that must end at the mark is right-aligned. Otherwise it could end early, above a
  * neighbour.
  */
-function over({ x, y }: VerdictMark, text: string, up: number): Spot[] {
-  const inset = REACH - 2;
-  const slack = widthOf(text, 'words') - 2 * inset;
+function anchorsAbove({ x, y }: VerdictMark, text: string, up: number): LabelAnchor[] {
+  const inset = MARK_RADIUS - 2;
+  const slack = textWidth(text, 'words') - 2 * inset;
   const row = y - up;
-  const partly = (share: number): Spot => {
-    return { x: x - inset - share * slack, y: row, align: 'left' };
+  const partly = (fraction: number): LabelAnchor => {
+    return { x: x - inset - fraction * slack, y: row, align: 'left' };
   };
   return [
     { x: x + inset, y: row, align: 'right' },
@@ -231,7 +240,7 @@ function over({ x, y }: VerdictMark, text: string, up: number): Spot[] {
 }
 
 /** Returns the last witness event of each verdict with this tone. */
-function lastShown(verdicts: readonly ToldVerdict[], tone: Tone): readonly number[] {
-  const told = verdicts.filter((verdict) => verdict.tone === tone);
-  return told.map(({ witness }) => Math.max(-1, ...witness));
+function lastWitnessEvents(verdicts: readonly DisplayVerdict[], tone: Tone): readonly number[] {
+  const members = verdicts.filter((verdict) => verdict.tone === tone);
+  return members.map(({ witness }) => Math.max(-1, ...witness));
 }

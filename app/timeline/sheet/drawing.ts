@@ -2,45 +2,45 @@
  * Layout context for one drawing: the display state, the plot, the free space for labels and the
  * omitted marks. Results that several marks need are cached per drawing.
  */
-import { once } from '../../page/once.ts';
-import type { Tone, ToldVerdict } from '../../words/tone.ts';
-import type { LessonPicture } from '../../../sim-core/run/lesson.ts';
-import type { OrderShown } from '../../../sim-core/checkers/evidence.ts';
+import { memoize } from '../../page/memoize.ts';
+import type { Tone, DisplayVerdict } from '../../words/tone.ts';
+import type { DiagramOptions } from '../../../sim-core/run/lesson.ts';
+import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
 import { relation, type LightCone } from '../../../sim-core/trace/causality.ts';
-import { executionsOf } from '../../survey/executions.ts';
+import { getExecutions } from '../../survey/executions.ts';
 import { requestEvents } from '../../survey/requests.ts';
-import { Room } from '../../canvas/room.ts';
-import { LeftOut } from './left-out.ts';
-import type { Furniture, Sheet } from './sheet.ts';
-import type { Survey } from '../../survey/survey.ts';
-import type { Weight } from '../../canvas/ink.ts';
+import { LabelPlacer } from '../../canvas/label-placer.ts';
+import { Omissions } from './omissions.ts';
+import type { Furniture, Plot } from './plot.ts';
+import type { TraceIndex } from '../../survey/trace-index.ts';
+import type { Emphasis } from '../../canvas/emphasis.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 
 /** Display state other than the view: the selection, highlights and overlays. */
-export interface Shown {
+export interface DisplayState {
   /** Index of the selected event. */
   readonly selection: number | null;
   /** The selection's light cone. */
   readonly cone: LightCone | null;
-  readonly verdicts: readonly ToldVerdict[];
+  readonly verdicts: readonly DisplayVerdict[];
   /** Events that support a verdict. */
   readonly witness: readonly number[];
   /** That verdict's tone. */
   readonly tone: Tone | null;
   /** The order of operations that supports the verdict. */
-  readonly order: OrderShown | null;
+  readonly order: EvidenceOrder | null;
   /** Events on which the user asked "Why?" to reach the selection, in that order. */
   readonly causes: readonly number[];
-  readonly previousRun: Ghost | null;
+  readonly previousRun: PreviousRun | null;
   /** By event: 1 if the compared run has no such event. */
   readonly differs: Uint8Array | null;
   /** The event that decided a prediction, with a short label. */
   readonly decided: DecidedEvent | null;
   /** Pairs of deliveries whose order decides a verdict. */
-  readonly races: readonly ShownRace[];
+  readonly races: readonly DiagramRace[];
   /** The messages and values that the lesson focuses on. If null, all are drawn the same. */
-  readonly picture: LessonPicture | null;
+  readonly picture: DiagramOptions | null;
 }
 
 export interface DecidedEvent {
@@ -48,7 +48,7 @@ export interface DecidedEvent {
   readonly words: string;
 }
 
-export interface ShownRace {
+export interface DiagramRace {
   /** Indices of the two delivery events. */
   readonly first: number;
   readonly second: number;
@@ -58,18 +58,18 @@ export interface ShownRace {
 }
 
 /** The previous run, drawn behind the current one. */
-export interface Ghost {
+export interface PreviousRun {
   readonly trace: Trace;
   readonly spans: Spans;
   /** By event of the previous run: 1 if the current run has no such event. */
   readonly differs: Uint8Array;
 }
 
-export interface Drawing extends Shown {
-  readonly traceIndex: Survey;
-  readonly plot: Sheet;
-  readonly placer: Room;
-  readonly omissions: LeftOut;
+export interface Drawing extends DisplayState {
+  readonly traceIndex: TraceIndex;
+  readonly plot: Plot;
+  readonly placer: LabelPlacer;
+  readonly omissions: Omissions;
   readonly furniture: Furniture;
   /** The selected event and the witness, which are never omitted. */
   readonly marked: ReadonlySet<number>;
@@ -81,7 +81,7 @@ export interface Drawing extends Shown {
   readonly isPlain: boolean;
 }
 
-export const NOTHING_SHOWN: Shown = {
+export const DEFAULT_DISPLAY: DisplayState = {
   selection: null,
   cone: null,
   verdicts: [],
@@ -96,61 +96,63 @@ export const NOTHING_SHOWN: Shown = {
   picture: null,
 };
 
-export function drawingOf(
-  survey: Survey,
-  sheet: Sheet,
+export function createDrawing(
+  traceIndex: TraceIndex,
+  plot: Plot,
   furniture: Furniture,
-  shown: Shown,
+  display: DisplayState,
 ): Drawing {
-  const marked = new Set(shown.witness);
-  if (shown.selection !== null) marked.add(shown.selection);
+  const marked = new Set(display.witness);
+  if (display.selection !== null) marked.add(display.selection);
   // Labels may extend slightly below the plot area, and fault labels go above it.
-  const top = Math.min(sheet.area.top, sheet.strip);
-  const within = { ...sheet.area, top, bottom: sheet.area.bottom + 5 };
-  const request = new Set(furniture === 'bare' ? [] : shownRequest(survey.trace, shown));
-  const { order, cone, differs, previousRun } = shown;
-  const past = previousRun && differs ? firstOther(differs) : 0;
+  const top = Math.min(plot.area.top, plot.strip);
+  const bounds = { ...plot.area, top, bottom: plot.area.bottom + 5 };
+  const request = new Set(
+    furniture === 'bare' ? [] : findHighlightedRequest(traceIndex.trace, display),
+  );
+  const { order, cone, differs, previousRun } = display;
+  const past = previousRun && differs ? findDivergence(differs) : 0;
   const isPlain = marked.size + request.size === 0 && !order && !cone && !differs;
-  const known = {
-    ...shown,
-    traceIndex: survey,
-    plot: sheet,
+  const context = {
+    ...display,
+    traceIndex,
+    plot,
     furniture,
     marked,
     request,
     past,
     isPlain,
   };
-  return { ...known, placer: new Room(within), omissions: new LeftOut() };
+  return { ...context, placer: new LabelPlacer(bounds), omissions: new Omissions() };
 }
 
 /**
  * Returns the events of the selected event's request. With no selection, uses a request whose
  * second execution violated a claim.
  */
-export function shownRequest(trace: Trace, shown: Shown): readonly number[] {
-  const { selection, verdicts, witness, order, previousRun, differs } = shown;
+export function findHighlightedRequest(trace: Trace, display: DisplayState): readonly number[] {
+  const { selection, verdicts, witness, order, previousRun, differs } = display;
   const isPlain = selection === null && witness.length === 0 && !order && !previousRun && !differs;
   if (!isPlain) return requestEvents(trace, selection);
-  const broken = verdicts.filter(({ outcome }) => outcome === 'violated');
-  const shownBy = new Set(broken.flatMap((verdict) => verdict.witness));
-  const told = executionsOf(trace).filter(({ event }) => shownBy.has(event));
+  const violated = verdicts.filter(({ outcome }) => outcome === 'violated');
+  const witnessEvents = new Set(violated.flatMap((verdict) => verdict.witness));
+  const executions = getExecutions(trace).filter(({ event }) => witnessEvents.has(event));
   // Two servers may each have executed the request once.
-  const again = told.find(({ kind, request }, place) => {
-    return kind === 'again' || told.findIndex((one) => one.request === request) < place;
+  const again = executions.find(({ kind, request }, place) => {
+    return kind === 'again' || executions.findIndex((one) => one.request === request) < place;
   });
   return requestEvents(trace, again?.event ?? null);
 }
 
-const firsts = new WeakMap<Uint8Array, number>();
+const divergenceCache = new WeakMap<Uint8Array, number>();
 
 /** Returns the event at which two runs diverge. Cached, because every frame needs it. */
-function firstOther(differs: Uint8Array): number {
-  return once(firsts, differs, () => differs.findIndex((one) => one > 0));
+function findDivergence(differs: Uint8Array): number {
+  return memoize(divergenceCache, differs, () => differs.findIndex((one) => one > 0));
 }
 
 /** True if the event is neither a cause nor an effect of the selected event. */
-function isBeside({ traceIndex, cone, selection }: Drawing, event: number): boolean {
+function isConcurrent({ traceIndex, cone, selection }: Drawing, event: number): boolean {
   if (cone === null || selection === null) return false;
   return relation(traceIndex.trace, cone, selection, event) === 'concurrent';
 }
@@ -160,7 +162,7 @@ function isBeside({ traceIndex, cone, selection }: Drawing, event: number): bool
  * never happened. With a light cone, one concurrent event dims the mark. Without one, an order of
  * operations dims every mark, and a comparison dims what both runs share.
  */
-export function weightOf(drawing: Drawing, ...events: readonly number[]): Weight {
+export function getEmphasis(drawing: Drawing, ...events: readonly number[]): Emphasis {
   const { marked, request, differs, past } = drawing;
   if (drawing.isPlain) return 'plain';
   if (events.some((event) => marked.has(event) || request.has(event))) return 'lit';
@@ -169,12 +171,12 @@ export function weightOf(drawing: Drawing, ...events: readonly number[]): Weight
     const counts = (event: number) => (event >= 0 && event < past) || (differs[event] ?? 0) > 0;
     return events.some(counts) ? 'plain' : 'dim';
   }
-  return events.some((event) => event >= 0 && isBeside(drawing, event)) ? 'dim' : 'plain';
+  return events.some((event) => event >= 0 && isConcurrent(drawing, event)) ? 'dim' : 'plain';
 }
 
 /** Returns the emphasis of an interval: the stronger emphasis of its two events. */
-export function stretchWeight(drawing: Drawing, from: number, until: number): Weight {
-  const weights = [weightOf(drawing, from), weightOf(drawing, until)] as const;
+export function getIntervalEmphasis(drawing: Drawing, from: number, until: number): Emphasis {
+  const weights = [getEmphasis(drawing, from), getEmphasis(drawing, until)] as const;
   if (weights.includes('lit')) return 'lit';
   return weights.includes('plain') ? 'plain' : 'dim';
 }

@@ -1,7 +1,7 @@
 /** Legend entries. Each mark supplies a label, a swatch and a way to find its events. */
 import type { Palette } from '../../canvas/palette.ts';
-import type { Shown } from './drawing.ts';
-import type { Survey } from '../../survey/survey.ts';
+import type { DisplayState } from './drawing.ts';
+import type { TraceIndex } from '../../survey/trace-index.ts';
 import type { Tone } from '../../words/tone.ts';
 
 /** `Part` is the part of the scene that the entry needs. */
@@ -19,7 +19,7 @@ export interface LegendEntry<Part> {
    * Returns an event for each such mark in the run, visible or not, in any order. Omitted for marks
    * that belong to the diagram and not to the run, whose entries are not clickable.
    */
-  readonly findEvents?: (survey: Survey, shown: Shown) => Iterable<number>;
+  readonly findEvents?: (traceIndex: TraceIndex, shown: DisplayState) => Iterable<number>;
 }
 
 /** An SVG path in a box of 26 by 14 CSS pixels. */
@@ -38,11 +38,11 @@ type Size = readonly [number, number];
 /** @param corner the corner radius */
 export function boxPath(x: number, y: number, [width, height]: Size, corner = 0): string {
   if (corner === 0) return `M${x} ${y}h${width}v${height}h${-width}z`;
-  const turn = (dx: 1 | -1, dy: 1 | -1): string =>
+  const arc = (dx: 1 | -1, dy: 1 | -1): string =>
     `a${corner} ${corner} 0 0 1 ${dx * corner} ${dy * corner}`;
   const [across, down] = [width - 2 * corner, height - 2 * corner];
-  const top = `M${x + corner} ${y}h${across}${turn(1, 1)}v${down}`;
-  return `${top}${turn(-1, 1)}h${-across}${turn(-1, -1)}v${-down}${turn(1, -1)}z`;
+  const top = `M${x + corner} ${y}h${across}${arc(1, 1)}v${down}`;
+  return `${top}${arc(-1, 1)}h${-across}${arc(-1, -1)}v${-down}${arc(1, -1)}z`;
 }
 
 export function discPath(x: number, radius: number): string {

@@ -1,14 +1,14 @@
 /** Nearest-item search within a radius, for hit testing. */
 export function nearest<T>(
-  things: readonly T[],
-  away: (thing: T) => number,
-  reach: number,
+  items: readonly T[],
+  getDistance: (item: T) => number,
+  radius: number,
 ): T | null {
   let best: T | null = null;
-  let least = reach;
-  for (const thing of things) {
-    const far = away(thing);
-    if (far < least) [best, least] = [thing, far];
+  let minDistance = radius;
+  for (const item of items) {
+    const distance = getDistance(item);
+    if (distance < minDistance) [best, minDistance] = [item, distance];
   }
   return best;
 }

@@ -9,13 +9,13 @@
  *     folded      S3
  *     hidden                       no row: its messages are stubs
  */
-import { once } from '../../page/once.ts';
-import { firstArrangement, type ArrangedLane, type Arrangement } from '../../run/arrangement.ts';
-import { strandsOf } from '../../survey/strands.ts';
-import type { Survey, Track } from '../../survey/survey.ts';
+import { memoize } from '../../page/memoize.ts';
+import { defaultArrangement, type ArrangedLane, type Arrangement } from '../../run/arrangement.ts';
+import { getStrands } from '../../survey/strands.ts';
+import type { TraceIndex, Track } from '../../survey/trace-index.ts';
 
 /** A row before it is positioned. */
-export interface Seat {
+export interface RowSpec {
   /** Index of the node. */
   readonly lane: number;
   /** A thread or part of the node, or null for the whole node. */
@@ -34,49 +34,57 @@ export interface Seat {
   readonly tracks: readonly Track[];
 }
 
-export interface Seating {
-  readonly specs: readonly Seat[];
+export interface RowAssignment {
+  readonly specs: readonly RowSpec[];
   /** Row index for each track of the trace index, or -1 if it is hidden. */
   readonly rowByTrack: Int16Array;
   /** Indices of the hidden nodes. */
   readonly hidden: readonly number[];
 }
 
-const known = new WeakMap<Survey, WeakMap<Arrangement, Seating>>();
-const plain = new WeakMap<Survey, Arrangement>();
+const cache = new WeakMap<TraceIndex, WeakMap<Arrangement, RowAssignment>>();
+const defaultArrangements = new WeakMap<TraceIndex, Arrangement>();
 
 /** @param arrangement null for the default arrangement */
-export function seatingOf(survey: Survey, arrangement: Arrangement | null): Seating {
-  const asked = arrangement ?? once(plain, survey, () => firstArrangement(survey.trace));
-  const seatings = once(known, survey, () => new WeakMap<Arrangement, Seating>());
-  return once(seatings, asked, () => seated(survey, asked));
+export function getRowAssignment(
+  traceIndex: TraceIndex,
+  arrangement: Arrangement | null,
+): RowAssignment {
+  const effective =
+    arrangement ??
+    memoize(defaultArrangements, traceIndex, () => defaultArrangement(traceIndex.trace));
+  const assignments = memoize(cache, traceIndex, () => new WeakMap<Arrangement, RowAssignment>());
+  return memoize(assignments, effective, () => assignRows(traceIndex, effective));
 }
 
-function seated(survey: Survey, { lanes }: Arrangement): Seating {
+function assignRows(traceIndex: TraceIndex, { lanes }: Arrangement): RowAssignment {
   const shown = lanes.filter(({ hidden }) => !hidden);
   const inOrder = [...shown.filter(({ pinned }) => pinned), ...shown.filter((one) => !one.pinned)];
-  const seats = inOrder.flatMap((lane) => seatsFor(survey, lane));
-  const seatOf = Int16Array.from(survey.tracks, (track) => {
-    return seats.findIndex(({ tracks }) => tracks.includes(track));
+  const specs = inOrder.flatMap((lane) => createRowSpecs(traceIndex, lane));
+  const rowByTrack = Int16Array.from(traceIndex.tracks, (track) => {
+    return specs.findIndex(({ tracks }) => tracks.includes(track));
   });
   return {
-    specs: seats,
-    rowByTrack: seatOf,
+    specs,
+    rowByTrack,
     hidden: lanes.filter(({ hidden }) => hidden).map(({ lane }) => lane),
   };
 }
 
-function seatsFor({ trace, tracks }: Survey, { lane, folded, pinned, unfolded }: ArrangedLane) {
+function createRowSpecs(
+  { trace, tracks }: TraceIndex,
+  { lane, folded, pinned, unfolded }: ArrangedLane,
+) {
   const node = trace.nodes[lane];
   if (!node) return [];
   const { name, group } = node;
   const own = tracks.filter((track) => track.lane === lane);
-  const apart = unfolded && !folded && strandsOf(node).length > 0;
-  const sharing = apart ? own.map((track) => [track]) : [own];
-  return sharing.map((together, number): Seat => {
+  const isSplit = unfolded && !folded && getStrands(node).length > 0;
+  const sharing = isSplit ? own.map((track) => [track]) : [own];
+  return sharing.map((together, number): RowSpec => {
     const bars = folded ? 0 : Math.max(0, ...together.map((track) => track.bars));
-    const strand = apart ? (together[0]?.strand ?? null) : null;
-    const said = { lane, strand, name, group, folded, pinned, first: number === 0 };
-    return { ...said, bars, tracks: together };
+    const strand = isSplit ? (together[0]?.strand ?? null) : null;
+    const fields = { lane, strand, name, group, folded, pinned, first: number === 0 };
+    return { ...fields, bars, tracks: together };
   });
 }

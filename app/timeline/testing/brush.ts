@@ -1,16 +1,16 @@
 /** A brush that records one line of text per stroke, for the painter's golden files. */
 import type { Brush } from '../../canvas/brush.ts';
 
-export interface WritingBrush {
+export interface RecordingBrush {
   readonly brush: Brush;
   readonly lines: readonly string[];
 }
 
 /** Longer paths are hatching, and are abbreviated to their first few segments. */
-const MOST = 20;
+const MAX_PATH_LENGTH = 20;
 
 /** @param names the name to print for each colour */
-export function writingBrush(names: ReadonlyMap<string, string>): WritingBrush {
+export function createRecordingBrush(names: ReadonlyMap<string, string>): RecordingBrush {
   const lines: string[] = [];
   let path: string[] = [];
   let dash: readonly number[] = [];
@@ -21,7 +21,7 @@ export function writingBrush(names: ReadonlyMap<string, string>): WritingBrush {
     lines.push(`${verb} ${nameOf(style)}${faded()}: ${what}`);
   };
   const shape = (): string =>
-    path.length <= MOST
+    path.length <= MAX_PATH_LENGTH
       ? path.join(' ')
       : `${path.slice(0, 4).join(' ')} ... ${path.length} in all`;
   const brush: Brush = {

@@ -7,17 +7,17 @@
  *     server  ─────●──────●──────────────────────✕  ▒▒▒ partition
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { recorded } from './recorded.ts';
+import { buildTrace } from './build-trace.ts';
 
 export function calls(): Trace {
   const toServer = { node: 'A', peer: 'server' };
   const fromA = { node: 'server', peer: 'A' };
   const put = { type: 'put', request: 'A#1', data: { alias: 'car', content: 'roadster' } };
   const get = { type: 'get', request: 'A#2', data: { alias: 'car' } };
-  const answer = { type: 'reply', request: 'A#1', data: { error: null, content: null } };
-  const wall = { type: 'groups', groups: [['A'], ['server']] };
+  const reply = { type: 'reply', request: 'A#1', data: { error: null, content: null } };
+  const partition = { type: 'groups', groups: [['A'], ['server']] };
   const args = { alias: 'car', content: 'roadster' };
-  return recorded(
+  return buildTrace(
     ['A', 'server'],
     [
       { ms: 0, kind: 'start', node: 'A', state: 'thinking' },
@@ -26,11 +26,11 @@ export function calls(): Trace {
       { ms: 10, kind: 'send', ...toServer, ...put, state: 'waiting' },
       { ms: 20, kind: 'duplicate', ...fromA, ...put, cause: 3, copy: 1 },
       { ms: 20, kind: 'deliver', ...fromA, ...put, cause: 3 },
-      { ms: 20, kind: 'send', ...fromA, ...answer, cause: 5 },
+      { ms: 20, kind: 'send', ...fromA, ...reply, cause: 5 },
       { ms: 28, kind: 'deliver', ...fromA, ...put, cause: 3, copy: 1 },
-      { ms: 32, kind: 'deliver', ...toServer, ...answer, cause: 6 },
+      { ms: 32, kind: 'deliver', ...toServer, ...reply, cause: 6 },
       { ms: 32, kind: 'end', node: 'A', type: 'put', why: 'ok', data: {}, state: 'idle' },
-      { ms: 40, kind: 'partition', data: wall },
+      { ms: 40, kind: 'partition', data: partition },
       {
         ms: 50,
         kind: 'begin',

@@ -3,33 +3,42 @@
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../../run/arrangement.ts';
-import { NOTHING_SHOWN, type Shown } from '../sheet/drawing.ts';
-import { layOut } from '../layout.ts';
-import { paceOf } from '../../axis/pace.ts';
+import { DEFAULT_DISPLAY, type DisplayState } from '../sheet/drawing.ts';
+import { computeLayout } from '../layout.ts';
+import { getTimeScale } from '../../axis/time-scale.ts';
 import type { Scene } from '../scene.ts';
 import { fit, type TimeView } from '../../axis/view.ts';
-import { argued } from './argued.ts';
-import { befallen } from './befallen.ts';
-import { messages } from './messages.ts';
-import { surveyed } from './recorded.ts';
-import { states } from './states.ts';
+import { highlightFixtures } from './highlights.ts';
+import { faultFixtures } from './faults.ts';
+import { messageFixtures } from './messages.ts';
+import { buildIndex } from './build-trace.ts';
+import { stateFixtures } from './states.ts';
 
 export interface Fixture {
   readonly name: string;
   readonly trace: Trace;
-  readonly shown?: Partial<Shown>;
+  readonly shown?: Partial<DisplayState>;
   readonly view?: TimeView;
   readonly arrangement?: Arrangement;
 }
 
 /** Fixture size in CSS pixels. */
-export const FIXTURE = { width: 310, height: 206, gutter: 14 } as const;
+export const FIXTURE_SIZE = { width: 310, height: 206, gutter: 14 } as const;
 
-export const FIXTURES: readonly Fixture[] = [...messages, ...states, ...befallen, ...argued];
+export const FIXTURES: readonly Fixture[] = [
+  ...messageFixtures,
+  ...stateFixtures,
+  ...faultFixtures,
+  ...highlightFixtures,
+];
 
-export function sceneOf({ trace, shown = {}, view, arrangement }: Fixture): Scene {
-  const survey = surveyed(trace);
-  const options = { ...FIXTURE, view: view ?? fit(paceOf(trace)), furniture: 'whole' } as const;
-  const all = { ...NOTHING_SHOWN, ...shown };
-  return layOut(survey, arrangement ? { ...options, arrangement } : options, all);
+export function layOutFixture({ trace, shown = {}, view, arrangement }: Fixture): Scene {
+  const traceIndex = buildIndex(trace);
+  const options = {
+    ...FIXTURE_SIZE,
+    view: view ?? fit(getTimeScale(trace)),
+    furniture: 'whole',
+  } as const;
+  const all = { ...DEFAULT_DISPLAY, ...shown };
+  return computeLayout(traceIndex, arrangement ? { ...options, arrangement } : options, all);
 }

@@ -5,12 +5,12 @@
  *     B  ───────[ write 2 ]───────────────
  *     C  ───[ write 3   unknown ┊──────────
  */
-import type { OrderShown } from '../../../sim-core/checkers/evidence.ts';
-import { recorded, surveyed, type WrittenEvent } from './recorded.ts';
-import type { Survey } from '../../survey/survey.ts';
+import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
+import { buildTrace, buildIndex, type EventSpec } from './build-trace.ts';
+import type { TraceIndex } from '../../survey/trace-index.ts';
 
 /** A call with its start and end in milliseconds. `info` marks an unknown outcome. */
-export type ToldCall = readonly [
+export type CallSpec = readonly [
   node: string,
   call: string,
   from: number,
@@ -18,9 +18,9 @@ export type ToldCall = readonly [
   info?: 'info',
 ];
 
-export function history(nodes: readonly string[], told: readonly ToldCall[]): Survey {
+export function history(nodes: readonly string[], calls: readonly CallSpec[]): TraceIndex {
   const counts = new Map<string, number>();
-  const events = told.flatMap(([node, call, from, until, why = 'ok']): WrittenEvent[] => {
+  const events = calls.flatMap(([node, call, from, until, why = 'ok']): EventSpec[] => {
     const n = counts.get(node) ?? 0;
     counts.set(node, n + 1);
     const [type = '', value = ''] = call.split(' ');
@@ -33,19 +33,19 @@ export function history(nodes: readonly string[], told: readonly ToldCall[]): Su
   // Sort by time, with ends before beginnings at the same instant.
   const first = (kind: string): number => (kind === 'end' ? 0 : 1);
   events.sort((a, b) => a.ms - b.ms || first(a.kind) - first(b.kind));
-  return surveyed(recorded(nodes, events));
+  return buildIndex(buildTrace(nodes, events));
 }
 
 /** Builds an order from indices into the history, optionally with a step that cannot come next. */
-export function orderOf(
-  { spans }: Survey,
+export function buildOrder(
+  { spans }: TraceIndex,
   steps: readonly number[],
   stuck: number | null = null,
-): OrderShown {
-  const begun = (place: number): number => spans.operations[place]?.begun ?? -1;
-  const words = (place: number): string => `${spans.operations[place]?.node}'s`;
+): EvidenceOrder {
+  const begun = (index: number): number => spans.operations[index]?.begun ?? -1;
+  const words = (index: number): string => `${spans.operations[index]?.node}'s`;
   return {
-    steps: steps.map((place) => ({ begun: begun(place), words: words(place), leaves: '1' })),
+    steps: steps.map((index) => ({ begun: begun(index), words: words(index), leaves: '1' })),
     stuck:
       stuck === null ? null : { begun: begun(stuck), words: words(stuck), because: 'x holds 2' },
   };

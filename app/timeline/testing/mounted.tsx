@@ -20,7 +20,7 @@ export interface MountedRun {
 /** Number of wheel steps from the whole run to a thousandth of it. */
 const STEPS = 26;
 
-export class Mounted {
+export class MountedDiagram {
   private readonly root: Root;
   private shown: MountedRun | null = null;
   private view: TimeView | null = null;
@@ -61,17 +61,17 @@ export class Mounted {
     };
     const diagram = (
       <Section name="The diagram">
-        <Timeline {...shown} {...STILL} view={view} onView={onView} />
+        <Timeline {...shown} {...STATIC_PROPS} view={view} onView={onView} />
       </Section>
     );
     flushSync(() => this.root.render(diagram));
   }
 }
 
-const nothing = (): void => {};
+const noop = (): void => {};
 
 /** Fixed props with no selection or highlights. Only the view changes. */
-const STILL: Omit<TimelineProps, keyof MountedRun | 'view' | 'onView'> = {
+const STATIC_PROPS: Omit<TimelineProps, keyof MountedRun | 'view' | 'onView'> = {
   playhead: 0,
   selection: null,
   cone: null,
@@ -84,11 +84,11 @@ const STILL: Omit<TimelineProps, keyof MountedRun | 'view' | 'onView'> = {
   previousRun: null,
   differs: null,
   aim: null,
-  onSelect: nothing,
-  onSeek: nothing,
-  onVerdict: nothing,
-  onArrange: nothing,
-  onTools: nothing,
+  onSelect: noop,
+  onSeek: noop,
+  onVerdict: noop,
+  onArrange: noop,
+  onTools: noop,
   describeEdit: () => '',
   describe: String,
 };

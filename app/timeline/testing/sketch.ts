@@ -1,25 +1,25 @@
 /** Formats a scene as text, one mark per line, so that a layout change gives a readable diff. */
 import type { Box, Point, Label } from '../../canvas/geometry.ts';
-import type { GhostMark } from '../marks/ghost.ts';
+import type { PreviousRunMark } from '../marks/previous-run.ts';
 import type { OrderMark } from '../marks/order.ts';
 import type { Scene } from '../scene.ts';
 
-export function sketch(scene: Scene): string {
+export function formatScene(scene: Scene): string {
   const lines = [
     ...scene.lanes.map(
       ({ name, strand, left, right, y, folded, pinned, gaps }) =>
         `lane ${name}${strand === null ? '' : `/${strand}`} ${px(left)}..${px(right)} at ${px(y)}` +
         `${pinned ? ', pinned' : ''}${folded ? ', folded' : ''}${gaps.map(gap).join('')}`,
     ),
-    ...(scene.ghost ? ghostLines(scene.ghost) : []),
+    ...(scene.ghost ? previousRunLines(scene.ghost) : []),
     ...scene.bands.map((band) => {
       const stance = band.term === null ? '' : ` ${band.stance} in ${band.term}`;
-      return `band ${band.tone}${stance} ${box(band)}${said(band.label)}`;
+      return `band ${band.tone}${stance} ${box(band)}${quoteLabel(band.label)}`;
     }),
     ...heldLines(scene),
-    ...scene.works.map((work) => `work ${box(work)} #${work.event}${said(work.label)}`),
+    ...scene.works.map((work) => `work ${box(work)} #${work.event}${quoteLabel(work.label)}`),
     ...scene.inbox.tiles.map((tile) => `tile ${tile.shape} ${box(tile)} #${tile.event}`),
-    ...scene.inbox.surplus.map((label) => `surplus ${point(label)}${said(label)}`),
+    ...scene.inbox.surplus.map((label) => `surplus ${point(label)}${quoteLabel(label)}`),
     ...Object.values(scene.requestPath)
       .flat()
       .map((path) => `thread ${path.map(point).join(' -> ')}`),
@@ -27,12 +27,17 @@ export function sketch(scene: Scene): string {
       const paths = ways.map((path) => path.map(point).join(' -> '));
       return `${isSelected ? 'lit ' : ''}batch ${paths.join(', ')}`;
     }),
-    ...(scene.attempts ? [`attempts ${point(scene.attempts)}${said(scene.attempts)}`] : []),
-    ...scene.outages.map((one) => `veil ${one.kind} ${box(one)}${said(one.label)}`),
-    ...scene.faults.map((fault) => `fault ${box(fault)}${said(fault.label)}`),
+    ...(scene.attempts ? [`attempts ${point(scene.attempts)}${quoteLabel(scene.attempts)}`] : []),
+    ...scene.outages.map((one) => `veil ${one.kind} ${box(one)}${quoteLabel(one.label)}`),
+    ...scene.faults.map((fault) => `fault ${box(fault)}${quoteLabel(fault.label)}`),
     ...scene.cones.map(({ side, outline }) => `${side} ${outline.map(point).join(' ')}`),
-    ...scene.walls.map((wall) => `partition ${wall.blocks} ${box(wall)}${said(wall.label)}`),
-    ...scene.bars.map((bar) => `bar ${bar.outcome} ${bar.weight} ${box(bar)}${said(bar.label)}`),
+    ...scene.walls.map(
+      (partition) =>
+        `partition ${partition.blocks} ${box(partition)}${quoteLabel(partition.label)}`,
+    ),
+    ...scene.bars.map(
+      (bar) => `bar ${bar.outcome} ${bar.weight} ${box(bar)}${quoteLabel(bar.label)}`,
+    ),
     ...(scene.order ? route(scene.order) : []),
     ...scene.arrows.map((arrow) => {
       const extra = [
@@ -43,19 +48,19 @@ export function sketch(scene: Scene): string {
       ];
       const kind = [arrow.shape, ...extra, arrow.weight, arrow.end];
       const path = arrow.points.map(point).join(' -> ');
-      const words = `${said(arrow.label)}${said(arrow.reason)}`;
+      const words = `${quoteLabel(arrow.label)}${quoteLabel(arrow.reason)}`;
       return `arrow ${kind.filter(Boolean).join(' ')} ${path}${words}`;
     }),
     ...(scene.causes ? [`chain ${scene.causes.points.map(point).join(' -> ')}`] : []),
     ...scene.executions.map(
-      (mark) => `${mark.kind} ${mark.nth} ${point(mark)} #${mark.event}${said(mark.label)}`,
+      (mark) => `${mark.kind} ${mark.nth} ${point(mark)} #${mark.event}${quoteLabel(mark.label)}`,
     ),
     ...scene.drops.map(
-      (mark) => `drop ${point(mark)} #${mark.events.join(' #')}${said(mark.label)}`,
+      (mark) => `drop ${point(mark)} #${mark.events.join(' #')}${quoteLabel(mark.label)}`,
     ),
     ...raceLines(scene),
     ...(scene.divergence
-      ? [`divergence ${point(scene.divergence)}${said(scene.divergence.label)}`]
+      ? [`divergence ${point(scene.divergence)}${quoteLabel(scene.divergence.label)}`]
       : []),
     ...scene.dots.map((dot) => {
       const kind = [
@@ -68,9 +73,9 @@ export function sketch(scene: Scene): string {
       return `dot ${kind.join(' ')} ${point(dot)} #${dot.events.join(' #')}`;
     }),
     ...scene.rings.map((ring) => `ring ${ring.kind} ${point(ring)} #${ring.event}`),
-    ...scene.verdicts.map((mark) => `verdict ${mark.tone} ${point(mark)}${said(mark.label)}`),
+    ...scene.verdicts.map((mark) => `verdict ${mark.tone} ${point(mark)}${quoteLabel(mark.label)}`),
     ...scene.breaks.map(
-      ({ left, right, label }) => `break ${px(left)}..${px(right)}${said(label)}`,
+      ({ left, right, label }) => `break ${px(left)}..${px(right)}${quoteLabel(label)}`,
     ),
     `axis ${scene.ticks.map(({ x, text }) => `${text} at ${px(x)}`).join(', ')}`,
   ];
@@ -80,7 +85,9 @@ export function sketch(scene: Scene): string {
 function raceLines({ races: { diamonds, brackets } }: Scene): string[] {
   return [
     ...diamonds.map((diamond) => `diamond ${point(diamond)}`),
-    ...brackets.map(({ path, badge }) => `bracket ${path.map(point).join(' -> ')}${said(badge)}`),
+    ...brackets.map(
+      ({ path, badge }) => `bracket ${path.map(point).join(' -> ')}${quoteLabel(badge)}`,
+    ),
   ];
 }
 
@@ -89,16 +96,17 @@ function heldLines(scene: Scene): string[] {
   const { holdings, queue } = scene.holdings;
   const strips = [...leases, ...readRounds];
   return [
-    ...held.map((one) => `held ${one.text} ${box(one)}${said(one.label)}`),
+    ...held.map((one) => `held ${one.text} ${box(one)}${quoteLabel(one.label)}`),
     ...holdings.map(
-      (one) => `${one.isShared ? 'shared' : 'alone'} ${box(one)} #${one.event}${said(one.label)}`,
+      (one) =>
+        `${one.isShared ? 'shared' : 'alone'} ${box(one)} #${one.event}${quoteLabel(one.label)}`,
     ),
-    ...queue.map((one) => `queue ${box(one)} #${one.event}${said(one.label)}`),
-    ...strips.map((one) => `${one.name} ${box(one)} #${one.event}${said(one.label)}`),
+    ...queue.map((one) => `queue ${box(one)} #${one.event}${quoteLabel(one.label)}`),
+    ...strips.map((one) => `${one.name} ${box(one)} #${one.event}${quoteLabel(one.label)}`),
   ];
 }
 
-function ghostLines({ arrows, bars, dots }: GhostMark): string[] {
+function previousRunLines({ arrows, bars, dots }: PreviousRunMark): string[] {
   return [
     ...arrows.map(({ points, end }) => `previous arrow ${end} ${points.map(point).join(' -> ')}`),
     ...bars.map((bar) => `previous bar ${box(bar)}`),
@@ -111,10 +119,10 @@ function route({ path, steps, stuck }: OrderMark): string[] {
     `path ${path.map(point).join(' -> ')}`,
     ...steps.map(({ number, x, top, bottom, lead, label }) => {
       const late = lead.length > 0 ? `, late ${lead.map(point).join(' -> ')}` : '';
-      return `step ${number} at ${px(x)} x ${px(top)}..${px(bottom)}${late}${said(label)}`;
+      return `step ${number} at ${px(x)} x ${px(top)}..${px(bottom)}${late}${quoteLabel(label)}`;
     }),
     ...(stuck
-      ? [`stuck ${stuck.path.map(point).join(' -> ')} at ${point(stuck)}${said(stuck.label)}`]
+      ? [`stuck ${stuck.path.map(point).join(' -> ')} at ${point(stuck)}${quoteLabel(stuck.label)}`]
       : []),
   ];
 }
@@ -123,7 +131,7 @@ function gap({ left, right }: Pick<Box, 'left' | 'right'>): string {
   return `, none ${px(left)}..${px(right)}`;
 }
 
-function said(label: Label | null): string {
+function quoteLabel(label: Label | null): string {
   return label ? ` "${label.text}"` : '';
 }
 

@@ -1,13 +1,13 @@
 /** Fixtures for marks on a lane: states, terms, busy intervals, queues, operations and density. */
 import { readArrangement } from '../../run/arrangement.ts';
 import type { Fixture } from './fixtures.ts';
-import { numberLuck } from './number-luck.ts';
-import { recorded, type WrittenEvent } from './recorded.ts';
+import { xorshiftRng } from './xorshift.ts';
+import { buildTrace, type EventSpec } from './build-trace.ts';
 
-type Told = readonly [node: string, ms: number, state: string, fact: string, term: number];
+type ElectionStep = readonly [node: string, ms: number, state: string, fact: string, term: number];
 
 /** Each row is a step and the fact that it reports. */
-const ELECTIONS: readonly Told[] = [
+const ELECTIONS: readonly ElectionStep[] = [
   ['S1', 0, 'follower', '', 2],
   ['S2', 0, 'follower', '', 2],
   ['S3', 0, 'follower', '', 2],
@@ -16,43 +16,43 @@ const ELECTIONS: readonly Told[] = [
   ['S2', 24, 'leader', 'leads', 3],
 ];
 
-export const states: readonly Fixture[] = [
+export const stateFixtures: readonly Fixture[] = [
   {
     name: 'states',
-    trace: recorded(
+    trace: buildTrace(
       ['A', 'S1'],
       [step('A', 0, 'thinking'), step('A', 15, 'waiting'), step('S1', 10, 'electing'), end(40)],
     ),
   },
-  { name: 'leader-candidate-follower', trace: recorded(['S1', 'S2', 'S3'], elections()) },
-  { name: 'six-terms', trace: recorded(['S1', 'S2'], terms()) },
-  { name: 'blocked', trace: recorded(['A', 'S1'], blocked(3)) },
-  { name: 'inbox-overflow', trace: recorded(['A', 'S1'], blocked(9)) },
-  { name: 'work', trace: recorded(['A', 'S1'], work()) },
-  { name: 'operations', trace: recorded(['A', 'B', 'S1'], operations()) },
+  { name: 'leader-candidate-follower', trace: buildTrace(['S1', 'S2', 'S3'], elections()) },
+  { name: 'six-terms', trace: buildTrace(['S1', 'S2'], terms()) },
+  { name: 'blocked', trace: buildTrace(['A', 'S1'], blocked(3)) },
+  { name: 'inbox-overflow', trace: buildTrace(['A', 'S1'], blocked(9)) },
+  { name: 'work', trace: buildTrace(['A', 'S1'], work()) },
+  { name: 'operations', trace: buildTrace(['A', 'B', 'S1'], operations()) },
   {
     name: 'unfolded',
-    trace: recorded(['S1', 'S2'], parts(), ['store', 'jobs']),
+    trace: buildTrace(['S1', 'S2'], parts(), ['store', 'jobs']),
     arrangement: readArrangement('0u-1f', 2),
   },
   {
     name: 'held',
-    trace: recorded(['A', 'S1'], car()),
+    trace: buildTrace(['A', 'S1'], car()),
     shown: { picture: { holds: [{ name: 'car', part: 'part', path: ['car'] }] } },
   },
-  { name: 'lock', trace: recorded(['S1'], lock()) },
-  { name: 'two-leases', trace: recorded(['S1', 'S2'], leases()) },
-  { name: 'read-rounds', trace: recorded(['S1'], readRounds()) },
-  { name: 'profile', trace: recorded(['S1', 'S2', 'S3'], crowded()) },
+  { name: 'lock', trace: buildTrace(['S1'], lock()) },
+  { name: 'two-leases', trace: buildTrace(['S1', 'S2'], leases()) },
+  { name: 'read-rounds', trace: buildTrace(['S1'], readRounds()) },
+  { name: 'profile', trace: buildTrace(['S1', 'S2', 'S3'], crowded()) },
 ];
 
-function step(node: string, ms: number, state: string, currentTerm?: number): WrittenEvent {
+function step(node: string, ms: number, state: string, currentTerm?: number): EventSpec {
   const context = currentTerm === undefined ? {} : { currentTerm };
   return { ms, kind: 'step', node, state, context };
 }
 
-function elections(): WrittenEvent[] {
-  const events: WrittenEvent[] = [];
+function elections(): EventSpec[] {
+  const events: EventSpec[] = [];
   for (const [node, ms, state, type, term] of ELECTIONS) {
     const cause = events.length;
     events.push(step(node, ms, state, term));
@@ -61,10 +61,10 @@ function elections(): WrittenEvent[] {
   return [...events, end(40, 'S1')];
 }
 
-function terms(): WrittenEvent[] {
+function terms(): EventSpec[] {
   const events = Array.from({ length: 7 }, (_none, term) => [
     step('S1', 6 * term, 'leader', term),
-    { ms: 6 * term, kind: 'fact', node: 'S1', type: 'leads', data: { term } } as WrittenEvent,
+    { ms: 6 * term, kind: 'fact', node: 'S1', type: 'leads', data: { term } } as EventSpec,
     step('S2', 6 * term, 'follower', term),
   ]).flat();
   const caused = events.map((one, at) => (one.kind === 'fact' ? { ...one, cause: at - 1 } : one));
@@ -72,32 +72,32 @@ function terms(): WrittenEvent[] {
 }
 
 /** `count` messages arrive while the server is blocked. */
-function blocked(count: number): WrittenEvent[] {
+function blocked(count: number): EventSpec[] {
   const there = { node: 'A', peer: 'S1', type: 'ask' } as const;
   const here = { node: 'S1', peer: 'A', type: 'ask' } as const;
   const apart = 14 / count;
-  const asked = Array.from({ length: count }, (_none, n) => {
-    return { ms: 2 + n * apart, kind: 'send', ...there, n, request: `A#${n}` } as WrittenEvent;
+  const sent = Array.from({ length: count }, (_none, n) => {
+    return { ms: 2 + n * apart, kind: 'send', ...there, n, request: `A#${n}` } as EventSpec;
   });
-  const arrived = asked.map(({ ms }, n): WrittenEvent => {
+  const arrived = sent.map(({ ms }, n): EventSpec => {
     return { ms: ms + 6, kind: 'deliver', ...here, n, request: `A#${n}`, cause: 1 + n };
   });
-  const block: WrittenEvent = {
+  const block: EventSpec = {
     ms: 1,
     kind: 'blocked',
     node: 'S1',
     data: { state: 'awaitingSync' },
   };
-  const rest: WrittenEvent[] = [{ ms: 30, kind: 'unblocked', node: 'S1', cause: 0 }];
-  const taken = arrived.map((_one, n): WrittenEvent => {
+  const rest: EventSpec[] = [{ ms: 30, kind: 'unblocked', node: 'S1', cause: 0 }];
+  const taken = arrived.map((_one, n): EventSpec => {
     const [ms, cause] = [30 + (n * 8) / count, 1 + count + n];
     return { ms, kind: 'step', node: 'S1', type: 'ask', cause };
   });
-  const sorted = [block, ...asked, ...arrived, ...rest, ...taken, end(44)];
-  return inOrder(sorted);
+  const sorted = [block, ...sent, ...arrived, ...rest, ...taken, end(44)];
+  return sortByTime(sorted);
 }
 
-function work(): WrittenEvent[] {
+function work(): EventSpec[] {
   const ask = { type: 'ask' } as const;
   return [
     { ms: 2, kind: 'send', node: 'A', peer: 'S1', ...ask },
@@ -108,8 +108,8 @@ function work(): WrittenEvent[] {
   ];
 }
 
-function operations(): WrittenEvent[] {
-  const call = (node: string, ms: number, name: string): WrittenEvent => {
+function operations(): EventSpec[] {
+  const call = (node: string, ms: number, name: string): EventSpec => {
     return { ms, kind: 'begin', node, type: name, data: { key: 'x', args: {}, process: 0 } };
   };
   return [
@@ -122,8 +122,8 @@ function operations(): WrittenEvent[] {
   ];
 }
 
-function parts(): WrittenEvent[] {
-  const on = (part: string, ms: number, state: string): WrittenEvent => {
+function parts(): EventSpec[] {
+  const on = (part: string, ms: number, state: string): EventSpec => {
     return { ms, kind: 'step', node: 'S1', part, state };
   };
   return [
@@ -138,8 +138,8 @@ function parts(): WrittenEvent[] {
 }
 
 /** The stored value changes, and then the server crashes. */
-function car(): WrittenEvent[] {
-  const keeps = (ms: number, name: string): WrittenEvent => {
+function car(): EventSpec[] {
+  const keeps = (ms: number, name: string): EventSpec => {
     return { ms, kind: 'step', node: 'S1', state: 'serving', context: { car: name } };
   };
   return [
@@ -152,25 +152,25 @@ function car(): WrittenEvent[] {
 }
 
 /** A writer holds a lock exclusively, then two readers share it, while others wait. */
-function lock(): WrittenEvent[] {
-  const says = (ms: number, type: string, by: string, mode = 'exclusive'): WrittenEvent => {
+function lock(): EventSpec[] {
+  const fact = (ms: number, type: string, by: string, mode = 'exclusive'): EventSpec => {
     return { ms, kind: 'fact', node: 'S1', type, data: { resource: 'lock', by, mode } };
   };
   return [
-    says(2, 'holds', 'W'),
-    says(8, 'wants', 'R1', 'shared'),
-    says(11, 'wants', 'R2', 'shared'),
-    says(18, 'releases', 'W'),
-    says(18, 'holds', 'R1', 'shared'),
-    says(18, 'holds', 'R2', 'shared'),
-    says(24, 'wants', 'W'),
+    fact(2, 'holds', 'W'),
+    fact(8, 'wants', 'R1', 'shared'),
+    fact(11, 'wants', 'R2', 'shared'),
+    fact(18, 'releases', 'W'),
+    fact(18, 'holds', 'R1', 'shared'),
+    fact(18, 'holds', 'R2', 'shared'),
+    fact(24, 'wants', 'W'),
     end(40, 'S1'),
   ];
 }
 
 /** S1 does not know that S2 is leader and that the others consider its lease expired. */
-function leases(): WrittenEvent[] {
-  const has = (ms: number, node: string, term: number): WrittenEvent[] => [
+function leases(): EventSpec[] {
+  const has = (ms: number, node: string, term: number): EventSpec[] => [
     step(node, ms, 'leader', term),
     { ms, kind: 'fact', node, type: 'leads', data: { term } },
     { ms, kind: 'fact', node, type: 'holds', data: { resource: 'lease', mode: 'exclusive' } },
@@ -182,7 +182,7 @@ function leases(): WrittenEvent[] {
 }
 
 /** A majority acknowledges S1's first round, but not its second. */
-function readRounds(): WrittenEvent[] {
+function readRounds(): EventSpec[] {
   const waits = (ms: number, round: number, waiting: readonly { round: number }[]) => {
     const context = { currentTerm: 1, reading: { round, waiting } };
     return { ms, kind: 'step', node: 'S1', state: 'leader', context } as const;
@@ -192,26 +192,26 @@ function readRounds(): WrittenEvent[] {
 }
 
 /** Too many events for dots. The density grows over time and differs between lanes. */
-function crowded(): WrittenEvent[] {
-  const luck = numberLuck(3);
-  return Array.from({ length: 3000 }, (_none, n): WrittenEvent => {
-    const node = luck(6) < 3 ? 'S1' : luck(2) === 0 ? 'S2' : 'S3';
-    return { ms: Math.sqrt(n) * 4 + luck(8) / 1000, kind: 'timerFired', node };
+function crowded(): EventSpec[] {
+  const rng = xorshiftRng(3);
+  return Array.from({ length: 3000 }, (_none, n): EventSpec => {
+    const node = rng(6) < 3 ? 'S1' : rng(2) === 0 ? 'S2' : 'S3';
+    return { ms: Math.sqrt(n) * 4 + rng(8) / 1000, kind: 'timerFired', node };
   }).sort((a, b) => a.ms - b.ms);
 }
 
 /** Sorts events by time and renumbers their causes to match. */
-function inOrder(events: readonly WrittenEvent[]): WrittenEvent[] {
-  const places = events.map((_one, at) => at);
-  places.sort((a, b) => (events[a]?.ms ?? 0) - (events[b]?.ms ?? 0) || a - b);
-  const moved = new Map(places.map((was, is) => [was, is]));
-  return places.flatMap((was) => {
+function sortByTime(events: readonly EventSpec[]): EventSpec[] {
+  const indices = events.map((_one, at) => at);
+  indices.sort((a, b) => (events[a]?.ms ?? 0) - (events[b]?.ms ?? 0) || a - b);
+  const moved = new Map(indices.map((was, is) => [was, is]));
+  return indices.flatMap((was) => {
     const event = events[was];
     if (!event) return [];
     return event.cause === undefined ? event : { ...event, cause: moved.get(event.cause) ?? -1 };
   });
 }
 
-function end(ms: number, node = 'A'): WrittenEvent {
+function end(ms: number, node = 'A'): EventSpec {
   return { ms, kind: 'note', node, data: 'the end' };
 }

@@ -3,7 +3,7 @@
  * replicates to its followers and sends heartbeats. Messages are lost, the network partitions, and
  * processes crash and pause, in the proportions of a real run of that length.
  */
-import { numberLuck } from './number-luck.ts';
+import { xorshiftRng } from './xorshift.ts';
 import type { Instant } from '../../../sim-core/base/time.ts';
 import type { TraceData } from '../../../sim-core/trace/columns.ts';
 import { recordTrace, type TraceRecorder } from '../../../sim-core/trace/record.ts';
@@ -26,19 +26,19 @@ export function syntheticTrace({ events, nodes }: SyntheticOptions): TraceData {
 const CLIENTS = 3;
 const MILLI = 1000;
 /** Client timeout, heartbeat interval and election timeout. */
-const PATIENCE = 60 * MILLI;
+const CLIENT_TIMEOUT = 60 * MILLI;
 const HEARTBEAT = 15 * MILLI;
 const ELECTION = 150 * MILLI;
 
-interface Plan {
+interface ScheduledAction {
   readonly at: number;
   readonly act: () => void;
 }
 
-type Said = Partial<Omit<TraceEvent, 'at' | 'index' | 'kind' | 'node'>>;
+type EventFields = Partial<Omit<TraceEvent, 'at' | 'index' | 'kind' | 'node'>>;
 
 /** Delivery callback. It receives the indices of the delivery and step events. */
-type Arrival = (delivery: number, step: number) => void;
+type DeliveryCallback = (delivery: number, step: number) => void;
 
 /** A node's log progress. */
 type Context = { readonly [field: string]: number };
@@ -51,8 +51,8 @@ interface Message {
 }
 
 class Run {
-  private readonly rng = numberLuck(1);
-  private readonly queue: Plan[] = [];
+  private readonly rng = xorshiftRng(1);
+  private readonly queue: ScheduledAction[] = [];
   private readonly recorder: TraceRecorder;
   private readonly clients: readonly string[];
   private readonly followers: readonly string[];
@@ -117,15 +117,15 @@ class Run {
       this.recordState(client, 'thinking', this.emit('step', client, { cause }));
       this.think(client);
     };
-    this.schedule(PATIENCE, () => {
+    this.schedule(CLIENT_TIMEOUT, () => {
       if (open) end('info', this.emit('timerFired', client, { type: 'giveUp', cause: timer }), '');
     });
-    this.send({ from: client, to: this.leader, type: 'write', request }, begun, (asked) => {
-      this.replicate(asked, n, () => {
+    this.send({ from: client, to: this.leader, type: 'write', request }, begun, (delivery) => {
+      this.replicate(delivery, n, () => {
         const reply = { from: this.leader, to: client, type: 'writeReply', request };
-        this.send(reply, asked, (answered) => {
+        this.send(reply, delivery, (replyDelivery) => {
           if (open) this.emit('timerCancelled', client, { type: 'giveUp', cause: timer });
-          end('ok', answered, 'ok');
+          end('ok', replyDelivery, 'ok');
         });
       });
     });
@@ -139,11 +139,11 @@ class Run {
     let have = 0;
     for (const follower of this.followers) {
       const message = { from: this.leader, to: follower, type: 'AppendEntries' };
-      this.send(message, cause, (told, step) => {
-        this.resetElectionTimer(follower, told);
+      this.send(message, cause, (received, step) => {
+        this.resetElectionTimer(follower, received);
         if (entry > 0) this.recordState(follower, 'follower', step, { entry });
         const reply = { from: follower, to: this.leader, type: 'AppendEntriesReply' };
-        this.send(reply, told, (_heard, counted) => {
+        this.send(reply, received, (_heard, counted) => {
           if (entry > 0) this.recordState(this.leader, 'leader', counted, { [follower]: entry });
           if (++have === 2) done();
         });
@@ -164,14 +164,14 @@ class Run {
   /** Resets a follower's election timer, which fires if no message arrives in time. */
   private resetElectionTimer(follower: string, cause: number): void {
     const before = this.timers.get(follower);
-    const said = { type: 'election' };
-    if (before !== undefined) this.emit('timerCancelled', follower, { ...said, cause: before });
-    const set = this.emit('timerSet', follower, { ...said, cause });
+    const fields = { type: 'election' };
+    if (before !== undefined) this.emit('timerCancelled', follower, { ...fields, cause: before });
+    const set = this.emit('timerSet', follower, { ...fields, cause });
     this.timers.set(follower, set);
     this.schedule(ELECTION, () => {
       if (this.timers.get(follower) !== set) return;
       this.timers.delete(follower);
-      this.emit('timerFired', follower, { ...said, cause: set });
+      this.emit('timerFired', follower, { ...fields, cause: set });
     });
   }
 
@@ -208,14 +208,14 @@ class Run {
     this.emit(kind === 'crash' ? 'restart' : 'resume', node);
   }
 
-  private send(message: Message, cause: number, arrive: Arrival): void {
+  private send(message: Message, cause: number, arrive: DeliveryCallback): void {
     const { from, to, type, request = '' } = message;
     const sent = this.emit('send', from, { peer: to, type, request, cause });
     this.schedule(MILLI + this.rng(6 * MILLI), () => {
       const why = this.whyLost(message);
-      const said = { peer: from, type, request, why, cause: sent };
-      if (why !== '') return void this.emit('lose', to, said);
-      const delivery = this.emit('deliver', to, said);
+      const fields = { peer: from, type, request, why, cause: sent };
+      if (why !== '') return void this.emit('lose', to, fields);
+      const delivery = this.emit('deliver', to, fields);
       arrive(delivery, this.emit('step', to, { type, cause: delivery }));
     });
   }
@@ -231,8 +231,8 @@ class Run {
     this.recorder.settled?.(step, { name, parts: [part], timers: () => [] });
   }
 
-  private emit(kind: EventKind, node: string, said: Said = {}): number {
-    const { peer = '', type = '', cause = -1, n = 0, request = '', why = '', data = null } = said;
+  private emit(kind: EventKind, node: string, fields: EventFields = {}): number {
+    const { peer = '', type = '', cause = -1, n = 0, request = '', why = '', data = null } = fields;
     const text = data === null ? '' : JSON.stringify(data);
     const part = node === '' ? '' : 'part';
     const { index } = this;
@@ -257,14 +257,14 @@ class Run {
 
   private schedule(after: number, act: () => void): void {
     const at = this.now + after;
-    let place = this.queue.length;
-    while (place > 0 && (this.queue[place - 1]?.at ?? 0) > at) place--;
-    this.queue.splice(place, 0, { at, act });
+    let position = this.queue.length;
+    while (position > 0 && (this.queue[position - 1]?.at ?? 0) > at) position--;
+    this.queue.splice(position, 0, { at, act });
   }
 }
 
 /** Repeats a trace, which produces a million events quickly. */
-export function repeated(data: TraceData, times: number): TraceData {
+export function repeatTrace(data: TraceData, times: number): TraceData {
   const { length, ends, states } = data;
   const again = <T extends Column>(column: T, by = 0): T => {
     const of = column.constructor as new (size: number) => T;

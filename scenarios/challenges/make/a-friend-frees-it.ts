@@ -2,10 +2,10 @@
  * "Make it happen" challenge. A client that does not know whether it released its lock removes
  * another client's lock.
  */
-import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
+import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
 import { prose } from '../../vocabulary.ts';
 
-export const aFriendFreesIt: HandChallenge = {
+export const aFriendFreesIt: EditChallenge = {
   card: {
     id: 'make/a-friend-frees-it',
     kind: 'make',

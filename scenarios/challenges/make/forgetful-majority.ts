@@ -1,9 +1,9 @@
 /** "Make it happen" challenge. A node that restarts with empty memory forgets its promises. */
 import { ms } from '../../../sim-core/base/time.ts';
-import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
+import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
 import { prose } from '../../vocabulary.ts';
 
-export const forgetfulMajority: HandChallenge = {
+export const forgetfulMajority: EditChallenge = {
   card: {
     id: 'make/forgetful-majority',
     kind: 'make',

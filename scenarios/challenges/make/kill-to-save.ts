@@ -2,10 +2,10 @@
  * "Make it happen" challenge. A crash on the majority side of a partition saves a write on the
  * minority side.
  */
-import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
+import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
 import { prose } from '../../vocabulary.ts';
 
-export const killToSave: HandChallenge = {
+export const killToSave: EditChallenge = {
   card: {
     id: 'make/kill-to-save',
     kind: 'make',

@@ -1,8 +1,8 @@
 /** "Make it happen" challenge. A lost request is resent later. */
-import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
+import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
 import { prose } from '../../vocabulary.ts';
 
-export const lostBooking: HandChallenge = {
+export const lostBooking: EditChallenge = {
   card: {
     id: 'make/lost-booking',
     kind: 'make',

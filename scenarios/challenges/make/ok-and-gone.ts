@@ -1,10 +1,10 @@
 /**
  * "Make it happen" challenge. A command survives only by chance, and one lost message removes it.
  */
-import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
+import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
 import { prose } from '../../vocabulary.ts';
 
-export const okAndGone: HandChallenge = {
+export const okAndGone: EditChallenge = {
   card: {
     id: 'make/ok-and-gone',
     kind: 'make',

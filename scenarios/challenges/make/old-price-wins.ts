@@ -1,8 +1,8 @@
 /** "Make it happen" challenge. Ordered delivery does not prevent duplicates. */
-import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
+import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
 import { prose } from '../../vocabulary.ts';
 
-export const oldPriceWins: HandChallenge = {
+export const oldPriceWins: EditChallenge = {
   card: {
     id: 'make/old-price-wins',
     kind: 'make',

@@ -2,10 +2,10 @@
  * "Make it happen" challenge. Only a member that gives up jobs needs to receive the new member
  * list.
  */
-import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
+import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
 import { prose } from '../../vocabulary.ts';
 
-export const rightVictim: HandChallenge = {
+export const rightVictim: EditChallenge = {
   card: {
     id: 'make/right-victim',
     kind: 'make',

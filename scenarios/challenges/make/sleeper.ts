@@ -3,10 +3,10 @@
  * that resumes.
  */
 import { ms } from '../../../sim-core/base/time.ts';
-import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
+import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
 import { prose } from '../../vocabulary.ts';
 
-export const sleeper: HandChallenge = {
+export const sleeper: EditChallenge = {
   card: {
     id: 'make/sleeper',
     kind: 'make',

@@ -1,10 +1,10 @@
 /**
  * "Make it happen" challenge. A vote among three servers splits only if all three are candidates.
  */
-import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
+import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
 import { prose } from '../../vocabulary.ts';
 
-export const threeIsACrowd: HandChallenge = {
+export const threeIsACrowd: EditChallenge = {
   card: {
     id: 'make/three-is-a-crowd',
     kind: 'make',

@@ -1,9 +1,9 @@
 /** List cards of the ordering challenges, in which the player puts steps in order. */
-import type { ChallengeCard, Play } from '../../../sim-core/teaching/challenge.ts';
+import type { ChallengeCard, PlayMode } from '../../../sim-core/teaching/challenge.ts';
 import { prose } from '../../vocabulary.ts';
 
 /** The tiles are listed in an order that does not reveal the solution. */
-function tiles(texts: Readonly<Record<string, string>>): Play {
+function tiles(texts: Readonly<Record<string, string>>): PlayMode {
   return { by: 'tiles', tiles: Object.entries(texts).map(([id, text]) => ({ id, text })) };
 }
 

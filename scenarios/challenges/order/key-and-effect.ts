@@ -8,20 +8,20 @@ import {
   type ServerStep,
 } from '../../../sim-core/protocols/rpc/index.ts';
 import { neverExecuted, noneExecutedTwice } from '../../../sim-core/protocols/rpc/retry-claims.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { byTiles } from '../../../sim-core/teaching/grade.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createTileChallenge } from '../../../sim-core/teaching/grade.ts';
 import { holds, violated, type Claim } from '../../../sim-core/checkers/claim.ts';
 import { lesson as executedTwice } from '../../rpc/executed-twice/lesson.ts';
 import { FAMILY } from '../../rpc/family.ts';
-import { connectAtOnce } from '../../rpc/orders.ts';
-import { calmConnections, prose, within } from '../../vocabulary.ts';
-import { trialOf, type How } from '../made.ts';
+import { connectAtOnce } from '../../rpc/reductions.ts';
+import { reliableNetwork, prose, within } from '../../vocabulary.ts';
+import { createTrial, type BuildMode } from '../player-scenario.ts';
 import { KEY_AND_EFFECT as card } from './cards.ts';
-import { comesBefore, nothingLaid, stepsOf } from './tiles.ts';
+import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';
 
-export const challenge = byTiles(card, (tiles) =>
+export const challenge = createTileChallenge(card, (tiles) =>
   tiles.length === 0
-    ? nothingLaid
+    ? noSteps
     : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), words),
 );
 
@@ -33,20 +33,20 @@ const STEPS: Readonly<Record<string, ServerStep>> = {
   answer: 'answer',
 };
 
-const dies = { kind: 'crash' } as const;
+const onCrash = { kind: 'crash' } as const;
 
 /** The server crashes at most twice, so C's third and last attempt is served. */
-function script(how: How) {
-  if (how === 'smallest') return [at(0, crash('S')), when(dies, restart('S'))];
+function script(mode: BuildMode) {
+  if (mode === 'smallest') return [at(0, crash('S')), when(onCrash, restart('S'))];
   return [
     at(ms(300), crash('S')),
     at(ms(3100), crash('S')),
-    when(dies, restart('S'), { after: ms(300), times: 2 }),
+    when(onCrash, restart('S'), { after: ms(300), times: 2 }),
   ];
 }
 
 export function trial(tiles: readonly string[]): Trial {
-  return trialOf({
+  return createTrial({
     card,
     family: FAMILY,
     source: executedTwice.source,
@@ -63,17 +63,17 @@ export function trial(tiles: readonly string[]): Trial {
       },
       { when: { violated: 'executed-twice' }, text: 'The same payment is made a second time.' },
     ],
-    build: (how) => ({
+    build: (mode) => ({
       nodes: [
         rpcClient('C', {
           servers: ['S'],
-          requests: how === 'smallest' ? 1 : 3,
+          requests: mode === 'smallest' ? 1 : 3,
           think: within(0, 300),
         }),
-        rpcStepServer('S', stepsOf(STEPS, tiles), within(20, 100)),
+        rpcStepServer('S', tilesToSteps(STEPS, tiles), within(20, 100)),
       ],
-      network: calmConnections,
-      script: script(how),
+      network: reliableNetwork,
+      script: script(mode),
       ends: seconds(30),
     }),
     search: { disabled: [], whenIdle: ['client/patience'], eager: connectAtOnce('C', 'S') },
@@ -105,7 +105,7 @@ function isAnswered(): Claim {
   };
 }
 
-const words: Words<readonly string[]> = {
+const words: Feedback<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('answer'),

@@ -1,9 +1,9 @@
 /** Timing shared by the challenges that keep pairs in a store with only single-entry operations. */
-import type { StepPace } from '../../../sim-core/protocols/store/programs/steps.ts';
+import type { StepTiming } from '../../../sim-core/protocols/store/programs/steps.ts';
 import type { Network } from '../../../sim-core/network/rules.ts';
 import type { Source } from '../../../sim-core/run/lesson.ts';
-import { calmConnections, within } from '../../vocabulary.ts';
-import type { How } from '../made.ts';
+import { reliableNetwork, within } from '../../vocabulary.ts';
+import type { BuildMode } from '../player-scenario.ts';
 
 export const PAIRS: Source = {
   document: 'wrpme manual, “Concurrency” (2012)',
@@ -11,13 +11,13 @@ export const PAIRS: Source = {
 };
 
 /** Timing of the writer and the reader. Steps are never retried. */
-export function paceOf(how: How): StepPace {
-  return { think: within(0, how === 'late' ? 300 : 60), again: within(0, 0), tries: 1 };
+export function getStepTiming(mode: BuildMode): StepTiming {
+  return { think: within(0, mode === 'late' ? 300 : 60), again: within(0, 0), tries: 1 };
 }
 
 /** In `late` mode, a message may take twenty times as long as in the other modes. */
-export function connections(how: How): Network {
-  if (how !== 'late') return calmConnections;
+export function getNetwork(mode: BuildMode): Network {
+  if (mode !== 'late') return reliableNetwork;
   const latency = { shape: 'exponential', least: 1000, mean: 30_000 } as const;
   return { links: 'ordered', rules: [{ type: 'latency', latency }] };
 }

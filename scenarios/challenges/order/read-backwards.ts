@@ -7,17 +7,17 @@ import { tornPairAccepted } from '../../../sim-core/protocols/store/pair-claims.
 import { THE_PAIR } from '../../../sim-core/protocols/store/programs/read-pair.ts';
 import {
   takeSteps,
-  type Seen,
+  type ReadValues,
   type Step,
 } from '../../../sim-core/protocols/store/programs/steps.ts';
 import type { Fact } from '../../../sim-core/kernel/facts.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { byTiles, notYet } from '../../../sim-core/teaching/grade.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createTileChallenge, gradeUnsolved } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../store/family.ts';
 import { prose } from '../../vocabulary.ts';
-import { trialOf } from '../made.ts';
+import { createTrial } from '../player-scenario.ts';
 import { READ_BACKWARDS as card } from './cards.ts';
-import { connections, PAIRS, paceOf } from './pairs.ts';
+import { getNetwork, PAIRS, getStepTiming } from './pairs.ts';
 
 /** The entries, in the order in which the writer updates them. */
 const ENTRIES = ['begun', 'car', 'motorbike', 'done'] as const;
@@ -25,12 +25,12 @@ const ENTRIES = ['begun', 'car', 'motorbike', 'done'] as const;
 /** The value of both halves, initially and after each round. */
 const CONTENTS = ['tourer', 'roadster', 'racer', 'cruiser'] as const;
 
-const tooFew = notYet(
+const tooFew = gradeUnsolved(
   'B cannot tell whether it has a pair. It needs both numbers and both halves.',
   'Add all four steps first. Then consider what may change while B is reading.',
 );
 
-export const challenge = byTiles(card, (tiles) =>
+export const challenge = createTileChallenge(card, (tiles) =>
   tiles.length < ENTRIES.length
     ? tooFew
     : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), words),
@@ -38,7 +38,7 @@ export const challenge = byTiles(card, (tiles) =>
 
 export function trial(tiles: readonly string[]): Trial {
   const reads = tiles.map((alias): Step => ({ request: () => ({ type: 'get', alias }) }));
-  return trialOf({
+  return createTrial({
     card,
     family: FAMILY,
     source: PAIRS,
@@ -51,16 +51,18 @@ export function trial(tiles: readonly string[]): Trial {
           'pairs.',
       },
     ],
-    build: (how) => ({
+    build: (mode) => ({
       nodes: [
-        storeClient('A', 'server', [takeSteps(writes(how === 'smallest' ? 2 : 3), paceOf(how))]),
+        storeClient('A', 'server', [
+          takeSteps(writes(mode === 'smallest' ? 2 : 3), getStepTiming(mode)),
+        ]),
         storeServer(
           'server',
-          Object.fromEntries(ENTRIES.map((alias) => [alias, contentOf(alias, 0)])),
+          Object.fromEntries(ENTRIES.map((alias) => [alias, getContent(alias, 0)])),
         ),
-        storeClient('B', 'server', [takeSteps(reads, paceOf(how), conclude)]),
+        storeClient('B', 'server', [takeSteps(reads, getStepTiming(mode), conclude)]),
       ],
-      network: connections(how),
+      network: getNetwork(mode),
       script: [],
     }),
     search: { disabled: ['store/timeout'], eager: ['server>A', 'server>B'] },
@@ -68,18 +70,18 @@ export function trial(tiles: readonly string[]): Trial {
 }
 
 function writes(rounds: number): readonly Step[] {
-  return CONTENTS.slice(1, rounds + 1).flatMap((_, place) =>
+  return CONTENTS.slice(1, rounds + 1).flatMap((_, index) =>
     ENTRIES.map((alias): Step => {
-      return { request: () => ({ type: 'update', alias, content: contentOf(alias, place + 1) }) };
+      return { request: () => ({ type: 'update', alias, content: getContent(alias, index + 1) }) };
     }),
   );
 }
 
-function contentOf(alias: string, round: number): string {
+function getContent(alias: string, round: number): string {
   return alias === 'begun' || alias === 'done' ? String(round) : (CONTENTS[round] ?? '');
 }
 
-function conclude({ begun, done, car = '', motorbike = '' }: Seen): readonly Fact[] {
+function conclude({ begun, done, car = '', motorbike = '' }: ReadValues): readonly Fact[] {
   const isTrusted = begun === done;
   return [
     isTrusted
@@ -88,7 +90,7 @@ function conclude({ begun, done, car = '', motorbike = '' }: Seen): readonly Fac
   ];
 }
 
-const words: Words<readonly string[]> = {
+const words: Feedback<readonly string[]> = {
   known: [
     {
       like: ([first]) => first === 'begun',

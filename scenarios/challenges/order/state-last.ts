@@ -7,25 +7,31 @@ import { seconds } from '../../../sim-core/base/time.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import { isAccepted } from '../../../sim-core/protocols/flowkit/claims.ts';
-import { flowRedis, query, type Piece } from '../../../sim-core/protocols/flowkit/index.ts';
+import { flowRedis, query, type MachinePiece } from '../../../sim-core/protocols/flowkit/index.ts';
 import { acceptedAndNeverRun } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { byTiles } from '../../../sim-core/teaching/grade.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createTileChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../queries/family.ts';
-import { answersAtOnce, flowKit, forSeconds, REDIS, smallest } from '../../queries/flowkit.ts';
+import {
+  eagerRedisReplies,
+  flowKit,
+  forSeconds,
+  REDIS,
+  searchSettings,
+} from '../../queries/flowkit.ts';
 import { lesson as halfBuiltMachine } from '../../queries/half-built-machine/lesson.ts';
-import { calmConnections, prose, within } from '../../vocabulary.ts';
-import { trialOf } from '../made.ts';
+import { reliableNetwork, prose, within } from '../../vocabulary.ts';
+import { createTrial } from '../player-scenario.ts';
 import { STATE_LAST as card } from './cards.ts';
-import { comesBefore, nothingLaid, stepsOf } from './tiles.ts';
+import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';
 
-export const challenge = byTiles(card, (tiles) =>
+export const challenge = createTileChallenge(card, (tiles) =>
   tiles.length === 0
-    ? nothingLaid
+    ? noSteps
     : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), words),
 );
 
-const PIECES: Readonly<Record<string, readonly Piece[]>> = {
+const PIECES: Readonly<Record<string, readonly MachinePiece[]>> = {
   state: ['state'],
   again: ['state'],
   queue: ['queue'],
@@ -37,14 +43,14 @@ const PIECES: Readonly<Record<string, readonly Piece[]>> = {
  * only A would see B's writes. A's crash is not modelled, because it is equivalent to A being slow
  * forever.
  */
-const PROMPT = [`A>${REDIS}:GET`, ...['GET', 'HSET', 'SETNX'].map((type) => `B>${REDIS}:${type}`)];
+const EAGER = [`A>${REDIS}:GET`, ...['GET', 'HSET', 'SETNX'].map((type) => `B>${REDIS}:${type}`)];
 
 /** A may crash after any write. */
 const written = { kind: 'fact', type: 'committed' } as const;
 
 export function trial(tiles: readonly string[]): Trial {
   const queries = { Q: query(forSeconds(1, 2)) };
-  return trialOf({
+  return createTrial({
     card,
     family: FAMILY,
     source: halfBuiltMachine.source,
@@ -60,14 +66,14 @@ export function trial(tiles: readonly string[]): Trial {
         text: 'The query is reported as accepted, but no process will ever run it.',
       },
     ],
-    build: (how) => {
-      const isSmall = how === 'smallest';
-      const all = stepsOf(PIECES, tiles).flat();
+    build: (mode) => {
+      const isSmall = mode === 'smallest';
+      const all = tilesToSteps(PIECES, tiles).flat();
       // No query gets far enough to use the other rules.
       const order = isSmall ? all.filter((piece) => piece !== 'others') : all;
       const look = { query: 'Q', does: 'look', order, rest: within(0, 20) } as const;
       const store = { query: 'Q', does: 'store', order, rest: within(0, 200) } as const;
-      const dies = when(written, crash('A'), { chance: ratio(1, 20), times: 20 });
+      const crashAfterWrite = when(written, crash('A'), { chance: ratio(1, 20), times: 20 });
       return {
         nodes: flowKit(
           {
@@ -76,16 +82,16 @@ export function trial(tiles: readonly string[]): Trial {
           },
           flowRedis(REDIS, { isInRedis: true }),
         ),
-        network: calmConnections,
-        script: isSmall ? [] : [dies],
+        network: reliableNetwork,
+        script: isSmall ? [] : [crashAfterWrite],
         ends: seconds(8),
       };
     },
-    search: smallest(['A', 'B'], [], [...PROMPT, ...answersAtOnce(['A', 'B'])]),
+    search: searchSettings(['A', 'B'], [], [...EAGER, ...eagerRedisReplies(['A', 'B'])]),
   });
 }
 
-const words: Words<readonly string[]> = {
+const words: Feedback<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('state') && !tiles.includes('again'),

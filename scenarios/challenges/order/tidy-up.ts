@@ -1,20 +1,20 @@
 /** Ordering challenge. A writer publishes new pairs while a reader looks up the newest one. */
 import { holds, violated, type Claim, type Judgement } from '../../../sim-core/checkers/claim.ts';
-import { stated } from '../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../sim-core/checkers/stated.ts';
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
 import { takeSteps, type Step } from '../../../sim-core/protocols/store/programs/steps.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { byTiles } from '../../../sim-core/teaching/grade.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createTileChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../store/family.ts';
 import { prose } from '../../vocabulary.ts';
-import { trialOf } from '../made.ts';
+import { createTrial } from '../player-scenario.ts';
 import { TIDY_UP as card } from './cards.ts';
-import { connections, PAIRS, paceOf } from './pairs.ts';
-import { comesBefore, nothingLaid, stepsOf } from './tiles.ts';
+import { getNetwork, PAIRS, getStepTiming } from './pairs.ts';
+import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';
 
-export const challenge = byTiles(card, (tiles) =>
+export const challenge = createTileChallenge(card, (tiles) =>
   tiles.length === 0
-    ? nothingLaid
+    ? noSteps
     : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), words),
 );
 
@@ -44,12 +44,12 @@ const READS: readonly Step[] = [
 const CONTENTS = { newest: '0', 'car 0': 'car 0', 'motorbike 0': 'motorbike 0' };
 
 export function trial(tiles: readonly string[]): Trial {
-  const writes = ROUNDS.flatMap((round) => stepsOf(stepsFor(round), tiles).flat());
-  return trialOf({
+  const writes = ROUNDS.flatMap((round) => tilesToSteps(stepsFor(round), tiles).flat());
+  return createTrial({
     card,
     family: FAMILY,
     source: PAIRS,
-    claims: [findsBoth(), newestIsTold()],
+    claims: [findsBoth(), newestIsAnnounced()],
     story: [
       {
         when: { kind: 'end', node: 'B', type: 'get' },
@@ -57,13 +57,13 @@ export function trial(tiles: readonly string[]): Trial {
       },
       { when: { violated: 'the-reader-finds-both-halves' }, text: 'One half is missing.' },
     ],
-    build: (how) => ({
+    build: (mode) => ({
       nodes: [
-        storeClient('A', 'server', [takeSteps(writes, paceOf(how))]),
+        storeClient('A', 'server', [takeSteps(writes, getStepTiming(mode))]),
         storeServer('server', CONTENTS),
-        storeClient('B', 'server', [takeSteps(READS, paceOf(how))]),
+        storeClient('B', 'server', [takeSteps(READS, getStepTiming(mode))]),
       ],
-      network: connections(how),
+      network: getNetwork(mode),
       script: [],
     }),
     search: { disabled: ['store/timeout'], eager: ['server>A', 'server>B'] },
@@ -80,16 +80,16 @@ function findsBoth(): Claim {
     sentence: 'The reader finds both halves of the pair that it looks up.',
     source: 'the goal of the challenge',
     monitor() {
-      let asked = '';
+      let requestedKey = '';
       let found = 0;
       let missing: Judgement | null = null;
       return {
         see({ kind, node, index, why, data }) {
           if (node !== 'B') return;
-          if (kind === 'begin') asked = (data as { readonly key: string }).key;
+          if (kind === 'begin') requestedKey = (data as { readonly key: string }).key;
           if (kind !== 'end') return;
           if (why === 'ok') found++;
-          else missing ??= violated(`B looked up ${asked}, which did not exist.`, [index]);
+          else missing ??= violated(`B looked up ${requestedKey}, which did not exist.`, [index]);
         },
         verdict: () => missing ?? holds('B found both halves.', found),
       };
@@ -98,7 +98,7 @@ function findsBoth(): Claim {
 }
 
 /** A writer that never updates `newest` would leave its readers with the old pair. */
-function newestIsTold(): Claim {
+function newestIsAnnounced(): Claim {
   const last = String(ROUNDS.at(-1));
   return {
     name: 'readers-are-told-of-the-newest-pair',
@@ -106,22 +106,22 @@ function newestIsTold(): Claim {
     sentence: 'The entry *newest* eventually holds the number of the last pair.',
     source: 'the goal of the challenge',
     monitor() {
-      let told = -1;
+      let announcedAt = -1;
       return {
         see(event) {
-          const committed = stated(event, 'committed');
-          if (committed?.key === 'newest' && committed.value === last) told = event.index;
+          const committed = readFact(event, 'committed');
+          if (committed?.key === 'newest' && committed.value === last) announcedAt = event.index;
         },
         verdict: ({ events }) =>
-          told < 0
+          announcedAt < 0
             ? violated('The new pairs are never announced to readers.', [Math.max(0, events - 1)])
-            : holds(`Pair ${last} is announced to readers.`, 1, [told]),
+            : holds(`Pair ${last} is announced to readers.`, 1, [announcedAt]),
       };
     },
   };
 }
 
-const words: Words<readonly string[]> = {
+const words: Feedback<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('newest'),

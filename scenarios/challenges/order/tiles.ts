@@ -1,13 +1,13 @@
 /** Tiles: helpers that turn the player's sequence of tiles into program steps. */
-import { notYet } from '../../../sim-core/teaching/grade.ts';
+import { gradeUnsolved } from '../../../sim-core/teaching/grade.ts';
 
-export const nothingLaid = notYet(
+export const noSteps = gradeUnsolved(
   'There are no steps yet, so nothing happens.',
   'Add one step and see what is still missing.',
 );
 
 /** Maps tiles to their steps. The attempt has been validated, so every tile is known. */
-export function stepsOf<Step>(
+export function tilesToSteps<Step>(
   steps: Readonly<Record<string, Step>>,
   tiles: readonly string[],
 ): readonly Step[] {

@@ -4,18 +4,18 @@
  */
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
 import { takeSteps, type Step } from '../../../sim-core/protocols/store/programs/steps.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { byTiles } from '../../../sim-core/teaching/grade.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createTileChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../store/family.ts';
-import { calmConnections, prose, within } from '../../vocabulary.ts';
+import { reliableNetwork, prose, within } from '../../vocabulary.ts';
 import { CLIENTS, CONTENTS, COUNTER, countingStory, endsAtTwelve, MANUAL } from '../counting.ts';
-import { trialOf } from '../made.ts';
+import { createTrial } from '../player-scenario.ts';
 import { WHERE_THE_LOCK_GOES as card } from './cards.ts';
-import { comesBefore, nothingLaid, stepsOf } from './tiles.ts';
+import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';
 
-export const challenge = byTiles(card, (tiles) =>
+export const challenge = createTileChallenge(card, (tiles) =>
   tiles.length === 0
-    ? nothingLaid
+    ? noSteps
     : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), words),
 );
 
@@ -42,13 +42,13 @@ const STEPS: Readonly<Record<string, Step>> = {
 };
 
 export function trial(tiles: readonly string[]): Trial {
-  const program = takeSteps(stepsOf(STEPS, tiles), {
+  const program = takeSteps(tilesToSteps(STEPS, tiles), {
     think: within(0, 40),
     again: within(20, 40),
     tries: 20,
   });
   const [first = '', second = ''] = CLIENTS;
-  return trialOf({
+  return createTrial({
     card,
     family: FAMILY,
     source: MANUAL,
@@ -60,7 +60,7 @@ export function trial(tiles: readonly string[]): Trial {
         storeServer('server', CONTENTS),
         storeClient(second, 'server', [program]),
       ],
-      network: calmConnections,
+      network: reliableNetwork,
       script: [],
     }),
     search: {
@@ -71,7 +71,7 @@ export function trial(tiles: readonly string[]): Trial {
   });
 }
 
-const words: Words<readonly string[]> = {
+const words: Feedback<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('get') || !tiles.includes('update'),

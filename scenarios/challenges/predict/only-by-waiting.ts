@@ -4,7 +4,7 @@
 import type { Prediction } from '../../../sim-core/teaching/prediction.ts';
 import { prose } from '../../vocabulary.ts';
 
-const WAYS = {
+const STRATEGIES = {
   'both-update': 'Both `update` it',
   'a-put-b-update': 'A puts it, and B updates it',
   'a-update-b-put': 'A updates it, and B puts it',
@@ -32,7 +32,7 @@ export const onlyByWaiting: Prediction = {
           id: 'ways',
           ask: 'It can happen if …',
           of: 'some',
-          options: Object.entries(WAYS).map(([id, text]) => ({ id, text })),
+          options: Object.entries(STRATEGIES).map(([id, text]) => ({ id, text })),
         },
       ],
     },
@@ -67,6 +67,9 @@ export const onlyByWaiting: Prediction = {
     first accepts whatever is there, including the other client’s car.`,
 };
 
-function isTicked(ticked: number | string | readonly string[] | undefined, way: string): boolean {
-  return typeof ticked === 'object' && ticked.includes(way);
+function isTicked(
+  ticked: number | string | readonly string[] | undefined,
+  strategy: string,
+): boolean {
+  return typeof ticked === 'object' && ticked.includes(strategy);
 }

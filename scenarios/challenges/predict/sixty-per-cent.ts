@@ -5,14 +5,14 @@ import { prose } from '../../vocabulary.ts';
 
 const NEVER = 'never';
 
-function afterHowMany(id: string, workers: number): Guess {
-  const counts = Array.from({ length: workers }, (_, place) => `${place + 1}`);
+function createGuess(id: string, workers: number): Guess {
+  const counts = Array.from({ length: workers }, (_, index) => `${index + 1}`);
   const options = [...counts.map((count) => ({ id: count, text: `After ${count}` }))];
   const ask = `With *${workers === 1 ? 'one* worker' : `${workers}* workers`}`;
   return { id, ask, of: 'one', options: [...options, { id: NEVER, text: 'Never' }] };
 }
 
-function answersWith(workers: number): Truth {
+function repliesNeeded(workers: number): Truth {
   return {
     of: 'most runs',
     link: `#/proxy/sixty-percent?variant=rounded-down&workers=${workers}`,
@@ -42,10 +42,10 @@ export const sixtyPerCent: Prediction = {
     par: 1,
     play: {
       by: 'guess',
-      guesses: [afterHowMany('five', 5), afterHowMany('four', 4), afterHowMany('one', 1)],
+      guesses: [createGuess('five', 5), createGuess('four', 4), createGuess('one', 1)],
     },
   },
-  truths: { five: answersWith(5), four: answersWith(4), one: answersWith(1) },
+  truths: { five: repliesNeeded(5), four: repliesNeeded(4), one: repliesNeeded(1) },
   known: [
     {
       like: ({ five }) => five !== '3',

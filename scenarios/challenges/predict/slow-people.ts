@@ -2,7 +2,7 @@
 import type { Prediction } from '../../../sim-core/teaching/prediction.ts';
 import { prose } from '../../vocabulary.ts';
 
-const share = { of: 'number', least: 0, most: 100, unit: 'of 100 runs', near: 10 } as const;
+const rate = { of: 'number', least: 0, most: 100, unit: 'of 100 runs', near: 10 } as const;
 
 export const slowPeople: Prediction = {
   card: {
@@ -20,8 +20,8 @@ export const slowPeople: Prediction = {
     play: {
       by: 'guess',
       guesses: [
-        { ...share, id: 'counter', ask: 'A and B arrive within a second and increment at once' },
-        { ...share, id: 'seat', ask: 'A and B each think for up to a second, then book' },
+        { ...rate, id: 'counter', ask: 'A and B arrive within a second and increment at once' },
+        { ...rate, id: 'seat', ask: 'A and B each think for up to a second, then book' },
       ],
     },
   },
@@ -31,14 +31,14 @@ export const slowPeople: Prediction = {
       link: '#/store/counter?variant=get-and-update&think=1000',
       violated: 'update-lost',
       name: 'The counter',
-      says: (share) => `The counter is wrong in *${share}* of 100 runs.`,
+      says: (rate) => `The counter is wrong in *${rate}* of 100 runs.`,
     },
     seat: {
       of: 'a hundred runs',
       link: '#/store/last-seat?variant=look-think-update&think=1000',
       violated: 'booked-twice',
       name: 'The seat',
-      says: (share) => `The seat is sold twice in *${share}* of 100 runs.`,
+      says: (rate) => `The seat is sold twice in *${rate}* of 100 runs.`,
     },
   },
   known: [

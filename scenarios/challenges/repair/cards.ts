@@ -1,12 +1,12 @@
 /** List cards of the repair challenges, in which the player fixes a bug by setting switches. */
-import type { ChallengeCard, Play } from '../../../sim-core/teaching/challenge.ts';
+import type { ChallengeCard, PlayMode } from '../../../sim-core/teaching/challenge.ts';
 import { prose } from '../../vocabulary.ts';
 
-function oneSwitch(title: string, options: Readonly<Record<string, string>>): Play {
-  return { by: 'switches', switches: [switchOf('does', title, options)] };
+function oneSwitch(title: string, options: Readonly<Record<string, string>>): PlayMode {
+  return { by: 'switches', switches: [createSwitch('does', title, options)] };
 }
 
-function switchOf(id: string, title: string, options: Readonly<Record<string, string>>) {
+function createSwitch(id: string, title: string, options: Readonly<Record<string, string>>) {
   return { id, title, options: Object.entries(options).map(([id, text]) => ({ id, text })) };
 }
 
@@ -62,16 +62,16 @@ export const THREE_SWITCHES: ChallengeCard = {
   play: {
     by: 'switches',
     switches: [
-      switchOf('expires', 'The lock expires', {
+      createSwitch('expires', 'The lock expires', {
         never: 'never',
         soon: 'after 50 ms',
         late: 'after 500 ms',
       }),
-      switchOf('release', 'The owner releases it with', {
+      createSwitch('release', 'The owner releases it with', {
         remove: '`remove`: whatever is there',
         remove_if: '`remove_if`: only its own',
       }),
-      switchOf('onSilence', 'When a `put` gets no reply, the client', {
+      createSwitch('onSilence', 'When a `put` gets no reply, the client', {
         'put again': 'retries the put',
         look: 'checks who holds the lock',
       }),

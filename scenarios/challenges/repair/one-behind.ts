@@ -8,22 +8,22 @@ import { at, when } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
 import { rpcClient, rpcServer, type ClientOptions } from '../../../sim-core/protocols/rpc/index.ts';
 import { lateReplyTaken, sentAfterGivingUp } from '../../../sim-core/protocols/rpc/retry-claims.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { bySwitches } from '../../../sim-core/teaching/grade.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../rpc/family.ts';
-import { connectAtOnce } from '../../rpc/orders.ts';
+import { connectAtOnce } from '../../rpc/reductions.ts';
 import { lesson as reconnect } from '../../rpc/reconnect/lesson.ts';
-import { calmConnections, prose, within } from '../../vocabulary.ts';
-import { trialOf } from '../made.ts';
+import { reliableNetwork, prose, within } from '../../vocabulary.ts';
+import { createTrial } from '../player-scenario.ts';
 import { ONE_BEHIND as card } from './cards.ts';
 
-export const challenge = bySwitches(card, ({ does = '' }) =>
+export const challenge = createSwitchChallenge(card, ({ does = '' }) =>
   gradeRule(card, { answer: does, steps: 1 }, trial(does), words),
 );
 
-type Way = Pick<ClientOptions, 'renews' | 'socket'> & { readonly waits?: number };
+type RetryConfig = Pick<ClientOptions, 'renews' | 'socket'> & { readonly waits?: number };
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, RetryConfig>> = {
   relaxed: { renews: false, socket: { relaxed: true } },
   longer: { renews: false, socket: { relaxed: true }, waits: 5000 },
   correlated: { renews: false, socket: { relaxed: true, correlate: true } },
@@ -31,18 +31,18 @@ const WAYS: Readonly<Record<string, Way>> = {
   fresh: { renews: true },
 };
 
-const dies = { kind: 'crash' } as const;
+const onCrash = { kind: 'crash' } as const;
 
 /** The server is down for 3 s or 6 s. */
-const AWAY = [
+const OUTAGE = [
   at(seconds(1), crash('S')),
-  when(dies, restart('S'), { after: ms(3000), chance: ratio(1, 2) }),
-  when(dies, restart('S'), { after: ms(6000) }),
+  when(onCrash, restart('S'), { after: ms(3000), chance: ratio(1, 2) }),
+  when(onCrash, restart('S'), { after: ms(6000) }),
 ];
 
 export function trial(does: string): Trial {
-  const { waits = 2500, ...way } = WAYS[does] ?? {};
-  return trialOf({
+  const { waits = 2500, ...config } = CONFIGS[does] ?? {};
+  return createTrial({
     card,
     family: FAMILY,
     source: reconnect.source,
@@ -65,28 +65,28 @@ export function trial(does: string): Trial {
         text: 'The server receives a request that C has abandoned. Its work will be wasted.',
       },
     ],
-    build: (how) => ({
+    build: (mode) => ({
       nodes: [
         rpcClient('C', {
           servers: ['S'],
-          requests: how === 'smallest' ? 2 : 5,
+          requests: mode === 'smallest' ? 2 : 5,
           think: within(0, 1000),
           patience: [within(waits, waits)],
           compares: false,
-          ...way,
+          ...config,
         }),
         rpcServer('S', { work: { takes: [within(200, 600)] } }),
       ],
-      network: calmConnections,
+      network: reliableNetwork,
       // In the minimal model, the server may crash at any time and restart at any later time.
-      script: how === 'smallest' ? [at(0, crash('S')), when(dies, restart('S'))] : AWAY,
+      script: mode === 'smallest' ? [at(0, crash('S')), when(onCrash, restart('S'))] : OUTAGE,
       ends: seconds(30),
     }),
     search: { disabled: [], eager: [...connectAtOnce('C', 'S'), 'client/think'] },
   });
 }
 
-const words: Words<string> = {
+const words: Feedback<string> = {
   known: [
     {
       like: (does) => does === 'relaxed',

@@ -2,34 +2,41 @@
 import { seconds } from '../../../sim-core/base/time.ts';
 import { aResultIsThere, deadlock, paidTwice } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query, type Queries } from '../../../sim-core/protocols/flowkit/index.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { bySwitches } from '../../../sim-core/teaching/grade.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../queries/family.ts';
-import { answersAtOnce, flowKit, forSeconds, ROOM, smallest, step } from '../../queries/flowkit.ts';
+import {
+  eagerRedisReplies,
+  flowKit,
+  forSeconds,
+  LAN,
+  searchSettings,
+  step,
+} from '../../queries/flowkit.ts';
 import { lesson as poolDeadlock } from '../../queries/pool-deadlock/lesson.ts';
 import { prose } from '../../vocabulary.ts';
-import { trialOf } from '../made.ts';
+import { createTrial } from '../player-scenario.ts';
 import { ONE_MORE_THREAD as card } from './cards.ts';
 
-export const challenge = bySwitches(card, ({ does = '' }) =>
+export const challenge = createSwitchChallenge(card, ({ does = '' }) =>
   gradeRule(card, { answer: does, steps: 1 }, trial(does), words),
 );
 
 export function trial(does: string): Trial {
-  const usual = does === 'thread' ? 3 : 2;
+  const poolSize = does === 'thread' ? 3 : 2;
   const after = does === 'later' ? 1000 : 15;
-  return trialOf({
+  return createTrial({
     card,
     family: FAMILY,
     source: poolDeadlock.source,
     claims: [deadlock(), paidTwice(), aResultIsThere()],
     story: poolDeadlock.variants[0]?.story ?? [],
-    build: (how) => {
-      const threads = how === 'smallest' ? 1 : usual;
+    build: (mode) => {
+      const threads = mode === 'smallest' ? 1 : poolSize;
       // One query that needs D for each thread.
       const names = Array.from({ length: threads }, (_, n) => `Q${n + 1}`);
-      const needing = names.map((name) => [name, query(forSeconds(1, 2), 'D')] as const);
-      const queries: Queries = { D: query(forSeconds(1, 2)), ...Object.fromEntries(needing) };
+      const dependents = names.map((name) => [name, query(forSeconds(1, 2), 'D')] as const);
+      const queries: Queries = { D: query(forSeconds(1, 2)), ...Object.fromEntries(dependents) };
       const users = {
         ...Object.fromEntries(
           names.map((name) => [`analyst${name.slice(1)}`, [step('store', name, 0, 60)]]),
@@ -39,16 +46,16 @@ export function trial(does: string): Trial {
       const stores = does === 'first' ? 'dependencies first' : 'the query alone';
       return {
         nodes: flowKit({ A: { queries, users, stores, threads, isAlone: true } }),
-        network: ROOM,
+        network: LAN,
         script: [],
         ends: seconds(15),
       };
     },
-    search: smallest(['A'], [], answersAtOnce(['A'])),
+    search: searchSettings(['A'], [], eagerRedisReplies(['A'])),
   });
 }
 
-const words: Words<string> = {
+const words: Feedback<string> = {
   known: [
     {
       like: (does) => does === 'thread',

@@ -1,13 +1,13 @@
 /** Repair challenge. A trigger overtakes the data that it announces. */
 import type { Settings } from '../../../sim-core/run/spec.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { bySwitches } from '../../../sim-core/teaching/grade.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../kvs/family.ts';
 import { scenario as outOfBandTrigger } from '../../kvs/out-of-band-trigger/scenario.ts';
 import { prose } from '../../vocabulary.ts';
 import { READY_WHEN_YOU_ARE as card } from './cards.ts';
 
-export const challenge = bySwitches(card, ({ does = '' }) =>
+export const challenge = createSwitchChallenge(card, ({ does = '' }) =>
   gradeRule(card, { answer: does, steps: 1 }, trial(does), words),
 );
 
@@ -19,11 +19,11 @@ const SLOWER: { readonly variant: string; readonly parameters: Settings } = {
 
 export function trial(does: string): Trial {
   const scenario = { ...outOfBandTrigger, family: FAMILY };
-  const way = does === 'slower' ? SLOWER : { variant: does };
-  return { scenario, ...way, hasOrders: true };
+  const config = does === 'slower' ? SLOWER : { variant: does };
+  return { scenario, ...config, hasOrders: true };
 }
 
-const words: Words<string> = {
+const words: Feedback<string> = {
   known: [
     {
       like: (does) => does === 'slower',

@@ -7,16 +7,16 @@ import type { Part } from '../../../sim-core/kernel/part.ts';
 import { asks, programPart, waits, type Path } from '../../../sim-core/protocols/program/index.ts';
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
 import type { StoreResult } from '../../../sim-core/protocols/store/messages.ts';
-import { invoke, isOk } from '../../../sim-core/protocols/store/programs/asking.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { bySwitches } from '../../../sim-core/teaching/grade.ts';
+import { invoke, isOk } from '../../../sim-core/protocols/store/programs/calls.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../store/family.ts';
-import { calmConnections, prose, within } from '../../vocabulary.ts';
+import { reliableNetwork, prose, within } from '../../vocabulary.ts';
 import { CLIENTS, CONTENTS, COUNTER, countingStory, endsAtTwelve, MANUAL } from '../counting.ts';
-import { trialOf } from '../made.ts';
+import { createTrial } from '../player-scenario.ts';
 import { REFUSED_AND_NOW as card } from './cards.ts';
 
-export const challenge = bySwitches(card, ({ does = '' }) =>
+export const challenge = createSwitchChallenge(card, ({ does = '' }) =>
   gradeRule(card, { answer: does, steps: 1 }, trial(does), words),
 );
 
@@ -36,12 +36,12 @@ const NEXT: Readonly<Record<string, Next>> = {
   same: { go: 'swapping' },
   update: { go: 'updating' },
   expects: { learns: (_, { content }) => ({ expects: content ?? '' }), go: 'swapping' },
-  writes: { learns: (_, { content }) => ({ writes: oneMore(content) }), go: 'swapping' },
-  both: { learns: saw, go: 'swapping' },
+  writes: { learns: (_, { content }) => ({ writes: increment(content) }), go: 'swapping' },
+  both: { learns: rememberValue, go: 'swapping' },
   again: { go: 'reading' },
 };
 
-function counting(next: Next): Part {
+function counterProgram(next: Next): Part {
   const get = () => invoke({ type: 'get', alias: COUNTER });
   const update = ({ writes }: Memory) =>
     invoke({ type: 'update', alias: COUNTER, content: writes });
@@ -54,7 +54,7 @@ function counting(next: Next): Part {
     timers: { think: within(0, 60) },
     states: {
       thinking: waits('think', 'reading'),
-      reading: asks(get, { learns: saw, go: 'swapping' }),
+      reading: asks(get, { learns: rememberValue, go: 'swapping' }),
       swapping: asks(swap, { if: isOk, go: 'done' }, next),
       updating: asks(update, 'done'),
       done: {},
@@ -62,18 +62,18 @@ function counting(next: Next): Part {
   });
 }
 
-function saw(_memory: Memory, { content }: StoreResult): Memory {
-  return { expects: content ?? '', writes: oneMore(content) };
+function rememberValue(_memory: Memory, { content }: StoreResult): Memory {
+  return { expects: content ?? '', writes: increment(content) };
 }
 
-function oneMore(content: string | null): string {
+function increment(content: string | null): string {
   return String(Number(content) + 1);
 }
 
 export function trial(does: string): Trial {
-  const program = counting(NEXT[does] ?? { go: 'done' });
+  const program = counterProgram(NEXT[does] ?? { go: 'done' });
   const [first = '', second = ''] = CLIENTS;
-  return trialOf({
+  return createTrial({
     card,
     family: FAMILY,
     source: MANUAL,
@@ -91,7 +91,7 @@ export function trial(does: string): Trial {
         storeServer('server', CONTENTS),
         storeClient(second, 'server', [program]),
       ],
-      network: calmConnections,
+      network: reliableNetwork,
       script: [],
       // A client that is always rejected would retry forever.
       ends: seconds(1),
@@ -100,7 +100,7 @@ export function trial(does: string): Trial {
   });
 }
 
-const words: Words<string> = {
+const words: Feedback<string> = {
   known: [
     {
       like: (does) => does === 'same' || does === 'writes',

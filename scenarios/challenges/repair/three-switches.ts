@@ -1,7 +1,7 @@
 /** Repair challenge. An entry is used as a lock while owners crash and replies are lost. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import type { Beat } from '../../../sim-core/run/lesson.ts';
-import { ofEach } from '../../store/two-clients.ts';
+import { forEachClient } from '../../store/two-clients.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
@@ -14,27 +14,27 @@ import {
   twoHolders,
 } from '../../../sim-core/protocols/store/lock-claims.ts';
 import { lock } from '../../../sim-core/protocols/store/programs/lock.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { bySwitches } from '../../../sim-core/teaching/grade.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
 import { connectionBreaks } from '../../store/broken-connections.ts';
 import { FAMILY } from '../../store/family.ts';
 import { lesson as putAsLock } from '../../store/put-as-lock/lesson.ts';
-import { calmConnections, prose, within } from '../../vocabulary.ts';
-import { trialOf } from '../made.ts';
+import { reliableNetwork, prose, within } from '../../vocabulary.ts';
+import { createTrial } from '../player-scenario.ts';
 import { THREE_SWITCHES as card } from './cards.ts';
 
 type Switches = { readonly [id: string]: string };
 
-export const challenge = bySwitches(card, (switches) =>
+export const challenge = createSwitchChallenge(card, (switches) =>
   gradeRule(card, { answer: switches, steps: 3 }, trial(switches), words),
 );
 
-const LASTS: Readonly<Record<string, number>> = { soon: 50, late: 500 };
+const EXPIRY_MS: Readonly<Record<string, number>> = { soon: 50, late: 500 };
 
-const PACE = { rest: within(0, 40), work: within(0, 120), again: within(20, 40) };
+const TIMING = { rest: within(0, 40), work: within(0, 120), again: within(20, 40) };
 
 export function trial({ expires = '', release, onSilence }: Switches): Trial {
-  const lasts = LASTS[expires];
+  const expiryMs = EXPIRY_MS[expires];
   const program = (client: string) =>
     lock(
       {
@@ -44,18 +44,18 @@ export function trial({ expires = '', release, onSilence }: Switches): Trial {
         tries: 40,
         release: release === 'remove' ? 'remove' : 'remove_if',
         onSilence: onSilence === 'look' ? 'look' : 'put again',
-        ...(lasts === undefined ? {} : { expires: ms(lasts) }),
+        ...(expiryMs === undefined ? {} : { expires: ms(expiryMs) }),
       },
-      PACE,
+      TIMING,
     );
-  const dies = when(hasIt, crash(THAT_NODE), {
+  const ownerCrash = when(acquiresLock, crash(THAT_NODE), {
     chance: ratio(1, 3),
     after: ms(2),
   });
   const breaks = ['A', 'B'].flatMap((client) =>
     connectionBreaks(client, { answers: ratio(1, 10) }),
   );
-  return trialOf({
+  return createTrial({
     card,
     family: FAMILY,
     source: putAsLock.source,
@@ -64,20 +64,20 @@ export function trial({ expires = '', release, onSilence }: Switches): Trial {
     build: () => ({
       nodes: [
         storeClient('A', 'server', [program('A')], ms(50)),
-        storeServer('server', {}, { expiry: lasts !== undefined }),
+        storeServer('server', {}, { expiry: expiryMs !== undefined }),
         storeClient('B', 'server', [program('B')], ms(50)),
       ],
-      network: calmConnections,
-      script: [dies, ...breaks],
+      network: reliableNetwork,
+      script: [ownerCrash, ...breaks],
     }),
   });
 }
 
-const hasIt: Pattern = { kind: 'fact', type: 'holds' };
+const acquiresLock: Pattern = { kind: 'fact', type: 'holds' };
 
 const story: readonly Beat[] = [
-  ...ofEach((owner) => ({
-    when: { kind: 'crash', node: owner, after: { ...hasIt, node: owner } },
+  ...forEachClient((owner) => ({
+    when: { kind: 'crash', node: owner, after: { ...acquiresLock, node: owner } },
     unless: { kind: 'fact', type: 'releases', node: owner },
     text: `${owner} crashes while it holds the lock.`,
   })),
@@ -100,7 +100,7 @@ const story: readonly Beat[] = [
   },
 ];
 
-const words: Words<Switches> = {
+const words: Feedback<Switches> = {
   known: [
     {
       like: ({ expires }) => expires === 'never',

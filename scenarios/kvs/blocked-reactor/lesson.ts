@@ -6,7 +6,7 @@ import {
 } from '../../../sim-core/protocols/flux/claim-words.ts';
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 
-const goesOn = { deadlock: holds, 'both-answered': holds, 'both-call': holds };
+const allHold = { deadlock: holds, 'both-answered': holds, 'both-call': holds };
 
 export const lesson: Lesson = {
   id: 'kvs/blocked-reactor',
@@ -74,7 +74,7 @@ export const lesson: Lesson = {
       id: 'asynchronous',
       title: 'asynchronous',
       ends: 'completes',
-      expect: goesOn,
+      expect: allHold,
       story: [
         {
           when: { kind: 'send', node: 'rank1', type: 'nodes.free' },
@@ -97,7 +97,7 @@ export const lesson: Lesson = {
       id: 'coroutine',
       title: 'coroutine',
       ends: 'completes',
-      expect: goesOn,
+      expect: allHold,
       story: [
         {
           when: { kind: 'open', node: 'rank1' },

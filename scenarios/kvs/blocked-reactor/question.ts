@@ -1,5 +1,5 @@
 /** Question: how many requests complete when two services call each other? */
-import { apart, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
@@ -20,24 +20,25 @@ export const question: Question = {
 
   tell(run) {
     const answers = run.all({ kind: 'end', why: 'ok' });
-    const { first, second } = stuckIn(run);
+    const { first, second } = findLastCalls(run);
     const isStuck = answers.length < 4;
-    const [asker, other] = second?.node === 'rank1' ? ['jobs', 'nodes'] : ['nodes', 'jobs'];
+    const [caller, other] = second?.node === 'rank1' ? ['jobs', 'nodes'] : ['nodes', 'jobs'];
     return {
       right: answers.length === 4 ? 0 : answers.length > 0 ? 1 : 2,
       happened:
         `${['None', 'One', 'Two', 'Three', 'All four'][answers.length] ?? ''} ` +
         `${answers.length < 2 ? 'was' : 'were'} completed.`,
       because: isStuck
-        ? prose`\`${asker ?? ''}\` made its call ${apart(first, second)} after \`${other ?? ''}\`,
-          whose request was still in flight. Now each waits for the other and serves nothing.`
+        ? prose`\`${caller ?? ''}\` made its call ${formatGap(first, second)} after
+          \`${other ?? ''}\`, whose request was still in flight. Now each waits for the other and
+          serves nothing.`
         : run.variant === 'blocking'
           ? 'By chance, whenever one service waited, the other was free.'
           : 'A service that is waiting for a response keeps serving other requests.',
       decides: isStuck ? second : (answers.at(-1) ?? null),
       ...(isStuck ? { label: 'now each waits for the other' } : {}),
       shows: isStuck ? null : (answers.at(-1) ?? null),
-      measure: closestIn(run),
+      measure: computeSmallestGap(run),
     };
   },
 
@@ -72,23 +73,23 @@ export const question: Question = {
 /**
  * Returns the last two calls between the services. In a deadlocked run, these caused the deadlock.
  */
-function stuckIn(run: Played) {
-  const asked = run.all({ kind: 'fact', type: 'awaits' });
-  return { first: asked.at(-2) ?? null, second: asked.at(-1) ?? null };
+function findLastCalls(run: RunHistory) {
+  const waits = run.all({ kind: 'fact', type: 'awaits' });
+  return { first: waits.at(-2) ?? null, second: waits.at(-1) ?? null };
 }
 
 /** Returns the smallest gap from the arrival of one service's call to the other's next call. */
-function closestIn(run: Played): number | null {
-  const ways = [
+function computeSmallestGap(run: RunHistory): number | null {
+  const directions = [
     { asks: 'rank1', type: 'nodes.free', other: 'rank2', back: 'jobs.running' },
     { asks: 'rank2', type: 'jobs.running', other: 'rank1', back: 'nodes.free' },
   ];
-  const gaps = ways.flatMap(({ asks, type, other, back }) => {
+  const gaps = directions.flatMap(({ asks, type, other, back }) => {
     const arrivals = run.all({ kind: 'deliver', node: other, peer: 'rank0', type });
     const answers = run.all({ kind: 'send', node: other, peer: 'rank0', type: back });
-    return run.all({ kind: 'send', node: asks, peer: 'rank0', type }).flatMap((sent, place) => {
+    return run.all({ kind: 'send', node: asks, peer: 'rank0', type }).flatMap((sent, index) => {
       const next = answers.find(({ index }) => index > sent.index);
-      const arrival = arrivals[place];
+      const arrival = arrivals[index];
       return next && arrival ? [next.at - arrival.at] : [];
     });
   });

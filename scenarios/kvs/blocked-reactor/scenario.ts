@@ -6,19 +6,19 @@ import { ms } from '../../../sim-core/base/time.ts';
 import { BOTH_ANSWERED } from '../../../sim-core/protocols/flux/claim-words.ts';
 import { allAnswered, bothCall, deadlock } from '../../../sim-core/protocols/flux/claims.ts';
 import {
-  askingService,
+  callingService,
   calls,
   fluxClient,
   fluxInstance,
   type WaitingStyle,
 } from '../../../sim-core/protocols/flux/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, drop } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, drop } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { treeOf } from '../instance.ts';
+import { createTreeNetwork } from '../instance.ts';
 
-const WAYS: readonly WaitingStyle[] = ['blocking', 'asynchronous', 'coroutine'];
+const VARIANTS: readonly WaitingStyle[] = ['blocking', 'asynchronous', 'coroutine'];
 
 interface Size {
   /** Ranks of the two services. */
@@ -37,7 +37,7 @@ export const scenario: Scenario = {
     change: { ...drop('rank2', 'rank0', 'jobs.running'), do: 'delay', by: 100_000 },
   },
   build: (variant, parameters) =>
-    built(variant, { jobs: 1, nodes: 2, times: 2, think: ms(parameters['think'] ?? 0) }),
+    buildCluster(variant, { jobs: 1, nodes: 2, times: 2, think: ms(parameters['think'] ?? 0) }),
   smallest: (variant) => {
     const once = { times: 1, think: 0 };
     // A blocked reactor needs its own thread, and threads add many interleavings.
@@ -45,14 +45,17 @@ export const scenario: Scenario = {
       variant === 'blocking'
         ? ({ jobs: 0, nodes: 0, ...once } as const)
         : ({ jobs: 1, nodes: 2, ...once, threads: 'one' } as const);
-    return { ...built(variant, size), disabled: [] };
+    return { ...buildCluster(variant, size), disabled: [] };
   },
 };
 
-function built(variant: string, { jobs, nodes, times, think, threads = 'own' }: Size): Built {
-  const waiting = WAYS.find((way) => way === variant);
+function buildCluster(
+  variant: string,
+  { jobs, nodes, times, think, threads = 'own' }: Size,
+): Cluster {
+  const waiting = VARIANTS.find((style) => style === variant);
   assert(waiting !== undefined, `the variant ${variant} exists`);
-  const jobsService = askingService(
+  const jobsService = callingService(
     {
       name: 'jobs',
       asks: 'jobs.submit',
@@ -62,7 +65,7 @@ function built(variant: string, { jobs, nodes, times, think, threads = 'own' }: 
     },
     waiting,
   );
-  const nodesService = askingService(
+  const nodesService = callingService(
     {
       name: 'nodes',
       asks: 'nodes.drain',
@@ -88,9 +91,9 @@ function built(variant: string, { jobs, nodes, times, think, threads = 'own' }: 
       }),
       fluxClient('B', { rank: nodes, program: calls({ call: drain, times, think }) }),
     ],
-    network: treeOf(clients),
+    network: createTreeNetwork(clients),
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       deadlock(),
       allAnswered(BOTH_ANSWERED, { A: times, B: times }),
       bothCall(clients),

@@ -2,16 +2,16 @@
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   ALL_IS_WRITTEN,
-  DONE_AND_NOT_TOLD,
+  COMMITTED_WITHOUT_ACK,
   OTHERS_ARE_CUT_OFF,
 } from '../../../sim-core/protocols/kvs/outage-claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { kept } from '../instance.ts';
+import { contractHolds } from '../instance.ts';
 
-const always = { ...kept, 'all-is-written': holds };
+const alwaysHold = { ...contractHolds, 'all-is-written': holds };
 
 /** A finds the page whose commit returned an error. */
-const found: Beat = {
+const pageFound: Beat = {
   when: { kind: 'fact', type: 'noticed', node: 'A' },
   text: prose`A reads the page before retrying, and finds it there. The error did not mean that the
     commit had failed.`,
@@ -72,13 +72,13 @@ export const lesson: Lesson = {
       'kvs.lookup response',
     ],
   },
-  claims: [OTHERS_ARE_CUT_OFF, DONE_AND_NOT_TOLD, ALL_IS_WRITTEN, ...CONTRACT],
+  claims: [OTHERS_ARE_CUT_OFF, COMMITTED_WITHOUT_ACK, ALL_IS_WRITTEN, ...CONTRACT],
   variants: [
     {
       id: 'interior',
       title: 'an interior broker',
       ends: 'others cut off',
-      expect: { ...always, 'others-are-cut-off': breaks, 'done-and-not-told': sometimes(25) },
+      expect: { ...alwaysHold, 'others-are-cut-off': breaks, 'done-and-not-told': sometimes(25) },
       story: [
         {
           when: { kind: 'crash', node: 'rank1' },
@@ -98,7 +98,7 @@ export const lesson: Lesson = {
           when: { violated: 'others-are-cut-off' },
           text: 'A’s broker did not fail, but A still gets a connection error.',
         },
-        found,
+        pageFound,
         {
           when: {
             kind: 'end',
@@ -117,7 +117,7 @@ export const lesson: Lesson = {
       id: 'leaf',
       title: 'a leaf',
       ends: 'its own clients only',
-      expect: { ...always, 'others-are-cut-off': holds },
+      expect: { ...alwaysHold, 'others-are-cut-off': holds },
       story: [
         {
           when: { kind: 'crash', node: 'rank2' },
@@ -137,7 +137,7 @@ export const lesson: Lesson = {
       id: 'mid-commit',
       title: 'during a commit',
       ends: 'committed, but no ack',
-      expect: { ...always, 'others-are-cut-off': breaks, 'done-and-not-told': sometimes(52) },
+      expect: { ...alwaysHold, 'others-are-cut-off': breaks, 'done-and-not-told': sometimes(52) },
       story: [
         {
           when: { kind: 'send', node: 'rank1', type: 'kvs.relaycommit' },
@@ -155,7 +155,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'A', type: 'commit', why: 'info' },
           text: 'A gets a connection error, which does not say whether the page was written.',
         },
-        found,
+        pageFound,
       ],
       otherwise: 'This time the unacknowledged page was lost with rank 1, and A wrote it again.',
     },

@@ -1,13 +1,13 @@
 /** Question: is a page stored even though its commit returned an error? */
-import { apart, saidIn, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { commits } from '../moments.ts';
+import { commits } from '../patterns.ts';
 
 export const question: Question = {
   // In the remaining variant, A notices nothing.
   variants: ['interior', 'mid-commit'],
-  stop: (run) => (momentsOf(run).failed ? run.first({ kind: 'begin', node: 'A' }) : null),
+  stop: (run) => (findKeyEvents(run).failed ? run.first({ kind: 'begin', node: 'A' }) : null),
 
   ask: () => ({
     text: prose`A’s pages reach the store through rank 1, which is about to crash. A will get an
@@ -20,8 +20,8 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const { failed, page, stored, crash, way } = momentsOf(run);
-    const by = apart(stored, crash);
+    const { failed, page, stored, crash, way: hops } = findKeyEvents(run);
+    const by = formatGap(stored, crash);
     const before = by === '0 ms' ? 'just' : by;
     return {
       right: stored ? 1 : 0,
@@ -30,14 +30,14 @@ export const question: Question = {
         ? prose`It reached the store
           ${stored.index < (crash?.index ?? 0) ? `${before} before rank 1 crashed` : 'anyway'}.
           Only the response was lost, and A got a connection error.`
-        : way === 0
+        : hops === 0
           ? 'A wrote it after rank 1 had crashed.'
           : prose`It was lost in transit when rank 1 crashed. A got a connection error, the same
             error as if the page had been stored.`,
       decides: stored ?? crash,
       label: stored ? 'the page is stored' : 'rank 1 crashes first',
       shows: failed,
-      measure: way,
+      measure: hops,
     };
   },
 
@@ -51,7 +51,7 @@ export const question: Question = {
 };
 
 /** Finds A's first page that ends in an error, and how many brokers it reached. */
-function momentsOf(run: Played) {
+function findKeyEvents(run: RunHistory) {
   const failed = run.first({
     kind: 'end',
     node: 'A',
@@ -61,16 +61,16 @@ function momentsOf(run: Played) {
   const begins = run
     .all({ kind: 'begin', node: 'A' })
     .findLast(({ index }) => index < (failed?.index ?? 0));
-  const page = saidIn(begins ?? null, 'value');
-  const isMeant = ({ index }: TraceEvent) => {
+  const page = getField(begins ?? null, 'value');
+  const isDuringCommit = ({ index }: TraceEvent) => {
     return index > (begins?.index ?? 0) && index < (failed?.index ?? 0);
   };
-  const stored = run.all(commits({ key: 'A', value: page })).find(isMeant) ?? null;
-  const reached = ['rank3', 'rank1'].filter((node, place) => {
-    const peer = place === 0 ? 'A' : 'rank3';
+  const stored = run.all(commits({ key: 'A', value: page })).find(isDuringCommit) ?? null;
+  const reached = ['rank3', 'rank1'].filter((node, index) => {
+    const peer = index === 0 ? 'A' : 'rank3';
     return run
       .all({ kind: 'deliver', node, peer })
-      .some((event) => isMeant(event) && isPage(event));
+      .some((event) => isDuringCommit(event) && isPage(event));
   });
   return {
     failed,

@@ -10,35 +10,40 @@ import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { diary, kvsModules } from '../../../sim-core/protocols/kvs/index.ts';
 import {
   allIsWritten,
-  doneAndNotTold,
+  committedWithoutAck,
   othersAreCutOff,
 } from '../../../sim-core/protocols/kvs/outage-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, drop, inStates, lookUp } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, drop, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { treeOf } from '../instance.ts';
+import { createTreeNetwork } from '../instance.ts';
 
 /** Downtime of a broker. */
 const OUTAGE = ms(50);
 
 /** Restarts the broker after every crash, since the user may inject more faults. */
-const BACK = { after: OUTAGE, times: 100 };
+const RESTART_OPTIONS = { after: OUTAGE, times: 100 };
 
-interface Way {
+interface VariantConfig {
   readonly failed: string;
   /** Clients that write through other brokers. */
   readonly others: readonly string[];
   readonly script: readonly ScriptedFault[];
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   interior: {
     failed: 'rank1',
     others: ['A', 'B'],
     script: [
       at(ms(60), crash('rank1')),
-      when({ kind: 'crash', node: 'rank1' }, restart('rank1'), BACK),
+      when({ kind: 'crash', node: 'rank1' }, restart('rank1'), RESTART_OPTIONS),
     ],
   },
   leaf: {
@@ -53,7 +58,7 @@ const WAYS: Readonly<Record<string, Way>> = {
       when({ kind: 'send', node: 'rank1', type: 'kvs.relaycommit' }, crash('rank1'), {
         after: ms(6),
       }),
-      when({ kind: 'crash', node: 'rank1' }, restart('rank1'), BACK),
+      when({ kind: 'crash', node: 'rank1' }, restart('rank1'), RESTART_OPTIONS),
     ],
   },
 };
@@ -64,7 +69,7 @@ const TREE = { size: 4, fanout: 2 };
 const PAGES = 3;
 
 /** C polls rank 3 for its version, often enough to hit the outage. */
-const asking = calls({
+const poller = calls({
   call: {
     operation: 'get_version',
     key: '.',
@@ -85,8 +90,8 @@ export const scenario: Scenario = {
   smallest,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const think = ms(parameters['think'] ?? 0);
   return {
     nodes: [
@@ -96,13 +101,13 @@ function build(variant: string, parameters: Parameters): Built {
       }),
       fluxClient('A', { rank: 3, program: diary({ key: 'A', pages: PAGES, think }) }),
       fluxClient('B', { rank: 2, program: diary({ key: 'B', pages: PAGES, think }) }),
-      fluxClient('C', { rank: 0, program: asking }),
+      fluxClient('C', { rank: 0, program: poller }),
     ],
-    network: treeOf(['A', 'B', 'C']),
-    script: way.script,
-    claims: claimsOf(lesson, variant, [
-      othersAreCutOff({ failed: way.failed, clients: way.others, tree: TREE }),
-      doneAndNotTold(),
+    network: createTreeNetwork(['A', 'B', 'C']),
+    script: config.script,
+    claims: selectClaims(lesson, variant, [
+      othersAreCutOff({ failed: config.failed, clients: config.others, tree: TREE }),
+      committedWithoutAck(),
       allIsWritten({ A: `page ${PAGES}`, B: `page ${PAGES}` }),
       ...contract(),
     ]),
@@ -110,11 +115,11 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /** Minimal model: only A, with one page. The broker may crash and restart at any point. */
-function smallest(variant: string): Smallest {
-  const built = build(variant, {});
-  const { failed = '' } = WAYS[variant] ?? {};
-  return inStates(built, {
-    nodes: built.nodes.filter(({ name }) => name !== 'B' && name !== 'C'),
+function smallest(variant: string): MinimalModel {
+  const cluster = build(variant, {});
+  const { failed = '' } = VARIANTS[variant] ?? {};
+  return minimalModel(cluster, {
+    nodes: cluster.nodes.filter(({ name }) => name !== 'B' && name !== 'C'),
     script: [at(0, crash(failed)), when({ kind: 'crash' }, restart(failed))],
     budgets: { timeouts: { 'program/think': 1, 'program/patience': 1 } },
   });

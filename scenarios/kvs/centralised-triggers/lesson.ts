@@ -6,7 +6,7 @@ import {
   TRANSITION_MISSED,
 } from '../../../sim-core/protocols/kvs/trigger-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { kept } from '../instance.ts';
+import { contractHolds } from '../instance.ts';
 
 const moves: Beat = {
   when: { kind: 'end', node: 'db', type: 'commit', why: 'ok' },
@@ -14,7 +14,7 @@ const moves: Beat = {
     has only one of them.`,
 };
 
-const late: Beat = {
+const movesAgain: Beat = {
   when: { kind: 'begin', node: 'db', type: 'commit', nth: 2 },
   text: 'The service moves again. The new address replaces the old one.',
 };
@@ -25,19 +25,19 @@ const missed: Beat = {
     addresses.`,
 };
 
-const told: Beat = {
+const fullHistory: Beat = {
   when: { kind: 'fact', type: 'watches' },
   text: 'A starts watching and receives the whole history, however late it joins.',
 };
 
-const mixedUp: Beat = {
+const tornRead: Beat = {
   when: { violated: 'stale-pair-of-triggers' },
   text: prose`A has received only one of the two updates, and connects to a new host with an old
     port, or the reverse. Nothing ever listened there.`,
 };
 
-const fine = {
-  ...kept,
+const allHold = {
+  ...contractHolds,
   'stale-pair-of-triggers': holds,
   'transition-missed': holds,
   'knows-in-the-end': holds,
@@ -98,37 +98,37 @@ export const lesson: Lesson = {
       title: 'scattered, replaced',
       ends: 'torn reads and gaps',
       expect: {
-        ...fine,
+        ...allHold,
         'stale-pair-of-triggers': sometimes(27),
         'transition-missed': sometimes(48),
       },
-      story: [moves, late, missed, mixedUp],
+      story: [moves, movesAgain, missed, tornRead],
       otherwise: 'A saw every address this time, and never acted between the two updates.',
     },
     {
       id: 'grouped-replace',
       title: 'grouped, replaced',
       ends: 'gaps',
-      expect: { ...fine, 'transition-missed': sometimes(48) },
-      story: [moves, late, missed],
+      expect: { ...allHold, 'transition-missed': sometimes(48) },
+      story: [moves, movesAgain, missed],
       otherwise: 'A saw every address this time.',
     },
     {
       id: 'scattered-append',
       title: 'scattered, appended',
       ends: 'torn reads',
-      expect: { ...fine, 'stale-pair-of-triggers': sometimes(48) },
-      story: [moves, told, mixedUp],
+      expect: { ...allHold, 'stale-pair-of-triggers': sometimes(48) },
+      story: [moves, fullHistory, tornRead],
       otherwise: 'A had received both updates each time it acted.',
     },
     {
       id: 'grouped-append',
       title: 'grouped, appended',
       ends: 'complete',
-      expect: fine,
+      expect: allHold,
       story: [
         moves,
-        told,
+        fullHistory,
         {
           when: {
             kind: 'fact',

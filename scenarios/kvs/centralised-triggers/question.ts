@@ -1,13 +1,19 @@
 /** Question: at which addresses does A look for a service that moves? */
-import { apart, saidIn, timeFrom, violationIn, type Played } from '../../../sim-core/run/played.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { adopts, believes } from '../moments.ts';
+import {
+  formatGap,
+  getField,
+  timeFrom,
+  findViolation,
+  type RunHistory,
+} from '../../../sim-core/run/run-history.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { adopts, believes } from '../patterns.ts';
 
 export const question: Question = {
   stop: (run) => {
     const moves = run.first({ kind: 'begin', node: 'db' });
-    const comes = run.first({ kind: 'send', node: 'A' });
-    return moves && comes && comes.index < moves.index ? comes : moves;
+    const joins = run.first({ kind: 'send', node: 'A' });
+    return moves && joins && joins.index < moves.index ? joins : moves;
   },
 
   ask: () => ({
@@ -27,30 +33,30 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const wrong = violationIn(run, 'stale-pair-of-triggers');
-    const comes = comesIn(run);
+    const violation = findViolation(run, 'stale-pair-of-triggers');
+    const joins = findWatchStart(run);
     const second = run.first(adopts('rank1', 2));
-    const shows = wrong ?? run.last(believes('A', { about: 'db' }));
-    const common = { shows, measure: timeFrom(second, comes) };
-    if (wrong) {
+    const shows = violation ?? run.last(believes('A', { about: 'db' }));
+    const common = { shows, measure: timeFrom(second, joins) };
+    if (violation) {
       return {
         ...common,
         right: 2,
-        happened: `A looked at *${saidIn(wrong, 'value')}*.`,
+        happened: `A looked at *${getField(violation, 'value')}*.`,
         because: prose`\`db\` was never there. A follows host and port with two separate watches,
           and had received only one update when it acted.`,
-        decides: wrong,
+        decides: violation,
         label: 'half new, half old',
       };
     }
-    if (violationIn(run, 'transition-missed')) {
+    if (findViolation(run, 'transition-missed')) {
       return {
         ...common,
         right: 1,
         happened: 'A looked at only some of the addresses.',
-        because: prose`It joined ${apart(second, comes)} after its machine learned of the second
+        because: prose`It joined ${formatGap(second, joins)} after its machine learned of the second
           move, and replaced values are gone.`,
-        decides: comes,
+        decides: joins,
         label: 'A joins too late',
       };
     }
@@ -60,14 +66,14 @@ export const question: Question = {
       happened: 'A looked at each address in turn.',
       because: run.variant.endsWith('append')
         ? prose`Each address was appended, so it did not matter when A joined.`
-        : prose`It joined in time, ${apart(comes, second)} before its machine learned of the second
-          move.`,
-      decides: comes,
+        : prose`It joined in time, ${formatGap(joins, second)} before its machine learned of the
+          second move.`,
+      decides: joins,
       label: 'A joins',
     };
   },
 
-  often: (variant) => OFTEN[variant] ?? null,
+  often: (variant) => RATE_QUESTIONS[variant] ?? null,
   next: {
     ask: 'Which guarantee is violated when A looks at an address that `db` never had?',
     answer: prose`None of the store’s. It changes host and port atomically, but A used two separate
@@ -75,16 +81,16 @@ export const question: Question = {
   },
 };
 
-const MIXED_UP: HowOften = {
+const TORN_READ_RATE: RateQuestion = {
   ask: 'In how many of 100 runs does A look where `db` never was?',
   counts: [2],
   yes: 'tried a wrong address',
   no: 'did not',
 };
 
-const OFTEN: Readonly<Record<string, HowOften>> = {
-  'scattered-replace': MIXED_UP,
-  'scattered-append': MIXED_UP,
+const RATE_QUESTIONS: Readonly<Record<string, RateQuestion>> = {
+  'scattered-replace': TORN_READ_RATE,
+  'scattered-append': TORN_READ_RATE,
   'grouped-replace': {
     ask: 'In how many of 100 runs does A miss an address?',
     counts: [1],
@@ -95,6 +101,6 @@ const OFTEN: Readonly<Record<string, HowOften>> = {
 };
 
 /** Returns the event at which A's last watch starts. */
-function comesIn(run: Played) {
+function findWatchStart(run: RunHistory) {
   return run.last({ kind: 'deliver', node: 'rank1', peer: 'A', type: 'kvs-watch.lookup' });
 }

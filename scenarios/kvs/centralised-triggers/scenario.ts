@@ -6,26 +6,31 @@ import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { kvsModules } from '../../../sim-core/protocols/kvs/index.ts';
 import {
-  contentsAtFirst,
-  FIRST_PLACE,
+  getInitialContents,
+  FIRST_ADDRESS,
   follower,
   mover,
-  pointNames,
+  listKeys,
   SERVICE,
-  type Points,
+  type KeyLayout,
 } from '../../../sim-core/protocols/kvs/programs/moves.ts';
 import {
   knowsInTheEnd,
   stalePair,
   transitionMissed,
 } from '../../../sim-core/protocols/kvs/trigger-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { treeOf } from '../instance.ts';
+import { createTreeNetwork } from '../instance.ts';
 
-const WAYS: Readonly<Record<string, Points>> = {
+const VARIANTS: Readonly<Record<string, KeyLayout>> = {
   'scattered-replace': { grouped: false, appends: false },
   'grouped-replace': { grouped: true, appends: false },
   'scattered-append': { grouped: false, appends: true },
@@ -41,15 +46,15 @@ export const scenario: Scenario = {
     can search in 20 seconds.`,
 };
 
-function build(variant: string, { gap = 0, late = 0 }: Parameters): Built {
-  const points = lookUp(WAYS, variant);
-  const contents = contentsAtFirst(points);
+function build(variant: string, { gap = 0, late = 0 }: Parameters): Cluster {
+  const points = lookUp(VARIANTS, variant);
+  const contents = getInitialContents(points);
   const trigger = {
     writer: SERVICE,
     follower: 'A',
-    points: pointNames(points),
+    points: listKeys(points),
     about: SERVICE,
-    first: FIRST_PLACE,
+    first: FIRST_ADDRESS,
   };
   return {
     nodes: [
@@ -57,9 +62,9 @@ function build(variant: string, { gap = 0, late = 0 }: Parameters): Built {
       ...fluxInstance({ size: 2, modules: (rank) => kvsModules(rank, { contents }) }),
       fluxClient('A', { rank: 1, program: follower(points, { late: ms(late), react: ms(10) }) }),
     ],
-    network: treeOf([SERVICE, 'A']),
+    network: createTreeNetwork([SERVICE, 'A']),
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       stalePair(trigger),
       transitionMissed(trigger),
       knowsInTheEnd(trigger),
@@ -71,9 +76,9 @@ function build(variant: string, { gap = 0, late = 0 }: Parameters): Built {
 /**
  * Minimal model: two watches and the two moves that can be missed. A rank's local work is eager.
  */
-function smallest(variant: string): Smallest | null {
+function smallest(variant: string): MinimalModel | null {
   if (variant === 'scattered-append') return null;
-  return inStates(build(variant, {}), {
+  return minimalModel(build(variant, {}), {
     eager: [
       `rank0>${SERVICE}`,
       `${SERVICE}>rank0`,

@@ -1,26 +1,26 @@
 /** Lesson: merged commits share one version, and an invalid commit can fail its whole batch. */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
-  BAD_COMMIT_REFUSED,
+  BAD_COMMIT_REJECTED,
   NUMBER_GIVEN_TWICE,
-  REFUSED_FOR_ANOTHER,
+  VALID_COMMIT_REJECTED,
 } from '../../../sim-core/protocols/kvs/merge-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { kept, VERSION_HELD } from '../instance.ts';
+import { contractHolds, VERSION_HELD } from '../instance.ts';
 
-const begun: Beat = {
+const secondCommit: Beat = {
   when: { kind: 'begin', type: 'commit', nth: 2 },
   text: prose`A second client commits. While rank 0 stores one commit, the others wait.`,
 };
 
-const same: Beat = {
+const sharedVersion: Beat = {
   when: { violated: 'number-given-twice' },
   text: prose`Two clients get an ack with the same version number. Their commits were adjacent in
     the queue, so rank 0 merged them into one version.`,
 };
 
-const fine = {
-  ...kept,
+const allHold = {
+  ...contractHolds,
   'number-given-twice': holds,
   'refused-for-another': holds,
   'bad-commit-refused': holds,
@@ -60,16 +60,16 @@ export const lesson: Lesson = {
     { name: 'busy', title: 'Storing takes up to', unit: 'ms', least: 0, most: 100, usual: 10 },
   ],
   picture: { holds: [VERSION_HELD] },
-  claims: [REFUSED_FOR_ANOTHER, NUMBER_GIVEN_TWICE, BAD_COMMIT_REFUSED, ...CONTRACT],
+  claims: [VALID_COMMIT_REJECTED, NUMBER_GIVEN_TWICE, BAD_COMMIT_REJECTED, ...CONTRACT],
   variants: [
     {
       id: 'merge',
       title: 'merged',
       ends: 'shared version',
-      expect: { ...fine, 'number-given-twice': sometimes(22) },
+      expect: { ...allHold, 'number-given-twice': sometimes(22) },
       story: [
-        begun,
-        same,
+        secondCommit,
+        sharedVersion,
         {
           when: { kind: 'end', node: 'X', type: 'commit', why: 'fail' },
           text: prose`X gets \`EISDIR\`. Any other commits in its batch only lost some time, because
@@ -83,13 +83,13 @@ export const lesson: Lesson = {
       title: 'merged, all or none',
       ends: 'valid commit rejected',
       expect: {
-        ...fine,
+        ...allHold,
         'number-given-twice': sometimes(21),
         'refused-for-another': sometimes(26),
       },
       story: [
-        begun,
-        same,
+        secondCommit,
+        sharedVersion,
         {
           when: { violated: 'refused-for-another' },
           text: prose`This client gets \`EISDIR\` although its commit was valid. It was merged with
@@ -102,9 +102,9 @@ export const lesson: Lesson = {
       id: 'no-merge',
       title: 'not merged',
       ends: 'distinct versions',
-      expect: fine,
+      expect: allHold,
       story: [
-        begun,
+        secondCommit,
         {
           when: { kind: 'end', type: 'commit', why: 'ok', nth: 4 },
           text: prose`With \`FLUX_KVS_NO_MERGE\`, each commit costs a version, an event to all ranks

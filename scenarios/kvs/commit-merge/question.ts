@@ -1,13 +1,13 @@
 /** Question: how many distinct queue positions do four clients get? */
-import { saidIn, violationIn, type Played } from '../../../sim-core/run/played.ts';
+import { getField, findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { commits } from '../moments.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { commits } from '../patterns.ts';
 
 /** Excludes X, whose commit is invalid. */
 const CLIENTS = ['A', 'B', 'C', 'D'];
 
-const HOW_MANY = [
+const POSITION_COUNTS = [
   'no position',
   'only one position',
   'only two positions',
@@ -31,18 +31,18 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const places = new Set(placesIn(run).map((end) => saidIn(end, 'value')));
-    const refused = violationIn(run, 'refused-for-another');
-    const shared = sharedIn(run);
+    const positions = new Set(findAcks(run).map((end) => getField(end, 'value')));
+    const rejected = findViolation(run, 'refused-for-another');
+    const shared = findMergedWrites(run);
     const names = shared
-      .map((event) => saidIn(event, 'key').replace('queue.', ''))
+      .map((event) => getField(event, 'key').replace('queue.', ''))
       .join(', ')
       .replace(/, (\w)$/, ' and $1');
     return {
-      right: places.size === 4 ? 0 : places.size === 3 ? 1 : 2,
-      happened: `They got ${HOW_MANY[places.size] ?? ''}.`,
-      because: refused
-        ? prose`${refused.node} has none. Its commit was merged with X’s invalid one, and both were
+      right: positions.size === 4 ? 0 : positions.size === 3 ? 1 : 2,
+      happened: `They got ${POSITION_COUNTS[positions.size] ?? ''}.`,
+      because: rejected
+        ? prose`${rejected.node} has none. Its commit was merged with X’s invalid one, and both were
           rejected.`
         : shared.length > 1
           ? prose`${names} were waiting at the same time, and the store merged their changes into
@@ -51,20 +51,20 @@ export const question: Question = {
             ? 'The store created a version for each commit, although some were waiting at the ' +
               'same time.'
             : 'By chance, no two of them were waiting at the same time.',
-      decides: refused ?? shared.at(-1) ?? run.last(commits()),
-      ...(shared.length > 1 && !refused ? { label: `one version for ${names}` } : {}),
+      decides: rejected ?? shared.at(-1) ?? run.last(commits()),
+      ...(shared.length > 1 && !rejected ? { label: `one version for ${names}` } : {}),
       shows: run.last({ kind: 'end', type: 'commit' }),
     };
   },
 
-  often: (variant) => (variant === 'no-merge' ? null : OFTEN),
+  often: (variant) => (variant === 'no-merge' ? null : RATE_QUESTION),
   next: {
     ask: 'Which guarantee is violated if two clients get the same position?',
     answer: 'None of the store’s. It counts versions, and never promised to count changes.',
   },
 };
 
-const OFTEN: HowOften = {
+const RATE_QUESTION: RateQuestion = {
   ask: 'In how many of 100 runs are there fewer than four positions?',
   counts: [1, 2],
   yes: 'had fewer than four',
@@ -72,17 +72,17 @@ const OFTEN: HowOften = {
 };
 
 /** Returns the successful commits, each of which has a version number. */
-function placesIn(run: Played): readonly TraceEvent[] {
+function findAcks(run: RunHistory): readonly TraceEvent[] {
   return run.all({ kind: 'end', type: 'commit', why: 'ok' });
 }
 
 /** Returns the writes of the first version that merged several commits. */
-function sharedIn(run: Played): readonly TraceEvent[] {
+function findMergedWrites(run: RunHistory): readonly TraceEvent[] {
   const names = run.all(commits());
   const version = names
-    .map((name) => saidIn(name, 'version'))
-    .find((one, place, all) => {
-      return all.indexOf(one) !== place;
+    .map((name) => getField(name, 'version'))
+    .find((one, index, all) => {
+      return all.indexOf(one) !== index;
     });
-  return names.filter((name) => saidIn(name, 'version') === version);
+  return names.filter((name) => getField(name, 'version') === version);
 }

@@ -6,27 +6,27 @@ import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { kvsModules, type KvsOptions } from '../../../sim-core/protocols/kvs/index.ts';
 import {
-  badCommitRefused,
+  badCommitRejected,
   numberGivenTwice,
-  refusedForAnother,
+  validCommitRejected,
 } from '../../../sim-core/protocols/kvs/merge-claims.ts';
 import {
   customer,
   FIRST_IN_QUEUE,
   invalidCustomer,
 } from '../../../sim-core/protocols/kvs/programs/tickets.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { treeOf } from '../instance.ts';
+import { createTreeNetwork } from '../instance.ts';
 
-interface Way extends KvsOptions {
+interface VariantConfig extends KvsOptions {
   /** True if clients commit with `NO_MERGE`. */
   readonly noMerge?: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   merge: {},
   'all-or-none': { fallsBack: false },
   'no-merge': { noMerge: true },
@@ -37,23 +37,23 @@ const bad = 'X';
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant, parameters) => built(variant, parameters, ['A', 'B', 'C', 'D']),
+  build: (variant, parameters) => buildCluster(variant, parameters, ['A', 'B', 'C', 'D']),
   // On a single thread, rank 0 receives its own new root before it starts the next commit.
   smallest: (variant) => ({
-    ...built(variant, {}, ['A', 'B'], 'one'),
+    ...buildCluster(variant, {}, ['A', 'B'], 'one'),
     disabled: [],
     eager: variant === 'all-or-none' ? ['rank0>A'] : ['rank0>A', 'rank0>B'],
   }),
 };
 
-function built(
+function buildCluster(
   variant: string,
   parameters: Parameters,
   customers: readonly string[],
   threads: 'own' | 'one' = 'own',
-): Built {
-  const way = lookUp(WAYS, variant);
-  const { noMerge = false, ...options } = way;
+): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { noMerge = false, ...options } = config;
   const [think, busy] = [ms(parameters['think'] ?? 0), ms(parameters['busy'] ?? 0)];
   const flags = noMerge ? (['NO_MERGE'] as const) : [];
   const kvs = { ...options, contents: FIRST_IN_QUEUE, busy: { low: 0, high: busy } };
@@ -65,12 +65,12 @@ function built(
       ),
       fluxClient(bad, { rank: 0, program: invalidCustomer(think, flags) }),
     ],
-    network: treeOf([...customers, bad]),
+    network: createTreeNetwork([...customers, bad]),
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       numberGivenTwice(),
-      refusedForAnother(bad),
-      badCommitRefused(bad),
+      validCommitRejected(bad),
+      badCommitRejected(bad),
       ...contract(),
     ]),
   };

@@ -4,11 +4,11 @@ import {
   EVERYBODY_KNOWS,
   IT_IS_ANNOUNCED,
   MESSAGES,
-  TOLD_THAT_AND_NOT_WHAT,
-  UNTIL_THE_LAST_KNEW,
+  NOTIFIED_WITHOUT_VALUE,
+  PROPAGATION_TIME,
 } from '../../../sim-core/protocols/kvs/maintenance-claim-words.ts';
 import { breaks, holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
-import { kept } from '../instance.ts';
+import { contractHolds } from '../instance.ts';
 
 export const lesson: Lesson = {
   id: 'kvs/global-notification',
@@ -42,8 +42,8 @@ export const lesson: Lesson = {
   parameters: [
     { name: 'brokers', title: 'Brokers', unit: 'servers', least: 3, most: 31, usual: 7 },
   ],
-  claims: [TOLD_THAT_AND_NOT_WHAT, EVERYBODY_KNOWS, IT_IS_ANNOUNCED, ...CONTRACT],
-  measures: [MESSAGES, UNTIL_THE_LAST_KNEW],
+  claims: [NOTIFIED_WITHOUT_VALUE, EVERYBODY_KNOWS, IT_IS_ANNOUNCED, ...CONTRACT],
+  measures: [MESSAGES, PROPAGATION_TIME],
   pairs: [
     {
       name: 'fewer-messages',
@@ -68,7 +68,7 @@ export const lesson: Lesson = {
       title: 'a watch on every rank',
       ends: 'every rank fetches',
       expect: {
-        ...kept,
+        ...contractHolds,
         'told-that-and-not-what': breaks,
         'everybody-knows': holds,
         'it-is-announced': holds,

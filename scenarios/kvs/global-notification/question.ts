@@ -1,20 +1,20 @@
 /** Question: how many messages does it take to notify all brokers? */
-import type { Played } from '../../../sim-core/run/played.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
   stop: { kind: 'deliver', node: 'rank0' },
 
   ask(run) {
-    const all = brokersOf(run);
+    const brokers = getBrokerCount(run);
     return {
-      text: prose`The announcement of tonight’s maintenance has reached rank 0. All ${String(all)}
-        brokers have to know of it. How many messages will that take in total?`,
+      text: prose`The announcement of tonight’s maintenance has reached rank 0. All
+        ${String(brokers)} brokers have to know of it. How many messages will that take in total?`,
       choices: [
-        { text: `about ${all}`, because: 'One for each broker.' },
-        { text: `about ${2 * all}`, because: 'One to each broker, and one back.' },
+        { text: `about ${brokers}`, because: 'One for each broker.' },
+        { text: `about ${2 * brokers}`, because: 'One to each broker, and one back.' },
         {
-          text: `about ${3 * all}`,
+          text: `about ${3 * brokers}`,
           because: 'Each gets a notification, sends a request and gets a response.',
         },
       ],
@@ -23,17 +23,17 @@ export const question: Question = {
 
   tell(run) {
     const messages = run.measured.find(({ name }) => name === 'messages')?.value ?? 0;
-    const asks = run.first({ kind: 'send', type: 'kvs.load' });
+    const firstLoad = run.first({ kind: 'send', type: 'kvs.load' });
     return {
-      right: Math.round(messages / brokersOf(run)) - 1,
+      right: Math.round(messages / getBrokerCount(run)) - 1,
       happened: `It took ${messages} messages.`,
-      because: asks
+      because: firstLoad
         ? prose`The brokers learned that something had changed, but not the new value. Each had to
           ask its parent.`
         : prose`The event carried the whole announcement, so no broker had to ask. The count
           includes its path to the root and the response to its sender.`,
-      decides: asks ?? run.first({ kind: 'send', node: 'rank0', type: 'maintenance' }),
-      label: asks ? 'fetches the new value' : 'carries the whole payload',
+      decides: firstLoad ?? run.first({ kind: 'send', node: 'rank0', type: 'maintenance' }),
+      label: firstLoad ? 'fetches the new value' : 'carries the whole payload',
       shows: null,
     };
   },
@@ -44,6 +44,6 @@ export const question: Question = {
   },
 };
 
-function brokersOf({ parameters }: Played): number {
+function getBrokerCount({ parameters }: RunHistory): number {
   return parameters['brokers'] ?? 0;
 }

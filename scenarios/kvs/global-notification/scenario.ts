@@ -9,22 +9,27 @@ import {
   everybodyKnows,
   itIsAnnounced,
   messages,
-  toldThatAndNotWhat,
-  untilTheLastKnew,
+  notifiedWithoutValue,
+  propagationTime,
 } from '../../../sim-core/protocols/kvs/maintenance-claims.ts';
 import type { Announcement } from '../../../sim-core/protocols/kvs/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { treeOf } from '../instance.ts';
+import { createTreeNetwork } from '../instance.ts';
 
-const WAYS: Readonly<Record<string, Announcement>> = { watches: 'key', event: 'event' };
+const VARIANTS: Readonly<Record<string, Announcement>> = { watches: 'key', event: 'event' };
 
 export const scenario: Scenario = { lesson, question, build, smallest };
 
-function build(variant: string, parameters: Parameters): Built {
-  const by = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const by = lookUp(VARIANTS, variant);
   const size = parameters['brokers'] ?? 3;
   const contents = { maintenance: 'none' };
   return {
@@ -35,19 +40,19 @@ function build(variant: string, parameters: Parameters): Built {
       }),
       fluxClient('operator', { rank: size - 1, program: operator(by, ms(5)) }),
     ],
-    network: treeOf(['operator']),
+    network: createTreeNetwork(['operator']),
     script: [],
-    claims: claimsOf(lesson, variant, [
-      toldThatAndNotWhat(),
+    claims: selectClaims(lesson, variant, [
+      notifiedWithoutValue(),
       everybodyKnows(Array.from({ length: size }, (_, rank) => rankName(rank))),
       itIsAnnounced(),
       ...contract(),
     ]),
-    measures: [messages(), untilTheLastKnew()],
+    measures: [messages(), propagationTime()],
   };
 }
 
 /** Minimal model for the KVS contract. The event variant does not use the KVS. */
-function smallest(variant: string): Smallest | null {
-  return variant === 'event' ? null : inStates(build(variant, {}));
+function smallest(variant: string): MinimalModel | null {
+  return variant === 'event' ? null : minimalModel(build(variant, {}));
 }

@@ -5,9 +5,9 @@ import {
   WATCHER_NEVER_TOLD,
 } from '../../../sim-core/protocols/kvs/gap-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { kept, VERSION_HELD } from '../instance.ts';
+import { contractHolds, VERSION_HELD } from '../instance.ts';
 
-const always = { ...kept, 'ranks-catch-up': holds };
+const alwaysHold = { ...contractHolds, 'ranks-catch-up': holds };
 
 const eventLost = { kind: 'lose', type: 'kvs.namespace-primary-setroot' } as const;
 
@@ -84,7 +84,7 @@ export const lesson: Lesson = {
       title: 'the gap is logged',
       ends: 'both wait',
       expect: {
-        ...always,
+        ...alwaysHold,
         'watcher-never-told': sometimes(36),
         'each-commit-name-answered-once': sometimes(36),
       },
@@ -108,7 +108,7 @@ export const lesson: Lesson = {
       title: 'the watcher checks every version',
       ends: 'the admin waits',
       expect: {
-        ...always,
+        ...alwaysHold,
         'watcher-never-told': holds,
         'each-commit-name-answered-once': sometimes(36),
       },
@@ -138,7 +138,7 @@ export const lesson: Lesson = {
       title: 'the missing event is resent',
       ends: 'late but complete',
       expect: {
-        ...always,
+        ...alwaysHold,
         'watcher-never-told': holds,
       },
       story: [

@@ -1,7 +1,7 @@
 /** Question: which clients learn of a change whose setroot is lost? */
-import { saidIn } from '../../../sim-core/run/played.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { believes, commits } from '../moments.ts';
+import { getField } from '../../../sim-core/run/run-history.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { believes, commits } from '../patterns.ts';
 
 export const question: Question = {
   stop: {
@@ -27,7 +27,7 @@ export const question: Question = {
   tell(run) {
     const governor = run.last(believes('governor'));
     const admin = run.last({ kind: 'end', node: 'admin', why: 'ok' });
-    const knows = saidIn(governor, 'value') === '200';
+    const knows = getField(governor, 'value') === '200';
     const right = (admin ? 0 : 1) + (knows ? 0 : 2);
     const lost = run.first({ kind: 'lose', type: 'kvs.namespace-primary-setroot' });
     return {
@@ -42,7 +42,7 @@ export const question: Question = {
     };
   },
 
-  often: (variant) => (variant === 'resend' ? null : OFTEN),
+  often: (variant) => (variant === 'resend' ? null : RATE_QUESTION),
   next: {
     ask: 'Which guarantee is violated if the admin gets no response?',
     answer: 'The store’s: it promises a response to every commit.',
@@ -65,7 +65,7 @@ const AFTER_A_LOSS = [
     commit.`,
 ];
 
-const OFTEN: HowOften = {
+const RATE_QUESTION: RateQuestion = {
   ask: 'In how many of 100 runs is one of them never notified?',
   counts: [1, 2, 3],
   yes: 'left one waiting',

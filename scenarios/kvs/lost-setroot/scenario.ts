@@ -12,21 +12,26 @@ import {
   admin,
   governor,
   LIMIT,
-  LIMIT_AT_FIRST,
+  INITIAL_LIMIT,
   logger,
 } from '../../../sim-core/protocols/kvs/programs/limits.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
-import { treeOf } from '../instance.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
+import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly flags: readonly WatchFlag[];
   readonly resendsEvents: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'log-only': { flags: [], resendsEvents: false },
   'full-watch': { flags: ['WATCH_FULL'], resendsEvents: false },
   resend: { flags: [], resendsEvents: true },
@@ -49,10 +54,10 @@ const newLimit: Pattern = {
   after: { kind: 'fact', type: 'committed', data: { key: LIMIT } },
 };
 
-const breaks: Fault = { type: 'reset', between: ['rank0', 'rank1'] };
+const connectionReset: Fault = { type: 'reset', between: ['rank0', 'rank1'] };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const next = ms(parameters['next'] ?? 0);
   return {
     nodes: [
@@ -62,17 +67,17 @@ function build(variant: string, parameters: Parameters): Built {
       }),
       ...fluxInstance({
         size: 2,
-        resendsEvents: way.resendsEvents,
+        resendsEvents: config.resendsEvents,
         // Otherwise rank 1 would restart and fetch the latest version.
         noticesBreaks: false,
-        modules: (rank) => kvsModules(rank, { contents: LIMIT_AT_FIRST }),
+        modules: (rank) => kvsModules(rank, { contents: INITIAL_LIMIT }),
       }),
       fluxClient('admin', { rank: 1, program: admin({ low: ms(20), high: ms(40) }) }),
-      fluxClient('governor', { rank: 1, program: governor(way.flags) }),
+      fluxClient('governor', { rank: 1, program: governor(config.flags) }),
     ],
-    network: treeOf(['logger', 'admin', 'governor']),
-    script: [when(newLimit, breaks, { chance: ratio(1, 3) })],
-    claims: claimsOf(lesson, variant, [
+    network: createTreeNetwork(['logger', 'admin', 'governor']),
+    script: [when(newLimit, connectionReset, { chance: ratio(1, 3) })],
+    claims: selectClaims(lesson, variant, [
       watcherNeverTold('governor', LIMIT),
       ranksCatchUp(2),
       ...contract(),
@@ -84,9 +89,9 @@ function build(variant: string, parameters: Parameters): Built {
  * Minimal model for the KVS contract. The connection may break at any point after that setroot, so
  * it may also lose a commit or a response that the watch needs.
  */
-function smallest(variant: string): Smallest {
-  return inStates(build(variant, {}), {
-    script: [when(newLimit, breaks)],
+function smallest(variant: string): MinimalModel {
+  return minimalModel(build(variant, {}), {
+    script: [when(newLimit, connectionReset)],
     eager: ['rank0>logger', 'rank1>admin', 'rank1>governor', 'kvs/check', 'kvs/store'],
     keepsEager: true,
     but: ['watcher-never-told', 'each-commit-name-answered-once'],

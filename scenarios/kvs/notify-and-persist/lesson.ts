@@ -7,7 +7,7 @@ import {
   LATE_JOINER_NEVER_KNOWS,
 } from '../../../sim-core/protocols/kvs/maintenance-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { kept } from '../instance.ts';
+import { contractHolds } from '../instance.ts';
 
 const written: Beat = {
   when: { kind: 'fact', type: 'committed' },
@@ -95,7 +95,7 @@ export const lesson: Lesson = {
       title: 'key, watched',
       ends: 'early joiners miss it',
       expect: {
-        ...kept,
+        ...contractHolds,
         'early-bird-never-knows': sometimes(65),
         'late-joiner-never-knows': sometimes(17),
         'everybody-knows': sometimes(74),
@@ -121,7 +121,7 @@ export const lesson: Lesson = {
       title: 'key, waited for',
       ends: 'both know',
       expect: {
-        ...kept,
+        ...contractHolds,
         'late-joiner-never-knows': holds,
         'early-bird-never-knows': holds,
         'everybody-knows': holds,

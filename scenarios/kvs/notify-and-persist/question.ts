@@ -1,7 +1,7 @@
 /** Question: which workers learn of an announcement? */
-import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { adopts, believes } from '../moments.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { adopts, believes } from '../patterns.ts';
 
 const WORKERS = [
   { name: 'A', rank: 'rank1' },
@@ -29,20 +29,22 @@ export const question: Question = {
 
   tell(run) {
     const knows = WORKERS.map(({ name }) => run.first(believes(name)) !== null);
-    const left = WORKERS.find((_, place) => !knows[place]);
+    const missed = WORKERS.find((_, index) => !knows[index]);
     const right = (knows[0] ? 0 : 2) + (knows[1] ? 0 : 1);
     return {
       right,
       happened: `${WHO[right] ?? ''} ${right === 0 ? 'know' : 'knows'} of the maintenance.`,
-      because: left ? leftOut(run, left) : noneLeftOut(run),
-      decides: left ? momentsOf(run, left).asks : run.first({ kind: 'send', node: 'operator' }),
-      ...(left ? { label: `${left.name} is too ${isEvent(run) ? 'late' : 'early'}` } : {}),
+      because: missed ? explainMiss(run, missed) : explainSuccess(run),
+      decides: missed
+        ? findKeyEvents(run, missed).asks
+        : run.first({ kind: 'send', node: 'operator' }),
+      ...(missed ? { label: `${missed.name} is too ${isEvent(run) ? 'late' : 'early'}` } : {}),
       shows: null,
-      measure: worstOf(run),
+      measure: computeWorstTiming(run),
     };
   },
 
-  often: (variant) => OFTEN[variant] ?? null,
+  often: (variant) => RATE_QUESTIONS[variant] ?? null,
   next: {
     ask: 'Which single message must be delayed so that A knows too?',
     answer: prose`The announcement to A’s machine. If it arrives 5 ms later, A is already
@@ -59,31 +61,31 @@ export const question: Question = {
   },
 };
 
-const LEFT_OUT: Omit<HowOften, 'by'> = {
+const MISS_RATE: Omit<RateQuestion, 'by'> = {
   ask: 'In how many of 100 runs does a worker miss the announcement?',
   counts: [1, 2, 3],
   yes: 'missed a worker',
   no: 'reached both',
 };
 
-const OFTEN: Readonly<Record<string, HowOften>> = {
+const RATE_QUESTIONS: Readonly<Record<string, RateQuestion>> = {
   event: {
-    ...LEFT_OUT,
+    ...MISS_RATE,
     by: { title: 'Later subscription, relative to the announcement', unit: 'ms' },
   },
   watch: {
-    ...LEFT_OUT,
+    ...MISS_RATE,
     by: { title: 'Earlier watch request, relative to the announcement', unit: 'ms' },
   },
 };
 
-function isEvent({ variant }: Played): boolean {
+function isEvent({ variant }: RunHistory): boolean {
   return variant === 'event';
 }
 
-function leftOut(run: Played, worker: Worker): string {
-  const { asks, arrives } = momentsOf(run, worker);
-  const by = apart(asks, arrives);
+function explainMiss(run: RunHistory, worker: Worker): string {
+  const { asks, arrives } = findKeyEvents(run, worker);
+  const by = formatGap(asks, arrives);
   return isEvent(run)
     ? prose`${worker.name} subscribed ${by} after the announcement had passed. Events are not
       stored.`
@@ -91,7 +93,7 @@ function leftOut(run: Played, worker: Worker): string {
       watch.`;
 }
 
-function noneLeftOut({ variant }: Played): string {
+function explainSuccess({ variant }: RunHistory): string {
   if (variant === 'event') return 'By chance, both had subscribed before the event arrived.';
   return variant === 'watch'
     ? 'By chance, the key existed when each of them asked.'
@@ -99,16 +101,16 @@ function noneLeftOut({ variant }: Played): string {
 }
 
 /** Returns the worst timing: the later worker's for events, the earlier worker's for watches. */
-function worstOf(run: Played): number | null {
+function computeWorstTiming(run: RunHistory): number | null {
   const times = WORKERS.map((worker) => {
-    const { asks, arrives } = momentsOf(run, worker);
+    const { asks, arrives } = findKeyEvents(run, worker);
     return timeFrom(arrives, asks) ?? 0;
   });
   return isEvent(run) ? Math.max(...times) : Math.min(...times);
 }
 
 /** Finds the arrivals of the worker's request and of the announcement at the worker's rank. */
-function momentsOf(run: Played, { name, rank }: Worker) {
+function findKeyEvents(run: RunHistory, { name, rank }: Worker) {
   const type = isEvent(run) ? 'event.subscribe' : 'kvs-watch.lookup';
   return {
     asks: run.first({ kind: 'deliver', node: rank, peer: name, type }),

@@ -19,18 +19,18 @@ import {
   itIsAnnounced,
   lateJoinerNeverKnows,
 } from '../../../sim-core/protocols/kvs/maintenance-claims.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { treeOf } from '../instance.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly by: Announcement;
   readonly flags: readonly WatchFlag[];
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   event: { by: 'event', flags: [] },
   watch: { by: 'key', flags: [] },
   waitcreate: { by: 'key', flags: ['WAITCREATE'] },
@@ -41,12 +41,12 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: ms(10), fault: crash('rank1') } },
   build: (variant, parameters) =>
-    built(variant, { size: 3, workers: ['A', 'B'], late: ms(parameters['late'] ?? 0) }),
+    buildCluster(variant, { size: 3, workers: ['A', 'B'], late: ms(parameters['late'] ?? 0) }),
   smallest: (variant) => {
     // The KVS adds many interleavings, so its variants use only one worker.
-    const few =
+    const model =
       variant === 'event' ? { size: 1, workers: ['A', 'B'] } : { size: 3, workers: ['A'] };
-    return { ...built(variant, { ...few, late: 0 }), disabled: [] };
+    return { ...buildCluster(variant, { ...model, late: 0 }), disabled: [] };
   },
 };
 
@@ -56,22 +56,22 @@ interface Size {
   readonly late: number;
 }
 
-function built(variant: string, { size, workers, late }: Size): Built {
-  const way = lookUp(WAYS, variant);
+function buildCluster(variant: string, { size, workers, late }: Size): Cluster {
+  const config = lookUp(VARIANTS, variant);
   return {
     nodes: [
-      fluxClient('operator', { rank: 0, program: operator(way.by, late) }),
+      fluxClient('operator', { rank: 0, program: operator(config.by, late) }),
       ...fluxInstance({ size, threads: 'one', modules: (rank) => kvsModules(rank) }),
       ...workers.map((name, n) =>
         fluxClient(name, {
           rank: size === 1 ? 0 : n + 1,
-          program: worker(way.by, way.flags, late),
+          program: worker(config.by, config.flags, late),
         }),
       ),
     ],
-    network: treeOf(['operator', ...workers]),
+    network: createTreeNetwork(['operator', ...workers]),
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       lateJoinerNeverKnows(workers),
       earlyBirdNeverKnows(workers),
       everybodyKnows(workers),

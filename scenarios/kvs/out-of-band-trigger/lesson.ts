@@ -6,22 +6,22 @@ import {
   LOOKS_WHEN_TOLD,
 } from '../../../sim-core/protocols/kvs/follower-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { kept, VERSION_HELD } from '../instance.ts';
+import { contractHolds, VERSION_HELD } from '../instance.ts';
 
 const committed: Beat = {
   when: { kind: 'fact', type: 'committed' },
   text: 'The new configuration is in version 1. Rank 0 notifies the other two ranks.',
 };
 
-const fine = {
-  ...kept,
+const allHold = {
+  ...contractHolds,
   'acted-before-the-data': holds,
   'ends-with-the-new': holds,
   'looks-when-told': holds,
 };
 
-const early = {
-  ...fine,
+const staleSometimes = {
+  ...allHold,
   'acted-before-the-data': sometimes(38),
   'ends-with-the-new': sometimes(38),
 };
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
       id: 'trigger-only',
       title: 'the trigger only',
       ends: 'stale forever',
-      expect: early,
+      expect: staleSometimes,
       story: [
         committed,
         {
@@ -136,7 +136,7 @@ export const lesson: Lesson = {
       id: 'commit-version',
       title: 'with the commit’s version (hypothesis)',
       ends: 'waits for the wrong version',
-      expect: early,
+      expect: staleSometimes,
       story: [
         committed,
         {
@@ -160,7 +160,7 @@ export const lesson: Lesson = {
       id: 'version-afterwards',
       title: 'with the version after the commit',
       ends: 'new',
-      expect: fine,
+      expect: allHold,
       story: [
         committed,
         {
@@ -182,7 +182,7 @@ export const lesson: Lesson = {
       id: 'in-band',
       title: 'a Flux event (hypothesis)',
       ends: 'new',
-      expect: fine,
+      expect: allHold,
       story: [
         committed,
         {
@@ -200,7 +200,7 @@ export const lesson: Lesson = {
       id: 'request',
       title: 'a request to B’s service (hypothesis)',
       ends: 'new',
-      expect: fine,
+      expect: allHold,
       story: [
         committed,
         {

@@ -1,7 +1,7 @@
 /** Question: which configuration does B end up with? */
-import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
+import { formatGap, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { adopts, believes } from '../moments.ts';
+import { adopts, believes } from '../patterns.ts';
 
 export const question: Question = {
   stop: { kind: 'deliver', node: 'rank0', type: 'kvs.relaycommit' },
@@ -18,10 +18,10 @@ export const question: Question = {
 
   tell(run) {
     const loaded = run.all(believes('B'));
-    const values = loaded.map((event) => saidIn(event, 'value'));
+    const values = loaded.map((event) => getField(event, 'value'));
     const arrives = run.first(adopts('rank2', 1));
-    const asked = run.first({ kind: 'deliver', node: 'rank2', peer: 'B', type: 'kvs.lookup' });
-    const by = apart(arrives, asked);
+    const lookup = run.first({ kind: 'deliver', node: 'rank2', peer: 'B', type: 'kvs.lookup' });
+    const by = formatGap(arrives, lookup);
     const isOld = values.at(-1) === 'old';
     return {
       right: isOld ? 1 : values.includes('old') ? 2 : 0,
@@ -35,10 +35,10 @@ export const question: Question = {
           }`
         : (REASONS[run.variant] ??
           `By chance, the new one reached B’s machine ${by} before B read it.`),
-      decides: asked,
+      decides: lookup,
       label: isOld ? `B reads ${by} too early` : 'B reads',
       shows: loaded.at(-1) ?? null,
-      measure: timeFrom(arrives, asked),
+      measure: timeFrom(arrives, lookup),
     };
   },
 

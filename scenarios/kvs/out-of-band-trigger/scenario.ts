@@ -5,15 +5,15 @@ import {
   LOOKS_WHEN_TOLD,
 } from '../../../sim-core/protocols/kvs/follower-claim-words.ts';
 import { actedBeforeTheData } from '../../../sim-core/protocols/kvs/follower-claims.ts';
-import { isAnswered, learnsTheLast } from '../../../sim-core/protocols/kvs/order-claims.ts';
-import type { Saying } from '../../../sim-core/protocols/kvs/programs/reload.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
+import { readsAValue, learnsTheLast } from '../../../sim-core/protocols/kvs/order-claims.ts';
+import type { NotificationKind } from '../../../sim-core/protocols/kvs/programs/reload.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { loading, twoRanks, type TwoRanks } from '../two-ranks.ts';
+import { polledConfig, twoRanks, type TwoRanksOptions } from '../two-ranks.ts';
 
-const WAYS: Readonly<Record<string, Saying>> = {
+const VARIANTS: Readonly<Record<string, NotificationKind>> = {
   'trigger-only': 'changed',
   'commit-version': 'version of the commit',
   'version-afterwards': 'version afterwards',
@@ -43,15 +43,15 @@ export const scenario: Scenario = {
 function build(
   variant: string,
   { far = 0, trigger = 1 }: Parameters,
-  way: Pick<TwoRanks, 'threads' | 'looks'>,
-): Built {
-  const says = lookUp(WAYS, variant);
+  options: Pick<TwoRanksOptions, 'threads' | 'looks'>,
+): Cluster {
+  const says = lookUp(VARIANTS, variant);
   return {
-    ...twoRanks({ says, maxLag: far, word: trigger, again: null, ...way }),
-    claims: claimsOf(lesson, variant, [
+    ...twoRanks({ says, maxLag: far, word: trigger, again: null, ...options }),
+    claims: selectClaims(lesson, variant, [
       actedBeforeTheData(),
-      learnsTheLast(loading, ENDS_WITH_THE_NEW),
-      isAnswered(loading, LOOKS_WHEN_TOLD),
+      learnsTheLast(polledConfig, ENDS_WITH_THE_NEW),
+      readsAValue(polledConfig, LOOKS_WHEN_TOLD),
       ...contract(),
     ]),
   };

@@ -6,7 +6,7 @@ import {
   OLDER_AFTER_NEWER,
 } from '../../../sim-core/protocols/kvs/order-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { kept, VERSION_HELD } from '../instance.ts';
+import { contractHolds, VERSION_HELD } from '../instance.ts';
 
 const opened: Beat = {
   when: { kind: 'fact', type: 'committed', data: { value: 'open' } },
@@ -19,8 +19,8 @@ const closed: Beat = {
     initial hash.`,
 };
 
-const fine = {
-  ...kept,
+const allHold = {
+  ...contractHolds,
   'older-after-newer': holds,
   'learns-the-last': holds,
   'is-answered': holds,
@@ -76,7 +76,7 @@ export const lesson: Lesson = {
       id: 'by-arrival',
       title: 'in arrival order',
       ends: 'open forever',
-      expect: { ...fine, 'older-after-newer': sometimes(16), 'learns-the-last': sometimes(16) },
+      expect: { ...allHold, 'older-after-newer': sometimes(16), 'learns-the-last': sometimes(16) },
       story: [
         opened,
         closed,
@@ -100,7 +100,7 @@ export const lesson: Lesson = {
       id: 'wait',
       title: 'one at a time',
       ends: 'in order',
-      expect: fine,
+      expect: allHold,
       story: [
         opened,
         closed,
@@ -115,7 +115,7 @@ export const lesson: Lesson = {
       id: 'by-number',
       title: 'by sequence number',
       ends: 'in order',
-      expect: fine,
+      expect: allHold,
       story: [
         opened,
         closed,

@@ -1,5 +1,10 @@
 /** Question: which responses does the watchman get, and in which order? */
-import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import {
+  formatGap,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -21,15 +26,15 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const { answers, fetched, again } = momentsOf(run);
-    const order = answers.map(doorIn).join(', ');
+    const { answers, fetched, again } = findKeyEvents(run);
+    const order = answers.map(getDoorState).join(', ');
     const right = ORDERS.indexOf(order);
     return {
       right,
       happened:
         ['The responses arrived in order.', 'The responses arrived out of order.'][right] ??
         'Both responses said that the door is closed.',
-      because: becauseOf(run, right),
+      because: explainOutcome(run, right),
       decides: right === 2 ? (answers[0] ?? null) : fetched,
       ...(right === 1 ? { label: 'rank 1 has fetched the object' } : {}),
       shows: answers.at(-1) ?? null,
@@ -49,15 +54,15 @@ export const question: Question = {
         },
 };
 
-function doorIn(answer: TraceEvent): string {
-  return saidIn(answer, 'val').includes('open') ? 'open' : 'closed';
+function getDoorState(response: TraceEvent): string {
+  return getField(response, 'val').includes('open') ? 'open' : 'closed';
 }
 
-function becauseOf(run: Played, right: number): string {
-  const { fetched, again } = momentsOf(run);
+function explainOutcome(run: RunHistory, right: number): string {
+  const { fetched, again } = findKeyEvents(run);
   if (right === 2) return 'His machine had received both changes before his first lookup.';
   if (run.variant === 'wait') return 'He sent the second lookup only after the first response.';
-  const by = apart(fetched, again);
+  const by = formatGap(fetched, again);
   if (right === 0)
     return `His second lookup came ${by} after his machine had fetched the first value.`;
   return prose`*open* was new, so his machine had to fetch it. *closed* was still cached, and he
@@ -65,7 +70,7 @@ function becauseOf(run: Played, right: number): string {
     ${run.variant === 'by-number' ? 'But the responses are numbered, so he is not misled.' : ''}`;
 }
 
-function momentsOf(run: Played) {
+function findKeyEvents(run: RunHistory) {
   const question = { kind: 'deliver', node: 'rank1', type: 'kvs.lookup' } as const;
   return {
     answers: run.all({ kind: 'deliver', node: 'watchman', type: 'kvs.lookup response' }),

@@ -7,31 +7,31 @@ import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { kvsModules } from '../../../sim-core/protocols/kvs/index.ts';
 import {
-  isAnswered,
+  readsAValue,
   learnsTheLast,
   olderAfterNewer,
 } from '../../../sim-core/protocols/kvs/order-claims.ts';
 import {
   DOOR,
-  DOOR_AT_FIRST,
+  INITIAL_DOOR,
   DOOR_STATES,
   keeper,
   watchman,
-  type AnswerOrder,
+  type ResponseOrder,
 } from '../../../sim-core/protocols/kvs/programs/door.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { treeOf } from '../instance.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, AnswerOrder>> = {
+const VARIANTS: Readonly<Record<string, ResponseOrder>> = {
   'by-arrival': 'as they come',
   wait: 'one by one',
   'by-number': 'by number',
 };
 
-const looking = { key: DOOR, looker: 'watchman', values: DOOR_STATES };
+const polledKey = { key: DOOR, looker: 'watchman', values: DOOR_STATES };
 
 export const scenario: Scenario = {
   lesson,
@@ -46,23 +46,23 @@ export const scenario: Scenario = {
   }),
 };
 
-function build(variant: string, { open = 0 }: Parameters): Built {
-  const taking = lookUp(WAYS, variant);
+function build(variant: string, { open = 0 }: Parameters): Cluster {
+  const order = lookUp(VARIANTS, variant);
   return {
     nodes: [
       fluxClient('keeper', { rank: 0, program: keeper(ms(open)) }),
       ...fluxInstance({
         size: 2,
-        modules: (rank) => kvsModules(rank, { contents: DOOR_AT_FIRST }),
+        modules: (rank) => kvsModules(rank, { contents: INITIAL_DOOR }),
       }),
-      fluxClient('watchman', { rank: 1, program: watchman(taking) }),
+      fluxClient('watchman', { rank: 1, program: watchman(order) }),
     ],
-    network: treeOf(['keeper', 'watchman']),
+    network: createTreeNetwork(['keeper', 'watchman']),
     script: [],
-    claims: claimsOf(lesson, variant, [
-      olderAfterNewer(looking),
-      learnsTheLast(looking),
-      isAnswered(looking),
+    claims: selectClaims(lesson, variant, [
+      olderAfterNewer(polledKey),
+      learnsTheLast(polledKey),
+      readsAValue(polledKey),
       ...contract(),
     ]),
   };

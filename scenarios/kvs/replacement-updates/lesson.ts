@@ -6,9 +6,9 @@ import {
   VALUE_NEVER_SEEN,
 } from '../../../sim-core/protocols/kvs/stream-claim-words.ts';
 import { holds, observed, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { kept } from '../instance.ts';
+import { contractHolds } from '../instance.ts';
 
-const always = { ...kept, 'latest-known': holds };
+const alwaysHold = { ...contractHolds, 'latest-known': holds };
 
 const submits: Beat = {
   when: { kind: 'begin', type: 'commit' },
@@ -16,7 +16,7 @@ const submits: Beat = {
     the previous value.`,
 };
 
-function neverHeard(text: string): Beat {
+function missedValue(text: string): Beat {
   return { when: { violated: 'value-never-seen' }, text };
 }
 
@@ -85,10 +85,10 @@ export const lesson: Lesson = {
       id: 'merged',
       title: 'replaced, three writers',
       ends: 'lost in a merge',
-      expect: { ...always, 'value-never-seen': sometimes(29) },
+      expect: { ...alwaysHold, 'value-never-seen': sometimes(29) },
       story: [
         submits,
-        neverHeard(
+        missedValue(
           prose`This job was submitted and acknowledged. But its commit was merged with a later one,
             which replaced it before it appeared in any version. The scheduler never sees the job,
             so it never starts.`,
@@ -101,11 +101,11 @@ export const lesson: Lesson = {
       id: 'watcher-restarts',
       title: 'replaced, the watcher restarts',
       ends: 'missed while down',
-      expect: { ...always, 'value-never-seen': sometimes(80) },
+      expect: { ...alwaysHold, 'value-never-seen': sometimes(80) },
       story: [
         submits,
         ...restarts,
-        neverHeard(
+        missedValue(
           prose`Nothing was merged here, but a job is still lost. It was replaced before the
             scheduler could see it. A watch reports the current value of a key, not its history.`,
         ),
@@ -116,10 +116,10 @@ export const lesson: Lesson = {
       id: 'equal-values',
       title: 'replaced, two of them equal',
       ends: 'treated as one',
-      expect: { ...always, 'value-never-seen': sometimes(65) },
+      expect: { ...alwaysHold, 'value-never-seen': sometimes(65) },
       story: [
         submits,
-        neverHeard(
+        missedValue(
           prose`A and C submit the same script, *sim.sh*. With \`WATCH_UNIQ\`, the scheduler
             receives only values that differ from the previous one. It saw *sim.sh* once, and starts
             one job instead of two.`,
@@ -131,7 +131,7 @@ export const lesson: Lesson = {
       id: 'appended',
       title: 'appended',
       ends: 'complete',
-      expect: { ...always, 'value-never-seen': holds },
+      expect: { ...alwaysHold, 'value-never-seen': holds },
       story: [
         {
           when: { kind: 'begin', type: 'commit' },
@@ -150,10 +150,14 @@ export const lesson: Lesson = {
       id: 'counter-by-one',
       title: 'a counter, by one',
       ends: 'missed, but harmless',
-      expect: { ...always, 'value-never-seen': observed(sometimes(29)), 'history-inferred': holds },
+      expect: {
+        ...alwaysHold,
+        'value-never-seen': observed(sometimes(29)),
+        'history-inferred': holds,
+      },
       story: [
         counts,
-        neverHeard(
+        missedValue(
           prose`Some numbers were merged with a later one and never got their own version. The
             scheduler sees the later number and loses no information, because a counter at 5 must
             have been at 4.`,
@@ -166,13 +170,13 @@ export const lesson: Lesson = {
       title: 'a counter, by any step',
       ends: 'cannot be inferred',
       expect: {
-        ...always,
+        ...alwaysHold,
         'value-never-seen': sometimes(29),
         'history-inferred': sometimes(29),
       },
       story: [
         counts,
-        neverHeard(prose`Some numbers never got their own version, and the scheduler cannot infer
+        missedValue(prose`Some numbers never got their own version, and the scheduler cannot infer
           what it missed. If there are five more jobs, was it two and then three, or three and then
           two?`),
       ],

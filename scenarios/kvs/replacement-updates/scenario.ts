@@ -9,7 +9,7 @@ import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { kvsModules, type WatchFlag } from '../../../sim-core/protocols/kvs/index.ts';
 import {
-  counting,
+  counter,
   NOTHING_SUBMITTED,
   scheduler,
   SUBMITTED,
@@ -20,13 +20,13 @@ import {
   latestKnown,
   valueNeverSeen,
 } from '../../../sim-core/protocols/kvs/stream-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { treeOf } from '../instance.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   /** Jobs that A, B and C submit. With `sums`, A alone writes running totals instead. */
   readonly values?: readonly string[];
   readonly sums?: readonly number[];
@@ -38,7 +38,7 @@ interface Way {
 
 const JOBS = ['sim.sh', 'render.sh', 'train.sh'];
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   merged: { values: JOBS },
   'watcher-restarts': { values: JOBS, merges: false, schedulerRestarts: true },
   'equal-values': {
@@ -65,17 +65,17 @@ export const scenario: Scenario = {
   }),
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
-  const { values = [], sums, appends = false, merges = true, flags = [] } = way;
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { values = [], sums, appends = false, merges = true, flags = [] } = config;
   const [think, busy] = [ms(parameters['think'] ?? 0), ms(parameters['busy'] ?? 0)];
   const work = busy === 0 ? {} : { busy: { low: 0, high: busy } };
   const kvs = { contents: NOTHING_SUBMITTED, merges, ...work };
   const programs = sums
-    ? [counting(think === 0 ? sums.slice(0, 2) : sums, think)]
+    ? [counter(think === 0 ? sums.slice(0, 2) : sums, think)]
     : values.map((value) => submitter({ value, appends, flags: [] }, think));
-  const writers = programs.map((program, place) => ({
-    name: ['A', 'B', 'C'][place] ?? '',
+  const writers = programs.map((program, index) => ({
+    name: ['A', 'B', 'C'][index] ?? '',
     program,
   }));
   const stream = { key: SUBMITTED, watcher: 'scheduler' };
@@ -85,9 +85,9 @@ function build(variant: string, parameters: Parameters): Built {
       ...fluxInstance({ size: 1, modules: (rank) => kvsModules(rank, kvs) }),
       fluxClient('scheduler', { rank: 0, program: scheduler(flags) }),
     ],
-    network: treeOf([...writers.map(({ name }) => name), 'scheduler']),
-    script: way.schedulerRestarts ? awayFor(think === 0 ? ms(1) : think) : [],
-    claims: claimsOf(lesson, variant, [
+    network: createTreeNetwork([...writers.map(({ name }) => name), 'scheduler']),
+    script: config.schedulerRestarts ? createOutage(think === 0 ? ms(1) : think) : [],
+    claims: selectClaims(lesson, variant, [
       valueNeverSeen(stream),
       historyInferred(stream, variant === 'counter-by-one'),
       latestKnown(stream),
@@ -100,7 +100,7 @@ function build(variant: string, parameters: Parameters): Built {
  * Takes the scheduler down for most of the submission period, and until the jobs are stored.
  * @param think length of that period; must be positive, since a restart cannot be instant
  */
-function awayFor(think: Micros): readonly ScriptedFault[] {
+function createOutage(think: Micros): readonly ScriptedFault[] {
   return [
     at(Math.floor(think / 3), crash('scheduler')),
     at(Math.floor((4 * think) / 3), restart('scheduler')),

@@ -6,9 +6,9 @@ import {
   SERVED_TWICE,
 } from '../../../sim-core/protocols/kvs/request-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { kept } from '../instance.ts';
+import { contractHolds } from '../instance.ts';
 
-const died = { kind: 'crash', node: 'clerk' } as const;
+const clerkCrash = { kind: 'crash', node: 'clerk' } as const;
 
 const response: Beat = {
   when: { kind: 'end', node: 'clerk', type: 'commit', why: 'ok' },
@@ -16,12 +16,12 @@ const response: Beat = {
 };
 
 const crash: Beat = {
-  when: died,
+  when: clerkCrash,
   text: 'The clerk crashes. It loses its memory, but the data in the KVS remains.',
 };
 
-const fine = {
-  ...kept,
+const allHold = {
+  ...contractHolds,
   'served-twice': holds,
   'request-forgotten': holds,
   'each-request-written': holds,
@@ -82,7 +82,7 @@ export const lesson: Lesson = {
       id: 'scattered',
       title: 'one key per client',
       ends: 'served twice',
-      expect: { ...fine, 'served-twice': sometimes(53) },
+      expect: { ...allHold, 'served-twice': sometimes(53) },
       story: [
         response,
         crash,
@@ -99,7 +99,7 @@ export const lesson: Lesson = {
       id: 'touch-point',
       title: 'one touch-point',
       ends: 'served once',
-      expect: fine,
+      expect: allHold,
       story: [
         response,
         crash,
@@ -109,7 +109,7 @@ export const lesson: Lesson = {
             It serves nothing until it has read the whole log.`,
         },
         {
-          when: { kind: 'end', node: 'clerk', type: 'commit', why: 'ok', after: died },
+          when: { kind: 'end', node: 'clerk', type: 'commit', why: 'ok', after: clerkCrash },
           text: prose`It serves the pending requests. The response and its log entry are one commit,
             so no crash can separate them.`,
         },
@@ -119,7 +119,7 @@ export const lesson: Lesson = {
       id: 'event',
       title: 'triggered by an event',
       ends: 'forgotten',
-      expect: { ...fine, 'request-forgotten': sometimes(43) },
+      expect: { ...allHold, 'request-forgotten': sometimes(43) },
       story: [
         crash,
         {
@@ -127,7 +127,7 @@ export const lesson: Lesson = {
           text: 'This request is in the KVS, but the clerk never serves it.',
         },
         {
-          when: { kind: 'end', type: 'publish', why: 'ok', after: died },
+          when: { kind: 'end', type: 'publish', why: 'ok', after: clerkCrash },
           text: prose`Rank 0 acknowledges a published event. That only means that the event has a
             sequence number, not that anyone received it.`,
         },
@@ -138,7 +138,7 @@ export const lesson: Lesson = {
       id: 'rpc',
       title: 'triggered by an RPC',
       ends: 'fails, then served',
-      expect: fine,
+      expect: allHold,
       story: [
         crash,
         {
@@ -147,7 +147,7 @@ export const lesson: Lesson = {
             in the KVS, and the client knows that it has to retry the call.`,
         },
         {
-          when: { kind: 'end', type: 'call', why: 'ok', after: died },
+          when: { kind: 'end', type: 'call', why: 'ok', after: clerkCrash },
           text: 'The clerk has restarted. It reads the log, serves the pending requests and responds to the call.',
         },
       ],

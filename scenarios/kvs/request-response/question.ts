@@ -1,8 +1,13 @@
 /** Question: how many requests does a clerk serve if it restarts? */
-import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import {
+  formatGap,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { commits } from '../moments.ts';
+import { commits } from '../patterns.ts';
 
 export const question: Question = {
   stop: { kind: 'crash', node: 'clerk' },
@@ -18,27 +23,27 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const served = servedIn(run);
+    const served = findResponses(run);
     const crash = run.first({ kind: 'crash', node: 'clerk' });
-    const again = served.find((one, place) => {
-      return served.slice(0, place).some((other) => clientOf(other) === clientOf(one));
+    const again = served.find((one, index) => {
+      return served.slice(0, index).some((other) => getClient(other) === getClient(one));
     });
-    const first = served.find((one) => again && clientOf(one) === clientOf(again));
+    const first = served.find((one) => again && getClient(one) === getClient(again));
     const common = { shows: served.at(-1) ?? null, measure: timeFrom(crash, served[0] ?? null) };
     if (again && first) {
-      const client = clientOf(again);
+      const client = getClient(again);
       return {
         ...common,
         right: 1,
         happened: `It served ${client}’s request twice.`,
-        because: prose`${client} was served ${apart(first, crash)} before the clerk crashed. The
+        because: prose`${client} was served ${formatGap(first, crash)} before the clerk crashed. The
           request was still in the store and looked new.`,
         decides: again,
         label: `${client} is served again`,
         shows: again,
       };
     }
-    if (served.length < 2) return forgotten(run, served);
+    if (served.length < 2) return explainForgotten(run, served);
     return {
       ...common,
       right: 0,
@@ -70,8 +75,8 @@ export const question: Question = {
   },
 };
 
-function forgotten(run: Played, served: readonly TraceEvent[]) {
-  const names = ['A', 'B'].filter((name) => !served.some((one) => clientOf(one) === name));
+function explainForgotten(run: RunHistory, served: readonly TraceEvent[]) {
+  const names = ['A', 'B'].filter((name) => !served.some((one) => getClient(one) === name));
   const call = run.first({
     kind: 'deliver',
     node: 'rank0',
@@ -90,22 +95,22 @@ function forgotten(run: Played, served: readonly TraceEvent[]) {
   };
 }
 
-const IN_ONE_PLACE = 'Requests and responses are in one log, so it sees what is left to do.';
+const SINGLE_LOG = 'Requests and responses are in one log, so it sees what is left to do.';
 
 const ONCE_EACH: Readonly<Record<string, string>> = {
   scattered: 'By chance, it had served neither of them before it crashed.',
-  'touch-point': IN_ONE_PLACE,
+  'touch-point': SINGLE_LOG,
   event: 'By chance, it was up whenever a trigger arrived.',
-  rpc: IN_ONE_PLACE,
+  rpc: SINGLE_LOG,
 };
 
 /** Returns the responses that the clerk wrote, in order. */
-function servedIn(run: Played): readonly TraceEvent[] {
+function findResponses(run: RunHistory): readonly TraceEvent[] {
   return ['A.response', 'B.response']
     .flatMap((key) => run.all(commits({ key })))
     .toSorted((one, other) => one.index - other.index);
 }
 
-function clientOf(response: TraceEvent): string {
-  return saidIn(response, 'key').slice(0, 1);
+function getClient(response: TraceEvent): string {
+  return getField(response, 'key').slice(0, 1);
 }

@@ -12,20 +12,25 @@ import { clerk } from '../../../sim-core/protocols/kvs/programs/clerk.ts';
 import {
   requester,
   responseKey,
-  type Touching,
+  type RequestTrigger,
 } from '../../../sim-core/protocols/kvs/programs/requests.ts';
 import {
   eachRequestWritten,
   requestForgotten,
   servedTwice,
 } from '../../../sim-core/protocols/kvs/request-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, prose } from '../../vocabulary.ts';
-import { treeOf } from '../instance.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, prose } from '../../vocabulary.ts';
+import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: readonly Touching[] = ['scattered', 'touch-point', 'event', 'rpc'];
+const VARIANTS: readonly RequestTrigger[] = ['scattered', 'touch-point', 'event', 'rpc'];
 
 export const scenario: Scenario = {
   lesson,
@@ -39,8 +44,8 @@ export const scenario: Scenario = {
 
 const clients = ['A', 'B'];
 
-function build(variant: string, { think = 0 }: Parameters): Built {
-  const by = WAYS.find((way) => way === variant);
+function build(variant: string, { think = 0 }: Parameters): Cluster {
+  const by = VARIANTS.find((style) => style === variant);
   assert(by !== undefined, `the variant ${variant} exists`);
   const requests = clients.map((client) => ({ client, response: responseKey(client) }));
   return {
@@ -51,9 +56,9 @@ function build(variant: string, { think = 0 }: Parameters): Built {
         fluxClient(name, { rank: 1, program: requester({ name, by, think: ms(think) }) }),
       ),
     ],
-    network: treeOf(['clerk', ...clients]),
+    network: createTreeNetwork(['clerk', ...clients]),
     script: [at(ms(25), crash('clerk')), at(ms(55), restart('clerk'))],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       servedTwice(requests),
       requestForgotten(requests),
       eachRequestWritten(requests),
@@ -66,10 +71,10 @@ function build(variant: string, { think = 0 }: Parameters): Built {
  * Minimal model: only A, and the clerk may crash at any point. Model checking ignores how long a
  * restart takes, so the clerk may restart before its last commit arrives and serve A again.
  */
-function smallest(variant: string): Smallest {
-  const built = build(variant, {});
-  return inStates(built, {
-    nodes: built.nodes.filter(({ name }) => name !== 'B'),
+function smallest(variant: string): MinimalModel {
+  const cluster = build(variant, {});
+  return minimalModel(cluster, {
+    nodes: cluster.nodes.filter(({ name }) => name !== 'B'),
     script: [at(0, crash('clerk')), when({ kind: 'crash' }, restart('clerk'))],
     budgets: { timeouts: { 'program/again': 1 } },
     but: ['served-twice'],

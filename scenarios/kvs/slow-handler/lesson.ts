@@ -8,7 +8,7 @@ import {
 } from '../../../sim-core/protocols/flux/claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
-const goesOn = {
+const allHold = {
   'short-requests-wait': holds,
   'heartbeat-heard-late': holds,
   'all-is-done': holds,
@@ -113,7 +113,7 @@ export const lesson: Lesson = {
       id: 'slices',
       title: 'in slices',
       ends: 'on time',
-      expect: goesOn,
+      expect: allHold,
       story: [
         {
           when: { kind: 'take', type: 'slice' },
@@ -131,7 +131,7 @@ export const lesson: Lesson = {
       id: 'asynchronous',
       title: 'asynchronous',
       ends: 'on time',
-      expect: goesOn,
+      expect: allHold,
       story: [
         {
           when: { kind: 'take', type: 'worker.report' },

@@ -1,10 +1,10 @@
 /** Question: how long does a short request wait? */
-import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 /** Thresholds in microseconds: a round trip, and one slice of work. */
-const AT_ONCE = 1_000;
+const ROUND_TRIP = 1_000;
 const ONE_SLICE = 12_000;
 
 export const question: Question = {
@@ -23,15 +23,15 @@ export const question: Question = {
 
   tell(run) {
     const wait = run.measured.find(({ name }) => name === 'longest-wait')?.value ?? 0;
-    const right = wait <= AT_ONCE ? 0 : wait <= ONE_SLICE ? 1 : 2;
-    const { work, asks, answered } = momentsOf(run);
+    const right = wait <= ROUND_TRIP ? 0 : wait <= ONE_SLICE ? 1 : 2;
+    const { work, asks, answered } = findKeyEvents(run);
     return {
       right,
-      happened: `B’s longest wait was ${apart(asks, answered)}.`,
+      happened: `B’s longest wait was ${formatGap(asks, answered)}.`,
       because:
         right === 0
           ? (REASONS[run.variant] ?? '')
-          : prose`It asked ${apart(work, asks)} after the service had started the report.
+          : prose`It asked ${formatGap(work, asks)} after the service had started the report.
             ${
               run.variant === 'slices'
                 ? 'The service checks its inbox every 10 ms.'
@@ -76,14 +76,14 @@ const REASONS: Readonly<Record<string, string>> = {
 };
 
 /** Finds the start of the report and B's longest-waiting request. */
-function momentsOf(run: Played) {
+function findKeyEvents(run: RunHistory) {
   const work = run.first({ kind: 'deliver', node: 'rank1', peer: 'A', type: 'jobs.report' });
-  const asked = run.all({ kind: 'begin', node: 'B' });
+  const requests = run.all({ kind: 'begin', node: 'B' });
   const ends = run.all({ kind: 'end', node: 'B' });
-  const waits = asked.map((asks, place) => ({ work, asks, answered: ends[place] ?? asks }));
-  return waits.reduce((one, other) => (waitOf(other) > waitOf(one) ? other : one));
+  const waits = requests.map((asks, index) => ({ work, asks, answered: ends[index] ?? asks }));
+  return waits.reduce((one, other) => (getWait(other) > getWait(one) ? other : one));
 }
 
-function waitOf({ asks, answered }: { readonly asks: TraceEvent; readonly answered: TraceEvent }) {
+function getWait({ asks, answered }: { readonly asks: TraceEvent; readonly answered: TraceEvent }) {
   return answered.at - asks.at;
 }

@@ -21,13 +21,13 @@ import {
   workingService,
   type WorkingStyle,
 } from '../../../sim-core/protocols/flux/index.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
-import { treeOf } from '../instance.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims } from '../../vocabulary.ts';
+import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: readonly WorkingStyle[] = ['inline', 'slices', 'asynchronous'];
+const VARIANTS: readonly WorkingStyle[] = ['inline', 'slices', 'asynchronous'];
 
 /** Heartbeat period. flux-core's two seconds are too long for this lesson. */
 const PERIOD = ms(100);
@@ -41,8 +41,8 @@ const count = { operation: 'count', key: 'jobs', topic: 'jobs.count', returns: '
 /** No minimal model, because this lesson is about waiting times and model checking ignores time. */
 export const scenario: Scenario = { lesson, question, build };
 
-function build(variant: string, parameters: Parameters): Built {
-  const working = WAYS.find((way) => way === variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const working = VARIANTS.find((style) => style === variant);
   assert(working !== undefined, `the variant ${variant} exists`);
   const work = ms(parameters['work'] ?? 0);
   const pause = ms(parameters['pause'] ?? 0);
@@ -55,11 +55,11 @@ function build(variant: string, parameters: Parameters): Built {
       }),
       fluxClient('B', { rank: 1, program: calls({ call: count, times: 2, think: pause }) }),
     ],
-    network: treeOf(['A', 'B']),
+    network: createTreeNetwork(['A', 'B']),
     script: [],
     // One heartbeat after the report and both short requests have completed.
     ends: THINK + 2 * work + 2 * pause + PERIOD,
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       shortRequestsWait('count', ms(50)),
       heartbeatHeardLate(PULSE, PERIOD),
       allAnswered(ALL_IS_DONE, { A: 1, B: 2 }),

@@ -7,7 +7,7 @@ import {
   READ_OLDER_THAN_ACKNOWLEDGED,
 } from '../../../sim-core/protocols/kvs/follower-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { kept, VERSION_HELD } from '../instance.ts';
+import { contractHolds, VERSION_HELD } from '../instance.ts';
 
 const written: readonly Beat[] = [
   {
@@ -24,7 +24,11 @@ const written: readonly Beat[] = [
 
 const readOld = { kind: 'end', node: 'B', type: 'lookup', data: { value: 'old' } } as const;
 
-const fine = { ...kept, 'read-older-than-acknowledged': holds, 'ends-with-the-new': holds };
+const allHold = {
+  ...contractHolds,
+  'read-older-than-acknowledged': holds,
+  'ends-with-the-new': holds,
+};
 
 export const lesson: Lesson = {
   id: 'kvs/stale-follower',
@@ -95,7 +99,7 @@ export const lesson: Lesson = {
       id: 'plain-get',
       title: 'a plain lookup',
       ends: 'old, then new',
-      expect: { ...fine, 'read-older-than-acknowledged': sometimes(45) },
+      expect: { ...allHold, 'read-older-than-acknowledged': sometimes(45) },
       story: [
         ...written,
         {
@@ -123,7 +127,7 @@ export const lesson: Lesson = {
       id: 'wait-version',
       title: 'wait for the version',
       ends: 'new',
-      expect: fine,
+      expect: allHold,
       story: [
         ...written,
         {
@@ -145,7 +149,7 @@ export const lesson: Lesson = {
       id: 'pinned-root',
       title: 'read at the root',
       ends: 'new',
-      expect: fine,
+      expect: allHold,
       story: [
         ...written,
         {

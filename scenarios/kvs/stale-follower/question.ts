@@ -1,7 +1,7 @@
 /** Question: what do the writer and a client on another machine read? */
-import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
+import { formatGap, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { adopts } from '../moments.ts';
+import { adopts } from '../patterns.ts';
 
 export const question: Question = {
   stop: { kind: 'deliver', node: 'rank0', type: 'kvs.relaycommit' },
@@ -18,14 +18,14 @@ export const question: Question = {
 
   tell(run) {
     const [a, b] = ['A', 'B'].map((node) => run.first({ kind: 'end', node, type: 'lookup' }));
-    const found = [a, b].map((end) => saidIn(end ?? null, 'value'));
+    const values = [a, b].map((end) => getField(end ?? null, 'value'));
     const arrives = run.first(adopts('rank2', 1));
-    const asked = run.first({ kind: 'deliver', node: 'rank2', peer: 'B' });
-    const by = apart(arrives, asked);
-    const isOld = found[1] === 'old';
-    const isEarly = (timeFrom(arrives, asked) ?? 0) < 0;
+    const request = run.first({ kind: 'deliver', node: 'rank2', peer: 'B' });
+    const by = formatGap(arrives, request);
+    const isOld = values[1] === 'old';
+    const isEarly = (timeFrom(arrives, request) ?? 0) < 0;
     return {
-      right: found[0] === 'old' ? 2 : isOld ? 1 : 0,
+      right: values[0] === 'old' ? 2 : isOld ? 1 : 0,
       happened: isOld ? 'A read *new*, and B read *old*.' : 'Both read *new*.',
       because: isOld
         ? prose`B asked ${by} before the change reached its machine. The ack only meant that it had
@@ -33,10 +33,10 @@ export const question: Question = {
         : isEarly
           ? prose`B was ${by} early, but knew which version to read.`
           : prose`The change had reached B’s machine ${by} before B asked.`,
-      decides: isOld || isEarly ? asked : arrives,
+      decides: isOld || isEarly ? request : arrives,
       label: isOld || isEarly ? `B is ${by} early` : `arrives ${by} before B asks`,
       shows: b ?? null,
-      measure: timeFrom(arrives, asked),
+      measure: timeFrom(arrives, request),
     };
   },
 

@@ -3,14 +3,14 @@ import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { ENDS_WITH_THE_NEW } from '../../../sim-core/protocols/kvs/follower-claim-words.ts';
 import { readOlderThanAcknowledged } from '../../../sim-core/protocols/kvs/follower-claims.ts';
 import { learnsTheLast } from '../../../sim-core/protocols/kvs/order-claims.ts';
-import type { Saying } from '../../../sim-core/protocols/kvs/programs/reload.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
+import type { NotificationKind } from '../../../sim-core/protocols/kvs/programs/reload.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { loading, twoRanks } from '../two-ranks.ts';
+import { polledConfig, twoRanks } from '../two-ranks.ts';
 
-const WAYS: Readonly<Record<string, Saying>> = {
+const VARIANTS: Readonly<Record<string, NotificationKind>> = {
   'plain-get': 'changed',
   'wait-version': 'version afterwards',
   'pinned-root': 'root',
@@ -29,13 +29,17 @@ export const scenario: Scenario = {
   }),
 };
 
-function build(variant: string, { far = 0, again = 0 }: Parameters, threads: 'own' | 'one'): Built {
-  const says = lookUp(WAYS, variant);
+function build(
+  variant: string,
+  { far = 0, again = 0 }: Parameters,
+  threads: 'own' | 'one',
+): Cluster {
+  const says = lookUp(VARIANTS, variant);
   return {
     ...twoRanks({ says, maxLag: far, word: 10, looks: true, again, threads }),
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       readOlderThanAcknowledged(),
-      learnsTheLast(loading, ENDS_WITH_THE_NEW),
+      learnsTheLast(polledConfig, ENDS_WITH_THE_NEW),
       ...contract(),
     ]),
   };

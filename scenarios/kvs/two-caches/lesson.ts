@@ -8,15 +8,15 @@ import {
   OLDER_AFTER_NEWER,
 } from '../../../sim-core/protocols/kvs/order-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { kept } from '../instance.ts';
+import { contractHolds } from '../instance.ts';
 
 const written: Beat = {
   when: { kind: 'end', node: 'A', type: 'commit', why: 'ok' },
   text: 'A has changed the limit to 20 and gets an ack from `kvs`, which has the new root.',
 };
 
-const fine = {
-  ...kept,
+const allHold = {
+  ...contractHolds,
   'older-after-newer': holds,
   'learns-the-last': holds,
   'is-answered': holds,
@@ -83,7 +83,7 @@ export const lesson: Lesson = {
       id: 'separate',
       title: 'separate roots',
       ends: 'goes back in time',
-      expect: { ...fine, 'older-after-newer': sometimes(47), 'read-your-writes': sometimes(47) },
+      expect: { ...allHold, 'older-after-newer': sometimes(47), 'read-your-writes': sometimes(47) },
       story: [
         written,
         {
@@ -108,7 +108,7 @@ export const lesson: Lesson = {
       id: 'lookup-plus',
       title: 'one root',
       ends: 'reads its own write',
-      expect: fine,
+      expect: allHold,
       story: [
         written,
         {

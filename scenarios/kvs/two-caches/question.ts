@@ -1,7 +1,7 @@
 /** Question: what does a client see first when it watches a key that it has just written? */
-import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
+import { formatGap, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { believes } from '../moments.ts';
+import { believes } from '../patterns.ts';
 
 const WATCH = 'kvs-watch.lookup';
 
@@ -19,12 +19,15 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const asked = run.first({ kind: 'deliver', node: 'rank0', peer: 'A', type: WATCH });
-    const hears = run.first({ kind: 'timerFired', node: 'rank0', type: 'behind' });
-    const told = run.first({ ...believes('A'), after: { kind: 'send', node: 'A', type: WATCH } });
-    const value = saidIn(told, 'value');
-    const by = apart(hears, asked);
-    const isEarly = (timeFrom(hears, asked) ?? 0) < 0;
+    const request = run.first({ kind: 'deliver', node: 'rank0', peer: 'A', type: WATCH });
+    const rootArrives = run.first({ kind: 'timerFired', node: 'rank0', type: 'behind' });
+    const firstValue = run.first({
+      ...believes('A'),
+      after: { kind: 'send', node: 'A', type: WATCH },
+    });
+    const value = getField(firstValue, 'value');
+    const by = formatGap(rootArrives, request);
+    const isEarly = (timeFrom(rootArrives, request) ?? 0) < 0;
     return {
       right: ['20', '10', ''].indexOf(value),
       happened: value === '' ? 'A received nothing.' : `A received ${value}.`,
@@ -36,10 +39,10 @@ export const question: Question = {
             ? prose`\`kvs-watch\` learned of the 20 only ${by} later. But it does not rely on its
               own copy, and asks \`kvs\` for the current value.`
             : prose`\`kvs-watch\` learned of the 20 ${by} before A’s request.`,
-      decides: hears,
+      decides: rootArrives,
       label: 'kvs-watch learns of the 20',
-      shows: isEarly ? hears : told,
-      measure: timeFrom(hears, asked),
+      shows: isEarly ? rootArrives : firstValue,
+      measure: timeFrom(rootArrives, request),
     };
   },
 

@@ -6,7 +6,7 @@ import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { kvsModules } from '../../../sim-core/protocols/kvs/index.ts';
 import {
-  isAnswered,
+  readsAValue,
   learnsTheLast,
   olderAfterNewer,
 } from '../../../sim-core/protocols/kvs/order-claims.ts';
@@ -14,22 +14,22 @@ import {
   NEW_VALUE,
   selfWatcher,
   SETTING,
-  SETTING_AT_FIRST,
-  watcherOf,
+  INITIAL_SETTING,
+  settingWatcher,
 } from '../../../sim-core/protocols/kvs/programs/setting.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { treeOf } from '../instance.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 /** True if a watch starts from the root cached by `kvs-watch`. */
 const OWN_ROOT: Readonly<Record<string, boolean>> = { separate: true, 'lookup-plus': false };
 
-const looking = {
+const polledKey = {
   key: SETTING,
   looker: 'A',
-  values: [SETTING_AT_FIRST[SETTING] ?? '', NEW_VALUE],
+  values: [INITIAL_SETTING[SETTING] ?? '', NEW_VALUE],
 };
 
 export const scenario: Scenario = {
@@ -39,22 +39,22 @@ export const scenario: Scenario = {
   smallest: (variant) => ({ ...build(variant, {}), disabled: [] }),
 };
 
-function build(variant: string, { behind = 0, pause = 0 }: Parameters): Built {
+function build(variant: string, { behind = 0, pause = 0 }: Parameters): Cluster {
   const watchesOwnRoot = lookUp(OWN_ROOT, variant);
   const watchBehind = { low: 0, high: ms(behind) };
-  const options = { contents: SETTING_AT_FIRST, watchesOwnRoot, watchBehind };
+  const options = { contents: INITIAL_SETTING, watchesOwnRoot, watchBehind };
   return {
     nodes: [
       fluxClient('A', { rank: 0, program: selfWatcher(ms(pause)) }),
       ...fluxInstance({ size: 1, modules: (rank) => kvsModules(rank, options) }),
-      fluxClient('B', { rank: 0, program: watcherOf([], 0) }),
+      fluxClient('B', { rank: 0, program: settingWatcher([], 0) }),
     ],
-    network: treeOf(['A', 'B']),
+    network: createTreeNetwork(['A', 'B']),
     script: [],
-    claims: claimsOf(lesson, variant, [
-      olderAfterNewer(looking),
-      learnsTheLast(looking),
-      isAnswered(looking),
+    claims: selectClaims(lesson, variant, [
+      olderAfterNewer(polledKey),
+      learnsTheLast(polledKey),
+      readsAValue(polledKey),
       ...contract(),
     ]),
   };

@@ -1,11 +1,14 @@
 /** Lesson: watchers miss some changes of a key, depending on their flags. */
 import { CONTRACT, WATCH_ENDED } from '../../../sim-core/protocols/kvs/claim-words.ts';
-import { UNHEARD, VALUE_CHANGES } from '../../../sim-core/protocols/kvs/unheard-claim-words.ts';
+import {
+  MISSED_BY_FLAG,
+  VALUE_CHANGES,
+} from '../../../sim-core/protocols/kvs/unheard-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { kept } from '../instance.ts';
+import { contractHolds } from '../instance.ts';
 
-const fine = {
-  ...kept,
+const allHold = {
+  ...contractHolds,
   'unheard-by-watch': holds,
   'unheard-by-watch-uniq': holds,
   'unheard-by-watch-full': holds,
@@ -45,14 +48,14 @@ export const lesson: Lesson = {
   parameters: [
     { name: 'think', title: 'Each starts within', unit: 'ms', least: 0, most: 500, usual: 60 },
   ],
-  claims: [...UNHEARD, WATCH_ENDED, VALUE_CHANGES, ...CONTRACT],
+  claims: [...MISSED_BY_FLAG, WATCH_ENDED, VALUE_CHANGES, ...CONTRACT],
   variants: [
     {
       id: 'directory-replaced',
       title: 'its directory is replaced',
       ends: 'no notification',
       expect: {
-        ...fine,
+        ...allHold,
         'unheard-by-watch': sometimes(50),
         'unheard-by-watch-uniq': sometimes(49),
       },
@@ -86,7 +89,7 @@ export const lesson: Lesson = {
       id: 'made-again',
       title: 'unlinked and recreated',
       ends: 'the watch ends',
-      expect: { ...fine, 'watch-ended': sometimes(82) },
+      expect: { ...allHold, 'watch-ended': sometimes(82) },
       story: [
         watched,
         {
@@ -105,7 +108,7 @@ export const lesson: Lesson = {
       id: 'written',
       title: 'the key is written',
       ends: 'notified',
-      expect: fine,
+      expect: allHold,
       story: [
         watched,
         {

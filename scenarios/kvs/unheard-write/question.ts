@@ -1,7 +1,7 @@
 /** Question: how many watchers learn of a change? */
-import { saidIn, type Played } from '../../../sim-core/run/played.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { believes, commits } from '../moments.ts';
+import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { believes, commits } from '../patterns.ts';
 
 const WATCHERS = ['WATCH', 'WATCH_UNIQ', 'WATCH_FULL'];
 
@@ -20,7 +20,7 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const misled = WATCHERS.filter((name) => saidIn(run.last(believes(name)), 'value') !== '20');
+    const misled = WATCHERS.filter((name) => getField(run.last(believes(name)), 'value') !== '20');
     const names = misled.map((name) => `\`${name}\``).join(' and ');
     return {
       right: misled.length,
@@ -28,18 +28,18 @@ export const question: Question = {
         misled.length === 0
           ? 'All three know that it is 20.'
           : `${misled.length === 3 ? 'None of them learned' : `${names} did not learn`} of the 20.`,
-      because: (misled.length === 0 ? ALL_KNOW : UNHEARD)[run.variant] ?? '',
+      because: (misled.length === 0 ? SUCCESS_REASONS : MISS_REASONS)[run.variant] ?? '',
       decides: run.first(commits()),
       label: LABELS[run.variant] ?? '',
       shows: null,
-      measure: firstOf(run),
+      measure: measureFirstWatch(run),
     };
   },
 
-  often: (variant) => (variant === 'written' ? null : OFTEN),
+  often: (variant) => (variant === 'written' ? null : RATE_QUESTION),
 };
 
-const UNHEARD: Readonly<Record<string, string>> = {
+const MISS_REASONS: Readonly<Record<string, string>> = {
   'directory-replaced': prose`The admin replaced the directory \`queue\`, which contains the limit,
     and only \`queue\` was announced. \`WATCH_FULL\` checks every version, whichever keys are
     announced.`,
@@ -47,7 +47,7 @@ const UNHEARD: Readonly<Record<string, string>> = {
     missing, which ended every active watch.`,
 };
 
-const ALL_KNOW: Readonly<Record<string, string>> = {
+const SUCCESS_REASONS: Readonly<Record<string, string>> = {
   'directory-replaced': 'By chance, the clients that could have missed the change joined after it.',
   'made-again': 'By chance, none of them was watching while the limit was missing.',
   written: 'The admin wrote the key itself, not its directory, so every watcher was notified.',
@@ -59,7 +59,7 @@ const LABELS: Readonly<Record<string, string>> = {
   written: 'the limit itself is written',
 };
 
-const OFTEN: HowOften = {
+const RATE_QUESTION: RateQuestion = {
   ask: 'In how many of 100 runs does a watcher miss the change?',
   counts: [1, 2, 3],
   yes: 'missed a watcher',
@@ -73,11 +73,11 @@ const OFTEN: HowOften = {
 /**
  * Returns the start of the first watch that can miss the change, in microseconds after the change.
  */
-function firstOf(run: Played): number {
+function measureFirstWatch(run: RunHistory): number {
   const canMiss = run.variant === 'made-again' ? WATCHERS : WATCHERS.slice(0, 2);
   const changed = run.last(commits())?.at ?? 0;
-  const begun = canMiss.map((name) => {
+  const starts = canMiss.map((name) => {
     return run.first({ kind: 'deliver', node: 'rank0', peer: name })?.at ?? 0;
   });
-  return Math.min(...begun) - changed;
+  return Math.min(...starts) - changed;
 }

@@ -3,24 +3,27 @@ import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { kvsModules, type WatchFlag } from '../../../sim-core/protocols/kvs/index.ts';
-import { watchEnded } from '../../../sim-core/protocols/kvs/news-claims.ts';
+import { watchEnded } from '../../../sim-core/protocols/kvs/notification-claims.ts';
 import {
   admin,
   NEW_VALUE,
   SETTING,
-  SETTING_AT_FIRST,
-  watcherOf,
+  INITIAL_SETTING,
+  settingWatcher,
   type Change,
 } from '../../../sim-core/protocols/kvs/programs/setting.ts';
-import { UNHEARD, WATCH_FLAGS } from '../../../sim-core/protocols/kvs/unheard-claim-words.ts';
-import { unheard, valueChanges } from '../../../sim-core/protocols/kvs/unheard-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { treeOf } from '../instance.ts';
+import {
+  MISSED_BY_FLAG,
+  WATCH_FLAGS,
+} from '../../../sim-core/protocols/kvs/unheard-claim-words.ts';
+import { changeMissed, valueChanges } from '../../../sim-core/protocols/kvs/unheard-claims.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Change>> = {
+const VARIANTS: Readonly<Record<string, Change>> = {
   'directory-replaced': 'directory replaced',
   'made-again': 'made again',
   written: 'written',
@@ -41,32 +44,32 @@ export const scenario: Scenario = {
   smallest: (variant) => ({
     ...build(variant, { think: 0 }),
     disabled: [],
-    eager: ['rank0>admin', 'rank0>WATCH_FULL', ...moreOf(variant)],
+    eager: ['rank0>admin', 'rank0>WATCH_FULL', ...getExtraEagerLinks(variant)],
   }),
 };
 
 /** Two commits add interleavings, so responses to the other watchers must be eager too. */
-function moreOf(variant: string): readonly string[] {
+function getExtraEagerLinks(variant: string): readonly string[] {
   return variant === 'directory-replaced' ? [] : ['rank0>WATCH', 'rank0>WATCH_UNIQ'];
 }
 
-function build(variant: string, { think = 0 }: Parameters): Built {
-  const change = lookUp(WAYS, variant);
+function build(variant: string, { think = 0 }: Parameters): Cluster {
+  const change = lookUp(VARIANTS, variant);
   return {
     nodes: [
       fluxClient('admin', { rank: 0, program: admin(change, ms(think)) }),
       ...fluxInstance({
         size: 1,
-        modules: (rank) => kvsModules(rank, { contents: SETTING_AT_FIRST }),
+        modules: (rank) => kvsModules(rank, { contents: INITIAL_SETTING }),
       }),
       ...WATCHERS.map(([name, flags]) =>
-        fluxClient(name, { rank: 0, program: watcherOf(flags, ms(think)) }),
+        fluxClient(name, { rank: 0, program: settingWatcher(flags, ms(think)) }),
       ),
     ],
-    network: treeOf(['admin', ...WATCH_FLAGS]),
+    network: createTreeNetwork(['admin', ...WATCH_FLAGS]),
     script: [],
-    claims: claimsOf(lesson, variant, [
-      ...UNHEARD.map((words, n) => unheard(words, WATCH_FLAGS[n] ?? '', changing)),
+    claims: selectClaims(lesson, variant, [
+      ...MISSED_BY_FLAG.map((info, n) => changeMissed(info, WATCH_FLAGS[n] ?? '', changing)),
       watchEnded(),
       valueChanges(changing),
       ...contract(),

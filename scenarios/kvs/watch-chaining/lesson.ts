@@ -9,7 +9,7 @@ import {
   WATCH_ENDED,
 } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { kept } from '../instance.ts';
+import { contractHolds } from '../instance.ts';
 
 const STATE = 'lwj.7.state';
 
@@ -37,21 +37,21 @@ const newJob: readonly Beat[] = [
 ];
 
 /** Story step for the second watch's first response, which is the key's value at that time. */
-function firstSight(value: string, gone: string): Beat {
+function firstResponse(value: string, overwritten: string): Beat {
   return {
     when: { kind: 'fact', type: 'observed', data: { key: STATE, response: 1, value } },
-    text: `This watch starts with *${value}*. ${gone}, and a watch does not report the past.`,
+    text: `This watch starts with *${value}*. ${overwritten}, and a watch does not report the past.`,
   };
 }
 
-const lateSights: readonly Beat[] = [
-  firstSight('starting', '*reserved* was overwritten'),
-  firstSight('running', '*reserved* and *starting* were overwritten'),
-  firstSight('complete', '*reserved*, *starting* and *running* were overwritten'),
+const lateStarts: readonly Beat[] = [
+  firstResponse('starting', '*reserved* was overwritten'),
+  firstResponse('running', '*reserved* and *starting* were overwritten'),
+  firstResponse('complete', '*reserved*, *starting* and *running* were overwritten'),
 ];
 
-const heard = {
-  ...kept,
+const allHold = {
+  ...contractHolds,
   'states-missed': holds,
   'every-state-in-order': holds,
   'hears-the-end': holds,
@@ -123,7 +123,7 @@ export const lesson: Lesson = {
       title: 'chained watches',
       ends: 'states missed, or the watch ends',
       expect: {
-        ...kept,
+        ...contractHolds,
         'states-missed': sometimes(51),
         'watch-ended': sometimes(30),
         'hears-the-end': sometimes(30),
@@ -140,7 +140,7 @@ export const lesson: Lesson = {
           text: prose`\`ENOENT\`: JSC was too early. Job 7 has no state yet, so the watch ends. JSC
             will not see any of the job’s states.`,
         },
-        ...lateSights,
+        ...lateStarts,
       ],
       otherwise: prose`JSC’s watch happened to start after *reserved* and before *starting*. At any
         other time it would have missed something.`,
@@ -150,7 +150,7 @@ export const lesson: Lesson = {
       title: 'chained, with WAITCREATE',
       ends: 'states missed',
       expect: {
-        ...kept,
+        ...contractHolds,
         'states-missed': sometimes(21),
         'watch-ended': holds,
         'hears-the-end': holds,
@@ -163,7 +163,7 @@ export const lesson: Lesson = {
           text: prose`JSC requests a watch on \`lwj.7.state\`, which waits if the key does not exist
             yet. Being early is now harmless.`,
         },
-        ...lateSights,
+        ...lateStarts,
       ],
       otherwise: prose`JSC’s watch started before the job was *starting*, so it missed nothing. The
         bug appears to be fixed.`,
@@ -172,7 +172,7 @@ export const lesson: Lesson = {
       id: 'handshake',
       title: 'the job waits for the watch',
       ends: 'every state',
-      expect: { ...heard, 'watch-ended': holds },
+      expect: { ...allHold, 'watch-ended': holds },
       story: [
         watchesForJobs,
         {
@@ -197,7 +197,7 @@ export const lesson: Lesson = {
       id: 'touch-point',
       title: 'one touch-point',
       ends: 'every state',
-      expect: { ...heard, 'watch-ended': holds },
+      expect: { ...allHold, 'watch-ended': holds },
       story: [
         {
           when: watches(1),
@@ -220,7 +220,7 @@ export const lesson: Lesson = {
       id: 'event-with-version',
       title: 'an event with the version',
       ends: 'every state',
-      expect: heard,
+      expect: allHold,
       story: [
         {
           when: { kind: 'begin', node: 'wreck', type: 'publish' },

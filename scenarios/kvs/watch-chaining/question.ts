@@ -1,7 +1,12 @@
 /** Question: which state of a new job does JSC see first? */
-import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { believes, commits } from '../moments.ts';
+import {
+  formatGap,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../sim-core/run/run-history.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { believes, commits } from '../patterns.ts';
 
 export const question: Question = {
   stop: { kind: 'begin', node: 'wreck' },
@@ -18,13 +23,16 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const { asked, reserved, replaced } = momentsOf(run);
-    const told = run.first(believes('JSC', { about: 'job 7' }));
-    const state = saidIn(told, 'value');
+    const { asked, reserved, replaced } = findKeyEvents(run);
+    const firstSeen = run.first(believes('JSC', { about: 'job 7' }));
+    const state = getField(firstSeen, 'value');
     const right = ['reserved', 'starting', 'running', 'complete', ''].indexOf(state);
-    const before = apart(asked, reserved);
-    const common = { shows: told, measure: timeFrom(isWaiting(run) ? replaced : reserved, asked) };
-    if (!told) {
+    const before = formatGap(asked, reserved);
+    const common = {
+      shows: firstSeen,
+      measure: timeFrom(isWaitingForKey(run) ? replaced : reserved, asked),
+    };
+    if (!firstSeen) {
       return {
         ...common,
         right: 3,
@@ -42,8 +50,8 @@ export const question: Question = {
         ...common,
         right: Math.min(right, 2),
         happened,
-        because: prose`*reserved* was replaced ${apart(replaced, asked)} before JSC asked. A watch
-          reports the current value, not earlier ones.`,
+        because: prose`*reserved* was replaced ${formatGap(replaced, asked)} before JSC asked. A
+          watch reports the current value, not earlier ones.`,
         decides: replaced,
         label: '“reserved” is replaced',
       };
@@ -57,14 +65,14 @@ export const question: Question = {
         NO_RACE[run.variant] ??
         (isEarly
           ? prose`It asked ${before} before the job was *reserved*, and its watch waited for that.`
-          : prose`By chance, it asked ${apart(asked, replaced)} before *reserved* was replaced by
-            *starting*.`),
+          : prose`By chance, it asked ${formatGap(asked, replaced)} before *reserved* was replaced
+            by *starting*.`),
       decides: asked ?? run.first({ kind: 'end', node: 'wreck' }),
       ...(asked ? { label: 'JSC asks in time' } : {}),
     };
   },
 
-  often: (variant) => OFTEN[variant] ?? null,
+  often: (variant) => RATE_QUESTIONS[variant] ?? null,
   next: {
     ask: 'Which single message must be delayed so that JSC sees *reserved* first?',
     answer: prose`The commit that sets the job to *starting*. If it arrives 40 ms later, JSC is in
@@ -88,7 +96,7 @@ const NO_RACE: Readonly<Record<string, string>> = {
     A version never changes.`,
 };
 
-const OFTEN: Readonly<Record<string, HowOften>> = {
+const RATE_QUESTIONS: Readonly<Record<string, RateQuestion>> = {
   chained: {
     ask: 'In how many of 100 runs does JSC see no state of the job?',
     counts: [3],
@@ -106,11 +114,11 @@ const OFTEN: Readonly<Record<string, HowOften>> = {
 };
 
 /** True if the watch waits for its key. JSC can then miss *reserved* only by being late. */
-function isWaiting({ variant }: Played): boolean {
+function isWaitingForKey({ variant }: RunHistory): boolean {
   return variant !== 'chained';
 }
 
-function momentsOf(run: Played) {
+function findKeyEvents(run: RunHistory) {
   const type = 'kvs-watch.lookup';
   return {
     asked: run.first({ kind: 'deliver', node: 'rank0', peer: 'JSC', type, nth: 2 }),

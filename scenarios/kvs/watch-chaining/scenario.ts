@@ -9,21 +9,21 @@ import {
   reachesTheEnd,
   statesMissed,
   watchEnded,
-} from '../../../sim-core/protocols/kvs/news-claims.ts';
+} from '../../../sim-core/protocols/kvs/notification-claims.ts';
 import {
-  BEFORE_THE_JOB,
+  INITIAL_JOBS,
   JOB,
   jsc,
   wreck,
-  type Following,
+  type FollowStrategy,
 } from '../../../sim-core/protocols/kvs/programs/job.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { treeOf } from '../instance.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Following>> = {
+const VARIANTS: Readonly<Record<string, FollowStrategy>> = {
   chained: { by: 'chained watches', flags: [] },
   waitcreate: { by: 'chained watches', flags: ['WAITCREATE'] },
   handshake: { by: 'handshake' },
@@ -43,50 +43,58 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) =>
-    builtOf(wayOf(variant), variant, { ranks: 2, states: STATES, parameters }),
-  smallest: (variant) => ({ ...smallestOf(variant), disabled: [], eager: promptFor(variant) }),
+    buildCluster(getConfig(variant), variant, { ranks: 2, states: STATES, parameters }),
+  smallest: (variant) => ({
+    ...buildMinimalModel(variant),
+    disabled: [],
+    eager: getEagerLinks(variant),
+  }),
 };
 
 /**
  * Returns the eager links. Responses only let `wreck` continue, and a lookup in a fixed version
  * does not depend on timing.
  */
-function promptFor(variant: string): readonly string[] {
-  return wayOf(variant).by === 'events' ? ['rank0>wreck', 'JSC>rank0'] : ['rank0>wreck'];
+function getEagerLinks(variant: string): readonly string[] {
+  return getConfig(variant).by === 'events' ? ['rank0>wreck', 'JSC>rank0'] : ['rank0>wreck'];
 }
 
 /** Minimal model: both clients on one rank, and a job with few states. */
-function smallestOf(variant: string): Built {
-  const way = wayOf(variant);
-  const all =
-    way.by === 'touch-point' ? ['reserved', 'running', 'complete'] : ['reserved', 'complete'];
+function buildMinimalModel(variant: string): Cluster {
+  const config = getConfig(variant);
+  const states =
+    config.by === 'touch-point' ? ['reserved', 'running', 'complete'] : ['reserved', 'complete'];
   // Model checking ignores time, so only an explicit wait makes JSC subscribe before the first
   // event.
-  const heard = way.by === 'events' ? { ...way, awaitsListener: true } : way;
-  return builtOf(heard, variant, { ranks: 1, states: all, parameters: {} });
+  const modelConfig = config.by === 'events' ? { ...config, awaitsListener: true } : config;
+  return buildCluster(modelConfig, variant, { ranks: 1, states, parameters: {} });
 }
 
-function wayOf(variant: string): Following {
-  const way = lookUp(WAYS, variant);
-  return way;
+function getConfig(variant: string): FollowStrategy {
+  const config = lookUp(VARIANTS, variant);
+  return config;
 }
 
-function builtOf(way: Following, variant: string, { ranks, states, parameters }: Size): Built {
+function buildCluster(
+  config: FollowStrategy,
+  variant: string,
+  { ranks, states, parameters }: Size,
+): Cluster {
   const [busy, gap] = [ms(parameters['busy'] ?? 0), ms(parameters['gap'] ?? 0)];
   const job = { about: JOB, maker: 'wreck', follower: 'JSC', states };
   return {
     nodes: [
-      fluxClient('JSC', { rank: 0, program: jsc(way, busy) }),
+      fluxClient('JSC', { rank: 0, program: jsc(config, busy) }),
       ...fluxInstance({
         size: ranks,
         threads: 'one',
-        modules: (rank) => kvsModules(rank, { contents: BEFORE_THE_JOB }),
+        modules: (rank) => kvsModules(rank, { contents: INITIAL_JOBS }),
       }),
-      fluxClient('wreck', { rank: ranks - 1, program: wreck(way, { states, gap }) }),
+      fluxClient('wreck', { rank: ranks - 1, program: wreck(config, { states, gap }) }),
     ],
-    network: treeOf(['JSC', 'wreck']),
+    network: createTreeNetwork(['JSC', 'wreck']),
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       statesMissed(job),
       watchEnded(),
       everyStateInOrder(job),

@@ -7,7 +7,7 @@ import {
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { RWLOCK } from '../documents.ts';
 
-const SPARED = 'One thread wrote before the other read.';
+const NOT_VIOLATED = 'One thread wrote before the other read.';
 
 export const lesson: Lesson = {
   id: 'locks/double-promote',
@@ -62,7 +62,7 @@ export const lesson: Lesson = {
             same result.`,
         },
       ],
-      otherwise: SPARED,
+      otherwise: NOT_VIOLATED,
     },
     {
       id: 'release-first',
@@ -76,7 +76,7 @@ export const lesson: Lesson = {
             read it again.`,
         },
       ],
-      otherwise: SPARED,
+      otherwise: NOT_VIOLATED,
     },
     {
       id: 'one-upgrader',

@@ -1,5 +1,5 @@
 /** Question: the result when two threads add 1 and write one at a time. */
-import { beforeOrAfter, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
+import { beforeOrAfter, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const RESULTS = ['12', '11', '10'];
@@ -22,7 +22,7 @@ export const question: Question = {
     const lastWrite = run.last({ kind: 'fact', type: 'committed' });
     const [first, last] = [write?.part ?? '', lastWrite?.part ?? ''];
     const read = run.last({ kind: 'fact', part: last, type: 'read' });
-    const result = saidIn(lastWrite, 'value');
+    const result = getField(lastWrite, 'value');
     const refused = run.first({ kind: 'step', part: last, enters: 'refused' });
     const isLost = result === '11';
     const by = `${beforeOrAfter(read, write)} ${first}`;

@@ -4,21 +4,21 @@ import {
   lock,
   memory,
   process,
-  upgrade,
+  upgradeThread,
   type LockKind,
-  type Upgrading,
+  type UpgradeConfig,
 } from '../../../sim-core/protocols/locks/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly kind: LockKind;
-  readonly by: Upgrading['by'];
+  readonly by: UpgradeConfig['by'];
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   promote: { kind: 'RWLock', by: 'promote' },
   'release-first': { kind: 'RWLock', by: 'release' },
   'one-upgrader': { kind: 'one upgrader', by: 'promote' },
@@ -36,10 +36,10 @@ export const scenario: Scenario = {
   }),
 };
 
-function build(variant: string, threads: readonly string[]): Built {
-  const way = lookUp(WAYS, variant);
-  const upgrading = { lock: 'lock', counter: 'counter', by: way.by };
-  const pace = {
+function build(variant: string, threads: readonly string[]): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const upgrading = { lock: 'lock', counter: 'counter', by: config.by };
+  const timings = {
     rest: within(0, 80),
     think: within(15, 30),
     change: within(5, 10),
@@ -48,13 +48,13 @@ function build(variant: string, threads: readonly string[]): Built {
   return {
     nodes: [
       process('process', [
-        ...threads.map((name) => upgrade(name, upgrading, pace)),
-        lock('lock', way.kind),
+        ...threads.map((name) => upgradeThread(name, upgrading, timings)),
+        lock('lock', config.kind),
         memory('counter', { count: 10 }),
       ]),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [updateLost(), deadlock(), everyThreadEnds()]),
+    claims: selectClaims(lesson, variant, [updateLost(), deadlock(), everyThreadEnds()]),
   };
 }

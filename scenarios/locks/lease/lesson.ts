@@ -20,7 +20,7 @@ const lost: Beat = {
   text: 'A process overwrites an update that it has not read. That update is lost.',
 };
 
-const SPARED = 'Each process wrote before the next one read the file.';
+const NOT_VIOLATED = 'Each process wrote before the next one read the file.';
 
 export const lesson: Lesson = {
   id: 'locks/lease',
@@ -89,7 +89,7 @@ export const lesson: Lesson = {
         'an-update-is-written': holds,
       },
       story: [paused, lost],
-      otherwise: SPARED,
+      otherwise: NOT_VIOLATED,
     },
     {
       id: 'no-lease',
@@ -166,7 +166,7 @@ export const lesson: Lesson = {
             knows that its lease has expired.`,
         },
       ],
-      otherwise: SPARED,
+      otherwise: NOT_VIOLATED,
     },
   ],
 };

@@ -1,5 +1,10 @@
 /** Question: the outcome when the lock holder may outlast its lease. */
-import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import {
+  formatGap,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../sim-core/run/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const IN_THE_FILE = { kind: 'fact', node: 'file' } as const;
@@ -15,7 +20,7 @@ export const question: Question = {
   stop: { kind: 'fact', type: 'holds' },
 
   ask(run) {
-    const { first, other } = ownersIn(run);
+    const { first, other } = findOwners(run);
     return {
       text: prose`${first} holds the lock for ${String(run.parameters['lease'])} ms and adds 1 to a
         number in a file. ${other} wants to do the same. Will they conflict?`,
@@ -33,13 +38,13 @@ export const question: Question = {
   tell(run) {
     const write = run.first({ ...IN_THE_FILE, type: 'committed' });
     const read = run.first({ ...IN_THE_FILE, type: 'read', nth: 2 });
-    const result = saidIn(run.last({ ...IN_THE_FILE, type: 'committed' }), 'value');
-    const isRefused = run.first({ kind: 'end', why: 'fail' }) !== null;
-    const by = apart(write, read);
-    const { first, other } = ownersIn(run);
+    const result = getField(run.last({ ...IN_THE_FILE, type: 'committed' }), 'value');
+    const isRejected = run.first({ kind: 'end', why: 'fail' }) !== null;
+    const by = formatGap(write, read);
+    const { first, other } = findOwners(run);
     const shows = run.last({ kind: 'end' });
     const measure = timeFrom(write, read);
-    if (isRefused) return { ...refusal(run), shows, measure };
+    if (isRejected) return { ...explainRejection(run), shows, measure };
     if (result === '2') {
       return {
         right: 0,
@@ -73,28 +78,28 @@ export const question: Question = {
   }),
 };
 
-function refusal(
-  run: Played,
+function explainRejection(
+  run: RunHistory,
 ): Pick<Answer, 'right' | 'happened' | 'because' | 'decides' | 'label'> {
-  const { first, other } = ownersIn(run);
+  const { first, other } = findOwners(run);
   const end = run.first({ kind: 'end', why: 'fail' });
-  const refused = end?.node ?? '';
+  const rejected = end?.node ?? '';
   return {
     right: 2,
-    happened: `The file rejected ${refused}’s update, so no update is lost.`,
+    happened: `The file rejected ${rejected}’s update, so no update is lost.`,
     because:
-      refused === first
+      rejected === first
         ? prose`${first} was still working when its lock expired. By then the file had seen
           ${other}’s higher token, so it knew that ${first} was late.`
-        : prose`But ${refused} held the lock. ${first} was delayed and fetched its token last, so it
-          got the higher one.`,
-    decides: run.first({ kind: 'deliver', node: refused, data: { error: 'number too low' } }),
-    label: `${refused} is rejected`,
+        : prose`But ${rejected} held the lock. ${first} was delayed and fetched its token last, so
+          it got the higher one.`,
+    decides: run.first({ kind: 'deliver', node: rejected, data: { error: 'number too low' } }),
+    label: `${rejected} is rejected`,
   };
 }
 
-function ownersIn(run: Played) {
+function findOwners(run: RunHistory) {
   const lock = run.first({ kind: 'fact', type: 'committed', data: { key: 'lock' } });
-  const first = saidIn(lock, 'value');
+  const first = getField(lock, 'value');
   return { first, other: first === 'A' ? 'B' : 'A' };
 }

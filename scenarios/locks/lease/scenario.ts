@@ -13,21 +13,21 @@ import {
 import {
   leaseHolder,
   storageServer,
-  type Checks,
-  type Holding,
+  type TokenChecks,
+  type HolderConfig,
 } from '../../../sim-core/protocols/lease/index.ts';
 import { redisServer } from '../../../sim-core/protocols/redis/index.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
-  readonly numbered: Holding['numbered'];
-  readonly checks: Checks;
+interface VariantConfig {
+  readonly numbered: HolderConfig['numbered'];
+  readonly checks: TokenChecks;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   lease: { numbered: 'no', checks: 'nothing' },
   'no-lease': { numbered: 'no', checks: 'nothing' },
   'second-command': { numbered: 'in a second command', checks: 'reads and writes' },
@@ -35,11 +35,11 @@ const WAYS: Readonly<Record<string, Way>> = {
   'all-checked': { numbered: 'with the lock', checks: 'reads and writes' },
 };
 
-const HAS_IT = { kind: 'fact', type: 'holds' } as const;
+const ACQUIRED = { kind: 'fact', type: 'holds' } as const;
 
 /** Pauses a holder for longer than its lease, either immediately or while it works. */
 const pauses = (after: Micros): readonly ScriptedFault[] => [
-  when(HAS_IT, pause(THAT_NODE), { chance: ratio(1, 2), after }),
+  when(ACQUIRED, pause(THAT_NODE), { chance: ratio(1, 2), after }),
   when({ kind: 'pause' }, resume(THAT_NODE), { after: ms(130) }),
 ];
 
@@ -51,8 +51,8 @@ export const scenario: Scenario = {
   // only when nothing else can happen.
   smallest: (variant) =>
     variant === 'no-lease'
-      ? inStates(build(variant, {}, 1), {
-          script: [when(HAS_IT, crash(THAT_NODE))],
+      ? minimalModel(build(variant, {}, 1), {
+          script: [when(ACQUIRED, crash(THAT_NODE))],
           budgets: { timeouts: { 'program/again': 2 } },
           but: ['dead-owner-blocks'],
         })
@@ -75,18 +75,18 @@ export const scenario: Scenario = {
         },
 };
 
-function build(variant: string, { lease = 100 }: Parameters, turns: number): Built {
-  const way = lookUp(WAYS, variant);
-  const { numbered, checks } = way;
-  const isLasting = variant === 'no-lease';
+function build(variant: string, { lease = 100 }: Parameters, turns: number): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { numbered, checks } = config;
+  const neverExpires = variant === 'no-lease';
   const options = {
     redis: 'Redis',
     storage: 'file',
     turns,
     numbered,
-    lease: isLasting ? null : lease,
+    lease: neverExpires ? null : lease,
   };
-  const pace = {
+  const timings = {
     rest: within(0, 40),
     again: within(10, 20),
     work: within(10, 30),
@@ -94,16 +94,16 @@ function build(variant: string, { lease = 100 }: Parameters, turns: number): Bui
   };
   return {
     nodes: [
-      leaseHolder('A', options, pace),
+      leaseHolder('A', options, timings),
       redisServer('Redis'),
       storageServer('file', checks),
-      leaseHolder('B', options, pace),
+      leaseHolder('B', options, timings),
     ],
-    network: calmConnections,
-    script: isLasting
-      ? [when({ ...HAS_IT, nth: 2 }, crash(THAT_NODE), { after: ms(5) })]
+    network: reliableNetwork,
+    script: neverExpires
+      ? [when({ ...ACQUIRED, nth: 2 }, crash(THAT_NODE), { after: ms(5) })]
       : pauses(numbered === 'in a second command' ? 0 : ms(5)),
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       updateLost(),
       olderTokenAfterNewer(),
       deadOwnerBlocks(),

@@ -1,5 +1,5 @@
 /** Question: do both threads finish if they acquire two locks in opposite order? */
-import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
@@ -30,13 +30,13 @@ export const question: Question = {
     const isDone = ['A', 'B'].every((part) => {
       return run.all({ kind: 'end', part, why: 'ok' }).length === TURNS;
     });
-    const { takes = null, asks = null } = closestIn(run);
+    const { takes = null, asks = null } = findClosestCall(run);
     const measure = timeFrom(asks, takes);
-    if (isDone) return { ...goodEnd(run), measure };
+    if (isDone) return { ...explainSuccess(run), measure };
     return {
       right: 2,
       happened: 'Neither finished: each waits for the other.',
-      because: prose`${takes?.part ?? ''} took its first lock ${shortly(takes, asks)} before
+      because: prose`${takes?.part ?? ''} took its first lock ${formatShortGap(takes, asks)} before
         ${asks?.part ?? ''} requested the same lock. Now each holds what the other needs, and
         neither releases it.`,
       decides: takes,
@@ -55,16 +55,16 @@ export const question: Question = {
   }),
 };
 
-function goodEnd(run: Played): Answer {
+function explainSuccess(run: RunHistory): Answer {
   const finished = { right: 0, happened: 'Both finished.', shows: run.last({ kind: 'end' }) };
-  const letsGo = run.first({ kind: 'step', enters: 'lettingGo' });
+  const backOff = run.first({ kind: 'step', enters: 'lettingGo' });
   const waits = run.first({ kind: 'fact', type: 'wants' });
-  if (letsGo) {
+  if (backOff) {
     return {
       ...finished,
-      because: prose`When ${letsGo.part ?? ''} found its second lock taken, it did not block. It
+      because: prose`When ${backOff.part ?? ''} found its second lock taken, it did not block. It
         released the first lock and retried later.`,
-      decides: letsGo,
+      decides: backOff,
       label: 'releases its first lock',
     };
   }
@@ -77,22 +77,23 @@ function goodEnd(run: Played): Answer {
       label: 'waits, holding no lock',
     };
   }
-  const { takes = null, asks = null } = closestIn(run);
+  const { takes = null, asks = null } = findClosestCall(run);
   return {
     ...finished,
     because: prose`The threads never held one lock each. In the closest case, ${takes?.part ?? ''}
-      took its first lock ${shortly(asks, takes)} after ${asks?.part ?? ''} requested its second.`,
+      took its first lock ${formatShortGap(asks, takes)} after ${asks?.part ?? ''} requested its
+      second.`,
     decides: takes,
     label: 'The closest call',
   };
 }
 
-function shortly(from: TraceEvent | null, until: TraceEvent | null): string {
-  const time = apart(from, until);
+function formatShortGap(from: TraceEvent | null, until: TraceEvent | null): string {
+  const time = formatGap(from, until);
   return time === '0 ms' ? 'just' : time;
 }
 
-interface OneLock {
+interface LockWindow {
   /** The thread acquires its first lock. */
   readonly takes: TraceEvent;
   /** The thread requests its second lock. */
@@ -103,22 +104,22 @@ interface OneLock {
  * Finds the closest call: the smallest gap from one thread's request for its second lock to the
  * other's acquisition of its first. The gap is negative in a deadlock.
  */
-function closestIn(run: Played): Partial<OneLock> {
-  const ofB = withOneLock(run, 'B');
-  const pairs = withOneLock(run, 'A').flatMap((a) => {
-    return ofB.map((b): OneLock => {
+function findClosestCall(run: RunHistory): Partial<LockWindow> {
+  const windowsB = findLockWindows(run, 'B');
+  const pairs = findLockWindows(run, 'A').flatMap((a) => {
+    return windowsB.map((b): LockWindow => {
       const [earlier, later] = a.takes.index < b.takes.index ? [a, b] : [b, a];
       return { takes: later.takes, asks: earlier.asks };
     });
   });
-  const gap = ({ takes, asks }: OneLock) => takes.at - asks.at;
+  const gap = ({ takes, asks }: LockWindow) => takes.at - asks.at;
   return pairs.toSorted((one, other) => gap(one) - gap(other))[0] ?? {};
 }
 
-function withOneLock(run: Played, part: string): readonly OneLock[] {
-  const asked = run.all({ kind: 'timerFired', part, type: 'between' });
+function findLockWindows(run: RunHistory, part: string): readonly LockWindow[] {
+  const requests = run.all({ kind: 'timerFired', part, type: 'between' });
   const taken = run.all({ kind: 'timerSet', part, type: 'between' });
-  return asked.flatMap((asks, turn) => {
+  return requests.flatMap((asks, turn) => {
     const takes = taken[turn];
     return takes ? [{ takes, asks }] : [];
   });

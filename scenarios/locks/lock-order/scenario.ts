@@ -5,19 +5,24 @@ import {
   everyThreadEnds,
   getsTheLock,
 } from '../../../sim-core/protocols/locks/claims.ts';
-import { both, lock, process, type Both } from '../../../sim-core/protocols/locks/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
+import {
+  transferThread,
+  lock,
+  process,
+  type TransferConfig,
+} from '../../../sim-core/protocols/locks/index.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const ONE = ['lock1', 'lock2'] as const;
-const OTHER = ['lock2', 'lock1'] as const;
+const FORWARD = ['lock1', 'lock2'] as const;
+const REVERSE = ['lock2', 'lock1'] as const;
 
-const WAYS: Readonly<Record<string, Pick<Both, 'locks' | 'onTaken'>>> = {
-  unordered: { locks: OTHER, onTaken: 'waits' },
-  ordered: { locks: ONE, onTaken: 'waits' },
-  'try-lock': { locks: OTHER, onTaken: 'lets go' },
+const VARIANTS: Readonly<Record<string, Pick<TransferConfig, 'locks' | 'onTaken'>>> = {
+  unordered: { locks: REVERSE, onTaken: 'waits' },
+  ordered: { locks: FORWARD, onTaken: 'waits' },
+  'try-lock': { locks: REVERSE, onTaken: 'lets go' },
 };
 
 export const scenario: Scenario = {
@@ -26,13 +31,15 @@ export const scenario: Scenario = {
   build: (variant) => build(variant, 5),
   // Two threads can retry forever, so the search enumerates states instead of runs.
   smallest: (variant) =>
-    variant === 'try-lock' ? inStates(build(variant, 1)) : { ...build(variant, 1), disabled: [] },
+    variant === 'try-lock'
+      ? minimalModel(build(variant, 1))
+      : { ...build(variant, 1), disabled: [] },
 };
 
-function build(variant: string, turns: number): Built {
-  const way = lookUp(WAYS, variant);
-  const { onTaken } = way;
-  const pace = {
+function build(variant: string, turns: number): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { onTaken } = config;
+  const timings = {
     rest: within(0, 160),
     between: within(4, 8),
     work: within(4, 8),
@@ -41,15 +48,15 @@ function build(variant: string, turns: number): Built {
   return {
     nodes: [
       process('process', [
-        both('A', { locks: ONE, onTaken, turns }, pace),
-        both('B', { locks: way.locks, onTaken, turns }, pace),
+        transferThread('A', { locks: FORWARD, onTaken, turns }, timings),
+        transferThread('B', { locks: config.locks, onTaken, turns }, timings),
         lock('lock1', 'Lock'),
         lock('lock2', 'Lock'),
       ]),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [deadlock(), getsTheLock(), everyThreadEnds()]),
+    claims: selectClaims(lesson, variant, [deadlock(), getsTheLock(), everyThreadEnds()]),
     lasts: ms(300),
   };
 }

@@ -1,7 +1,7 @@
 /** Lesson: readers and writers of one file, torn reads and starvation. */
 import {
   EVERY_THREAD_ENDS,
-  HALF_A_FILE,
+  TORN_READ,
   READER_STARVES,
   WRITER_ALONE,
   WRITER_STARVES,
@@ -9,7 +9,7 @@ import {
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { RWLOCK } from '../documents.ts';
 
-const fine = {
+const allHold = {
   'half-a-file-read': holds,
   'writer-alone': holds,
   'writer-starves': holds,
@@ -64,7 +64,7 @@ export const lesson: Lesson = {
       { name: 'line 2', part: 'file', path: ['places', 'second', 'value'] },
     ],
   },
-  claims: [HALF_A_FILE, WRITER_ALONE, WRITER_STARVES, READER_STARVES, EVERY_THREAD_ENDS],
+  claims: [TORN_READ, WRITER_ALONE, WRITER_STARVES, READER_STARVES, EVERY_THREAD_ENDS],
   variants: [
     {
       id: 'none',
@@ -89,7 +89,7 @@ export const lesson: Lesson = {
       id: 'readers-first',
       title: 'readers first',
       ends: 'the writer starves',
-      expect: { ...fine, 'writer-starves': sometimes(47) },
+      expect: { ...allHold, 'writer-starves': sometimes(47) },
       story: [
         {
           when: { violated: 'writer-starves' },
@@ -102,7 +102,7 @@ export const lesson: Lesson = {
       id: 'writers-first',
       title: 'writers first (RWLock)',
       ends: 'a reader starves',
-      expect: { ...fine, 'reader-starves': sometimes(59) },
+      expect: { ...allHold, 'reader-starves': sometimes(59) },
       story: [
         {
           when: { violated: 'reader-starves' },
@@ -116,7 +116,7 @@ export const lesson: Lesson = {
       id: 'fair',
       title: 'fair',
       ends: 'each in turn',
-      expect: fine,
+      expect: allHold,
       story: [
         {
           when: { kind: 'fact', type: 'holds', data: { mode: 'exclusive' }, nth: 2 },

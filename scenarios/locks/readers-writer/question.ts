@@ -1,10 +1,10 @@
 /** Question: the result of a read that starts halfway through a write. */
-import { apart, saidIn, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
-  stop: (run) => readWhileWriting(run),
+  stop: (run) => findOverlappingRead(run),
 
   ask(run) {
     const writer = run.last({ kind: 'call', type: 'write', data: { place: 'first' } })?.part ?? '';
@@ -20,11 +20,11 @@ export const question: Question = {
   },
 
   tell(run) {
-    const begin = readWhileWriting(run);
+    const begin = findOverlappingRead(run);
     const reader = begin?.part ?? '';
     const since = run.events.slice(begin?.index ?? 0).filter(({ part }) => part === reader);
     const end = since.find(({ kind }) => kind === 'end') ?? null;
-    const lines = saidIn(end, 'value').split(' ');
+    const lines = getField(end, 'value').split(' ');
     const waits = since.find(({ kind }) => kind === 'blocked');
     if (waits) {
       return {
@@ -36,8 +36,8 @@ export const question: Question = {
         shows: end,
       };
     }
-    const second = since.find((event) => saidIn(event, 'place') === 'second') ?? null;
-    return { ...withoutLock(run, second, lines), decides: second, shows: end };
+    const second = since.find((event) => getField(event, 'place') === 'second') ?? null;
+    return { ...explainUnlockedRead(run, second, lines), decides: second, shows: end };
   },
 
   often: {
@@ -49,24 +49,24 @@ export const question: Question = {
 };
 
 /** Finds the first read that starts between a writer’s two lines. */
-function readWhileWriting(run: Played): TraceEvent | null {
-  const halfWay = new Set<string>();
+function findOverlappingRead(run: RunHistory): TraceEvent | null {
+  const activeWriters = new Set<string>();
   for (const event of run.events) {
-    const place = event.kind === 'call' && event.type === 'write' ? saidIn(event, 'place') : '';
-    if (place === 'first') halfWay.add(event.part ?? '');
-    if (place === 'second') halfWay.delete(event.part ?? '');
-    if (event.kind === 'begin' && event.type === 'read' && halfWay.size > 0) return event;
+    const place = event.kind === 'call' && event.type === 'write' ? getField(event, 'place') : '';
+    if (place === 'first') activeWriters.add(event.part ?? '');
+    if (place === 'second') activeWriters.delete(event.part ?? '');
+    if (event.kind === 'begin' && event.type === 'read' && activeWriters.size > 0) return event;
   }
   return null;
 }
 
 /** @param second the event in which the reader reads the second line */
-function withoutLock(run: Played, second: TraceEvent | null, lines: readonly string[]) {
+function explainUnlockedRead(run: RunHistory, second: TraceEvent | null, lines: readonly string[]) {
   const [first = '', other = ''] = lines;
   const reader = second?.part ?? '';
   const place = { place: 'second', value: first };
   const write = run.first({ kind: 'call', type: 'write', data: place });
-  const by = apart(write, second);
+  const by = formatGap(write, second);
   const isReplaced = (write?.index ?? 0) < (second?.index ?? 0);
   const label = `finds ${other}`;
   if (first === other) {

@@ -2,7 +2,7 @@
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   everyThreadEnds,
-  halfAFile,
+  tornRead,
   readerStarves,
   writerAlone,
   writerStarves,
@@ -15,8 +15,8 @@ import {
   writer,
   type LockKind,
 } from '../../../sim-core/protocols/locks/index.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -37,7 +37,7 @@ export const scenario: Scenario = {
   // overtaking.
   smallest: (variant) =>
     variant.endsWith('-first')
-      ? inStates(build(variant, { ...THREADS, turns: 1, rest: 10, overtaken: 0 }), {
+      ? minimalModel(build(variant, { ...THREADS, turns: 1, rest: 10, overtaken: 0 }), {
           but: [variant === 'readers-first' ? 'reader-starves' : 'writer-starves'],
           eager: ['call process'],
           keepsEager: true,
@@ -62,23 +62,23 @@ interface Threads {
   readonly overtaken?: number;
 }
 
-function build(variant: string, { readers, writers, turns, rest, overtaken }: Threads): Built {
+function build(variant: string, { readers, writers, turns, rest, overtaken }: Threads): Cluster {
   const kind = lookUp(KINDS, variant);
   const sharing = { lock: kind && 'lock', file: 'file', turns };
-  const pace = { rest: within(0, rest), line: { low: ms(8), high: ms(16) } };
+  const timings = { rest: within(0, rest), line: { low: ms(8), high: ms(16) } };
   return {
     nodes: [
       process('process', [
-        ...readers.map((name) => reader(name, sharing, pace)),
-        ...writers.map((name) => writer(name, sharing, pace)),
+        ...readers.map((name) => reader(name, sharing, timings)),
+        ...writers.map((name) => writer(name, sharing, timings)),
         ...(kind ? [lock('lock', kind)] : []),
         memory('file', { first: 'W0', second: 'W0' }),
       ]),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
-      halfAFile(),
+    claims: selectClaims(lesson, variant, [
+      tornRead(),
       writerAlone(),
       writerStarves(overtaken),
       readerStarves(overtaken),

@@ -1,7 +1,7 @@
 /** Lesson: a thread acquires a lock that it already holds (the decision record’s first example). */
 import {
   GETS_THE_LOCK,
-  OTHERS_WAIT_FOR_EVER,
+  OTHERS_WAIT_FOREVER,
   WAITS_FOR_ITSELF,
 } from '../../../sim-core/protocols/locks/claim-words.ts';
 import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
@@ -43,7 +43,7 @@ export const lesson: Lesson = {
       { name: 'count', part: 'lock', path: ['holders', '0', 'times'] },
     ],
   },
-  claims: [WAITS_FOR_ITSELF, OTHERS_WAIT_FOR_EVER, GETS_THE_LOCK],
+  claims: [WAITS_FOR_ITSELF, OTHERS_WAIT_FOREVER, GETS_THE_LOCK],
   variants: [
     {
       id: 'lock',

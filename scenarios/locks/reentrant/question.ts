@@ -1,5 +1,5 @@
 /** Question: when does B get the lock if A acquires it twice? */
-import type { Played } from '../../../sim-core/run/played.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
@@ -17,14 +17,14 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const inTime = run.first({ kind: 'fact', type: 'holds', data: { by: 'B' } });
+    const acquiredByB = run.first({ kind: 'fact', type: 'holds', data: { by: 'B' } });
     const end = run.first({ kind: 'end', part: 'A', why: 'ok' });
-    if (inTime) return { ...released(run), shows: inTime };
-    return end ? keptFor(run) : stuckIn(run);
+    if (acquiredByB) return { ...explainRelease(run), shows: acquiredByB };
+    return end ? explainMissingRelease(run) : explainDeadlock(run);
   },
 };
 
-function released(run: Played): Omit<Answer, 'shows'> {
+function explainRelease(run: RunHistory): Omit<Answer, 'shows'> {
   const decides = run.last({ kind: 'call', part: 'A', type: 'release' });
   const isOnce = run.all({ kind: 'call', part: 'A', type: 'release' }).length === 1;
   return {
@@ -37,7 +37,7 @@ function released(run: Played): Omit<Answer, 'shows'> {
   };
 }
 
-function stuckIn(run: Played): Answer {
+function explainDeadlock(run: RunHistory): Answer {
   return {
     right: 2,
     happened: 'A waited for itself, and B waits behind it.',
@@ -49,7 +49,7 @@ function stuckIn(run: Played): Answer {
   };
 }
 
-function keptFor(run: Played): Answer {
+function explainMissingRelease(run: RunHistory): Answer {
   return {
     right: 3,
     happened: 'A finished its work, and B waits forever.',

@@ -2,16 +2,21 @@
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   getsTheLock,
-  othersWaitForEver,
+  othersWaitForever,
   waitsForItself,
 } from '../../../sim-core/protocols/locks/claims.ts';
-import { lock, nested, process, type LockKind } from '../../../sim-core/protocols/locks/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
+import {
+  lock,
+  nestedThread,
+  process,
+  type LockKind,
+} from '../../../sim-core/protocols/locks/index.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, { readonly kind: LockKind; readonly releases: 1 | 2 }>> = {
+const VARIANTS: Readonly<Record<string, { readonly kind: LockKind; readonly releases: 1 | 2 }>> = {
   lock: { kind: 'Lock', releases: 2 },
   rlock: { kind: 'RLock', releases: 2 },
   'released-once': { kind: 'RLock', releases: 1 },
@@ -24,24 +29,30 @@ export const scenario: Scenario = {
   // If the lock is never released, the search also covers B acquiring it before A. In a timed run,
   // B always comes later.
   smallest: (variant) =>
-    variant === 'released-once' ? inStates(build(variant)) : { ...build(variant), disabled: [] },
+    variant === 'released-once'
+      ? minimalModel(build(variant))
+      : { ...build(variant), disabled: [] },
 };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { kind, releases } = way;
+function build(variant: string): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { kind, releases } = config;
   const work = within(10, 20);
   return {
     nodes: [
       process('process', [
-        nested('A', { lock: 'lock', acquires: 2, releases }, { rest: within(2, 6), work }),
-        nested('B', { lock: 'lock', acquires: 1, releases: 1 }, { rest: within(25, 35), work }),
+        nestedThread('A', { lock: 'lock', acquires: 2, releases }, { rest: within(2, 6), work }),
+        nestedThread(
+          'B',
+          { lock: 'lock', acquires: 1, releases: 1 },
+          { rest: within(25, 35), work },
+        ),
         lock('lock', kind),
       ]),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [waitsForItself(), othersWaitForEver(), getsTheLock()]),
+    claims: selectClaims(lesson, variant, [waitsForItself(), othersWaitForever(), getsTheLock()]),
     lasts: ms(100),
   };
 }

@@ -7,7 +7,7 @@ import { WORKER_EXITS } from '../../../sim-core/protocols/maro/process-claim-wor
 import { breaks, holds, prose, type Lesson } from '../../vocabulary.ts';
 import { COMMUNICATION } from '../documents.ts';
 
-const right = {
+const allHold = {
   'acknowledgement-taken-for-the-result': holds,
   'worker-exits': holds,
   'work-is-done': holds,
@@ -60,7 +60,7 @@ export const lesson: Lesson = {
       id: 'v0.1',
       title: 'as built in v0.1',
       ends: 'mistaken for done',
-      expect: { ...right, 'acknowledgement-taken-for-the-result': breaks },
+      expect: { ...allHold, 'acknowledgement-taken-for-the-result': breaks },
       story: [
         {
           when: { kind: 'begin', type: 'work' },
@@ -81,7 +81,7 @@ export const lesson: Lesson = {
       title: 'as built in v0.3',
       ends: 'the worker exits',
       expect: {
-        ...right,
+        ...allHold,
         'acknowledgement-taken-for-the-result': breaks,
         'worker-exits': breaks,
       },
@@ -102,7 +102,7 @@ export const lesson: Lesson = {
       id: 'by-stage',
       title: 'until the stage is complete',
       ends: 'returns with the result',
-      expect: right,
+      expect: allHold,
       story: [
         {
           when: { kind: 'deliver', node: 'master', type: 'task' },

@@ -1,5 +1,5 @@
 /** Question: the state of the task when the master's call returns. */
-import { apart } from '../../../sim-core/run/played.ts';
+import { formatGap } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
@@ -35,7 +35,7 @@ export const question: Question = {
           ? prose`worker_1 sent an acknowledgement first. This program checked the stage of that
             reply and waited for the next one.`
           : prose`\`send\` waits for one reply, and the first is an acknowledgement. The work
-            finished ${apart(returns ?? null, done)}
+            finished ${formatGap(returns ?? null, done)}
             later${run.variant === 'v0.3' ? ', and then the worker’s process exited' : ''}.`,
     };
   },

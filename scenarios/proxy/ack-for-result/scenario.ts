@@ -7,21 +7,21 @@ import type { Message, Version } from '../../../sim-core/protocols/maro/messages
 import { workerExits } from '../../../sim-core/protocols/maro/process-claims.ts';
 import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { clusterOf, MASTER, namesOf } from '../cluster.ts';
-import { orderly } from '../orders.ts';
+import { createCluster, MASTER, nodeNames } from '../cluster.ts';
+import { eagerConnections } from '../reductions.ts';
 
-interface Way {
+interface VariantConfig {
   readonly version: Version;
   readonly steps: Readonly<Record<string, Step>>;
 }
 
 const task = { tag: 'task', destination: 'worker_1', payload: 'the task' } as const;
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'v0.1': { version: 'v0.1', steps: { sending: () => calls.send(task) } },
   'v0.3': { version: 'v0.3', steps: { sending: () => calls.send(task) } },
   'by-stage': {
@@ -40,23 +40,23 @@ export const scenario: Scenario = {
   lesson,
   question,
   solution: { seed: 1, change: { do: 'fault', at: ms(40), fault: crash('worker_1') } },
-  build: (variant) => built(variant, 1),
-  smallest: (variant) => ({ ...built(variant, 3), ...orderly(namesOf(3)) }),
+  build: (variant) => buildCluster(variant, 1),
+  smallest: (variant) => ({ ...buildCluster(variant, 3), ...eagerConnections(nodeNames(3)) }),
 };
 
 /** @param workers the number of workers; the first gets the task */
-function built(variant: string, workers: number): Built {
-  const way = lookUp(WAYS, variant);
+function buildCluster(variant: string, workers: number): Cluster {
+  const config = lookUp(CONFIGS, variant);
   return {
-    nodes: clusterOf({
-      workers: namesOf(workers),
-      master: [inOrder({ resting: rests(ms(20)), ...way.steps })],
+    nodes: createCluster({
+      workers: nodeNames(workers),
+      master: [inOrder({ resting: rests(ms(20)), ...config.steps })],
       worker: () => [serving({ work: within(30, 60), acknowledges: true })],
-      options: { version: way.version },
+      options: { version: config.version },
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       ackTakenForTheResult(),
       workerExits(MASTER),
       workIsDone(['worker_1']),

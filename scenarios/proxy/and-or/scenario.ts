@@ -1,9 +1,9 @@
 /** Scenario: the six documented conditions in one table, and messages that match them. */
 import { ms } from '../../../sim-core/base/time.ts';
-import type { EventWritten } from '../../../sim-core/conditions/condition.ts';
+import type { EventExpression } from '../../../sim-core/conditions/condition.ts';
 import {
   DOCUMENTED,
-  USUAL_RULES,
+  DEFAULT_RULES,
   type Rules,
 } from '../../../sim-core/conditions/register-table.ts';
 import {
@@ -17,16 +17,16 @@ import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatchi
 import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { training } from '../../../sim-core/protocols/maro/programs/training.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { MASTER } from '../cluster.ts';
-import { conditionIn } from '../condition.ts';
-import { connecting, ONLINE } from '../orders.ts';
+import { getCondition } from '../condition.ts';
+import { connectionMessages, ONLINE } from '../reductions.ts';
 
 /** The conditions and their names, as printed in the documentation. */
-const SIX: Readonly<Record<string, EventWritten>> = {
+const SIX: Readonly<Record<string, EventExpression>> = {
   unit_event_abs: 'worker:update:10',
   unit_event_rel: 'worker:update:60%',
   combined_event_and: ['worker_01:update:2', 'worker_02:update:3', 'AND'],
@@ -39,7 +39,7 @@ const SIX: Readonly<Record<string, EventWritten>> = {
   rollout_event: 'master:rollout:1',
 };
 
-const RULES: Readonly<Record<string, Rules>> = { built: USUAL_RULES, documented: DOCUMENTED };
+const RULES: Readonly<Record<string, Rules>> = { built: DEFAULT_RULES, documented: DOCUMENTED };
 
 const LEARNER = 'learner';
 const WORKERS = ['worker_01', 'worker_02', 'worker_03', 'worker_04'];
@@ -49,24 +49,24 @@ export const scenario: Scenario = {
   lesson,
   question,
   solution: { seed: 1, texts: { condition: 'worker:update:2 AND master:rollout:1' } },
-  build: (variant, _parameters, texts) => built(variant, texts, 3),
+  build: (variant, _parameters, texts) => buildCluster(variant, texts, 3),
   smallest: (variant) => ({
-    ...built(variant, {}, 1),
+    ...buildCluster(variant, {}, 1),
     disabled: [],
     keepsEager: true,
     eager: [
       ONLINE,
       'program/work',
       'program/resting',
-      ...connecting([MASTER, ...WORKERS], LEARNER),
+      ...connectionMessages([MASTER, ...WORKERS], LEARNER),
     ],
   }),
 };
 
 /** @param updates the number that each worker sends */
-function built(variant: string, texts: Texts, updates: number): Built {
+function buildCluster(variant: string, texts: Texts, updates: number): Cluster {
   const rules = lookUp(RULES, variant);
-  const typed = conditionIn(texts, '');
+  const typed = getCondition(texts, '');
   const toLearner = { expected_peers: { [LEARNER]: 1 }, knows: { [LEARNER]: [LEARNER] } };
   const rollout = isend({ tag: 'rollout', destination: LEARNER, payload: 'begin' });
   return {
@@ -95,9 +95,9 @@ function built(variant: string, texts: Texts, updates: number): Built {
         }),
       ),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       everyMessageFails(),
       handlerIsCalled(),
       workIsDone(WORKERS),

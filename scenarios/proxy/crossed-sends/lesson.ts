@@ -2,7 +2,7 @@
 import {
   ALL_ASK,
   DEADLOCK,
-  WAITS_FOR_EVER,
+  WAITS_FOREVER,
 } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { breaks, holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { COMMUNICATION } from '../documents.ts';
@@ -45,7 +45,7 @@ export const lesson: Lesson = {
     { name: 'spread', title: 'Each sends within', unit: 'ms', least: 0, most: 30, usual: 22 },
   ],
   picture: { messages: ['question', 'answer'] },
-  claims: [DEADLOCK, WAITS_FOR_EVER, ALL_ASK],
+  claims: [DEADLOCK, WAITS_FOREVER, ALL_ASK],
   variants: [
     {
       id: 'crossed',

@@ -1,5 +1,5 @@
 /** Question: how many of two processes that call each other get a reply. */
-import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const asks = { kind: 'send', type: 'question' } as const;
@@ -18,7 +18,7 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const answered = ['A', 'B'].filter((node) => answerTo(run, node));
+    const answered = ['A', 'B'].filter((node) => hasReply(run, node));
     const [first = null, second = null] = run.all(asks);
     const arrives = run.first({ kind: 'deliver', type: 'question', peer: first?.node ?? '' });
     const measure = timeFrom(arrives, second);
@@ -26,11 +26,11 @@ export const question: Question = {
     return {
       right: 2 - answered.length,
       happened: isNone ? 'Neither gets a reply.' : 'Both got their replies.',
-      because: becauseOf(run.variant, {
+      because: explainOutcome(run.variant, {
         isNone,
         first: first?.node ?? '',
         second: second?.node ?? '',
-        by: apart(arrives, second),
+        by: formatGap(arrives, second),
       }),
       decides: second,
       label: isNone ? 'Now both wait' : `${second?.node ?? ''} also sends`,
@@ -54,19 +54,19 @@ export const question: Question = {
       : null,
 };
 
-function answerTo(run: Played, node: string): boolean {
+function hasReply(run: RunHistory, node: string): boolean {
   const ends = run.all({ kind: 'end', node, why: 'ok' });
   return ends.some(({ type }) => type === 'send' || type === 'receive_by_id');
 }
 
-interface Asking {
+interface RequestTiming {
   readonly isNone: boolean;
   readonly first: string;
   readonly second: string;
   readonly by: string;
 }
 
-function becauseOf(variant: string, { isNone, first, second, by }: Asking): string {
+function explainOutcome(variant: string, { isNone, first, second, by }: RequestTiming): string {
   if (variant === 'until-quiet') {
     return prose`Each read messages until no more arrived, including its own reply. It then waited
       for that reply, which it had already consumed.`;

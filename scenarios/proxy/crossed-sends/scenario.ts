@@ -4,16 +4,16 @@
 import { ms } from '../../../sim-core/base/time.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
-import { allAsk, deadlock, waitsForEver } from '../../../sim-core/protocols/maro/call-claims.ts';
+import { allAsk, deadlock, waitsForever } from '../../../sim-core/protocols/maro/call-claims.ts';
 import { component } from '../../../sim-core/protocols/maro/index.ts';
-import { asking, type Manner } from '../../../sim-core/protocols/maro/programs/asking.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
+import { asking, type WaitStrategy } from '../../../sim-core/protocols/maro/programs/asking.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { connecting } from '../orders.ts';
+import { connectionMessages } from '../reductions.ts';
 
-const WAYS: Readonly<Record<string, Manner>> = {
+const CONFIGS: Readonly<Record<string, WaitStrategy>> = {
   crossed: 'send',
   'until-quiet': 'serve until quiet',
   'serve-one': 'serve one',
@@ -22,19 +22,19 @@ const WAYS: Readonly<Record<string, Manner>> = {
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant, { spread = 22 }) => built(variant, ms(spread)),
+  build: (variant, { spread = 22 }) => buildCluster(variant, ms(spread)),
   // Serving until idle depends on elapsed time, so it has no minimal model.
   smallest: (variant) =>
-    variant === 'until-quiet' ? null : { ...built(variant, 0), disabled: [], eager: PROMPT },
+    variant === 'until-quiet' ? null : { ...buildCluster(variant, 0), disabled: [], eager: PROMPT },
   whyNoSmallest:
     'This claim depends on elapsed time: each process serves until it has been idle for a while.',
 };
 
-const PROMPT = connecting(['A'], 'B');
+const PROMPT = connectionMessages(['A'], 'B');
 
 /** @param spread each process starts within this time */
-function built(variant: string, spread: number): Built {
-  const manner = lookUp(WAYS, variant);
+function buildCluster(variant: string, spread: number): Cluster {
+  const manner = lookUp(CONFIGS, variant);
   const ask = (other: NodeId): readonly Part[] => [
     asking({ other, manner, before: { low: ms(20), high: ms(20) + spread }, work: within(5, 10) }),
   ];
@@ -48,9 +48,9 @@ function built(variant: string, spread: number): Built {
     });
   return {
     nodes: [peer('A', 'B'), peer('B', 'A')],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [deadlock(), waitsForEver(), allAsk(['A', 'B'])]),
+    claims: selectClaims(lesson, variant, [deadlock(), waitsForever(), allAsk(['A', 'B'])]),
     ends: ms(1000),
   };
 }

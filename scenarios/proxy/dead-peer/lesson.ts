@@ -1,6 +1,6 @@
 /** Lesson: entries in the peer list never expire, and a dead worker is first on it. */
 import {
-  WAITS_FOR_EVER,
+  WAITS_FOREVER,
   WAITS_FOR_THE_DEAD,
   WORK_IS_DONE,
 } from '../../../sim-core/protocols/maro/call-claim-words.ts';
@@ -54,7 +54,7 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [],
   picture: { messages: ['task', 'done'] },
-  claims: [WAITS_FOR_THE_DEAD, WAITS_FOR_EVER, LISTS_THE_DEAD, WORK_IS_DONE],
+  claims: [WAITS_FOR_THE_DEAD, WAITS_FOREVER, LISTS_THE_DEAD, WORK_IS_DONE],
   variants: [
     {
       id: 'no-expiry',

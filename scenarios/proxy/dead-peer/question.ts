@@ -1,5 +1,5 @@
 /** Question: which two of three listed workers the master picks when one is dead. */
-import { saidIn } from '../../../sim-core/run/played.ts';
+import { getField } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
@@ -18,7 +18,7 @@ export const question: Question = {
   tell(run) {
     const tasks = run.first({ kind: 'begin', node: 'master', type: 'scatter' });
     const result = run.last({ kind: 'deliver', node: 'master', type: 'done' });
-    const takesDead = saidIn(tasks, 'to').includes('worker_1');
+    const takesDead = getField(tasks, 'to').includes('worker_1');
     const base = { decides: tasks, shows: result };
     if (!takesDead) {
       return {

@@ -4,34 +4,38 @@ import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import {
-  waitsForEver,
+  waitsForever,
   waitsForTheDead,
   workIsDone,
 } from '../../../sim-core/protocols/maro/call-claims.ts';
 import { closeProxy, makeProxy, scatter } from '../../../sim-core/protocols/maro/calls.ts';
 import { listsTheDead } from '../../../sim-core/protocols/maro/process-claims.ts';
-import { inOrder, rests, type Known } from '../../../sim-core/protocols/maro/programs/in-order.ts';
+import {
+  inOrder,
+  rests,
+  type StepResults,
+} from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
-import { MASTER, namesOf } from '../cluster.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
+import { MASTER, nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { joining } from '../through-redis.ts';
+import { createRedisCluster } from '../through-redis.ts';
 
-interface Way {
+interface VariantConfig {
   readonly lifetime: Micros;
   /** The master's timeout for each reply, or 0 for none. */
   readonly timeout: Micros;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'no-expiry': { lifetime: 0, timeout: 0 },
   'time-limit': { lifetime: 0, timeout: seconds(1) },
   expiring: { lifetime: seconds(1), timeout: 0 },
 };
 
-const WORKERS = namesOf(3);
+const WORKERS = nodeNames(3);
 
 const STARTS: Readonly<Record<string, Range>> = {
   worker_1: within(0, 50),
@@ -43,22 +47,22 @@ export const scenario: Scenario = {
   lesson,
   question,
   solution: { seed: 1, change: { do: 'fault', at: seconds(4), fault: crash('worker_2') } },
-  build(variant): Built {
-    const way = lookUp(WAYS, variant);
-    const handOut = ({ joining: peers }: Known) => {
+  build(variant): Cluster {
+    const config = lookUp(CONFIGS, variant);
+    const scatterTasks = ({ joining: peers }: StepResults) => {
       const { worker = [] } = peers as { readonly worker?: readonly string[] };
-      const tasks = worker.map((name, place) => [name, `task ${place + 1}`] as const);
-      return scatter({ tag: 'task', destination_payload_list: tasks, timeout: way.timeout });
+      const tasks = worker.map((name, index) => [name, `task ${index + 1}`] as const);
+      return scatter({ tag: 'task', destination_payload_list: tasks, timeout: config.timeout });
     };
     return {
-      nodes: joining({
+      nodes: createRedisCluster({
         workers: WORKERS,
         expected: 2,
         master: [
           inOrder({
             starting: rests(ms(2600)),
             joining: makeProxy,
-            handingOut: handOut,
+            handingOut: scatterTasks,
             leaving: closeProxy,
           }),
         ],
@@ -68,14 +72,14 @@ export const scenario: Scenario = {
             work: within(20, 60),
           }),
         ],
-        options: { entry_lifetime: way.lifetime },
+        options: { entry_lifetime: config.lifetime },
       }),
-      network: calmConnections,
+      network: reliableNetwork,
       // By then worker_1 has registered in Redis and is waiting for a master.
       script: [at(ms(900), crash('worker_1'))],
-      claims: claimsOf(lesson, variant, [
+      claims: selectClaims(lesson, variant, [
         waitsForTheDead(),
-        waitsForEver(),
+        waitsForever(),
         listsTheDead(MASTER),
         workIsDone(['worker_2']),
       ]),

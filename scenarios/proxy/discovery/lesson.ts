@@ -9,7 +9,7 @@ import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { breaks, holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { SOURCE } from '../documents.ts';
 
-const right = {
+const allHold = {
   'gives-up': holds,
   'master-exits': holds,
   'starts-with-fewer': holds,
@@ -17,7 +17,7 @@ const right = {
 };
 
 /** The master checks immediately, and then after each of four pauses. */
-const lastLook: Pattern = { kind: 'timerFired', node: 'master', type: 'pause', nth: 4 };
+const lastCheck: Pattern = { kind: 'timerFired', node: 'master', type: 'pause', nth: 4 };
 
 const givesUp: Pattern = { kind: 'end', type: 'Proxy', node: 'master', why: 'fail' };
 
@@ -75,10 +75,10 @@ export const lesson: Lesson = {
       id: 'late',
       title: 'one starts late (v0.1)',
       ends: 'gives up',
-      expect: { ...right, 'gives-up': breaks },
+      expect: { ...allHold, 'gives-up': breaks },
       story: [
         {
-          when: { kind: 'begin', type: 'Proxy', node: 'worker_2', after: lastLook },
+          when: { kind: 'begin', type: 'Proxy', node: 'worker_2', after: lastCheck },
           text: prose`worker_2 starts. The master made its last check after 1.5 s and is asleep.`,
         },
         {
@@ -97,7 +97,7 @@ export const lesson: Lesson = {
       id: 'one-too-many',
       title: 'one too many (v0.3)',
       ends: 'the master exits',
-      expect: { ...right, 'master-exits': breaks },
+      expect: { ...allHold, 'master-exits': breaks },
       story: [
         {
           when: { kind: 'end', type: 'Proxy', node: 'worker_3' },
@@ -115,7 +115,7 @@ export const lesson: Lesson = {
       id: 'leaves',
       title: 'one leaves meanwhile (v0.3)',
       ends: 'starts with one worker',
-      expect: { ...right, 'gives-up': sometimes(15), 'starts-with-fewer': sometimes(17) },
+      expect: { ...allHold, 'gives-up': sometimes(15), 'starts-with-fewer': sometimes(17) },
       story: [
         {
           when: { kind: 'crash', node: 'worker_2' },
@@ -137,7 +137,7 @@ export const lesson: Lesson = {
       id: 'in-time',
       title: 'all in time',
       ends: 'all find each other',
-      expect: right,
+      expect: allHold,
       story: [
         {
           when: { kind: 'end', type: 'Proxy', node: 'master' },

@@ -1,6 +1,6 @@
 /** Question: the master's reaction to a late worker or an extra one. */
-import { apart, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Played } from '../../../sim-core/run/played.ts';
+import { formatGap, timeFrom } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const found = { kind: 'end', node: 'master', type: 'Proxy' } as const;
@@ -33,13 +33,13 @@ export const question: Question = {
           ],
         },
 
-  tell: (run) => (run.variant === 'late' ? searched(run) : answered(run)),
+  tell: (run) => (run.variant === 'late' ? explainLateWorker(run) : explainExtraWorker(run)),
 };
 
-function searched(run: Played): Answer {
+function explainLateWorker(run: RunHistory): Answer {
   const ends = run.first(found);
-  const looks = run.all({ kind: 'timerFired', node: 'master', type: 'pause' });
-  const last = looks.filter(({ index }) => index < (ends?.index ?? 0)).at(-2) ?? null;
+  const checks = run.all({ kind: 'timerFired', node: 'master', type: 'pause' });
+  const last = checks.filter(({ index }) => index < (ends?.index ?? 0)).at(-2) ?? null;
   const late = run.first(comes);
   const hasBoth = ends?.why === 'ok';
   return {
@@ -51,12 +51,12 @@ function searched(run: Played): Answer {
     happened: hasBoth ? 'The master started with both.' : 'The master gave up.',
     because: hasBoth
       ? 'worker_2 had registered when the master checked again.'
-      : prose`It made its last check ${apart(last, late)} before worker_2 started. It then slept and
-        gave up without checking again.`,
+      : prose`It made its last check ${formatGap(last, late)} before worker_2 started. It then slept
+        and gave up without checking again.`,
   };
 }
 
-function answered(run: Played): Answer {
+function explainExtraWorker(run: RunHistory): Answer {
   const ends = run.first({ kind: 'crash', node: 'master' });
   const answer = run.first({ kind: 'send', node: 'master', peer: 'worker_3', type: 'welcome' });
   return {

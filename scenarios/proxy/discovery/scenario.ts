@@ -13,23 +13,28 @@ import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatchi
 import { endsAfter } from '../../../sim-core/protocols/maro/programs/operator.ts';
 import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
 import {
-  calmConnections,
-  claimsOf,
+  reliableNetwork,
+  selectClaims,
   drop,
-  inStates,
+  minimalModel,
   lookUp,
   prose,
   within,
 } from '../../vocabulary.ts';
-import { MASTER, namesOf } from '../cluster.ts';
+import { MASTER, nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { ONLINE, orderly } from '../orders.ts';
-import { joining } from '../through-redis.ts';
+import { ONLINE, eagerConnections } from '../reductions.ts';
+import { createRedisCluster } from '../through-redis.ts';
 
-interface Way {
+interface VariantConfig {
   readonly version: Version;
   readonly workers: number;
   /** Start time of the last worker. If omitted, the user's parameter sets it. */
@@ -40,7 +45,7 @@ interface Way {
 
 const soon = within(0, 60);
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   late: { version: 'v0.1', workers: 2 },
   'one-too-many': { version: 'v0.3', workers: 3, last: within(100, 160) },
   leaves: { version: 'v0.3', workers: 2, last: soon, leaves: within(100, 170) },
@@ -56,10 +61,10 @@ export const scenario: Scenario = {
   whyNoSmallest,
 };
 
-function build(variant: string, { late = 1700 }: Parameters): Built {
-  const way = lookUp(WAYS, variant);
-  const workers = namesOf(way.workers);
-  const last = way.last ?? within(late, late + 1200);
+function build(variant: string, { late = 1700 }: Parameters): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const workers = nodeNames(config.workers);
+  const last = config.last ?? within(late, late + 1200);
   const steps = (name: string): Readonly<Record<string, Step>> => {
     const { low, high } = name === workers.at(-1) ? last : soon;
     return {
@@ -69,7 +74,7 @@ function build(variant: string, { late = 1700 }: Parameters): Built {
     };
   };
   return {
-    nodes: joining({
+    nodes: createRedisCluster({
       workers,
       expected: 2,
       master: [
@@ -84,13 +89,13 @@ function build(variant: string, { late = 1700 }: Parameters): Built {
       ],
       worker: (name) => [
         inOrder(steps(name)),
-        ...(way.leaves && name === workers.at(-1) ? [endsAfter(way.leaves)] : []),
+        ...(config.leaves && name === workers.at(-1) ? [endsAfter(config.leaves)] : []),
       ],
-      options: { version: way.version },
+      options: { version: config.version },
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       givesUp(),
       masterExits(MASTER),
       startsWithFewer(MASTER, 2),
@@ -104,9 +109,9 @@ function build(variant: string, { late = 1700 }: Parameters): Built {
  * Minimal model. Each process polls Redis at most twice and gets the reply immediately. Sockets
  * connect immediately. Giving up depends on elapsed time, so that claim is excluded.
  */
-function smallest(variant: string): Smallest | null {
+function smallest(variant: string): MinimalModel | null {
   if (variant === 'one-too-many') return null;
-  const workers = namesOf(2);
+  const workers = nodeNames(2);
   const answers = [MASTER, ...workers].map((name) => `redis>${name}`);
   const never = [
     'proxy/look',
@@ -115,8 +120,8 @@ function smallest(variant: string): Smallest | null {
     'unicast_sender/reconnect',
     'broadcast_receiver/reconnect',
   ];
-  return inStates(build(variant, {}), {
-    ...orderly(workers, ONLINE, 'program/work', ...answers),
+  return minimalModel(build(variant, {}), {
+    ...eagerConnections(workers, ONLINE, 'program/work', ...answers),
     disabled: never,
     budgets: { timeouts: { 'proxy/pause': 1 } },
     but: variant === 'leaves' ? ['gives-up', 'master-exits'] : ['gives-up'],

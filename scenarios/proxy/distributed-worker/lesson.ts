@@ -1,5 +1,5 @@
 /** Lesson: the documented `dist` example works in only one of four releases. */
-import { ALL_ASK, WAITS_FOR_EVER } from '../../../sim-core/protocols/maro/call-claim-words.ts';
+import { ALL_ASK, WAITS_FOREVER } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { UNTIL_IT_IS_HANDLED } from '../../../sim-core/protocols/maro/measure-words.ts';
 import { LOOP_ENDS } from '../../../sim-core/protocols/maro/process-claim-words.ts';
 import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
@@ -43,7 +43,7 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [],
   picture: { messages: ['hello', 'rollout', 'done'] },
-  claims: [LOOP_ENDS, WAITS_FOR_EVER, ALL_ASK],
+  claims: [LOOP_ENDS, WAITS_FOREVER, ALL_ASK],
   measures: [UNTIL_IT_IS_HANDLED],
   pairs: [
     {

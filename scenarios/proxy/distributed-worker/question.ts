@@ -1,5 +1,5 @@
 /** Question: the manual's example receives two requests. */
-import { apart } from '../../../sim-core/run/played.ts';
+import { formatGap } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const request = { kind: 'deliver', node: 'worker_1', type: 'rollout' } as const;
@@ -43,7 +43,7 @@ export const question: Question = {
       shows: next,
       happened: 'It replied to both.',
       because: prose`The example works in this release. It reads no messages while a handler runs,
-        so the second request waited for ${apart(second, next)}.`,
+        so the second request waited for ${formatGap(second, next)}.`,
     };
   },
 };

@@ -1,32 +1,32 @@
 /** Scenario: `dist` makes a local class remote. Variants differ in the MARO version. */
 import { ms } from '../../../sim-core/base/time.ts';
-import { allAsk, waitsForEver } from '../../../sim-core/protocols/maro/call-claims.ts';
+import { allAsk, waitsForever } from '../../../sim-core/protocols/maro/call-claims.ts';
 import { isend, receiveById, reply } from '../../../sim-core/protocols/maro/calls.ts';
 import { untilItIsHandled } from '../../../sim-core/protocols/maro/measures.ts';
 import type { Version } from '../../../sim-core/protocols/maro/messages.ts';
 import { loopEnds } from '../../../sim-core/protocols/maro/process-claims.ts';
 import {
   dispatching,
-  type Dispatching,
+  type DispatchOptions,
 } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
 import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { clusterOf, MASTER, namesOf } from '../cluster.ts';
-import { orderly } from '../orders.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { createCluster, MASTER, nodeNames } from '../cluster.ts';
+import { eagerConnections } from '../reductions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly version: Version;
-  readonly breaks?: Dispatching['breaks'];
-  readonly work: Dispatching['work'];
+  readonly breaks?: DispatchOptions['breaks'];
+  readonly work: DispatchOptions['work'];
 }
 
 const short = within(20, 30);
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'v0.3': { version: 'v0.3', breaks: 'at an event', work: short },
   'v0.1': { version: 'v0.1', breaks: 'at a message', work: short },
   documented: { version: '0.2.0a1', work: short },
@@ -36,18 +36,18 @@ const WAYS: Readonly<Record<string, Way>> = {
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant) => built(variant, 1),
-  smallest: (variant) => ({ ...built(variant, 2), ...orderly(namesOf(2)) }),
+  build: (variant) => buildCluster(variant, 1),
+  smallest: (variant) => ({ ...buildCluster(variant, 2), ...eagerConnections(nodeNames(2)) }),
 };
 
 /** @param workers the number of workers; only the first gets requests */
-function built(variant: string, workers: number): Built {
-  const way = lookUp(WAYS, variant);
-  const { version, ...loop } = way;
+function buildCluster(variant: string, workers: number): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const { version, ...loop } = config;
   const worker = { destination: 'worker_1' } as const;
   return {
-    nodes: clusterOf({
-      workers: namesOf(workers),
+    nodes: createCluster({
+      workers: nodeNames(workers),
       master: [
         inOrder({
           resting: rests(ms(20)),
@@ -72,9 +72,9 @@ function built(variant: string, workers: number): Built {
       ],
       options: { version },
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [loopEnds(), waitsForEver(), allAsk([MASTER])]),
+    claims: selectClaims(lesson, variant, [loopEnds(), waitsForever(), allAsk([MASTER])]),
     measures: [untilItIsHandled('worker_1', 'rollout')],
     ends: ms(1500),
   };

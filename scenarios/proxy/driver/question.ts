@@ -1,6 +1,6 @@
 /** Question: six tasks for a worker that is temporarily unreachable. */
 import { prose, type Question } from '../../vocabulary.ts';
-import { listed } from '../moments.ts';
+import { formatList } from '../trace-helpers.ts';
 
 const begins = { kind: 'begin', node: 'worker_1', type: 'work' } as const;
 
@@ -23,14 +23,14 @@ export const question: Question = {
     const all = run.all(begins);
     const tasks = all.map(({ data }) => (data as { readonly key?: string } | null)?.key ?? '');
     const numbers = tasks.map((task) => task.replace('task ', ''));
-    const late = all.find((_, place) => (tasks[place] ?? '') < (tasks[place - 1] ?? '')) ?? null;
+    const late = all.find((_, index) => (tasks[index] ?? '') < (tasks[index - 1] ?? '')) ?? null;
     const lost = run.first({ kind: 'lose', node: 'worker_1', type: 'task' });
     const right = late ? 2 : tasks.length === 6 ? 0 : tasks.length === 0 ? 3 : 1;
     const waited = run.first({ kind: 'heal' });
     return {
       right,
-      happened: right === 3 ? 'It got nothing.' : `It got ${taskWords(numbers)}.`,
-      because: becauseOf(run.variant, { isLate: late !== null, isLost: lost !== null }),
+      happened: right === 3 ? 'It got nothing.' : `It got ${formatTasks(numbers)}.`,
+      because: explainOutcome(run.variant, { isLate: late !== null, isLost: lost !== null }),
       decides: late ?? lost ?? waited,
       label: late ? 'sent earlier, read later' : lost ? 'lost' : 'Reachable again',
       shows: all.at(-1) ?? null,
@@ -48,12 +48,12 @@ export const question: Question = {
       : null,
 };
 
-interface Fate {
+interface DeliveryOutcome {
   readonly isLate: boolean;
   readonly isLost: boolean;
 }
 
-function becauseOf(variant: string, { isLate, isLost }: Fate): string {
+function explainOutcome(variant: string, { isLate, isLost }: DeliveryOutcome): string {
   if (variant === 'zeromq') {
     return 'ZeroMQ queues messages that it cannot deliver yet and sends them later, in order.';
   }
@@ -64,8 +64,8 @@ function becauseOf(variant: string, { isLate, isLost }: Fate): string {
     : 'This time no task was lost or reordered.';
 }
 
-function taskWords(numbers: readonly string[]): string {
-  return `${numbers.length === 1 ? 'task' : 'tasks'} ${listed(numbers)}${
+function formatTasks(numbers: readonly string[]): string {
+  return `${numbers.length === 1 ? 'task' : 'tasks'} ${formatList(numbers)}${
     numbers.length > 1 ? ', in this order' : ''
   }`;
 }

@@ -11,21 +11,21 @@ import {
 } from '../../../sim-core/protocols/maro/process-claims.ts';
 import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
-import { clusterOf, MASTER, namesOf } from '../cluster.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
+import { createCluster, MASTER, nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { ONLINE, orderly } from '../orders.ts';
+import { ONLINE, eagerConnections } from '../reductions.ts';
 
-interface Way {
+interface VariantConfig {
   readonly driver: 'ZeroMQ' | 'datagrams';
   readonly network: Network;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
-  datagrams: { driver: 'datagrams', network: { ...calmConnections, links: 'unordered' } },
-  zeromq: { driver: 'ZeroMQ', network: calmConnections },
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
+  datagrams: { driver: 'datagrams', network: { ...reliableNetwork, links: 'unordered' } },
+  zeromq: { driver: 'ZeroMQ', network: reliableNetwork },
 };
 
 const TASKS = ['task 1', 'task 2', 'task 3', 'task 4', 'task 5', 'task 6'];
@@ -38,37 +38,37 @@ export const scenario: Scenario = {
     change: { do: 'fault', at: ms(31), fault: { type: 'reset', between: [MASTER, 'worker_1'] } },
   },
   build: (variant, { away = 50 }) => ({
-    ...built(variant, TASKS),
+    ...buildCluster(variant, TASKS),
     // worker_1 is partitioned while the second half of the tasks is sent.
     script: [at(ms(41), isolate('worker_1')), at(ms(40 + away), heal())],
   }),
   // The minimal model omits the partition, which depends on elapsed time.
   smallest: (variant) =>
     variant === 'datagrams'
-      ? inStates(built(variant, TASKS.slice(0, 3)), {
-          ...orderly(namesOf(1), ONLINE),
+      ? minimalModel(buildCluster(variant, TASKS.slice(0, 3)), {
+          ...eagerConnections(nodeNames(1), ONLINE),
           but: ['task-lost'],
         })
-      : { ...built(variant, TASKS.slice(0, 3)), ...orderly(namesOf(1), ONLINE) },
+      : { ...buildCluster(variant, TASKS.slice(0, 3)), ...eagerConnections(nodeNames(1), ONLINE) },
 };
 
-function built(variant: string, tasks: readonly string[]): Built {
-  const way = lookUp(WAYS, variant);
-  const workers = namesOf(1);
-  const steps = tasks.flatMap((payload, place): [string, Step][] => [
-    [`resting${place + 1}`, rests(ms(place === 0 ? 30 : 3))],
-    [`sending${place + 1}`, () => isend({ tag: 'task', destination: 'worker_1', payload })],
+function buildCluster(variant: string, tasks: readonly string[]): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const workers = nodeNames(1);
+  const steps = tasks.flatMap((payload, index): [string, Step][] => [
+    [`resting${index + 1}`, rests(ms(index === 0 ? 30 : 3))],
+    [`sending${index + 1}`, () => isend({ tag: 'task', destination: 'worker_1', payload })],
   ]);
   return {
-    nodes: clusterOf({
+    nodes: createCluster({
       workers,
       master: [inOrder(Object.fromEntries(steps))],
       worker: () => [serving({ work: within(5, 10) })],
-      options: { driver: way.driver },
+      options: { driver: config.driver },
     }),
-    network: way.network,
+    network: config.network,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       taskLost(tasks),
       outOfOrder(tasks),
       workerIsOnline(workers),

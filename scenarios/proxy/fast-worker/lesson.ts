@@ -8,7 +8,7 @@ import { breaks, holds, prose, type Lesson } from '../../vocabulary.ts';
 import { CONDITION } from '../condition.ts';
 import { COMMUNICATION } from '../documents.ts';
 
-const right = {
+const allHold = {
   'fired-without-everyone': holds,
   'handler-is-called': holds,
   'work-is-done': holds,
@@ -57,7 +57,7 @@ export const lesson: Lesson = {
       id: 'count',
       title: 'three updates',
       ends: 'one worker counts up to three times',
-      expect: { ...right, 'fired-without-everyone': breaks },
+      expect: { ...allHold, 'fired-without-everyone': breaks },
       story: [
         {
           when: { violated: 'fired-without-everyone' },
@@ -70,7 +70,7 @@ export const lesson: Lesson = {
       id: 'senders',
       title: 'three senders',
       ends: 'one from each',
-      expect: right,
+      expect: allHold,
       story: [
         {
           when: { kind: 'begin', type: 'on_update' },
@@ -83,7 +83,7 @@ export const lesson: Lesson = {
       id: 'of-a-broadcast',
       title: 'three senders, asked by broadcast',
       ends: 'never acts',
-      expect: { ...right, 'handler-is-called': breaks },
+      expect: { ...allHold, 'handler-is-called': breaks },
       story: [
         {
           when: { kind: 'deliver', node: 'master', type: 'update' },

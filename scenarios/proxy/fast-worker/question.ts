@@ -1,7 +1,7 @@
 /** Question: the number of workers that three updates come from. */
-import { timeFrom } from '../../../sim-core/run/played.ts';
+import { timeFrom } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { listed, messagesOf } from '../moments.ts';
+import { formatList, getMessages } from '../trace-helpers.ts';
 
 const update = { kind: 'deliver', node: 'master', type: 'update' } as const;
 
@@ -28,7 +28,7 @@ export const question: Question = {
 
   tell(run) {
     const acts = run.first({ kind: 'begin', node: 'master', type: 'on_update' });
-    const sources = messagesOf(acts).map(({ source }) => source);
+    const sources = getMessages(acts).map(({ source }) => source);
     const different = [...new Set(sources)].sort();
     if (!acts) {
       const last = run.last(update);
@@ -46,7 +46,7 @@ export const question: Question = {
     const others = run.all(update).find(({ peer }) => peer !== FAST) ?? null;
     return {
       right: 3 - different.length,
-      happened: `The three updates are from ${listed(different)}.`,
+      happened: `The three updates are from ${formatList(different)}.`,
       because:
         different.length === 3
           ? 'Each worker had sent its first update by then.'

@@ -11,27 +11,27 @@ import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatchi
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import { training } from '../../../sim-core/protocols/maro/programs/training.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
-import { clusterOf, MASTER, namesOf, peersOf } from '../cluster.ts';
-import { conditionIn } from '../condition.ts';
+import type { Cluster, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
+import { createCluster, MASTER, nodeNames, groupPeers } from '../cluster.ts';
+import { getCondition } from '../condition.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { ONLINE, orderly } from '../orders.ts';
+import { ONLINE, eagerConnections } from '../reductions.ts';
 
-interface Way {
+interface VariantConfig {
   readonly counts: Rules['counts'];
   /** True if the master requests updates by broadcast. Otherwise workers send them unprompted. */
   readonly asks: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   count: { counts: 'messages', asks: false },
   senders: { counts: 'senders', asks: false },
   'of-a-broadcast': { counts: 'senders', asks: true },
 };
 
-const WORKERS = namesOf(3);
+const WORKERS = nodeNames(3);
 
 /** This worker takes a third as long as the others. */
 const FAST = 'worker_1';
@@ -43,42 +43,42 @@ export const scenario: Scenario = {
     seed: 3,
     texts: { condition: 'worker_1:update:1 AND worker_2:update:1 AND worker_3:update:1' },
   },
-  build: (variant, _parameters, texts) => built(variant, texts, 3),
+  build: (variant, _parameters, texts) => buildCluster(variant, texts, 3),
   smallest: (variant) =>
     variant === 'of-a-broadcast'
-      ? inStates(built(variant, {}, 3), orderly(WORKERS, ONLINE))
-      : { ...built(variant, {}, 3), ...orderly(WORKERS, ONLINE, 'program/work') },
+      ? minimalModel(buildCluster(variant, {}, 3), eagerConnections(WORKERS, ONLINE))
+      : { ...buildCluster(variant, {}, 3), ...eagerConnections(WORKERS, ONLINE, 'program/work') },
 };
 
 /** @param updates the number that each worker sends unprompted */
-function built(variant: string, texts: Texts, updates: number): Built {
-  const way = lookUp(WAYS, variant);
+function buildCluster(variant: string, texts: Texts, updates: number): Cluster {
+  const config = lookUp(CONFIGS, variant);
   // A broadcast reaches only one type, so the workers must share a type for it.
-  const types = { workers: WORKERS, ownTypes: !way.asks };
+  const types = { workers: WORKERS, ownTypes: !config.asks };
   const train = ibroadcast({ component_type: 'worker', tag: 'train' });
   return {
-    nodes: clusterOf({
+    nodes: createCluster({
       ...types,
       master: [
-        dispatching({ work: within(5, 10), first: way.asks ? [train] : [], starts: ms(20) }),
+        dispatching({ work: within(5, 10), first: config.asks ? [train] : [], starts: ms(20) }),
         registerTable({
-          events: { on_update: conditionIn(texts, '*:update:3') },
-          peers: peersOf(types),
-          rules: { counts: way.counts },
+          events: { on_update: getCondition(texts, '*:update:3') },
+          peers: groupPeers(types),
+          rules: { counts: config.counts },
         }),
       ],
       worker: (name) => {
         const work = name === FAST ? within(10, 20) : within(30, 60);
         return [
-          way.asks
+          config.asks
             ? serving({ work, answer: () => ({ tag: 'update' }) })
             : training({ master: MASTER, updates, work }),
         ];
       },
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       firedWithoutEveryone(WORKERS),
       handlerIsCalled(),
       workIsDone(WORKERS),

@@ -1,5 +1,5 @@
 /** Question: whether three workers do their tasks in parallel. */
-import { apart } from '../../../sim-core/run/played.ts';
+import { formatGap } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const task = { kind: 'send', node: 'master', type: 'sum' } as const;
@@ -43,9 +43,9 @@ export const question: Question = {
       happened: isInTurn ? 'They worked one after the other.' : 'They worked in parallel.',
       because: isInTurn
         ? prose`\`send\` waits for the reply before it returns. So worker_2 got its task
-          ${apart(first, second)} after worker_1.`
+          ${formatGap(first, second)} after worker_1.`
         : prose`All three tasks were sent before the first result arrived. The last result arrived
-          ${apart(first, last)} after the first task was sent.`,
+          ${formatGap(first, last)} after the first task was sent.`,
     };
   },
 };

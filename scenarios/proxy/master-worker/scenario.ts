@@ -17,38 +17,38 @@ import {
   type Step,
 } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
-import { clusterOf, MASTER, namesOf } from '../cluster.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, within } from '../../vocabulary.ts';
+import { createCluster, MASTER, nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { ONLINE, orderly, tasksTo } from '../orders.ts';
+import { ONLINE, eagerConnections, tasksTo } from '../reductions.ts';
 
-const WORKERS = namesOf(3);
+const WORKERS = nodeNames(3);
 
 export const scenario: Scenario = {
   lesson,
   question,
   solution: { seed: 1, change: { do: 'fault', at: ms(60), fault: crash('worker_2') } },
-  build: (variant) => built(variant, WORKERS),
+  build: (variant) => buildCluster(variant, WORKERS),
   smallest: (variant) => ({
-    ...built(variant, WORKERS),
+    ...buildCluster(variant, WORKERS),
     // The master's own work finishes immediately.
-    ...orderly(WORKERS, ONLINE, 'program/working', ...tasksTo(WORKERS.slice(0, 2))),
+    ...eagerConnections(WORKERS, ONLINE, 'program/working', ...tasksTo(WORKERS.slice(0, 2))),
   }),
 };
 
-function built(variant: string, workers: readonly string[]): Built {
-  const isDeadly = variant === 'broadcast';
+function buildCluster(variant: string, workers: readonly string[]): Cluster {
+  const crashesWorker = variant === 'broadcast';
   return {
-    nodes: clusterOf({
+    nodes: createCluster({
       workers,
-      master: [inOrder({ resting: rests(ms(30)), ...stepsOf(variant, workers) })],
+      master: [inOrder({ resting: rests(ms(30)), ...createSteps(variant, workers) })],
       worker: () => [serving({ work: within(40, 90), answer: addUp })],
     }),
-    network: calmConnections,
-    script: isDeadly ? [at(ms(25), crash('worker_2'))] : [],
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: crashesWorker ? [at(ms(25), crash('worker_2'))] : [],
+    claims: selectClaims(lesson, variant, [
       waitsForItsTurn(MASTER),
       waitsForTheDead(),
       workIsDone(workers),
@@ -74,24 +74,24 @@ const own = works(within(20, 20), 'its own');
 
 type Steps = Readonly<Record<string, Step>>;
 
-function stepsOf(variant: string, workers: readonly string[]): Steps {
+function createSteps(variant: string, workers: readonly string[]): Steps {
   // 0, 1, 2; 3, 4, 5; 6, 7, 8
-  const tasks = workers.map((name, place) => [name, threeFrom(place * 3)] as const);
+  const tasks = workers.map((name, index) => [name, threeFrom(index * 3)] as const);
   const all = { component_type: 'worker', tag: SUM, payload: threeFrom(0) };
   const each = { tag: SUM, destination_payload_list: tasks };
   switch (variant) {
     case 'send':
       return Object.fromEntries(
-        tasks.map(([destination, payload], place): [string, Step] => [
-          `sending${place + 1}`,
+        tasks.map(([destination, payload], index): [string, Step] => [
+          `sending${index + 1}`,
           () => calls.send({ tag: SUM, destination, payload }),
         ]),
       );
     case 'isend':
       return {
         ...Object.fromEntries(
-          tasks.map(([destination, payload], place): [string, Step] => [
-            `sending${place + 1}`,
+          tasks.map(([destination, payload], index): [string, Step] => [
+            `sending${index + 1}`,
             () => calls.isend({ tag: SUM, destination, payload }),
           ]),
         ),

@@ -1,7 +1,7 @@
 /** Lesson: a notification needs no reply, but `send` waits for one. */
 import {
   GOES_ON_AT_ONCE,
-  WAITS_FOR_EVER,
+  WAITS_FOREVER,
   WORK_IS_DONE,
 } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { breaks, holds, prose, type Lesson } from '../../vocabulary.ts';
@@ -40,7 +40,7 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [],
   picture: { messages: ['news', 'read'] },
-  claims: [WAITS_FOR_EVER, GOES_ON_AT_ONCE, WORK_IS_DONE],
+  claims: [WAITS_FOREVER, GOES_ON_AT_ONCE, WORK_IS_DONE],
   variants: [
     {
       id: 'send',

@@ -1,8 +1,8 @@
 /** Question: whether the call waits for a reply to a notification. */
-import { apart } from '../../../sim-core/run/played.ts';
+import { formatGap } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-const tells = { kind: 'send', node: 'master', type: 'news' } as const;
+const notifies = { kind: 'send', node: 'master', type: 'news' } as const;
 
 const HOW: Readonly<Record<string, string>> = {
   send: 'worker_1 with `send` and needs no reply',
@@ -12,7 +12,7 @@ const HOW: Readonly<Record<string, string>> = {
 };
 
 export const question: Question = {
-  stop: tells,
+  stop: notifies,
 
   ask: ({ variant }) => ({
     text: prose`The master notifies ${HOW[variant] ?? ''}. When will it start its own work?`,
@@ -27,7 +27,7 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const told = run.first(tells);
+    const sent = run.first(notifies);
     const own = run.first({ kind: 'begin', node: 'master', type: 'work' });
     const read = run.first({ kind: 'end', node: 'worker_1', type: 'work' });
     if (!own) {
@@ -49,7 +49,7 @@ export const question: Question = {
       label: waited ? 'The reply has arrived' : 'The call has returned',
       happened: waited ? 'The master waited for the reply.' : 'The master continued immediately.',
       because: waited
-        ? prose`\`send\` returned with worker_1’s reply after ${apart(told, own)}. So the master
+        ? prose`\`send\` returned with worker_1’s reply after ${formatGap(sent, own)}. So the master
           knows that the notification was read.`
         : prose`A call with the prefix *i* returns immediately. The notification was still in
           flight, and the master will not learn whether it arrived.`,

@@ -1,13 +1,13 @@
 /** Lesson: a unicast message is read before an earlier broadcast. */
 import {
-  WAITS_FOR_EVER,
+  WAITS_FOREVER,
   WORK_IS_DONE,
   WORKS_AFTER_STOP,
 } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { SOURCE } from '../documents.ts';
 
-const right = { 'works-after-stop': holds, 'waits-for-ever': holds, 'work-is-done': holds };
+const allHold = { 'works-after-stop': holds, 'waits-for-ever': holds, 'work-is-done': holds };
 
 export const lesson: Lesson = {
   id: 'proxy/overtaken-stop',
@@ -49,13 +49,13 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [],
   picture: { messages: ['task', 'stop'] },
-  claims: [WORKS_AFTER_STOP, WAITS_FOR_EVER, WORK_IS_DONE],
+  claims: [WORKS_AFTER_STOP, WAITS_FOREVER, WORK_IS_DONE],
   variants: [
     {
       id: 'broadcast',
       title: 'stop by broadcast',
       ends: 'keeps working',
-      expect: { ...right, 'works-after-stop': sometimes(38) },
+      expect: { ...allHold, 'works-after-stop': sometimes(38) },
       story: [
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'stop' },
@@ -73,7 +73,7 @@ export const lesson: Lesson = {
       id: 'unicast',
       title: 'stop by unicast, to each',
       ends: 'stops',
-      expect: right,
+      expect: allHold,
       story: [
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'stop' },

@@ -1,5 +1,5 @@
 /** Question: whether a task that is sent after a “stop” broadcast gets done. */
-import { apart, timeFrom } from '../../../sim-core/run/played.ts';
+import { formatGap, timeFrom } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const stops = { kind: 'deliver', node: 'worker_1', type: 'stop' } as const;
@@ -21,11 +21,11 @@ export const question: Question = {
 
   tell(run) {
     const free = run.first({ kind: 'end', ...work });
-    const told = run.first(stops);
+    const stopArrives = run.first(stops);
     const again = run.first({ kind: 'begin', ...work, nth: 2 });
     const hasStopped = run.first({ kind: 'end', ...work, nth: 2 });
-    const by = apart(told, free);
-    const isBusy = (free?.index ?? 0) > (told?.index ?? 0);
+    const by = formatGap(stopArrives, free);
+    const isBusy = (free?.index ?? 0) > (stopArrives?.index ?? 0);
     return {
       right: again ? (hasStopped ? 1 : 2) : 0,
       happened: again
@@ -40,9 +40,9 @@ export const question: Question = {
             ? prose`Both messages used the same socket, so they were read in the order they were
               sent.`
             : 'It was busy when “stop” arrived, but finished before the next task arrived.',
-      decides: again ? free : told,
-      shows: again ?? told,
-      measure: timeFrom(told, free),
+      decides: again ? free : stopArrives,
+      shows: again ?? stopArrives,
+      measure: timeFrom(stopArrives, free),
       label: again ? 'Two messages are waiting' : '“stop” arrives',
     };
   },

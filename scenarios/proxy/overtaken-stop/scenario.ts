@@ -1,25 +1,25 @@
 /** Scenario: a master stops its workers and then sends one more task. */
 import { ms } from '../../../sim-core/base/time.ts';
 import {
-  waitsForEver,
+  waitsForever,
   workIsDone,
   worksAfterStop,
 } from '../../../sim-core/protocols/maro/call-claims.ts';
 import { ibroadcast, isend, iscatter } from '../../../sim-core/protocols/maro/calls.ts';
 import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { clusterOf, MASTER, namesOf } from '../cluster.ts';
-import { ONLINE, orderly, tasksTo } from '../orders.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { createCluster, MASTER, nodeNames } from '../cluster.ts';
+import { ONLINE, eagerConnections, tasksTo } from '../reductions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WORKERS = namesOf(2);
+const WORKERS = nodeNames(2);
 const LATE = 'task 3';
 const stop = { tag: 'stop', session_type: 'notification' } as const;
 
-const WAYS: Readonly<Record<string, Step>> = {
+const CONFIGS: Readonly<Record<string, Step>> = {
   broadcast: () => ibroadcast({ ...stop, component_type: 'worker' }),
   unicast: () =>
     iscatter({ ...stop, destination_payload_list: WORKERS.map((name) => [name, null] as const) }),
@@ -28,10 +28,10 @@ const WAYS: Readonly<Record<string, Step>> = {
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant) => built(variant, ms(60)),
+  build: (variant) => buildCluster(variant, ms(60)),
   smallest: (variant) => ({
-    ...built(variant, 0),
-    ...orderly(
+    ...buildCluster(variant, 0),
+    ...eagerConnections(
       WORKERS,
       ONLINE,
       ...tasksTo(WORKERS),
@@ -41,11 +41,11 @@ export const scenario: Scenario = {
 };
 
 /** @param spread the master sends the stop message within this time */
-function built(variant: string, spread: number): Built {
-  const stopping = lookUp(WAYS, variant);
-  const tasks = WORKERS.map((name, place) => [name, `task ${place + 1}`] as const);
+function buildCluster(variant: string, spread: number): Cluster {
+  const stopping = lookUp(CONFIGS, variant);
+  const tasks = WORKERS.map((name, index) => [name, `task ${index + 1}`] as const);
   return {
-    nodes: clusterOf({
+    nodes: createCluster({
       workers: WORKERS,
       master: [
         inOrder({
@@ -58,9 +58,13 @@ function built(variant: string, spread: number): Built {
       ],
       worker: () => [serving({ work: within(40, 70), stopsAt: 'stop' })],
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [worksAfterStop(LATE), waitsForEver(), workIsDone(WORKERS)]),
+    claims: selectClaims(lesson, variant, [
+      worksAfterStop(LATE),
+      waitsForever(),
+      workIsDone(WORKERS),
+    ]),
     ends: ms(500),
   };
 }

@@ -1,10 +1,10 @@
 /** Lesson: tasks that are sent to a worker while it is down. */
-import { WAITS_FOR_EVER, WORK_IS_DONE } from '../../../sim-core/protocols/maro/call-claim-words.ts';
+import { WAITS_FOREVER, WORK_IS_DONE } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { EXECUTED_TWICE, TASK_LOST } from '../../../sim-core/protocols/maro/process-claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { SOURCE } from '../documents.ts';
 
-const right = {
+const allHold = {
   'waits-for-ever': holds,
   'task-lost': holds,
   'executed-twice': holds,
@@ -67,20 +67,20 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [],
   picture: { messages: ['task', 'done'] },
-  claims: [WAITS_FOR_EVER, TASK_LOST, EXECUTED_TWICE, WORK_IS_DONE],
+  claims: [WAITS_FOREVER, TASK_LOST, EXECUTED_TWICE, WORK_IS_DONE],
   variants: [
     {
       id: 'no-rejoin',
       title: 'without rejoin',
       ends: 'waits forever',
-      expect: { ...right, 'waits-for-ever': breaks, 'task-lost': breaks },
+      expect: { ...allHold, 'waits-for-ever': breaks, 'task-lost': breaks },
       story: [leaves, waits],
     },
     {
       id: 'rejoin',
       title: 'with rejoin',
       ends: 'two tasks lost',
-      expect: { ...right, 'task-lost': breaks },
+      expect: { ...allHold, 'task-lost': breaks },
       story: [
         leaves,
         {
@@ -98,7 +98,7 @@ export const lesson: Lesson = {
       id: 'cache',
       title: 'with the message cache',
       ends: 'three replies at once',
-      expect: right,
+      expect: allHold,
       story: [
         leaves,
         {
@@ -115,7 +115,7 @@ export const lesson: Lesson = {
       id: 'killed',
       title: 'killed, with the cache',
       ends: 'waits forever',
-      expect: { ...right, 'waits-for-ever': breaks, 'task-lost': breaks },
+      expect: { ...allHold, 'waits-for-ever': breaks, 'task-lost': breaks },
       story: [
         {
           when: { kind: 'crash', node: 'worker_1' },
@@ -132,7 +132,7 @@ export const lesson: Lesson = {
       id: 'asks-again',
       title: 'killed, with a retry',
       ends: 'done twice',
-      expect: { ...right, 'executed-twice': sometimes(38) },
+      expect: { ...allHold, 'executed-twice': sometimes(38) },
       story: [
         {
           when: { kind: 'crash', node: 'worker_1' },

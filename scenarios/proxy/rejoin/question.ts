@@ -1,21 +1,21 @@
 /** Question: the outcome of tasks for a worker that is temporarily down. */
-import type { Played } from '../../../sim-core/run/played.ts';
-import { prose, type Answer, type Asked, type Question } from '../../vocabulary.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import { prose, type Answer, type QuestionPrompt, type Question } from '../../vocabulary.ts';
 
 const leaves = { kind: 'crash', node: 'worker_1' } as const;
 const works = { kind: 'end', node: 'worker_1', type: 'work', why: 'ok' } as const;
-const AGAIN = 'asks-again';
+const RETRY = 'asks-again';
 
 export const question: Question = {
   stop: (run) =>
     run.first(
       // A later stop would reveal how far worker_1 got.
-      run.variant === AGAIN ? { kind: 'deliver', node: 'worker_1', type: 'task' } : leaves,
+      run.variant === RETRY ? { kind: 'deliver', node: 'worker_1', type: 'task' } : leaves,
     ),
-  ask: ({ variant }) => (variant === AGAIN ? HOW_OFTEN : HOW_MANY),
-  tell: (run) => (run.variant === AGAIN ? howOften(run) : howMany(run)),
+  ask: ({ variant }) => (variant === RETRY ? HOW_OFTEN : HOW_MANY),
+  tell: (run) => (run.variant === RETRY ? explainRetry(run) : explainTasksDone(run)),
   often: (variant) =>
-    variant === AGAIN
+    variant === RETRY
       ? {
           ask: 'In how many of 100 runs is the task done twice?',
           counts: [1],
@@ -25,7 +25,7 @@ export const question: Question = {
       : null,
 };
 
-const HOW_MANY: Asked = {
+const HOW_MANY: QuestionPrompt = {
   text: prose`worker_1 goes down now and restarts after 11 s. The master has two tasks for it
     meanwhile, and one later. How many of the three will be done?`,
   choices: [
@@ -35,7 +35,7 @@ const HOW_MANY: Asked = {
   ],
 };
 
-function howMany(run: Played): Answer {
+function explainTasksDone(run: RunHistory): Answer {
   const left = run.first(leaves);
   const done = run.all(works).filter(({ index }) => index > (left?.index ?? 0));
   const right = done.length === 0 ? 2 : done.length === 1 ? 1 : 0;
@@ -48,11 +48,11 @@ function howMany(run: Played): Answer {
     happened: ['All three were done.', 'Only the last one was done.', 'None of them is ever done.'][
       right
     ]!,
-    because: MANY[run.variant] ?? '',
+    because: EXPLANATIONS[run.variant] ?? '',
   };
 }
 
-const MANY: Readonly<Record<string, string>> = {
+const EXPLANATIONS: Readonly<Record<string, string>> = {
   'no-rejoin': prose`The master sent the first task to worker_1’s old address and waits forever for
     the reply. worker_1 restarted with a new address.`,
   rejoin: prose`The master saw that worker_1 was not on the list and silently dropped two tasks. By
@@ -63,7 +63,7 @@ const MANY: Readonly<Record<string, string>> = {
     dead process and waits forever.`,
 };
 
-const HOW_OFTEN: Asked = {
+const HOW_OFTEN: QuestionPrompt = {
   text: prose`The master has given worker_1 a task. worker_1 will be killed before its reply
     arrives, and the master will retry. How many times will the task be done?`,
   choices: [
@@ -73,12 +73,12 @@ const HOW_OFTEN: Asked = {
   ],
 };
 
-function howOften(run: Played): Answer {
+function explainRetry(run: RunHistory): Answer {
   const times = run.all(works).length;
-  const dies = run.first(leaves);
+  const crash = run.first(leaves);
   return {
     right: times === 0 ? 2 : times === 1 ? 0 : 1,
-    decides: dies,
+    decides: crash,
     shows: run.last(works),
     label: times > 1 ? 'Work done, reply not sent' : 'worker_1 is killed',
     happened: times > 1 ? 'It was done twice.' : 'It was done once.',

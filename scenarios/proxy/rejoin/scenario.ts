@@ -3,26 +3,26 @@ import { ms, seconds } from '../../../sim-core/base/time.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
 import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
-import { waitsForEver, workIsDone } from '../../../sim-core/protocols/maro/call-claims.ts';
+import { waitsForever, workIsDone } from '../../../sim-core/protocols/maro/call-claims.ts';
 import { makeProxy, receiveById, send } from '../../../sim-core/protocols/maro/calls.ts';
 import type { ComponentOptions } from '../../../sim-core/protocols/maro/index.ts';
 import { executedTwice, taskLost } from '../../../sim-core/protocols/maro/process-claims.ts';
 import {
   inOrder,
   rests,
-  type Known,
+  type StepResults,
   type Step,
 } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { endsAfter } from '../../../sim-core/protocols/maro/programs/operator.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
-import { namesOf } from '../cluster.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
+import { nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { joining } from '../through-redis.ts';
+import { createRedisCluster } from '../through-redis.ts';
 
-interface Way {
+interface VariantConfig {
   readonly options: Partial<ComponentOptions>;
   /** True if worker_1 shuts down gracefully and leaves Redis. Otherwise it is killed. */
   readonly isGraceful: boolean;
@@ -33,7 +33,7 @@ interface Way {
 const task = (payload: string) => ({ tag: 'task', destination: 'worker_1', payload }) as const;
 
 /** Four tasks. Two are sent while worker_1 is down, at least 10 s after the list was read. */
-const FOUR = {
+const FOUR_TASKS = {
   tasks: ['task 1', 'task 2', 'task 3', 'task 4'],
   steps: {
     first: () => send(task('task 1')),
@@ -47,68 +47,72 @@ const FOUR = {
 } as const;
 
 /** One task, retried after a 12 s timeout. */
-const TWICE = {
+const RETRIED_TASK = {
   tasks: ['task 1'],
   steps: {
     asking: () => send(task('task 1'), seconds(12)),
-    askingAgain: ({ asking = [] }: Known) =>
+    askingAgain: ({ asking = [] }: StepResults) =>
       Array.isArray(asking) && asking.length === 0 ? send(task('task 1')) : receiveById([]),
   },
 } as const;
 
 const on = { version: 'v0.2', enable_rejoin: true } as const;
 
-const WAYS: Readonly<Record<string, Way>> = {
-  'no-rejoin': { options: { version: 'v0.2' }, isGraceful: true, ...FOUR },
-  rejoin: { options: on, isGraceful: true, ...FOUR },
-  cache: { options: { ...on, enable_message_cache_for_rejoin: true }, isGraceful: true, ...FOUR },
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
+  'no-rejoin': { options: { version: 'v0.2' }, isGraceful: true, ...FOUR_TASKS },
+  rejoin: { options: on, isGraceful: true, ...FOUR_TASKS },
+  cache: {
+    options: { ...on, enable_message_cache_for_rejoin: true },
+    isGraceful: true,
+    ...FOUR_TASKS,
+  },
   killed: {
     options: { ...on, enable_message_cache_for_rejoin: true },
     isGraceful: false,
-    ...FOUR,
+    ...FOUR_TASKS,
   },
-  'asks-again': { options: on, isGraceful: false, ...TWICE },
+  'asks-again': { options: on, isGraceful: false, ...RETRIED_TASK },
 };
 
-const WORKERS = namesOf(2);
+const WORKERS = nodeNames(2);
 
 export const scenario: Scenario = {
   lesson,
   question,
-  build(variant): Built {
-    const way = lookUp(WAYS, variant);
-    const asksAgain = variant === 'asks-again';
-    const isLeaving = (name: string) => way.isGraceful && name === 'worker_1';
+  build(variant): Cluster {
+    const config = lookUp(CONFIGS, variant);
+    const retries = variant === 'asks-again';
+    const isLeaving = (name: string) => config.isGraceful && name === 'worker_1';
     const leaving = (name: string): readonly Part[] =>
       isLeaving(name) ? [endsAfter(within(6000, 6000))] : [];
-    const killed = asksAgain ? ms(3220) : seconds(6);
+    const killed = retries ? ms(3220) : seconds(6);
     const script: ScriptedFault[] = [
-      ...(way.isGraceful ? [] : [at(killed, crash('worker_1'))]),
+      ...(config.isGraceful ? [] : [at(killed, crash('worker_1'))]),
       when({ kind: 'crash', node: 'worker_1' }, restart('worker_1'), {
-        after: seconds(asksAgain ? 1 : 11),
+        after: seconds(retries ? 1 : 11),
       }),
     ];
     return {
-      nodes: joining({
+      nodes: createRedisCluster({
         workers: WORKERS,
         expected: WORKERS.length,
-        master: [inOrder({ starting: rests(ms(100)), joining: makeProxy, ...way.steps })],
+        master: [inOrder({ starting: rests(ms(100)), joining: makeProxy, ...config.steps })],
         worker: (name) => [
           serving({
             starts: within(10, 50),
             work: within(20, 60),
-            ...(asksAgain ? { packs: within(20, 60) } : {}),
+            ...(retries ? { packs: within(20, 60) } : {}),
           }),
           ...leaving(name),
         ],
-        options: way.options,
+        options: config.options,
       }),
-      network: calmConnections,
+      network: reliableNetwork,
       script,
-      claims: claimsOf(lesson, variant, [
-        waitsForEver(),
-        taskLost(way.tasks),
-        executedTwice(way.tasks),
+      claims: selectClaims(lesson, variant, [
+        waitsForever(),
+        taskLost(config.tasks),
+        executedTwice(config.tasks),
         workIsDone(['worker_1']),
       ]),
       ends: seconds(40),

@@ -9,7 +9,7 @@ import { breaks, holds, prose, type Lesson } from '../../vocabulary.ts';
 import { CONDITION } from '../condition.ts';
 import { COMMUNICATION } from '../documents.ts';
 
-const right = { 'fires-too-early': holds, 'never-fires': holds, 'work-is-done': holds };
+const allHold = { 'fires-too-early': holds, 'never-fires': holds, 'work-is-done': holds };
 
 export const lesson: Lesson = {
   id: 'proxy/sixty-percent',
@@ -64,7 +64,7 @@ export const lesson: Lesson = {
       id: 'rounded-down',
       title: 'as built: rounded down',
       ends: 'acts twice, with half',
-      expect: { ...right, 'fires-too-early': breaks },
+      expect: { ...allHold, 'fires-too-early': breaks },
       story: [
         {
           when: { violated: 'fires-too-early' },
@@ -82,7 +82,7 @@ export const lesson: Lesson = {
       id: 'one-worker',
       title: 'as built, with one worker',
       ends: 'never acts',
-      expect: { ...right, 'never-fires': breaks },
+      expect: { ...allHold, 'never-fires': breaks },
       story: [
         {
           when: { violated: 'never-fires' },
@@ -95,7 +95,7 @@ export const lesson: Lesson = {
       id: 'rounded-up',
       title: 'rounded up',
       ends: 'acts once, with three',
-      expect: right,
+      expect: allHold,
       story: [
         {
           when: { kind: 'begin', type: 'on_update' },
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
       id: 'all',
       title: 'all of them',
       ends: 'waits for the slowest',
-      expect: right,
+      expect: allHold,
       story: [
         {
           when: { kind: 'begin', type: 'on_update' },
@@ -120,7 +120,7 @@ export const lesson: Lesson = {
       title: 'an OR that begins with 0',
       ends: 'never acts',
       expect: {
-        ...right,
+        ...allHold,
         'never-fires': breaks,
         'hides-what-stands-after-it': breaks,
       },
@@ -141,7 +141,7 @@ export const lesson: Lesson = {
       id: 'ten-of-two',
       title: 'ten updates, from two workers',
       ends: 'acts with two',
-      expect: { ...right, 'fires-too-early': breaks },
+      expect: { ...allHold, 'fires-too-early': breaks },
       story: [
         {
           when: { kind: 'begin', type: 'on_update' },

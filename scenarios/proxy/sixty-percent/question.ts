@@ -1,20 +1,20 @@
 /** Question: how many times a percentage of the workers is reached. */
-import type { Played } from '../../../sim-core/run/played.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { messagesOf } from '../moments.ts';
+import { getMessages } from '../trace-helpers.ts';
 
 const acts = { kind: 'begin', node: 'master', type: 'on_update' } as const;
 
 const RULES: Readonly<Record<string, (workers: number) => string>> = {
-  'rounded-down': (workers) => shareOf(60, workers),
-  'rounded-up': (workers) => shareOf(60, workers),
-  'one-worker': () => shareOf(60, 1),
-  all: (workers) => shareOf(100, workers),
+  'rounded-down': (workers) => describePercentage(60, workers),
+  'rounded-up': (workers) => describePercentage(60, workers),
+  'one-worker': () => describePercentage(60, 1),
+  all: (workers) => describePercentage(100, workers),
   'zero-first': () => 'on alarms from 10% of its workers, or on replies from all',
   'ten-of-two': () => 'on ten replies, and has two workers',
 };
 
-function shareOf(percent: number, workers: number): string {
+function describePercentage(percent: number, workers: number): string {
   return workers === 1
     ? `when ${percent}% of its workers have replied, and has only one`
     : `when ${percent}% of its ${workers} workers have replied`;
@@ -42,9 +42,9 @@ export const question: Question = {
     return {
       right,
       happened: `The master ${HOW_OFTEN[times.length] ?? `acted ${times.length} times`}.`,
-      because: becauseOf(run, messagesOf(first).length, times.length),
+      because: explainOutcome(run, getMessages(first).length, times.length),
       decides: first ?? run.last({ kind: 'deliver', node: 'master', type: 'update' }),
-      label: first ? `It acts on ${messagesOf(first).length} of them` : 'the last reply',
+      label: first ? `It acts on ${getMessages(first).length} of them` : 'the last reply',
       shows: times.length > 1 ? (times[1] ?? null) : null,
     };
   },
@@ -53,30 +53,35 @@ export const question: Question = {
 const WORKERS: Readonly<Record<string, number>> = { 'one-worker': 1, 'ten-of-two': 2 };
 
 /** @param enough the number of replies in the first batch */
-function becauseOf({ variant, parameters }: Played, enough: number, times: number): string {
+function explainOutcome(
+  { variant, parameters }: RunHistory,
+  batchSize: number,
+  times: number,
+): string {
   const workers = WORKERS[variant] ?? parameters['workers'] ?? 0;
   if (variant === 'all') {
     return 'The master needed the slowest worker’s reply too, and then no replies were left.';
   }
   if (variant === 'zero-first') {
-    if (enough > 0) return 'There were no alarms, but all workers replied.';
+    if (batchSize > 0) return 'There were no alarms, but all workers replied.';
     return prose`10% of so few workers rounds down to 0 alarms. That part is always met, so the
       table never checks the other one.`;
   }
   if (variant === 'ten-of-two') {
     return 'There are only two workers, so the table silently lowers ten to two.';
   }
-  const number = `60% of ${workers} is ${tenths(workers * 6)}`;
-  const way = variant === 'rounded-up' ? 'up' : 'down';
-  const rounded = (workers * 6) % 10 === 0 ? '' : `, and the table rounds that ${way} to ${enough}`;
-  if (enough === 0) return `${number}${rounded}. The master never acts on 0 replies.`;
-  const more = enough === 1 ? '1 more was' : `${enough} more were`;
+  const number = `60% of ${workers} is ${formatTenths(workers * 6)}`;
+  const direction = variant === 'rounded-up' ? 'up' : 'down';
+  const rounded =
+    (workers * 6) % 10 === 0 ? '' : `, and the table rounds that ${direction} to ${batchSize}`;
+  if (batchSize === 0) return `${number}${rounded}. The master never acts on 0 replies.`;
+  const more = batchSize === 1 ? '1 more was' : `${batchSize} more were`;
   return times > 1
     ? `${number}${rounded}. After that, ${more} enough.`
     : `${number}${rounded}. Too few replies were left for a second batch.`;
 }
 
-function tenths(count: number): string {
+function formatTenths(count: number): string {
   const rest = count % 10;
   return `${(count - rest) / 10}${rest === 0 ? '' : `.${rest}`}`;
 }

@@ -1,6 +1,6 @@
 /** Scenario: a master acts when enough of its workers have replied. Each worker replies once. */
 import { ms } from '../../../sim-core/base/time.ts';
-import type { EventWritten } from '../../../sim-core/conditions/condition.ts';
+import type { EventExpression } from '../../../sim-core/conditions/condition.ts';
 import type { Rules } from '../../../sim-core/conditions/register-table.ts';
 import {
   firesTooEarly,
@@ -12,16 +12,16 @@ import { iscatter } from '../../../sim-core/protocols/maro/calls.ts';
 import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { clusterOf, namesOf, peersOf } from '../cluster.ts';
-import { askedIn, conditionIn } from '../condition.ts';
-import { ONLINE, orderly, tasksTo } from '../orders.ts';
+import type { Cluster, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { createCluster, nodeNames, groupPeers } from '../cluster.ts';
+import { getRequiredCount, getCondition } from '../condition.ts';
+import { ONLINE, eagerConnections, tasksTo } from '../reductions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
-  readonly event: EventWritten;
+interface VariantConfig {
+  readonly event: EventExpression;
   readonly rounds: Rules['rounds'];
   /** Number of replies that the condition requires, taken literally. */
   readonly required: (workers: number) => number;
@@ -31,7 +31,7 @@ interface Way {
 
 const sixty = (workers: number) => Math.ceil((workers * 60) / 100);
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'rounded-down': { event: 'worker:update:60%', rounds: 'down', required: sixty },
   'one-worker': { event: 'worker:update:60%', rounds: 'down', required: sixty, workers: 1 },
   'rounded-up': { event: 'worker:update:60%', rounds: 'up', required: sixty },
@@ -47,35 +47,37 @@ const WAYS: Readonly<Record<string, Way>> = {
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant, { workers = 4 }, texts) => built(variant, workers, texts),
+  build: (variant, { workers = 4 }, texts) => buildCluster(variant, workers, texts),
   smallest: (variant) => ({
-    ...built(variant, 3, {}),
-    ...orderly(namesOf(3), ONLINE, ...tasksTo(namesOf(2))),
+    ...buildCluster(variant, 3, {}),
+    ...eagerConnections(nodeNames(3), ONLINE, ...tasksTo(nodeNames(2))),
   }),
 };
 
-function built(variant: string, count: number, texts: Texts): Built {
-  const way = lookUp(WAYS, variant);
-  const workers = namesOf(way.workers ?? count);
+function buildCluster(variant: string, count: number, texts: Texts): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const workers = nodeNames(config.workers ?? count);
   const tasks = workers.map((name) => [name, 'train'] as const);
   const first = iscatter({ tag: 'train', destination_payload_list: tasks });
   return {
-    nodes: clusterOf({
+    nodes: createCluster({
       workers,
       master: [
         dispatching({ work: within(5, 10), first: [first] }),
         registerTable({
-          events: { on_update: conditionIn(texts, way.event) },
-          peers: peersOf({ workers }),
-          rules: { rounds: way.rounds },
+          events: { on_update: getCondition(texts, config.event) },
+          peers: groupPeers({ workers }),
+          rules: { rounds: config.rounds },
         }),
       ],
       worker: () => [serving({ work: within(20, 80), answer: () => ({ tag: 'update' }) })],
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
-      firesTooEarly(askedIn(texts, peersOf({ workers }), way.required(workers.length))),
+    claims: selectClaims(lesson, variant, [
+      firesTooEarly(
+        getRequiredCount(texts, groupPeers({ workers }), config.required(workers.length)),
+      ),
       neverFires(workers),
       hidesWhatStandsAfterIt(workers),
       workIsDone(workers),

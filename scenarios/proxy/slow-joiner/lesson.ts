@@ -1,10 +1,10 @@
 /** Lesson: every process sleeps for 3 s to let the others get ready, which does not help. */
-import { ALL_ASK, WAITS_FOR_EVER } from '../../../sim-core/protocols/maro/call-claim-words.ts';
+import { ALL_ASK, WAITS_FOREVER } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { BROADCAST_IS_MISSED } from '../../../sim-core/protocols/maro/process-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { SOURCE } from '../documents.ts';
 
-const right = { 'broadcast-is-missed': holds, 'waits-for-ever': holds, 'all-ask': holds };
+const allHold = { 'broadcast-is-missed': holds, 'waits-for-ever': holds, 'all-ask': holds };
 
 const early: Beat = {
   when: { violated: 'broadcast-is-missed' },
@@ -53,13 +53,13 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [],
   picture: { messages: ['zmtp.subscribe', 'hello', 'here', 'begin'] },
-  claims: [BROADCAST_IS_MISSED, WAITS_FOR_EVER, ALL_ASK],
+  claims: [BROADCAST_IS_MISSED, WAITS_FOREVER, ALL_ASK],
   variants: [
     {
       id: 'sleep',
       title: 'all sleep 3 s',
       ends: 'not all get it',
-      expect: { ...right, 'broadcast-is-missed': sometimes(43), 'waits-for-ever': sometimes(43) },
+      expect: { ...allHold, 'broadcast-is-missed': sometimes(43), 'waits-for-ever': sometimes(43) },
       story: [early],
       otherwise: 'When the master woke up, all workers had subscribed.',
     },
@@ -67,7 +67,7 @@ export const lesson: Lesson = {
       id: 'sleep-longer',
       title: 'all sleep 10 s',
       ends: 'the same, later',
-      expect: { ...right, 'broadcast-is-missed': sometimes(43), 'waits-for-ever': sometimes(43) },
+      expect: { ...allHold, 'broadcast-is-missed': sometimes(43), 'waits-for-ever': sometimes(43) },
       story: [early],
       otherwise: 'When the master woke up, all workers had subscribed.',
     },
@@ -75,7 +75,7 @@ export const lesson: Lesson = {
       id: 'handshake',
       title: 'hello until all have replied',
       ends: 'all get it',
-      expect: right,
+      expect: allHold,
       story: [
         {
           when: { kind: 'deliver', node: 'master', type: 'here' },

@@ -1,5 +1,5 @@
 /** Question: how many workers get the first broadcast after the sleep. */
-import { apart, timeFrom } from '../../../sim-core/run/played.ts';
+import { formatGap, timeFrom } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const WORKERS = ['worker_1', 'worker_2'];
@@ -31,7 +31,7 @@ export const question: Question = {
     const last = run.events.findLast(({ kind, node, type }) => {
       return kind === 'end' && type === 'Proxy' && WORKERS.includes(node);
     });
-    const by = apart(awake, last ?? null);
+    const by = formatGap(awake, last ?? null);
     const isLate = (timeFrom(awake, last ?? null) ?? 0) > 0;
     const isAll = got.length === WORKERS.length;
     return {

@@ -1,51 +1,51 @@
 /** Scenario: a master broadcasts as soon as it assumes that its workers are ready. */
 import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
-import { allAsk, waitsForEver } from '../../../sim-core/protocols/maro/call-claims.ts';
+import { allAsk, waitsForever } from '../../../sim-core/protocols/maro/call-claims.ts';
 import { broadcast, makeProxy, receiveById } from '../../../sim-core/protocols/maro/calls.ts';
 import { broadcastIsMissed } from '../../../sim-core/protocols/maro/process-claims.ts';
 import { greeting } from '../../../sim-core/protocols/maro/programs/greeting.ts';
 import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import type { Claim } from '../../../sim-core/checkers/claim.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
-import { clusterOf, MASTER, namesOf } from '../cluster.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
+import { createCluster, MASTER, nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { connecting, ONLINE } from '../orders.ts';
-import { joining } from '../through-redis.ts';
+import { connectionMessages, ONLINE } from '../reductions.ts';
+import { createRedisCluster } from '../through-redis.ts';
 
-interface Way {
+interface VariantConfig {
   /** Time that every process sleeps after connecting. */
   readonly sleep: Micros;
   readonly greets: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   sleep: { sleep: seconds(3), greets: false },
   'sleep-longer': { sleep: seconds(10), greets: false },
   handshake: { sleep: seconds(3), greets: true },
 };
 
-const WORKERS = namesOf(2);
+const WORKERS = nodeNames(2);
 
 const news = { component_type: 'worker', tag: 'begin', payload: 'round 1' } as const;
 
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant) => built(variant, ms(700)),
+  build: (variant) => buildCluster(variant, ms(700)),
   smallest: (variant) =>
-    variant === 'handshake' ? greetingOnly(variant) : inStates(greetingOnly(variant)),
+    variant === 'handshake' ? buildMinimalModel(variant) : minimalModel(buildMinimalModel(variant)),
 };
 
 /** Minimal model. The processes know each other, and no worker has read when the master starts. */
-function greetingOnly(variant: string): Smallest {
+function buildMinimalModel(variant: string): MinimalModel {
   const workers = WORKERS;
   const work = within(1, 1);
   return {
-    nodes: clusterOf({
+    nodes: createCluster({
       workers,
       master: [
         variant === 'handshake'
@@ -61,7 +61,7 @@ function greetingOnly(variant: string): Smallest {
         }),
       ],
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
     claims: claimsFor(variant, workers),
     disabled: [],
@@ -72,16 +72,16 @@ function greetingOnly(variant: string): Smallest {
       'program/starts',
       'program/work',
       // The race is whether a subscription arrives before the master's hello.
-      ...connecting(workers, MASTER).filter((link) => !/^worker.*subscribe$/.test(link)),
+      ...connectionMessages(workers, MASTER).filter((link) => !/^worker.*subscribe$/.test(link)),
     ],
   };
 }
 
 /** @param spread all processes start within this time */
-function built(variant: string, spread: Micros): Built {
-  const way = lookUp(WAYS, variant);
+function buildCluster(variant: string, spread: Micros): Cluster {
+  const config = lookUp(CONFIGS, variant);
   const starts = { low: 0, high: spread };
-  const master: Part = way.greets
+  const master: Part = config.greets
     ? greeting({ starts, workers: WORKERS.length, tells: () => broadcast(news) })
     : inOrder({
         starting: rests(0, spread),
@@ -89,7 +89,7 @@ function built(variant: string, spread: Micros): Built {
         beginning: () => broadcast(news),
       });
   return {
-    nodes: joining({
+    nodes: createRedisCluster({
       workers: WORKERS,
       expected: WORKERS.length,
       master: [master],
@@ -100,19 +100,19 @@ function built(variant: string, spread: Micros): Built {
           answer: () => ({ tag: 'here', payload: name }),
         }),
       ],
-      options: { delay_for_slow_joiner: way.sleep },
+      options: { delay_for_slow_joiner: config.sleep },
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
     claims: claimsFor(variant, WORKERS),
-    ends: way.sleep + seconds(3),
+    ends: config.sleep + seconds(3),
   };
 }
 
 function claimsFor(variant: string, workers: readonly string[]): readonly Claim[] {
-  return claimsOf(lesson, variant, [
+  return selectClaims(lesson, variant, [
     broadcastIsMissed(workers, news.payload),
-    waitsForEver(),
+    waitsForever(),
     allAsk([MASTER]),
   ]);
 }

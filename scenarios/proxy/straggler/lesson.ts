@@ -7,7 +7,7 @@ import { WORK_IS_DONE } from '../../../sim-core/protocols/maro/call-claim-words.
 import { breaks, holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { COMMUNICATION } from '../documents.ts';
 
-const right = { 'batch-mixes-rounds': holds, 'handler-is-called': holds, 'work-is-done': holds };
+const allHold = { 'batch-mixes-rounds': holds, 'handler-is-called': holds, 'work-is-done': holds };
 
 export const lesson: Lesson = {
   id: 'proxy/straggler',
@@ -55,7 +55,7 @@ export const lesson: Lesson = {
       id: 'untagged',
       title: 'no round in the reply',
       ends: 'old and new replies mixed',
-      expect: { ...right, 'batch-mixes-rounds': breaks },
+      expect: { ...allHold, 'batch-mixes-rounds': breaks },
       story: [
         {
           when: { kind: 'begin', type: 'on_update' },
@@ -72,7 +72,7 @@ export const lesson: Lesson = {
       id: 'clear',
       title: 'clear() between rounds',
       ends: 'often still mixed',
-      expect: { ...right, 'batch-mixes-rounds': sometimes(44) },
+      expect: { ...allHold, 'batch-mixes-rounds': sometimes(44) },
       story: [
         {
           when: { kind: 'call', type: 'clear' },
@@ -89,7 +89,7 @@ export const lesson: Lesson = {
       id: 'tagged',
       title: 'the round in the tag',
       ends: 'each counts for its round',
-      expect: right,
+      expect: allHold,
       story: [
         {
           when: { kind: 'begin', type: 'on_update_2' },

@@ -1,8 +1,8 @@
 /** Question: the round that the third reply counts for, when two are enough. */
-import { timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import { timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { bodyOf, messagesOf } from '../moments.ts';
+import { getBody, getMessages } from '../trace-helpers.ts';
 
 export const question: Question = {
   stop: { kind: 'begin', node: 'master' },
@@ -22,7 +22,7 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const { late, counts } = thirdIn(run);
+    const { late, counts } = findThirdReply(run);
     const cleared = run.first({ kind: 'call', node: 'master', type: 'clear' });
     const measure = cleared ? timeFrom(cleared, late) : null;
     const from = late?.peer ?? '';
@@ -65,21 +65,21 @@ export const question: Question = {
 };
 
 /** Returns the surplus reply to round 1, and the later handler call that received it. */
-function thirdIn(run: Played) {
+function findThirdReply(run: RunHistory) {
   const calls = run.all({ kind: 'begin', node: 'master' });
-  const enough = idsIn(calls[0] ?? null);
-  const answers = run.all({ kind: 'deliver', node: 'master' }).filter(({ type }) => {
+  const enough = getMessageIds(calls[0] ?? null);
+  const replies = run.all({ kind: 'deliver', node: 'master' }).filter(({ type }) => {
     return type.startsWith('update');
   });
-  const late = answers.find((event) => {
-    const { payload, message_id: id = '' } = bodyOf(event);
+  const late = replies.find((event) => {
+    const { payload, message_id: id = '' } = getBody(event);
     return payload === 1 && !enough.includes(id);
   });
-  const id = late ? bodyOf(late).message_id : undefined;
-  const counts = calls.find((call) => id !== undefined && idsIn(call).includes(id));
+  const id = late ? getBody(late).message_id : undefined;
+  const counts = calls.find((call) => id !== undefined && getMessageIds(call).includes(id));
   return { late: late ?? null, counts: counts ?? null };
 }
 
-function idsIn(call: TraceEvent | null): readonly string[] {
-  return messagesOf(call).map(({ id }) => id);
+function getMessageIds(call: TraceEvent | null): readonly string[] {
+  return getMessages(call).map(({ id }) => id);
 }

@@ -10,14 +10,14 @@ import { clearTable, isend, iscatter } from '../../../sim-core/protocols/maro/ca
 import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { clusterOf, MASTER, namesOf, peersOf } from '../cluster.ts';
-import { ONLINE, orderly, tasksTo } from '../orders.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { createCluster, MASTER, nodeNames, groupPeers } from '../cluster.ts';
+import { ONLINE, eagerConnections, tasksTo } from '../reductions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, { readonly clears: boolean; readonly tags: boolean }>> = {
+const CONFIGS: Readonly<Record<string, { readonly clears: boolean; readonly tags: boolean }>> = {
   untagged: { clears: false, tags: false },
   clear: { clears: true, tags: false },
   tagged: { clears: false, tags: true },
@@ -28,35 +28,35 @@ const EVALUATOR = 'evaluator';
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant) => built(variant, 3),
+  build: (variant) => buildCluster(variant, 3),
   smallest: (variant) => ({
-    ...built(variant, 2),
-    ...orderly(
-      namesOf(3),
+    ...buildCluster(variant, 2),
+    ...eagerConnections(
+      nodeNames(3),
       `${MASTER}>${EVALUATOR}`,
       `${EVALUATOR}>${MASTER}`,
       'program/work',
       ONLINE,
-      ...tasksTo(namesOf(2)),
+      ...tasksTo(nodeNames(2)),
     ),
   }),
 };
 
-function built(variant: string, rounds: number): Built {
-  const way = lookUp(WAYS, variant);
-  const workers = namesOf(3);
-  const tagOf = (round: number) => (way.tags ? `update.${round}` : 'update');
-  const all = Array.from({ length: rounds }, (_, place) => place + 1);
+function buildCluster(variant: string, rounds: number): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const workers = nodeNames(3);
+  const getTag = (round: number) => (config.tags ? `update.${round}` : 'update');
+  const all = Array.from({ length: rounds }, (_, index) => index + 1);
   const round = (number: number): readonly PartCall[] => {
     if (number > rounds) return [];
     const tasks = workers.map((name) => [name, number] as const);
     return [iscatter({ tag: 'train', destination_payload_list: tasks })];
   };
-  const events = way.tags
-    ? Object.fromEntries(all.map((number) => [`on_update_${number}`, `worker:${tagOf(number)}:2`]))
+  const events = config.tags
+    ? Object.fromEntries(all.map((number) => [`on_update_${number}`, `worker:${getTag(number)}:2`]))
     : { on_update: 'worker:update:2' };
   return {
-    nodes: clusterOf({
+    nodes: createCluster({
       workers,
       master: [
         dispatching({
@@ -66,13 +66,13 @@ function built(variant: string, rounds: number): Built {
           calls: ({ handler, messages }) => {
             const done = Math.max(...messages.map(({ payload }) => Number(payload)));
             return handler === 'on_score'
-              ? [...(way.clears ? [clearTable()] : []), ...round(done + 1)]
+              ? [...(config.clears ? [clearTable()] : []), ...round(done + 1)]
               : [isend({ tag: 'evaluate', destination: EVALUATOR, payload: done })];
           },
         }),
         registerTable({
           events: { ...events, on_score: `${EVALUATOR}:score:1` },
-          peers: { ...peersOf({ workers }), [EVALUATOR]: [EVALUATOR] },
+          peers: { ...groupPeers({ workers }), [EVALUATOR]: [EVALUATOR] },
         }),
       ],
       other: {
@@ -87,13 +87,17 @@ function built(variant: string, rounds: number): Built {
       worker: () => [
         serving({
           work: within(20, 80),
-          answer: ({ payload }) => ({ tag: tagOf(Number(payload)), payload }),
+          answer: ({ payload }) => ({ tag: getTag(Number(payload)), payload }),
         }),
       ],
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [batchMixesRounds(), handlerIsCalled(), workIsDone(workers)]),
+    claims: selectClaims(lesson, variant, [
+      batchMixesRounds(),
+      handlerIsCalled(),
+      workIsDone(workers),
+    ]),
     ends: ms(1000),
   };
 }

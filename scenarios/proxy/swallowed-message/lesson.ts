@@ -2,12 +2,12 @@
 import { HANDLER_IS_CALLED } from '../../../sim-core/protocols/maro/batch-claim-words.ts';
 import {
   ARRIVED_AND_NEVER_HANDLED,
-  WAITS_FOR_EVER,
+  WAITS_FOREVER,
 } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { COMMUNICATION } from '../documents.ts';
 
-const right = {
+const allHold = {
   'arrived-and-never-handled': holds,
   'waits-for-ever': holds,
   'handler-is-called': holds,
@@ -62,14 +62,14 @@ export const lesson: Lesson = {
     },
   ],
   picture: { messages: ['question', 'answer', 'check_in', 'welcome'] },
-  claims: [ARRIVED_AND_NEVER_HANDLED, WAITS_FOR_EVER, HANDLER_IS_CALLED],
+  claims: [ARRIVED_AND_NEVER_HANDLED, WAITS_FOREVER, HANDLER_IS_CALLED],
   variants: [
     {
       id: 'nested',
       title: 'send inside a handler',
       ends: 'never handled',
       expect: {
-        ...right,
+        ...allHold,
         'arrived-and-never-handled': sometimes(46),
         'waits-for-ever': sometimes(46),
       },
@@ -99,7 +99,7 @@ export const lesson: Lesson = {
       id: 'one-loop',
       title: 'one loop for all',
       ends: 'all get a reply',
-      expect: right,
+      expect: allHold,
       story: [
         {
           when: { kind: 'begin', node: 'master', type: 'on_check_in' },

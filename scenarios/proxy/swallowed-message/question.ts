@@ -1,5 +1,5 @@
 /** Question: a message arrives while the master waits for another one. */
-import { timeFrom } from '../../../sim-core/run/played.ts';
+import { timeFrom } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const checksIn = { kind: 'deliver', node: 'master', type: 'check_in' } as const;
@@ -71,9 +71,9 @@ export const question: Question = {
       : null,
 };
 
-type Placed = { readonly index: number } | null;
+type IndexedEvent = { readonly index: number } | null;
 
-function isBetween(event: Placed, from: Placed, until: Placed): boolean {
+function isBetween(event: IndexedEvent, from: IndexedEvent, until: IndexedEvent): boolean {
   const index = event?.index ?? 0;
   return index > (from?.index ?? Infinity) && index < (until?.index ?? Infinity);
 }

@@ -4,53 +4,56 @@ import type { PartCall } from '../../../sim-core/kernel/effects.ts';
 import { handlerIsCalled } from '../../../sim-core/protocols/maro/batch-claims.ts';
 import {
   arrivedAndNeverHandled,
-  waitsForEver,
+  waitsForever,
 } from '../../../sim-core/protocols/maro/call-claims.ts';
 import { isend, reply, send } from '../../../sim-core/protocols/maro/calls.ts';
 import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
 import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { clusterOf, MASTER, namesOf, peersOf } from '../cluster.ts';
-import { ONLINE, orderly } from '../orders.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { createCluster, MASTER, nodeNames, groupPeers } from '../cluster.ts';
+import { ONLINE, eagerConnections } from '../reductions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WORKERS = namesOf(2);
+const WORKERS = nodeNames(2);
 
-const askedOfOne = { tag: 'question', destination: 'worker_1' } as const;
+const request = { tag: 'question', destination: 'worker_1' } as const;
 
 /** The call with which the update handler requests more data, by variant. */
-const WAYS: Readonly<Record<string, () => PartCall>> = {
-  nested: () => send(askedOfOne),
-  'one-loop': () => isend(askedOfOne),
+const CONFIGS: Readonly<Record<string, () => PartCall>> = {
+  nested: () => send(request),
+  'one-loop': () => isend(request),
 };
 
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant, { work = 20 }) => built(variant, ms(70), work),
-  smallest: (variant) => ({ ...built(variant, 0, 20), ...orderly(WORKERS, ONLINE) }),
+  build: (variant, { work = 20 }) => buildCluster(variant, ms(70), work),
+  smallest: (variant) => ({
+    ...buildCluster(variant, 0, 20),
+    ...eagerConnections(WORKERS, ONLINE),
+  }),
 };
 
 /**
  * @param spread worker_2 checks in within this time
  * @param work approximate time that worker_1 takes to reply, in milliseconds
  */
-function built(variant: string, spread: number, work: number): Built {
-  const asksMore = lookUp(WAYS, variant);
+function buildCluster(variant: string, spread: number, work: number): Cluster {
+  const requestMore = lookUp(CONFIGS, variant);
   const update = isend({ tag: 'update', destination: MASTER, session_type: 'notification' });
   const checkIn = send({ tag: 'check_in', destination: MASTER });
   return {
-    nodes: clusterOf({
+    nodes: createCluster({
       workers: WORKERS,
       master: [
         dispatching({
           work: within(1, 2),
           calls: ({ handler, messages: [message] }) => {
-            if (handler === 'on_update') return [asksMore()];
+            if (handler === 'on_update') return [requestMore()];
             return handler === 'on_check_in' && message ? [reply(message, { tag: 'welcome' })] : [];
           },
         }),
@@ -60,7 +63,7 @@ function built(variant: string, spread: number, work: number): Built {
             on_check_in: 'worker:check_in:1',
             on_answer: 'worker:answer:1',
           },
-          peers: peersOf({ workers: WORKERS }),
+          peers: groupPeers({ workers: WORKERS }),
         }),
       ],
       worker: (name) =>
@@ -74,11 +77,11 @@ function built(variant: string, spread: number, work: number): Built {
             ]
           : [inOrder({ resting: rests(ms(20), ms(20) + spread), checkingIn: () => checkIn })],
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       arrivedAndNeverHandled(),
-      waitsForEver(),
+      waitsForever(),
       handlerIsCalled(),
     ]),
     ends: ms(500),

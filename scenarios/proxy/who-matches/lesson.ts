@@ -8,7 +8,7 @@ import { breaks, holds, prose, type Lesson } from '../../vocabulary.ts';
 import { CONDITION } from '../condition.ts';
 import { COMMUNICATION } from '../documents.ts';
 
-const right = { 'stranger-counted': holds, 'handler-is-called': holds, 'work-is-done': holds };
+const allHold = { 'stranger-counted': holds, 'handler-is-called': holds, 'work-is-done': holds };
 
 export const lesson: Lesson = {
   id: 'proxy/who-matches',
@@ -48,7 +48,7 @@ export const lesson: Lesson = {
       id: 'anywhere',
       title: 'as built: anywhere in the name',
       ends: 'another process counts',
-      expect: { ...right, 'stranger-counted': breaks },
+      expect: { ...allHold, 'stranger-counted': breaks },
       story: [
         {
           when: { violated: 'stranger-counted' },
@@ -60,7 +60,7 @@ export const lesson: Lesson = {
       id: 'prefix',
       title: 'as documented: longest prefix',
       ends: 'two workers',
-      expect: right,
+      expect: allHold,
       story: [
         {
           when: { kind: 'begin', type: 'on_update' },
@@ -77,7 +77,7 @@ export const lesson: Lesson = {
       id: 'type',
       title: 'by type',
       ends: 'two workers',
-      expect: right,
+      expect: allHold,
       story: [
         {
           when: { kind: 'begin', type: 'on_update' },

@@ -1,6 +1,6 @@
 /** Question: which of four names that contain “worker” a rule for that word matches. */
 import { prose, type Question } from '../../vocabulary.ts';
-import { listed, messagesOf } from '../moments.ts';
+import { formatList, getMessages } from '../trace-helpers.ts';
 
 const acts = { kind: 'begin', node: 'master', type: 'on_update' } as const;
 
@@ -21,19 +21,19 @@ export const question: Question = {
 
   tell(run) {
     const calls = run.all(acts);
-    const sources = calls.flatMap((call) => messagesOf(call).map(({ source }) => source));
+    const sources = calls.flatMap((call) => getMessages(call).map(({ source }) => source));
     const counted = SENDERS.filter((name) => sources.includes(name));
-    const isStranger = (name: string) => !/^worker_\d/.test(name);
+    const isNonWorker = (name: string) => !/^worker_\d/.test(name);
     const first = calls.find((call) => {
-      return messagesOf(call).some(({ source }) => isStranger(source));
+      return getMessages(call).some(({ source }) => isNonWorker(source));
     });
-    const right = counted.includes('coworker_9') ? 2 : counted.some(isStranger) ? 1 : 0;
+    const right = counted.includes('coworker_9') ? 2 : counted.some(isNonWorker) ? 1 : 0;
     return {
       right,
       decides: first ?? calls[0] ?? null,
       shows: calls.at(-1) ?? null,
       label: first ? 'not only from workers' : 'two updates from two workers',
-      happened: `It counted the updates from ${listed(counted)}.`,
+      happened: `It counted the updates from ${formatList(counted)}.`,
       because: first
         ? prose`The table checks whether the word is anywhere in the sender’s name, and it is in all
             four.`

@@ -7,11 +7,11 @@ import { component } from '../../../sim-core/protocols/maro/index.ts';
 import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
 import { training } from '../../../sim-core/protocols/maro/programs/training.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { MASTER } from '../cluster.ts';
-import { conditionIn } from '../condition.ts';
-import { ONLINE, orderly } from '../orders.ts';
+import { getCondition } from '../condition.ts';
+import { ONLINE, eagerConnections } from '../reductions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -30,15 +30,15 @@ const PEERS = {
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant, _parameters, texts) => built(variant, texts, 1),
+  build: (variant, _parameters, texts) => buildCluster(variant, texts, 1),
   smallest: (variant) => ({
-    ...built(variant, {}, 2),
-    ...orderly(Object.values(PEERS).flat(), ONLINE, 'program/work'),
+    ...buildCluster(variant, {}, 2),
+    ...eagerConnections(Object.values(PEERS).flat(), ONLINE, 'program/work'),
   }),
 };
 
 /** @param updates the number that each worker sends; the other peers send one */
-function built(variant: string, texts: Texts, updates: number): Built {
+function buildCluster(variant: string, texts: Texts, updates: number): Cluster {
   const sources = lookUp(SOURCES, variant);
   const names = Object.entries(PEERS).flatMap(([type, all]) =>
     all.map((name) => [type, name] as const),
@@ -55,7 +55,7 @@ function built(variant: string, texts: Texts, updates: number): Built {
           dispatching({ work: within(1, 3) }),
           registerTable({
             events: {
-              on_update: conditionIn(texts, 'worker:update:2'),
+              on_update: getCondition(texts, 'worker:update:2'),
               on_evaluation: 'worker_eval:update:1',
             },
             peers: PEERS,
@@ -79,9 +79,9 @@ function built(variant: string, texts: Texts, updates: number): Built {
         }),
       ),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       strangerCounted('on_update', PEERS.worker),
       handlerIsCalled(),
       workIsDone(PEERS.worker),

@@ -1,5 +1,5 @@
 /** Question: how soon does a subscriber stop after it is asked to? */
-import { apart, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -9,9 +9,9 @@ const AT_ONCE = 1_000;
 export const question: Question = {
   // Pauses at the last message that B receives before the stop request.
   stop: (run) => {
-    const told = run.first({ kind: 'begin', node: 'M' });
+    const stopRequest = run.first({ kind: 'begin', node: 'M' });
     const news = run.all({ kind: 'deliver', node: 'B', peer: 'P', type: 'news' });
-    return news.findLast(({ index }) => index < (told?.index ?? Infinity)) ?? told;
+    return news.findLast(({ index }) => index < (stopRequest?.index ?? Infinity)) ?? stopRequest;
   },
 
   ask: () => ({
@@ -28,15 +28,15 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const { told, stopped } = momentsOf(run);
-    const after = (stopped?.at ?? Infinity) - (told?.at ?? 0);
-    const looksUp = run.first({ kind: 'end', node: 'B', data: { error: 'EAGAIN' } }) !== null;
-    const right = after <= AT_ONCE ? 0 : looksUp ? 1 : 2;
+    const { told: stopRequest, stopped } = findKeyEvents(run);
+    const after = (stopped?.at ?? Infinity) - (stopRequest?.at ?? 0);
+    const isPolling = run.first({ kind: 'end', node: 'B', data: { error: 'EAGAIN' } }) !== null;
+    const right = after <= AT_ONCE ? 0 : isPolling ? 1 : 2;
     return {
       right,
-      happened: happenedIn(right, told, stopped),
+      happened: describeOutcome(right, stopRequest, stopped),
       because: BECAUSE[run.variant] ?? '',
-      decides: told,
+      decides: stopRequest,
       label: 'B is asked to stop',
       shows: stopped,
     };
@@ -56,12 +56,16 @@ const BECAUSE: Readonly<Record<string, string>> = {
   poll: 'B waits for a message for at most 50 ms, and then checks for other work.',
 };
 
-function happenedIn(right: number, told: TraceEvent | null, stopped: TraceEvent | null): string {
+function describeOutcome(
+  right: number,
+  stopRequest: TraceEvent | null,
+  stopped: TraceEvent | null,
+): string {
   if (!stopped) return 'B did not stop, because no more messages arrived.';
-  return right === 0 ? 'B stopped at once.' : `B stopped after ${apart(told, stopped)}.`;
+  return right === 0 ? 'B stopped at once.' : `B stopped after ${formatGap(stopRequest, stopped)}.`;
 }
 
-function momentsOf(run: Played) {
+function findKeyEvents(run: RunHistory) {
   return {
     told: run.first({ kind: 'deliver', node: 'B', peer: 'M', type: 'stop' }),
     stopped: run.first({ kind: 'send', node: 'B', type: 'stopped' }),

@@ -15,11 +15,11 @@ import {
   type Listening,
 } from '../../../sim-core/protocols/pubsub/index.ts';
 import type { Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, prose } from '../../vocabulary.ts';
+import { reliableNetwork, selectClaims, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Listening>> = {
+const VARIANTS: Readonly<Record<string, Listening>> = {
   'main-loop': { in: 'the main loop', timeout: null },
   thread: { in: 'a thread', ends: 'by a flag' },
   term: { in: 'a thread', ends: 'with the context' },
@@ -30,7 +30,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build(variant, parameters) {
-    const listening = lookUp(WAYS, variant);
+    const listening = lookUp(VARIANTS, variant);
     const handshake = { by: 'subscriptions' } as const;
     const news = parameters['news'] ?? 0;
     // With many messages, M sends the stop request shortly before the last one.
@@ -46,9 +46,9 @@ export const scenario: Scenario = {
           grace: ms(500),
         }),
       ],
-      network: calmConnections,
+      network: reliableNetwork,
       script: [],
-      claims: claimsOf(lesson, variant, [
+      claims: selectClaims(lesson, variant, [
         heartbeatNotSent('B'),
         shutdownHangs('B'),
         lastIsHeard(['B']),

@@ -10,7 +10,7 @@ import {
 } from '../../../sim-core/protocols/pubsub/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
-const heard = {
+const allHold = {
   'first-messages-missed': holds,
   'nothing-left-out': holds,
   'publishing-begins': holds,
@@ -86,7 +86,7 @@ export const lesson: Lesson = {
       id: 'sleep',
       title: 'sleep',
       ends: 'too early',
-      expect: { ...heard, 'first-messages-missed': sometimes(50) },
+      expect: { ...allHold, 'first-messages-missed': sometimes(50) },
       story: [
         {
           when: first,
@@ -101,7 +101,7 @@ export const lesson: Lesson = {
       id: 'requests',
       title: 'a request from each',
       ends: 'too early',
-      expect: { ...heard, 'first-messages-missed': sometimes(31) },
+      expect: { ...allHold, 'first-messages-missed': sometimes(31) },
       story: [
         {
           when: { kind: 'deliver', type: 'zmtp.error' },
@@ -123,7 +123,7 @@ export const lesson: Lesson = {
       id: 'hello',
       title: 'hello until each has replied',
       ends: 'in time',
-      expect: heard,
+      expect: allHold,
       story: [
         {
           when: { kind: 'fact', node: 'P', type: 'dropped', data: { why: 'no subscriber' } },
@@ -145,7 +145,7 @@ export const lesson: Lesson = {
       id: 'subscriptions',
       title: 'counts subscriptions',
       ends: 'in time',
-      expect: heard,
+      expect: allHold,
       story: [
         {
           when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe' },

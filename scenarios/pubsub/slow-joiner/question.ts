@@ -1,11 +1,11 @@
 /** Question: which number does a subscriber receive first? */
 import {
-  apart,
+  formatGap,
   beforeOrAfter,
-  saidIn,
+  getField,
   timeFrom,
-  type Played,
-} from '../../../sim-core/run/played.ts';
+  type RunHistory,
+} from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
@@ -22,22 +22,22 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const { one, knows, first } = momentsOf(run);
-    const number = saidIn(first, 'value');
-    const by = apart(one, knows);
+    const { one, knows, first } = findKeyEvents(run);
+    const number = getField(first, 'value');
+    const delay = formatGap(one, knows);
     const isLate = number !== '1';
     return {
       right: number === '' ? 2 : isLate ? 1 : 0,
       happened:
         number === '' ? 'B received no numbers at all.' : `B received number ${number} first.`,
       because: isLate
-        ? prose`B’s subscription reached P ${by} after it had published number 1. P keeps nothing
+        ? prose`B’s subscription reached P ${delay} after it had published number 1. P keeps nothing
           for late subscribers.`
         : (IN_TIME[run.variant] ??
           `By chance, B’s subscription reached P ${beforeOrAfter(knows, one)} it published ` +
             'number 1.'),
       decides: knows,
-      label: isLate ? `B subscribes ${by} too late` : 'B’s subscription arrives',
+      label: isLate ? `B subscribes ${delay} too late` : 'B’s subscription arrives',
       shows: first,
       measure: timeFrom(one, knows),
     };
@@ -67,7 +67,7 @@ const IN_TIME: Readonly<Record<string, string>> = {
  * Finds the publication of number 1, the arrival of B's subscription at P, and the first number
  * that B received.
  */
-function momentsOf(run: Played) {
+function findKeyEvents(run: RunHistory) {
   return {
     one: run.first({ kind: 'begin', node: 'P', type: 'publish', data: { value: 1 } }),
     knows: run.first({ kind: 'deliver', node: 'P', peer: 'B', type: 'zmtp.subscribe' }),
@@ -75,6 +75,6 @@ function momentsOf(run: Played) {
     first:
       run
         .all({ kind: 'end', node: 'B', type: 'receive', why: 'ok' })
-        .find((end) => saidIn(end, 'value') !== 'hello') ?? null,
+        .find((end) => getField(end, 'value') !== 'hello') ?? null,
   };
 }

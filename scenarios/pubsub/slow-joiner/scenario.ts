@@ -17,12 +17,12 @@ import {
   type SubscriberOptions,
 } from '../../../sim-core/protocols/pubsub/index.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly reports: SubscriberOptions['reports'];
   readonly smallest: Size;
 }
@@ -38,7 +38,7 @@ interface Size {
 /** Just large enough for the race, including a subscriber that has to reconnect. */
 const late: Size = { subscribers: ['A'], start: 1, news: 1, gap: 0 };
 
-const WAYS: Readonly<Record<Handshake['by'], Way>> = {
+const VARIANTS: Readonly<Record<Handshake['by'], VariantConfig>> = {
   sleep: { reports: 'never', smallest: late },
   requests: { reports: 'at once', smallest: late },
   hello: { reports: 'when greeted', smallest: { ...late, subscribers: ['A', 'B'], start: 0 } },
@@ -50,16 +50,16 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: ms(1), fault: crash('A') } },
   build: (variant, parameters) =>
-    built(variant, handshakeOf(variant, parameters), {
+    buildCluster(variant, getHandshake(variant, parameters), {
       subscribers: ['A', 'B'],
       start: ms(parameters['start'] ?? 0),
       news: 10,
       gap: ms(30),
     }),
   smallest(variant) {
-    const handshake = handshakeOf(variant, { sleep: 1 });
-    const { smallest } = WAYS[handshake.by];
-    const { claims, ...small } = built(variant, handshake, smallest);
+    const handshake = getHandshake(variant, { sleep: 1 });
+    const { smallest } = VARIANTS[handshake.by];
+    const { claims, ...small } = buildCluster(variant, handshake, smallest);
     return {
       ...small,
       // A late subscriber receives the last message only because time passes, and model checking
@@ -74,7 +74,7 @@ export const scenario: Scenario = {
   },
 };
 
-function handshakeOf(variant: string, parameters: Parameters): Handshake {
+function getHandshake(variant: string, parameters: Parameters): Handshake {
   switch (variant) {
     case 'sleep':
       return { by: 'sleep', sleep: ms(parameters['sleep'] ?? 0) };
@@ -87,20 +87,24 @@ function handshakeOf(variant: string, parameters: Parameters): Handshake {
   }
 }
 
-function built(variant: string, handshake: Handshake, { subscribers, ...size }: Size): Built {
-  const { reports } = WAYS[handshake.by];
-  const around = subscribers.map((name) =>
+function buildCluster(
+  variant: string,
+  handshake: Handshake,
+  { subscribers, ...size }: Size,
+): Cluster {
+  const { reports } = VARIANTS[handshake.by];
+  const subscriberNodes = subscribers.map((name) =>
     subscriber(name, { publisher: 'P', reports, start: size.start, work: 0 }),
   );
   return {
     nodes: [
-      ...around.slice(0, 1),
+      ...subscriberNodes.slice(0, 1),
       publisher('P', { handshake, subscribers: subscribers.length, ...size }),
-      ...around.slice(1),
+      ...subscriberNodes.slice(1),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       firstMessagesMissed(subscribers),
       nothingLeftOut(subscribers),
       publishingBegins(),

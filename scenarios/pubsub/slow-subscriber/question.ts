@@ -1,5 +1,5 @@
 /** Question: what happens to new messages when a queue is full? */
-import { apart, saidIn, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -20,9 +20,9 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const dropped = droppedIn(run);
-    const waits = waitIn(run);
-    const number = saidIn(before(run, dropped), 'value');
+    const dropped = findDrop(run);
+    const blocked = findBlockedCall(run);
+    const number = getField(findPublishCall(run, dropped), 'value');
     if (dropped) {
       return {
         right: 1,
@@ -33,14 +33,14 @@ export const question: Question = {
         shows: run.last({ kind: 'end', node: 'B', type: 'receive', why: 'ok' }),
       };
     }
-    return waits
+    return blocked
       ? {
           right: 0,
-          happened: `P waited for ${apart(waits.begin, waits.end)}.`,
+          happened: `P waited for ${formatGap(blocked.begin, blocked.end)}.`,
           because: 'So B received all the numbers. But A, the fast subscriber, had to wait too.',
-          decides: waits.begin,
+          decides: blocked.begin,
           label: 'P waits for B',
-          shows: waits.end,
+          shows: blocked.end,
         }
       : {
           right: 3,
@@ -54,25 +54,25 @@ export const question: Question = {
   },
 };
 
-function isFull(run: Played): boolean {
-  return run.variant === 'credit' || droppedIn(run) !== null || waitIn(run) !== null;
+function isFull(run: RunHistory): boolean {
+  return run.variant === 'credit' || findDrop(run) !== null || findBlockedCall(run) !== null;
 }
 
-function droppedIn(run: Played): TraceEvent | null {
+function findDrop(run: RunHistory): TraceEvent | null {
   return run.first({ kind: 'fact', type: 'dropped', data: { to: 'B/news' } });
 }
 
 /** Finds the first publish call that blocked. */
-function waitIn(run: Played) {
+function findBlockedCall(run: RunHistory) {
   const ends = run.all({ kind: 'end', node: 'P', type: 'publish' });
   const calls = run.all({ kind: 'begin', node: 'P', type: 'publish' });
-  const place = calls.findIndex((begin, nth) => (ends[nth]?.at ?? begin.at) > begin.at);
-  const [begin, end] = [calls[place], ends[place]];
+  const index = calls.findIndex((begin, nth) => (ends[nth]?.at ?? begin.at) > begin.at);
+  const [begin, end] = [calls[index], ends[index]];
   return begin && end ? { begin, end } : null;
 }
 
 /** Finds the publish call during which `event` happened. */
-function before(run: Played, event: TraceEvent | null): TraceEvent | null {
+function findPublishCall(run: RunHistory, event: TraceEvent | null): TraceEvent | null {
   const calls = run.all({ kind: 'begin', node: 'P', type: 'publish' });
   return calls.findLast(({ index }) => index < (event?.index ?? 0)) ?? null;
 }

@@ -15,14 +15,14 @@ import {
   longestQueue,
   publishingTook,
 } from '../../../sim-core/protocols/pubsub/queue-claims.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-type Way = 'drops' | 'blocks' | 'on credit';
+type FlowControl = 'drops' | 'blocks' | 'on credit';
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, FlowControl>> = {
   drop: 'drops',
   burst: 'drops',
   block: 'blocks',
@@ -50,7 +50,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) =>
-    built(variant, {
+    buildCluster(variant, {
       subscribers: BOTH,
       news: NEWS,
       gap: variant === 'burst' ? 0 : ms(10),
@@ -60,7 +60,7 @@ export const scenario: Scenario = {
   // Publishes one more number than the queue holds, all at once, so the queue overflows without any
   // time passing.
   smallest: (variant) => ({
-    ...built(variant, {
+    ...buildCluster(variant, {
       subscribers: variant === 'drop' ? ['B'] : BOTH,
       news: variant === 'credit' ? 2 : 3,
       gap: 0,
@@ -72,22 +72,22 @@ export const scenario: Scenario = {
   }),
 };
 
-function built(variant: string, { subscribers, news, gap, mark, work }: Size): Built {
-  const sends = lookUp(WAYS, variant);
-  const onCredit = sends === 'on credit';
+function buildCluster(variant: string, { subscribers, news, gap, mark, work }: Size): Cluster {
+  const flowControl = lookUp(VARIANTS, variant);
+  const onCredit = flowControl === 'on credit';
   const queue = onCredit ? {} : { sndhwm: mark, rcvhwm: mark };
   const common = { publisher: 'P', reports: 'never', start: 0, socket: queue } as const;
   // Without a limit, the credit covers all messages.
   const credit = onCredit ? mark || news : 0;
   const handshake: Handshake = onCredit ? { by: 'sleep', sleep: 0 } : { by: 'subscriptions' };
-  const publishes = publisher('P', {
+  const publisherNode = publisher('P', {
     handshake,
     subscribers: subscribers.length,
     start: 0,
     news,
     gap,
     onCredit,
-    socket: { ...queue, nodrop: sends === 'blocks' },
+    socket: { ...queue, nodrop: flowControl === 'blocks' },
   });
   const [b, a] = subscribers
     .map((name) =>
@@ -95,10 +95,10 @@ function built(variant: string, { subscribers, news, gap, mark, work }: Size): B
     )
     .toReversed();
   return {
-    nodes: [a, publishes, b].filter((node) => node !== undefined),
-    network: calmConnections,
+    nodes: [a, publisherNode, b].filter((node) => node !== undefined),
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       hasGaps(SLOW_READER_HAS_GAPS, 'B'),
       hasGaps(FAST_READER_HAS_GAPS, 'A'),
       allWaitForTheSlowest(),

@@ -10,14 +10,14 @@ import {
 import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
 
-const fine = {
+const allHold = {
   'paid-twice': holds,
   'waits-for-ever': holds,
   'another-asks': holds,
   'a-result-is-there': holds,
 };
 
-const dies: Beat = { when: { kind: 'crash' }, text: 'A crashes in the middle of its work.' };
+const crashBeat: Beat = { when: { kind: 'crash' }, text: 'A crashes in the middle of its work.' };
 
 export const lesson: Lesson = {
   id: 'queries/ask-the-database',
@@ -66,7 +66,7 @@ export const lesson: Lesson = {
       id: 'look-for-the-table',
       title: 'check for the table',
       ends: 'computed twice',
-      expect: { ...fine, 'paid-twice': breaks },
+      expect: { ...allHold, 'paid-twice': breaks },
       story: [
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
@@ -82,7 +82,7 @@ export const lesson: Lesson = {
       id: 'row',
       title: 'a row as a lock',
       ends: 'B waits',
-      expect: fine,
+      expect: allHold,
       story: [
         {
           when: { kind: 'fact', type: 'wants' },
@@ -98,9 +98,9 @@ export const lesson: Lesson = {
       id: 'row-owner-dies',
       title: 'a row, and A crashes',
       ends: 'B takes over',
-      expect: fine,
+      expect: allHold,
       story: [
-        dies,
+        crashBeat,
         {
           when: { kind: 'end', node: 'B', type: 'get', why: 'ok' },
           text: prose`A’s row was removed when its connection broke. B’s insert then succeeded, and
@@ -112,7 +112,7 @@ export const lesson: Lesson = {
       id: 'redis',
       title: 'a key in Redis',
       ends: 'B waits',
-      expect: fine,
+      expect: allHold,
       story: [
         {
           when: { kind: 'fact', type: 'wants' },

@@ -15,18 +15,18 @@ import {
   type ClaimantsOptions,
 } from '../../../sim-core/protocols/flowkit/index.ts';
 import { postgres } from '../../../sim-core/protocols/postgres/index.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { DATABASE, forSeconds, REDIS, ROOM, smallest } from '../flowkit.ts';
+import { DATABASE, forSeconds, REDIS, LAN, searchSettings } from '../flowkit.ts';
 
-interface Way {
+interface VariantConfig {
   readonly by: ClaimantsOptions['by'];
   readonly ownerCrashes: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'look-for-the-table': { by: null, ownerCrashes: false },
   row: { by: 'a row', ownerCrashes: false },
   'row-owner-dies': { by: 'a row', ownerCrashes: true },
@@ -40,10 +40,10 @@ export const scenario: Scenario = {
   build,
   smallest: (variant) =>
     variant === 'redis'
-      ? { ...build(variant), ...smallest(['A', 'B'], ['analyst', 'colleague']) }
+      ? { ...build(variant), ...searchSettings(['A', 'B'], ['analyst', 'colleague']) }
       : variant === 'row'
         ? { ...build(variant), disabled: [], eager: ['call A', 'call B', 'FlowDB>A', 'FlowDB>B'] }
-        : unsafe(variant),
+        : boundedModel(variant),
   whyNoSmallest: prose`This claim depends on the fault script: A crashes while its query runs. If
     the query had just finished, B would compute it again.`,
 };
@@ -52,18 +52,18 @@ export const scenario: Scenario = {
  * Minimal model in which each user polls twice. The owner may crash at any time, so with a row it
  * may crash after computing the result.
  */
-function unsafe(variant: string): Smallest {
+function boundedModel(variant: string): MinimalModel {
   const budgets = { timeouts: { 'analyst/poll': 2, 'colleague/poll': 2 } };
   const but =
     { 'row-owner-dies': ['paid-twice'], 'redis-owner-dies': ['waits-for-ever'] }[variant] ?? [];
-  return inStates(build(variant), { budgets, but });
+  return minimalModel(build(variant), { budgets, but });
 }
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { by, ownerCrashes } = way;
+function build(variant: string): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const { by, ownerCrashes } = config;
   const isInRedis = by === 'a key';
-  const how = {
+  const options = {
     by,
     looksAgain: isInRedis,
     query: 'Q',
@@ -73,14 +73,14 @@ function build(variant: string): Built {
   };
   return {
     nodes: [
-      flowMachineOf2018('A', { ...how, users: { analyst: within(0, 100) } }),
+      flowMachineOf2018('A', { ...options, users: { analyst: within(0, 100) } }),
       ...(isInRedis ? [flowRedis(REDIS)] : []),
       postgres(DATABASE),
-      flowMachineOf2018('B', { ...how, users: { colleague: within(500, 1500) } }),
+      flowMachineOf2018('B', { ...options, users: { colleague: within(500, 1500) } }),
     ],
-    network: ROOM,
+    network: LAN,
     script: ownerCrashes ? [at(ms(2000), crash('A'))] : [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       paidTwice(),
       waitsForEver(),
       anotherAsks(),

@@ -7,7 +7,7 @@ import {
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
 
-const SPARED = 'A had already finished when B tried to cancel its run.';
+const NO_RACE = 'A had already finished when B tried to cancel its run.';
 
 export const lesson: Lesson = {
   id: 'queries/cancel-and-rerun',
@@ -81,7 +81,7 @@ export const lesson: Lesson = {
           text: 'The table exists, but the state is *errored*, and `finish` is rejected.',
         },
       ],
-      otherwise: SPARED,
+      otherwise: NO_RACE,
     },
     {
       id: 'numbered',

@@ -1,10 +1,10 @@
 /** Question: after A's run is cancelled and B's run starts, whose report sets the state? */
-import { saidIn, type Played } from '../../../sim-core/run/played.ts';
+import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { longApart } from '../long-apart.ts';
+import { formatLongGap } from '../format-gap.ts';
 
 const STATES = ['completed', 'errored', 'cancelled'];
-const SAYS = { kind: 'deliver', node: 'Redis', type: 'EVAL' } as const;
+const SCRIPT_CALL = { kind: 'deliver', node: 'Redis', type: 'EVAL' } as const;
 const STATE = { kind: 'fact', type: 'committed', data: { key: 'Q-state' } } as const;
 const EXECUTED = { kind: 'fact', type: 'executed' } as const;
 
@@ -23,7 +23,7 @@ export const question: Question = {
 
   tell(run) {
     const last = run.last(STATE);
-    const state = saidIn(last, 'value');
+    const state = getField(last, 'value');
     const isWrong = state === 'errored';
     const result = run.last(EXECUTED);
     return {
@@ -31,7 +31,7 @@ export const question: Question = {
       happened: isWrong
         ? 'The state is *errored*, although the result exists.'
         : `The state is *${state}*.`,
-      because: isWrong ? whyErrored(run) : whyCompleted(run),
+      because: isWrong ? explainErrored(run) : explainCompleted(run),
       decides: last,
       label: isWrong ? 'The state is errored from now on' : `The state is ${state}`,
       shows: isWrong && (result?.index ?? 0) > (last?.index ?? 0) ? result : last,
@@ -46,31 +46,31 @@ export const question: Question = {
   },
 };
 
-function whyErrored(run: Played): string {
-  const error = run.first({ ...SAYS, data: { script: 'error' } });
+function explainErrored(run: RunHistory): string {
+  const error = run.first({ ...SCRIPT_CALL, data: { script: 'error' } });
   const begins = run.last({ ...STATE, data: { ...STATE.data, value: 'executing' } });
   return error?.peer === 'A'
     ? prose`A lost its database connection and reported that Q had failed,
-      ${longApart(begins, error)} after B started. The registry does not know whose run is current,
-      so it applied A’s report to B’s run.`
+      ${formatLongGap(begins, error)} after B started. The registry does not know whose run is
+      current, so it applied A’s report to B’s run.`
     : prose`Nothing stopped A, so it created the table. B therefore could not create it, and
       reported a failure before A could report success.`;
 }
 
-function whyCompleted(run: Played): string {
+function explainCompleted(run: RunHistory): string {
   const cancel = run.first({ kind: 'begin', type: 'cancel' });
   const done = run.first(EXECUTED);
   if (cancel && done && done.index < cancel.index) {
-    return `A finished ${longApart(done, cancel)} before B tried to cancel its run.`;
+    return `A finished ${formatLongGap(done, cancel)} before B tried to cancel its run.`;
   }
   if (run.variant === 'numbered') {
     return 'Each run has a number. A’s number was stale, so the registry rejected A’s report.';
   }
-  const finish = run.first({ ...SAYS, peer: 'A', data: { script: 'finish' } });
-  const error = run.first({ ...SAYS, peer: 'B', data: { script: 'error' } });
+  const finish = run.first({ ...SCRIPT_CALL, peer: 'A', data: { script: 'finish' } });
+  const error = run.first({ ...SCRIPT_CALL, peer: 'B', data: { script: 'error' } });
   return error
     ? prose`Nothing stopped A, so it created the table. A reported success
-      ${longApart(finish, error)} before B could report its failure, and the registry applied A’s
-      report to B’s run.`
+      ${formatLongGap(finish, error)} before B could report its failure, and the registry applied
+      A’s report to B’s run.`
     : 'Nothing stopped A, and its table existed when B checked. So B had nothing left to do.';
 }

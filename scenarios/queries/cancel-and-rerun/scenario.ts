@@ -11,11 +11,11 @@ import {
   failedThoughThere,
   oldOwnerEndsNewRun,
 } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { DATABASE, flowKit, forSeconds, LOOKS_ONCE, REDIS, ROOM, step } from '../flowkit.ts';
+import { DATABASE, flowKit, forSeconds, POLL_ONCE, REDIS, LAN, step } from '../flowkit.ts';
 
 const IS_NUMBERED: Readonly<Record<string, boolean>> = { 'as-built': false, numbered: true };
 
@@ -29,22 +29,22 @@ export const scenario: Scenario = {
     'stored.',
 };
 
-function build(variant: string): Built {
+function build(variant: string): Cluster {
   const isNumbered = lookUp(IS_NUMBERED, variant);
   const queries = { Q: query(forSeconds(2, 3)) };
-  const how = { queries, ifNotExists: isNumbered };
+  const options = { queries, ifNotExists: isNumbered };
   return {
     nodes: flowKit(
       {
-        A: { ...how, users: { analyst: [step('store', 'Q', 0, 100)] } },
+        A: { ...options, users: { analyst: [step('store', 'Q', 0, 100)] } },
         B: {
-          ...how,
+          ...options,
           users: { colleague: [step('cancel', 'Q', 1000, 3500), step('rerun', 'Q', 100, 300)] },
         },
       },
       flowRedis(REDIS, { isNumbered }),
     ),
-    network: ROOM,
+    network: LAN,
     script: [
       // While B creates the table, A may lose its database connection.
       when(
@@ -53,7 +53,7 @@ function build(variant: string): Built {
         { chance: ratio(1, 2), after: ms(500) },
       ),
     ],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       oldOwnerEndsNewRun(),
       failedThoughThere(),
       aResultIsThere(),
@@ -66,9 +66,9 @@ function build(variant: string): Built {
  * Minimal model without broken connections. Without elapsed time, a query could be cancelled before
  * it is stored.
  */
-function smallest(variant: string): Smallest {
-  const timeouts = { ...LOOKS_ONCE, 'colleague/poll': 1 };
-  return inStates(build(variant), {
+function smallest(variant: string): MinimalModel {
+  const timeouts = { ...POLL_ONCE, 'colleague/poll': 1 };
+  return minimalModel(build(variant), {
     script: [],
     budgets: { timeouts },
     but: ['failed-though-there'],

@@ -1,8 +1,8 @@
 /** Question: can a query appear to be neither running nor queued? */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import { earlierOf } from '../../../sim-core/run/played.ts';
+import { pickEarlier } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { longApart } from '../long-apart.ts';
+import { formatLongGap } from '../format-gap.ts';
 
 const BEGINS: Pattern = {
   kind: 'fact',
@@ -13,7 +13,7 @@ const BEGINS: Pattern = {
 export const question: Question = {
   // The question does not apply to the variant with a single read.
   variants: ['separate-reads'],
-  stop: (run) => earlierOf(run.first({ kind: 'begin', type: 'get' }), run.first(BEGINS)),
+  stop: (run) => pickEarlier(run.first({ kind: 'begin', type: 'get' }), run.first(BEGINS)),
 
   ask: () => ({
     text: prose`D is queued and about to run. Four users ask *is it running?* and then *is it
@@ -37,8 +37,8 @@ export const question: Question = {
       right: misled ? 1 : 0,
       happened: misled ? `${user} got *no* twice.` : 'Each user got *yes* once.',
       because: misled
-        ? prose`${user} started checking ${longApart(asks, begins)} before D ran. D was still queued
-          at the first check and running at the second, so ${user} computes D again.`
+        ? prose`${user} started checking ${formatLongGap(asks, begins)} before D ran. D was still
+          queued at the first check and running at the second, so ${user} computes D again.`
         : prose`None of the four was between its two checks when D started. The window is only a few
           milliseconds.`,
       decides: begins,

@@ -10,9 +10,17 @@ import {
   returnedWithoutResult,
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { answersAtOnce, flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import {
+  eagerRedisReplies,
+  flowKit,
+  forSeconds,
+  withSinglePoll,
+  LAN,
+  searchSettings,
+  step,
+} from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -28,9 +36,9 @@ export const scenario: Scenario = {
   smallest(variant) {
     const config = {
       ...build(variant, ['T1']),
-      ...smallest(['A'], ['T1'], answersAtOnce(['A'])),
+      ...searchSettings(['A'], ['T1'], eagerRedisReplies(['A'])),
     };
-    return variant === 'one-read' ? config : looksOnce(config);
+    return variant === 'one-read' ? config : withSinglePoll(config);
   },
 };
 
@@ -38,7 +46,7 @@ export const scenario: Scenario = {
  * Each user asks when D is about to start. The pool's only thread is busy for one second before
  * that.
  */
-function build(variant: string, askers: readonly string[]): Built {
+function build(variant: string, askers: readonly string[]): Cluster {
   const reads = lookUp(READS, variant);
   const queries = { P: query(forSeconds(1)), D: query(forSeconds(2, 3)) };
   const asking = askers.map((name) => [name, [step('get', 'D', 1000, 1040)]] as const);
@@ -48,9 +56,9 @@ function build(variant: string, askers: readonly string[]): Built {
   };
   return {
     nodes: flowKit({ A: { queries, users, reads, threads: 1, isAlone: true } }),
-    network: ROOM,
+    network: LAN,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       returnedWithoutResult(),
       paidTwice(),
       isAccepted(),

@@ -1,7 +1,7 @@
 /** Question: what happens when B reads a table that a cleaner wants to drop? */
-import { timeFrom } from '../../../sim-core/run/played.ts';
+import { timeFrom } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { longApart } from '../long-apart.ts';
+import { formatLongGap } from '../format-gap.ts';
 
 export const question: Question = {
   stop: { kind: 'begin', node: 'FlowDB', data: { key: 'B' } },
@@ -21,17 +21,17 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const comes = run.first({ kind: 'begin', type: 'clear' });
+    const arrives = run.first({ kind: 'begin', type: 'clear' });
     const dropped = run.first({ kind: 'end', type: 'clear', why: 'ok' });
     const stuck = run.first({ kind: 'fact', type: 'wants', data: { in: 'Redis' } });
     const read = run.first({ kind: 'fact', type: 'executed', data: { request: 'B' } });
-    const by = longApart(read, comes);
-    const measure = timeFrom(read, comes);
+    const gap = formatLongGap(read, arrives);
+    const measure = timeFrom(read, arrives);
     if (!dropped) {
       return {
         right: 2,
         happened: 'Both wait forever.',
-        because: prose`The cleaner arrived ${by} before B finished reading, and marked A in Redis.
+        because: prose`The cleaner arrived ${gap} before B finished reading, and marked A in Redis.
           Now it waits for B in the database, and B waits for it in Redis.`,
         decides: stuck,
         label: 'B checks A again and has to wait',
@@ -46,8 +46,8 @@ export const question: Question = {
         (measure ?? 0) < 0
           ? prose`The cleaner had to wait until B finished reading. B kept its SQL text, so it never
             had to wait for the cleaner.`
-          : `B finished reading ${by} before the cleaner arrived.`,
-      decides: comes,
+          : `B finished reading ${gap} before the cleaner arrived.`,
+      decides: arrives,
       label: 'The cleaner arrives',
       shows: dropped,
       measure,

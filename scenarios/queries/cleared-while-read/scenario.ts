@@ -9,11 +9,19 @@ import {
   isAccepted,
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { answersAtOnce, flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
+import {
+  eagerRedisReplies,
+  flowKit,
+  forSeconds,
+  withSinglePoll,
+  LAN,
+  searchSettings,
+  step,
+} from '../flowkit.ts';
 
 const BUILDS_AGAIN: Readonly<Record<string, boolean>> = { 'built-again': true, kept: false };
 
@@ -22,12 +30,15 @@ export const scenario: Scenario = {
   question,
   build,
   smallest(variant) {
-    const config = { ...build(variant), ...smallest(['machine'], [], answersAtOnce(['machine'])) };
-    return variant === 'kept' ? config : looksOnce(config);
+    const config = {
+      ...build(variant),
+      ...searchSettings(['machine'], [], eagerRedisReplies(['machine'])),
+    };
+    return variant === 'kept' ? config : withSinglePoll(config);
   },
 };
 
-function build(variant: string): Built {
+function build(variant: string): Cluster {
   const buildsAgain = lookUp(BUILDS_AGAIN, variant);
   const queries = { A: query(forSeconds(1)), B: query(forSeconds(1, 2), 'A') };
   const users = {
@@ -36,9 +47,9 @@ function build(variant: string): Built {
   };
   return {
     nodes: flowKit({ machine: { queries, users, buildsAgain, isAlone: true } }),
-    network: ROOM,
+    network: LAN,
     script: [],
-    claims: claimsOf(lesson, variant, [deadlock(), isAccepted(), aResultIsThere()]),
+    claims: selectClaims(lesson, variant, [deadlock(), isAccepted(), aResultIsThere()]),
     ends: seconds(12),
   };
 }

@@ -1,5 +1,5 @@
 /** Question: how many jobs finish if they share a few connections and each needs a second one? */
-import type { Played } from '../../../sim-core/run/played.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const JOBS = 3;
@@ -24,7 +24,7 @@ export const question: Question = {
 
   tell(run) {
     const done = run.all({ kind: 'fact', type: 'releases', data: { resource: 'a thread of A' } });
-    if (done.length < JOBS) return stuck(run, done.length);
+    if (done.length < JOBS) return explainDeadlock(run, done.length);
     const isOwn = run.variant === 'its-own';
     return {
       right: 0,
@@ -50,7 +50,7 @@ export const question: Question = {
       : null,
 };
 
-function stuck(run: Played, done: number): Answer {
+function explainDeadlock(run: RunHistory, done: number): Answer {
   const colleague = run.first({ kind: 'begin', type: 'report' });
   const wants = run.first({ kind: 'fact', type: 'wants', data: CONNECTION });
   return {

@@ -6,18 +6,26 @@ import {
   isAccepted,
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query, type FlowMachineOptions } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { answersAtOnce, flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
+import {
+  eagerRedisReplies,
+  flowKit,
+  forSeconds,
+  withSinglePoll,
+  LAN,
+  searchSettings,
+  step,
+} from '../flowkit.ts';
 
 const JOBS = ['Q1', 'Q2', 'Q3'];
 const SECOND = 'over a second connection';
 
-type Way = Pick<FlowMachineOptions, 'connections' | 'records'>;
+type VariantConfig = Pick<FlowMachineOptions, 'connections' | 'records'>;
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'as-many-as-jobs': { connections: JOBS.length, records: SECOND },
   'one-more': { connections: JOBS.length + 1, records: SECOND },
   'its-own': { connections: JOBS.length, records: 'over its own' },
@@ -30,13 +38,13 @@ export const scenario: Scenario = {
   smallest(variant) {
     // The colleague adds too many states.
     if (variant === 'one-more') return null;
-    const config = { ...build(variant), ...smallest(['A'], [], answersAtOnce(['A'])) };
-    return variant === 'its-own' ? config : looksOnce(config);
+    const config = { ...build(variant), ...searchSettings(['A'], [], eagerRedisReplies(['A'])) };
+    return variant === 'its-own' ? config : withSinglePoll(config);
   },
 };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string): Cluster {
+  const options = lookUp(CONFIGS, variant);
   const queries = Object.fromEntries(JOBS.map((name) => [name, query(forSeconds(2, 3))]));
   const users = {
     analyst: JOBS.map((name) => step('store', name, 10, 50)),
@@ -44,10 +52,10 @@ function build(variant: string): Built {
     ...(variant === 'one-more' ? { colleague: [step('report', 'Q1', 1000, 3500)] } : {}),
   };
   return {
-    nodes: flowKit({ A: { queries, users, threads: JOBS.length, isAlone: true, ...way } }),
-    network: ROOM,
+    nodes: flowKit({ A: { queries, users, threads: JOBS.length, isAlone: true, ...options } }),
+    network: LAN,
     script: [],
-    claims: claimsOf(lesson, variant, [deadlock(), isAccepted(), aResultIsThere()]),
+    claims: selectClaims(lesson, variant, [deadlock(), isAccepted(), aResultIsThere()]),
     ends: seconds(12),
   };
 }

@@ -8,7 +8,7 @@ import {
 import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
 
-const dies: Beat = {
+const crashBeat: Beat = {
   when: { kind: 'crash', node: 'A' },
   text: prose`A crashes while it creates the table. The database notices and removes the unfinished
     table, but the registry still says *executing*.`,
@@ -60,7 +60,7 @@ export const lesson: Lesson = {
         'a-result-is-there': holds,
       },
       story: [
-        dies,
+        crashBeat,
         {
           when: { violated: 'waits-for-ever' },
           text: 'B needs the result of Q. The registry says that Q is executing, so B waits.',
@@ -78,7 +78,7 @@ export const lesson: Lesson = {
       ends: 'B’s work is done twice',
       expect: { 'waits-for-ever': holds, 'paid-twice': breaks, 'a-result-is-there': holds },
       story: [
-        dies,
+        crashBeat,
         {
           when: { kind: 'begin', type: 'tidy', nth: 2 },
           text: prose`A restarts and resets all executing queries: its own Q, and also P, which B is
@@ -101,7 +101,7 @@ export const lesson: Lesson = {
         'a-result-is-there': holds,
       },
       story: [
-        dies,
+        crashBeat,
         {
           when: { kind: 'timerFired', node: 'Redis', type: 'expiry' },
           text: prose`A lease was not renewed. The state has expired, and another process may run

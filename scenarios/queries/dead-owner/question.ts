@@ -1,13 +1,13 @@
 /** Question: how long does a crashed process's query stay marked as executing? */
-import { saidIn } from '../../../sim-core/run/played.ts';
+import { getField } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { longApart } from '../long-apart.ts';
+import { formatLongGap } from '../format-gap.ts';
 
-const DIES = { kind: 'crash', node: 'A' } as const;
+const CRASH = { kind: 'crash', node: 'A' } as const;
 const STATE = { kind: 'fact', type: 'committed', data: { key: 'Q-state' } } as const;
 
 export const question: Question = {
-  stop: (run) => run.events[(run.first(DIES)?.index ?? -2) + 1] ?? null,
+  stop: (run) => run.events[(run.first(CRASH)?.index ?? -2) + 1] ?? null,
 
   ask: () => ({
     text: prose`The registry says that A is executing Q, but A has just crashed. How long will it
@@ -21,7 +21,7 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const changes = run.first({ ...STATE, after: DIES });
+    const changes = run.first({ ...STATE, after: CRASH });
     if (!changes) {
       return {
         right: 3,
@@ -33,8 +33,8 @@ export const question: Question = {
         shows: null,
       };
     }
-    const after = longApart(run.first(DIES), changes);
-    const isExpired = saidIn(changes, 'value') === '';
+    const after = formatLongGap(run.first(CRASH), changes);
+    const isExpired = getField(changes, 'value') === '';
     return {
       right: isExpired ? 2 : 1,
       happened: `It said so for another ${after}.`,

@@ -12,13 +12,13 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { flowRedis, query } from '../../../sim-core/protocols/flowkit/index.ts';
 import { oldOwnerEndsNewRun } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { flowKit, forSeconds, REDIS, ROOM, step } from '../flowkit.ts';
+import { flowKit, forSeconds, REDIS, LAN, step } from '../flowkit.ts';
 
-interface Way {
+interface VariantConfig {
   /**
    * True if a process resets all unfinished queries at startup, assuming that they are orphaned.
    */
@@ -27,7 +27,7 @@ interface Way {
   readonly lease: number | null;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'as-built': { resetsAtStartup: false, lease: null },
   'reset-at-start': { resetsAtStartup: true, lease: null },
   lease: { resetsAtStartup: false, lease: 1500 },
@@ -35,12 +35,12 @@ const WAYS: Readonly<Record<string, Way>> = {
 
 export const scenario: Scenario = { lesson, question, build, whyNoSmallest };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { resetsAtStartup, lease } = way;
+function build(variant: string): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const { resetsAtStartup, lease } = config;
   const isNumbered = lease !== null;
   const queries = { Q: query(forSeconds(2, 3)), P: query(forSeconds(5, 6)) };
-  const how = { queries, lease, ifNotExists: isNumbered };
+  const options = { queries, lease, ifNotExists: isNumbered };
   const tidy = resetsAtStartup ? [step('tidy', '', 0, 10)] : [];
   // B is also slow. Its lease on P expires while it is paused, and A computes P again.
   const slow = isNumbered ? [at(ms(2000), pause('B')), at(ms(4600), resume('B'))] : [];
@@ -49,13 +49,13 @@ function build(variant: string): Built {
     nodes: flowKit(
       {
         A: {
-          ...how,
+          ...options,
           users: {
             analyst: [...tidy, step('store', 'Q', 10, 50), ...also, step('get', 'P', 100, 3000)],
           },
         },
         B: {
-          ...how,
+          ...options,
           users: {
             colleague: [step('get', 'Q', 1500, 2500)],
             other: [step('store', 'P', 200, 600)],
@@ -64,9 +64,9 @@ function build(variant: string): Built {
       },
       flowRedis(REDIS, { isNumbered }),
     ),
-    network: ROOM,
+    network: LAN,
     script: [at(ms(1200), crash('A')), at(ms(2600), restart('A')), ...slow],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       waitsForEver(),
       paidTwice(),
       oldOwnerEndsNewRun(),

@@ -1,10 +1,10 @@
 /** Question: does a query that failed because of a transient fault run again? */
 import { prose, type Question } from '../../vocabulary.ts';
 
-const AGAIN = { kind: 'begin', node: 'C', type: 'run', nth: 2 } as const;
+const RETRY = { kind: 'begin', node: 'C', type: 'run', nth: 2 } as const;
 
 export const question: Question = {
-  stop: AGAIN,
+  stop: RETRY,
 
   ask: () => ({
     text: prose`The database connection broke, and C’s query failed. The connection works again, and
@@ -17,8 +17,8 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const accepted = run.first({ kind: 'end', node: 'C', type: 'run', after: AGAIN });
-    const end = run.first({ kind: 'end', node: 'C', type: 'get', after: AGAIN });
+    const accepted = run.first({ kind: 'end', node: 'C', type: 'run', after: RETRY });
+    const end = run.first({ kind: 'end', node: 'C', type: 'get', after: RETRY });
     const reset = run.first({ kind: 'fact', data: { key: 'Q-state', value: 'resetting' } });
     if (accepted?.why === 'ok' && end?.why !== 'ok') {
       return {

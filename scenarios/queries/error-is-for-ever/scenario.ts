@@ -6,11 +6,11 @@ import { clientHasTheResult } from '../../../sim-core/protocols/flowkit/http-cla
 import { flowApi, query } from '../../../sim-core/protocols/flowkit/index.ts';
 import { NEVER_RUN_AGAIN } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { acceptedAndNeverRun } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { DATABASE, flowKit, forSeconds, ROOM } from '../flowkit.ts';
+import { DATABASE, flowKit, forSeconds, LAN } from '../flowkit.ts';
 import { API, client } from '../http.ts';
 
 const RETRIES_FAILED: Readonly<Record<string, boolean>> = {
@@ -26,7 +26,7 @@ export const scenario: Scenario = {
     before the client’s third attempt.`,
 };
 
-function build(variant: string): Built {
+function build(variant: string): Cluster {
   const retriesFailed = lookUp(RETRIES_FAILED, variant);
   const queries = { Q: query(forSeconds(2, 3)) };
   return {
@@ -35,9 +35,9 @@ function build(variant: string): Built {
       flowApi(API, { flowmachines: ['A'] }),
       ...flowKit({ A: { queries, users: {}, serves: true, retriesFailed } }),
     ],
-    network: ROOM,
+    network: LAN,
     script: [at(ms(1500), { type: 'reset', between: ['A', DATABASE] })],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       { ...acceptedAndNeverRun('run'), ...NEVER_RUN_AGAIN },
       errorForAResult(),
       isAccepted('run'),

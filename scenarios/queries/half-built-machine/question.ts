@@ -1,7 +1,7 @@
 /** Question: does a new query run if two processes race to write its entry non-atomically? */
-import type { Played } from '../../../sim-core/run/played.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
-import { longApart } from '../long-apart.ts';
+import { formatLongGap } from '../format-gap.ts';
 
 export const question: Question = {
   stop: { kind: 'begin' },
@@ -21,7 +21,7 @@ export const question: Question = {
 
   tell(run) {
     const ran = run.first({ kind: 'fact', type: 'executed' });
-    if (!ran) return stuck(run);
+    if (!ran) return explainNeverRun(run);
     const writes = ['A', 'B'].flatMap(
       (node) => run.first({ kind: 'send', node, type: 'HSET' }) ?? [],
     );
@@ -52,22 +52,22 @@ export const question: Question = {
  * Explains a run in which B finds a state and sends an event that is not in the transition table
  * yet.
  */
-function stuck(run: Played): Answer {
+function explainNeverRun(run: RunHistory): Answer {
   const events = ['queue', 'execute'].map((script) => ({
     script,
     sent: run.first({ kind: 'deliver', node: 'Redis', type: 'EVAL', data: { script } }),
     there: run.first({ kind: 'fact', type: 'committed', data: { key: `Q-state:${script}` } }),
   }));
-  const refused = events.find(({ sent, there }) => {
+  const rejected = events.find(({ sent, there }) => {
     return sent !== null && (there === null || sent.index < there.index);
   });
-  const { script = '', sent = null, there = null } = refused ?? {};
+  const { script = '', sent = null, there = null } = rejected ?? {};
   return {
     right: 2,
     happened: 'The query was accepted but will never run.',
     because: there
       ? prose`B found an entry and sent the event \`${script}\`. But A wrote that transition
-        ${longApart(sent, there)} later, so the event was rejected.`
+        ${formatLongGap(sent, there)} later, so the event was rejected.`
       : prose`B found an entry and sent the event \`${script}\`. But A had crashed before writing
         that transition, so the event was rejected.`,
     decides: sent,

@@ -8,25 +8,32 @@ import {
   acceptedAndNeverRun,
   twoOwners,
 } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
-import { answersAtOnce, flowKit, forSeconds, LOOKS_ONCE, REDIS, smallest } from '../flowkit.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
+import {
+  eagerRedisReplies,
+  flowKit,
+  forSeconds,
+  POLL_ONCE,
+  REDIS,
+  searchSettings,
+} from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly order: 'state first' | 'table first';
   readonly builderCrashes: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'state-first': { order: 'state first', builderCrashes: false },
   'builder-dies': { order: 'state first', builderCrashes: true },
   'table-first': { order: 'table first', builderCrashes: false },
 };
 
 /** A's first write to the entry. */
-const BEGUN = { kind: 'fact', type: 'committed', data: { key: 'Q-state' } } as const;
+const FIRST_WRITE = { kind: 'fact', type: 'committed', data: { key: 'Q-state' } } as const;
 
 /**
  * Both processes write the same transition table one event at a time, so the order does not matter.
@@ -39,13 +46,16 @@ export const scenario: Scenario = {
   build: (variant) => build(variant),
   smallest: (variant) =>
     variant === 'table-first'
-      ? { ...build(variant), ...smallest(['A', 'B'], [], [...TABLE, ...answersAtOnce(['A'])]) }
-      : inStates(build(variant), { budgets: { timeouts: LOOKS_ONCE } }),
+      ? {
+          ...build(variant),
+          ...searchSettings(['A', 'B'], [], [...TABLE, ...eagerRedisReplies(['A'])]),
+        }
+      : minimalModel(build(variant), { budgets: { timeouts: POLL_ONCE } }),
 };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { order, builderCrashes } = way;
+function build(variant: string): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const { order, builderCrashes } = config;
   const queries = { Q: query(forSeconds(1, 2)) };
   const look = { query: 'Q', does: 'look', order, rest: within(0, 20) } as const;
   const store = { query: 'Q', does: 'store', order } as const;
@@ -63,9 +73,9 @@ function build(variant: string): Built {
       },
       flowRedis(REDIS, { isInRedis: true }),
     ),
-    network: calmConnections,
-    script: builderCrashes ? [when(BEGUN, crash('A'))] : [],
-    claims: claimsOf(lesson, variant, [acceptedAndNeverRun(), twoOwners(), isAccepted()]),
+    network: reliableNetwork,
+    script: builderCrashes ? [when(FIRST_WRITE, crash('A'))] : [],
+    claims: selectClaims(lesson, variant, [acceptedAndNeverRun(), twoOwners(), isAccepted()]),
     ends: seconds(8),
   };
 }

@@ -1,7 +1,7 @@
 /** Question: what happens when a second user needs a query that is waiting for a thread? */
-import { saidIn, timeFrom } from '../../../sim-core/run/played.ts';
+import { getField, timeFrom } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { longApart } from '../long-apart.ts';
+import { formatLongGap } from '../format-gap.ts';
 
 export const question: Question = {
   stop: { kind: 'end', type: 'store', nth: 4 },
@@ -27,22 +27,22 @@ export const question: Question = {
       data: { key: 'Q4-state', value: 'queued' },
     });
     const end = run.first({ kind: 'end', type: 'get' });
-    const isTwice = saidIn(end, 'value') === 'worked out';
-    const by = longApart(lock, asks);
+    const isTwice = getField(end, 'value') === 'worked out';
+    const gap = formatLongGap(lock, asks);
     return {
       right: isTwice ? 1 : end?.why === 'ok' ? 0 : 2,
       happened: isTwice
         ? 'Q4 was computed for the colleague at once, and again later.'
         : 'Q4 was computed once, for both.',
       because: isTwice
-        ? prose`Q4 took its lock only when its job started, and the colleague asked ${by} before
+        ? prose`Q4 took its lock only when its job started, and the colleague asked ${gap} before
           that. So there was no sign of Q4 yet.`
         : run.variant === 'queued'
           ? 'The registry showed Q4 as *queued* from the moment it was submitted.'
-          : prose`Q4 took its lock when its job started, and the colleague asked ${by} after that.
+          : prose`Q4 took its lock when its job started, and the colleague asked ${gap} after that.
             Until then there had been no sign of Q4.`,
       decides: asks,
-      label: `${by} ${isTwice ? 'before' : 'after'} Q4 is registered`,
+      label: `${gap} ${isTwice ? 'before' : 'after'} Q4 is registered`,
       shows: end,
       measure: timeFrom(lock, asks),
     };

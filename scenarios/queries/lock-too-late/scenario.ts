@@ -10,13 +10,21 @@ import {
   returnedWithoutResult,
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { answersAtOnce, flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import {
+  eagerRedisReplies,
+  flowKit,
+  forSeconds,
+  withSinglePoll,
+  LAN,
+  searchSettings,
+  step,
+} from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const SAYS: Readonly<Record<string, 'caller' | 'job'>> = {
+const QUEUED_BY: Readonly<Record<string, 'caller' | 'job'>> = {
   'when-it-starts': 'job',
   queued: 'caller',
 };
@@ -28,15 +36,15 @@ export const scenario: Scenario = {
   smallest(variant) {
     const config = {
       ...build(variant, ['Q1', 'Q2']),
-      ...smallest(['A'], ['colleague'], answersAtOnce(['A'])),
+      ...searchSettings(['A'], ['colleague'], eagerRedisReplies(['A'])),
     };
-    return variant === 'queued' ? config : looksOnce(config);
+    return variant === 'queued' ? config : withSinglePoll(config);
   },
 };
 
 /** @param names the queries. The pool has one thread fewer. */
-function build(variant: string, names: readonly string[]): Built {
-  const queues = lookUp(SAYS, variant);
+function build(variant: string, names: readonly string[]): Cluster {
+  const queues = lookUp(QUEUED_BY, variant);
   const queries = Object.fromEntries(names.map((name) => [name, query(forSeconds(1, 4))]));
   const users = {
     analyst: names.map((name) => step('store', name, 10, 20)),
@@ -44,9 +52,9 @@ function build(variant: string, names: readonly string[]): Built {
   };
   return {
     nodes: flowKit({ A: { queries, users, queues, threads: names.length - 1, isAlone: true } }),
-    network: ROOM,
+    network: LAN,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       paidTwice(),
       returnedWithoutResult(),
       isAccepted(),

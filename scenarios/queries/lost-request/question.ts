@@ -1,12 +1,12 @@
 /** Question: does a client get a reply if the server restarts around the time of the request? */
-import { earlierOf, type Played } from '../../../sim-core/run/played.ts';
+import { pickEarlier, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
-const DIES = { kind: 'crash', node: 'A' } as const;
-const ASKS = { kind: 'begin', node: 'C', type: 'run' } as const;
+const CRASH = { kind: 'crash', node: 'A' } as const;
+const REQUEST = { kind: 'begin', node: 'C', type: 'run' } as const;
 
 export const question: Question = {
-  stop: (run) => earlierOf(run.first(ASKS), run.first(DIES)),
+  stop: (run) => pickEarlier(run.first(REQUEST), run.first(CRASH)),
 
   ask: () => ({
     text: prose`FlowAPI forwards C’s request to A, which restarts at about the same time. Will C get
@@ -21,7 +21,7 @@ export const question: Question = {
   tell(run) {
     const end = run.first({ kind: 'end', node: 'C', type: 'get', why: 'ok' });
     const again = run.first({ kind: 'timerFired', type: 'patience' });
-    if (!end) return unanswered(run);
+    if (!end) return explainNoReply(run);
     if (again) {
       return {
         right: 1,
@@ -38,7 +38,7 @@ export const question: Question = {
       happened: 'C got its reply after A restarted.',
       because: prose`A had no request in memory when it crashed. The next request was queued in
         FlowAPI and sent when A restarted.`,
-      decides: run.first(DIES),
+      decides: run.first(CRASH),
       label: 'A has no request in memory',
       shows: end,
     };
@@ -52,13 +52,13 @@ export const question: Question = {
   },
 };
 
-function unanswered(run: Played): Answer {
+function explainNoReply(run: RunHistory): Answer {
   return {
     right: 2,
     happened: 'C will never get a reply.',
     because: prose`A had received the request but not yet replied. The restart lost the request, and
       FlowAPI waits forever.`,
-    decides: run.first(DIES),
+    decides: run.first(CRASH),
     label: 'C’s request is lost',
     shows: null,
   };

@@ -9,20 +9,20 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { clientHasTheResult } from '../../../sim-core/protocols/flowkit/http-claims.ts';
 import { flowApi, flowBroker, query } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
-import { flowKit, forSeconds, ROOM, step } from '../flowkit.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
+import { flowKit, forSeconds, LAN, step } from '../flowkit.ts';
 import { API, client } from '../http.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   /** Time of FlowMachine's crash, in milliseconds. The client sends its request at 2000. */
   readonly down: number;
   readonly asksAgain: 'no' | 'FlowAPI' | 'a broker';
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'before-taking-it': { down: 1900, asksAgain: 'no' },
   'after-taking-it': { down: 2020, asksAgain: 'no' },
   'time-out': { down: 2020, asksAgain: 'FlowAPI' },
@@ -30,7 +30,7 @@ const WAYS: Readonly<Record<string, Way>> = {
 };
 
 const BROKER = 'Broker';
-const PATIENCE = forSeconds(2);
+const TIMEOUT = forSeconds(2);
 
 export const scenario: Scenario = {
   lesson,
@@ -40,11 +40,11 @@ export const scenario: Scenario = {
     crashes just before or just after it receives the request.`,
 };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { down, asksAgain } = way;
+function build(variant: string): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const { down, asksAgain } = config;
   const hasBroker = asksAgain === 'a broker';
-  const patience = asksAgain === 'FlowAPI' ? { patience: PATIENCE } : {};
+  const patience = asksAgain === 'FlowAPI' ? { patience: TIMEOUT } : {};
   const machine = {
     queries: { Q: query(within(300, 500)) },
     users: { analyst: [step('store', 'Q', 0, 100)] },
@@ -54,12 +54,12 @@ function build(variant: string): Built {
     nodes: [
       client('C', within(2000, 2010)),
       flowApi(API, { flowmachines: [hasBroker ? BROKER : 'A'], ...patience }),
-      ...(hasBroker ? [flowBroker(BROKER, 'A', PATIENCE)] : []),
+      ...(hasBroker ? [flowBroker(BROKER, 'A', TIMEOUT)] : []),
       ...flowKit({ A: machine }),
     ],
-    network: ROOM,
+    network: LAN,
     script: [at(ms(down), crash('A')), at(ms(down + 1000), restart('A'))],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       waitsForEver(['run', 'get']),
       paidTwice(),
       clientHasTheResult(),

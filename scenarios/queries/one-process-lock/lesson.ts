@@ -7,14 +7,14 @@ import {
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
 
-const fine = { 'paid-twice': holds, 'waits-for-ever': holds, 'a-result-is-there': holds };
+const allHold = { 'paid-twice': holds, 'waits-for-ever': holds, 'a-result-is-there': holds };
 
 const twice: Beat = {
   when: { violated: 'paid-twice' },
   text: 'The database has computed Q a second time.',
 };
 
-const SPARED = 'The result existed before the second user asked.';
+const NO_RACE = 'The result existed before the second user asked.';
 
 export const lesson: Lesson = {
   id: 'queries/one-process-lock',
@@ -64,15 +64,15 @@ export const lesson: Lesson = {
       id: 'no-lock',
       title: 'no lock',
       ends: 'computed twice',
-      expect: { ...fine, 'paid-twice': sometimes(63) },
+      expect: { ...allHold, 'paid-twice': sometimes(63) },
       story: [twice],
-      otherwise: SPARED,
+      otherwise: NO_RACE,
     },
     {
       id: 'rlock',
       title: 'RLock',
       ends: 'computed once',
-      expect: fine,
+      expect: allHold,
       story: [
         {
           when: { kind: 'fact', type: 'wants' },
@@ -80,13 +80,13 @@ export const lesson: Lesson = {
             table again.`,
         },
       ],
-      otherwise: SPARED,
+      otherwise: NO_RACE,
     },
     {
       id: 'no-second-look',
       title: 'RLock, no second check',
       ends: 'computed twice in a row',
-      expect: { ...fine, 'paid-twice': sometimes(63) },
+      expect: { ...allHold, 'paid-twice': sometimes(63) },
       story: [
         {
           when: { kind: 'fact', type: 'wants' },
@@ -95,13 +95,13 @@ export const lesson: Lesson = {
         },
         twice,
       ],
-      otherwise: SPARED,
+      otherwise: NO_RACE,
     },
     {
       id: 'two-processes',
       title: 'two processes',
       ends: 'computed twice',
-      expect: { ...fine, 'paid-twice': sometimes(61) },
+      expect: { ...allHold, 'paid-twice': sometimes(61) },
       story: [
         {
           when: { kind: 'fact', type: 'holds', data: { resource: 'RLock' }, nth: 2 },
@@ -109,20 +109,20 @@ export const lesson: Lesson = {
         },
         twice,
       ],
-      otherwise: SPARED,
+      otherwise: NO_RACE,
     },
     {
       id: 'state-machine',
       title: 'a shared registry',
       ends: 'computed once',
-      expect: fine,
+      expect: allHold,
       story: [
         {
           when: { kind: 'fact', type: 'awaits', node: 'B' },
           text: 'The registry says that Q is executing. B waits and will read the table.',
         },
       ],
-      otherwise: SPARED,
+      otherwise: NO_RACE,
     },
   ],
 };

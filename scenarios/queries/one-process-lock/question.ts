@@ -1,7 +1,7 @@
 /** Question: what happens when a second user wants the same result? */
-import { timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import { timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { longApart } from '../long-apart.ts';
+import { formatLongGap } from '../format-gap.ts';
 
 const EXECUTED = { kind: 'fact', type: 'executed' } as const;
 
@@ -29,20 +29,20 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const { there, look } = momentsIn(run);
+    const { there, look } = findKeyEvents(run);
     const again = run.first({ ...EXECUTED, nth: 2 });
     const second = run.first({ kind: 'begin', node: 'FlowDB', type: 'SELECT', nth: 2 });
     const isInTime = (timeFrom(there, look) ?? -1) > 0;
     const isAtOnce = (second?.index ?? 0) < (run.first(EXECUTED)?.index ?? 0);
-    const by = longApart(there, look);
+    const gap = formatLongGap(there, look);
     return {
       right: !again ? 0 : isAtOnce ? 1 : 2,
       happened: again ? 'The database did the same work twice.' : 'The query ran once, for both.',
       because: isInTime
-        ? `The table was created ${by} before the second user checked for it.`
-        : `The second user asked ${by} before the table existed. ${WHY[run.variant] ?? ''}`,
+        ? `The table was created ${gap} before the second user checked for it.`
+        : `The second user asked ${gap} before the table existed. ${WHY[run.variant] ?? ''}`,
       decides: look,
-      label: `${by} ${isInTime ? 'after' : 'before'} the table exists`,
+      label: `${gap} ${isInTime ? 'after' : 'before'} the table exists`,
       shows: again ?? run.last({ kind: 'end', type: 'get' }),
       measure: timeFrom(there, look),
     };
@@ -58,7 +58,7 @@ export const question: Question = {
 };
 
 /** Finds the events at which the first user's table appears and the second user asks. */
-function momentsIn(run: Played) {
+function findKeyEvents(run: RunHistory) {
   return {
     there: run.first({ kind: 'fact', type: 'releases', data: { resource: 'table Q' } }),
     look: run.first({ kind: 'begin', part: 'colleague' }),

@@ -16,15 +16,23 @@ import {
   type Step,
 } from '../../../sim-core/protocols/flowkit/index.ts';
 import { postgres } from '../../../sim-core/protocols/postgres/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
-import { answersAtOnce, DATABASE, flowKit, forSeconds, ROOM, smallest, step } from '../flowkit.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
+import {
+  eagerRedisReplies,
+  DATABASE,
+  flowKit,
+  forSeconds,
+  LAN,
+  searchSettings,
+  step,
+} from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-type Way = Pick<ClaimantsOptions, 'by' | 'looksAgain'> & { readonly processes: 1 | 2 };
+type VariantConfig = Pick<ClaimantsOptions, 'by' | 'looksAgain'> & { readonly processes: 1 | 2 };
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'no-lock': { by: null, looksAgain: false, processes: 1 },
   rlock: { by: 'an RLock', looksAgain: true, processes: 1 },
   'no-second-look': { by: 'an RLock', looksAgain: false, processes: 1 },
@@ -41,20 +49,20 @@ export const scenario: Scenario = {
     variant === 'state-machine'
       ? {
           ...build(variant),
-          nodes: withList([]),
-          ...smallest(['A', 'B'], ['analyst', 'colleague'], answersAtOnce(['A', 'B'])),
+          nodes: withRegistry([]),
+          ...searchSettings(['A', 'B'], ['analyst', 'colleague'], eagerRedisReplies(['A', 'B'])),
         }
       : variant === 'rlock'
         ? { ...build(variant), disabled: [], eager: ['A>FlowDB', 'FlowDB>A'] }
-        : inStates(build(variant)),
+        : minimalModel(build(variant)),
 };
 
-function build(variant: string): Built {
+function build(variant: string): Cluster {
   return {
-    nodes: variant === 'state-machine' ? withList() : withLocks(variant),
-    network: ROOM,
+    nodes: variant === 'state-machine' ? withRegistry() : withLocks(variant),
+    network: LAN,
     script: [],
-    claims: claimsOf(lesson, variant, [paidTwice(), waitsForEver(), aResultIsThere()]),
+    claims: selectClaims(lesson, variant, [paidTwice(), waitsForEver(), aResultIsThere()]),
     ends: seconds(12),
   };
 }
@@ -64,15 +72,15 @@ const FIRST = within(0, 100);
 const SECOND = within(200, 4000);
 
 function withLocks(variant: string): readonly NodeSpec[] {
-  const way = lookUp(WAYS, variant);
-  const { processes, ...claiming } = way;
-  const how = { ...claiming, query: 'Q', takes: query(TAKES).takes, database: DATABASE };
+  const config = lookUp(CONFIGS, variant);
+  const { processes, ...claiming } = config;
+  const options = { ...claiming, query: 'Q', takes: query(TAKES).takes, database: DATABASE };
   const machines: readonly NodeSpec[] =
     processes === 1
-      ? [flowMachineOf2018('A', { ...how, users: { analyst: FIRST, colleague: SECOND } })]
+      ? [flowMachineOf2018('A', { ...options, users: { analyst: FIRST, colleague: SECOND } })]
       : [
-          flowMachineOf2018('A', { ...how, users: { analyst: FIRST } }),
-          flowMachineOf2018('B', { ...how, users: { colleague: SECOND } }),
+          flowMachineOf2018('A', { ...options, users: { analyst: FIRST } }),
+          flowMachineOf2018('B', { ...options, users: { colleague: SECOND } }),
         ];
   return [...machines, postgres(DATABASE)];
 }
@@ -82,7 +90,7 @@ function withLocks(variant: string): readonly NodeSpec[] {
  *
  * @param then the first user's steps after storing the query
  */
-function withList(then: readonly Step[] = [step('get', 'Q', 5)]): readonly NodeSpec[] {
+function withRegistry(then: readonly Step[] = [step('get', 'Q', 5)]): readonly NodeSpec[] {
   const queries = { Q: query(TAKES) };
   const [first, second] = [step('store', 'Q', 0, 100), step('store', 'Q', 200, 4000)];
   return flowKit({

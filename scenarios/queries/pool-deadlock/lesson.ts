@@ -8,7 +8,7 @@ import {
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
 
-const stuck: Beat = {
+const deadlockBeat: Beat = {
   when: { violated: 'deadlock' },
   text: prose`Every thread is held by a query that needs D, and D is waiting for a thread. The
     database is idle.`,
@@ -20,7 +20,7 @@ const twice: Beat = {
     twice.`,
 };
 
-const SPARED = 'D got a thread in time.';
+const NO_RACE = 'D got a thread in time.';
 
 export const lesson: Lesson = {
   id: 'queries/pool-deadlock',
@@ -80,8 +80,8 @@ export const lesson: Lesson = {
         'paid-twice': sometimes(16),
         'is-accepted': holds,
       },
-      story: [stuck, twice],
-      otherwise: SPARED,
+      story: [deadlockBeat, twice],
+      otherwise: NO_RACE,
     },
     {
       id: 'one-more-thread',
@@ -92,8 +92,8 @@ export const lesson: Lesson = {
         'paid-twice': sometimes(22),
         'is-accepted': holds,
       },
-      story: [stuck, twice],
-      otherwise: SPARED,
+      story: [deadlockBeat, twice],
+      otherwise: NO_RACE,
     },
     {
       id: 'dependencies-first',

@@ -1,6 +1,6 @@
 /** Question: when does a query run if the queries that need it may hold every thread? */
-import { count } from '../../../sim-core/base/numbers-in-words.ts';
-import { saidIn, type Played } from '../../../sim-core/run/played.ts';
+import { count } from '../../../sim-core/base/format.ts';
+import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const THREAD = { resource: 'a thread of A' };
@@ -24,10 +24,10 @@ export const question: Question = {
 
   tell(run) {
     const begins = run.first({ kind: 'fact', type: 'holds', data: { ...THREAD, by: 'D' } });
-    if (!begins) return stuck(run);
+    if (!begins) return explainDeadlock(run);
     const free = run.first({ kind: 'fact', type: 'releases', data: THREAD });
     const isLate = free !== null && free.index < begins.index;
-    const by = saidIn(free, 'by');
+    const by = getField(free, 'by');
     return {
       right: isLate ? 1 : 0,
       happened: isLate ? `D ran when ${by} was done.` : 'D ran before the others were done.',
@@ -52,7 +52,7 @@ export const question: Question = {
   },
 };
 
-function stuck(run: Played): Answer {
+function explainDeadlock(run: RunHistory): Answer {
   return {
     right: 2,
     happened: 'D never ran, and the others never finished.',

@@ -7,19 +7,19 @@ import {
   paidTwice,
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query, type Queries } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { flowKit, forSeconds, withSinglePoll, LAN, searchSettings, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   /** Number of threads and of queries to add to the default. */
   readonly more: number;
   readonly stores: 'dependencies first' | 'the query alone';
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'any-order': { more: 0, stores: 'the query alone' },
   'one-more-thread': { more: 1, stores: 'the query alone' },
   'dependencies-first': { more: 0, stores: 'dependencies first' },
@@ -32,18 +32,18 @@ export const scenario: Scenario = {
   smallest(variant) {
     // This variant's deadlock needs one more query than the minimal model has.
     if (variant === 'one-more-thread') return null;
-    const config = { ...build(variant, 1, ['Q1']), ...smallest(['A']) };
-    return variant === 'dependencies-first' ? config : looksOnce(config);
+    const config = { ...build(variant, 1, ['Q1']), ...searchSettings(['A']) };
+    return variant === 'dependencies-first' ? config : withSinglePoll(config);
   },
 };
 
 /** @param all the queries that need D. The last is used only with the extra thread. */
-function build(variant: string, threads: number, all: readonly string[]): Built {
-  const way = lookUp(WAYS, variant);
-  const { more, stores } = way;
+function build(variant: string, threads: number, all: readonly string[]): Cluster {
+  const variantConfig = lookUp(CONFIGS, variant);
+  const { more, stores } = variantConfig;
   const names = all.slice(0, 2 + more);
-  const needing = names.map((name) => [name, query(forSeconds(1, 2), 'D')] as const);
-  const queries: Queries = { D: query(forSeconds(1, 2)), ...Object.fromEntries(needing) };
+  const dependents = names.map((name) => [name, query(forSeconds(1, 2), 'D')] as const);
+  const queries: Queries = { D: query(forSeconds(1, 2)), ...Object.fromEntries(dependents) };
   const users = {
     ...Object.fromEntries(
       names.map((name) => [`analyst${name.slice(1)}`, [step('store', name, 0, 60)]]),
@@ -52,9 +52,14 @@ function build(variant: string, threads: number, all: readonly string[]): Built 
   };
   return {
     nodes: flowKit({ A: { queries, users, stores, threads: threads + more, isAlone: true } }),
-    network: ROOM,
+    network: LAN,
     script: [],
-    claims: claimsOf(lesson, variant, [deadlock(), paidTwice(), isAccepted(), aResultIsThere()]),
+    claims: selectClaims(lesson, variant, [
+      deadlock(),
+      paidTwice(),
+      isAccepted(),
+      aResultIsThere(),
+    ]),
     ends: seconds(15),
   };
 }

@@ -18,7 +18,7 @@ const twoOwners: Beat = {
   text: 'B sees that no process is running Q, so it starts creating the same table as A.',
 };
 
-const SPARED = 'A had finished before B asked.';
+const NO_RACE = 'A had finished before B asked.';
 
 export const lesson: Lesson = {
   id: 'queries/redis-lost',
@@ -68,7 +68,7 @@ export const lesson: Lesson = {
         'a-result-is-there': holds,
       },
       story: [emptied, twoOwners],
-      otherwise: SPARED,
+      otherwise: NO_RACE,
     },
     {
       id: 'failed-over',
@@ -86,7 +86,7 @@ export const lesson: Lesson = {
         },
         twoOwners,
       ],
-      otherwise: SPARED,
+      otherwise: NO_RACE,
     },
     {
       id: 'down',
@@ -155,7 +155,7 @@ export const lesson: Lesson = {
         },
         twoOwners,
       ],
-      otherwise: SPARED,
+      otherwise: NO_RACE,
     },
   ],
 };

@@ -1,7 +1,7 @@
 /** Question: what does B do if it needs A's query after the registry is lost? */
-import { timeFrom } from '../../../sim-core/run/played.ts';
+import { timeFrom } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { longApart } from '../long-apart.ts';
+import { formatLongGap } from '../format-gap.ts';
 
 const LOST = { kind: 'crash', node: 'Redis' } as const;
 const DONE = { kind: 'fact', type: 'executed', data: { request: 'Q' } } as const;
@@ -21,10 +21,10 @@ export const question: Question = {
   stop: (run) => run.events[(run.first(LOST)?.index ?? -2) + 1] ?? null,
 
   ask(run) {
-    const did = run.first(DONE) ? 'has computed Q' : 'is running Q';
+    const activity = run.first(DONE) ? 'has computed Q' : 'is running Q';
     return {
-      text: prose`A ${did}, and the registry that records this has just been lost. B also wants the
-        result of Q. What will B do?`,
+      text: prose`A ${activity}, and the registry that records this has just been lost. B also wants
+        the result of Q. What will B do?`,
       choices: [
         { text: 'It will get A’s result', because: 'The registry is lost, but A’s work is not.' },
         { text: 'It will run Q itself', because: 'Nothing shows that A is running it.' },
@@ -52,14 +52,14 @@ export const question: Question = {
     const works =
       run.first({ kind: 'fact', type: 'wants', data: { by: 'B: Q' } }) ??
       run.first({ kind: 'begin', node: 'FlowDB', type: 'SELECT' });
-    const by = longApart(done, asks);
+    const gap = formatLongGap(done, asks);
     const notListed = NOT_LISTED[run.variant];
     if (works) {
       return {
         right: 1,
         happened: 'B started running Q itself.',
         because: notListed
-          ? `${notListed}, and B asked ${by} before A’s table existed.`
+          ? `${notListed}, and B asked ${gap} before A’s table existed.`
           : 'Q’s table existed, but B checked the registry, which was empty.',
         label: 'B does not find Q in the registry',
         shows: works,
@@ -70,7 +70,7 @@ export const question: Question = {
       right: 0,
       happened: 'B got A’s result.',
       because: notListed
-        ? `A’s table appeared ${by} before B asked. If B had asked earlier, both would have run Q.`
+        ? `A’s table appeared ${gap} before B asked. If B had asked earlier, both would have run Q.`
         : 'All queries whose tables exist had been registered again.',
       label: 'A’s table exists',
       shows: run.last({ kind: 'end', node: 'B', type: 'get' }),

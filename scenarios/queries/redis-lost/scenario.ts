@@ -10,15 +10,15 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { flowRedis, query, type Step } from '../../../sim-core/protocols/flowkit/index.ts';
 import { twoOwners } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, prose } from '../../vocabulary.ts';
-import { flowKit, forSeconds, REDIS, ROOM, step } from '../flowkit.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, prose } from '../../vocabulary.ts';
+import { flowKit, forSeconds, REDIS, LAN, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 const COPY = 'copy';
 
-interface Way {
+interface VariantConfig {
   readonly script: readonly ScriptedFault[];
   /** Duration of Q, in seconds. */
   readonly takes: readonly [number, number];
@@ -33,7 +33,7 @@ const EMPTIED = [at(ms(1500), crash(REDIS)), at(ms(1550), restart(REDIS))];
 const STORES = [step('store', 'Q', 1600, 5000), step('get', 'Q', 10, 50)];
 const GETS = [step('get', 'Q', 2000, 4000)];
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   flushed: { script: EMPTIED, takes: LONG, colleague: STORES },
   'failed-over': {
     // The replica is partitioned from the start and receives no writes.
@@ -67,9 +67,9 @@ export const scenario: Scenario = {
     fails during the query or after it.`,
 };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { script, takes, colleague, operator, hasCopy = false } = way;
+function build(variant: string): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const { script, takes, colleague, operator, hasCopy = false } = config;
   const queries = { Q: query(forSeconds(...takes)), R: query(forSeconds(0.2)) };
   const servers = hasCopy ? { redisCopy: COPY } : {};
   // Released links depend on a replica that rejects every script.
@@ -87,9 +87,9 @@ function build(variant: string): Built {
       ),
       ...copy,
     ],
-    network: ROOM,
+    network: LAN,
     script,
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       twoOwners(),
       paidTwice(),
       errorForAResult(),

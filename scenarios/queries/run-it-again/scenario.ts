@@ -12,9 +12,9 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { flowMachineOf2018, query } from '../../../sim-core/protocols/flowkit/index.ts';
 import { postgres } from '../../../sim-core/protocols/postgres/index.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, within } from '../../vocabulary.ts';
-import { DATABASE, flowKit, forSeconds, ROOM, step } from '../flowkit.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, within } from '../../vocabulary.ts';
+import { DATABASE, flowKit, forSeconds, LAN, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -27,24 +27,24 @@ const TAKES = forSeconds(5);
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant) => built(variant, PEOPLE),
+  build: (variant) => buildCluster(variant, PEOPLE),
   smallest,
 };
 
-function built(variant: string, all: People): Built {
+function buildCluster(variant: string, all: People): Cluster {
   return {
-    nodes: variant === 'state-machine' ? withList(all) : withLocks(variant, all),
-    network: ROOM,
+    nodes: variant === 'state-machine' ? withRegistry(all) : withLocks(variant, all),
+    network: LAN,
     script: [],
-    claims: claimsOf(lesson, variant, [paidTwice(), waitsForEver(), aResultIsThere()]),
+    claims: selectClaims(lesson, variant, [paidTwice(), waitsForEver(), aResultIsThere()]),
     measures: [databaseSeconds(DATABASE)],
     ends: seconds(30),
   };
 }
 
 /** Minimal model with one user per process. A user polls only when nothing else can happen. */
-function smallest(variant: string): Smallest {
-  return inStates(built(variant, { A: ['user1'], B: ['user4'] }), {
+function smallest(variant: string): MinimalModel {
+  return minimalModel(buildCluster(variant, { A: ['user1'], B: ['user4'] }), {
     whenIdle: ['user1/poll', 'user4/poll', 'job/poll', 'job/poll2'],
   });
 }
@@ -55,17 +55,23 @@ function withLocks(variant: string, all: People) {
     `${variant} is a variant with in-process locks`,
   );
   const by = variant === 'rlock' ? ('an RLock' as const) : null;
-  const how = { by, looksAgain: true, query: 'Q', takes: query(TAKES).takes, database: DATABASE };
+  const options = {
+    by,
+    looksAgain: true,
+    query: 'Q',
+    takes: query(TAKES).takes,
+    database: DATABASE,
+  };
   const machines = Object.entries(all).map(([name, people]) =>
     flowMachineOf2018(name, {
-      ...how,
+      ...options,
       users: Object.fromEntries(people.map((who) => [who, within(0, 3000)])),
     }),
   );
   return [...machines, postgres(DATABASE)];
 }
 
-function withList(all: People) {
+function withRegistry(all: People) {
   const queries = { Q: query(TAKES) };
   const machines = Object.entries(all).map(([name, people]) => {
     const users = people.map((who) => [who, [step('store', 'Q', 0, 3000), step('get', 'Q', 5)]]);

@@ -16,7 +16,7 @@ const accepted: Beat = {
   text: 'The client gets 202 Accepted and an id, and will poll later.',
 };
 
-const there: Beat = {
+const resultReady: Beat = {
   when: { kind: 'end', type: 'get', why: 'ok' },
   text: 'The client gets 303 with the location of the result, and fetches it with `get`.',
 };
@@ -98,7 +98,7 @@ export const lesson: Lesson = {
         'paid-twice': holds,
         'client-has-the-result': holds,
       },
-      story: [accepted, there],
+      story: [accepted, resultReady],
     },
     {
       id: 'equal-requests',
@@ -115,7 +115,7 @@ export const lesson: Lesson = {
           text: prose`Both requests arrived before the registry had an entry. So there are two jobs,
             and the second finds that the first is already running the query.`,
         },
-        there,
+        resultReady,
       ],
       otherwise: prose`The first request had been submitted when the second arrived, so the second
         found the id.`,
@@ -129,7 +129,7 @@ export const lesson: Lesson = {
         'paid-twice': holds,
         'client-has-the-result': holds,
       },
-      story: [accepted, there],
+      story: [accepted, resultReady],
     },
   ],
 };

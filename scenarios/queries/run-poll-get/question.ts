@@ -1,11 +1,11 @@
 /** Question: which process can report a query's status? */
-import { saidIn } from '../../../sim-core/run/played.ts';
+import { getField } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-const ASKS = { kind: 'begin', node: 'C', type: 'get' } as const;
+const POLL = { kind: 'begin', node: 'C', type: 'get' } as const;
 
 export const question: Question = {
-  stop: ASKS,
+  stop: POLL,
 
   ask: () => ({
     text: prose`C’s query has been accepted and is running. C polls for its status. What response
@@ -18,9 +18,9 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const answer = run.first({ kind: 'deliver', node: 'C', type: 'reply', after: ASKS });
-    const other = run.first({ kind: 'deliver', node: 'B', type: 'poll_query', after: ASKS });
-    if (saidIn(answer, 'status') === '404') {
+    const response = run.first({ kind: 'deliver', node: 'C', type: 'reply', after: POLL });
+    const other = run.first({ kind: 'deliver', node: 'B', type: 'poll_query', after: POLL });
+    if (getField(response, 'status') === '404') {
       return {
         right: 1,
         happened: 'C got *404*: there is no such query.',
@@ -28,7 +28,7 @@ export const question: Question = {
           knows C’s query, and A is still running it.`,
         decides: other,
         label: 'The poll goes to B, not A',
-        shows: answer,
+        shows: response,
       };
     }
     return {
@@ -38,9 +38,9 @@ export const question: Question = {
         run.variant === 'one-backend'
           ? 'There is only one process, and it knows the query.'
           : 'The state of each query is in Redis, where both processes can read it.',
-      decides: answer,
-      label: `C gets ${saidIn(answer, 'status')}`,
-      shows: answer,
+      decides: response,
+      label: `C gets ${getField(response, 'status')}`,
+      shows: response,
     };
   },
 };

@@ -9,20 +9,20 @@ import {
   twoJobs,
 } from '../../../sim-core/protocols/flowkit/http-claims.ts';
 import { flowApi, query } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
-import { flowKit, forSeconds, LOOKS_ONCE, ROOM } from '../flowkit.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
+import { flowKit, forSeconds, POLL_ONCE, LAN } from '../flowkit.ts';
 import { API, client } from '../http.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly clients: readonly string[];
   readonly machines: readonly string[];
   readonly isKeptInProcess: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'one-backend': { clients: ['C'], machines: ['A'], isKeptInProcess: false },
   'equal-requests': { clients: ['C', 'D'], machines: ['A'], isKeptInProcess: false },
   'in-the-process': { clients: ['C'], machines: ['A', 'B'], isKeptInProcess: true },
@@ -31,9 +31,9 @@ const WAYS: Readonly<Record<string, Way>> = {
 
 export const scenario: Scenario = { lesson, question, build, smallest };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { clients, machines, isKeptInProcess } = way;
+function build(variant: string): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const { clients, machines, isKeptInProcess } = config;
   const machine = {
     queries: { Q: query(forSeconds(2, 3)) },
     users: {},
@@ -46,9 +46,9 @@ function build(variant: string): Built {
       flowApi(API, { flowmachines: machines }),
       ...flowKit(Object.fromEntries(machines.map((name) => [name, machine]))),
     ],
-    network: ROOM,
+    network: LAN,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       unknownToTheOtherBackend(),
       twoJobs(),
       paidTwice(),
@@ -63,9 +63,9 @@ function build(variant: string): Built {
  * The full scenario, except that a client polls at most three times. With two clients, each polls
  * once.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   const polls = variant === 'equal-requests' ? 0 : 2;
-  return inStates(build(variant), {
-    budgets: { timeouts: { ...LOOKS_ONCE, 'program/poll': polls } },
+  return minimalModel(build(variant), {
+    budgets: { timeouts: { ...POLL_ONCE, 'program/poll': polls } },
   });
 }

@@ -10,14 +10,14 @@ import {
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
-const walled = { kind: 'partition' } as const;
-const back = { kind: 'heal' } as const;
+const partitioned = { kind: 'partition' } as const;
+const healed = { kind: 'heal' } as const;
 const removed = { kind: 'end', node: 'O', why: 'ok' } as const;
-const resigned = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
+const steppedDown = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
 
-const lost: readonly Beat[] = [
+const contactLost: readonly Beat[] = [
   {
-    when: walled,
+    when: partitioned,
     text: 'A partition isolates S3. Leader S1 and S2 form a majority and continue without it.',
   },
   {
@@ -27,15 +27,15 @@ const lost: readonly Beat[] = [
   },
 ];
 
-const stands: readonly Beat[] = [
+const campaigns: readonly Beat[] = [
   {
-    when: { kind: 'fact', type: 'stands', node: 'S3', after: walled },
-    unless: back,
+    when: { kind: 'fact', type: 'stands', node: 'S3', after: partitioned },
+    unless: healed,
     text: prose`S3 hears from no leader, so it starts a new term and requests votes, again and
       again. The partition drops every request.`,
   },
   {
-    when: { ...back, after: { kind: 'fact', type: 'stands', node: 'S3', after: walled } },
+    when: { ...healed, after: { kind: 'fact', type: 'stands', node: 'S3', after: partitioned } },
     text: 'The partition heals. S3 rejoins with a higher term than the others.',
   },
   {
@@ -44,16 +44,16 @@ const stands: readonly Beat[] = [
   },
 ];
 
-const refusal: Beat = {
+const rejection: Beat = {
   when: {
     kind: 'send',
     node: 'S3',
     peer: 'S1',
     type: 'AppendEntriesReply',
-    after: back,
+    after: healed,
     data: { success: false },
   },
-  unless: resigned,
+  unless: steppedDown,
   text: 'S1’s term is lower than S3’s, so S3 rejects the heartbeat and replies with its own term.',
 };
 
@@ -63,19 +63,19 @@ const deposed: readonly Beat[] = [
     text: 'S3 wins and now leads a cluster that it is not a member of.',
   },
   {
-    when: resigned,
+    when: steppedDown,
     text: prose`S1 sees the higher term and must step down, although the others never stopped
       following it.`,
   },
   {
-    when: { kind: 'fact', type: 'leads', after: resigned },
+    when: { kind: 'fact', type: 'leads', after: steppedDown },
     text: 'There is a leader again. No command could be committed in the meantime.',
   },
 ];
 
-const asked: readonly Beat[] = [
+const preVotes: readonly Beat[] = [
   {
-    when: { ...back, after: walled },
+    when: { ...healed, after: partitioned },
     text: 'The partition heals. S3 rejoins with its term unchanged.',
   },
   {
@@ -85,7 +85,7 @@ const asked: readonly Beat[] = [
   },
   {
     when: { kind: 'send', type: 'PreVoteReply', peer: 'S3', data: { voteGranted: false } },
-    unless: resigned,
+    unless: steppedDown,
     text: 'S3 has asked whether it would win. The reply is no, so it does not start a new term.',
   },
   {
@@ -94,10 +94,10 @@ const asked: readonly Beat[] = [
       node: 'S3',
       peer: 'S1',
       type: 'AppendEntriesReply',
-      after: back,
+      after: healed,
       data: { success: true },
     },
-    unless: resigned,
+    unless: steppedDown,
     text: 'S3 hears from S1 again and follows it as before.',
   },
 ];
@@ -181,7 +181,7 @@ export const lesson: Lesson = {
       title: 'as in the paper',
       ends: 'S1 is deposed',
       expect: { ...always, 'healthy-leader-deposed': breaks },
-      story: [...lost, ...stands, refusal, ...deposed],
+      story: [...contactLost, ...campaigns, rejection, ...deposed],
     },
     {
       id: 'votes-refused',
@@ -189,8 +189,8 @@ export const lesson: Lesson = {
       ends: 'S1 is deposed',
       expect: { ...always, 'healthy-leader-deposed': breaks },
       story: [
-        ...lost,
-        ...stands,
+        ...contactLost,
+        ...campaigns,
         {
           when: {
             kind: 'send',
@@ -198,10 +198,10 @@ export const lesson: Lesson = {
             peer: 'S3',
             data: { voteGranted: false },
           },
-          unless: resigned,
+          unless: steppedDown,
           text: prose`A server that hears from S1 denies S3 its vote and does not adopt S3’s term.`,
         },
-        refusal,
+        rejection,
         ...deposed,
       ],
     },
@@ -210,14 +210,14 @@ export const lesson: Lesson = {
       title: 'PreVote that compares logs',
       ends: 'S1 may be deposed',
       expect: { ...always, 'healthy-leader-deposed': sometimes(12) },
-      story: [...lost, ...asked, ...deposed],
+      story: [...contactLost, ...preVotes, ...deposed],
     },
     {
       id: 'pre-vote',
       title: 'full PreVote',
       ends: 'S1 stays leader',
       expect: { ...always, 'healthy-leader-deposed': holds },
-      story: [...lost, ...asked],
+      story: [...contactLost, ...preVotes],
     },
   ],
 };

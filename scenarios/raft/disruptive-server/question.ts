@@ -1,20 +1,20 @@
 /** Question: S3 has not heard from a leader for a while. Who leads once it contacts the others? */
-import type { Played } from '../../../sim-core/run/played.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 
 const REMOVED = { kind: 'end', node: 'O' } as const;
-const BACK = { kind: 'heal' } as const;
+const HEALED = { kind: 'heal' } as const;
 
 export const question: Question = {
   stop: (run) =>
-    run.first(BACK) ??
+    run.first(HEALED) ??
     run.first({ kind: 'send', node: 'S3', type: 'PreVote', after: REMOVED }) ??
     run.first({ kind: 'send', node: 'S3', type: 'RequestVote', after: REMOVED }),
 
   ask(run) {
-    const wall = run.first({ kind: 'partition' });
+    const partitioned = run.first({ kind: 'partition' });
     return {
-      text: wall
+      text: partitioned
         ? prose`S3 was isolated for a while and is about to rejoin. S1 has led the others
           throughout. Who will be leader in half a second?`
         : prose`S3 does not know that it was removed from the cluster. It hears from no leader and
@@ -28,39 +28,39 @@ export const question: Question = {
   },
 
   tell(run) {
-    const stop = run.first(BACK) ?? run.first(REMOVED);
+    const stop = run.first(HEALED) ?? run.first(REMOVED);
     const after = stop?.index ?? 0;
-    const resigns = run.all({ kind: 'fact', node: 'S1', type: 'resigns' })[0] ?? null;
+    const stepDown = run.all({ kind: 'fact', node: 'S1', type: 'resigns' })[0] ?? null;
     const next = run
       .all({ kind: 'fact', type: 'leads' })
-      .find(({ index }) => index > Math.max(after, resigns?.index ?? Infinity));
+      .find(({ index }) => index > Math.max(after, stepDown?.index ?? Infinity));
     const leader = next?.node ?? 'S1';
-    const right = !resigns ? 0 : leader === 'S3' ? 1 : 2;
+    const right = !stepDown ? 0 : leader === 'S3' ? 1 : 2;
     return {
       right,
-      happened: resigns ? `${leader}, newly elected.` : 'S1, undisturbed.',
-      because: resigns ? whyDeposed(run) : whyNot(run),
-      decides: resigns,
-      label: resigns ? 'S1 must step down' : '',
+      happened: stepDown ? `${leader}, newly elected.` : 'S1, undisturbed.',
+      because: stepDown ? explainDeposed(run) : explainUndisturbed(run),
+      decides: stepDown,
+      label: stepDown ? 'S1 must step down' : '',
       shows: next ?? null,
     };
   },
 
-  often: (variant) => OFTEN[variant] ?? null,
+  often: (variant) => RATE_QUESTIONS[variant] ?? null,
   next: {
     ask: 'What would S1 lose if it just ignored the higher term?',
     answer: 'S3, forever: a server never follows a leader whose term is lower than its own.',
   },
 };
 
-const NEXT_LEADER: HowOften = {
+const NEXT_LEADER: RateQuestion = {
   ask: 'In how many of 100 runs is S3 the next leader?',
   counts: [1],
   yes: 'had S3 as the next leader',
   no: 'had another leader',
 };
 
-const OFTEN: Readonly<Record<string, HowOften>> = {
+const RATE_QUESTIONS: Readonly<Record<string, RateQuestion>> = {
   plain: NEXT_LEADER,
   'votes-refused': NEXT_LEADER,
   'pre-vote-by-logs': {
@@ -71,7 +71,7 @@ const OFTEN: Readonly<Record<string, HowOften>> = {
   },
 };
 
-function whyDeposed(run: Played): string {
+function explainDeposed(run: RunHistory): string {
   return run.variant === 'pre-vote-by-logs'
     ? prose`S3 sent its PreVote before it heard from S1. Its log was up to date, so the others said
       yes.`
@@ -79,7 +79,7 @@ function whyDeposed(run: Played): string {
       down.`;
 }
 
-function whyNot(run: Played): string {
+function explainUndisturbed(run: RunHistory): string {
   return run.variant === 'votes-refused'
     ? 'The others were hearing from S1, so they did not even adopt S3’s term.'
     : 'S3 starts no new term until enough servers say that it would win.';

@@ -12,12 +12,17 @@ import { aCommandCommits } from '../../../sim-core/protocols/raft/claims/commit-
 import { healthyLeaderDeposed } from '../../../sim-core/protocols/raft/claims/disruption-claims.ts';
 import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
 import type { RaftOptions } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, prose, within } from '../../vocabulary.ts';
-import { datagrams, FOR_EVER, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, prose, within } from '../../vocabulary.ts';
+import { datagrams, FOREVER, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { smallCluster, SUCCESSION } from '../small-cluster.ts';
+import { smallCluster, SUCCESSION } from '../minimal-model.ts';
 
 const RULES: Readonly<Record<string, Pick<RaftOptions, 'refusesVotesWhileLed' | 'preVote'>>> = {
   plain: {},
@@ -42,7 +47,7 @@ const STORIES: readonly Story[] = [
 ];
 
 /** Time at which S3 loses contact. All servers have A's first command by then. */
-const LOST = ms(400);
+const CONTACT_LOST_AT = ms(400);
 
 export const scenario: Scenario = {
   lesson,
@@ -53,30 +58,33 @@ export const scenario: Scenario = {
     heartbeats reach them within their timeout.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const rules = RULES[variant];
   const story = STORIES[parameters['story'] ?? 0];
   assert(rules !== undefined && story !== undefined, `unknown variant ${variant}`);
   const { rejoins, isUpToDate } = story;
-  const servers = serversNamed(rejoins ? 3 : 4);
+  const servers = serverNames(rejoins ? 3 : 4);
   const options: RaftOptions = {
-    ...USUAL_TIMES,
+    ...DEFAULT_TIMES,
     servers,
     machine: register(),
     ...rules,
     ...(rejoins ? {} : { changes: 'repaired', tellsRemoved: isUpToDate }),
   };
   const first = { ...options, electionTimeout: { low: ms(100), high: ms(110) } };
-  const returns = LOST + ms(parameters['away'] ?? 600);
+  const healsAt = CONTACT_LOST_AT + ms(parameters['away'] ?? 600);
   // A sends its second command while S3 is isolated.
   const commands = writes(rejoins && !isUpToDate ? ['1', '2'] : ['1']);
   const client = { commands, think: within(200, 250), patience: ms(100) };
   const operator = {
     commands: [{ op: 'RemoveServer', oldServer: 'S3' }],
-    think: { low: LOST, high: LOST },
-    patience: FOR_EVER,
+    think: { low: CONTACT_LOST_AT, high: CONTACT_LOST_AT },
+    patience: FOREVER,
   };
-  const wall: readonly ScriptedFault[] = [at(LOST, isolate('S3')), at(returns, heal())];
+  const isolation: readonly ScriptedFault[] = [
+    at(CONTACT_LOST_AT, isolate('S3')),
+    at(healsAt, heal()),
+  ];
   return {
     nodes: [
       raftClient('A', { ...client, servers }),
@@ -84,9 +92,13 @@ function build(variant: string, parameters: Parameters): Built {
       ...(rejoins ? [] : [raftClient('O', { ...operator, servers })]),
     ],
     network: datagrams(),
-    script: rejoins ? wall : [],
-    claims: claimsOf(lesson, variant, [healthyLeaderDeposed('S3'), aCommandCommits(), ...safety()]),
-    ends: returns + ms(800),
+    script: rejoins ? isolation : [],
+    claims: selectClaims(lesson, variant, [
+      healthyLeaderDeposed('S3'),
+      aCommandCommits(),
+      ...safety(),
+    ]),
+    ends: healsAt + ms(800),
   };
 }
 
@@ -94,7 +106,7 @@ function build(variant: string, parameters: Parameters): Built {
  * Minimal model for the five safety properties. Each follower's leader timeout may fire once, at
  * any point.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   const timeouts = { 'raft/leaderTimeout': 1 };
   return smallCluster(build(variant, {}), {
     ...SUCCESSION,

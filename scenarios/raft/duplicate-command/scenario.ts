@@ -8,12 +8,17 @@ import {
 } from '../../../sim-core/protocols/raft/claims/client-claims.ts';
 import { aCommandCommits } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
 import { lock, raftClient, raftServer } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { datagrams, losses, serversNamed, USUAL_TIMES } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { datagrams, losses, serverNames, DEFAULT_TIMES } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { asksOnce, IN_A_ROW, smallCluster } from '../small-cluster.ts';
+import { submitsOnce, CHAIN, smallCluster } from '../minimal-model.ts';
 
 const SESSIONS: Readonly<Record<string, boolean>> = { 'no-session': false, session: true };
 
@@ -21,18 +26,18 @@ const ACQUIRE = { op: 'acquire', owner: 'A' };
 const RELEASE = { op: 'release', owner: 'A' };
 
 /** A's default timeout, in milliseconds. */
-const USUAL = 100;
+const DEFAULT_TIMEOUT = 100;
 
 /** By default, one in this many of A's messages is lost. */
-const ONE_IN = 10;
+const DEFAULT_LOSS_ONE_IN = 10;
 
 export const scenario: Scenario = { lesson, question, build, smallest };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const sessions = lookUp(SESSIONS, variant);
-  const servers = serversNamed(3);
-  const options = { ...USUAL_TIMES, servers, machine: lock(), sessions };
-  const { patience = USUAL, lost = ONE_IN } = parameters;
+  const servers = serverNames(3);
+  const options = { ...DEFAULT_TIMES, servers, machine: lock(), sessions };
+  const { patience = DEFAULT_TIMEOUT, lost = DEFAULT_LOSS_ONE_IN } = parameters;
   const client = {
     servers,
     commands: [ACQUIRE, RELEASE, ACQUIRE, RELEASE, ACQUIRE, RELEASE],
@@ -44,14 +49,18 @@ function build(variant: string, parameters: Parameters): Built {
     nodes: [raftClient('A', client), ...servers.map((name) => raftServer(name, options))],
     network: datagrams(losses('A', ratio(1, lost))),
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       refusedByOwnLock(),
       appliedTwice(),
       aCommandCommits(),
       ...safety(),
     ]),
     // A request may be lost several times before it is executed.
-    ends: ms(2000 + 10 * Math.max(0, patience - USUAL) + 500 * Math.max(0, ONE_IN - lost)),
+    ends: ms(
+      2000 +
+        10 * Math.max(0, patience - DEFAULT_TIMEOUT) +
+        500 * Math.max(0, DEFAULT_LOSS_ONE_IN - lost),
+    ),
   };
 }
 
@@ -59,10 +68,10 @@ function build(variant: string, parameters: Parameters): Built {
  * Minimal model. A acquires the lock and may time out once, then retries at the old leader or a new
  * one.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
-    ...IN_A_ROW,
-    clients: [asksOnce('A', ['S1', 'S2'], ACQUIRE, { key: 'lock', patience: ms(100) })],
+    ...CHAIN,
+    clients: [submitsOnce('A', ['S1', 'S2'], ACQUIRE, { key: 'lock', patience: ms(100) })],
     timeouts: { 'client/patience': 1 },
   });
 }

@@ -17,7 +17,7 @@ import {
 } from '../../vocabulary.ts';
 import { raftPaper, safe } from '../safe.ts';
 
-const stands: readonly Beat[] = [
+const campaigns: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'stands' },
     text: prose`The first election timer fires. This server moves to term 1, votes for itself and
@@ -45,7 +45,7 @@ const leads: Beat = {
     others at once. From now on its heartbeats reset their election timers.`,
 };
 
-const elected: readonly Beat[] = [...stands, leads];
+const elected: readonly Beat[] = [...campaigns, leads];
 
 const NOT_SPLIT = 'No vote was split this time.';
 
@@ -131,7 +131,7 @@ export const lesson: Lesson = {
       // The five safety properties are not exercised without a leader.
       expect: { 'split-vote': breaks, 'no-leader': holds, 'elections-are-held': holds },
       story: [
-        ...stands,
+        ...campaigns,
         {
           when: { kind: 'fact', type: 'stands', data: { term: 3 } },
           text: prose`All servers have waited equally long again, so they all become candidates at

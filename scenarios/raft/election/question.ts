@@ -1,5 +1,5 @@
 /** Question: does the first candidate win? */
-import { apart, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const FIRST = { term: 1 };
@@ -28,27 +28,27 @@ export const question: Question = {
     // A candidate that starts after a leader is elected makes no difference.
     const second =
       candidates.find((one) => one !== first && one.index < (leads?.index ?? Infinity)) ?? null;
-    const most = mostVotes(run);
+    const maxVotes = countMaxVotes(run);
     const winner = candidates.find(({ node }) => node === leads?.node) ?? null;
-    const alone = second
-      ? `${second.node} asked ${apart(first, second)} later and reached fewer servers first.`
+    const whyFirstWon = second
+      ? `${second.node} asked ${formatGap(first, second)} later and reached fewer servers first.`
       : 'No other server timed out before it had a majority.';
     return {
       right: !leads ? 2 : winner === first ? 0 : 1,
       happened: leads
-        ? `${leads.node} is leader, with ${most} of ${serversIn(run)} votes.`
+        ? `${leads.node} is leader, with ${maxVotes} of ${countServers(run)} votes.`
         : 'No server is elected.',
       because: !leads
         ? prose`${String(candidates.length)} servers requested votes at nearly the same time, and
-          each voted for itself. None got more than ${String(most)} of ${String(serversIn(run))}
-          votes.`
+          each voted for itself. None got more than ${String(maxVotes)} of
+          ${String(countServers(run))} votes.`
         : winner === first
-          ? alone
-          : `It asked ${apart(first, winner)} later, but reached more servers first.`,
+          ? whyFirstWon
+          : `It asked ${formatGap(first, winner)} later, but reached more servers first.`,
       decides: second ?? leads,
       label: second ? `${second.node} asks too` : 'a majority',
       shows: leads ?? run.first({ kind: 'fact', type: 'stands', data: { term: 2 } }),
-      measure: most,
+      measure: maxVotes,
     };
   },
 
@@ -65,13 +65,13 @@ export const question: Question = {
   },
 };
 
-function serversIn(run: Played): number {
-  const asked = run.all({ kind: 'send', type: 'RequestVote', data: FIRST });
-  return new Set(asked.flatMap(({ node, peer }) => [node, peer])).size;
+function countServers(run: RunHistory): number {
+  const requests = run.all({ kind: 'send', type: 'RequestVote', data: FIRST });
+  return new Set(requests.flatMap(({ node, peer }) => [node, peer])).size;
 }
 
 /** Returns the most votes that any candidate got in the first term, including its own. */
-function mostVotes(run: Played): number {
+function countMaxVotes(run: RunHistory): number {
   const granted = run.all({
     kind: 'send',
     type: 'RequestVoteReply',

@@ -11,20 +11,25 @@ import {
   splitVote,
 } from '../../../sim-core/protocols/raft/claims/election-claims.ts';
 import { raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, prose } from '../../vocabulary.ts';
-import { datagrams, serversNamed } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, prose } from '../../vocabulary.ts';
+import { datagrams, serverNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { smallCluster } from '../small-cluster.ts';
+import { smallCluster } from '../minimal-model.ts';
 
-interface Cluster {
+interface ClusterConfig {
   readonly servers: number;
   /** In milliseconds. */
   readonly timeouts: Range;
 }
 
-const CLUSTERS: Readonly<Record<string, Cluster>> = {
+const CLUSTERS: Readonly<Record<string, ClusterConfig>> = {
   'nearly-equal': { servers: 5, timeouts: { low: 150, high: 160 } },
   equal: { servers: 5, timeouts: { low: 150, high: 150 } },
   three: { servers: 3, timeouts: { low: 150, high: 300 } },
@@ -34,12 +39,12 @@ const CLUSTERS: Readonly<Record<string, Cluster>> = {
 
 export const scenario: Scenario = { lesson, question, build, smallest, whyNoSmallest };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const cluster = lookUp(CLUSTERS, variant);
   const { travel = 20, spread = 0, longer = 0 } = parameters;
   const low = cluster.timeouts.low + longer;
   const high = cluster.timeouts.high + longer + spread;
-  const servers = serversNamed(cluster.servers);
+  const servers = serverNames(cluster.servers);
   const options = {
     servers,
     electionTimeout: { low: ms(low), high: ms(high) },
@@ -50,7 +55,7 @@ function build(variant: string, parameters: Parameters): Built {
     nodes: servers.map((name) => raftServer(name, options)),
     network: datagrams([], { low: ms(1), high: ms(travel) }),
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       splitVote(),
       oneLeader(),
       noLeader(),
@@ -66,14 +71,14 @@ function build(variant: string, parameters: Parameters): Built {
  * Minimal model: two candidates, one election each. With more than three servers only the votes are
  * modelled: no entry is delivered, so the claims about logs are not checked.
  */
-function smallest(variant: string): Smallest | null {
+function smallest(variant: string): MinimalModel | null {
   if (variant === 'equal') return null;
   const built = build(variant, {});
   const names = built.nodes.map(({ name }) => name);
-  const little = { stands: { S1: 1, S2: 1 }, symmetric: [names.slice(0, 2), names.slice(2)] };
-  if (names.length === 3) return smallCluster(built, { ...little, but: ['split-vote'] });
+  const limits = { stands: { S1: 1, S2: 1 }, symmetric: [names.slice(0, 2), names.slice(2)] };
+  if (names.length === 3) return smallCluster(built, { ...limits, but: ['split-vote'] });
   return {
-    ...smallCluster(built, { ...little, disabled: ['>:AppendEntries'] }),
+    ...smallCluster(built, { ...limits, disabled: ['>:AppendEntries'] }),
     claims: [electionSafety()],
   };
 }

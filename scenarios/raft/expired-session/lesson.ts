@@ -9,7 +9,7 @@ import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabular
 import { raftThesis, safe } from '../safe.ts';
 
 const cutOff = { kind: 'partition' } as const;
-const back = { kind: 'heal' } as const;
+const healed = { kind: 'heal' } as const;
 
 const silence: readonly Beat[] = [
   {
@@ -26,7 +26,7 @@ const silence: readonly Beat[] = [
     text: 'S3 has restarted. It will replay its log from the first entry.',
   },
   {
-    when: back,
+    when: healed,
     text: 'A is reconnected and still waiting for its reply.',
   },
 ];

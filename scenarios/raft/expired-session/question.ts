@@ -1,19 +1,25 @@
 /** Question: A retries its command after a long silence. How often is it executed? */
-import { apart, earlierOf, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import {
+  formatGap,
+  pickEarlier,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-const CARRIED_OUT = { kind: 'fact', type: 'executed', data: { request: 'A#1' } } as const;
-const AGAIN = {
+const EXECUTED = { kind: 'fact', type: 'executed', data: { request: 'A#1' } } as const;
+const RETRY = {
   ...({ kind: 'deliver', peer: 'A', type: 'ClientRequest' } as const),
   after: { kind: 'heal' },
 } as const;
 
 export const question: Question = {
-  stop: AGAIN,
+  stop: RETRY,
 
   ask(run) {
-    const silent = apart(run.first(CARRIED_OUT), run.last({ kind: 'send', node: 'A' }));
+    const silent = formatGap(run.first(EXECUTED), run.last({ kind: 'send', node: 'A' }));
     return {
       text: prose`*x* was 0, and A’s *add 1* has been executed. A never got the reply and retries
         ${silent} later. What will *x* be on the three servers?`,
@@ -27,24 +33,24 @@ export const question: Question = {
 
   tell(run) {
     const values = ['S1', 'S2', 'S3'].map((node) => {
-      return saidIn(run.last({ kind: 'fact', type: 'became', node }), 'state');
+      return getField(run.last({ kind: 'fact', type: 'became', node }), 'state');
     });
     const [first = '', ...others] = values;
     const isSame = others.every((value) => value === first);
     const right = isSame ? (first === '1' ? 0 : 1) : 2;
-    const isRefused = run.first({ kind: 'end', node: 'A', why: 'info' }) !== null;
-    const isForgotten = right > 0 || isRefused;
+    const isRejected = run.first({ kind: 'end', node: 'A', why: 'info' }) !== null;
+    const isForgotten = right > 0 || isRejected;
     return {
       right,
       happened: isSame ? `${first} on all.` : `${values.join(', ')}: they differ.`,
       because: isForgotten
-        ? whyForgotten(right)
+        ? explainExpiry(right)
         : prose`A’s session was still alive: while A was isolated, no other command arrived late
           enough to expire it.`,
-      decides: judgedAgain(run),
+      decides: findRetryOutcome(run),
       label: isForgotten ? 'A has been forgotten' : 'A is remembered',
       shows: run.last({ kind: 'fact', type: 'became' }),
-      measure: timeFrom(run.first(CARRIED_OUT), lastBefore(run)),
+      measure: timeFrom(run.first(EXECUTED), findLastExecuted(run)),
     };
   },
 
@@ -64,7 +70,7 @@ export const question: Question = {
   },
 };
 
-function whyForgotten(right: number): string {
+function explainExpiry(right: number): string {
   if (right === 2) {
     return prose`Each server used its own clock. Some had forgotten A and executed its command
       again. S3 had restarted, so by its clock A was active a moment ago.`;
@@ -76,19 +82,21 @@ function whyForgotten(right: number): string {
 }
 
 /** Returns the first outcome of the retry: executed again, served from the cache, or rejected. */
-function judgedAgain(run: Played): TraceEvent | null {
-  const about = { kind: 'fact', data: { request: 'A#1' }, after: AGAIN } as const;
-  const [carried, recalled] = ['executed', 'recalled'].map((type) => run.first({ ...about, type }));
-  const refused = run.first({ kind: 'end', node: 'A', why: 'info', after: AGAIN });
-  return earlierOf(earlierOf(carried ?? null, recalled ?? null), refused);
+function findRetryOutcome(run: RunHistory): TraceEvent | null {
+  const about = { kind: 'fact', data: { request: 'A#1' }, after: RETRY } as const;
+  const [executed, recalled] = ['executed', 'recalled'].map((type) =>
+    run.first({ ...about, type }),
+  );
+  const rejected = run.first({ kind: 'end', node: 'A', why: 'info', after: RETRY });
+  return pickEarlier(pickEarlier(executed ?? null, recalled ?? null), rejected);
 }
 
 /**
  * Returns the last command that the leader executed before A's retry. Its timestamp is the
  * cluster's current time.
  */
-function lastBefore(run: Played): TraceEvent | null {
-  const again = run.first(AGAIN);
-  const others = { kind: 'fact', type: 'executed', node: 'S1', after: CARRIED_OUT } as const;
+function findLastExecuted(run: RunHistory): TraceEvent | null {
+  const again = run.first(RETRY);
+  const others = { kind: 'fact', type: 'executed', node: 'S1', after: EXECUTED } as const;
   return again && run.before(again).last(others);
 }

@@ -17,12 +17,17 @@ import {
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
 import { sameLogOtherState } from '../../../sim-core/protocols/raft/claims/state-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { datagrams, serversNamed, USUAL_TIMES } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { datagrams, serverNames, DEFAULT_TIMES } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { asksOnce, IN_A_ROW, smallCluster } from '../small-cluster.ts';
+import { submitsOnce, CHAIN, smallCluster } from '../minimal-model.ts';
 
 const MISTAKES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'own-clocks': { mistake: 'expires sessions by its own clock' },
@@ -30,7 +35,7 @@ const MISTAKES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'by-the-log': {},
 };
 
-const CARRIED_OUT: Pattern = { kind: 'fact', type: 'executed', data: { request: 'A#1' } };
+const EXECUTED: Pattern = { kind: 'fact', type: 'executed', data: { request: 'A#1' } };
 
 export const scenario: Scenario = {
   lesson,
@@ -42,12 +47,12 @@ export const scenario: Scenario = {
     'advance in model checking.',
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const mistake = lookUp(MISTAKES, variant);
   const { away = 700, timeout = 500 } = parameters;
-  const servers = serversNamed(3);
+  const servers = serverNames(3);
   const options: RaftOptions = {
-    ...USUAL_TIMES,
+    ...DEFAULT_TIMES,
     ...mistake,
     servers,
     machine: counter(),
@@ -64,12 +69,12 @@ function build(variant: string, parameters: Parameters): Built {
     ],
     network: datagrams(),
     script: [
-      when(CARRIED_OUT, isolate('A')),
-      when(CARRIED_OUT, heal(), { after: ms(away) }),
-      when(CARRIED_OUT, crash('S3'), { after: ms(400) }),
-      when(CARRIED_OUT, restart('S3'), { after: ms(450) }),
+      when(EXECUTED, isolate('A')),
+      when(EXECUTED, heal(), { after: ms(away) }),
+      when(EXECUTED, crash('S3'), { after: ms(400) }),
+      when(EXECUTED, restart('S3'), { after: ms(450) }),
     ],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       sameLogOtherState(),
       appliedTwice(),
       aCommandCommits(),
@@ -83,11 +88,11 @@ function build(variant: string, parameters: Parameters): Built {
  * Minimal model for the five safety properties. A registers and adds, and a second leader is
  * elected. No session expires.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
-    ...IN_A_ROW,
-    clients: [asksOnce('A', ['S1'], { op: 'add', by: 1 }, { registers: true })],
-    disabled: [...IN_A_ROW.disabled, 'A>S2'],
+    ...CHAIN,
+    clients: [submitsOnce('A', ['S1'], { op: 'add', by: 1 }, { registers: true })],
+    disabled: [...CHAIN.disabled, 'A>S2'],
     but: ['same-log-other-state', 'applied-twice'],
   });
 }

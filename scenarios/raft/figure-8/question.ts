@@ -1,23 +1,30 @@
 /** Question: an entry is on three of five servers. Is it safe? */
-import type { Played } from '../../../sim-core/run/played.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { deletionsOf, logsIn, serversWith, spreadsIn, type Entry, type Spread } from '../logs.ts';
+import {
+  findDeletions,
+  replayLogs,
+  serversWith,
+  findSpreads,
+  type Entry,
+  type Spread,
+} from '../logs.ts';
 
 /** Majority of five servers. */
 const MAJORITY = 3;
 
 export const question: Question = {
-  stop: (run) => run.events[(spreadIn(run)?.event.index ?? Infinity) + 1] ?? null,
+  stop: (run) => run.events[(findMajoritySpread(run)?.event.index ?? Infinity) + 1] ?? null,
 
   ask(run) {
     // The run stops right after the event that the question is about.
-    const spread = spreadsIn(run, MAJORITY).at(-1);
+    const spread = findSpreads(run, MAJORITY).at(-1);
     const value = spread?.entry.value ?? '';
-    const having = spread ? serversWith(spread.entry, logsIn(run)).toSorted() : [];
+    const holders = spread ? serversWith(spread.entry, replayLogs(run)).toSorted() : [];
     return {
-      text: prose`Command *${value}* is now on three of the five servers: ${having.join(', ')}. Will
-        it still be there at the end?`,
+      text: prose`Command *${value}* is now on three of the five servers: ${holders.join(', ')}.
+        Will it still be there at the end?`,
       choices: [
         { text: 'yes', because: 'Three of five are a majority.' },
         {
@@ -33,32 +40,33 @@ export const question: Question = {
   },
 
   tell(run) {
-    const spread = spreadIn(run);
+    const spread = findMajoritySpread(run);
     const { entry = NONE, isOld = false } = spread ?? {};
     const { index, term, value } = entry;
-    const logs = logsIn(run);
-    const isThere = serversWith(entry, logs).length >= MAJORITY;
+    const logs = replayLogs(run);
+    const survives = serversWith(entry, logs).length >= MAJORITY;
     const applied = run.all({ kind: 'fact', type: 'applied', data: { index, term } });
-    const carriers = new Set(applied.map(({ node }) => node)).size;
-    const deletions = isThere ? [] : deletionsOf(entry, run);
+    const appliedCount = new Set(applied.map(({ node }) => node)).size;
+    const deletions = survives ? [] : findDeletions(entry, run);
     const last = deletions.at(-1);
     // The deciding log is that of the leader at the time of the last deletion.
     const winner = last
       ? run.before(last).last({ kind: 'fact', type: 'leads' })
-      : spread && nextLeaderWith(spread, run);
+      : spread && findNextLeaderWith(spread, run);
     const name = winner?.node ?? '';
     const instead = logs.get(name)?.get(index)?.value ?? '';
     const won = prose`${name} did not have it but was elected anyway, because its last entry had a
       higher term.`;
     return {
-      right: isThere ? 0 : carriers === 0 ? 1 : 2,
-      happened: isThere
+      right: survives ? 0 : appliedCount === 0 ? 1 : 2,
+      happened: survives
         ? `Yes: *${value}* is still there.`
-        : carriers === 0
+        : appliedCount === 0
           ? `No: *${instead}* overwrote it. No server had applied *${value}*.`
-          : `No: *${instead}* overwrote it, although ${carriers} servers had applied *${value}*.`,
-      because: isThere
-        ? whyThere(run.variant, isOld)
+          : `No: *${instead}* overwrote it, although ${appliedCount} servers had applied ` +
+            `*${value}*.`,
+      because: survives
+        ? explainSurvival(run.variant, isOld)
         : `${won} It then overwrote that index with its own entry.`,
       decides: winner,
       label: winner ? `${name} is elected${last ? ' without' : ', and has'} ${value}` : '',
@@ -74,7 +82,7 @@ export const question: Question = {
 
 const NONE: Entry = { index: 0, term: 0, value: '' };
 
-function whyThere(variant: string, isOld: boolean): string {
+function explainSurvival(variant: string, isOld: boolean): string {
   if (variant === 'counts-old-terms-behind-a-no-op') {
     return 'A newer entry was replicated with it. A server that has neither entry cannot win.';
   }
@@ -87,12 +95,12 @@ function whyThere(variant: string, isOld: boolean): string {
 /**
  * Returns the first election, after the entry reached a majority, of a leader that has the entry.
  */
-function nextLeaderWith({ entry, event }: Spread, run: Played): TraceEvent | null {
+function findNextLeaderWith({ entry, event }: Spread, run: RunHistory): TraceEvent | null {
   const elections = run.all({ kind: 'fact', type: 'leads' });
-  const hasIt = (election: TraceEvent) => {
-    return serversWith(entry, logsIn(run.before(election))).includes(election.node);
+  const hasEntry = (election: TraceEvent) => {
+    return serversWith(entry, replayLogs(run.before(election))).includes(election.node);
   };
-  return elections.find((election) => election.index > event.index && hasIt(election)) ?? null;
+  return elections.find((election) => election.index > event.index && hasEntry(election)) ?? null;
 }
 
 /**
@@ -100,8 +108,8 @@ function nextLeaderWith({ entry, event }: Spread, run: Played): TraceEvent | nul
  * else the first of any term. If the entry is deleted and replicated again, returns the last such
  * moment before a server applies it.
  */
-function spreadIn(run: Played): Spread | null {
-  const spreads = spreadsIn(run, MAJORITY);
+function findMajoritySpread(run: RunHistory): Spread | null {
+  const spreads = findSpreads(run, MAJORITY);
   const first = spreads.find(({ isOld }) => isOld) ?? spreads[0];
   if (!first) return null;
   const { index, term } = first.entry;

@@ -17,12 +17,12 @@ import {
   register,
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, drop, lookUp } from '../../vocabulary.ts';
-import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, drop, lookUp } from '../../vocabulary.ts';
+import { datagrams, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { apart, smallCluster, threeServers, writesOnce } from '../small-cluster.ts';
+import { disconnected, smallCluster, threeServers, writesOnce } from '../minimal-model.ts';
 
 const RULES: Readonly<Record<string, Pick<RaftOptions, 'commitsOldTerms' | 'appendsNoOp'>>> = {
   'counts-old-terms': { commitsOldTerms: true, appendsNoOp: false },
@@ -31,7 +31,7 @@ const RULES: Readonly<Record<string, Pick<RaftOptions, 'commitsOldTerms' | 'appe
 };
 
 /** Number of leaders that crash. */
-const DEATHS = 12;
+const CRASHES = 12;
 
 /** More commands than the client can send before the run ends. */
 const COMMANDS = 'abcdefghijklmnopqrstuvwxyz';
@@ -44,10 +44,10 @@ export const scenario: Scenario = {
   smallest,
 };
 
-function build(variant: string): Built {
+function build(variant: string): Cluster {
   const rules = lookUp(RULES, variant);
-  const servers = serversNamed(5);
-  const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
+  const servers = serverNames(5);
+  const options = { ...DEFAULT_TIMES, servers, machine: register(), ...rules };
   const client = {
     servers,
     commands: writes([...COMMANDS]),
@@ -61,7 +61,7 @@ function build(variant: string): Built {
     nodes: [raftClient('A', client), ...servers.map((name) => raftServer(name, options))],
     network: datagrams(),
     script: nemesis(servers),
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       committedEntryOverwritten(),
       aCommandCommits(),
       ...safety(),
@@ -75,27 +75,27 @@ function build(variant: string): Built {
  * own entry at the same index. They cannot reach each other, so S3 loses elections until its term
  * is ahead.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   return smallCluster(build(variant), {
     servers: threeServers(RULES[variant] ?? {}),
     clients: [writesOnce('A', 'S1'), writesOnce('B', 'S3')],
     stands: { S1: 2, S3: 3 },
     // No claim here is about replies to clients.
-    disabled: [...apart('S1', 'S3'), '>:ClientReply'],
+    disabled: [...disconnected('S1', 'S3'), '>:ClientReply'],
   });
 }
 
 function nemesis(servers: readonly string[]): readonly ScriptedFault[] {
   const wins: Pattern = { kind: 'fact', type: 'leads' };
-  const dies: Pattern = { kind: 'crash' };
-  const wall: Fault = {
+  const crashed: Pattern = { kind: 'crash' };
+  const partitionFault: Fault = {
     type: 'partition',
     wall: { type: 'drawn', shape: 'reaches', of: servers, node: THAT_NODE },
   };
   return [
-    when(wins, wall, { times: DEATHS }),
-    when(wins, crash(THAT_NODE), { after: ms(120), times: DEATHS }),
-    when(dies, heal(), { times: DEATHS }),
-    when(dies, restart(THAT_NODE), { after: ms(80), times: DEATHS }),
+    when(wins, partitionFault, { times: CRASHES }),
+    when(wins, crash(THAT_NODE), { after: ms(120), times: CRASHES }),
+    when(crashed, heal(), { times: CRASHES }),
+    when(crashed, restart(THAT_NODE), { after: ms(80), times: CRASHES }),
   ];
 }

@@ -1,5 +1,5 @@
 /** Question: a server votes, crashes and restarts at once. Does its vote still count? */
-import { saidIn } from '../../../sim-core/run/played.ts';
+import { getField } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const VOTE = { kind: 'send', type: 'RequestVoteReply', data: { voteGranted: true } } as const;
@@ -8,11 +8,11 @@ export const question: Question = {
   stop: VOTE,
 
   ask(run) {
-    const asked = run.last({ kind: 'deliver', type: 'RequestVote' });
+    const request = run.last({ kind: 'deliver', type: 'RequestVote' });
     const down = String(run.parameters['down'] ?? 0);
     return {
-      text: prose`${asked?.node ?? ''} is about to vote for ${asked?.peer ?? ''}. It then crashes
-        and restarts after ${down} ms. How many servers will be elected in this term?`,
+      text: prose`${request?.node ?? ''} is about to vote for ${request?.peer ?? ''}. It then
+        crashes and restarts after ${down} ms. How many servers will be elected in this term?`,
       choices: [
         { text: 'one', because: 'Each server has only one vote.' },
         { text: 'two', because: 'The voter may vote again.' },
@@ -23,10 +23,10 @@ export const question: Question = {
 
   tell(run) {
     const vote = run.first(VOTE);
-    const term = Number(saidIn(vote, 'term'));
+    const term = Number(getField(vote, 'term'));
     const leaders = run.all({ kind: 'fact', type: 'leads', data: { term } });
     const votes = run.all({ ...VOTE, data: { term, voteGranted: true } });
-    const again = votes.find((one) => {
+    const secondVote = votes.find((one) => {
       return votes.some(({ node, peer, index }) => {
         return index < one.index && node === one.node && peer !== one.peer;
       });
@@ -38,16 +38,17 @@ export const question: Question = {
         leaders.length === 0 ? 'None.' : `${leaders.length === 1 ? 'One' : 'Two'}: ${names}.`,
       because:
         leaders.length > 1
-          ? prose`${again?.node ?? ''} forgot its vote and voted again, for ${again?.peer ?? ''}.
-            Both candidates have a majority.`
+          ? prose`${secondVote?.node ?? ''} forgot its vote and voted again, for
+            ${secondVote?.peer ?? ''}. Both candidates have a majority.`
           : run.variant === 'on-the-disk'
             ? 'The vote was on disk before it was sent, so the voter remembered it after the ' +
               'restart.'
-            : again
-              ? `${again.node} voted twice, but that was not enough for a second majority.`
+            : secondVote
+              ? `${secondVote.node} voted twice, but that was not enough for a second majority.`
               : 'No other server asked the voter while it could still have voted again.',
-      decides: leaders.length > 1 ? (again ?? null) : vote,
-      label: leaders.length > 1 ? `${again?.node ?? ''} votes again` : `${vote?.node ?? ''} votes`,
+      decides: leaders.length > 1 ? (secondVote ?? null) : vote,
+      label:
+        leaders.length > 1 ? `${secondVote?.node ?? ''} votes again` : `${vote?.node ?? ''} votes`,
       shows: leaders.at(-1) ?? null,
     };
   },

@@ -13,22 +13,27 @@ import {
   twoLeadersInATerm,
 } from '../../../sim-core/protocols/raft/claims/election-claims.ts';
 import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { datagrams, serversNamed, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { datagrams, serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { smallCluster } from '../small-cluster.ts';
+import { smallCluster } from '../minimal-model.ts';
 
 const PERSISTS: Readonly<Record<string, boolean>> = { 'in-memory': false, 'on-the-disk': true };
 
-const DEATHS = 20;
+const CRASHES = 20;
 
 export const scenario: Scenario = { lesson, question, build, smallest };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const persistsVotes = lookUp(PERSISTS, variant);
-  const servers = serversNamed(3);
+  const servers = serverNames(3);
   const electionTimeout = { low: ms(150), high: ms(160) };
   const options = {
     servers,
@@ -44,15 +49,15 @@ function build(variant: string, parameters: Parameters): Built {
     type: 'RequestVoteReply',
     data: { voteGranted: true },
   };
-  const comesBack = ms(parameters['down'] ?? 2);
+  const downtime = ms(parameters['down'] ?? 2);
   return {
     nodes: [raftClient('A', client), ...servers.map((name) => raftServer(name, options))],
     network: datagrams([], { low: ms(1), high: ms(20) }),
     script: [
-      when(granted, crash(THAT_NODE), { times: DEATHS }),
-      when({ kind: 'crash' }, restart(THAT_NODE), { after: comesBack, times: DEATHS }),
+      when(granted, crash(THAT_NODE), { times: CRASHES }),
+      when({ kind: 'crash' }, restart(THAT_NODE), { after: downtime, times: CRASHES }),
     ],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       twoLeadersInATerm(),
       oneLeader(),
       aCommandCommits(),
@@ -66,7 +71,7 @@ function build(variant: string, parameters: Parameters): Built {
  * Minimal model: two candidates and a voter that may crash once. There is no client, so the logs
  * hold only the leaders' no-ops.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     stands: { S1: 1, S3: 1 },
     crashes: 1,

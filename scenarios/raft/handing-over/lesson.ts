@@ -10,7 +10,7 @@ import { breaks, holds, prose, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
 const restarts = { kind: 'crash', node: 'S1' } as const;
-const asked = { kind: 'begin', node: 'Operator' } as const;
+const requested = { kind: 'begin', node: 'Operator' } as const;
 
 const always = { ...safe, 'still-answers': holds, 'a-command-commits': holds };
 
@@ -105,13 +105,13 @@ export const lesson: Lesson = {
       ends: 'a new leader at once',
       expect: { ...always, 'no-leader-for-long': holds },
       story: [
-        { when: asked, text: 'The operator asks S1 to transfer leadership to S2.' },
+        { when: requested, text: 'The operator asks S1 to transfer leadership to S2.' },
         {
           when: { kind: 'send', node: 'S1', type: 'TimeoutNow' },
           text: 'S2’s log is up to date with S1’s. S1 asks S2 to start an election immediately.',
         },
         {
-          when: { kind: 'fact', node: 'S2', type: 'leads', after: asked },
+          when: { kind: 'fact', node: 'S2', type: 'leads', after: requested },
           text: 'S2 is elected, and no server had to wait for a timeout.',
         },
         { when: restarts, text: 'S1 is no longer leader and can be restarted.' },

@@ -1,9 +1,14 @@
 /** Question: the leader is about to restart. How does that affect its client? */
-import { apart, earlierOf, violationIn, type Played } from '../../../sim-core/run/played.ts';
+import {
+  formatGap,
+  pickEarlier,
+  findViolation,
+  type RunHistory,
+} from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
-  stop: updateOf,
+  stop: findUpdateStart,
 
   ask: ({ parameters }) => ({
     text: prose`Leader S1 has to restart for an update, which takes ${String(parameters['down'])}
@@ -23,27 +28,29 @@ export const question: Question = {
       after: { kind: 'fact', type: 'leads' },
     });
     const next = leads?.node ?? '';
-    const isLong = violationIn(run, 'no-leader-for-long') !== null;
-    const told = run.first({ kind: 'send', type: 'TimeoutNow' });
-    const missed = run.first({ kind: 'fact', type: 'stands', after: { kind: 'crash' } });
+    const isLong = findViolation(run, 'no-leader-for-long') !== null;
+    const timeoutNow = run.first({ kind: 'send', type: 'TimeoutNow' });
+    const timedOut = run.first({ kind: 'fact', type: 'stands', after: { kind: 'crash' } });
     return {
       right: !isLong ? 0 : next === 'S1' ? 2 : 1,
       happened: isLong
-        ? `Until ${next} was elected, ${apart(stops, leads)} later.`
+        ? `Until ${next} was elected, ${formatGap(stops, leads)} later.`
         : `Hardly at all: ${next} took over.`,
       because: isLong
         ? prose`The others were not notified that S1 was down. They waited for an election timeout,
           as they would for a leader that is merely slow.`
         : prose`S1 asked ${next} to start an election. So ${next} did not wait for a timeout and was
-          leader ${apart(told, leads)} later.`,
-      decides: told ?? missed,
-      label: told ? `S1 asks ${next} to take over` : `timeout, after ${apart(stops, missed)}`,
+          leader ${formatGap(timeoutNow, leads)} later.`,
+      decides: timeoutNow ?? timedOut,
+      label: timeoutNow
+        ? `S1 asks ${next} to take over`
+        : `timeout, after ${formatGap(stops, timedOut)}`,
       shows: leads,
     };
   },
 };
 
 /** Returns the start of the update: the operator either requests a transfer or stops S1. */
-function updateOf(run: Played) {
-  return earlierOf(run.first({ kind: 'crash' }), run.first({ kind: 'begin', node: 'Operator' }));
+function findUpdateStart(run: RunHistory) {
+  return pickEarlier(run.first({ kind: 'crash' }), run.first({ kind: 'begin', node: 'Operator' }));
 }

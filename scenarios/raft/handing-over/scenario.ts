@@ -12,28 +12,33 @@ import {
   stillAnswers,
 } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
 import {
-  longestWaitOf,
+  longestClientWait,
   noLeaderForLong,
 } from '../../../sim-core/protocols/raft/claims/handover-claims.ts';
 import { counter, raftClient, raftServer } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { datagrams, FOR_EVER, serversNamed, USUAL_TIMES } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { datagrams, FOREVER, serverNames, DEFAULT_TIMES } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { asksOnce, IN_A_ROW, smallCluster } from '../small-cluster.ts';
+import { submitsOnce, CHAIN, smallCluster } from '../minimal-model.ts';
 
-const SERVERS = serversNamed(3);
+const SERVERS = serverNames(3);
 
 /** Time at which the operator starts, in milliseconds. */
 const UPDATE = 450;
 
-interface Way {
+interface VariantConfig {
   readonly operators: readonly NodeSpec[];
   readonly stops: ScriptedFault;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   restart: { operators: [], stops: at(ms(UPDATE), crash('S1')) },
   transfer: {
     operators: [
@@ -41,7 +46,7 @@ const WAYS: Readonly<Record<string, Way>> = {
         servers: SERVERS,
         commands: [{ op: 'TransferLeadership', target: 'S2' }],
         think: within(UPDATE, UPDATE),
-        patience: FOR_EVER,
+        patience: FOREVER,
       }),
     ],
     stops: when({ kind: 'end', node: 'Operator', why: 'ok' }, crash('S1')),
@@ -50,10 +55,10 @@ const WAYS: Readonly<Record<string, Way>> = {
 
 export const scenario: Scenario = { lesson, question, build, smallest };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const down = ms(parameters['down'] ?? 600);
-  const options = { ...USUAL_TIMES, servers: SERVERS, machine: counter(), transfers: true };
+  const options = { ...DEFAULT_TIMES, servers: SERVERS, machine: counter(), transfers: true };
   const first = { ...options, electionTimeout: within(130, 140) };
   const client = {
     servers: SERVERS,
@@ -65,18 +70,18 @@ function build(variant: string, parameters: Parameters): Built {
   return {
     nodes: [
       raftClient('A', client),
-      ...way.operators,
+      ...config.operators,
       ...SERVERS.map((name) => raftServer(name, name === 'S1' ? first : options)),
     ],
     network: datagrams(),
-    script: [way.stops, when({ kind: 'crash' }, restart('S1'), { after: down })],
-    claims: claimsOf(lesson, variant, [
+    script: [config.stops, when({ kind: 'crash' }, restart('S1'), { after: down })],
+    claims: selectClaims(lesson, variant, [
       noLeaderForLong(),
       stillAnswers(),
       aCommandCommits(),
       ...safety(),
     ]),
-    measures: [longestWaitOf('A')],
+    measures: [longestClientWait('A')],
     ends: ms(900) + down,
   };
 }
@@ -85,12 +90,12 @@ function build(variant: string, parameters: Parameters): Built {
  * Minimal model for the five safety properties: one write, and S2 campaigns after a timeout or on
  * request.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   const built = build(variant, {});
   const operators = built.nodes.filter(({ name }) => name === 'Operator');
   return smallCluster(built, {
-    ...IN_A_ROW,
-    clients: [asksOnce('A', ['S1'], { op: 'add', by: 1 }), ...operators],
-    disabled: [...IN_A_ROW.disabled, 'A>S2', 'Operator>S2'],
+    ...CHAIN,
+    clients: [submitsOnce('A', ['S1'], { op: 'add', by: 1 }), ...operators],
+    disabled: [...CHAIN.disabled, 'A>S2', 'Operator>S2'],
   });
 }

@@ -31,12 +31,12 @@ const silence: readonly Beat[] = [
 
 const taken = { kind: 'step', node: 'W2', enters: 'working' } as const;
 
-const goesOn: Beat = {
+const continues: Beat = {
   when: taken,
   text: 'W2 gets the job and the last reported step. It continues from there.',
 };
 
-const back: Beat = {
+const resumed: Beat = {
   when: { kind: 'resume', node: 'W1', after: taken },
   text: 'W1 resumes. It believes that it still owns the job and carries on.',
 };
@@ -48,7 +48,7 @@ const twice: Beat = {
 
 const IN_TIME = 'W1 resumed before the Master suspected it.';
 
-const usually = sometimes(87);
+const inMostRuns = sometimes(87);
 
 export const lesson: Lesson = {
   id: 'raft/jobs',
@@ -140,8 +140,8 @@ export const lesson: Lesson = {
       ends: 'the whole job is done twice',
       expect: {
         ...safe,
-        'executed-twice': usually,
-        'result-recorded-twice': usually,
+        'executed-twice': inMostRuns,
+        'result-recorded-twice': inMostRuns,
         'no-job-is-lost': holds,
       },
       story: [
@@ -150,7 +150,7 @@ export const lesson: Lesson = {
           when: taken,
           text: 'W2 gets the job. Only W1 knows its progress, so W2 starts at step 1.',
         },
-        back,
+        resumed,
         twice,
       ],
       otherwise: IN_TIME,
@@ -161,11 +161,11 @@ export const lesson: Lesson = {
       ends: 'less is done twice, but there are two results',
       expect: {
         ...safe,
-        'executed-twice': usually,
-        'result-recorded-twice': usually,
+        'executed-twice': inMostRuns,
+        'result-recorded-twice': inMostRuns,
         'no-job-is-lost': holds,
       },
-      story: [...silence, goesOn, back, twice],
+      story: [...silence, continues, resumed, twice],
       otherwise: IN_TIME,
     },
     {
@@ -174,14 +174,14 @@ export const lesson: Lesson = {
       ends: 'one result, and few steps done twice',
       expect: {
         ...safe,
-        'executed-twice': observed(usually),
+        'executed-twice': observed(inMostRuns),
         'result-recorded-twice': holds,
         'no-job-is-lost': holds,
       },
       story: [
         ...silence,
-        goesOn,
-        back,
+        continues,
+        resumed,
         {
           when: { kind: 'fact', node: 'W1', type: 'noticed' },
           text: prose`The log rejects W1’s report, because the job has been reassigned and W1’s

@@ -1,5 +1,5 @@
 /** Question: a worker goes silent and another takes over. At which step does it start? */
-import { saidIn } from '../../../sim-core/run/played.ts';
+import { getField } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -10,7 +10,7 @@ export const question: Question = {
   stop: CLAIM,
 
   ask(run) {
-    const done = stepOf(run.last({ ...STEP, node: 'W1' }));
+    const done = parseStep(run.last({ ...STEP, node: 'W1' }));
     return {
       text: prose`W1 has done *${String(done)}* of the job’s ten steps and has gone silent. W2 is
         about to take over. At which step will it start?`,
@@ -25,11 +25,11 @@ export const question: Question = {
   tell(run) {
     const claim = run.first(CLAIM);
     const soFar = claim ? run.before(claim) : run;
-    const done = stepOf(soFar.last({ ...STEP, node: 'W1' }));
+    const done = parseStep(soFar.last({ ...STEP, node: 'W1' }));
     const first = run.first({ ...STEP, node: 'W2' });
-    const begins = stepOf(first);
+    const begins = parseStep(first);
     const report = soFar.last({ kind: 'begin', node: 'W1', type: 'progress' });
-    const reported = saidIn(report, 'step');
+    const reported = getField(report, 'step');
     return {
       right: begins === done + 1 ? 0 : begins === 1 ? 1 : 2,
       happened: `W2 starts at step ${begins}.`,
@@ -63,6 +63,6 @@ export const question: Question = {
 };
 
 /** Parses the number in `step 4 of J1`. Returns 0 before the first step. */
-function stepOf(event: TraceEvent | null): number {
-  return Number(saidIn(event, 'request').split(' ')[1] ?? 0);
+function parseStep(event: TraceEvent | null): number {
+  return Number(getField(event, 'request').split(' ')[1] ?? 0);
 }

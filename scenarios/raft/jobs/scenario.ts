@@ -15,18 +15,18 @@ import {
 } from '../../../sim-core/protocols/raft/claims/job-claims.ts';
 import { jobs as jobsInTheLog, raftServer } from '../../../sim-core/protocols/raft/index.ts';
 import { master, worker } from '../../../sim-core/protocols/raft/jobs/workers.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { datagrams, serversNamed, USUAL_TIMES } from '../cluster.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { datagrams, serverNames, DEFAULT_TIMES } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly reportsEvery: number;
   readonly fences: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'with-the-worker': { reportsEvery: 0, fences: false },
   'in-the-log': { reportsEvery: 2, fences: false },
   fenced: { reportsEvery: 2, fences: true },
@@ -38,7 +38,7 @@ export const scenario: Scenario = {
   build,
   /** Only the order of the commands and of the Master's timeouts matters. */
   smallest: (variant) => ({
-    ...built(variant, { servers: ['S1'], steps: 1 }),
+    ...buildCluster(variant, { servers: ['S1'], steps: 1 }),
     disabled: ['raft/heartbeat', 'work/alive', 'client/patience'],
     // The server becomes leader before the job is submitted, because the Master does not retry.
     keepsEager: true,
@@ -55,32 +55,32 @@ export const scenario: Scenario = {
   }),
 };
 
-interface Cluster {
+interface ClusterConfig {
   readonly servers: readonly string[];
   readonly steps: number;
 }
 
-const USUAL: Cluster = { servers: serversNamed(3), steps: 10 };
+const DEFAULT_CLUSTER: ClusterConfig = { servers: serverNames(3), steps: 10 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const silent = ms(parameters['silent'] ?? 300);
   // Leaves time for both workers to finish.
   const ends = Math.max(ms(1300), ms(1000) + silent);
-  return { ...built(variant, USUAL), script: fallsSilent(silent), ends };
+  return { ...buildCluster(variant, DEFAULT_CLUSTER), script: pauseScript(silent), ends };
 }
 
-function built(variant: string, { servers, steps }: Cluster): Built {
-  const way = lookUp(WAYS, variant);
-  const machine = jobsInTheLog({ fences: way.fences });
-  const options = { ...USUAL_TIMES, servers, machine };
+function buildCluster(variant: string, { servers, steps }: ClusterConfig): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const machine = jobsInTheLog({ fences: config.fences });
+  const options = { ...DEFAULT_TIMES, servers, machine };
   const first = { ...options, electionTimeout: within(130, 140) };
-  const asks = { servers, patience: ms(100) };
-  const { reportsEvery } = way;
-  const work = { ...asks, master: 'Master', steps, reportsEvery, alive: ms(50) };
+  const client = { servers, patience: ms(100) };
+  const { reportsEvery } = config;
+  const work = { ...client, master: 'Master', steps, reportsEvery, alive: ms(50) };
   return {
     nodes: [
       master('Master', {
-        ...asks,
+        ...client,
         job: 'J1',
         workers: ['W1', 'W2'],
         begins: within(200, 300),
@@ -91,7 +91,7 @@ function built(variant: string, { servers, steps }: Cluster): Built {
     ],
     network: datagrams(),
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       executedTwice(),
       resultRecordedTwice(machine),
       noJobIsLost(machine),
@@ -102,7 +102,7 @@ function built(variant: string, { servers, steps }: Cluster): Built {
 }
 
 /** Pauses W1. In one run in eight it resumes before the Master suspects it. */
-function fallsSilent(silent: Micros): readonly ScriptedFault[] {
+function pauseScript(silent: Micros): readonly ScriptedFault[] {
   return [
     at(ms(500), pause('W1')),
     when({ kind: 'pause' }, resume('W1'), { after: ms(40), chance: ratio(1, 8) }),

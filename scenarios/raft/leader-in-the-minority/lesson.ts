@@ -4,20 +4,20 @@
  */
 import {
   A_COMMAND_COMMITS,
-  COMMITTED_WHILE_WALLED_OFF,
-  IT_IS_FORGOTTEN,
-  ITS_CLIENT_IS_TOLD_NOTHING,
-  ITS_CLIENT_WAS_NOT_TOLD_OK,
+  COMMITTED_IN_MINORITY,
+  MINORITY_ENTRY_DELETED,
+  MINORITY_CLIENT_GETS_NO_REPLY,
+  MINORITY_CLIENT_NOT_ACKED,
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
-const walled = { kind: 'partition' } as const;
-const fallen = { kind: 'heal' } as const;
-const accepted = { kind: 'fact', type: 'appended', node: 'S1', after: walled } as const;
-const resigns = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
-const resigned = { kind: 'fact', type: 'resigns', after: fallen } as const;
+const partitioned = { kind: 'partition' } as const;
+const healed = { kind: 'heal' } as const;
+const accepted = { kind: 'fact', type: 'appended', node: 'S1', after: partitioned } as const;
+const s1StepsDown = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
+const deposed = { kind: 'fact', type: 'resigns', after: healed } as const;
 
 const before: readonly Beat[] = [
   {
@@ -25,24 +25,24 @@ const before: readonly Beat[] = [
     text: 'A’s first write is on a majority, so it is committed and acknowledged.',
   },
   {
-    when: walled,
+    when: partitioned,
     text: prose`The network partitions. Leader S1, S2 and client A are on one side; S3, S4, S5 and
       client B are on the other. No node is notified.`,
   },
   {
-    when: { kind: 'begin', node: 'A', after: walled },
-    unless: fallen,
+    when: { kind: 'begin', node: 'A', after: partitioned },
+    unless: healed,
     text: 'A writes 2. It sends the request to S1, the last leader it knows.',
   },
   {
     when: accepted,
-    unless: fallen,
+    unless: healed,
     text: prose`S1 appends the command to its log and replicates it. Only S2 can receive it, and two
       of five servers are not a majority.`,
   },
   {
-    when: { kind: 'fact', type: 'leads', after: walled },
-    unless: fallen,
+    when: { kind: 'fact', type: 'leads', after: partitioned },
+    unless: healed,
     text: prose`S3, S4 and S5 no longer hear from S1. Three of five are a majority, so they elect
       their own leader in a higher term.`,
   },
@@ -53,14 +53,14 @@ const before: readonly Beat[] = [
 ];
 
 const after: readonly Beat[] = [
-  { when: fallen, text: 'The partition heals.' },
+  { when: healed, text: 'The partition heals.' },
   {
-    when: { kind: 'fact', type: 'truncated', node: 'S1', after: { ...fallen, after: accepted } },
+    when: { kind: 'fact', type: 'truncated', node: 'S1', after: { ...healed, after: accepted } },
     text: prose`S1 hears from a leader with a higher term and deletes the entries that conflict with
       that leader’s log. A’s 2 is gone.`,
   },
   {
-    when: { kind: 'end', node: 'A', why: 'ok', after: fallen },
+    when: { kind: 'end', node: 'A', why: 'ok', after: healed },
     text: 'A gets an ack after all: now that the partition has healed, its 2 is on a majority.',
   },
   {
@@ -73,8 +73,8 @@ const after: readonly Beat[] = [
 
 /** S1 steps down and notifies its client. */
 const stepsDown: Beat = {
-  when: { kind: 'fact', type: 'noticed', node: 'A', after: walled },
-  unless: fallen,
+  when: { kind: 'fact', type: 'noticed', node: 'A', after: partitioned },
+  unless: healed,
   text: prose`S1 has not heard from a majority for an election timeout. It steps down and asks A to
     try another server. It cannot say whether 2 will be written.`,
 };
@@ -133,10 +133,10 @@ export const lesson: Lesson = {
     ],
   },
   claims: [
-    ITS_CLIENT_IS_TOLD_NOTHING,
-    ITS_CLIENT_WAS_NOT_TOLD_OK,
-    COMMITTED_WHILE_WALLED_OFF,
-    IT_IS_FORGOTTEN,
+    MINORITY_CLIENT_GETS_NO_REPLY,
+    MINORITY_CLIENT_NOT_ACKED,
+    COMMITTED_IN_MINORITY,
+    MINORITY_ENTRY_DELETED,
     A_COMMAND_COMMITS,
     ...SAFETY,
   ],
@@ -150,7 +150,7 @@ export const lesson: Lesson = {
         ...before,
         ...after,
         {
-          when: { kind: 'fact', type: 'noticed', node: 'A', after: fallen },
+          when: { kind: 'fact', type: 'noticed', node: 'A', after: healed },
           text: prose`Only now is A asked to try another server. This client never retries, so it
             keeps waiting.`,
         },
@@ -166,12 +166,12 @@ export const lesson: Lesson = {
         stepsDown,
         ...after,
         ...['S3', 'S4', 'S5'].map((node) => ({
-          when: { ...resigned, node },
+          when: { ...deposed, node },
           text: prose`${node} steps down as the majority’s leader although it was healthy. It has
             seen a higher term from a server that was in the minority.`,
         })),
         {
-          when: { kind: 'fact', type: 'leads', after: resigned },
+          when: { kind: 'fact', type: 'leads', after: deposed },
           text: 'A majority has elected a leader again. There was none in the meantime.',
         },
       ],
@@ -185,15 +185,20 @@ export const lesson: Lesson = {
         ...before,
         stepsDown,
         {
-          when: { kind: 'send', type: 'PreVote', node: 'S1', after: { ...resigns, after: walled } },
-          unless: fallen,
+          when: {
+            kind: 'send',
+            type: 'PreVote',
+            node: 'S1',
+            after: { ...s1StepsDown, after: partitioned },
+          },
+          unless: healed,
           text: prose`S1 wants to be elected again. It first asks the others whether they would vote
             for it. Only S2 receives the request, so S1 does not become a candidate and keeps its
             term.`,
         },
         ...after,
         {
-          when: { kind: 'deliver', type: 'AppendEntries', node: 'S1', after: fallen },
+          when: { kind: 'deliver', type: 'AppendEntries', node: 'S1', after: healed },
           text: prose`S1 hears from the majority’s leader and follows it. The minority started no
             higher term, so that leader stays in place.`,
         },

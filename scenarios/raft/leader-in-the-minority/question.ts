@@ -1,5 +1,5 @@
 /** Question: a leader is partitioned into a minority. What does it reply to its client? */
-import { apart } from '../../../sim-core/run/played.ts';
+import { formatGap } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
@@ -17,37 +17,39 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const falls = run.first({ kind: 'heal' });
-    const soFar = falls ? run.before(falls) : run;
-    const asked = run.first({ kind: 'begin', node: 'A', nth: 2 });
+    const healed = run.first({ kind: 'heal' });
+    const soFar = healed ? run.before(healed) : run;
+    const request = run.first({ kind: 'begin', node: 'A', nth: 2 });
     const end = soFar.first({ kind: 'end', node: 'A', nth: 2 });
-    const sentAway = soFar.first({
+    const redirect = soFar.first({
       kind: 'deliver',
       node: 'A',
       type: 'ClientReply',
       data: { status: 'NOT_LEADER' },
       after: { kind: 'begin', node: 'A', nth: 2 },
     });
-    const resigns = soFar.first({ kind: 'fact', node: 'S1', type: 'resigns' });
-    const right = end ? (end.why === 'ok' ? 0 : 1) : sentAway ? 3 : 2;
+    const stepDown = soFar.first({ kind: 'fact', node: 'S1', type: 'resigns' });
+    const right = end ? (end.why === 'ok' ? 0 : 1) : redirect ? 3 : 2;
     return {
       right,
       happened: ['Ok.', 'Failed.', 'No reply.', 'Try another server.'][right]!,
-      because: sentAway
+      because: redirect
         ? prose`S1 had not heard from a majority for too long and stepped down. It does not report
           “failed”, because it cannot know that.`
         : prose`For all S1 knows, the others are merely slow, so it waits for them. A missing reply
           does not mean that the write failed.`,
       decides:
-        resigns ??
+        stepDown ??
         run.first({
           kind: 'fact',
           node: 'S1',
           type: 'appended',
           after: { kind: 'begin', node: 'A', nth: 2 },
         }),
-      label: resigns ? `S1 steps down, after ${apart(asked, resigns)}` : 'appended, not committed',
-      shows: sentAway ?? end ?? falls,
+      label: stepDown
+        ? `S1 steps down, after ${formatGap(request, stepDown)}`
+        : 'appended, not committed',
+      shows: redirect ?? end ?? healed,
     };
   },
 

@@ -9,10 +9,10 @@ import { at } from '../../../sim-core/kernel/script.ts';
 import { heal, partition } from '../../../sim-core/network/faults.ts';
 import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
 import {
-  committedWhileWalledOff,
-  itIsForgotten,
-  itsClientIsToldNothing,
-  itsClientWasNotToldOk,
+  committedInMinority,
+  minorityEntryDeleted,
+  minorityClientGetsNoReply,
+  minorityClientNotAcked,
 } from '../../../sim-core/protocols/raft/claims/client-claims.ts';
 import { aCommandCommits } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
 import {
@@ -21,14 +21,19 @@ import {
   register,
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { datagrams, FOR_EVER, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { datagrams, FOREVER, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { IN_A_ROW, smallCluster, threeServers } from '../small-cluster.ts';
+import { CHAIN, smallCluster, threeServers } from '../minimal-model.ts';
 
-interface Way extends Pick<RaftOptions, 'stepsDownWithoutQuorum' | 'preVote'> {
+interface VariantConfig extends Pick<RaftOptions, 'stepsDownWithoutQuorum' | 'preVote'> {
   /**
    * S1's election timeout, which makes it the first candidate. With PreVote it needs more time to
    * win.
@@ -36,14 +41,14 @@ interface Way extends Pick<RaftOptions, 'stepsDownWithoutQuorum' | 'preVote'> {
   readonly first: Range;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'keeps-on': { stepsDownWithoutQuorum: false, first: within(130, 140) },
   'steps-down': { stepsDownWithoutQuorum: true, first: within(130, 140) },
   'pre-vote': { stepsDownWithoutQuorum: true, preVote: 'full', first: within(100, 110) },
 };
 
 /** Start of the partition: after the reply to A's first command and before its second is sent. */
-const WALL = ms(390);
+const PARTITION_AT = ms(390);
 
 export const scenario: Scenario = {
   lesson,
@@ -55,32 +60,35 @@ export const scenario: Scenario = {
     'partition.',
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
-  const { first: electionTimeout, ...rules } = way;
-  const servers = serversNamed(5);
-  const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { first: electionTimeout, ...rules } = config;
+  const servers = serverNames(5);
+  const options = { ...DEFAULT_TIMES, servers, machine: register(), ...rules };
   const first = { ...options, electionTimeout };
-  const falls = WALL + ms(parameters['wall'] ?? 2000);
-  const patientA = { commands: writes(['1', '2']), think: { low: ms(200), high: ms(210) } };
+  const healsAt = PARTITION_AT + ms(parameters['wall'] ?? 2000);
+  const a = { commands: writes(['1', '2']), think: { low: ms(200), high: ms(210) } };
   const b = { commands: writes(['3']), think: { low: ms(900), high: ms(1000) } };
   return {
     nodes: [
-      raftClient('A', { ...patientA, servers, patience: FOR_EVER }),
+      raftClient('A', { ...a, servers, patience: FOREVER }),
       ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
       raftClient('B', { ...b, servers: ['S3', 'S4', 'S5'], patience: ms(100) }),
     ],
     network: datagrams(),
-    script: [at(WALL, partition(['A', 'S1', 'S2'], ['B', 'S3', 'S4', 'S5'])), at(falls, heal())],
-    claims: claimsOf(lesson, variant, [
-      itsClientIsToldNothing('A'),
-      itsClientWasNotToldOk('A'),
-      committedWhileWalledOff('S1'),
-      itIsForgotten('S1'),
+    script: [
+      at(PARTITION_AT, partition(['A', 'S1', 'S2'], ['B', 'S3', 'S4', 'S5'])),
+      at(healsAt, heal()),
+    ],
+    claims: selectClaims(lesson, variant, [
+      minorityClientGetsNoReply('A'),
+      minorityClientNotAcked('A'),
+      committedInMinority('S1'),
+      minorityEntryDeleted('S1'),
       aCommandCommits(),
       ...safety(),
     ]),
-    ends: Math.max(falls, ms(1400)) + ms(1000),
+    ends: Math.max(healsAt, ms(1400)) + ms(1000),
   };
 }
 
@@ -89,12 +97,12 @@ function build(variant: string, parameters: Parameters): Built {
  * and a follower's leader timeout may each fire once. The other claims need the partition, which
  * this model lacks.
  */
-function smallest(variant: string): Smallest {
-  const { first: _, ...rules } = WAYS[variant] ?? {};
-  const little = {
-    ...IN_A_ROW,
+function smallest(variant: string): MinimalModel {
+  const { first: _, ...rules } = VARIANTS[variant] ?? {};
+  const limits = {
+    ...CHAIN,
     servers: threeServers(rules),
     timeouts: { 'raft/quorumTimeout': 1, 'raft/leaderTimeout': 1 },
   };
-  return { ...smallCluster(build(variant, {}), little), claims: safety() };
+  return { ...smallCluster(build(variant, {}), limits), claims: safety() };
 }

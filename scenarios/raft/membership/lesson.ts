@@ -8,9 +8,9 @@ import {
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
-const secondWall = { kind: 'partition', nth: 2 } as const;
+const secondPartition = { kind: 'partition', nth: 2 } as const;
 /** The first heal came when the second partition started. */
-const fallen = { kind: 'heal', nth: 2 } as const;
+const healed = { kind: 'heal', nth: 2 } as const;
 
 const firstChange: Beat = {
   when: { kind: 'deliver', node: 'S1', type: 'RemoveServer' },
@@ -24,7 +24,7 @@ const jointChange: Beat = {
     on it needs three of the old four servers *and* two of S1, S3 and S4.`,
 };
 
-const walls: readonly Beat[] = [
+const isolation: readonly Beat[] = [
   { when: { kind: 'partition' }, text: 'A partition isolates S1 from the other three servers.' },
   { when: { kind: 'begin', node: 'O' }, text: 'O asks leader S1 to remove S2.' },
 ];
@@ -36,7 +36,7 @@ const elected: readonly Beat[] = [
       change in S1’s log.`,
   },
   {
-    when: secondWall,
+    when: secondPartition,
     text: 'The partition shifts. Now S1 and S4 are on one side, and S2 and S3 on the other.',
   },
   { when: { kind: 'begin', node: 'P' }, text: 'P asks leader S2 to remove S1.' },
@@ -47,17 +47,17 @@ function secondChange(text: string): Beat {
   return { when: { kind: 'deliver', node: 'S2', type: 'RemoveServer' }, text };
 }
 
-const again: Beat = {
+const reelected: Beat = {
   when: { kind: 'fact', type: 'leads', node: 'S1', nth: 2 },
-  unless: fallen,
+  unless: healed,
   text: prose`S1 is leader again, in a higher term. S4 has nothing newer than S1’s log, so it votes
     for S1. In S1’s configuration that makes two of three.`,
 };
 
-const falls: Beat = { when: fallen, text: 'The partition heals.' };
+const heals: Beat = { when: healed, text: 'The partition heals.' };
 
-const goesOn: Beat = {
-  when: { kind: 'end', node: 'B', why: 'ok', after: fallen },
+const recovers: Beat = {
+  when: { kind: 'end', node: 'B', why: 'ok', after: healed },
   text: 'One leader has a majority again, and B’s write is committed.',
 };
 
@@ -147,18 +147,18 @@ export const lesson: Lesson = {
         'state-machine-safety': sometimes(56),
       },
       story: [
-        ...walls,
+        ...isolation,
         firstChange,
         ...elected,
         secondChange(prose`S2 finds no pending change in its log and appends its own configuration:
           S2, S3 and S4. With S3 it has two of three, enough to commit it.`),
-        again,
+        reelected,
         {
           when: { violated: 'committed-on-both-sides' },
           text: prose`Now both sides commit their clients’ writes: S1 with S4, and S2 with S3. Each
             side is a majority of its own configuration.`,
         },
-        falls,
+        heals,
         {
           when: { violated: 'committed-entry-overwritten' },
           text: prose`S3 hears from S1, whose term is higher, and must adopt S1’s log. The entries
@@ -174,14 +174,14 @@ export const lesson: Lesson = {
       ends: 'one majority at most',
       expect: always,
       story: [
-        ...walls,
+        ...isolation,
         firstChange,
         ...elected,
         secondChange(prose`S2 makes no change until an entry of its own term is committed. That
           needs three of the four servers.`),
-        again,
-        falls,
-        goesOn,
+        reelected,
+        heals,
+        recovers,
       ],
     },
     {
@@ -190,13 +190,13 @@ export const lesson: Lesson = {
       ends: 'both wait',
       expect: always,
       story: [
-        ...walls,
+        ...isolation,
         jointChange,
         ...elected,
         secondChange(prose`S2 also appends a joint configuration. It needs three of the old four
           servers and two of S2, S3 and S4.`),
-        falls,
-        goesOn,
+        heals,
+        recovers,
       ],
     },
   ],

@@ -1,10 +1,10 @@
 /**
  * Question: two leaders on opposite sides of a partition remove each other. Which side can commit?
  */
-import type { Played } from '../../../sim-core/run/played.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-const WALL = { kind: 'partition', nth: 2 } as const;
+const SECOND_PARTITION = { kind: 'partition', nth: 2 } as const;
 
 const NEITHER = 0;
 const BOTH = 1;
@@ -26,10 +26,10 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const falls = run.first({ kind: 'heal', nth: 2 });
-    const soFar = falls ? run.before(falls) : run;
+    const healed = run.first({ kind: 'heal', nth: 2 });
+    const soFar = healed ? run.before(healed) : run;
     const [a, b] = ['A', 'B'].map((node) => {
-      return soFar.first({ kind: 'end', node, why: 'ok', after: WALL });
+      return soFar.first({ kind: 'end', node, why: 'ok', after: SECOND_PARTITION });
     });
     const right = a && b ? BOTH : a ? S1_AND_S4 : b ? S2_AND_S3 : NEITHER;
     const vote = soFar.first({
@@ -37,16 +37,16 @@ export const question: Question = {
       node: 'S4',
       peer: 'S1',
       type: 'RequestVoteReply',
-      after: WALL,
+      after: SECOND_PARTITION,
     });
     const isGranted = (vote?.data as { readonly voteGranted?: boolean } | null)?.voteGranted;
     return {
       right,
       happened: ['Neither side.', 'Both sides.', 'S1 and S4.', 'S2 and S3.'][right]!,
-      because: whyIn(run, right),
+      because: explainOutcome(run, right),
       decides: vote,
       label: isGranted ? 'S4 votes for S1' : 'S4 does not vote for S1',
-      shows: right === BOTH && a!.index < b!.index ? b! : (a ?? b ?? falls),
+      shows: right === BOTH && a!.index < b!.index ? b! : (a ?? b ?? healed),
     };
   },
 
@@ -66,7 +66,7 @@ export const question: Question = {
   },
 };
 
-function whyIn({ variant }: Played, right: number): string {
+function explainOutcome({ variant }: RunHistory, right: number): string {
   if (variant === 'joint-consensus') {
     return (
       'Until its change completes, each side needs three of the old four servers. Each has only ' +

@@ -22,12 +22,17 @@ import {
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
 import { committedOnBothSides } from '../../../sim-core/protocols/raft/claims/membership-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
-import { datagrams, serversNamed, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
+import { datagrams, serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { apart, asksOnce, smallCluster } from '../small-cluster.ts';
+import { disconnected, submitsOnce, smallCluster } from '../minimal-model.ts';
 
 const CHANGES: Readonly<Record<string, NonNullable<RaftOptions['changes']>>> = {
   'as-published': 'published',
@@ -44,24 +49,24 @@ const OTHERS = within(250, 300);
 
 export const scenario: Scenario = { lesson, question, build, smallest, whyNoSmallest };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const changes = lookUp(CHANGES, variant);
-  const servers = serversNamed(4);
+  const servers = serverNames(4);
   const options = { servers, heartbeat: ms(50), machine: register(), changes };
-  const asked = { patience: ms(150) };
+  const client = { patience: ms(150) };
   const remove = (oldServer: string) => [{ op: 'RemoveServer', oldServer }];
   const elected: Pattern = { kind: 'fact', type: 'leads', node: 'S2' };
   const after = ms(parameters['wall'] ?? 5);
   return {
     nodes: [
       raftClient('O', {
-        ...asked,
+        ...client,
         servers: ['S1'],
         commands: remove('S2'),
         think: within(210, 230),
       }),
       raftClient('A', {
-        ...asked,
+        ...client,
         servers: ['S1', 'S4'],
         commands: writes(['1', '2', '3']),
         think: within(130, 140),
@@ -71,13 +76,13 @@ function build(variant: string, parameters: Parameters): Built {
         return raftServer(name, { ...options, electionTimeout });
       }),
       raftClient('B', {
-        ...asked,
+        ...client,
         servers: ['S2', 'S3'],
         commands: writes(['4', '5']),
         think: within(450, 480),
       }),
       raftClient('P', {
-        ...asked,
+        ...client,
         servers: ['S2'],
         commands: remove('S1'),
         think: within(390, 410),
@@ -90,7 +95,7 @@ function build(variant: string, parameters: Parameters): Built {
       when(elected, partition(['O', 'A', 'S1', 'S4'], ['S2', 'S3', 'B', 'P']), { after }),
       at(ms(1000), heal()),
     ],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       committedOnBothSides(),
       committedEntryOverwritten(),
       aCommandCommits(),
@@ -106,14 +111,14 @@ function build(variant: string, parameters: Parameters): Built {
  * campaigns again. Omitted are messages between S1 and S3, each leader's entries for the other, and
  * replies to operators.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   const removes = (name: string, leader: string, oldServer: string) =>
-    asksOnce(name, [leader], { op: 'RemoveServer', oldServer });
+    submitsOnce(name, [leader], { op: 'RemoveServer', oldServer });
   return smallCluster(build(variant, {}), {
     clients: [removes('O', 'S1', 'S2'), removes('P', 'S2', 'S1')],
     stands: { S1: 2, S2: 1 },
     disabled: [
-      ...apart('S1', 'S3'),
+      ...disconnected('S1', 'S3'),
       'S2>S1:RequestVote',
       'S2>S1:AppendEntries',
       'S1>S2:AppendEntries',

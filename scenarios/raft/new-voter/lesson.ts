@@ -14,18 +14,18 @@ const added: Beat = {
 };
 
 /** @param text what S1 does first */
-function asked(text: string): Beat {
+function addRequested(text: string): Beat {
   return { when: { kind: 'deliver', node: 'S1', type: 'AddServer' }, text };
 }
 
 const arrived = { kind: 'fact', type: 'appended', node: 'S4' } as const;
 
 /** @param text which servers remain while S4's log is still empty */
-function dies(text: string): Beat {
+function crashesEarly(text: string): Beat {
   return { when: { kind: 'crash', node: 'S3' }, unless: arrived, text };
 }
 
-const diesLate: Beat = {
+const crashesLate: Beat = {
   when: { kind: 'crash', node: 'S3', after: arrived },
   text: 'S3 crashes. S4 has the log by now, so three of four servers remain.',
 };
@@ -84,12 +84,12 @@ export const lesson: Lesson = {
       expect: { ...always, 'nothing-commits-meanwhile': breaks },
       story: [
         added,
-        asked(prose`S1 appends the new configuration at once. From now on there are four voters, and
-          a majority of four is three.`),
-        dies(prose`S3 crashes. Three of the four voters remain, but one of them is S4, which is
-          still waiting for the log.`),
+        addRequested(prose`S1 appends the new configuration at once. From now on there are four
+          voters, and a majority of four is three.`),
+        crashesEarly(prose`S3 crashes. Three of the four voters remain, but one of them is S4, which
+          is still waiting for the log.`),
         { when: arrived, text: 'The first entries reach S4.' },
-        diesLate,
+        crashesLate,
         {
           when: { violated: 'nothing-commits-meanwhile' },
           text: prose`Only now is A’s write committed. It reached S1 and S2 long ago, but had to
@@ -104,11 +104,11 @@ export const lesson: Lesson = {
       expect: { ...always, 'nothing-commits-meanwhile': holds },
       story: [
         added,
-        asked(prose`S1 sends S4 the log and changes nothing else yet. There are still three voters,
-          and a majority of three is two.`),
-        dies('S3 crashes. S1 and S2 are two of three and continue without it.'),
+        addRequested(prose`S1 sends S4 the log and changes nothing else yet. There are still three
+          voters, and a majority of three is two.`),
+        crashesEarly('S3 crashes. S1 and S2 are two of three and continue without it.'),
         { when: arrived, text: 'The first entries reach S4.' },
-        diesLate,
+        crashesLate,
         {
           when: { kind: 'end', node: 'O', why: 'ok' },
           text: 'S4 has caught up and becomes a voter.',

@@ -2,15 +2,15 @@
  * Question: a fourth server has just joined, and one of the first three crashes. How long does A
  * wait?
  */
-import { apart, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-const DEATH = { kind: 'crash', node: 'S3' } as const;
+const CRASH = { kind: 'crash', node: 'S3' } as const;
 
 export const question: Question = {
   // The run stops right after the event that the question is about.
-  stop: (run) => run.events[(run.first(DEATH)?.index ?? Infinity) + 1] ?? null,
+  stop: (run) => run.events[(run.first(CRASH)?.index ?? Infinity) + 1] ?? null,
 
   ask: () => ({
     text: prose`A fourth server, S4, has joined with an empty log. A sends a write and S3 crashes:
@@ -23,16 +23,16 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const told = run.first({ kind: 'end', node: 'A', why: 'ok', after: DEATH });
-    const request = told?.request ?? '';
-    const asked = run.all({ kind: 'begin', node: 'A' }).find((one) => one.request === request);
-    const committed = stated(run, 'applied', request)[0];
-    const copied = stated(run, 'appended', request).find(({ node }) => node === 'S4');
+    const ack = run.first({ kind: 'end', node: 'A', why: 'ok', after: CRASH });
+    const request = ack?.request ?? '';
+    const begin = run.all({ kind: 'begin', node: 'A' }).find((one) => one.request === request);
+    const committed = findEntryFacts(run, 'applied', request)[0];
+    const copied = findEntryFacts(run, 'appended', request).find(({ node }) => node === 'S4');
     const isLate = (committed?.index ?? Infinity) > (copied?.index ?? Infinity);
-    const right = told === null ? 2 : isLate ? 1 : 0;
+    const right = ack === null ? 2 : isLate ? 1 : 0;
     return {
       right,
-      happened: told ? `After ${apart(asked ?? null, told)}.` : 'Not in this run.',
+      happened: ack ? `After ${formatGap(begin ?? null, ack)}.` : 'Not in this run.',
       because: isLate
         ? prose`S4 is one of four voters, and three are needed. S1 and S2 had to wait until S4 had
           the log.`
@@ -40,7 +40,7 @@ export const question: Question = {
           three.`,
       decides: copied ?? null,
       label: 'S4 has it too',
-      shows: told,
+      shows: ack,
     };
   },
 
@@ -52,7 +52,11 @@ export const question: Question = {
 };
 
 /** Returns the servers' facts about the entry that holds this request. */
-function stated(run: Played, type: 'appended' | 'applied', request: string): readonly TraceEvent[] {
+function findEntryFacts(
+  run: RunHistory,
+  type: 'appended' | 'applied',
+  request: string,
+): readonly TraceEvent[] {
   return run.all({ kind: 'fact', type }).filter(({ data }) => {
     const { command } = data as unknown as { readonly command: Command | null };
     return command !== null && `${command.clientId}#${command.sequenceNum}` === request;

@@ -14,12 +14,17 @@ import {
 } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
 import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
 import { nothingCommitsMeanwhile } from '../../../sim-core/protocols/raft/claims/membership-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { datagrams, serversNamed, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { datagrams, serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { asksOnce, smallCluster } from '../small-cluster.ts';
+import { submitsOnce, smallCluster } from '../minimal-model.ts';
 
 const CATCHES_UP: Readonly<Record<string, boolean>> = {
   'a-voter-at-once': false,
@@ -38,10 +43,10 @@ export const scenario: Scenario = {
     'This claim depends on elapsed time: how long the log takes to reach the new server.',
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const catchesUp = lookUp(CATCHES_UP, variant);
-  const members = serversNamed(3);
-  const servers = serversNamed(4);
+  const members = serverNames(3);
+  const servers = serverNames(4);
   const options = {
     servers,
     members,
@@ -74,7 +79,7 @@ function build(variant: string, parameters: Parameters): Built {
     ],
     network: datagrams([{ type: 'bandwidth', to: 'S4', bytesPerSecond: BYTES_PER_SECOND }]),
     script: [when(nextWrite, crash('S3'), { after: ms(parameters['dies'] ?? 0) })],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       nothingCommitsMeanwhile(),
       stillAnswers(),
       aCommandCommits(),
@@ -88,9 +93,9 @@ function build(variant: string, parameters: Parameters): Built {
  * Minimal model for the five safety properties. S3 is down from the start, S4 is added, and S2 may
  * campaign.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
-    clients: [asksOnce('O', ['S1'], { op: 'AddServer', newServer: 'S4' })],
+    clients: [submitsOnce('O', ['S1'], { op: 'AddServer', newServer: 'S4' })],
     stands: { S1: 1, S2: 1 },
     disabled: ['S1>S3', 'S2>S3', 'S1>O'],
     but: ['nothing-commits-meanwhile'],

@@ -5,7 +5,7 @@
 import {
   A_COMMAND_COMMITS,
   COMMITS_WITH_BROKEN_CONNECTIONS,
-  LEADS_FOR_EVER_WITHOUT_A_MAJORITY,
+  LEADS_FOREVER_WITHOUT_A_MAJORITY,
   NEW_LEADERS,
   NO_LEADER_LASTS,
   SAFETY,
@@ -14,9 +14,9 @@ import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../v
 import { raftThesis, safe } from '../safe.ts';
 
 const broken = { kind: 'partition' } as const;
-const resigned = { kind: 'fact', type: 'resigns', after: broken } as const;
+const steppedDown = { kind: 'fact', type: 'resigns', after: broken } as const;
 
-const breaksUp: Beat = {
+const linksBreak: Beat = {
   when: broken,
   text: prose`Some links between servers break permanently; *Topology* shows which. All four servers
     keep running, and the client can still reach each of them.`,
@@ -91,7 +91,7 @@ export const lesson: Lesson = {
   },
   claims: [
     NO_LEADER_LASTS,
-    LEADS_FOR_EVER_WITHOUT_A_MAJORITY,
+    LEADS_FOREVER_WITHOUT_A_MAJORITY,
     COMMITS_WITH_BROKEN_CONNECTIONS,
     A_COMMAND_COMMITS,
     ...SAFETY,
@@ -108,18 +108,18 @@ export const lesson: Lesson = {
         'leads-for-ever-without-a-majority': holds,
       },
       story: [
-        breaksUp,
+        linksBreak,
         {
-          when: resigned,
+          when: steppedDown,
           text: prose`The leader steps down. A server that cannot hear it has started a higher term,
             and that term has spread to the leader.`,
         },
         {
-          when: { kind: 'fact', type: 'leads', after: resigned },
+          when: { kind: 'fact', type: 'leads', after: steppedDown },
           text: 'Another leader is elected, in a higher term.',
         },
         {
-          when: { ...resigned, nth: 3 },
+          when: { ...steppedDown, nth: 3 },
           text: 'The third leader steps down for the same reason as the first.',
         },
       ],
@@ -135,7 +135,7 @@ export const lesson: Lesson = {
         'commits-with-broken-connections': sometimes(49),
       },
       story: [
-        breaksUp,
+        linksBreak,
         {
           when: {
             kind: 'send',
@@ -164,7 +164,7 @@ export const lesson: Lesson = {
         'commits-with-broken-connections': holds,
       },
       story: [
-        breaksUp,
+        linksBreak,
         {
           when: { kind: 'step', type: 'quorumTimeout', enters: 'follower', after: broken },
           text: 'The leader has not heard from a majority for too long. It steps down.',

@@ -1,12 +1,16 @@
 /** Question: links between servers have broken while one of them is leader. What happens next? */
-import { timeFrom, violationIn, type Played } from '../../../sim-core/run/played.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
+import { timeFrom, findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 
 const BROKEN = { kind: 'partition' } as const;
 const LEADS = { kind: 'fact', type: 'leads' } as const;
 
 /** The remaining links, indexed by the parameter `left`. */
-const LEFT = ['S1-S2, S2-S3 and S3-S4', 'S1-S2, S2-S3, S3-S4 and S4-S1', 'S2-S1, S2-S3 and S2-S4'];
+const REMAINING_LINKS = [
+  'S1-S2, S2-S3 and S3-S4',
+  'S1-S2, S2-S3, S3-S4 and S4-S1',
+  'S2-S1, S2-S3 and S2-S4',
+];
 
 export const question: Question = {
   stop: { kind: 'timerFired', type: 'electionTimeout', after: BROKEN },
@@ -15,8 +19,8 @@ export const question: Question = {
     const leader = run.last(LEADS)?.node ?? '';
     return {
       text: prose`Some links between the servers have broken. Only
-        ${LEFT[run.parameters['left'] ?? 0] ?? ''} still work. ${leader} is leader. What will
-        happen?`,
+        ${REMAINING_LINKS[run.parameters['left'] ?? 0] ?? ''} still work. ${leader} is leader. What
+        will happen?`,
       choices: [
         {
           text: `${leader} stays leader, and all is well`,
@@ -36,11 +40,11 @@ export const question: Question = {
   },
 
   tell(run) {
-    const leader = leaderAtBreak(run);
+    const leader = findLeaderAtBreak(run);
     const elected = run.all({ ...LEADS, after: BROKEN });
-    const isStuck = violationIn(run, 'leads-for-ever-without-a-majority') !== null;
-    const right = !isQuiet(run) ? 3 : isStuck ? 1 : elected.length > 0 ? 2 : 0;
-    const resigns = run.first({ kind: 'fact', type: 'resigns', after: BROKEN });
+    const isStuck = findViolation(run, 'leads-for-ever-without-a-majority') !== null;
+    const right = !isStable(run) ? 3 : isStuck ? 1 : elected.length > 0 ? 2 : 0;
+    const stepDown = run.first({ kind: 'fact', type: 'resigns', after: BROKEN });
     const last = elected.at(-1)?.node ?? '';
     return {
       right,
@@ -65,20 +69,20 @@ export const question: Question = {
           : prose`No candidate gets three votes: a server does not vote for one whose log is behind
             its own.`,
       ][right]!,
-      decides: resigns,
-      label: resigns ? `${resigns.node} steps down` : '',
+      decides: stepDown,
+      label: stepDown ? `${stepDown.node} steps down` : '',
       shows: elected[0] ?? null,
     };
   },
 
-  often: (variant) => OFTEN[variant] ?? null,
+  often: (variant) => RATE_QUESTIONS[variant] ?? null,
   next: {
     ask: 'Which servers have crashed?',
     answer: 'None. Each is running and reaches at least one other server.',
   },
 };
 
-const OFTEN: Readonly<Record<string, HowOften>> = {
+const RATE_QUESTIONS: Readonly<Record<string, RateQuestion>> = {
   'votes-refused': {
     ask: 'In how many of 100 runs is the leader unable to commit?',
     counts: [1],
@@ -93,19 +97,21 @@ const OFTEN: Readonly<Record<string, HowOften>> = {
   },
 };
 
-function leaderAtBreak(run: Played): string {
+function findLeaderAtBreak(run: RunHistory): string {
   const broke = run.first(BROKEN);
   return (broke ? run.before(broke).last(LEADS)?.node : null) ?? '';
 }
 
 /** True if the same server has been leader for a while at the end of the run. */
-function isQuiet(run: Played): boolean {
+function isStable(run: RunHistory): boolean {
   const changes = run.events.filter(({ kind, type }) => {
     return kind === 'fact' && (type === 'leads' || type === 'resigns');
   });
   const last = changes.at(-1) ?? null;
-  return last?.type === 'leads' && (timeFrom(last, run.events.at(-1) ?? null) ?? 0) > A_WHILE;
+  return (
+    last?.type === 'leads' && (timeFrom(last, run.events.at(-1) ?? null) ?? 0) > MIN_STABLE_TIME
+  );
 }
 
 /** In microseconds. */
-const A_WHILE = 2_000_000;
+const MIN_STABLE_TIME = 2_000_000;

@@ -10,18 +10,23 @@ import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
 import { aCommandCommits } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
 import {
   commitsWithBrokenConnections,
-  leadsForEverWithoutAMajority,
+  leadsForeverWithoutAMajority,
   newLeaders,
   noLeaderLasts,
 } from '../../../sim-core/protocols/raft/claims/disruption-claims.ts';
 import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
 import type { RaftOptions } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { datagrams, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { IN_A_ROW, smallCluster, threeServers } from '../small-cluster.ts';
+import { CHAIN, smallCluster, threeServers } from '../minimal-model.ts';
 
 type Rules = Pick<RaftOptions, 'refusesVotesWhileLed' | 'stepsDownWithoutQuorum'>;
 
@@ -47,14 +52,14 @@ const BROKEN: readonly (readonly (readonly (readonly string[])[])[])[] = [
   [[['S1'], ['S3'], ['S4']]],
 ];
 
-const BREAKS = seconds(1);
+const BREAKS_AT = seconds(1);
 
 export const scenario: Scenario = { lesson, question, build, smallest };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const rules = lookUp(RULES, variant);
-  const servers = serversNamed(4);
-  const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
+  const servers = serverNames(4);
+  const options = { ...DEFAULT_TIMES, servers, machine: register(), ...rules };
   const client = {
     servers,
     commands: writes(['1', '2', '3', '4', '5', '6', '7', '8', '9']),
@@ -66,16 +71,16 @@ function build(variant: string, parameters: Parameters): Built {
   return {
     nodes: [raftClient('A', client), ...servers.map((name) => raftServer(name, options))],
     network: datagrams(),
-    script: broken.map((groups) => at(BREAKS, partition(...groups))),
-    claims: claimsOf(lesson, variant, [
+    script: broken.map((groups) => at(BREAKS_AT, partition(...groups))),
+    claims: selectClaims(lesson, variant, [
       noLeaderLasts(seconds(2)),
-      leadsForEverWithoutAMajority(seconds(1)),
+      leadsForeverWithoutAMajority(seconds(1)),
       commitsWithBrokenConnections(),
       aCommandCommits(),
       ...safety(),
     ]),
     measures: [newLeaders()],
-    ends: BREAKS + seconds(10),
+    ends: BREAKS_AT + seconds(10),
   };
 }
 
@@ -83,9 +88,9 @@ function build(variant: string, parameters: Parameters): Built {
  * Minimal model for the five safety properties: three servers in a chain. A leader's quorum timeout
  * and a follower's leader timeout may each fire once.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
-    ...IN_A_ROW,
+    ...CHAIN,
     servers: threeServers(RULES[variant] ?? {}),
     timeouts: { 'raft/quorumTimeout': 1, 'raft/leaderTimeout': 1 },
   });

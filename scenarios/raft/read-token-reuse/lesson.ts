@@ -9,8 +9,8 @@ import {
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { safe } from '../safe.ts';
 
-const walled = { kind: 'partition' } as const;
-const fallen = { kind: 'heal' } as const;
+const partitioned = { kind: 'partition' } as const;
+const healed = { kind: 'heal' } as const;
 
 const before: readonly Beat[] = [
   {
@@ -19,31 +19,31 @@ const before: readonly Beat[] = [
       One confirmation is enough.`,
   },
   {
-    when: walled,
+    when: partitioned,
     text: prose`One follower has confirmed, and S1 has replied to A. Now a partition separates S1
       from both followers. Messages in flight are delayed until it heals.`,
   },
   {
-    when: { kind: 'fact', type: 'leads', after: walled },
-    unless: fallen,
+    when: { kind: 'fact', type: 'leads', after: partitioned },
+    unless: healed,
     text: 'S2 and S3 no longer hear from S1 and elect another leader.',
   },
   {
-    when: { kind: 'end', node: 'C', why: 'ok', data: { value: '2' }, after: walled },
-    unless: fallen,
+    when: { kind: 'end', node: 'C', why: 'ok', data: { value: '2' }, after: partitioned },
+    unless: healed,
     text: 'C writes 2 and gets an ack.',
   },
   {
-    when: { kind: 'begin', node: 'B', after: walled },
-    unless: fallen,
+    when: { kind: 'begin', node: 'B', after: partitioned },
+    unless: healed,
     text: 'B reads *x* at S1, which still believes that it is leader. S1 asks the others to confirm and waits.',
   },
   {
     when: { kind: 'send', node: 'A', type: 'ClientQuery', nth: 2 },
-    unless: fallen,
+    unless: healed,
     text: 'The reply to A is slow. A retries with the same request ID: `A#1`.',
   },
-  { when: fallen, text: 'The partition heals. The delayed messages arrive, oldest first.' },
+  { when: healed, text: 'The partition heals. The delayed messages arrive, oldest first.' },
 ];
 
 export const lesson: Lesson = {
@@ -121,12 +121,12 @@ export const lesson: Lesson = {
       story: [
         ...before,
         {
-          when: { kind: 'fact', type: 'resigns', node: 'S1', after: fallen },
+          when: { kind: 'fact', type: 'resigns', node: 'S1', after: healed },
           text: prose`S1 sees a higher term and steps down. It asks its waiting clients to try
             another server.`,
         },
         {
-          when: { kind: 'end', node: 'B', why: 'ok', after: fallen },
+          when: { kind: 'end', node: 'B', why: 'ok', after: healed },
           text: 'B gets a reply after all, and the value is not stale.',
         },
       ],

@@ -2,11 +2,11 @@
  * Question: a read is pending at a deposed leader. What reply does the client get when the
  * partition heals?
  */
-import { saidIn, type Played } from '../../../sim-core/run/played.ts';
+import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-const FALLS = { kind: 'heal' } as const;
+const HEALED = { kind: 'heal' } as const;
 const WRITTEN = { kind: 'end', node: 'C', why: 'ok', nth: 2 } as const;
 
 const BY_NAME = 'named-by-the-caller';
@@ -15,9 +15,9 @@ const NUMBERED = 'S1 asks them to confirm its leadership in a new round.';
 
 export const question: Question = {
   stop: (run) => {
-    const falls = run.first(FALLS);
-    const soFar = falls ? run.before(falls) : run;
-    return soFar.first({ kind: 'begin', node: 'B', after: WRITTEN }) ? falls : null;
+    const healed = run.first(HEALED);
+    const soFar = healed ? run.before(healed) : run;
+    return soFar.first({ kind: 'begin', node: 'B', after: WRITTEN }) ? healed : null;
   },
 
   ask: ({ variant }) => ({
@@ -31,10 +31,10 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const told = run.first({ kind: 'deliver', node: 'B', type: 'ClientReply', after: FALLS });
-    const answer = run.first({ kind: 'send', node: 'S1', peer: 'B', type: 'ClientReply' });
-    const cause = answer ? causeOf(answer, run) : null;
-    const value = saidIn(told, 'response');
+    const received = run.first({ kind: 'deliver', node: 'B', type: 'ClientReply', after: HEALED });
+    const reply = run.first({ kind: 'send', node: 'S1', peer: 'B', type: 'ClientReply' });
+    const cause = reply ? findCause(reply, run) : null;
+    const value = getField(received, 'response');
     const right = value === '' ? 0 : value === '1' ? 1 : 2;
     return {
       right,
@@ -46,7 +46,7 @@ export const question: Question = {
           : prose`S1 saw a higher term before anything confirmed B’s read.`,
       decides: cause,
       label: right === 1 ? 'a stale confirmation' : 'a higher term',
-      shows: told,
+      shows: received,
     };
   },
 
@@ -62,6 +62,6 @@ export const question: Question = {
 };
 
 /** Returns the message that S1 was handling when it sent this reply. */
-function causeOf(answer: TraceEvent, run: Played): TraceEvent | null {
-  return run.before(answer).last({ kind: 'deliver', node: 'S1' });
+function findCause(reply: TraceEvent, run: RunHistory): TraceEvent | null {
+  return run.before(reply).last({ kind: 'deliver', node: 'S1' });
 }

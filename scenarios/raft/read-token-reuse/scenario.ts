@@ -18,12 +18,17 @@ import {
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
 import { readOlderThanAcknowledged } from '../../../sim-core/protocols/raft/claims/read-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { serversNamed, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { IN_A_ROW, readsOnce, smallCluster, writesOnce } from '../small-cluster.ts';
+import { CHAIN, readsOnce, smallCluster, writesOnce } from '../minimal-model.ts';
 
 const ROUNDS: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'named-by-the-caller': { mistake: 'names rounds after reads' },
@@ -31,7 +36,7 @@ const ROUNDS: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
 };
 
 const network: Network = {
-  ...calmConnections,
+  ...reliableNetwork,
   rules: [
     {
       type: 'latency',
@@ -39,17 +44,17 @@ const network: Network = {
       to: 'A',
       latency: { shape: 'uniform', ...within(360, 400) },
     },
-    ...calmConnections.rules,
+    ...reliableNetwork.rules,
   ],
 };
 
-const ANSWERS_A: Pattern = { kind: 'send', node: 'S1', peer: 'A', type: 'ClientReply' };
+const REPLY_TO_A: Pattern = { kind: 'send', node: 'S1', peer: 'A', type: 'ClientReply' };
 
 export const scenario: Scenario = { lesson, question, build, smallest };
 
-function build(variant: string, { patience = 320 }: Parameters): Built {
+function build(variant: string, { patience = 320 }: Parameters): Cluster {
   const rounds = lookUp(ROUNDS, variant);
-  const servers = serversNamed(3);
+  const servers = serverNames(3);
   const options: RaftOptions = {
     servers,
     machine: register(),
@@ -70,10 +75,10 @@ function build(variant: string, { patience = 320 }: Parameters): Built {
     ],
     network,
     script: [
-      when(ANSWERS_A, partition(['A', 'B', 'S1'], ['S2', 'S3', 'C'])),
+      when(REPLY_TO_A, partition(['A', 'B', 'S1'], ['S2', 'S3', 'C'])),
       when({ kind: 'partition' }, heal(), { after: ms(340) }),
     ],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       readOlderThanAcknowledged(),
       aCommandCommits(),
       ...safety(),
@@ -88,11 +93,11 @@ function build(variant: string, { patience = 320 }: Parameters): Built {
  * retries once. A heartbeat triggers the second confirmation of its first round. No client follows
  * a leader hint.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
-    ...IN_A_ROW,
+    ...CHAIN,
     clients: [readsOnce('A', 'S1'), readsOnce('B', 'S1'), writesOnce('C', 'S2')],
     timeouts: { 'A/client/patience': 1, 'S1/raft/heartbeat': 1 },
-    disabled: [...IN_A_ROW.disabled, 'S1>A', 'B>S2', 'C>S1'],
+    disabled: [...CHAIN.disabled, 'S1>A', 'B>S2', 'C>S1'],
   });
 }

@@ -10,42 +10,42 @@ import {
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { safe } from '../safe.ts';
 
-const walled = { kind: 'partition' } as const;
-const fallen = { kind: 'heal' } as const;
+const partitioned = { kind: 'partition' } as const;
+const healed = { kind: 'heal' } as const;
 
-const sentAway: Pattern = {
+const redirect: Pattern = {
   kind: 'deliver',
   node: 'A',
   peer: 'S1',
   type: 'ClientReply',
   data: { status: 'NOT_LEADER' },
-  after: fallen,
+  after: healed,
 };
 
 const before: readonly Beat[] = [
   {
-    when: walled,
+    when: partitioned,
     text: 'The network partitions: leader S1 and client A are on one side; S2, S3 and B are on the other.',
   },
   {
-    when: { kind: 'fact', type: 'appended', node: 'S1', after: walled },
-    unless: fallen,
+    when: { kind: 'fact', type: 'appended', node: 'S1', after: partitioned },
+    unless: healed,
     text: prose`S1 appends A’s *2* to its log as entry 2. It will acknowledge the write when entry 2
       is applied. But it cannot reach any other server.`,
   },
   {
-    when: { kind: 'fact', type: 'leads', after: walled },
-    unless: fallen,
+    when: { kind: 'fact', type: 'leads', after: partitioned },
+    unless: healed,
     text: 'S2 and S3 no longer hear from S1 and elect their own leader.',
   },
   {
     when: { kind: 'end', node: 'B', why: 'ok' },
-    unless: fallen,
+    unless: healed,
     text: 'B’s *3* is on two of three servers, and B gets an ack. In their logs it is entry 2.',
   },
-  { when: fallen, text: 'The partition heals. The servers can reach each other again.' },
+  { when: healed, text: 'The partition heals. The servers can reach each other again.' },
   {
-    when: { kind: 'fact', type: 'truncated', node: 'S1', after: walled },
+    when: { kind: 'fact', type: 'truncated', node: 'S1', after: partitioned },
     text: 'S1 replaces its entry 2 with the new leader’s.',
   },
 ];
@@ -123,12 +123,12 @@ export const lesson: Lesson = {
       story: [
         ...before,
         {
-          when: sentAway,
+          when: redirect,
           text: prose`S1 is no longer leader and asks A to try another server. It cannot say what
             will happen to A’s write.`,
         },
         {
-          when: { kind: 'end', node: 'A', why: 'ok', after: fallen },
+          when: { kind: 'end', node: 'A', why: 'ok', after: healed },
           text: 'A’s own write is applied and acknowledged.',
         },
       ],

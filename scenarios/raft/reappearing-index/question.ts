@@ -1,10 +1,10 @@
 /** Question: two leaders have put different writes at the same index. Which client gets the ack? */
-import { looksLike, type Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Played } from '../../../sim-core/run/played.ts';
+import { matchesFields, type Pattern } from '../../../sim-core/kernel/pattern.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-const OK_OF_S1: Pattern = {
+const ACK_FROM_S1: Pattern = {
   kind: 'send',
   node: 'S1',
   type: 'ClientReply',
@@ -12,7 +12,7 @@ const OK_OF_S1: Pattern = {
 };
 
 export const question: Question = {
-  stop: (run) => replacementIn(run),
+  stop: (run) => findReplacement(run),
 
   ask: () => ({
     text: prose`On S1 alone, entry 2 is A’s write. On the others it is B’s write, and S1 is about to
@@ -25,9 +25,9 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const taken = replacementIn(run);
-    const after = run.events.slice(taken?.index ?? Infinity);
-    const ok = after.find((event) => looksLike(OK_OF_S1, event)) ?? null;
+    const replacement = findReplacement(run);
+    const after = run.events.slice(replacement?.index ?? Infinity);
+    const ok = after.find((event) => matchesFields(ACK_FROM_S1, event)) ?? null;
     const applied = after.find(({ node, type }) => node === 'S1' && type === 'applied') ?? null;
     return {
       right: ok ? (ok.peer === 'A' ? 1 : 2) : 0,
@@ -49,13 +49,13 @@ export const question: Question = {
 };
 
 /** Returns the message in which S1 receives B's write as entry 2. */
-function replacementIn(run: Played): TraceEvent | null {
+function findReplacement(run: RunHistory): TraceEvent | null {
   const arrived = run.all({ kind: 'deliver', node: 'S1', type: 'AppendEntries' });
-  return arrived.find((event) => writerOf(2, event) === 'B') ?? null;
+  return arrived.find((event) => getWriter(2, event) === 'B') ?? null;
 }
 
 /** Returns the client whose command this message carries at the given index. */
-function writerOf(index: number, { data }: TraceEvent): string | null {
+function getWriter(index: number, { data }: TraceEvent): string | null {
   const { prevLogIndex, entries } = data as unknown as AppendFields;
   return entries[index - prevLogIndex - 1]?.command?.clientId ?? null;
 }

@@ -6,7 +6,7 @@
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { heal, partition } from '../../../sim-core/network/faults.ts';
-import { answeredForAnotherCommand } from '../../../sim-core/protocols/raft/claims/answer-claims.ts';
+import { answeredForAnotherCommand } from '../../../sim-core/protocols/raft/claims/reply-claims.ts';
 import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
 import { aCommandCommits } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
 import {
@@ -15,12 +15,17 @@ import {
   register,
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { datagrams, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { apart, smallCluster, writesOnce } from '../small-cluster.ts';
+import { disconnected, smallCluster, writesOnce } from '../minimal-model.ts';
 
 const MATCHES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'by-index': { mistake: 'answers by index' },
@@ -28,18 +33,24 @@ const MATCHES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
 };
 
 /** Start of the partition: after the reply to A's first write and before its second is sent. */
-const WALL = ms(390);
+const PARTITION_AT = ms(390);
 
 export const scenario: Scenario = { lesson, question, build, smallest };
 
-function build(variant: string, { wall = 400 }: Parameters): Built {
+function build(variant: string, { wall = 400 }: Parameters): Cluster {
   const matches = lookUp(MATCHES, variant);
-  const servers = serversNamed(3);
-  const options = { ...USUAL_TIMES, servers, machine: register(), appendsNoOp: false, ...matches };
+  const servers = serverNames(3);
+  const options = {
+    ...DEFAULT_TIMES,
+    servers,
+    machine: register(),
+    appendsNoOp: false,
+    ...matches,
+  };
   const first = { ...options, electionTimeout: { low: ms(130), high: ms(140) } };
   const a = { commands: writes(['1', '2']), think: { low: ms(200), high: ms(210) } };
   const b = { commands: writes(['3']), think: { low: ms(500), high: ms(850) } };
-  const falls = WALL + ms(wall);
+  const healsAt = PARTITION_AT + ms(wall);
   return {
     nodes: [
       raftClient('A', { ...a, servers, patience: ms(400) }),
@@ -47,13 +58,13 @@ function build(variant: string, { wall = 400 }: Parameters): Built {
       raftClient('B', { ...b, servers: ['S2', 'S3'], patience: ms(50) }),
     ],
     network: datagrams(),
-    script: [at(WALL, partition(['A', 'S1'], ['B', 'S2', 'S3'])), at(falls, heal())],
-    claims: claimsOf(lesson, variant, [
+    script: [at(PARTITION_AT, partition(['A', 'S1'], ['B', 'S2', 'S3'])), at(healsAt, heal())],
+    claims: selectClaims(lesson, variant, [
       answeredForAnotherCommand(),
       aCommandCommits(),
       ...safety(),
     ]),
-    ends: Math.max(falls, ms(900)) + ms(600),
+    ends: Math.max(healsAt, ms(900)) + ms(600),
   };
 }
 
@@ -62,11 +73,17 @@ function build(variant: string, { wall = 400 }: Parameters): Built {
  * leader, which then sends its commit index to the old one. Only A gets a reply, and it follows no
  * leader hint.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     clients: [writesOnce('A', 'S1'), writesOnce('B', 'S2')],
     stands: { S1: 1, S2: 1 },
     timeouts: { 'S2/raft/heartbeat': 1 },
-    disabled: [...apart('S1', 'S3'), 'S2>S1:RequestVote', 'S1>S2:AppendEntries', 'A>S2', 'S2>B'],
+    disabled: [
+      ...disconnected('S1', 'S3'),
+      'S2>S1:RequestVote',
+      'S1>S2:AppendEntries',
+      'A>S2',
+      'S2>B',
+    ],
   });
 }

@@ -5,24 +5,24 @@ import {
   COMMITTED_ENTRY_LOST,
   SAFETY,
   STILL_ANSWERS,
-  UNTIL_THE_LOG_IS_BACK,
+  LOG_RECOVERY_TIME,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
-const gone: Beat = {
+const crashes: Beat = {
   when: { kind: 'crash', node: 'S2' },
   text: 'S2 crashes right after A’s write is acknowledged.',
 };
 
 /** @param text what S2 has on its disk */
-function back(text: string): Beat {
+function restarts(text: string): Beat {
   return { when: { kind: 'restart', node: 'S2' }, text };
 }
 
 const deposed = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
 
-const leaderDies: Beat = {
+const leaderCrashes: Beat = {
   when: { kind: 'crash', node: 'S1' },
   unless: deposed,
   text: 'Now leader S1 crashes. Two of three servers are up, which is enough to elect a new leader.',
@@ -33,7 +33,7 @@ const elected: Beat = {
   text: 'The new leader has A’s last write. It could not have been elected without it.',
 };
 
-const leaderIsBack: Beat = {
+const leaderRestarts: Beat = {
   when: { kind: 'restart', node: 'S1' },
   text: 'S1 restarts with its disk.',
 };
@@ -103,12 +103,12 @@ export const lesson: Lesson = {
       { name: 'last entry', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
     ],
   },
-  measures: [UNTIL_THE_LOG_IS_BACK, APPLIED_AGAIN],
+  measures: [LOG_RECOVERY_TIME, APPLIED_AGAIN],
   pairs: [
     {
       name: 'sooner-with-its-disk',
       sentence: 'A server with its own disk has the log sooner than a new member.',
-      measure: UNTIL_THE_LOG_IS_BACK.name,
+      measure: LOG_RECOVERY_TIME.name,
       less: 'its-log',
       than: 'as-a-new-member',
       expect: holds,
@@ -135,15 +135,15 @@ export const lesson: Lesson = {
         'state-machine-safety': sometimes(17),
       },
       story: [
-        gone,
-        back('S2 restarts with an empty disk. It does not know that it has lost anything.'),
-        leaderDies,
+        crashes,
+        restarts('S2 restarts with an empty disk. It does not know that it has lost anything.'),
+        leaderCrashes,
         {
           when: { violated: 'committed-entry-lost' },
           text: prose`S3 is elected without A’s last write. With that write, S2 would never have
             voted for S3. With an empty log it does.`,
         },
-        leaderIsBack,
+        leaderRestarts,
       ],
       otherwise: 'Nothing was lost this time: the next leader had the write too.',
     },
@@ -153,13 +153,13 @@ export const lesson: Lesson = {
       ends: 'nothing is lost',
       expect: always,
       story: [
-        gone,
-        back(
+        crashes,
+        restarts(
           'S2 restarts with its log. It has A’s write and will not vote for a server without it.',
         ),
-        leaderDies,
+        leaderCrashes,
         elected,
-        leaderIsBack,
+        leaderRestarts,
       ],
     },
     {
@@ -168,11 +168,11 @@ export const lesson: Lesson = {
       ends: 'less to replay',
       expect: always,
       story: [
-        gone,
-        back('S2 restarts. Its disk has a snapshot of its state and the entries after it.'),
-        leaderDies,
+        crashes,
+        restarts('S2 restarts. Its disk has a snapshot of its state and the entries after it.'),
+        leaderCrashes,
         elected,
-        leaderIsBack,
+        leaderRestarts,
       ],
     },
     {
@@ -182,7 +182,7 @@ export const lesson: Lesson = {
       expect: always,
       story: [
         {
-          ...gone,
+          ...crashes,
           text: 'S2 crashes right after A’s write is acknowledged, and its disk is lost.',
         },
         {
@@ -195,7 +195,7 @@ export const lesson: Lesson = {
           text: prose`O adds S2’s machine as a learner, with a new disk and a new name: S4.`,
         },
         {
-          ...leaderIsBack,
+          ...leaderRestarts,
           text: 'S1 restarts with its disk. Together with S3 it forms a majority again.',
         },
         {

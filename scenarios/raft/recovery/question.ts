@@ -2,21 +2,21 @@
  * Question: a write is on two servers. One restarts and the other crashes. Which servers have it at
  * the end?
  */
-import type { Played } from '../../../sim-core/run/played.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { logsIn, serversWith, type Entry } from '../logs.ts';
+import { replayLogs, serversWith, type Entry } from '../logs.ts';
 
 const RESTART = { kind: 'restart', node: 'S2' } as const;
-const DEATH = { kind: 'crash', node: 'S1' } as const;
+const CRASH = { kind: 'crash', node: 'S1' } as const;
 
 export const question: Question = {
   variants: ['an-empty-disk', 'its-log', 'snapshot-and-log'],
   // The run stops right after the event that the question is about.
-  stop: (run) => run.events[(run.first(DEATH)?.index ?? Infinity) + 1] ?? null,
+  stop: (run) => run.events[(run.first(CRASH)?.index ?? Infinity) + 1] ?? null,
 
   ask(run) {
-    const { entry, servers } = lastWrite(run);
+    const { entry, servers } = findLastWrite(run);
     const disk = run.variant === 'an-empty-disk' ? 'an empty disk' : 'its disk';
     return {
       text: prose`A’s write of *${entry?.value ?? ''}* was acknowledged when it was on
@@ -31,15 +31,15 @@ export const question: Question = {
   },
 
   tell(run) {
-    const { entry } = lastWrite(run);
-    const having = entry ? ['S2', 'S3'].filter((server) => hasInTheEnd(server, entry, run)) : [];
-    const leads = run.first({ kind: 'fact', type: 'leads', after: DEATH });
+    const { entry } = findLastWrite(run);
+    const holders = entry ? ['S2', 'S3'].filter((server) => hasEntryAtEnd(server, entry, run)) : [];
+    const leads = run.first({ kind: 'fact', type: 'leads', after: CRASH });
     const leader = leads?.node ?? '';
     const value = entry?.value ?? '';
-    const isLost = having.length === 0;
+    const isLost = holders.length === 0;
     return {
-      right: isLost ? 2 : having.length === 1 ? 1 : 0,
-      happened: isLost ? `Neither: *${value}* is lost.` : `${having.join(' and ')}.`,
+      right: isLost ? 2 : holders.length === 1 ? 1 : 0,
+      happened: isLost ? `Neither: *${value}* is lost.` : `${holders.join(' and ')}.`,
       because: isLost
         ? prose`S3 never had it, and S2 had lost it. So S2 voted for S3, and S3’s log is now
           authoritative.`
@@ -69,26 +69,26 @@ export const question: Question = {
 /**
  * True if the server has the entry at the end of the run, in its log or in an installed snapshot.
  */
-function hasInTheEnd(server: string, entry: Entry, run: Played): boolean {
+function hasEntryAtEnd(server: string, entry: Entry, run: RunHistory): boolean {
   const installed = run.last({ kind: 'fact', type: 'installed', node: server });
   const { index = 0 } = (installed?.data ?? {}) as { readonly index?: number };
-  return entry.index <= index || serversWith(entry, logsIn(run)).includes(server);
+  return entry.index <= index || serversWith(entry, replayLogs(run)).includes(server);
 }
 
 /** Returns A's last acknowledged write before S2 restarted, and the servers that had it then. */
-function lastWrite(run: Played): { entry: Entry | null; servers: readonly string[] } {
+function findLastWrite(run: RunHistory): { entry: Entry | null; servers: readonly string[] } {
   const restart = run.first(RESTART);
   const soFar = restart ? run.before(restart) : run;
-  const told = soFar.last({ kind: 'end', node: 'A', why: 'ok' });
-  const value = valueOf(soFar.all({ kind: 'begin', node: 'A' }), told);
-  const logs = logsIn(soFar);
+  const ack = soFar.last({ kind: 'end', node: 'A', why: 'ok' });
+  const value = getWrittenValue(soFar.all({ kind: 'begin', node: 'A' }), ack);
+  const logs = replayLogs(soFar);
   const entries = [...logs.values()].flatMap((log) => [...log.values()]);
   const entry = entries.find((one) => one.value === value) ?? null;
   return { entry, servers: entry ? serversWith(entry, logs).toSorted() : [] };
 }
 
-function valueOf(begun: readonly TraceEvent[], told: TraceEvent | null): string {
-  const call = begun.find(({ request }) => request === told?.request);
+function getWrittenValue(calls: readonly TraceEvent[], ack: TraceEvent | null): string {
+  const call = calls.find(({ request }) => request === ack?.request);
   return (
     (call?.data as { readonly args?: { readonly value?: string } } | undefined)?.args?.value ?? ''
   );

@@ -21,29 +21,34 @@ import {
 } from '../../../sim-core/protocols/raft/index.ts';
 import {
   appliedAgain,
-  untilTheLogIsBack,
+  logRecoveryTime,
 } from '../../../sim-core/protocols/raft/claims/recovery-measures.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
-import { datagrams, serversNamed, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
+import { datagrams, serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { apart, smallCluster, threeServers, writesOnce } from '../small-cluster.ts';
+import { disconnected, smallCluster, threeServers, writesOnce } from '../minimal-model.ts';
 
-interface Return {
+interface VariantConfig {
   /** The disk that S2 restarts with, or null if it never returns under its old name. */
   readonly disk: 'its own' | 'empty' | null;
   readonly options?: Partial<RaftOptions>;
 }
 
-const RETURNS: Readonly<Record<string, Return>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'an-empty-disk': { disk: 'empty' },
   'its-log': { disk: 'its own' },
   'snapshot-and-log': { disk: 'its own', options: { snapshotAfter: 4 } },
   'as-a-new-member': { disk: null, options: { changes: 'joint' } },
 };
 
-const MEMBERS = serversNamed(3);
+const MEMBERS = serverNames(3);
 
 /** S1 is the first leader. S3 has a long timeout because it misses some heartbeats. */
 const ELECTION_TIMEOUTS: Readonly<Record<string, Range>> = {
@@ -52,8 +57,8 @@ const ELECTION_TIMEOUTS: Readonly<Record<string, Range>> = {
 };
 
 /** Delays of S2's crash and restart after A’s tenth write is acknowledged. */
-const DIES = ms(1);
-const BACK = ms(11);
+const CRASH_DELAY = ms(1);
+const RESTART_DELAY = ms(11);
 
 /** Changes that add S2's machine as the learner S4, with a new disk, and then swap it for S2. */
 const REPLACEMENT = [
@@ -76,20 +81,20 @@ export const scenario: Scenario = {
     late candidate of that term would get it again.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(RETURNS, variant);
-  const { disk } = way;
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { disk } = config;
   const isReplaced = disk === null;
-  const servers = isReplaced ? serversNamed(4) : MEMBERS;
+  const servers = isReplaced ? serverNames(4) : MEMBERS;
   const options = {
     servers,
     members: MEMBERS,
     heartbeat: ms(50),
     machine: register(),
-    ...way.options,
+    ...config.options,
   };
-  const lives = ms(parameters['lives'] ?? 15);
-  const comesBack = restart('S2', disk === 'empty' ? disk : undefined);
+  const uptime = ms(parameters['lives'] ?? 15);
+  const restartFault = restart('S2', disk === 'empty' ? disk : undefined);
   const tenthOk: Pattern = { kind: 'send', type: 'ClientReply', data: { status: 'OK' }, nth: 10 };
   const operator = raftClient('O', {
     servers: ['S1', 'S3'],
@@ -113,18 +118,18 @@ function build(variant: string, parameters: Parameters): Built {
     ],
     network: datagrams([{ type: 'loss', from: 'S1', to: 'S3', chance: ratio(1, 3) }]),
     script: [
-      when(tenthOk, crash('S2'), { after: DIES }),
-      ...(isReplaced ? [] : [when(tenthOk, comesBack, { after: BACK })]),
-      when(tenthOk, crash('S1'), { after: BACK + lives }),
-      when(tenthOk, restart('S1'), { after: BACK + lives + ms(400) }),
+      when(tenthOk, crash('S2'), { after: CRASH_DELAY }),
+      ...(isReplaced ? [] : [when(tenthOk, restartFault, { after: RESTART_DELAY })]),
+      when(tenthOk, crash('S1'), { after: RESTART_DELAY + uptime }),
+      when(tenthOk, restart('S1'), { after: RESTART_DELAY + uptime + ms(400) }),
     ],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       committedEntryLost(),
       stillAnswers(),
       aCommandCommits(),
       ...safety(),
     ]),
-    measures: [untilTheLogIsBack('S2', ['S2', 'S4']), appliedAgain('S2', ['S2', 'S4'])],
+    measures: [logRecoveryTime('S2', ['S2', 'S4']), appliedAgain('S2', ['S2', 'S4'])],
     // Leaves time for the change that replaces S2.
     ends: isReplaced ? ms(3500) : ms(2800),
   };
@@ -135,10 +140,10 @@ function build(variant: string, parameters: Parameters): Built {
  * campaigns twice. An empty disk also loses the vote, and only timing prevents a late request from
  * getting it again.
  */
-function smallest(variant: string): Smallest {
-  const { disk = null, options = {} } = RETURNS[variant] ?? {};
+function smallest(variant: string): MinimalModel {
+  const { disk = null, options = {} } = VARIANTS[variant] ?? {};
   const built = build(variant, {});
-  if (disk === null) return replaced(built);
+  if (disk === null) return replacementModel(built);
   const isEmpty = disk === 'empty';
   return smallCluster(built, {
     servers: threeServers(options.snapshotAfter ? { snapshotAfter: 1 } : {}),
@@ -148,13 +153,13 @@ function smallest(variant: string): Smallest {
       at(0, crash('S2')),
       when({ kind: 'crash' }, restart('S2', isEmpty ? disk : undefined)),
     ],
-    disabled: apart('S1', 'S3'),
+    disabled: disconnected('S1', 'S3'),
     but: isEmpty ? ['election-safety', 'log-matching'] : [],
   });
 }
 
 /** Minimal model in which S2 is down from the start. S4 replaces it and may campaign. */
-function replaced(built: Built): Smallest {
+function replacementModel(built: Cluster): MinimalModel {
   const operators = built.nodes.filter(({ name }) => name === 'O');
   return smallCluster(built, {
     clients: operators,

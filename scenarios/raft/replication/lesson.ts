@@ -15,9 +15,9 @@ const cutOff = { kind: 'partition', after: { ...OK, nth: 2 } } as const;
 const newLeader = { kind: 'fact', type: 'leads', after: cutOff } as const;
 
 /** @param enough why the leader may acknowledge the command */
-function dying(enough: string): readonly Beat[] {
+function leaderCrash(reason: string): readonly Beat[] {
   return [
-    { when: OK, text: `The leader acknowledges A’s command: ${enough}` },
+    { when: OK, text: `The leader acknowledges A’s command: ${reason}` },
     {
       when: cutOff,
       text: prose`The leader has just sent its second ack. From now on it reaches only some of the
@@ -34,7 +34,7 @@ function dying(enough: string): readonly Beat[] {
   ];
 }
 
-const answered: Beat = {
+const repliesResume: Beat = {
   when: { kind: 'end', why: 'ok', after: newLeader },
   text: 'A gets replies again: the others continue without the crashed server.',
 };
@@ -91,13 +91,13 @@ export const lesson: Lesson = {
         'a-command-commits': holds,
       },
       story: [
-        ...dying('it has the command itself and does not wait for the others.'),
+        ...leaderCrash('it has the command itself and does not wait for the others.'),
         {
           when: { violated: 'committed-entry-lost' },
           text: prose`The new leader lacks a command that was acknowledged to A. That command is
             lost.`,
         },
-        answered,
+        repliesResume,
       ],
       otherwise: 'Nothing was lost this time: every acknowledged command survived.',
     },
@@ -111,7 +111,7 @@ export const lesson: Lesson = {
         'still-answers': holds,
         'a-command-commits': holds,
       },
-      story: [...dying('a majority of the servers has the command.'), answered],
+      story: [...leaderCrash('a majority of the servers has the command.'), repliesResume],
     },
     {
       id: 'after-all',
@@ -124,7 +124,7 @@ export const lesson: Lesson = {
         'a-command-commits': holds,
       },
       story: [
-        ...dying('all servers have the command.'),
+        ...leaderCrash('all servers have the command.'),
         {
           when: { kind: 'end', why: 'info', after: newLeader },
           unless: { kind: 'crash', node: 'A' },

@@ -1,13 +1,13 @@
 /** Question: the leader acknowledges a write and crashes. Does the next leader have it? */
-import { saidIn, type Played } from '../../../sim-core/run/played.ts';
+import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { logsIn, serversWriting } from '../logs.ts';
+import { replayLogs, serversWriting } from '../logs.ts';
 
 export const question: Question = {
   stop: { kind: 'crash' },
 
   ask(run) {
-    const value = lastOk(run);
+    const value = getLastAckedValue(run);
     return {
       text: prose`The leader acknowledges A’s write of *${value}*, then crashes. Will the next
         leader have this value?`,
@@ -20,23 +20,23 @@ export const question: Question = {
   },
 
   tell(run) {
-    const death = run.first({ kind: 'crash' });
-    const value = death ? lastOk(run.before(death)) : '';
+    const crash = run.first({ kind: 'crash' });
+    const value = crash ? getLastAckedValue(run.before(crash)) : '';
     const next = run.first({ kind: 'fact', type: 'leads', after: { kind: 'crash' } });
-    const having = serversWriting(value, logsIn(next ? run.before(next) : run));
+    const holders = serversWriting(value, replayLogs(next ? run.before(next) : run));
     const name = next?.node ?? '';
-    const hasIt = having.includes(name);
-    const count = having.length;
+    const hasValue = holders.includes(name);
+    const count = holders.length;
     return {
-      right: hasIt ? 0 : 1,
-      happened: `${name} is now leader and ${hasIt ? 'has' : 'does not have'} *${value}*.`,
+      right: hasValue ? 0 : 1,
+      happened: `${name} is now leader and ${hasValue ? 'has' : 'does not have'} *${value}*.`,
       because:
         run.variant !== 'after-one'
           ? prose`The write was acknowledged only when enough servers had it. A server without it
             can no longer win an election.`
           : count === 1
             ? 'Only the crashed leader had it. It had not waited for the others.'
-            : hasIt
+            : hasValue
               ? `${count} servers had it, and ${name} was one of them.`
               : `${count} servers had it, but not ${name}, which was elected anyway.`,
       decides: next,
@@ -64,7 +64,7 @@ export const question: Question = {
   },
 };
 
-function lastOk(run: Played): string {
+function getLastAckedValue(run: RunHistory): string {
   const ok = run.last({ kind: 'send', type: 'ClientReply', data: { status: 'OK' } });
-  return saidIn(ok, 'response');
+  return getField(ok, 'response');
 }

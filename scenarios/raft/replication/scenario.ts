@@ -15,12 +15,17 @@ import {
 } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
 import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
 import type { RaftOptions } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { datagrams, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { smallCluster, SUCCESSION } from '../small-cluster.ts';
+import { smallCluster, SUCCESSION } from '../minimal-model.ts';
 
 const ACKNOWLEDGE: Readonly<Record<string, NonNullable<RaftOptions['acknowledgeAfter']>>> = {
   'after-one': 'one',
@@ -30,11 +35,11 @@ const ACKNOWLEDGE: Readonly<Record<string, NonNullable<RaftOptions['acknowledgeA
 
 export const scenario: Scenario = { lesson, question, build, smallest };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const acknowledgeAfter = lookUp(ACKNOWLEDGE, variant);
-  const servers = serversNamed(parameters['servers'] ?? 5);
-  const deaths = parameters['deaths'] ?? 1;
-  const options = { ...USUAL_TIMES, servers, machine: register(), acknowledgeAfter };
+  const servers = serverNames(parameters['servers'] ?? 5);
+  const crashes = parameters['deaths'] ?? 1;
+  const options = { ...DEFAULT_TIMES, servers, machine: register(), acknowledgeAfter };
   const client = {
     servers,
     commands: writes(['1', '2', '3', '4', '5', '6', '7', '8']),
@@ -44,19 +49,19 @@ function build(variant: string, parameters: Parameters): Built {
   return {
     nodes: [raftClient('A', client), ...servers.map((name) => raftServer(name, options))],
     network: datagrams(),
-    script: dyingLeaders(servers, deaths),
-    claims: claimsOf(lesson, variant, [
+    script: crashLeaders(servers, crashes),
+    claims: selectClaims(lesson, variant, [
       committedEntryLost(),
       stillAnswers(),
       aCommandCommits(),
       ...safety(),
     ]),
-    ends: ms(1400 + 600 * deaths),
+    ends: ms(1400 + 600 * crashes),
   };
 }
 
 /** Minimal model: three servers, one write and a second leader. */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   return smallCluster(build(variant, { servers: 3 }), SUCCESSION);
 }
 
@@ -64,14 +69,14 @@ function smallest(variant: string): Smallest {
  * Fault script. After its second ack, a leader reaches none, some or all but one of the others, and
  * then crashes.
  */
-function dyingLeaders(servers: readonly string[], times: number): readonly ScriptedFault[] {
+function crashLeaders(servers: readonly string[], times: number): readonly ScriptedFault[] {
   const secondOk: Pattern = { kind: 'send', type: 'ClientReply', data: { status: 'OK' }, nth: 2 };
-  const wall: Fault = {
+  const partitionFault: Fault = {
     type: 'partition',
     wall: { type: 'drawn', shape: 'reaches', of: servers, node: THAT_NODE },
   };
   return [
-    when(secondOk, wall, { times }),
+    when(secondOk, partitionFault, { times }),
     when(secondOk, crash(THAT_NODE), { after: ms(1), times }),
     when({ kind: 'crash' }, heal(), { after: ms(10), times }),
   ];

@@ -9,18 +9,18 @@ import {
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftPaper, safe } from '../safe.ts';
 
-const back = { kind: 'heal' } as const;
-const death = { kind: 'crash', node: 'S1' } as const;
-const unheard = { kind: 'lose', node: 'B', type: 'ClientReply', data: { status: 'OK' } } as const;
+const healed = { kind: 'heal' } as const;
+const crashed = { kind: 'crash', node: 'S1' } as const;
+const replyLost = { kind: 'lose', node: 'B', type: 'ClientReply', data: { status: 'OK' } } as const;
 
-const away: readonly Beat[] = [
+const isolation: readonly Beat[] = [
   {
     when: { kind: 'partition' },
     text: prose`S3 is isolated. Leader S1 and S2 are two of three and continue without it. When
       their logs grow long, they replace old entries with a snapshot.`,
   },
   {
-    when: back,
+    when: healed,
     text: 'S3 rejoins, and now S2 is isolated. So S1 needs S3 for every command.',
   },
   {
@@ -30,14 +30,14 @@ const away: readonly Beat[] = [
       peer: 'S3',
       type: 'AppendEntriesReply',
       data: { success: false },
-      after: back,
+      after: healed,
     },
     text: 'S3 rejects S1’s entries because it lacks some earlier ones.',
   },
 ];
 
-const dead: Beat = {
-  when: death,
+const crashes: Beat = {
+  when: crashed,
   text: 'S1 crashes and S2 rejoins. Again two of the three servers are up and can reach each other.',
 };
 
@@ -47,18 +47,23 @@ const installed: Beat = {
     themselves. It can follow the leader again from here.`,
 };
 
-const answered: Beat = {
-  when: { kind: 'end', why: 'ok', after: death },
+const repliesResume: Beat = {
+  when: { kind: 'end', why: 'ok', after: crashed },
   text: 'A client gets a reply again: the two remaining servers are enough.',
 };
 
-const forgotten: readonly Beat[] = [
+const retry: readonly Beat[] = [
   {
-    when: unheard,
+    when: replyLost,
     text: 'B’s command was executed, but the reply is lost. B will retry much later.',
   },
   {
-    when: { kind: 'send', node: 'B', type: 'ClientRequest', after: { ...death, after: unheard } },
+    when: {
+      kind: 'send',
+      node: 'B',
+      type: 'ClientRequest',
+      after: { ...crashed, after: replyLost },
+    },
     text: 'B retries the same command with the same sequence number.',
   },
 ];
@@ -128,11 +133,11 @@ export const lesson: Lesson = {
         'same-log-other-state': holds,
       },
       story: [
-        ...away,
-        dead,
+        ...isolation,
+        crashes,
         {
-          when: { kind: 'end', why: 'info', after: death },
-          unless: { kind: 'end', why: 'ok', after: death },
+          when: { kind: 'end', why: 'info', after: crashed },
+          unless: { kind: 'end', why: 'ok', after: crashed },
           text: prose`A gives up. Two of three servers are up, but no command has been executed
             since S1 crashed.`,
         },
@@ -152,22 +157,22 @@ export const lesson: Lesson = {
         'committed-entry-lost': sometimes(18),
       },
       story: [
-        ...away,
+        ...isolation,
         installed,
         {
           when: { kind: 'fact', type: 'installed', node: 'S3', nth: 2 },
-          unless: death,
+          unless: crashed,
           text: prose`Another snapshot arrives, and S3 discards its log again. Whenever such a
             snapshot is late, S3 loses the entries that it has acknowledged since the snapshot was
             sent.`,
         },
-        dead,
+        crashes,
         {
           when: { violated: 'committed-entry-lost' },
           text: prose`The new leader lacks an acknowledged command. S1 had it, and so did S3 for a
             while.`,
         },
-        answered,
+        repliesResume,
       ],
       otherwise: prose`No committed entry was lost this time: the next leader had everything that S3
         discarded.`,
@@ -184,10 +189,10 @@ export const lesson: Lesson = {
         'same-log-other-state': sometimes(29),
       },
       story: [
-        ...away,
+        ...isolation,
         installed,
-        ...forgotten,
-        dead,
+        ...retry,
+        crashes,
         {
           when: { violated: 'same-log-other-state' },
           text: prose`The same entry produces two states: one server executes B’s command a second
@@ -209,11 +214,11 @@ export const lesson: Lesson = {
         'same-log-other-state': holds,
       },
       story: [
-        ...away,
+        ...isolation,
         installed,
-        ...forgotten,
-        dead,
-        answered,
+        ...retry,
+        crashes,
+        repliesResume,
         {
           when: { kind: 'fact', type: 'recalled', data: { request: 'B#1' } },
           text: prose`This server knows that B’s command was executed, because the snapshot includes

@@ -1,10 +1,10 @@
 /** Question: S3 needs entries that have been discarded. What does it receive? */
-import { saidIn } from '../../../sim-core/run/played.ts';
+import { getField } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { logsIn } from '../logs.ts';
+import { replayLogs } from '../logs.ts';
 
-const AWAY = { kind: 'partition' } as const;
-const BACK = { kind: 'heal' } as const;
+const PARTITIONED = { kind: 'partition' } as const;
+const HEALED = { kind: 'heal' } as const;
 
 export const question: Question = {
   /** Stops when S1 applies the entry that triggers its first snapshot, while S3 is isolated. */
@@ -15,17 +15,17 @@ export const question: Question = {
       node: 'S1',
       type: 'applied',
       data: { index },
-      after: AWAY,
+      after: PARTITIONED,
     });
-    return due && run.before(due).first(BACK) === null ? due : null;
+    return due && run.before(due).first(HEALED) === null ? due : null;
   },
 
   ask(run) {
-    const entries = [...(logsIn(run).get('S3')?.keys() ?? [])];
-    const can = run.variant === 'log-only' ? 'These servers send only what is in their logs.' : '';
+    const entries = [...(replayLogs(run).get('S3')?.keys() ?? [])];
+    const rule = run.variant === 'log-only' ? 'These servers send only what is in their logs.' : '';
     return {
       text: prose`S3 is isolated and has entries 1 to *${String(Math.max(0, ...entries))}*. To save
-        space, S1 and S2 now discard entries 1 to *${String(run.parameters['after'])}*. ${can} How
+        space, S1 and S2 now discard entries 1 to *${String(run.parameters['after'])}*. ${rule} How
         will S3 catch up when it rejoins?`,
       choices: [
         { text: 'it will not', because: 'What it needs is gone.' },
@@ -36,11 +36,11 @@ export const question: Question = {
   },
 
   tell(run) {
-    const after = { after: BACK, kind: 'fact', node: 'S3' } as const;
+    const after = { after: HEALED, kind: 'fact', node: 'S3' } as const;
     const installed = run.first({ ...after, type: 'installed' });
     const appended = run.first({ ...after, type: 'appended' });
     const isInstalled = (installed?.index ?? Infinity) < (appended?.index ?? Infinity);
-    const upTo = saidIn(installed, 'index');
+    const upTo = getField(installed, 'index');
     if (isInstalled) {
       return {
         right: 2,
@@ -63,7 +63,7 @@ export const question: Question = {
         node: 'S3',
         type: 'AppendEntriesReply',
         data: { success: false },
-        after: BACK,
+        after: HEALED,
       }),
       label: 'S3 needs older entries',
       shows: appended,

@@ -25,10 +25,15 @@ import {
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
 import { sameLogOtherState } from '../../../sim-core/protocols/raft/claims/state-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
-import { datagrams, serversNamed, USUAL_TIMES } from '../cluster.ts';
-import { smallCluster, SUCCESSION, threeServers } from '../small-cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
+import { datagrams, serverNames, DEFAULT_TIMES } from '../cluster.ts';
+import { smallCluster, SUCCESSION, threeServers } from '../minimal-model.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -42,10 +47,10 @@ const MISTAKES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
 /** S3 leaves with three entries and rejoins when S1 has eight, all of them in a snapshot. */
 const S3_LEAVES: Pattern = { kind: 'end', node: 'A', why: 'ok', nth: 2 };
 const S2_LEAVES: Pattern = { kind: 'fact', node: 'S1', type: 'applied', data: { index: 8 } };
-const S1_DIES = { after: ms(450) };
+const S1_CRASH = { after: ms(450) };
 
 /** Half of S1's messages to B are lost, and a snapshot for S3 may be overtaken by the next one. */
-const UNLUCKY: readonly Rule[] = [
+const NETWORK_FAULTS: readonly Rule[] = [
   { type: 'loss', from: 'S1', to: 'B', chance: ratio(1, 2) },
   { type: 'reordering', from: 'S1', to: 'S3', chance: ratio(1, 3), by: within(50, 250) },
 ];
@@ -59,11 +64,11 @@ export const scenario: Scenario = {
     which is millions of states.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const mistake = lookUp(MISTAKES, variant);
-  const servers = serversNamed(3);
+  const servers = serverNames(3);
   const options: RaftOptions = {
-    ...USUAL_TIMES,
+    ...DEFAULT_TIMES,
     ...mistake,
     servers,
     machine: counter(),
@@ -80,13 +85,13 @@ function build(variant: string, parameters: Parameters): Built {
       ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
       raftClient('B', { ...b, servers: ['S1', 'S3', 'S2'], patience: ms(1200) }),
     ],
-    network: datagrams(UNLUCKY),
+    network: datagrams(NETWORK_FAULTS),
     script: [
       when(S3_LEAVES, isolate('S3')),
       ...[heal(), isolate('S2')].map((fault) => when(S2_LEAVES, fault)),
-      ...[heal(), crash('S1')].map((fault) => when(S2_LEAVES, fault, S1_DIES)),
+      ...[heal(), crash('S1')].map((fault) => when(S2_LEAVES, fault, S1_CRASH)),
     ],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       stillAnswers(),
       committedEntryLost(),
       sameLogOtherState(),
@@ -102,7 +107,7 @@ function build(variant: string, parameters: Parameters): Built {
  * may arrive after the next entry. No server rejoins, so PreVote is off. No command is retried, so
  * sessions are not checked.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     ...SUCCESSION,
     servers: threeServers({ ...MISTAKES[variant], snapshotAfter: 1 }),

@@ -7,53 +7,53 @@ import {
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
-const wall = { kind: 'partition' } as const;
-const fallen = { kind: 'heal' } as const;
+const partitioned = { kind: 'partition' } as const;
+const healed = { kind: 'heal' } as const;
 const written = { kind: 'end', node: 'B', why: 'ok', data: { value: '2' } } as const;
-const leaseIsOver = { kind: 'fact', type: 'releases', node: 'S1', after: wall } as const;
+const leaseEnded = { kind: 'fact', type: 'releases', node: 'S1', after: partitioned } as const;
 const stale = { violated: 'read-older-than-acknowledged' } as const;
 
 const readBefore: Beat = {
   when: { kind: 'end', node: 'A', why: 'ok', data: { value: '1' } },
-  unless: wall,
+  unless: partitioned,
   text: 'A reads *x* at leader S1 and gets 1.',
 };
 
-const wallRises: Beat = {
-  when: wall,
+const partitionStarts: Beat = {
+  when: partitioned,
   text: prose`The network partitions. Leader S1 and client A are on one side; S2, S3 and client B
     are on the other. No node is notified.`,
 };
 
-const other: readonly Beat[] = [
+const newLeader: readonly Beat[] = [
   {
-    when: { kind: 'fact', type: 'leads', after: wall },
-    unless: fallen,
+    when: { kind: 'fact', type: 'leads', after: partitioned },
+    unless: healed,
     text: 'The other side elects a leader in a higher term. S1 does not know that.',
   },
   {
-    when: { ...written, after: { kind: 'fact', type: 'leads', after: wall } },
-    unless: fallen,
+    when: { ...written, after: { kind: 'fact', type: 'leads', after: partitioned } },
+    unless: healed,
     text: 'B writes 2 at the new leader and gets an ack.',
   },
 ];
 
 const after: readonly Beat[] = [
-  { when: fallen, text: 'The partition heals.' },
+  { when: healed, text: 'The partition heals.' },
   {
-    when: { kind: 'end', node: 'A', why: 'ok', data: { value: '2' }, after: fallen },
+    when: { kind: 'end', node: 'A', why: 'ok', data: { value: '2' }, after: healed },
     text: 'A reads 2.',
   },
 ];
 
 const waits: Beat = {
-  when: { kind: 'begin', node: 'A', after: wall },
-  unless: fallen,
+  when: { kind: 'begin', node: 'A', after: partitioned },
+  unless: healed,
   text: prose`A reads *x* again. S1 must first confirm with the others that it is still leader, and
     gets no reply. So A gets none either.`,
 };
 
-const fine = { ...safe, 'a-command-commits': holds, 'read-older-than-acknowledged': holds };
+const allHold = { ...safe, 'a-command-commits': holds, 'read-older-than-acknowledged': holds };
 
 export const lesson: Lesson = {
   id: 'raft/stale-read',
@@ -123,11 +123,11 @@ export const lesson: Lesson = {
       id: 'local',
       title: 'reply at once',
       ends: 'a stale value',
-      expect: { ...fine, 'read-older-than-acknowledged': sometimes(41) },
+      expect: { ...allHold, 'read-older-than-acknowledged': sometimes(41) },
       story: [
         readBefore,
-        wallRises,
-        ...other,
+        partitionStarts,
+        ...newLeader,
         {
           when: stale,
           text: prose`A reads *x* after that write and gets 1. S1 still believed that it was leader
@@ -142,26 +142,26 @@ export const lesson: Lesson = {
       id: 'read-index',
       title: 'ask the others first',
       ends: 'no reply, then the new value',
-      expect: fine,
-      story: [readBefore, wallRises, ...other, waits, ...after],
+      expect: allHold,
+      story: [readBefore, partitionStarts, ...newLeader, waits, ...after],
     },
     {
       id: 'check-quorum',
       title: 'until it steps down',
       ends: 'sometimes a stale value',
-      expect: { ...fine, 'read-older-than-acknowledged': sometimes(16) },
+      expect: { ...allHold, 'read-older-than-acknowledged': sometimes(16) },
       story: [
         readBefore,
-        wallRises,
-        ...other,
+        partitionStarts,
+        ...newLeader,
         {
           when: stale,
           text: prose`A reads *x* after that write and gets 1. S1 will step down because it hears
             nothing from the others, but they were faster.`,
         },
         {
-          when: { kind: 'fact', type: 'resigns', node: 'S1', after: wall },
-          unless: fallen,
+          when: { kind: 'fact', type: 'resigns', node: 'S1', after: partitioned },
+          unless: healed,
           text: prose`S1 has not heard from a majority for an election timeout and steps down. From
             now on it serves no reads.`,
         },
@@ -174,7 +174,7 @@ export const lesson: Lesson = {
       id: 'lease-clock-stops',
       title: 'a lease, its clock stops',
       ends: 'sometimes a stale value',
-      expect: { ...fine, 'read-older-than-acknowledged': sometimes(39) },
+      expect: { ...allHold, 'read-older-than-acknowledged': sometimes(39) },
       story: [
         readBefore,
         {
@@ -182,11 +182,11 @@ export const lesson: Lesson = {
           text: prose`S1 holds a lease: the others have just heard from it and will elect no other
             leader for a while. Now its machine is paused, and its clock stops too.`,
         },
-        wallRises,
-        ...other,
+        partitionStarts,
+        ...newLeader,
         {
           when: { kind: 'resume', node: 'S1' },
-          unless: fallen,
+          unless: healed,
           text: prose`S1 resumes. By its clock no time has passed, so its lease is still valid.`,
         },
         {
@@ -201,7 +201,7 @@ export const lesson: Lesson = {
       id: 'lease-handed-over',
       title: 'a lease, and a transfer',
       ends: 'no reply, then the new value',
-      expect: fine,
+      expect: allHold,
       story: [
         readBefore,
         {
@@ -210,12 +210,12 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'releases', node: 'S1' },
-          unless: wall,
+          unless: partitioned,
           text: prose`S1 gives up its lease before it asks S2 to start an election. The others will
             vote for S2 at once, although they have just heard from S1.`,
         },
-        wallRises,
-        ...other,
+        partitionStarts,
+        ...newLeader,
         waits,
         ...after,
       ],
@@ -224,11 +224,11 @@ export const lesson: Lesson = {
       id: 'lease-restart',
       title: 'a lease, and a restart',
       ends: 'never a stale value',
-      expect: fine,
+      expect: allHold,
       story: [
         readBefore,
         {
-          when: wall,
+          when: partitioned,
           text: prose`A partition leaves S1 with client A, and S2 with client B. Only S3 is
             reachable from both sides. With S3, S1 keeps its majority and its lease.`,
         },
@@ -238,7 +238,7 @@ export const lesson: Lesson = {
             forgets that it has heard from S1.`,
         },
         {
-          when: { ...wall, nth: 2 },
+          when: { ...partitioned, nth: 2 },
           text: 'S1 can no longer reach S3 either. Its lease is still valid for a moment.',
         },
         {
@@ -253,13 +253,13 @@ export const lesson: Lesson = {
             and that leader may be relying on it.`,
         },
         {
-          when: { kind: 'end', node: 'A', why: 'ok', data: { value: '1' }, after: wall },
-          unless: fallen,
+          when: { kind: 'end', node: 'A', why: 'ok', data: { value: '1' }, after: partitioned },
+          unless: healed,
           text: prose`A reads *x*, and S1 replies 1 under its lease. That is correct: while the
             lease lasts, no other server can be elected or change *x*.`,
         },
-        ...other,
-        { ...waits, when: { ...waits.when, after: leaseIsOver } },
+        ...newLeader,
+        { ...waits, when: { ...waits.when, after: leaseEnded } },
         ...after,
       ],
     },

@@ -1,16 +1,16 @@
 /** Question: a partitioned leader is asked for a value that the other side is changing. */
-import { timeFrom, violationIn, type Played } from '../../../sim-core/run/played.ts';
+import { timeFrom, findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-const asks = { kind: 'begin', node: 'A', nth: 2 } as const;
+const secondRead = { kind: 'begin', node: 'A', nth: 2 } as const;
 const written = { kind: 'end', node: 'B', nth: 2 } as const;
 
 export const question: Question = {
   // The restart variant is omitted, because S1 may still be leader there.
   variants: ['local', 'read-index', 'check-quorum', 'lease-clock-stops', 'lease-handed-over'],
 
-  stop: asks,
+  stop: secondRead,
 
   ask: (run) => ({
     text: prose`Leader S1 and A have been partitioned from the rest. On the other side B
@@ -25,30 +25,30 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const answer = answerIn(run);
-    const told = run.first({ kind: 'end', node: 'A', nth: 2 });
-    if (answer && statusOf(answer) === 'OK') {
+    const reply = findReply(run);
+    const end = run.first({ kind: 'end', node: 'A', nth: 2 });
+    if (reply && getStatus(reply) === 'OK') {
       return {
         right: 1,
-        happened: violationIn(run, 'read-older-than-acknowledged')
+        happened: findViolation(run, 'read-older-than-acknowledged')
           ? '1, which was stale.'
           : '1, which was still correct.',
-        because: WHY_IT_ANSWERS[run.variant] ?? '',
-        decides: answer,
+        because: REPLY_REASONS[run.variant] ?? '',
+        decides: reply,
         label: 'from its own state',
-        shows: told,
-        measure: silenceIn(run),
+        shows: end,
+        measure: measureSilence(run),
       };
     }
-    if (answer) {
+    if (reply) {
       return {
         right: 2,
         happened: 'Try another server.',
         because: prose`S1 had not heard from a majority for too long and had stepped down just in
           time.`,
-        decides: answer,
-        shows: answer,
-        measure: silenceIn(run),
+        decides: reply,
+        shows: reply,
+        measure: measureSilence(run),
       };
     }
     return {
@@ -59,7 +59,7 @@ export const question: Question = {
           ? 'S1 had given up its lease before the transfer, so it had to check with the others.'
           : 'S1 had to confirm with the others that it was still leader, and the partition ' +
             'prevented that.',
-      decides: run.first({ kind: 'deliver', node: 'S1', type: 'ClientQuery', after: asks }),
+      decides: run.first({ kind: 'deliver', node: 'S1', type: 'ClientQuery', after: secondRead }),
       label: 'S1 cannot serve this alone',
       shows: run.first({ kind: 'heal' }),
     };
@@ -82,7 +82,7 @@ export const question: Question = {
   },
 };
 
-const WHY_IT_ANSWERS: Readonly<Record<string, string>> = {
+const REPLY_REASONS: Readonly<Record<string, string>> = {
   local: 'S1 still believed that it was leader and replied from its own state.',
   'check-quorum': 'S1 had not noticed the partition yet. It would soon have stepped down.',
   'lease-clock-stops': 'By its own clock S1 still held a lease, but that clock had stopped.',
@@ -91,25 +91,25 @@ const WHY_IT_ANSWERS: Readonly<Record<string, string>> = {
 };
 
 /** Returns S1's reply to A's second read, if it was sent during the partition. */
-function answerIn(run: Played): TraceEvent | null {
-  const answer = run.first({
+function findReply(run: RunHistory): TraceEvent | null {
+  const reply = run.first({
     kind: 'send',
     node: 'S1',
     peer: 'A',
     type: 'ClientReply',
-    after: asks,
+    after: secondRead,
   });
-  const falls = run.first({ kind: 'heal' });
-  return answer && answer.index < (falls?.index ?? Infinity) ? answer : null;
+  const healed = run.first({ kind: 'heal' });
+  return reply && reply.index < (healed?.index ?? Infinity) ? reply : null;
 }
 
-function statusOf({ data }: TraceEvent): unknown {
+function getStatus({ data }: TraceEvent): unknown {
   return (data as { readonly status?: unknown } | null)?.status;
 }
 
 /** Returns the time from S1's last reply from another server until A's read. */
-function silenceIn(run: Played): number | null {
-  const begun = run.first(asks);
+function measureSilence(run: RunHistory): number | null {
+  const begun = run.first(secondRead);
   const heard = { kind: 'deliver', node: 'S1', type: 'AppendEntriesReply' } as const;
   return timeFrom(begun && run.before(begun).last(heard), begun);
 }

@@ -15,7 +15,7 @@ import {
   pause,
   restart,
   resume,
-  STANDING_STILL,
+  FROZEN_CLOCK_PPM,
   type Fault,
 } from '../../../sim-core/network/faults.ts';
 import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
@@ -27,19 +27,24 @@ import {
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
 import { readOlderThanAcknowledged } from '../../../sim-core/protocols/raft/claims/read-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { datagrams, FOR_EVER, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
-import { IN_A_ROW, readsOnce, smallCluster, writesOnce } from '../small-cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { datagrams, FOREVER, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
+import { CHAIN, readsOnce, smallCluster, writesOnce } from '../minimal-model.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-type Way = Pick<
+type VariantConfig = Pick<
   RaftOptions,
   'reads' | 'stepsDownWithoutQuorum' | 'refusesVotesWhileLed' | 'transfers'
 >;
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   local: { reads: 'local' },
   'read-index': { reads: 'readIndex' },
   'check-quorum': { reads: 'local', stepsDownWithoutQuorum: true, refusesVotesWhileLed: true },
@@ -48,7 +53,7 @@ const WAYS: Readonly<Record<string, Way>> = {
   'lease-restart': { reads: 'lease' },
 };
 
-const WALL = ms(460);
+const PARTITION_AT = ms(460);
 
 export const scenario: Scenario = {
   lesson,
@@ -59,31 +64,31 @@ export const scenario: Scenario = {
     'This claim depends on elapsed time: a lease must expire before another server can be elected.',
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
-  const servers = serversNamed(3);
-  const options = { ...USUAL_TIMES, servers, machine: register(), ...way };
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const servers = serverNames(3);
+  const options = { ...DEFAULT_TIMES, servers, machine: register(), ...config };
   const first = { ...options, electionTimeout: within(140, 140) };
-  const stands = ms(parameters['wall'] ?? 450);
+  const duration = ms(parameters['wall'] ?? 450);
   const reads = { commands: [READ, READ, READ], queries: true, think: within(320, 360) };
   const b = { commands: writes(['1', '2']), think: within(285, 295) };
   const handOver = [{ op: 'TransferLeadership', target: 'S2' }];
-  const operator = { commands: handOver, think: within(580, 590), patience: FOR_EVER };
+  const operator = { commands: handOver, think: within(580, 590), patience: FOREVER };
   return {
     nodes: [
-      ...(way.transfers ? [raftClient('operator', { ...operator, servers: ['S1'] })] : []),
+      ...(config.transfers ? [raftClient('operator', { ...operator, servers: ['S1'] })] : []),
       raftClient('A', { ...reads, servers, patience: ms(250), key: 'x' }),
       ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
       raftClient('B', { ...b, servers, patience: ms(30), key: 'x' }),
     ],
     network: datagrams(),
-    script: scriptOf(variant, stands, ms(parameters['pause'] ?? 300)),
-    claims: claimsOf(lesson, variant, [
+    script: createScript(variant, duration, ms(parameters['pause'] ?? 300)),
+    claims: selectClaims(lesson, variant, [
       readOlderThanAcknowledged(),
       aCommandCommits(),
       ...safety(),
     ]),
-    ends: WALL + stands + ms(800),
+    ends: PARTITION_AT + duration + ms(800),
   };
 }
 
@@ -91,39 +96,43 @@ function build(variant: string, parameters: Parameters): Built {
  * Minimal model. A reads at the old leader, B writes at the new one, and neither follows a leader
  * hint. Leases never expire here, so lease reads are not checked.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
-    ...IN_A_ROW,
+    ...CHAIN,
     clients: [readsOnce('A', 'S1'), writesOnce('B', 'S2')],
     timeouts: { 'raft/leaderTimeout': 1 },
-    disabled: [...IN_A_ROW.disabled, 'A>S2', 'B>S1'],
-    but: WAYS[variant]?.reads === 'lease' ? ['read-older-than-acknowledged'] : [],
+    disabled: [...CHAIN.disabled, 'A>S2', 'B>S1'],
+    but: VARIANTS[variant]?.reads === 'lease' ? ['read-older-than-acknowledged'] : [],
   });
 }
 
 const READ = { op: 'read' };
 
-function scriptOf(variant: string, stands: Micros, lasts: Micros): readonly ScriptedFault[] {
-  const falls = (nth: number) => when({ kind: 'partition', nth }, heal(), { after: stands });
+function createScript(
+  variant: string,
+  duration: Micros,
+  pauseTime: Micros,
+): readonly ScriptedFault[] {
+  const heals = (nth: number) => when({ kind: 'partition', nth }, heal(), { after: duration });
   switch (variant) {
     case 'lease-handed-over':
       // The partition keeps S1 from learning that the transfer succeeded.
-      return [when({ kind: 'deliver', type: 'TimeoutNow' }, wall('operator')), falls(1)];
+      return [when({ kind: 'deliver', type: 'TimeoutNow' }, splitCluster('operator')), heals(1)];
     case 'lease-restart':
-      return [at(WALL, BETWEEN), ...forgets('S3'), falls(2)];
+      return [at(PARTITION_AT, BRIDGE), ...restartBeforeVote('S3'), heals(2)];
     case 'lease-clock-stops':
-      return [at(WALL, wall()), ...standsStill('S1', lasts), falls(1)];
+      return [at(PARTITION_AT, splitCluster()), ...pauseWithClock('S1', pauseTime), heals(1)];
     default:
-      return [at(WALL, wall()), falls(1)];
+      return [at(PARTITION_AT, splitCluster()), heals(1)];
   }
 }
 
-function wall(...others: readonly string[]) {
+function splitCluster(...others: readonly string[]) {
   return partition(['A', 'S1', ...others], ['B', 'S2', 'S3']);
 }
 
 /** A partition in which S3 still reaches both sides. */
-const BETWEEN: Fault = {
+const BRIDGE: Fault = {
   type: 'partition',
   wall: {
     type: 'bridge',
@@ -136,12 +145,12 @@ const BETWEEN: Fault = {
 };
 
 /** Simulates a virtual machine migration, which pauses the node and stops its clock. */
-function standsStill(node: string, lasts: Micros): readonly ScriptedFault[] {
+function pauseWithClock(node: string, pauseTime: Micros): readonly ScriptedFault[] {
   return [
-    at(WALL, pause(node)),
-    at(WALL, clockDrift(node, STANDING_STILL)),
-    at(WALL + lasts, clockDrift(node, 0)),
-    at(WALL + lasts, resume(node)),
+    at(PARTITION_AT, pause(node)),
+    at(PARTITION_AT, clockDrift(node, FROZEN_CLOCK_PPM)),
+    at(PARTITION_AT + pauseTime, clockDrift(node, 0)),
+    at(PARTITION_AT + pauseTime, resume(node)),
   ];
 }
 
@@ -149,8 +158,8 @@ function standsStill(node: string, lasts: Micros): readonly ScriptedFault[] {
  * Crashes the node while a request for its vote is in flight, and restarts it before the request
  * arrives.
  */
-function forgets(node: string): readonly ScriptedFault[] {
-  const asked: Pattern = {
+function restartBeforeVote(node: string): readonly ScriptedFault[] {
+  const voteRequest: Pattern = {
     kind: 'send',
     node: 'S2',
     peer: node,
@@ -158,8 +167,8 @@ function forgets(node: string): readonly ScriptedFault[] {
     after: { kind: 'partition' },
   };
   return [
-    when(asked, wall()),
-    when(asked, crash(node)),
-    when(asked, restart(node), { after: 500 }),
+    when(voteRequest, splitCluster()),
+    when(voteRequest, crash(node)),
+    when(voteRequest, restart(node), { after: 500 }),
   ];
 }

@@ -7,7 +7,7 @@ import {
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftPaper, safe } from '../safe.ts';
 
-const dies = { kind: 'crash' } as const;
+const crashed = { kind: 'crash' } as const;
 
 const written: Beat = {
   when: { kind: 'end', node: 'A', why: 'ok' },
@@ -15,11 +15,11 @@ const written: Beat = {
 };
 
 const elected: Beat = {
-  when: { kind: 'fact', type: 'leads', after: dies },
+  when: { kind: 'fact', type: 'leads', after: crashed },
   text: 'The other two elect a new leader. Its log is now authoritative.',
 };
 
-const dead: readonly Beat[] = [{ when: dies, text: 'The leader crashes.' }, elected];
+const failover: readonly Beat[] = [{ when: crashed, text: 'The leader crashes.' }, elected];
 
 export const lesson: Lesson = {
   id: 'raft/truncation',
@@ -92,7 +92,7 @@ export const lesson: Lesson = {
             them and all later entries, and inserts those from the message. If the message is old,
             the newer entries are now missing.`,
         },
-        ...dead,
+        ...failover,
         {
           when: { violated: 'committed-entry-lost' },
           text: prose`The new leader lacks one of A’s acknowledged writes: it had deleted the entry
@@ -110,7 +110,7 @@ export const lesson: Lesson = {
       story: [
         written,
         {
-          when: dies,
+          when: crashed,
           text: prose`The leader crashes. However late a message arrived, it conflicted with no
             entry, so none was deleted.`,
         },

@@ -2,21 +2,21 @@
  * Question: an old message arrives at a server whose log extends beyond it. What is in the log
  * afterwards?
  */
-import type { Played } from '../../../sim-core/run/played.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { logsIn, type Entry } from '../logs.ts';
+import { replayLogs, type Entry } from '../logs.ts';
 
 const CARELESS = 'These servers write incoming entries to their log without comparing.';
 
 export const question: Question = {
-  stop: (run) => run.events[(overtakenIn(run)?.index ?? Infinity) + 1] ?? null,
+  stop: (run) => run.events[(findOvertaken(run)?.index ?? Infinity) + 1] ?? null,
 
   ask(run) {
     const message = run.events.at(-1) ?? null;
     const { node = '', peer = '' } = message ?? {};
-    const last = lastOf(node, run);
-    const [first, end] = broughtBy(message);
+    const last = getLastIndex(node, run);
+    const [first, end] = getEntryRange(message);
     const rule = run.variant === 'always' ? CARELESS : '';
     return {
       text: prose`${node} has ${entries(1, last)}. Now an old message from ${peer} arrives late,
@@ -33,12 +33,12 @@ export const question: Question = {
   },
 
   tell(run) {
-    const message = overtakenIn(run);
+    const message = findOvertaken(run);
     const { node = '', peer = '', index = Infinity } = message ?? {};
     const next = run.events.slice(index + 1).filter((event) => event.node === node);
     const reply = next.find(({ kind }) => kind === 'send') ?? null;
-    const had = message ? lastOf(node, run.before(message)) : 0;
-    const has = reply ? lastOf(node, run.before(reply)) : had;
+    const had = message ? getLastIndex(node, run.before(message)) : 0;
+    const has = reply ? getLastIndex(node, run.before(reply)) : had;
     const gone = entries(has + 1, had);
     if (has < had) {
       return {
@@ -78,28 +78,30 @@ function entries(first: number, last: number): string {
  * Returns the first AppendEntries that carries only entries the receiver has, and ends before its
  * log does.
  */
-function overtakenIn(run: Played): TraceEvent | null {
+function findOvertaken(run: RunHistory): TraceEvent | null {
   const arrived = run.all({ kind: 'deliver', type: 'AppendEntries' });
   return arrived.find((event) => isOvertaken(event, run)) ?? null;
 }
 
-function isOvertaken(event: TraceEvent, run: Played): boolean {
-  const { prevLogIndex, entries } = fieldsOf(event);
+function isOvertaken(event: TraceEvent, run: RunHistory): boolean {
+  const { prevLogIndex, entries } = getAppendFields(event);
   if (entries.length === 0) return false;
-  const log = logsIn(run.before(event)).get(event.node);
-  const isThere = entries.every(
-    ({ term }, place) => log?.get(prevLogIndex + 1 + place)?.term === term,
+  const log = replayLogs(run.before(event)).get(event.node);
+  const hasAll = entries.every(
+    ({ term }, offset) => log?.get(prevLogIndex + 1 + offset)?.term === term,
   );
-  return isThere && log !== undefined && prevLogIndex + entries.length < log.size;
+  return hasAll && log !== undefined && prevLogIndex + entries.length < log.size;
 }
 
-function broughtBy(event: TraceEvent | null): readonly [number, number] {
-  const { prevLogIndex, entries } = event ? fieldsOf(event) : { prevLogIndex: 0, entries: [] };
+function getEntryRange(event: TraceEvent | null): readonly [number, number] {
+  const { prevLogIndex, entries } = event
+    ? getAppendFields(event)
+    : { prevLogIndex: 0, entries: [] };
   return [prevLogIndex + 1, prevLogIndex + entries.length];
 }
 
-function lastOf(server: string, run: Played): number {
-  return logsIn(run).get(server)?.size ?? 0;
+function getLastIndex(server: string, run: RunHistory): number {
+  return replayLogs(run).get(server)?.size ?? 0;
 }
 
 interface AppendFields {
@@ -108,6 +110,6 @@ interface AppendFields {
 }
 
 /** See `sim-core/protocols/raft/messages.ts`. */
-function fieldsOf(event: TraceEvent): AppendFields {
+function getAppendFields(event: TraceEvent): AppendFields {
   return event.data as unknown as AppendFields;
 }

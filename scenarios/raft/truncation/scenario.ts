@@ -18,10 +18,15 @@ import {
   register,
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
-import { smallCluster, SUCCESSION } from '../small-cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { datagrams, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
+import { smallCluster, SUCCESSION } from '../minimal-model.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -44,10 +49,10 @@ export const scenario: Scenario = {
   smallest,
 };
 
-function build(variant: string, { late = 200 }: Parameters): Built {
+function build(variant: string, { late = 200 }: Parameters): Cluster {
   const rules = lookUp(RULES, variant);
-  const servers = serversNamed(3);
-  const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
+  const servers = serverNames(3);
+  const options = { ...DEFAULT_TIMES, servers, machine: register(), ...rules };
   const first = { ...options, electionTimeout: { low: ms(130), high: ms(140) } };
   const client = {
     servers,
@@ -63,7 +68,7 @@ function build(variant: string, { late = 200 }: Parameters): Built {
     ],
     network: datagrams([{ type: 'reordering', chance: ratio(1, 5), by: overtaken }]),
     script: [when({ kind: 'fact', type: 'leads' }, crash(THAT_NODE), { after: ms(600) })],
-    claims: claimsOf(lesson, variant, [committedEntryLost(), aCommandCommits(), ...safety()]),
+    claims: selectClaims(lesson, variant, [committedEntryLost(), aCommandCommits(), ...safety()]),
     ends: ms(1400),
   };
 }
@@ -72,6 +77,6 @@ function build(variant: string, { late = 200 }: Parameters): Built {
  * Minimal model: one write, whose AppendEntries may overtake that of the leader's no-op, and a
  * second leader.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), SUCCESSION);
 }

@@ -16,23 +16,23 @@ import {
   type Lesson,
 } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
-import { LIST } from '../pictures.ts';
+import { LIST } from '../diagram.ts';
 
-const walled: Beat = {
+const partitioned: Beat = {
   when: { kind: 'partition' },
   text: prose`The Master and A are partitioned. A does not notice, because it has jobs and its
     results are still recorded.`,
 };
 
-const givenUp = { kind: 'fact', type: 'noticed', data: { value: 'A' } } as const;
+const suspected = { kind: 'fact', type: 'noticed', data: { value: 'A' } } as const;
 
 const dropped: Beat = {
-  when: givenUp,
+  when: suspected,
   text: prose`The Master has not heard from A for a second. It drops A and starts a new round
     without it.`,
 };
 
-const comesBack: Beat = {
+const rejoins: Beat = {
   when: {
     kind: 'fact',
     node: 'A',
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
         'the-ring-resumes': holds,
       },
       story: [
-        walled,
+        partitioned,
         dropped,
         {
           when: { violated: 'two-member-lists-at-work' },
@@ -133,10 +133,10 @@ export const lesson: Lesson = {
         'the-ring-resumes': holds,
       },
       story: [
-        walled,
+        partitioned,
         dropped,
         {
-          when: { kind: 'step', node: 'A', enters: 'out', after: givenUp },
+          when: { kind: 'step', node: 'A', enters: 'out', after: suspected },
           text: prose`A’s result was rejected because A is not a member in this round. A learns that
             it was dropped, and stops.`,
         },
@@ -144,7 +144,7 @@ export const lesson: Lesson = {
           when: { violated: 'executed-twice' },
           text: 'Another member has run this job again.',
         },
-        comesBack,
+        rejoins,
       ],
       otherwise: 'No job ran twice in this run.',
     },
@@ -160,14 +160,14 @@ export const lesson: Lesson = {
         'the-ring-resumes': holds,
       },
       story: [
-        walled,
+        partitioned,
         {
           when: { kind: 'step', node: 'A', enters: 'suspended' },
           text: prose`A has had no confirmation from the Master for 600 ms. It stops after its
             current job.`,
         },
         dropped,
-        comesBack,
+        rejoins,
       ],
     },
   ],

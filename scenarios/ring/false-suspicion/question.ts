@@ -1,22 +1,24 @@
 /** Question: the behaviour of a member that is partitioned from the Master. */
-import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { syncToA } from '../four-members.ts';
 
-const wall = { kind: 'partition' } as const;
+const PARTITION = { kind: 'partition' } as const;
 const done = { kind: 'fact', node: 'A', type: 'executed' } as const;
-const givenUp = { kind: 'fact', type: 'noticed', data: { value: 'A' } } as const;
+const suspected = { kind: 'fact', type: 'noticed', data: { value: 'A' } } as const;
 
 export const question: Question = {
   // The outcome depends on whether SYNC 1 precedes the partition, so stop before either is visible.
   stop(run) {
-    const [falls, begins] = [run.first(wall), run.first(syncToA(1))];
-    return falls && begins && begins.index < falls.index ? begins : falls;
+    const [partitionStart, begins] = [run.first(PARTITION), run.first(syncToA(1))];
+    return partitionStart && begins && begins.index < partitionStart.index
+      ? begins
+      : partitionStart;
   },
 
   ask: ({ parameters }) => ({
-    text: prose`The Master and A are partitioned for ${seconds(parameters['wall'])}, so the Master
-      cannot tell whether A is alive. What will A do?`,
+    text: prose`The Master and A are partitioned for ${formatSeconds(parameters['wall'])}, so the
+      Master cannot tell whether A is alive. What will A do?`,
     choices: [
       { text: 'It stops.', because: 'It no longer hears from the Master.' },
       { text: 'It keeps working, and its results count.', because: 'No one has told it to stop.' },
@@ -28,9 +30,9 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const falls = run.first(wall);
-    const order = run.first(syncToA(1));
-    const measure = timeFrom(falls, order);
+    const partitionStart = run.first(PARTITION);
+    const stopMessage = run.first(syncToA(1));
+    const measure = timeFrom(partitionStart, stopMessage);
     const stopsItself = run.first({ kind: 'step', node: 'A', enters: 'suspended' });
     if (stopsItself) {
       return {
@@ -44,32 +46,33 @@ export const question: Question = {
         measure,
       };
     }
-    const refused = run.first({ kind: 'step', node: 'A', enters: 'out', after: givenUp });
-    const job = jobAfter(run);
+    const rejected = run.first({ kind: 'step', node: 'A', enters: 'out', after: suspected });
+    const job = findJobAfterDrop(run);
     if (!job) {
       return {
         right: 0,
-        decides: order,
+        decides: stopMessage,
         label: 'A is told to stop',
-        shows: run.first(givenUp),
+        shows: run.first(suspected),
         happened: 'A had already stopped.',
-        because: prose`The Master told all members to stop ${apart(order, falls)} before the
+        because: prose`The Master told all members to stop ${formatGap(stopMessage, partitionStart)}
+          before the
           partition.${run.variant === 'lease' ? '' : ' Otherwise A would have kept working.'}`,
         measure,
       };
     }
-    const gaveUp = run.first(givenUp);
-    const late = `The Master dropped A ${apart(gaveUp, job)} before A finished this job.`;
+    const drop = run.first(suspected);
+    const late = `The Master dropped A ${formatGap(drop, job)} before A finished this job.`;
     return {
-      right: refused ? 2 : 1,
+      right: rejected ? 2 : 1,
       decides: job,
-      shows: refused ?? job,
+      shows: rejected ?? job,
       measure,
-      label: refused ? 'This result is rejected' : 'A keeps working',
-      happened: refused ? 'A kept working, and its result was rejected.' : 'A kept working.',
-      because: !gaveUp
+      label: rejected ? 'This result is rejected' : 'A keeps working',
+      happened: rejected ? 'A kept working, and its result was rejected.' : 'A kept working.',
+      because: !drop
         ? 'The Master heard from A again in time and did not drop it.'
-        : refused
+        : rejected
           ? `${late} The record shows that A is no longer a member.`
           : `${late} Another member also ran it, and both results were recorded.`,
     };
@@ -87,14 +90,14 @@ export const question: Question = {
         },
 };
 
-function seconds(milliseconds = 0): string {
+function formatSeconds(milliseconds = 0): string {
   return `${milliseconds / 1000} s`;
 }
 
 /** Finds the first job that A finishes after it is dropped and before the partition heals. */
-function jobAfter(run: Played) {
-  const isGivenUp = run.first(givenUp) !== null;
-  const job = run.first({ ...done, after: isGivenUp ? givenUp : wall });
+function findJobAfterDrop(run: RunHistory) {
+  const isDropped = run.first(suspected) !== null;
+  const job = run.first({ ...done, after: isDropped ? suspected : PARTITION });
   const heals = run.first({ kind: 'heal' });
-  return job && (!isGivenUp || (heals && job.index < heals.index)) ? job : null;
+  return job && (!isDropped || (heals && job.index < heals.index)) ? job : null;
 }

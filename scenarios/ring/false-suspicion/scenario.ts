@@ -12,13 +12,18 @@ import {
 } from '../../../sim-core/protocols/ring/fault-claims.ts';
 import { MASTER, ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
 import { executedTwice, theRingResumes } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, dropsD } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, RingOptions['repairs']>> = {
+const VARIANTS: Readonly<Record<string, RingOptions['repairs']>> = {
   drop: { refuses: false, lease: null },
   'refuse-results': { lease: null },
   lease: {},
@@ -36,30 +41,30 @@ export const scenario: Scenario = {
     without it.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const repairs = lookUp(WAYS, variant);
-  const falls = 450 + (parameters['wall'] ?? 2500);
+function build(variant: string, parameters: Parameters): Cluster {
+  const repairs = lookUp(VARIANTS, variant);
+  const healsAt = 450 + (parameters['wall'] ?? 2500);
   return {
     nodes: ring({ ...D_JOINS, jobs: JOBS, repairs, resize: within(300, 700) }),
     network: CONNECTIONS,
-    script: [at(ms(450), partition([MASTER], ['A'])), at(ms(falls), heal())],
-    claims: claimsOf(lesson, variant, [
+    script: [at(ms(450), partition([MASTER], ['A'])), at(ms(healsAt), heal())],
+    claims: selectClaims(lesson, variant, [
       livingMemberDropped(),
       twoMemberListsAtWork(),
       resultRecordedTwice(null),
       executedTwice(),
       theRingResumes(JOBS),
     ]),
-    ends: ms(falls + 10_000),
+    ends: ms(healsAt + 10_000),
   };
 }
 
 /**
  * Checks only the recorded results. The moment at which a dropped member stops depends on timing.
  */
-function smallest(variant: string): Smallest {
+function smallest(variant: string): MinimalModel {
   return {
-    ...inStates(build(variant, {}), dropsD(WAYS[variant])),
+    ...minimalModel(build(variant, {}), dropsD(VARIANTS[variant])),
     claims: [resultRecordedTwice(null)],
   };
 }

@@ -1,6 +1,6 @@
 /** Lesson: a job read-locks the member list twice, and a new list arrives in between. */
 import {
-  RING_STOPPED_FOR_EVER,
+  RING_STOPPED_FOREVER,
   THE_RESIZE_BEGINS,
   THE_RING_RESUMES,
 } from '../../../sim-core/protocols/ring/claim-words.ts';
@@ -15,14 +15,14 @@ const wants = {
   data: { mode: 'exclusive' },
 } as const;
 
-const goesOn: Beat = {
+const resumes: Beat = {
   when: { kind: 'deliver', node: 'B', type: 'SYNC', data: { phase: 3 } },
   text: prose`Every member has the new list, and the ring resumes. A completed job may be run
     again.`,
 };
 
-const SPARED = prose`The job did not read the list again after the new list arrived, so it could
-  finish.`;
+const NOT_VIOLATED = prose`The job did not read the list again after the new list arrived, so it
+  could finish.`;
 
 export const lesson: Lesson = {
   id: 'ring/job-under-lock',
@@ -71,7 +71,7 @@ export const lesson: Lesson = {
     messages: ['SYNC'],
     holds: [{ name: 'writers waiting', part: 'list', path: ['fields', 'writers_waiting'] }],
   },
-  claims: [DEADLOCK, RING_STOPPED_FOR_EVER, THE_RESIZE_BEGINS, THE_RING_RESUMES],
+  claims: [DEADLOCK, RING_STOPPED_FOREVER, THE_RESIZE_BEGINS, THE_RING_RESUMES],
   measures: [RESIZE_WAITS],
   variants: [
     {
@@ -95,7 +95,7 @@ export const lesson: Lesson = {
             Master.`,
         },
       ],
-      otherwise: SPARED,
+      otherwise: NOT_VIOLATED,
     },
     {
       id: 'reads-once',
@@ -112,7 +112,7 @@ export const lesson: Lesson = {
           text: prose`The new list can be written once no job is reading the old one. No other job
             starts before then.`,
         },
-        goesOn,
+        resumes,
       ],
     },
     {
@@ -130,7 +130,7 @@ export const lesson: Lesson = {
           text: prose`The new list waits for the job. The job may read the list again, because it
             already holds the read lock.`,
         },
-        goesOn,
+        resumes,
       ],
     },
   ],

@@ -1,6 +1,6 @@
 /** Question: the time that a new list waits for a job that is reading the old one. */
 import { ms } from '../../../sim-core/base/time.ts';
-import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const wants = { kind: 'fact', node: 'B', type: 'wants', data: { mode: 'exclusive' } } as const;
@@ -12,7 +12,7 @@ const NEARLY_DONE = ms(80);
 
 export const question: Question = {
   stop(run) {
-    const { job, done, comes } = jobIn(run);
+    const { job, done, comes } = findRunningJob(run);
     return done && comes && done.at - comes.at < NEARLY_DONE ? null : job;
   },
 
@@ -31,7 +31,7 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const { comes, done, again } = jobIn(run);
+    const { comes, done, again } = findRunningJob(run);
     const written = run.first({ ...writes, after: wants });
     const measure = timeFrom(again, comes);
     if (!written) {
@@ -42,17 +42,17 @@ export const question: Question = {
         shows: again,
         measure,
         happened: 'The new list waits forever, and so does the whole ring.',
-        because: prose`The list arrived ${apart(comes, again)} before the job’s second read, which
-          now waits for it. The list waits for the job, so neither can continue.`,
+        because: prose`The list arrived ${formatGap(comes, again)} before the job’s second read,
+          which now waits for it. The list waits for the job, so neither can continue.`,
       };
     }
-    const isAtOnce = written.at === comes?.at;
+    const isImmediate = written.at === comes?.at;
     return {
-      right: isAtOnce ? 1 : 0,
+      right: isImmediate ? 1 : 0,
       decides: again ?? comes,
       shows: written,
-      happened: isAtOnce ? 'It did not have to wait.' : 'It waited until the job was done.',
-      because: becauseOf(run, `It had to wait for ${apart(comes, done)}`),
+      happened: isImmediate ? 'It did not have to wait.' : 'It waited until the job was done.',
+      because: explain(run, `It had to wait for ${formatGap(comes, done)}`),
       label: again ? 'The job reads again' : 'The new list arrives',
       measure,
     };
@@ -70,24 +70,24 @@ export const question: Question = {
       : null,
 };
 
-function becauseOf(run: Played, waited: string): string {
-  const { comes, again } = jobIn(run);
+function explain(run: RunHistory, waited: string): string {
+  const { comes, again } = findRunningJob(run);
   if (!again) return `${waited}. This job reads the list only once and needs no other lock.`;
   return again.index < (comes?.index ?? 0)
-    ? prose`${waited}. The job’s second read came ${apart(again, comes)} before the new list, and
-      the job needed no other lock.`
+    ? prose`${waited}. The job’s second read came ${formatGap(again, comes)} before the new list,
+      and the job needed no other lock.`
     : prose`${waited}. The job could read the list again meanwhile, because it already held the
       lock.`;
 }
 
 /** Finds the job that is running when the new list arrives, and its second read of the old list. */
-function jobIn(run: Played) {
+function findRunningJob(run: RunHistory) {
   const comes = run.first(wants);
   const job = run.all(reads).findLast(({ index }) => index < (comes?.index ?? 0)) ?? null;
   const isLater = ({ index }: { readonly index: number }) => index > (job?.index ?? 0);
   const done = run.all({ kind: 'fact', node: 'B', type: 'releases' }).find(isLater) ?? null;
-  const looks = run.all({ kind: 'call', node: 'B', part: 'jobs', type: 'acquire_read' });
-  const look = looks.find(isLater);
-  const again = look && (!done || look.index < done.index) ? look : null;
+  const readCalls = run.all({ kind: 'call', node: 'B', part: 'jobs', type: 'acquire_read' });
+  const readCall = readCalls.find(isLater);
+  const again = readCall && (!done || readCall.index < done.index) ? readCall : null;
   return { comes, job, done, again };
 }

@@ -5,18 +5,18 @@ import { ms } from '../../../sim-core/base/time.ts';
 import { deadlock, resizeWaits } from '../../../sim-core/protocols/ring/lock-claims.ts';
 import { ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
 import {
-  ringStoppedForEver,
+  ringStoppedForever,
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Threaded } from '../../../sim-core/protocols/ring/threaded.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, within } from '../../vocabulary.ts';
+import type { ThreadOptions } from '../../../sim-core/protocols/ring/threaded.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Threaded>> = {
+const VARIANTS: Readonly<Record<string, ThreadOptions>> = {
   'reads-again': { lock: 'RWLock', readsAgain: true },
   'reads-once': { lock: 'RWLock', readsAgain: false },
   'reentrant-reads': { lock: 'reentrant reads', readsAgain: true },
@@ -41,15 +41,15 @@ export const scenario: Scenario = {
   }),
 };
 
-function build(variant: string, options: RingOptions): Built {
-  const threads = lookUp(WAYS, variant);
+function build(variant: string, options: RingOptions): Cluster {
+  const threads = lookUp(VARIANTS, variant);
   return {
     nodes: ring({ ...options, cut: 'least', threaded: { B: threads } }),
     network: CONNECTIONS,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       deadlock(),
-      ringStoppedForEver(),
+      ringStoppedForever(),
       theResizeBegins(),
       theRingResumes(options.jobs),
     ]),

@@ -1,9 +1,9 @@
 /** Lesson: lost and duplicated jobs during a resize. */
 import {
   EXECUTED_TWICE,
-  HANDED_IN_ONCE_RUN_TWICE,
+  SUBMITTED_ONCE_RUN_TWICE,
   RESULT_RECORDED_TWICE,
-  STOOD_STILL,
+  STOPPED_TIME,
   THE_RING_RESUMES,
 } from '../../../sim-core/protocols/ring/claim-words.ts';
 import {
@@ -19,7 +19,7 @@ import { DOCUMENT } from '../document.ts';
 
 const cut = { kind: 'fact', node: 'Master', type: 'believes', data: { about: 'sync_to' } } as const;
 
-const handsIn: readonly Beat[] = [
+const submits: readonly Beat[] = [
   {
     when: { kind: 'begin', node: 'Client', type: 'submit' },
     text: prose`A client submits a job. If the Master’s only thread is busy with a resize, the
@@ -31,7 +31,7 @@ const handsIn: readonly Beat[] = [
   },
 ];
 
-const well = {
+const allHold = {
   'executed-twice': holds,
   'result-recorded-twice': holds,
   'the-ring-resumes': holds,
@@ -87,8 +87,8 @@ export const lesson: Lesson = {
     messages: ['SYNC'],
     holds: [{ name: 'last job', part: 'member', path: ['done'] }],
   },
-  claims: [EXECUTED_TWICE, HANDED_IN_ONCE_RUN_TWICE, RESULT_RECORDED_TWICE, THE_RING_RESUMES],
-  measures: [STOOD_STILL],
+  claims: [EXECUTED_TWICE, SUBMITTED_ONCE_RUN_TWICE, RESULT_RECORDED_TWICE, THE_RING_RESUMES],
+  measures: [STOPPED_TIME],
   pairs: [
     {
       name: 'less-standstill',
@@ -105,7 +105,7 @@ export const lesson: Lesson = {
       id: 'at-the-least',
       title: 'from the slowest member’s job',
       ends: 'jobs are run twice',
-      expect: { ...well, 'executed-twice': breaks, 'result-recorded-twice': breaks },
+      expect: { ...allHold, 'executed-twice': breaks, 'result-recorded-twice': breaks },
       story: [
         {
           when: cut,
@@ -123,7 +123,7 @@ export const lesson: Lesson = {
       id: 'at-the-most',
       title: 'from the fastest member’s job',
       ends: 'slow members have to catch up',
-      expect: well,
+      expect: allHold,
       story: [
         {
           when: cut,
@@ -140,9 +140,9 @@ export const lesson: Lesson = {
       id: 'handed-in-twice',
       title: 'submitted twice',
       ends: 'two numbers, two runs',
-      expect: { ...well, 'handed-in-once-run-twice': sometimes(15) },
+      expect: { ...allHold, 'handed-in-once-run-twice': sometimes(15) },
       story: [
-        ...handsIn,
+        ...submits,
         {
           when: { violated: 'handed-in-once-run-twice' },
           text: prose`Both requests were accepted, and each got a number. The same job has therefore
@@ -155,9 +155,9 @@ export const lesson: Lesson = {
       id: 'with-a-key',
       title: 'submitted twice, with a key',
       ends: 'one number',
-      expect: { ...well, 'handed-in-once-run-twice': holds },
+      expect: { ...allHold, 'handed-in-once-run-twice': holds },
       story: [
-        ...handsIn,
+        ...submits,
         {
           when: { kind: 'end', node: 'Client', type: 'submit', why: 'ok' },
           text: 'The client gets one number for its job, however often it retried.',
@@ -168,7 +168,7 @@ export const lesson: Lesson = {
       id: 'on-raft',
       title: 'on Raft',
       ends: 'one result, but some work is done twice',
-      expect: { ...well, 'executed-twice': observed(sometimes(50)) },
+      expect: { ...allHold, 'executed-twice': observed(sometimes(50)) },
       story: [
         {
           when: { kind: 'partition' },

@@ -1,7 +1,7 @@
 /** Question: is a completed job run again when its member leaves? */
-import { saidIn, type Played } from '../../../sim-core/run/played.ts';
+import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { GOES_ON } from '../moments.ts';
+import { RESUMES } from '../patterns.ts';
 
 /** All members have stopped, and the Master computes the new list. */
 const cut = { kind: 'step', node: 'Master', enters: 'cutting' } as const;
@@ -12,8 +12,8 @@ export const question: Question = {
   stop: cut,
 
   ask: (run) => ({
-    text: prose`D has run *${doneIn(run)}* and leaves the ring, so the others get its jobs. Will
-      *${doneIn(run)}* run again?`,
+    text: prose`D has run *${findLastJobOfD(run)}* and leaves the ring, so the others get its jobs.
+      Will *${findLastJobOfD(run)}* run again?`,
     choices: [
       { text: 'no', because: 'It is done, and the Master has its result.' },
       {
@@ -28,7 +28,7 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const job = doneIn(run);
+    const job = findLastJobOfD(run);
     const syncTo = run.first({ kind: 'fact', type: 'believes', data: { about: 'sync_to' } });
     const again = run.first({
       kind: 'fact',
@@ -37,7 +37,7 @@ export const question: Question = {
       nth: 2,
     });
     const results = run.all({ kind: 'fact', type: 'committed', data: { key: job } });
-    const from = saidIn(syncTo, 'value');
+    const from = getField(syncTo, 'value');
     return {
       right: again ? (results.length > 1 ? 2 : 1) : 0,
       happened: again ? `${again.node} ran *${job}* again.` : `*${job}* ran only once.`,
@@ -49,15 +49,15 @@ export const question: Question = {
           had completed. But the slower members had to catch up first.`,
       decides: syncTo,
       label: `The new list starts after job ${from}`,
-      shows: again ?? run.last(GOES_ON),
+      shows: again ?? run.last(RESUMES),
     };
   },
 };
 
 /** Finds the last job that D completed before the new list was computed. */
-function doneIn(run: Played) {
+function findLastJobOfD(run: RunHistory) {
   const begins = run.first(cut)?.index ?? run.events.length;
   const all = run.all({ kind: 'fact', node: 'D', type: 'executed' });
   const done = all.filter(({ index }) => index < begins).at(-1) ?? null;
-  return saidIn(done, 'request');
+  return getField(done, 'request');
 }

@@ -9,11 +9,11 @@ import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts
 import { heal, isolate } from '../../../sim-core/network/faults.ts';
 import { TWELVE_HOURS } from '../../../sim-core/protocols/ring/clock.ts';
 import {
-  handedInOnceRunTwice,
+  submittedOnceRunTwice,
   resultRecordedTwice,
 } from '../../../sim-core/protocols/ring/fault-claims.ts';
 import {
-  handIn,
+  submitJobs,
   MASTER,
   ring,
   ringClient,
@@ -22,11 +22,11 @@ import {
 } from '../../../sim-core/protocols/ring/index.ts';
 import {
   executedTwice,
-  stoodStill,
+  stoppedTime,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, FOUR, JOBS, THREE } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -41,14 +41,14 @@ const D_LEAVES: Omit<RingOptions, 'resize'> = {
 
 const RECORD = ['R1', 'R2', 'R3'];
 
-interface Way {
+interface VariantConfig {
   readonly options: Partial<RingOptions>;
   readonly clients?: readonly NodeSpec[];
   readonly script?: readonly ScriptedFault[];
 }
 
 const client = ringClient('Client', {
-  program: handIn({ jobs: 1, think: within(0, 4000), pause: within(400, 500) }),
+  program: submitJobs({ jobs: 1, think: within(0, 4000), pause: within(400, 500) }),
 });
 
 /** Isolates A just after it runs a job, so that its result is lost in flight. */
@@ -56,7 +56,7 @@ const cutOff = when({ kind: 'fact', node: 'A', type: 'executed', nth: 2 }, isola
   chance: ratio(1, 2),
 });
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'at-the-least': { options: { cut: 'least' } },
   'at-the-most': { options: { cut: 'most' } },
   'handed-in-twice': { options: { hasOneThread: true, keys: false }, clients: [client] },
@@ -76,22 +76,22 @@ export const scenario: Scenario = {
     ring/false-suspicion model-checks it with one server.`,
 };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { options, clients = [], script = [] } = way;
+function build(variant: string): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { options, clients = [], script = [] } = config;
   const clock = { ...TWELVE_HOURS, jobs: JOBS };
   const record = options.repairs ? ringRecord({ clock, members: FOUR, master: MASTER }) : null;
   return {
     nodes: [...clients, ...ring({ ...D_LEAVES, ...options, resize: within(600, 1400) })],
     network: CONNECTIONS,
     script,
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       executedTwice(),
-      handedInOnceRunTwice(),
+      submittedOnceRunTwice(),
       resultRecordedTwice(record),
       theRingResumes(JOBS),
     ]),
-    measures: [stoodStill()],
+    measures: [stoppedTime()],
     ends: ms(16_000),
   };
 }
@@ -100,11 +100,11 @@ function build(variant: string): Built {
  * D leaves A with three jobs. In the variants with a client, there is only the client's job, and
  * the client times out once and requests its result once.
  */
-function smallest(variant: string): Smallest | null {
-  const { options, clients } = WAYS[variant] ?? {};
+function smallest(variant: string): MinimalModel | null {
+  const { options, clients } = VARIANTS[variant] ?? {};
   if (options?.repairs) return null;
   const leaves = { ...D_JOINS_A, members: ['A', 'D'], to: ['A'], jobs: clients ? 0 : 3 };
-  return inStates(build(variant), {
+  return minimalModel(build(variant), {
     nodes: [...(clients ?? []), ...ring({ ...leaves, ...options })],
     ...(clients ? { budgets: { timeouts: { 'client/patience': 1, 'program/pause': 0 } } } : {}),
   });

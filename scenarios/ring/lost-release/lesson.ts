@@ -1,7 +1,7 @@
 /** Lesson: the last message of a resize is lost. */
 import {
   MASTER_BELIEVES_ALL_IS_WELL,
-  MEMBER_STANDS_FOR_EVER,
+  MEMBER_STOPPED_FOREVER,
   THE_RESIZE_BEGINS,
   THE_RING_RESUMES,
 } from '../../../sim-core/protocols/ring/claim-words.ts';
@@ -22,9 +22,9 @@ const before: readonly Beat[] = [
   },
 ];
 
-const heldThisTime = 'A’s connection did not break in this run. All members were told to resume.';
+const NOT_LOST = 'A’s connection did not break in this run. All members were told to resume.';
 
-const well = {
+const allHold = {
   'member-stands-for-ever': holds,
   'master-believes-all-is-well': holds,
   'the-ring-resumes': holds,
@@ -68,7 +68,7 @@ export const lesson: Lesson = {
   parameters: [],
   picture: { messages: ['SYNC'] },
   claims: [
-    MEMBER_STANDS_FOR_EVER,
+    MEMBER_STOPPED_FOREVER,
     MASTER_BELIEVES_ALL_IS_WELL,
     THE_RING_RESUMES,
     THE_RESIZE_BEGINS,
@@ -79,7 +79,7 @@ export const lesson: Lesson = {
       title: 'waits for replies',
       ends: 'A stays stopped, and the Master waits',
       expect: {
-        ...well,
+        ...allHold,
         'member-stands-for-ever': sometimes(50),
         'the-ring-resumes': sometimes(50),
       },
@@ -91,14 +91,14 @@ export const lesson: Lesson = {
             message, so neither makes progress.`,
         },
       ],
-      otherwise: heldThisTime,
+      otherwise: NOT_LOST,
     },
     {
       id: 'the-advice',
       title: 'does not wait',
       ends: 'A stays stopped, and no one notices',
       expect: {
-        ...well,
+        ...allHold,
         'member-stands-for-ever': sometimes(50),
         'master-believes-all-is-well': sometimes(50),
         'the-ring-resumes': sometimes(50),
@@ -111,13 +111,13 @@ export const lesson: Lesson = {
             one of the four is missing.`,
         },
       ],
-      otherwise: heldThisTime,
+      otherwise: NOT_LOST,
     },
     {
       id: 'repeated',
       title: 'resends',
       ends: 'all resume',
-      expect: well,
+      expect: allHold,
       story: [
         ...before,
         {

@@ -1,8 +1,8 @@
 /** Question: the behaviour of a member whose SYNC 3 may be lost. */
-import { apart } from '../../../sim-core/run/played.ts';
+import { formatGap } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { syncToA } from '../four-members.ts';
-import { GOES_ON } from '../moments.ts';
+import { RESUMES } from '../patterns.ts';
 
 export const question: Question = {
   stop: syncToA(3),
@@ -19,27 +19,27 @@ export const question: Question = {
 
   tell(run) {
     const lost = run.first({ kind: 'lose', node: 'A', type: 'SYNC', data: { phase: 3 } });
-    const goesOn = run.last({ ...GOES_ON, node: 'A' });
-    const told = run.first({ kind: 'deliver', node: 'A', type: 'SYNC', data: { phase: 3 } });
+    const resumes = run.last({ ...RESUMES, node: 'A' });
+    const delivery = run.first({ kind: 'deliver', node: 'A', type: 'SYNC', data: { phase: 3 } });
     if (!lost) {
       return {
         right: 1,
-        decides: told,
+        decides: delivery,
         label: 'A is told to resume',
-        shows: goesOn,
+        shows: resumes,
         happened: 'A resumed immediately.',
         because: 'Its connection did not break in this run, so the message arrived.',
       };
     }
-    if (goesOn) {
+    if (resumes) {
       return {
         right: 0,
-        decides: told,
+        decides: delivery,
         label: 'resent',
-        shows: goesOn,
+        shows: resumes,
         happened: 'A resumed a little later.',
         because: prose`The message was lost. A did not reply, so the Master resent it, and it
-          arrived ${apart(lost, told)} later.`,
+          arrived ${formatGap(lost, delivery)} later.`,
       };
     }
     return {

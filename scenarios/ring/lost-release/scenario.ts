@@ -8,17 +8,17 @@ import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
 import { MASTER, ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
 import {
   masterBelievesAllIsWell,
-  memberStandsForEver,
+  memberStoppedForever,
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS, NO_SUSPICION, syncToA } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
+const VARIANTS: Readonly<Record<string, Partial<RingOptions>>> = {
   'as-written': {},
   'the-advice': { waitsIn: [1, 2] },
   repeated: { repairs: {} },
@@ -31,7 +31,7 @@ const breaks: ScriptedFault = when(
 );
 
 /** Drops the second SYNC 3, whenever it is sent. */
-const loseItAgain = {
+const dropResend = {
   do: 'when',
   when: { ...syncToA(3), nth: 2 },
   fault: { type: 'reset', between: [MASTER, 'A'] },
@@ -40,19 +40,19 @@ const loseItAgain = {
 export const scenario: Scenario = {
   lesson,
   question,
-  solution: { seed: 1, change: loseItAgain },
+  solution: { seed: 1, change: dropResend },
   build,
   smallest,
 };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string): Cluster {
+  const config = lookUp(VARIANTS, variant);
   return {
-    nodes: ring({ ...D_JOINS, ...way, resize: within(300, 700) }),
+    nodes: ring({ ...D_JOINS, ...config, resize: within(300, 700) }),
     network: CONNECTIONS,
     script: [breaks],
-    claims: claimsOf(lesson, variant, [
-      memberStandsForEver(),
+    claims: selectClaims(lesson, variant, [
+      memberStoppedForever(),
       masterBelievesAllIsWell(),
       theRingResumes(JOBS),
       theResizeBegins(),
@@ -65,9 +65,9 @@ function build(variant: string): Built {
  * The connection is reset at any moment after SYNC 3. The Master resends it only when nothing else
  * can happen.
  */
-function smallest(variant: string): Smallest {
-  return inStates(build(variant), {
-    nodes: ring({ ...D_JOINS_A, ...WAYS[variant] }),
+function smallest(variant: string): MinimalModel {
+  return minimalModel(build(variant), {
+    nodes: ring({ ...D_JOINS_A, ...VARIANTS[variant] }),
     script: [when(syncToA(3), { type: 'reset', between: [MASTER, 'A'] })],
     disabled: NO_SUSPICION,
     whenIdle: ['master/again'],

@@ -2,7 +2,7 @@
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   EXECUTED_TWICE,
-  RING_STOPPED_FOR_EVER,
+  RING_STOPPED_FOREVER,
   STOPPED_BEFORE_PHASE_2,
   SYNC_TO_BELOW_DONE,
   THE_RESIZE_BEGINS,
@@ -12,23 +12,23 @@ import {
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
 
-const death: Pattern = { kind: 'crash', node: 'Master' };
-const wall: Pattern = { kind: 'partition' };
+const CRASH: Pattern = { kind: 'crash', node: 'Master' };
+const PARTITION: Pattern = { kind: 'partition' };
 
 const begins: Beat = {
   when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
   text: 'The Master starts the resize and tells all members to stop.',
 };
 
-const dies: Beat = { when: death, text: 'The Master crashes.' };
+const crashes: Beat = { when: CRASH, text: 'The Master crashes.' };
 
-const walled: Beat = {
-  when: wall,
+const partitioned: Beat = {
+  when: PARTITION,
   text: prose`The Master and its standby are partitioned from each other. The members can reach
     both. No process has crashed.`,
 };
 
-const well = {
+const allHold = {
   'ring-stopped-for-ever': holds,
   'two-masters': holds,
   'stopped-before-phase-2': holds,
@@ -82,7 +82,7 @@ export const lesson: Lesson = {
   parameters: [],
   picture: { messages: ['SYNC'] },
   claims: [
-    RING_STOPPED_FOR_EVER,
+    RING_STOPPED_FOREVER,
     TWO_MASTERS,
     STOPPED_BEFORE_PHASE_2,
     SYNC_TO_BELOW_DONE,
@@ -96,13 +96,13 @@ export const lesson: Lesson = {
       title: 'as written',
       ends: 'stuck forever',
       expect: {
-        ...well,
+        ...allHold,
         'ring-stopped-for-ever': sometimes(56),
         'the-ring-resumes': sometimes(57),
       },
       story: [
         begins,
-        dies,
+        crashes,
         {
           when: { violated: 'ring-stopped-for-ever' },
           text: 'All members have stopped, and only the Master could tell them to resume.',
@@ -114,10 +114,10 @@ export const lesson: Lesson = {
       id: 'standby',
       title: 'a standby',
       ends: 'resumes',
-      expect: well,
+      expect: allHold,
       story: [
         begins,
-        dies,
+        crashes,
         {
           when: { kind: 'fact', type: 'leads', node: 'Deputy' },
           text: prose`The standby has not heard from the Master for 300 ms. It takes over and
@@ -130,13 +130,13 @@ export const lesson: Lesson = {
       title: 'a standby, with a partition',
       ends: 'two Masters',
       expect: {
-        ...well,
+        ...allHold,
         'two-masters': breaks,
         'stopped-before-phase-2': sometimes(9),
         'sync_to-below-done': sometimes(38),
       },
       story: [
-        walled,
+        partitioned,
         {
           when: { violated: 'two-masters' },
           text: prose`The standby has not heard from the Master for 300 ms. It takes over although
@@ -153,10 +153,10 @@ export const lesson: Lesson = {
       id: 'on-raft',
       title: 'on Raft',
       ends: 'resumes',
-      expect: well,
+      expect: allHold,
       story: [
         begins,
-        dies,
+        crashes,
         {
           when: { kind: 'fact', type: 'leads', node: 'Deputy' },
           text: prose`The record has not heard from the Master either. It lets the standby take over
@@ -168,11 +168,11 @@ export const lesson: Lesson = {
       id: 'on-raft-behind-a-wall',
       title: 'on Raft, with a partition',
       ends: 'one Master',
-      expect: well,
+      expect: allHold,
       story: [
-        walled,
+        partitioned,
         {
-          when: { kind: 'send', node: 'Deputy', type: 'ClientRequest', after: wall },
+          when: { kind: 'send', node: 'Deputy', type: 'ClientRequest', after: PARTITION },
           text: prose`The standby tries to take over. The record rejects it, because the Master is
             still in contact.`,
         },

@@ -1,16 +1,16 @@
 /** Question: who commands the members when the Master has crashed or is partitioned? */
-import { apart, type Played } from '../../../sim-core/run/played.ts';
-import { prose, type Answer, type Asked, type Question } from '../../vocabulary.ts';
-import { BEGINS } from '../moments.ts';
+import { formatGap, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { prose, type Answer, type QuestionPrompt, type Question } from '../../vocabulary.ts';
+import { RESIZE_STARTS } from '../patterns.ts';
 
-const death = { kind: 'crash', node: 'Master' } as const;
-const wall = { kind: 'partition' } as const;
+const CRASH = { kind: 'crash', node: 'Master' } as const;
+const PARTITION = { kind: 'partition' } as const;
 const release = { kind: 'send', type: 'SYNC', data: { phase: 3 } } as const;
 
 export const question: Question = {
-  stop: (run) => run.first(isWalled(run) ? wall : BEGINS),
-  ask: (run) => (isWalled(run) ? WHO_COMMANDS : whoReleases(run)),
-  tell: (run) => (isWalled(run) ? commands(run) : releases(run)),
+  stop: (run) => run.first(isPartitioned(run) ? PARTITION : RESIZE_STARTS),
+  ask: (run) => (isPartitioned(run) ? WHO_COMMANDS : askWhoResumes(run)),
+  tell: (run) => (isPartitioned(run) ? explainCommand(run) : explainResume(run)),
   often: (variant) =>
     variant === 'as-written'
       ? {
@@ -22,11 +22,11 @@ export const question: Question = {
       : null,
 };
 
-function isWalled({ variant }: Played): boolean {
+function isPartitioned({ variant }: RunHistory): boolean {
   return variant.endsWith('behind-a-wall');
 }
 
-function whoReleases({ variant }: Played): Asked {
+function askWhoResumes({ variant }: RunHistory): QuestionPrompt {
   return {
     text: prose`The Master is telling all members to stop, and it will crash at 1.2 s. Who will tell
       them to resume?`,
@@ -43,33 +43,33 @@ function whoReleases({ variant }: Played): Asked {
   };
 }
 
-function releases(run: Played): Answer {
-  const dead = run.first(death);
-  const told = run.first(release);
-  if (told?.node === 'Master') {
+function explainResume(run: RunHistory): Answer {
+  const crash = run.first(CRASH);
+  const resume = run.first(release);
+  if (resume?.node === 'Master') {
     return {
       right: 0,
-      decides: told,
+      decides: resume,
       label: 'The Master sends “resume”',
-      shows: dead,
+      shows: crash,
       happened: 'The Master told them in time.',
-      because: `It sent SYNC 3 (resume) ${apart(told, dead)} before it crashed.`,
+      because: `It sent SYNC 3 (resume) ${formatGap(resume, crash)} before it crashed.`,
     };
   }
   const leads = run.first({ kind: 'fact', type: 'leads', node: 'Deputy' });
-  return told
+  return resume
     ? {
         right: 1,
         decides: leads,
         label: 'The standby takes over',
-        shows: told,
+        shows: resume,
         happened: 'The standby told them.',
-        because: prose`It stopped hearing from the Master, and took over ${apart(dead, leads)} after
-          the crash.`,
+        because: prose`It stopped hearing from the Master, and took over ${formatGap(crash, leads)}
+          after the crash.`,
       }
     : {
         right: 2,
-        decides: dead,
+        decides: crash,
         label: 'The Master crashes',
         shows: null,
         happened: 'No one told them, so they stay stopped forever.',
@@ -78,7 +78,7 @@ function releases(run: Played): Answer {
       };
 }
 
-const WHO_COMMANDS: Asked = {
+const WHO_COMMANDS: QuestionPrompt = {
   text: prose`The Master and its standby are partitioned from each other, but the members can reach
     both. Who will command the members?`,
   choices: [
@@ -88,11 +88,11 @@ const WHO_COMMANDS: Asked = {
   ],
 };
 
-function commands(run: Played): Answer {
-  const deputy = run.first({ kind: 'send', node: 'Deputy', type: 'SYNC', after: wall });
-  const master = run.first({ kind: 'send', node: 'Master', type: 'SYNC', after: wall });
-  const asks = run.first({ kind: 'send', node: 'Deputy', type: 'ClientRequest', after: wall });
-  if (!deputy) {
+function explainCommand(run: RunHistory): Answer {
+  const standby = run.first({ kind: 'send', node: 'Deputy', type: 'SYNC', after: PARTITION });
+  const master = run.first({ kind: 'send', node: 'Master', type: 'SYNC', after: PARTITION });
+  const asks = run.first({ kind: 'send', node: 'Deputy', type: 'ClientRequest', after: PARTITION });
+  if (!standby) {
     return {
       right: 0,
       decides: asks,
@@ -105,9 +105,9 @@ function commands(run: Played): Answer {
   }
   return {
     right: master ? 2 : 1,
-    decides: deputy,
+    decides: standby,
     label: 'The standby takes over',
-    shows: deputy,
+    shows: standby,
     happened: master ? 'Both of them command the members.' : 'Only the standby commands them.',
     because: prose`The standby heard nothing from the Master for 300 ms and assumed that it had
       crashed. The members obey both, because they cannot tell which is legitimate.`,

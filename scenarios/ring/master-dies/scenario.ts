@@ -10,22 +10,22 @@ import { twoMasters } from '../../../sim-core/protocols/ring/fault-claims.ts';
 import { MASTER, ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
 import {
   executedTwice,
-  ringStoppedForEver,
+  ringStoppedForever,
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS, NO_SUSPICION } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 const DEPUTY = 'Deputy';
 
-const dies: readonly ScriptedFault[] = [at(ms(1200), crash(MASTER))];
+const CRASH: readonly ScriptedFault[] = [at(ms(1200), crash(MASTER))];
 
 /** Partitions only the Master and the standby. */
-const wall: readonly ScriptedFault[] = [
+const PARTITION: readonly ScriptedFault[] = [
   at(ms(700), partition([MASTER], [DEPUTY])),
   at(ms(2500), heal()),
 ];
@@ -35,17 +35,17 @@ const ON_RAFT: Partial<RingOptions> = {
   repairs: { deputies: [DEPUTY], record: ['R1', 'R2', 'R3'] },
 };
 
-interface Way {
+interface VariantConfig {
   readonly options: Partial<RingOptions>;
   readonly script: readonly ScriptedFault[];
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
-  'as-written': { options: {}, script: dies },
-  standby: { options: STANDBY, script: dies },
-  'standby-behind-a-wall': { options: STANDBY, script: wall },
-  'on-raft': { options: ON_RAFT, script: dies },
-  'on-raft-behind-a-wall': { options: ON_RAFT, script: wall },
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
+  'as-written': { options: {}, script: CRASH },
+  standby: { options: STANDBY, script: CRASH },
+  'standby-behind-a-wall': { options: STANDBY, script: PARTITION },
+  'on-raft': { options: ON_RAFT, script: CRASH },
+  'on-raft-behind-a-wall': { options: ON_RAFT, script: PARTITION },
 };
 
 export const scenario: Scenario = {
@@ -58,14 +58,14 @@ export const scenario: Scenario = {
     Master’s heartbeats never end.`,
 };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string): Cluster {
+  const config = lookUp(VARIANTS, variant);
   return {
-    nodes: ring({ ...D_JOINS, ...way.options, resize: within(400, 900) }),
+    nodes: ring({ ...D_JOINS, ...config.options, resize: within(400, 900) }),
     network: CONNECTIONS,
-    script: way.script,
-    claims: claimsOf(lesson, variant, [
-      ringStoppedForEver(),
+    script: config.script,
+    claims: selectClaims(lesson, variant, [
+      ringStoppedForever(),
       twoMasters(),
       stoppedBeforePhase2(),
       syncToBelowDone(),
@@ -82,11 +82,11 @@ function build(variant: string): Built {
  * at any moment. One server stores the record, because the three Raft servers behave like one as
  * seen from the ring.
  */
-function smallest(variant: string): Smallest | null {
-  const options = WAYS[variant]?.options;
-  if (variant === 'as-written') return inStates(build(variant), { nodes: ring(D_JOINS_A) });
+function smallest(variant: string): MinimalModel | null {
+  const options = VARIANTS[variant]?.options;
+  if (variant === 'as-written') return minimalModel(build(variant), { nodes: ring(D_JOINS_A) });
   if (variant === 'standby') return null;
-  return inStates(build(variant), {
+  return minimalModel(build(variant), {
     nodes: ring({
       ...D_JOINS_A,
       jobs: 1,

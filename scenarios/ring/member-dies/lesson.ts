@@ -3,7 +3,7 @@ import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   FALSE_SUSPICIONS,
   LIVING_MEMBER_DROPPED,
-  RING_STOPPED_FOR_EVER,
+  RING_STOPPED_FOREVER,
   THE_RESIZE_BEGINS,
   THE_RING_RESUMES,
   TIME_TO_DETECT,
@@ -12,19 +12,19 @@ import {
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
 
-const death: Pattern = { kind: 'crash', node: 'A' };
+const CRASH: Pattern = { kind: 'crash', node: 'A' };
 
-const dies: Beat = { when: death, text: 'A crashes. No other process is notified.' };
+const crashes: Beat = { when: CRASH, text: 'A crashes. No other process is notified.' };
 
-const noticed: Pattern = { kind: 'fact', type: 'noticed', data: { value: 'A' }, after: death };
+const noticed: Pattern = { kind: 'fact', type: 'noticed', data: { value: 'A' }, after: CRASH };
 
-const givesUp: Beat = {
+const dropped: Beat = {
   when: noticed,
   text: prose`A has missed several health checks. The Master drops A and starts a new round without
     it.`,
 };
 
-const goesOn: Beat = {
+const resumes: Beat = {
   when: {
     kind: 'fact',
     node: 'B',
@@ -36,7 +36,7 @@ const goesOn: Beat = {
     again.`,
 };
 
-const well = {
+const allHold = {
   'ring-stopped-for-ever': holds,
   'living-member-dropped': holds,
   'two-member-lists-at-work': holds,
@@ -86,7 +86,7 @@ export const lesson: Lesson = {
   parameters: [],
   picture: { messages: ['SYNC'] },
   claims: [
-    RING_STOPPED_FOR_EVER,
+    RING_STOPPED_FOREVER,
     LIVING_MEMBER_DROPPED,
     TWO_MEMBER_LISTS_AT_WORK,
     THE_RING_RESUMES,
@@ -109,12 +109,12 @@ export const lesson: Lesson = {
       title: 'no detection',
       ends: 'stuck forever',
       expect: {
-        ...well,
+        ...allHold,
         'ring-stopped-for-ever': sometimes(41),
         'the-ring-resumes': breaks,
       },
       story: [
-        dies,
+        crashes,
         {
           when: { violated: 'ring-stopped-for-ever' },
           text: prose`B, C and D are stopped, and the Master will wait forever for A’s reply.`,
@@ -127,15 +127,15 @@ export const lesson: Lesson = {
       id: 'health-checks',
       title: 'a health check every second',
       ends: 'detected after seconds',
-      expect: well,
-      story: [dies, givesUp, goesOn],
+      expect: allHold,
+      story: [crashes, dropped, resumes],
     },
     {
       id: 'pings',
       title: 'a ping every 100 ms',
       ends: 'detected quickly, with false alarms',
       expect: {
-        ...well,
+        ...allHold,
         'living-member-dropped': sometimes(72),
         'two-member-lists-at-work': sometimes(9),
       },
@@ -145,9 +145,9 @@ export const lesson: Lesson = {
           text: prose`This member is alive. It is running a long job and would have replied
             afterwards. The Master drops it, stops all the others, and reassigns its jobs.`,
         },
-        dies,
-        givesUp,
-        goesOn,
+        crashes,
+        dropped,
+        resumes,
       ],
       otherwise: 'No live member was declared dead in this run.',
     },
@@ -155,8 +155,8 @@ export const lesson: Lesson = {
       id: 'repaired',
       title: 'repaired: waits longer than a job takes',
       ends: 'detected after a second',
-      expect: well,
-      story: [dies, givesUp, goesOn],
+      expect: allHold,
+      story: [crashes, dropped, resumes],
     },
   ],
 };

@@ -1,13 +1,13 @@
 /** Question: when do the others resume if a member crashes during a resize? */
-import { apart, saidIn, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { BEGINS, GOES_ON, standsStill } from '../moments.ts';
+import { RESIZE_STARTS, RESUMES, isLeftStopped } from '../patterns.ts';
 
-const death = { kind: 'crash', node: 'A' } as const;
+const CRASH = { kind: 'crash', node: 'A' } as const;
 
 export const question: Question = {
   // Stopping any later would reveal A's replies.
-  stop: BEGINS,
+  stop: RESIZE_STARTS,
 
   ask: () => ({
     text: prose`All members must stop while the Master changes the member list, and A will crash at
@@ -20,49 +20,49 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const dead = run.first(death);
+    const crash = run.first(CRASH);
     const noticed = run.first({
       kind: 'fact',
       type: 'noticed',
       data: { value: 'A' },
-      after: death,
+      after: CRASH,
     });
-    const goesOn = run.events.find(
-      (event) => event.index > (dead?.index ?? 0) && run.all(GOES_ON).includes(event),
+    const resumes = run.events.find(
+      (event) => event.index > (crash?.index ?? 0) && run.all(RESUMES).includes(event),
     );
-    const answers = answersIn(run);
-    const last = answers.at(-1) ?? null;
-    const base = { measure: answers.length, shows: goesOn ?? null };
-    if (!goesOn && standsStill(run, 'B')) {
-      const asked = last ? 'SYNC 2' : 'SYNC 1';
+    const replies = findReplies(run);
+    const last = replies.at(-1) ?? null;
+    const base = { measure: replies.length, shows: resumes ?? null };
+    if (!resumes && isLeftStopped(run, 'B')) {
+      const pendingSync = last ? 'SYNC 2' : 'SYNC 1';
       return {
         ...base,
         right: 2,
-        decides: dead,
-        label: `A has not replied to ${asked}`,
+        decides: crash,
+        label: `A has not replied to ${pendingSync}`,
         happened: 'The others stay stopped forever.',
-        because: prose`When A crashed, the Master had no reply from it to ${asked}. It will wait for
-          that reply forever.`,
+        because: prose`When A crashed, the Master had no reply from it to ${pendingSync}. It will
+          wait for that reply forever.`,
       };
     }
-    if (noticed && (!goesOn || noticed.index < goesOn.index)) {
+    if (noticed && (!resumes || noticed.index < resumes.index)) {
       return {
         ...base,
         right: 0,
         decides: noticed,
         label: 'The Master drops A',
         happened: 'The others resumed after the Master dropped A.',
-        because: prose`A was silent for too long. The Master noticed ${apart(dead, noticed)} after
-          the crash and started a new round without A.`,
+        because: prose`A was silent for too long. The Master noticed ${formatGap(crash, noticed)}
+          after the crash and started a new round without A.`,
       };
     }
     return {
       ...base,
       right: 1,
       decides: last,
-      label: `A has replied to SYNC ${saidIn(last, 'phase')}`,
+      label: `A has replied to SYNC ${getField(last, 'phase')}`,
       happened: 'The others resumed as planned.',
-      because: prose`A sent its last reply in time, ${apart(last, dead)} before it crashed. The
+      because: prose`A sent its last reply in time, ${formatGap(last, crash)} before it crashed. The
         Master needed no further reply to resume the others.`,
     };
   },
@@ -80,8 +80,8 @@ export const question: Question = {
 };
 
 /** Returns A's replies to the Master in this resize. */
-function answersIn(run: Played) {
+function findReplies(run: RunHistory) {
   return run
     .all({ kind: 'deliver', node: 'Master', peer: 'A', type: 'SYNC' })
-    .filter((event) => saidIn(event, 'phase') !== '0');
+    .filter((event) => getField(event, 'phase') !== '0');
 }

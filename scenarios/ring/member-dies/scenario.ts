@@ -13,17 +13,17 @@ import {
 } from '../../../sim-core/protocols/ring/fault-claims.ts';
 import { ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
 import {
-  ringStoppedForEver,
+  ringStoppedForever,
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
+const VARIANTS: Readonly<Record<string, Partial<RingOptions>>> = {
   nothing: {},
   'health-checks': { repairs: { check: seconds(1), checks: 3, lease: ms(1500) } },
   // The timeout is shorter than a job may take, so no lease could expire in time.
@@ -45,14 +45,14 @@ export const scenario: Scenario = {
 /** B's jobs vary in length. */
 const work = { ...D_JOINS.work, B: within(250, 450) };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string): Cluster {
+  const config = lookUp(VARIANTS, variant);
   return {
-    nodes: ring({ ...D_JOINS, ...way, work, resize: within(400, 900) }),
+    nodes: ring({ ...D_JOINS, ...config, work, resize: within(400, 900) }),
     network: CONNECTIONS,
     script: [at(ms(900), crash('A'))],
-    claims: claimsOf(lesson, variant, [
-      ringStoppedForEver(),
+    claims: selectClaims(lesson, variant, [
+      ringStoppedForever(),
       livingMemberDropped(),
       twoMemberListsAtWork(),
       theRingResumes(JOBS),
@@ -67,7 +67,7 @@ function build(variant: string): Built {
  * A crashes at any moment. Failure detection depends on time, so only the variant without it has a
  * minimal model.
  */
-function smallest(variant: string): Smallest | null {
+function smallest(variant: string): MinimalModel | null {
   if (variant !== 'nothing') return null;
-  return inStates(build(variant), { nodes: ring(D_JOINS_A) });
+  return minimalModel(build(variant), { nodes: ring(D_JOINS_A) });
 }

@@ -4,9 +4,9 @@ import {
   EXECUTED_TWICE,
   JOB_NEVER_RUN,
   MASTER_BELIEVES_ALL_IS_WELL,
-  MEMBER_STANDS_FOR_EVER,
+  MEMBER_STOPPED_FOREVER,
   RESUMED_MEETS_UNSYNCHRONISED,
-  STOOD_STILL,
+  STOPPED_TIME,
   STOPPED_BEFORE_PHASE_2,
   THE_RESIZE_BEGINS,
   TWO_MEMBER_LISTS_AT_WORK,
@@ -27,7 +27,7 @@ const cuts: Beat = {
     stopped.`,
 };
 
-const goesOn: Beat = {
+const resumes: Beat = {
   when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },
   text: 'Phase 3. All members resume, and D gets some of A’s jobs.',
 };
@@ -55,24 +55,24 @@ const loses: readonly Beat[] = [
   ),
 ];
 
-const standsForEver: Beat = {
+const staysStopped: Beat = {
   when: { violated: 'member-stands-for-ever' },
   text: prose`A member has stopped and is never told to resume. Members do not poll, and the Master
     does not resend its messages.`,
 };
 
 /** Occurs only if the user crashes a member. */
-const leavesOut: Beat = {
+const dropped: Beat = {
   when: { kind: 'fact', type: 'noticed', after: { kind: 'crash' } },
   text: prose`A member has not replied for a second. The Master drops it and starts a new round
     without it. The others take over its jobs.`,
 };
 
-const stands: Pattern = { kind: 'fact', type: 'believes', data: { value: 'stands still' } };
+const stopped: Pattern = { kind: 'fact', type: 'believes', data: { value: 'stands still' } };
 
 const nothingLost = 'A’s connection did not break in this run, so no SYNC was lost.';
 
-const well = {
+const allHold = {
   'stopped-before-phase-2': holds,
   'resumed-meets-unsynchronised': holds,
   'two-member-lists-at-work': holds,
@@ -146,13 +146,13 @@ export const lesson: Lesson = {
     STOPPED_BEFORE_PHASE_2,
     RESUMED_MEETS_UNSYNCHRONISED,
     TWO_MEMBER_LISTS_AT_WORK,
-    MEMBER_STANDS_FOR_EVER,
+    MEMBER_STOPPED_FOREVER,
     MASTER_BELIEVES_ALL_IS_WELL,
     JOB_NEVER_RUN,
     EXECUTED_TWICE,
     THE_RESIZE_BEGINS,
   ],
-  measures: [STOOD_STILL],
+  measures: [STOPPED_TIME],
   pairs: [
     {
       name: 'less-standstill',
@@ -170,11 +170,11 @@ export const lesson: Lesson = {
       title: 'waits in 1, 2 and 3; a SYNC is lost',
       ends: 'stuck forever',
       expect: {
-        ...well,
+        ...allHold,
         'member-stands-for-ever': sometimes(57),
         'job-never-run': sometimes(57),
       },
-      story: [begins, ...loses, standsForEver],
+      story: [begins, ...loses, staysStopped],
       otherwise: nothingLost,
     },
     {
@@ -182,7 +182,7 @@ export const lesson: Lesson = {
       title: 'waits in 1 and 2; a SYNC is lost',
       ends: 'stuck forever, perhaps unnoticed',
       expect: {
-        ...well,
+        ...allHold,
         'member-stands-for-ever': sometimes(57),
         'master-believes-all-is-well': sometimes(13),
         'job-never-run': sometimes(57),
@@ -195,7 +195,7 @@ export const lesson: Lesson = {
           text: prose`The Master does not wait for replies to SYNC 3. It believes that the ring is
             running, but A stays stopped with its jobs.`,
         },
-        standsForEver,
+        staysStopped,
       ],
       otherwise: nothingLost,
     },
@@ -204,7 +204,7 @@ export const lesson: Lesson = {
       title: 'waits in 1 only; a SYNC is lost',
       ends: 'two member lists in use',
       expect: {
-        ...well,
+        ...allHold,
         'resumed-meets-unsynchronised': sometimes(43),
         'two-member-lists-at-work': sometimes(14),
         'member-stands-for-ever': sometimes(43),
@@ -229,7 +229,7 @@ export const lesson: Lesson = {
           text: prose`A’s list assigns this job to A, and the others’ list assigns it to D. Both
             have run it.`,
         },
-        standsForEver,
+        staysStopped,
       ],
       otherwise: nothingLost,
     },
@@ -260,7 +260,7 @@ export const lesson: Lesson = {
       id: 'repaired-lossy',
       title: 'repaired; a SYNC is lost',
       ends: 'resized anyway',
-      expect: well,
+      expect: allHold,
       story: [
         begins,
         ...loses,
@@ -269,28 +269,28 @@ export const lesson: Lesson = {
           text: prose`A has the new list and resumes. If it missed a message, the Master resent it
             with this round’s number.`,
         },
-        leavesOut,
+        dropped,
       ],
     },
     {
       id: 'as-written',
       title: 'waits in 1, 2 and 3',
       ends: 'resized',
-      expect: well,
-      story: [begins, cuts, goesOn],
+      expect: allHold,
+      story: [begins, cuts, resumes],
     },
     {
       id: 'the-advice',
       title: 'waits in 1 and 2',
       ends: 'resized',
-      expect: well,
-      story: [begins, cuts, goesOn],
+      expect: allHold,
+      story: [begins, cuts, resumes],
     },
     {
       id: 'first-only',
       title: 'waits in 1 only',
       ends: 'resized, but only by chance',
-      expect: { ...well, 'resumed-meets-unsynchronised': sometimes(46) },
+      expect: { ...allHold, 'resumed-meets-unsynchronised': sometimes(46) },
       story: [
         begins,
         cuts,
@@ -299,15 +299,15 @@ export const lesson: Lesson = {
           text: prose`The Master sends SYNC 3 while a member is still catching up. This is harmless,
             because the member handles SYNC messages one at a time, in order.`,
         },
-        goesOn,
+        resumes,
       ],
     },
     {
       id: 'repaired',
       title: 'repaired',
       ends: 'resized, whatever happens',
-      expect: well,
-      story: [begins, cuts, leavesOut, goesOn],
+      expect: allHold,
+      story: [begins, cuts, dropped, resumes],
     },
     {
       id: 'what-moves',
@@ -316,7 +316,7 @@ export const lesson: Lesson = {
       expect: onlySomeStop,
       story: [
         {
-          when: stands,
+          when: stopped,
           text: prose`Only A and D are told to stop. B and C keep working, because their jobs do not
             move.`,
         },
@@ -325,7 +325,7 @@ export const lesson: Lesson = {
           text: prose`A has reported its progress and resumes. It was stopped for only a few
             messages.`,
         },
-        goesOn,
+        resumes,
       ],
     },
   ],

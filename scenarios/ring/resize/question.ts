@@ -1,16 +1,16 @@
 /** Question: which members resume if a message to one of them may be lost? */
-import type { Played } from '../../../sim-core/run/played.ts';
-import { saidIn } from '../../../sim-core/run/played.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import { getField } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { FOUR } from '../four-members.ts';
-import { BEGINS, GOES_ON, standsStill } from '../moments.ts';
+import { RESIZE_STARTS, RESUMES, isLeftStopped } from '../patterns.ts';
 
 const REPAIRED = 'repaired-lossy';
 
 export const question: Question = {
   // In the variants without message loss, all members resume.
   variants: ['as-written-lossy', 'the-advice-lossy', 'first-only-lossy', REPAIRED],
-  stop: BEGINS,
+  stop: RESIZE_STARTS,
 
   ask: () => ({
     text: prose`All members must stop while D joins, and one of the Master’s messages to A may be
@@ -24,17 +24,17 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const standing = FOUR.filter((member) => standsStill(run, member));
+    const stopped = FOUR.filter((member) => isLeftStopped(run, member));
     const lost = run.last({ kind: 'lose', node: 'A', type: 'SYNC' });
     const right =
-      standing.length === 0 ? 0 : standing.length === 4 ? 3 : standing.includes('A') ? 1 : 2;
+      stopped.length === 0 ? 0 : stopped.length === 4 ? 3 : stopped.includes('A') ? 1 : 2;
     return {
       right,
       happened: HAPPENED[right] ?? '',
-      because: lost ? becauseOf(run, saidIn(lost, 'phase'), right) : 'No message was lost.',
+      because: lost ? explain(run, getField(lost, 'phase'), right) : 'No message was lost.',
       decides: lost ?? run.first({ kind: 'deliver', node: 'A', type: 'SYNC', data: { phase: 3 } }),
-      label: lost ? `SYNC ${saidIn(lost, 'phase')} is lost` : 'A is told to resume',
-      shows: right === 0 ? run.last(GOES_ON) : null,
+      label: lost ? `SYNC ${getField(lost, 'phase')} is lost` : 'A is told to resume',
+      shows: right === 0 ? run.last(RESUMES) : null,
     };
   },
 
@@ -62,7 +62,7 @@ const LOST: Readonly<Record<string, string>> = {
   '3': 'SYNC 3, “resume”',
 };
 
-function becauseOf({ variant }: Played, phase: string, right: number): string {
+function explain({ variant }: RunHistory, phase: string, right: number): string {
   const missed = `A did not get ${LOST[phase] ?? ''}.`;
   if (variant === REPAIRED) return `${missed} So the Master resent it.`;
   if (right === 0) return `${missed} It was told to resume anyway, and uses the old list.`;

@@ -16,17 +16,17 @@ import {
   executedTwice,
   jobNeverRun,
   masterBelievesAllIsWell,
-  memberStandsForEver,
-  stoodStill,
+  memberStoppedForever,
+  stoppedTime,
   theResizeBegins,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, NO_SUSPICION, syncToA } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
+const VARIANTS: Readonly<Record<string, Partial<RingOptions>>> = {
   'as-written': { waitsIn: [1, 2, 3] },
   'the-advice': { waitsIn: [1, 2] },
   // The Master waits for a set time instead of waiting for replies.
@@ -43,15 +43,15 @@ const breaks = ([1, 2, 3] as const).map((phase) =>
 );
 
 /** The same faults, each with probability 1. */
-const BREAKS = breaks.map(({ chance: _, ...always }) => always);
+const CERTAIN_BREAKS = breaks.map(({ chance: _, ...always }) => always);
 
 /** Drops SYNC 2. This resets A's connection, which reconnects before SYNC 3. */
-const loseTheList = { do: 'drop', from: MASTER, to: 'A', type: 'SYNC', n: 1, copy: 0 } as const;
+const dropNewList = { do: 'drop', from: MASTER, to: 'A', type: 'SYNC', n: 1, copy: 0 } as const;
 
 export const scenario: Scenario = {
   lesson,
   question,
-  solution: { seed: 1, change: loseTheList },
+  solution: { seed: 1, change: dropNewList },
   build: (variant) => build(variant, { ...D_JOINS, resize: within(300, 700) }),
   /**
    * The repaired Master resends when nothing else can happen, so it has infinitely many
@@ -59,10 +59,10 @@ export const scenario: Scenario = {
    */
   smallest: (variant) =>
     variant.startsWith('repaired')
-      ? inStates(build(variant, D_JOINS_A), {
+      ? minimalModel(build(variant, D_JOINS_A), {
           disabled: NO_SUSPICION,
           whenIdle: ['master/again'],
-          ...(variant.endsWith(LOSSY) ? { script: BREAKS } : {}),
+          ...(variant.endsWith(LOSSY) ? { script: CERTAIN_BREAKS } : {}),
         })
       : {
           ...build(variant, { ...D_JOINS_A, jobs: variant.endsWith(LOSSY) ? 2 : 3 }),
@@ -72,25 +72,25 @@ export const scenario: Scenario = {
         },
 };
 
-function build(variant: string, options: RingOptions): Built {
+function build(variant: string, options: RingOptions): Cluster {
   const isLossy = variant.endsWith(LOSSY);
-  const way = WAYS[isLossy ? variant.slice(0, -LOSSY.length) : variant];
-  assert(way !== undefined, `the variant ${variant} exists`);
+  const config = VARIANTS[isLossy ? variant.slice(0, -LOSSY.length) : variant];
+  assert(config !== undefined, `the variant ${variant} exists`);
   return {
-    nodes: ring({ ...options, ...way }),
+    nodes: ring({ ...options, ...config }),
     network: CONNECTIONS,
     script: isLossy ? breaks : [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       stoppedBeforePhase2(),
       resumedMeetsUnsynchronised(),
       twoMemberListsAtWork(),
-      memberStandsForEver(),
+      memberStoppedForever(),
       masterBelievesAllIsWell(),
       jobNeverRun(options.jobs),
       executedTwice(),
       theResizeBegins(),
     ]),
-    measures: [stoodStill()],
+    measures: [stoppedTime()],
     ends: ms(6000),
   };
 }

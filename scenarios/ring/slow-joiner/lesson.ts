@@ -1,20 +1,20 @@
 /** Lesson: ZeroMQ's slow joiner problem leaves a barrier one member short. */
 import {
-  RING_STOPPED_FOR_EVER,
+  RING_STOPPED_FOREVER,
   THE_RESIZE_BEGINS,
   THE_RING_RESUMES,
 } from '../../../sim-core/protocols/ring/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
 
-const listens: Beat = {
+const subscribes: Beat = {
   when: { kind: 'deliver', node: 'Master', type: 'SUBSCRIBE' },
   text: 'D’s subscription arrives. From now on, D receives the Master’s messages.',
 };
 
 const begins = { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } } as const;
 
-const well = {
+const allHold = {
   'ring-stopped-for-ever': holds,
   'the-ring-resumes': holds,
   'the-resize-begins': holds,
@@ -61,14 +61,14 @@ export const lesson: Lesson = {
   seed: 5,
   parameters: [],
   picture: { messages: ['SYNC', 'SUBSCRIBE'] },
-  claims: [RING_STOPPED_FOR_EVER, THE_RING_RESUMES, THE_RESIZE_BEGINS],
+  claims: [RING_STOPPED_FOREVER, THE_RING_RESUMES, THE_RESIZE_BEGINS],
   variants: [
     {
       id: 'sleep',
       title: 'sleep',
       ends: 'stuck forever',
       expect: {
-        ...well,
+        ...allHold,
         'ring-stopped-for-ever': sometimes(21),
         'the-ring-resumes': sometimes(21),
       },
@@ -77,7 +77,7 @@ export const lesson: Lesson = {
           when: begins,
           text: 'The Master has slept for half a second. It now tells all members to stop.',
         },
-        listens,
+        subscribes,
         {
           when: { violated: 'ring-stopped-for-ever' },
           text: prose`Three members have stopped. The Master waits for D’s reply, D waits for a
@@ -90,9 +90,9 @@ export const lesson: Lesson = {
       id: 'handshake',
       title: 'wait until all have subscribed',
       ends: 'resized',
-      expect: well,
+      expect: allHold,
       story: [
-        listens,
+        subscribes,
         { when: begins, text: 'All four have subscribed. Only now does the Master start.' },
         {
           when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },

@@ -1,7 +1,7 @@
 /** Question: how many of the four members reply to SYNC 1? */
-import { apart, timeFrom } from '../../../sim-core/run/played.ts';
+import { formatGap, timeFrom } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { BEGINS, GOES_ON } from '../moments.ts';
+import { RESIZE_STARTS, RESUMES } from '../patterns.ts';
 
 export const question: Question = {
   // Stop before anything happens, because the time alone would reveal which event comes first.
@@ -22,24 +22,24 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const stops = run.first(BEGINS);
-    const listens = run.first({ kind: 'deliver', node: 'Master', type: 'SUBSCRIBE' });
-    const answers = run.first({ kind: 'deliver', node: 'Master', peer: 'D', type: 'SYNC' });
-    const goesOn = run.first(GOES_ON);
-    const by = apart(stops, listens);
+    const stops = run.first(RESIZE_STARTS);
+    const subscription = run.first({ kind: 'deliver', node: 'Master', type: 'SUBSCRIBE' });
+    const reply = run.first({ kind: 'deliver', node: 'Master', peer: 'D', type: 'SYNC' });
+    const resumes = run.first(RESUMES);
+    const by = formatGap(stops, subscription);
     return {
-      right: answers ? 0 : goesOn ? 1 : 2,
-      happened: answers ? 'All four replied.' : 'Three replied, and the Master waits forever.',
-      because: answers
+      right: reply ? 0 : resumes ? 1 : 2,
+      happened: reply ? 'All four replied.' : 'Three replied, and the Master waits forever.',
+      because: reply
         ? run.variant === 'handshake'
           ? 'The Master waited for D’s subscription before it told the members to stop.'
           : `D’s subscription arrived ${by} before the Master told the members to stop.`
         : prose`D’s subscription arrived ${by} after the Master told the members to stop. D misses
           everything published earlier, and neither side gets an error.`,
-      decides: listens,
-      label: answers ? 'D subscribed in time' : `too late by ${by}`,
-      shows: answers,
-      measure: timeFrom(stops, listens),
+      decides: subscription,
+      label: reply ? 'D subscribed in time' : `too late by ${by}`,
+      shows: reply,
+      measure: timeFrom(stops, subscription),
     };
   },
 

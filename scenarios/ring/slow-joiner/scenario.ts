@@ -5,28 +5,28 @@
 import { ms } from '../../../sim-core/base/time.ts';
 import { ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
 import {
-  ringStoppedForEver,
+  ringStoppedForever,
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
+const VARIANTS: Readonly<Record<string, Partial<RingOptions>>> = {
   sleep: {},
   handshake: { gathers: true },
 };
 
 const SUBSCRIPTION = { node: 'D', part: 'member', timer: 'subscribe', key: '', n: 0 };
-const soon = { do: 'hurry', at: ms(200), ...SUBSCRIPTION } as const;
+const subscribeEarly = { do: 'hurry', at: ms(200), ...SUBSCRIPTION } as const;
 
 export const scenario: Scenario = {
   lesson,
   question,
-  solution: { seed: 5, change: soon },
+  solution: { seed: 5, change: subscribeEarly },
   build: (variant) =>
     build(variant, { ...D_JOINS, listens: { D: within(100, 600) }, resize: within(500, 500) }),
   /** D joins A and may subscribe at any moment. */
@@ -46,14 +46,14 @@ export const scenario: Scenario = {
   }),
 };
 
-function build(variant: string, options: RingOptions): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, options: RingOptions): Cluster {
+  const config = lookUp(VARIANTS, variant);
   return {
-    nodes: ring({ ...options, ...way }),
+    nodes: ring({ ...options, ...config }),
     network: CONNECTIONS,
     script: [],
-    claims: claimsOf(lesson, variant, [
-      ringStoppedForEver(),
+    claims: selectClaims(lesson, variant, [
+      ringStoppedForever(),
       theRingResumes(options.jobs),
       theResizeBegins(),
     ]),

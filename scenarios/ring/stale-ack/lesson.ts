@@ -10,9 +10,9 @@ import {
 } from '../../../sim-core/protocols/ring/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
-import { LIST } from '../pictures.ts';
+import { LIST } from '../diagram.ts';
 
-const well = {
+const allHold = {
   'stopped-before-phase-2': holds,
   'sync_to-below-done': holds,
   'resumed-meets-unsynchronised': holds,
@@ -39,7 +39,7 @@ const secondRound = {
   type: 'SYNC',
   data: { phase: 1, epoch: 2 },
 } as const;
-const answerArrives = { kind: 'deliver', node: 'Master', peer: 'A', type: 'SYNC' } as const;
+const replyArrives = { kind: 'deliver', node: 'Master', peer: 'A', type: 'SYNC' } as const;
 
 export const lesson: Lesson = {
   id: 'ring/stale-ack',
@@ -151,7 +151,7 @@ export const lesson: Lesson = {
       title: 'counts any reply',
       ends: 'proceeds too early',
       expect: {
-        ...well,
+        ...allHold,
         'stopped-before-phase-2': sometimes(12),
         'resumed-meets-unsynchronised': sometimes(28),
         'two-member-lists-at-work': sometimes(1),
@@ -179,7 +179,7 @@ export const lesson: Lesson = {
       title: 'an epoch, and nothing else',
       ends: 'two member lists in use',
       expect: {
-        ...well,
+        ...allHold,
         'two-member-lists-at-work': sometimes(24),
         'executed-twice': sometimes(23),
       },
@@ -197,7 +197,7 @@ export const lesson: Lesson = {
       id: 'two-rounds',
       title: 'an epoch, over two rounds',
       ends: 'the old reply is ignored',
-      expect: well,
+      expect: allHold,
       story: [
         {
           when: { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1, epoch: 1 } },
@@ -209,12 +209,12 @@ export const lesson: Lesson = {
           text: 'D leaves again, so the Master starts round 2. Its SYNC 1 to A is delayed.',
         },
         {
-          when: { ...answerArrives, data: { phase: 1, epoch: 1 }, after: secondRound },
+          when: { ...replyArrives, data: { phase: 1, epoch: 1 }, after: secondRound },
           text: prose`A’s old reply arrives and says that A has stopped. It has epoch 1, so the
             Master does not count it for round 2.`,
         },
         {
-          when: { ...answerArrives, data: { phase: 1, epoch: 2 } },
+          when: { ...replyArrives, data: { phase: 1, epoch: 2 } },
           text: 'This reply has epoch 2, so A has now stopped for this round.',
         },
       ],
@@ -223,7 +223,7 @@ export const lesson: Lesson = {
       id: 'epoch',
       title: 'an epoch, and its rules',
       ends: 'resized in one round',
-      expect: well,
+      expect: allHold,
       story: [
         {
           when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },

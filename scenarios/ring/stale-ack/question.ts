@@ -1,14 +1,19 @@
 /** Question: the Master's handling of a reply that may be late. */
-import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import {
+  formatGap,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { syncToA } from '../four-members.ts';
 
-const answer = { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1 } } as const;
+const REPLY = { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1 } } as const;
 
 export const question: Question = {
   // In the other variants the Master never times out, so no reply is too late.
   variants: ['no-number', 'number-alone'],
-  stop: answer,
+  stop: REPLY,
 
   ask: () => ({
     text: prose`The Master waits one second for A’s reply, then times out and retries later. What
@@ -21,8 +26,8 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const { asked, arrives, outcome } = answerIn(run);
-    const late = apart(asked, arrives);
+    const { asked, arrives, outcome } = classifyReply(run);
+    const late = formatGap(asked, arrives);
     const base = { decides: arrives, shows: arrives, measure: timeFrom(asked, arrives) };
     if (outcome === 'in time') {
       return {
@@ -72,27 +77,30 @@ const BECAUSE_IGNORED: Readonly<Record<string, string>> = {
 };
 
 /** Finds A’s first reply and classifies it by what the Master was waiting for when it arrived. */
-function answerIn(run: Played) {
-  const sent = run.first(answer);
+function classifyReply(run: RunHistory) {
+  const sent = run.first(REPLY);
   const asked = run.first(syncToA(1));
   const arrives = run.events.find(({ kind, cause }) => {
     return kind === 'deliver' && cause === sent?.index;
   });
-  const until = (event: { readonly index: number }) => event.index < (arrives?.index ?? Infinity);
+  const isBeforeArrival = (event: { readonly index: number }) =>
+    event.index < (arrives?.index ?? Infinity);
   const question = run.all({ kind: 'send', node: 'Master', peer: 'A', type: 'SYNC' });
-  const current = question.filter(until).at(-1) ?? null;
-  const heard = run.all({ ...answer, kind: 'deliver', node: 'Master', peer: 'A' });
-  const hasNewer = heard.some((event) => until(event) && event.cause > (sent?.index ?? 0));
-  const gaveUp = run.all(syncToA(3)).some(until);
-  const hasOldNumber = saidIn(current, 'epoch') !== saidIn(sent, 'epoch');
+  const current = question.filter(isBeforeArrival).at(-1) ?? null;
+  const replies = run.all({ ...REPLY, kind: 'deliver', node: 'Master', peer: 'A' });
+  const hasNewer = replies.some(
+    (event) => isBeforeArrival(event) && event.cause > (sent?.index ?? 0),
+  );
+  const hasTimedOut = run.all(syncToA(3)).some(isBeforeArrival);
+  const hasOldEpoch = getField(current, 'epoch') !== getField(sent, 'epoch');
   const outcome =
-    saidIn(current, 'phase') !== '1'
+    getField(current, 'phase') !== '1'
       ? 'not awaited'
       : hasNewer
         ? 'newer there'
-        : !gaveUp
+        : !hasTimedOut
           ? 'in time'
-          : hasOldNumber
+          : hasOldEpoch
             ? 'another number'
             : 'taken for another';
   return { asked, arrives: arrives ?? null, outcome };

@@ -19,16 +19,16 @@ import {
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
-import { SECOND_ROUND_JOBS, secondRound, smallestSecondRound } from './second-round.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
+import { SECOND_ROUND_JOBS, secondRound, minimalSecondRound } from './second-round.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS, NO_SUSPICION, syncToA } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 const givesUp = { after: ms(1000), again: ms(200) };
 
-const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
+const VARIANTS: Readonly<Record<string, Partial<RingOptions>>> = {
   'no-number': { givesUp },
   'any-answer': { counts: 'anything' },
   'number-alone': { givesUp, numbersRounds: true },
@@ -36,13 +36,13 @@ const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
 };
 
 /** SYNC 2 to A may be lost. A Master without a timeout would then wait forever. */
-const WALL: readonly ScriptedFault[] = [
+const PARTITION: readonly ScriptedFault[] = [
   when(syncToA(2), oneWay([MASTER], ['A']), { chance: ratio(1, 4) }),
   when({ kind: 'partition' }, heal(), { after: ms(20) }),
 ];
 
 /** Replies travel independently, so they can be reordered and duplicated. */
-const ANSWERS: Network = {
+const UNORDERED_REPLIES: Network = {
   links: 'unordered',
   rules: [
     { type: 'latency', latency: { shape: 'uniform', ...within(1, 10) } },
@@ -62,11 +62,11 @@ export const scenario: Scenario = {
     message arrives within 10 ms.`,
 };
 
-function build(variant: string): Built {
+function build(variant: string): Cluster {
   const hasTwoRounds = variant === 'two-rounds';
   return {
-    ...(hasTwoRounds ? secondRound() : oneResize(lookUp(WAYS, variant))),
-    claims: claimsOf(lesson, variant, [
+    ...(hasTwoRounds ? secondRound() : oneResize(lookUp(VARIANTS, variant))),
+    claims: selectClaims(lesson, variant, [
       stoppedBeforePhase2(),
       syncToBelowDone(),
       resumedMeetsUnsynchronised(),
@@ -79,11 +79,11 @@ function build(variant: string): Built {
   };
 }
 
-function oneResize(way: Partial<RingOptions>): Pick<Built, 'nodes' | 'network' | 'script'> {
+function oneResize(config: Partial<RingOptions>): Pick<Cluster, 'nodes' | 'network' | 'script'> {
   return {
-    nodes: ring({ ...D_JOINS, ...way, resize: within(300, 700) }),
-    network: ANSWERS,
-    script: way.counts === 'anything' ? [] : WALL,
+    nodes: ring({ ...D_JOINS, ...config, resize: within(300, 700) }),
+    network: UNORDERED_REPLIES,
+    script: config.counts === 'anything' ? [] : PARTITION,
   };
 }
 
@@ -91,11 +91,11 @@ function oneResize(way: Partial<RingOptions>): Pick<Built, 'nodes' | 'network' |
  * The Master times out once, at any moment, and a connection reset may drop SYNC 2 to A.
  * Connections delay replies but never duplicate them, so the bug in `any-answer` would not appear.
  */
-function smallest(variant: string): Smallest | null {
+function smallest(variant: string): MinimalModel | null {
   if (variant === 'any-answer') return null;
-  if (variant === 'two-rounds') return smallestSecondRound(build(variant));
-  return inStates(build(variant), {
-    nodes: ring({ ...D_JOINS_A, ...WAYS[variant] }),
+  if (variant === 'two-rounds') return minimalSecondRound(build(variant));
+  return minimalModel(build(variant), {
+    nodes: ring({ ...D_JOINS_A, ...VARIANTS[variant] }),
     network: CONNECTIONS,
     script: [when(syncToA(2), { type: 'reset', between: [MASTER, 'A'] })],
     disabled: NO_SUSPICION,

@@ -3,7 +3,7 @@
  */
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../../sim-core/kernel/event.ts';
-import { looksLike, type Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { matchesFields, type Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { run } from '../../../sim-core/run/run.ts';
 import { scenario } from './scenario.ts';
 
@@ -18,13 +18,13 @@ it.each([1, 2, 127])('ignores a reply from round 1 in round 2 while A works, see
     { recorder: { event: (event) => void events.push(event) } },
   );
   const findAfter = (start: number, pattern: Pattern) =>
-    events.findIndex((event) => start < event.index && looksLike(pattern, event));
-  const asked = findAfter(0, { kind: 'send', node: 'Master', type: 'SYNC', data: { epoch: 2 } });
-  const oldAnswer = findAfter(asked, { ...FROM_A, data: { epoch: 1, phase: 1 } });
-  const stops = findAfter(asked, { kind: 'fact', node: 'A', type: 'releases' });
+    events.findIndex((event) => start < event.index && matchesFields(pattern, event));
+  const request = findAfter(0, { kind: 'send', node: 'Master', type: 'SYNC', data: { epoch: 2 } });
+  const oldReply = findAfter(request, { ...FROM_A, data: { epoch: 1, phase: 1 } });
+  const stops = findAfter(request, { kind: 'fact', node: 'A', type: 'releases' });
 
-  expect(asked).toBeGreaterThan(0);
-  expect(oldAnswer).toBeGreaterThan(asked);
-  expect(stops).toBeGreaterThan(oldAnswer);
+  expect(request).toBeGreaterThan(0);
+  expect(oldReply).toBeGreaterThan(request);
+  expect(stops).toBeGreaterThan(oldReply);
   expect(verdicts.filter(({ outcome }) => outcome !== 'holds')).toEqual([]);
 });

@@ -12,8 +12,8 @@ import {
   TWELVE_HOURS,
   type RingOptions,
 } from '../../../sim-core/protocols/ring/index.ts';
-import type { Built, Smallest } from '../../../sim-core/run/scenario.ts';
-import { inStates, within } from '../../vocabulary.ts';
+import type { Cluster, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { minimalModel, within } from '../../vocabulary.ts';
 import { D_JOINS, D_JOINS_A, NO_SUSPICION, syncToA } from '../four-members.ts';
 
 /** Enough jobs to keep A working until its old reply arrives. */
@@ -24,27 +24,27 @@ const DATAGRAMS: Network = {
   rules: [{ type: 'latency', latency: { shape: 'uniform', ...within(1, 10) } }],
 };
 
-const SLOW_ANSWER: Rule = {
+const SLOW_REPLY: Rule = {
   type: 'latency',
   latency: { shape: 'fixed', micros: ms(1300) },
   from: 'A',
   to: MASTER,
 };
 
-const FIRST_ANSWER: Pattern = { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1 } };
+const FIRST_REPLY: Pattern = { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1 } };
 const SECOND_ROUND: Pattern = { kind: 'step', node: MASTER, enters: 'stopping', nth: 2 };
 const TO_A = { from: MASTER, to: 'A' } as const;
 
 const SCRIPT: readonly ScriptedFault[] = [
   // A's first reply is slow. The Master resends its request, so round 1 ends without that reply.
-  when(syncToA(1), { type: 'weather', rules: [SLOW_ANSWER] }),
-  when(FIRST_ANSWER, { type: 'weather', rules: [] }),
+  when(syncToA(1), { type: 'weather', rules: [SLOW_REPLY] }),
+  when(FIRST_REPLY, { type: 'weather', rules: [] }),
   // SYNC 1 of round 2 is slow, so A has not stopped when its old reply arrives.
   when(SECOND_ROUND, { type: 'clog', ...TO_A }),
   when({ kind: 'clog' }, { type: 'unclog', ...TO_A }, { after: ms(1000) }),
 ];
 
-export function secondRound(): Pick<Built, 'nodes' | 'network' | 'script'> {
+export function secondRound(): Pick<Cluster, 'nodes' | 'network' | 'script'> {
   const nodes = ring(
     resizeTwice({ ...D_JOINS, jobs: SECOND_ROUND_JOBS, resize: within(300, 700) }),
   );
@@ -52,10 +52,10 @@ export function secondRound(): Pick<Built, 'nodes' | 'network' | 'script'> {
 }
 
 /** The Master resends one SYNC, and messages between the Master and A arrive in any order. */
-export function smallestSecondRound(built: Built): Smallest {
+export function minimalSecondRound(cluster: Cluster): MinimalModel {
   // After D has joined, job 1 belongs to D and job 2 to A, so A can be working in round 2.
   const clock = { ...TWELVE_HOURS, places: { A: 12, D: 6 } };
-  return inStates(built, {
+  return minimalModel(cluster, {
     nodes: ring(resizeTwice({ ...D_JOINS_A, clock })),
     script: [],
     disabled: NO_SUSPICION,

@@ -4,13 +4,13 @@ import {
   ANOTHER_IS_SERVED,
   ANSWERED_OR_GIVEN_UP,
   THREE_SENDS_AT_MOST,
-  WAITS_FOR_EVER,
+  WAITS_FOREVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
-const asksAgain: Pattern = { kind: 'timerFired', node: 'C', type: 'patience' };
+const retry: Pattern = { kind: 'timerFired', node: 'C', type: 'patience' };
 
-const dies: readonly Beat[] = [
+const crashBeats: readonly Beat[] = [
   {
     when: { kind: 'deliver', node: 'S', peer: 'C', type: 'request' },
     text: 'The server receives C’s request and starts working on it.',
@@ -22,16 +22,16 @@ const dies: readonly Beat[] = [
   },
 ];
 
-const patient = {
+const allHold = {
   'waits-for-ever': holds,
   'answered-or-given-up': holds,
   'another-is-served': holds,
   'three-sends-at-most': holds,
 };
 
-const SPARED = prose`The server crashed before it received C’s request, or after it had replied. In
-  the first case, the request stayed in C’s socket and was served later. C waits forever only if the
-  crash falls between the two.`;
+const NO_VIOLATION = prose`The server crashed before it received C’s request, or after it had
+  replied. In the first case, the request stayed in C’s socket and was served later. C waits forever
+  only if the crash falls between the two.`;
 
 export const lesson: Lesson = {
   id: 'rpc/blocked-forever',
@@ -77,7 +77,7 @@ export const lesson: Lesson = {
     },
   ],
   picture: { messages: ['request', 'reply'] },
-  claims: [WAITS_FOR_EVER, ANSWERED_OR_GIVEN_UP, ANOTHER_IS_SERVED, THREE_SENDS_AT_MOST],
+  claims: [WAITS_FOREVER, ANSWERED_OR_GIVEN_UP, ANOTHER_IS_SERVED, THREE_SENDS_AT_MOST],
   variants: [
     {
       id: 'no-time-out',
@@ -89,13 +89,13 @@ export const lesson: Lesson = {
         'three-sends-at-most': holds,
       },
       story: [
-        ...dies,
+        ...crashBeats,
         {
           when: { kind: 'end', node: 'D', why: 'ok' },
           text: 'The server is running, and replies to D. C is connected too, but is still waiting.',
         },
       ],
-      otherwise: SPARED,
+      otherwise: NO_VIOLATION,
     },
     {
       id: 'missing-frame',
@@ -124,10 +124,10 @@ export const lesson: Lesson = {
       id: 'lazy-pirate',
       title: 'Lazy Pirate',
       ends: 'gets a reply or gives up',
-      expect: patient,
+      expect: allHold,
       story: [
         {
-          when: asksAgain,
+          when: retry,
           text: prose`C has had no reply for 2.5 s. It closes its socket, opens a new one and
             retries.`,
         },
@@ -143,10 +143,10 @@ export const lesson: Lesson = {
       id: 'backoff',
       title: 'Lazy Pirate with backoff',
       ends: 'gets a reply or gives up later',
-      expect: patient,
+      expect: allHold,
       story: [
         {
-          when: asksAgain,
+          when: retry,
           text: prose`C has had no reply, and retries. It now waits twice as long, plus or minus a
             random jitter, so that clients that started together do not all retry together.`,
         },

@@ -1,15 +1,15 @@
 /** Question: how does a call end if its server restarts? */
-import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { DONE, isOpen } from '../moments.ts';
+import { EXECUTED, isOpen } from '../events.ts';
 
 export const question: Question = {
   // The server does not crash in the remaining variant.
   variants: ['no-time-out', 'lazy-pirate', 'backoff'],
   stop: (run) => {
-    const asks = run.first({ kind: 'begin', node: 'C' });
-    const dies = run.first({ kind: 'crash' });
-    return asks && dies && asks.index < dies.index ? asks : dies;
+    const call = run.first({ kind: 'begin', node: 'C' });
+    const crash = run.first({ kind: 'crash' });
+    return call && crash && call.index < crash.index ? call : crash;
   },
 
   ask: ({ parameters }) => ({
@@ -31,7 +31,7 @@ export const question: Question = {
     return {
       right,
       happened: ['C got its reply.', 'C waits forever.', 'C gave up.'][right] ?? '',
-      because: right === 1 ? whyOpen(run) : whyAnswered(run),
+      because: right === 1 ? explainHang(run) : explainOutcome(run),
       decides: right === 1 ? crash : arrives,
       ...(right === 1 ? { label: 'the request is lost in the crash' } : {}),
       shows: end,
@@ -49,19 +49,19 @@ export const question: Question = {
       : null,
 };
 
-function whyOpen(run: Played): string {
+function explainHang(run: RunHistory): string {
   const arrives = run.first({ kind: 'deliver', node: 'S', peer: 'C', type: 'request' });
-  const done = run.first({ ...DONE, data: { request: 'C#1' } });
-  const by = apart(arrives, run.first({ kind: 'crash' }));
+  const done = run.first({ ...EXECUTED, data: { request: 'C#1' } });
+  const delay = formatGap(arrives, run.first({ kind: 'crash' }));
   const lost = !arrives
     ? 'Its request was in flight when the server crashed.'
     : done
       ? 'The server had executed C’s request, but the reply was lost when it crashed.'
-      : `Its request arrived ${by} before the server crashed, and was lost in the crash.`;
+      : `Its request arrived ${delay} before the server crashed, and was lost in the crash.`;
   return `${lost} ZeroMQ reconnected, but it never resends a message.`;
 }
 
-function whyAnswered(run: Played): string {
+function explainOutcome(run: RunHistory): string {
   if (run.first({ kind: 'end', node: 'C' })?.why !== 'ok') {
     return 'It made three attempts, and the server was down the whole time.';
   }

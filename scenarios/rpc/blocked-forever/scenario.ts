@@ -9,7 +9,7 @@ import {
   anotherIsServed,
   answeredOrGivenUp,
   threeSendsAtMost,
-  waitsForEver,
+  waitsForever,
 } from '../../../sim-core/protocols/rpc/claims.ts';
 import {
   BACKOFF,
@@ -18,13 +18,13 @@ import {
   rpcServer,
   type ClientOptions,
 } from '../../../sim-core/protocols/rpc/index.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { connectAtOnce } from '../orders.ts';
+import { connectAtOnce } from '../reductions.ts';
 
-const WAYS: Readonly<Record<string, Pick<ClientOptions, 'patience' | 'speaks'>>> = {
+const VARIANTS: Readonly<Record<string, Pick<ClientOptions, 'patience' | 'speaks'>>> = {
   'no-time-out': { patience: [] },
   'missing-frame': { patience: [], speaks: 'DEALER' },
   'lazy-pirate': { patience: LAZY_PIRATE },
@@ -37,10 +37,10 @@ export const scenario: Scenario = {
   build: (variant, parameters) => build(variant, parameters),
   /** The server may crash at any point, and restart at any later point. */
   smallest: (variant) => {
-    const dies = [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))];
+    const crashAndRestart = [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))];
     return {
       ...build(variant, { away: 300 }, LAZY_PIRATE),
-      script: variant === 'missing-frame' ? [] : dies,
+      script: variant === 'missing-frame' ? [] : crashAndRestart,
       disabled: [],
       whenIdle: ['client/patience'],
       eager: [...connectAtOnce('C', 'S'), ...connectAtOnce('D', 'S'), 'D>S', 'S>D'],
@@ -52,24 +52,24 @@ export const scenario: Scenario = {
 function build(
   variant: string,
   parameters: Parameters,
-  patience: ClientOptions['patience'] = [],
-): Built {
-  const way = lookUp(WAYS, variant);
-  const away = ms(parameters['away'] ?? 300);
+  timeouts: ClientOptions['patience'] = [],
+): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const downtime = ms(parameters['away'] ?? 300);
   const servers = ['S'];
   return {
     nodes: [
-      rpcClient('C', { servers, think: { low: 0, high: ms(200) }, ...way }),
+      rpcClient('C', { servers, think: { low: 0, high: ms(200) }, ...config }),
       rpcServer('S', { work: { takes: [{ low: ms(50), high: ms(100) }] } }),
-      rpcClient('D', { servers, think: { low: ms(350), high: ms(450) }, patience }),
+      rpcClient('D', { servers, think: { low: ms(350), high: ms(450) }, patience: timeouts }),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script:
       variant === 'missing-frame'
         ? []
-        : [at(ms(120), crash('S')), when({ kind: 'crash' }, restart('S'), { after: away })],
-    claims: claimsOf(lesson, variant, [
-      waitsForEver(),
+        : [at(ms(120), crash('S')), when({ kind: 'crash' }, restart('S'), { after: downtime })],
+    claims: selectClaims(lesson, variant, [
+      waitsForever(),
       // The longer of the two retry schedules: 2.5, 5 and 10 s, plus up to 25% jitter.
       answeredOrGivenUp(seconds(22)),
       anotherIsServed('D'),

@@ -4,7 +4,7 @@ import {
   CLIENT_GIVES_UP,
   DEADLOCK,
   GIVES_UP_AGAIN,
-  WAITS_FOR_EVER,
+  WAITS_FOREVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
@@ -14,7 +14,7 @@ const both: Beat = {
     no requests while it waits.`,
 };
 
-const SPARED = 'One service had its reply before the other made its call.';
+const NO_VIOLATION = 'One service had its reply before the other made its call.';
 
 export const lesson: Lesson = {
   id: 'rpc/call-cycle',
@@ -51,7 +51,7 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [],
   picture: { messages: ['g', 'answer'] },
-  claims: [DEADLOCK, CLIENT_GIVES_UP, GIVES_UP_AGAIN, BOTH_ASK, WAITS_FOR_EVER],
+  claims: [DEADLOCK, CLIENT_GIVES_UP, GIVES_UP_AGAIN, BOTH_ASK, WAITS_FOREVER],
   variants: [
     {
       id: 'crossed',
@@ -65,7 +65,7 @@ export const lesson: Lesson = {
           text: 'Each waits for the other’s reply. Neither will read the other’s request.',
         },
       ],
-      otherwise: SPARED,
+      otherwise: NO_VIOLATION,
     },
     {
       id: 'time-outs',
@@ -89,7 +89,7 @@ export const lesson: Lesson = {
           text: 'Both have retried, and have blocked each other again.',
         },
       ],
-      otherwise: SPARED,
+      otherwise: NO_VIOLATION,
     },
     {
       id: 'serves-meanwhile',

@@ -1,5 +1,5 @@
 /** Question: which of two services that call each other finishes its work? */
-import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
@@ -19,14 +19,14 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const { first, second, arrives, begins } = momentsOf(run);
+    const { first, second, arrives, begins } = findKeyEvents(run);
     const [one, other] = [first?.node ?? '', second?.node ?? ''];
     const isStuck = run.first({ kind: 'end', node: one })?.why !== 'ok';
     return {
       right: isStuck ? 3 : 0,
       happened: isStuck ? 'Neither will ever finish.' : 'Both finished their work.',
       because: isStuck
-        ? prose`${other} made its call ${apart(first, second)} after ${one}. Each waits for the
+        ? prose`${other} made its call ${formatGap(first, second)} after ${one}. Each waits for the
           other, and serves no requests while it waits.`
         : run.variant === 'serves-meanwhile'
           ? 'Each service keeps serving requests while it waits for its own reply.'
@@ -54,7 +54,7 @@ export const question: Question = {
 };
 
 /** Finds the two calls, the arrival of the first call, and the start of the callee's own work. */
-function momentsOf(run: Played) {
+function findKeyEvents(run: RunHistory) {
   const first = run.first({ kind: 'send', type: 'g' });
   const other = first?.peer ?? '';
   return {

@@ -1,19 +1,19 @@
 /** Scenario: two single-threaded services, each with an `f` that calls the other’s `g`. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
-import { bothAsk, deadlock } from '../../../sim-core/protocols/rpc/cycle-claims.ts';
+import { bothCall, deadlock } from '../../../sim-core/protocols/rpc/cycle-claims.ts';
 import {
   clientGivesUp,
   givesUpAgain,
-  waitsForEver,
+  waitsForever,
 } from '../../../sim-core/protocols/rpc/claims.ts';
 import { rpcPeer, type PeerOptions } from '../../../sim-core/protocols/rpc/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { connectAtOnce } from '../orders.ts';
+import { connectAtOnce } from '../reductions.ts';
 
-const WAYS: Readonly<Record<string, PeerOptions['waiting']>> = {
+const VARIANTS: Readonly<Record<string, PeerOptions['waiting']>> = {
   crossed: 'blocks',
   'time-outs': 'gives up',
   'serves-meanwhile': 'serves meanwhile',
@@ -32,23 +32,23 @@ export const scenario: Scenario = {
   }),
 };
 
-function build(variant: string, turns: number): Built {
-  const waiting = lookUp(WAYS, variant);
-  const pace = { turns, rest: { low: 0, high: ms(500) }, work: { low: ms(100), high: ms(200) } };
+function build(variant: string, turns: number): Cluster {
+  const waiting = lookUp(VARIANTS, variant);
+  const timing = { turns, rest: { low: 0, high: ms(500) }, work: { low: ms(100), high: ms(200) } };
   const both = ['A', 'B'];
   return {
     nodes: [
-      rpcPeer('A', { asks: 'B', waiting, ...pace }),
-      rpcPeer('B', { asks: 'A', waiting, ...pace }),
+      rpcPeer('A', { asks: 'B', waiting, ...timing }),
+      rpcPeer('B', { asks: 'A', waiting, ...timing }),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       deadlock(),
       clientGivesUp(),
       givesUpAgain(),
-      bothAsk(both),
-      waitsForEver(),
+      bothCall(both),
+      waitsForever(),
     ]),
     ends: seconds(40),
   };

@@ -7,7 +7,7 @@ import {
   EXECUTED_IF_ACKNOWLEDGED,
   EXECUTED_TWICE,
   NEVER_EXECUTED,
-  WAITS_FOR_EVER,
+  WAITS_FOREVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
@@ -34,7 +34,7 @@ const twice: Beat = {
   text: 'The same request is executed a second time.',
 };
 
-const SPARED = 'No request was executed twice this time.';
+const NO_VIOLATION = 'No request was executed twice this time.';
 
 export const lesson: Lesson = {
   id: 'rpc/executed-twice',
@@ -103,7 +103,7 @@ export const lesson: Lesson = {
     NEVER_EXECUTED,
     EXECUTED_IF_ACKNOWLEDGED,
     ANSWERED_OR_GIVEN_UP,
-    WAITS_FOR_EVER,
+    WAITS_FOREVER,
   ],
   variants: [
     {
@@ -112,7 +112,7 @@ export const lesson: Lesson = {
       ends: 'executed twice',
       expect: { ...always, 'executed-twice': sometimes(45), 'never-executed': holds },
       story: [...silence, twice],
-      otherwise: SPARED,
+      otherwise: NO_VIOLATION,
     },
     {
       id: 'key-in-memory',
@@ -120,7 +120,7 @@ export const lesson: Lesson = {
       ends: 'executed twice after a crash',
       expect: { ...always, 'executed-twice': sometimes(26), 'never-executed': holds },
       story: [...silence, twice],
-      otherwise: SPARED,
+      otherwise: NO_VIOLATION,
     },
     {
       id: 'key-with-the-effect',

@@ -1,8 +1,8 @@
 /** Question: how many times does the server execute a job? */
-import { saidIn, violationIn, type Played } from '../../../sim-core/run/played.ts';
+import { getField, findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { DONE } from '../moments.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { EXECUTED } from '../events.ts';
 
 const REQUESTS = ['C#1', 'C#2', 'C#3'];
 
@@ -20,17 +20,17 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const again = violationIn(run, 'executed-twice');
-    const missing = REQUESTS.find((request) => !run.first({ ...DONE, data: { request } }));
-    const name = saidIn(again, 'request').replace('C#', 'Job ');
-    if (again) {
+    const duplicate = findViolation(run, 'executed-twice');
+    const missing = REQUESTS.find((request) => !run.first({ ...EXECUTED, data: { request } }));
+    const name = getField(duplicate, 'request').replace('C#', 'Job ');
+    if (duplicate) {
       return {
         right: 1,
         happened: `${name} was executed again.`,
-        because: whyAgain(run, again),
-        decides: firstOf(run, again),
+        because: explainDuplicate(run, duplicate),
+        decides: findFirstExecution(run, duplicate),
         label: `${name} is executed`,
-        shows: again,
+        shows: duplicate,
       };
     }
     if (missing) {
@@ -48,7 +48,7 @@ export const question: Question = {
       right: 0,
       happened: 'Each job was executed once.',
       because: ONCE[run.variant] ?? '',
-      decides: run.last(DONE),
+      decides: run.last(EXECUTED),
       shows: run.last({ kind: 'end', node: 'C' }),
     };
   },
@@ -57,14 +57,14 @@ export const question: Question = {
     variant === 'key-with-the-effect' ? null : variant === 'at-most-once' ? NEVER : AGAIN,
 };
 
-const AGAIN: HowOften = {
+const AGAIN: RateQuestion = {
   ask: 'In how many of 100 runs is a job executed again?',
   counts: [1],
   yes: 'repeated a job',
   no: 'executed each once',
 };
 
-const NEVER: HowOften = {
+const NEVER: RateQuestion = {
   ask: 'In how many of 100 runs is a job never executed?',
   counts: [2],
   yes: 'skipped a job',
@@ -80,16 +80,16 @@ const ONCE: Readonly<Record<string, string>> = {
   'two-at-a-time': 'By chance, no retry arrived while a thread was still working on that job.',
 };
 
-function whyAgain(run: Played, again: TraceEvent): string {
-  const before = firstOf(run, again)?.index ?? 0;
-  const died = run
+function explainDuplicate(run: RunHistory, duplicate: TraceEvent): string {
+  const before = findFirstExecution(run, duplicate)?.index ?? 0;
+  const hasCrashed = run
     .all({ kind: 'crash' })
-    .some((one) => one.index > before && one.index < again.index);
+    .some((one) => one.index > before && one.index < duplicate.index);
   if (run.variant === 'two-at-a-time') {
     return prose`One thread was still working on it when C retried. There was no result yet, so a
       second thread started it too.`;
   }
-  if (!died) return 'The server was just slow. C retried before the reply arrived.';
+  if (!hasCrashed) return 'The server was just slow. C retried before the reply arrived.';
   return run.variant === 'key-in-memory'
     ? 'The server crashed before C got a reply, and forgot the job because the key was only in ' +
         'memory.'
@@ -97,6 +97,6 @@ function whyAgain(run: Played, again: TraceEvent): string {
         'executed”.';
 }
 
-function firstOf(run: Played, again: TraceEvent): TraceEvent | null {
-  return run.first({ ...DONE, data: { request: saidIn(again, 'request') } });
+function findFirstExecution(run: RunHistory, duplicate: TraceEvent): TraceEvent | null {
+  return run.first({ ...EXECUTED, data: { request: getField(duplicate, 'request') } });
 }

@@ -7,7 +7,7 @@ import { ms, seconds } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
-import { answeredOrGivenUp, waitsForEver } from '../../../sim-core/protocols/rpc/claims.ts';
+import { answeredOrGivenUp, waitsForever } from '../../../sim-core/protocols/rpc/claims.ts';
 import {
   rpcClient,
   rpcServer,
@@ -19,13 +19,13 @@ import {
   neverExecuted,
   noneExecutedTwice,
 } from '../../../sim-core/protocols/rpc/retry-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { connectAtOnce } from '../orders.ts';
+import { connectAtOnce } from '../reductions.ts';
 
-const WAYS: Readonly<Record<string, NonNullable<ServerOptions['remembers']> | 'threads'>> = {
+const VARIANTS: Readonly<Record<string, NonNullable<ServerOptions['remembers']> | 'threads'>> = {
   'at-least-once': 'nothing',
   'key-in-memory': 'in memory',
   'key-with-the-effect': 'with the effect',
@@ -42,17 +42,17 @@ export const scenario: Scenario = {
   build: (variant, parameters) => build(variant, parameters, 3),
   smallest: (variant) => ({
     ...build(variant, { slow: 0 }, variant === 'two-at-a-time' ? 1 : 2),
-    ...(variant === 'two-at-a-time' ? patienceRunsOut : serverDies),
+    ...(variant === 'two-at-a-time' ? timeoutFires : serverCrashes),
     disabled: [],
     eager: connectAtOnce('C', 'S'),
   }),
 };
 
 /** Two threads race only if the work can take longer than C's timeout. */
-const patienceRunsOut = { script: [] };
+const timeoutFires = { script: [] };
 
 /** The server may crash twice at any points. It restarts at any later points before C gives up. */
-const serverDies = {
+const serverCrashes = {
   script: [
     at(0, crash('S')),
     at(0, crash('S')),
@@ -61,27 +61,27 @@ const serverDies = {
   whenIdle: ['client/patience'],
 };
 
-function build(variant: string, parameters: Parameters, requests: number): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters, requests: number): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const slow = {
     chance: ratio(parameters['slow'] ?? 10, 100),
     takes: { low: seconds(3), high: seconds(4) },
   };
   const work = { takes: [{ low: ms(200), high: ms(400) }], slow };
   const [server, at] =
-    way === 'threads'
+    config === 'threads'
       ? [rpcThreads('S', { work, remembers: true }), 'S/router']
-      : [rpcServer('S', { work, remembers: way }), 'S/rep'];
+      : [rpcServer('S', { work, remembers: config }), 'S/rep'];
   return {
     nodes: [rpcClient('C', { servers: [at], requests, think: { low: 0, high: ms(200) } }), server],
-    network: calmConnections,
-    script: way === 'threads' ? [] : crashes(),
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: config === 'threads' ? [] : crashes(),
+    claims: selectClaims(lesson, variant, [
       noneExecutedTwice(),
       neverExecuted(),
       executedIfAcknowledged(),
       answeredOrGivenUp(ms(7500)),
-      waitsForEver(),
+      waitsForever(),
     ]),
     ends: seconds(30),
   };

@@ -1,7 +1,7 @@
 /** Head-of-line blocking. Two clients share a single-threaded server. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
-  ANSWER_FOR_ANOTHER,
+  REPLY_FOR_ANOTHER,
   LONGEST_WAIT,
   SHORT_REQUESTS_WAIT,
 } from '../../../sim-core/protocols/rpc/busy-claim-words.ts';
@@ -11,15 +11,15 @@ import {
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 
-const asked: Pattern = { kind: 'deliver', node: 'S', peer: 'A', type: 'request' };
+const longRequest: Pattern = { kind: 'deliver', node: 'S', peer: 'A', type: 'request' };
 
-const ownAnswers = {
+const ownReplies = {
   'answer-for-another': holds,
   'three-sends-at-most': holds,
   'answered-or-given-up': holds,
 };
 
-const SPARED = 'None of B’s requests had to wait for A’s.';
+const NO_VIOLATION = 'None of B’s requests had to wait for A’s.';
 
 export const lesson: Lesson = {
   id: 'rpc/one-at-a-time',
@@ -69,7 +69,7 @@ export const lesson: Lesson = {
     { name: 'workers', title: 'Workers', unit: 'servers', least: 1, most: 8, usual: 2 },
   ],
   picture: { messages: ['request', 'reply'] },
-  claims: [SHORT_REQUESTS_WAIT, ANSWER_FOR_ANOTHER, THREE_SENDS_AT_MOST, ANSWERED_OR_GIVEN_UP],
+  claims: [SHORT_REQUESTS_WAIT, REPLY_FOR_ANOTHER, THREE_SENDS_AT_MOST, ANSWERED_OR_GIVEN_UP],
   measures: [LONGEST_WAIT],
   pairs: [
     {
@@ -87,10 +87,10 @@ export const lesson: Lesson = {
       id: 'rep',
       title: 'one thread',
       ends: 'B waits for A',
-      expect: { ...ownAnswers, 'short-requests-wait': sometimes(50) },
+      expect: { ...ownReplies, 'short-requests-wait': sometimes(50) },
       story: [
         {
-          when: asked,
+          when: longRequest,
           text: prose`The server receives A’s request and starts working. Its only thread accepts no
             other request until it finishes.`,
         },
@@ -100,16 +100,16 @@ export const lesson: Lesson = {
             the server was working for A.`,
         },
       ],
-      otherwise: SPARED,
+      otherwise: NO_VIOLATION,
     },
     {
       id: 'round-robin',
       title: 'round-robin workers',
       ends: 'B waits while a worker is idle',
-      expect: { ...ownAnswers, 'short-requests-wait': sometimes(37) },
+      expect: { ...ownReplies, 'short-requests-wait': sometimes(37) },
       story: [
         {
-          when: asked,
+          when: longRequest,
           text: 'The proxy forwards A’s request to the next worker in turn.',
         },
         {
@@ -124,10 +124,10 @@ export const lesson: Lesson = {
       id: 'ready-list',
       title: 'a list of ready workers',
       ends: 'on time',
-      expect: { ...ownAnswers, 'short-requests-wait': holds },
+      expect: { ...ownReplies, 'short-requests-wait': holds },
       story: [
         {
-          when: asked,
+          when: longRequest,
           text: prose`A’s request goes to the first worker on the list. That worker stays off the
             list until it has replied.`,
         },
@@ -141,10 +141,10 @@ export const lesson: Lesson = {
       id: 'threads',
       title: 'a thread per request',
       ends: 'on time',
-      expect: { ...ownAnswers, 'short-requests-wait': holds },
+      expect: { ...ownReplies, 'short-requests-wait': holds },
       story: [
         {
-          when: { kind: 'open', node: 'S', after: asked },
+          when: { kind: 'open', node: 'S', after: longRequest },
           text: 'A’s request gets its own thread. The server keeps listening.',
         },
         {
@@ -157,10 +157,10 @@ export const lesson: Lesson = {
       id: 'shared-socket',
       title: 'the threads share a socket',
       ends: 'replies get mixed up',
-      expect: { ...ownAnswers, 'answer-for-another': sometimes(48) },
+      expect: { ...ownReplies, 'answer-for-another': sometimes(48) },
       story: [
         {
-          when: asked,
+          when: longRequest,
           text: prose`The thread for A’s request writes the address of its reply to the socket, and
             starts working.`,
         },

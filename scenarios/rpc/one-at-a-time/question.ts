@@ -1,6 +1,6 @@
 /** Question: does a short request have to wait for a long one? */
-import { apart, violationIn, type Played } from '../../../sim-core/run/played.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
+import { formatGap, findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 
 /** In microseconds. Longer than a short request's own work plus the delay of all its messages. */
 const UNDISTURBED = 62_000;
@@ -22,8 +22,8 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const wrong = violationIn(run, 'answer-for-another');
-    const { asks, end, wait } = longestIn(run);
+    const wrong = findViolation(run, 'answer-for-another');
+    const { asks, end, wait } = findLongestWait(run);
     const work = run.first({ kind: 'deliver', peer: 'A', type: 'request' });
     const isLate = wait > UNDISTURBED;
     return {
@@ -31,7 +31,7 @@ export const question: Question = {
       happened: wrong
         ? `${wrong.node} got the reply to another request.`
         : isLate
-          ? `B had to wait for ${apart(asks, end)}.`
+          ? `B had to wait for ${formatGap(asks, end)}.`
           : 'No request had to wait for another.',
       because: wrong
         ? prose`Two threads wrote to the same socket at the same time, and the frames of their
@@ -50,14 +50,14 @@ export const question: Question = {
   often: (variant) => OFTEN[variant] ?? null,
 };
 
-const LATE_OFTEN: HowOften = {
+const LATE_OFTEN: RateQuestion = {
   ask: 'In how many of 100 runs does one of B’s requests have to wait?',
   counts: [1],
   yes: 'made B wait',
   no: 'did not',
 };
 
-const OFTEN: Readonly<Record<string, HowOften>> = {
+const OFTEN: Readonly<Record<string, RateQuestion>> = {
   rep: LATE_OFTEN,
   'round-robin': LATE_OFTEN,
   'shared-socket': {
@@ -83,11 +83,11 @@ const QUICK: Readonly<Record<string, string>> = {
 };
 
 /** Finds B's request with the longest wait. */
-function longestIn(run: Played) {
+function findLongestWait(run: RunHistory) {
   const ends = run.all({ kind: 'end', node: 'B' });
-  const calls = run.all({ kind: 'begin', node: 'B' }).map((asks, place) => {
-    const end = ends[place] ?? asks;
-    return { asks, end, wait: end.at - asks.at };
+  const calls = run.all({ kind: 'begin', node: 'B' }).map((begin, index) => {
+    const end = ends[index] ?? begin;
+    return { asks: begin, end, wait: end.at - begin.at };
   });
   return calls.reduce((one, other) => (other.wait > one.wait ? other : one));
 }

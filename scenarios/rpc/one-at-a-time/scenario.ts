@@ -7,8 +7,8 @@ import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import { pirateQueue, pirateWorker } from '../../../sim-core/protocols/pirate/index.ts';
 import {
-  answerForAnother,
-  longestWaitOf,
+  replyForAnother,
+  longestClientWait,
   shortRequestsWait,
 } from '../../../sim-core/protocols/rpc/busy-claims.ts';
 import { answeredOrGivenUp, threeSendsAtMost } from '../../../sim-core/protocols/rpc/claims.ts';
@@ -19,12 +19,12 @@ import {
   type Work,
 } from '../../../sim-core/protocols/rpc/index.ts';
 import { proxy } from '../../../sim-core/protocols/zeromq/proxy.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   /** The socket of S that clients connect to. */
   readonly at: string;
   /** Creates S and its workers, if any. */
@@ -33,7 +33,7 @@ interface Way {
 
 const SIMPLE = { pattern: 'simple' } as const;
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   rep: { at: 'S/rep', server: (work) => [rpcServer('S', { work })] },
   'round-robin': {
     at: 'S/frontend',
@@ -67,49 +67,49 @@ export const scenario: Scenario = {
    * claims are about waiting times, and model checking ignores time.
    */
   smallest: (variant) => {
-    if (wayOf(variant).at !== 'S/router')
-      return inStates(built(variant, USUAL, 1), {
+    if (getConfig(variant).at !== 'S/router')
+      return minimalModel(buildCluster(variant, DEFAULTS, 1), {
         disabled: ['queue/poll', 'socket/rcvtimeo'],
         whenIdle: ORDERS.whenIdle,
       });
-    return { ...built(variant, USUAL, 1), disabled: [], ...ORDERS };
+    return { ...buildCluster(variant, DEFAULTS, 1), disabled: [], ...ORDERS };
   },
 };
 
 const ORDERS = { whenIdle: ['client/patience'], eager: ['S>A', 'S>B'] };
 
-const USUAL = { work: 1000, workers: 2 };
+const DEFAULTS = { work: 1000, workers: 2 };
 
-function build(variant: string, parameters: Parameters): Built {
-  return built(variant, { ...USUAL, ...parameters }, 4);
+function build(variant: string, parameters: Parameters): Cluster {
+  return buildCluster(variant, { ...DEFAULTS, ...parameters }, 4);
 }
 
-function wayOf(variant: string): Way {
-  const way = lookUp(WAYS, variant);
-  return way;
+function getConfig(variant: string): VariantConfig {
+  const config = lookUp(VARIANTS, variant);
+  return config;
 }
 
 /** @param requests how many B makes */
-function built(variant: string, parameters: typeof USUAL, requests: number): Built {
-  const { at, server } = wayOf(variant);
+function buildCluster(variant: string, parameters: typeof DEFAULTS, requests: number): Cluster {
+  const { at, server } = getConfig(variant);
   const work = { takes: [SHORT], for: { A: exactly(ms(parameters.work)) } };
-  const workers = Array.from({ length: parameters.workers }, (_, place) => `W${place + 1}`);
+  const workers = Array.from({ length: parameters.workers }, (_, index) => `W${index + 1}`);
   return {
     nodes: [
       rpcClient('A', { servers: [at], think: { low: 0, high: ms(1800) } }),
       rpcClient('B', { servers: [at], requests, think: { low: 0, high: ms(400) } }),
       ...server(work, workers),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       shortRequestsWait('B', ms(150)),
-      answerForAnother(),
+      replyForAnother(),
       threeSendsAtMost(),
       // Three attempts. A wrong reply can double the wait of each.
       answeredOrGivenUp(seconds(15)),
     ]),
-    measures: [longestWaitOf('B')],
+    measures: [longestClientWait('B')],
   };
 }
 

@@ -1,10 +1,10 @@
 /** Missing authentication. Anyone who can reach a server's port can call it. */
-import { WAITS_FOR_EVER } from '../../../sim-core/protocols/rpc/claim-words.ts';
+import { WAITS_FOREVER } from '../../../sim-core/protocols/rpc/claim-words.ts';
 import {
   FLOWAPI_IS_ANSWERED,
-  REFUSED_IN_SILENCE,
+  REJECTED_SILENTLY,
   STRANGER_IS_SERVED,
-} from '../../../sim-core/protocols/rpc/door-claim-words.ts';
+} from '../../../sim-core/protocols/rpc/auth-claim-words.ts';
 import { breaks, holds, observed, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const answered: Beat = {
@@ -55,7 +55,7 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [],
   picture: { messages: ['request', 'reply'] },
-  claims: [STRANGER_IS_SERVED, REFUSED_IN_SILENCE, WAITS_FOR_EVER, FLOWAPI_IS_ANSWERED],
+  claims: [STRANGER_IS_SERVED, REJECTED_SILENTLY, WAITS_FOREVER, FLOWAPI_IS_ANSWERED],
   variants: [
     {
       id: 'no-keys',

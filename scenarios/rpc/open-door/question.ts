@@ -1,6 +1,6 @@
 /** Question: what does a stranger get from the server? */
 import { prose, type Question } from '../../vocabulary.ts';
-import { isOpen } from '../moments.ts';
+import { isOpen } from '../events.ts';
 
 const ANSWERED: Readonly<Record<string, string>> = {
   'no-keys': prose`FlowMachine executes every request without checking who sent it. Only FlowAPI, in
@@ -20,7 +20,7 @@ const WRONG_KEY = 'A second FlowAPI has a key with one wrong character.';
 const STRANGER = 'A stranger has found the address of FlowMachine, the server behind FlowAPI.';
 
 export const question: Question = {
-  stop: (run) => run.first({ kind: 'send', node: guestIn(run.variant) }),
+  stop: (run) => run.first({ kind: 'send', node: getCallerName(run.variant) }),
 
   ask: ({ variant }) => ({
     text: prose`${variant === 'wrong-key' ? WRONG_KEY : STRANGER}
@@ -33,7 +33,7 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const node = guestIn(run.variant);
+    const node = getCallerName(run.variant);
     const end = run.first({ kind: 'end', node });
     const isOk = end?.why === 'ok';
     return {
@@ -49,6 +49,6 @@ export const question: Question = {
   },
 };
 
-function guestIn(variant: string): string {
+function getCallerName(variant: string): string {
   return variant === 'wrong-key' ? 'FlowAPI 2' : 'Stranger';
 }

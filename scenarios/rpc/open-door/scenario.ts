@@ -3,22 +3,22 @@
  * each side.
  */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
-import { waitsForEver } from '../../../sim-core/protocols/rpc/claims.ts';
+import { waitsForever } from '../../../sim-core/protocols/rpc/claims.ts';
 import {
   flowApiIsAnswered,
-  refusedInSilence,
+  rejectedSilently,
   strangerIsServed,
-} from '../../../sim-core/protocols/rpc/door-claims.ts';
+} from '../../../sim-core/protocols/rpc/auth-claims.ts';
 import { rpcClient, rpcServer } from '../../../sim-core/protocols/rpc/index.ts';
 import type { SocketOptions } from '../../../sim-core/protocols/zeromq/index.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 type Keys = NonNullable<SocketOptions['keys']>;
 
-interface Way {
+interface VariantConfig {
   readonly server: Partial<Keys>;
   readonly api: Partial<Keys>;
   readonly other: { readonly name: string; readonly keys: Partial<Keys> };
@@ -31,7 +31,7 @@ const API: Partial<Keys> = { own: 'FlowAPI’s', server: 'FlowMachine’s' };
 const STRANGER = 'Stranger';
 const withAnyKey = { name: STRANGER, keys: { own: 'any', server: 'FlowMachine’s' } };
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'no-keys': { server: {}, api: {}, other: { name: STRANGER, keys: {} } },
   keys: { server: SERVER, api: API, other: withAnyKey },
   'allow-list': { server: { ...SERVER, allowed: ['FlowAPI’s'] }, api: API, other: withAnyKey },
@@ -45,32 +45,32 @@ const WAYS: Readonly<Record<string, Way>> = {
 
 export const scenario: Scenario = { lesson, question, build, smallest };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { server, api, other } = way;
-  const asks = (keys: Partial<Keys>) => {
+function build(variant: string): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { server, api, other } = config;
+  const clientOptions = (keys: Partial<Keys>) => {
     return {
       servers: ['FlowMachine'],
       think: { low: 0, high: ms(200) },
       patience: [],
-      socket: { keys: keysOf(keys) },
+      socket: { keys: completeKeys(keys) },
     };
   };
   return {
     nodes: [
-      rpcClient('FlowAPI', asks(api)),
+      rpcClient('FlowAPI', clientOptions(api)),
       rpcServer('FlowMachine', {
         work: { takes: [{ low: ms(50), high: ms(100) }] },
-        socket: { keys: keysOf(server) },
+        socket: { keys: completeKeys(server) },
       }),
-      rpcClient(other.name, asks(other.keys)),
+      rpcClient(other.name, clientOptions(other.keys)),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       strangerIsServed(STRANGER),
-      refusedInSilence(),
-      waitsForEver(),
+      rejectedSilently(),
+      waitsForever(),
       flowApiIsAnswered('FlowAPI'),
     ]),
     ends: seconds(2),
@@ -81,10 +81,10 @@ function build(variant: string): Built {
  * The minimal model is the unchanged scenario. `wrong-key` has none, because its client would
  * reconnect forever and has no guarantee to check.
  */
-function smallest(variant: string): Smallest | null {
-  return variant === 'wrong-key' ? null : inStates(build(variant));
+function smallest(variant: string): MinimalModel | null {
+  return variant === 'wrong-key' ? null : minimalModel(build(variant));
 }
 
-function keysOf(keys: Partial<Keys>): Keys {
+function completeKeys(keys: Partial<Keys>): Keys {
   return { own: '', server: '', allowed: null, ...keys };
 }

@@ -3,14 +3,14 @@ import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   EXECUTED_TWICE,
   JOB_GIVEN_TO_A_BUSY_WORKER,
-  JOB_GIVEN_TO_A_GHOST,
-  WORKERS_WAIT_FOR_EVER,
+  JOB_GIVEN_TO_A_DEAD_WORKER,
+  WORKERS_WAIT_FOREVER,
 } from '../../../sim-core/protocols/pirate/claim-words.ts';
 import { ANSWERED_OR_GIVEN_UP } from '../../../sim-core/protocols/rpc/claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
-const died: Pattern = { kind: 'crash', node: 'Q' };
-const back: Pattern = { kind: 'restart', node: 'Q' };
+const queueCrash: Pattern = { kind: 'crash', node: 'Q' };
+const queueRestart: Pattern = { kind: 'restart', node: 'Q' };
 
 const afterTheRestart = {
   'waits-for-ever': holds,
@@ -18,7 +18,7 @@ const afterTheRestart = {
   'answered-or-given-up': holds,
 };
 
-const allIsWell = {
+const allHold = {
   'job-given-to-a-busy-worker': holds,
   'job-given-to-a-ghost': holds,
   'executed-twice': holds,
@@ -26,14 +26,14 @@ const allIsWell = {
 };
 
 const silence: readonly Beat[] = [
-  { when: died, text: 'The queue crashes. Both workers were on its list.' },
+  { when: queueCrash, text: 'The queue crashes. Both workers were on its list.' },
   {
-    when: { kind: 'step', enters: 'asleep', after: died },
+    when: { kind: 'step', enters: 'asleep', after: queueCrash },
     text: prose`A worker has received nothing for three seconds. It declares the queue dead, and
       sleeps for a second before it tries again. Its old socket stays open.`,
   },
   {
-    when: { kind: 'deliver', node: 'Q', type: 'HEARTBEAT', after: back },
+    when: { kind: 'deliver', node: 'Q', type: 'HEARTBEAT', after: queueRestart },
     text: prose`The queue restarts with an empty list. ZeroMQ has reconnected the worker’s socket
       automatically, and a heartbeat arrives. So the queue adds that socket to its list.`,
   },
@@ -95,8 +95,8 @@ export const lesson: Lesson = {
   ],
   picture: { messages: ['READY', 'request', 'reply'] },
   claims: [
-    WORKERS_WAIT_FOR_EVER,
-    JOB_GIVEN_TO_A_GHOST,
+    WORKERS_WAIT_FOREVER,
+    JOB_GIVEN_TO_A_DEAD_WORKER,
     JOB_GIVEN_TO_A_BUSY_WORKER,
     EXECUTED_TWICE,
     ANSWERED_OR_GIVEN_UP,
@@ -109,11 +109,11 @@ export const lesson: Lesson = {
       expect: { ...afterTheRestart, 'waits-for-ever': breaks },
       story: [
         {
-          when: died,
+          when: queueCrash,
           text: 'A has its reply, and the queue crashes. Both workers are waiting for a job.',
         },
         {
-          when: { kind: 'deliver', node: 'Q', type: 'request', after: back },
+          when: { kind: 'deliver', node: 'Q', type: 'request', after: queueRestart },
           text: prose`The queue has restarted, and B sends a request. But the queue’s list is empty,
             because the workers registered before the crash. They are connected and idle, and will
             wait forever.`,
@@ -175,7 +175,7 @@ export const lesson: Lesson = {
       id: 'heartbeats-list',
       title: 'a heartbeat means ready',
       ends: 'a job goes to a busy worker',
-      expect: { ...allIsWell, 'job-given-to-a-busy-worker': sometimes(16) },
+      expect: { ...allHold, 'job-given-to-a-busy-worker': sometimes(16) },
       story: [
         {
           when: { violated: 'job-given-to-a-busy-worker' },
@@ -192,7 +192,7 @@ export const lesson: Lesson = {
       id: 'heartbeats-renew',
       title: 'a heartbeat only means alive',
       ends: 'each job to an idle worker',
-      expect: allIsWell,
+      expect: allHold,
       story: [
         {
           when: { kind: 'deliver', node: 'Q', type: 'HEARTBEAT' },
@@ -205,7 +205,7 @@ export const lesson: Lesson = {
       id: 'slow',
       title: 'a slow worker',
       ends: 'executed twice',
-      expect: { ...allIsWell, 'executed-twice': sometimes(33) },
+      expect: { ...allHold, 'executed-twice': sometimes(33) },
       story: [
         slowWorker,
         {
@@ -220,7 +220,7 @@ export const lesson: Lesson = {
       id: 'keys',
       title: 'a key for each request',
       ends: 'executed once',
-      expect: allIsWell,
+      expect: allHold,
       story: [
         slowWorker,
         {

@@ -1,30 +1,36 @@
 /** Question: what happens to a job that a queue gives to its workers? */
-import { violationIn, type Played } from '../../../sim-core/run/played.ts';
-import { prose, type Answer, type Asked, type HowOften, type Question } from '../../vocabulary.ts';
-import { DONE } from '../moments.ts';
+import { findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import {
+  prose,
+  type Answer,
+  type QuestionPrompt,
+  type RateQuestion,
+  type Question,
+} from '../../vocabulary.ts';
+import { EXECUTED } from '../events.ts';
 
 /** The variants in which the queue restarts. In the others it stays up, and there are more jobs. */
 const RESTARTED = ['simple', 'ghost', 'next-worker', 'same-socket'];
 
 export const question: Question = {
   stop: { kind: 'begin' },
-  ask: (run) => (isRestarted(run) ? nextJob(run) : MANY_JOBS),
-  tell: (run) => (isRestarted(run) ? nextJobDone(run) : manyJobsDone(run)),
+  ask: (run) => (isRestarted(run) ? askNextJob(run) : MANY_JOBS),
+  tell: (run) => (isRestarted(run) ? explainNextJob(run) : explainManyJobs(run)),
   often: (variant) => OFTEN[variant] ?? null,
 };
 
-function isRestarted({ variant }: Played): boolean {
+function isRestarted({ variant }: RunHistory): boolean {
   return RESTARTED.includes(variant);
 }
 
-const NOT_AT_ONCE: HowOften = {
+const NOT_AT_ONCE: RateQuestion = {
   ask: 'In how many of 100 runs is B’s job not executed at once?',
   counts: [1, 2],
   yes: 'made B retry',
   no: 'executed it at once',
 };
 
-const OFTEN: Readonly<Record<string, HowOften>> = {
+const OFTEN: Readonly<Record<string, RateQuestion>> = {
   ghost: NOT_AT_ONCE,
   'next-worker': NOT_AT_ONCE,
   'heartbeats-list': {
@@ -41,7 +47,7 @@ const OFTEN: Readonly<Record<string, HowOften>> = {
   },
 };
 
-function nextJob({ parameters }: Played): Asked {
+function askNextJob({ parameters }: RunHistory): QuestionPrompt {
   return {
     text: prose`Two workers are waiting for jobs. After A’s job, the queue will crash, and restart
       ${String((parameters['away'] ?? 0) / 1000)} s later. B has the next job, and makes at most
@@ -57,25 +63,25 @@ function nextJob({ parameters }: Played): Asked {
   };
 }
 
-function nextJobDone(run: Played): Answer {
-  const done = run.first({ ...DONE, data: { request: 'B#1' } });
-  const asked = run.all({ kind: 'deliver', node: 'Q', peer: 'B', type: 'request' });
-  const times = asked.filter(({ index }) => index < (done?.index ?? Infinity)).length;
+function explainNextJob(run: RunHistory): Answer {
+  const done = run.first({ ...EXECUTED, data: { request: 'B#1' } });
+  const requests = run.all({ kind: 'deliver', node: 'Q', peer: 'B', type: 'request' });
+  const times = requests.filter(({ index }) => index < (done?.index ?? Infinity)).length;
   const right = !done ? 2 : times > 1 ? 1 : 0;
   return {
     right,
     happened:
       ['It was executed at once.', 'It was executed when B retried.'][right] ??
       'It was never executed.',
-    because: whyDone(run, right),
-    decides: asked[0] ?? null,
+    because: explainOutcome(run, right),
+    decides: requests[0] ?? null,
     label:
       ['B’s request arrives', 'no worker receives it', 'no worker is on the list'][right] ?? '',
     shows: done ?? run.last({ kind: 'end', node: 'B' }),
   };
 }
 
-function whyDone(run: Played, right: number): string {
+function explainOutcome(run: RunHistory, right: number): string {
   if (right === 2) {
     return prose`The queue restarted with an empty list. A worker registers only once, and both were
       waiting for jobs.`;
@@ -85,13 +91,13 @@ function whyDone(run: Played, right: number): string {
       ? 'Each worker kept its socket, and found the job there.'
       : 'By chance, the worker that the queue chose was still reading its socket.';
   }
-  return violationIn(run, 'job-given-to-a-ghost')
+  return findViolation(run, 'job-given-to-a-ghost')
     ? prose`The queue first gave it to a socket that no worker reads any more. The worker had
       declared the queue dead and opened a new socket.`
     : 'At B’s first attempt, no worker had registered with the queue yet.';
 }
 
-const MANY_JOBS: Asked = {
+const MANY_JOBS: QuestionPrompt = {
   text: prose`A, B and C have four jobs each. A queue distributes them to two workers, one job per
     worker at a time. What will happen to the jobs?`,
   choices: [
@@ -104,23 +110,23 @@ const MANY_JOBS: Asked = {
   ],
 };
 
-function manyJobsDone(run: Played): Answer {
-  const busy = violationIn(run, 'job-given-to-a-busy-worker');
-  const again = violationIn(run, 'executed-twice');
-  const right = again ? 2 : busy ? 1 : 0;
+function explainManyJobs(run: RunHistory): Answer {
+  const busy = findViolation(run, 'job-given-to-a-busy-worker');
+  const duplicate = findViolation(run, 'executed-twice');
+  const right = duplicate ? 2 : busy ? 1 : 0;
   return {
     right,
     happened:
       ['Each job was executed once, by an idle worker.', 'A busy worker got a job.'][right] ??
       'A job was executed twice.',
-    because: HOW[run.variant]?.[right === 0 ? 0 : 1] ?? '',
-    decides: again ?? busy ?? run.last(DONE),
-    shows: again ?? busy,
+    because: EXPLANATIONS[run.variant]?.[right === 0 ? 0 : 1] ?? '',
+    decides: duplicate ?? busy ?? run.last(EXECUTED),
+    shows: duplicate ?? busy,
   };
 }
 
 /** Explanations by variant: first for a run without a violation, then for a run with one. */
-const HOW: Readonly<Record<string, readonly [string, string]>> = {
+const EXPLANATIONS: Readonly<Record<string, readonly [string, string]>> = {
   'heartbeats-list': [
     'By chance, no worker got a job while its heartbeat was in flight.',
     prose`It sent a heartbeat before it got its first job. The queue read the heartbeat later, and

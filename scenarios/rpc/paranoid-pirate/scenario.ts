@@ -10,8 +10,8 @@ import { crash, restart } from '../../../sim-core/network/faults.ts';
 import {
   executedTwice,
   jobGivenToABusyWorker,
-  jobGivenToAGhost,
-  workersWaitForEver,
+  jobGivenToADeadWorker,
+  workersWaitForever,
 } from '../../../sim-core/protocols/pirate/claims.ts';
 import {
   pirateQueue,
@@ -21,12 +21,17 @@ import {
 } from '../../../sim-core/protocols/pirate/index.ts';
 import { answeredOrGivenUp } from '../../../sim-core/protocols/rpc/claims.ts';
 import { rpcClient, type ClientOptions, type Work } from '../../../sim-core/protocols/rpc/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, prose } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   /** The fault, which is independent of the countermeasure. */
   readonly fault: 'none' | 'the queue restarts' | 'a worker is slow';
   readonly queue?: QueueOptions;
@@ -41,7 +46,7 @@ const SIMPLE = { pattern: 'simple' } as const;
  */
 const RENEW = { heartbeatsList: false };
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   simple: { fault: 'the queue restarts', queue: SIMPLE, worker: SIMPLE },
   ghost: { fault: 'the queue restarts' },
   'next-worker': { fault: 'the queue restarts', queue: { mandatory: true } },
@@ -61,22 +66,22 @@ export const scenario: Scenario = {
     period of silence, and the heartbeats never stop.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = wayOf(variant);
-  const isRestarted = way.fault === 'the queue restarts';
-  const away = ms(parameters['away'] ?? 3500);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = getConfig(variant);
+  const isRestarted = config.fault === 'the queue restarts';
+  const downtime = ms(parameters['away'] ?? 3500);
   return {
-    nodes: [...(isRestarted ? BEFORE_AND_AFTER : BUSY), ...poolOf(way, POOL.workers)],
-    network: calmConnections,
-    script: isRestarted ? restartAfterA(away) : [],
-    claims: claimsFor(variant),
-    ends: way.fault === 'none' ? seconds(8) : seconds(19),
+    nodes: [...(isRestarted ? BEFORE_AND_AFTER : BUSY), ...createPool(config, POOL.workers)],
+    network: reliableNetwork,
+    script: isRestarted ? restartAfterA(downtime) : [],
+    claims: createClaims(variant),
+    ends: config.fault === 'none' ? seconds(8) : seconds(19),
   };
 }
 
-function wayOf(variant: string): Way {
-  const way = lookUp(WAYS, variant);
-  return way;
+function getConfig(variant: string): VariantConfig {
+  const config = lookUp(VARIANTS, variant);
+  return config;
 }
 
 const POOL = { queue: 'Q', workers: ['W1', 'W2'] };
@@ -95,10 +100,10 @@ function client(name: string, options: Omit<ClientOptions, 'servers'>): NodeSpec
   return rpcClient(name, { servers: ['Q/frontend'], ...options });
 }
 
-function restartAfterA(away: number) {
+function restartAfterA(downtime: number) {
   return [
     when({ kind: 'end', node: 'A' }, crash('Q')),
-    when({ kind: 'crash' }, restart('Q'), { after: away }),
+    when({ kind: 'crash' }, restart('Q'), { after: downtime }),
   ];
 }
 
@@ -110,7 +115,10 @@ const SLOW: Work = {
   slow: { chance: ratio(1, 30), takes: { low: seconds(3), high: seconds(3) } },
 };
 
-function poolOf({ fault, queue, worker }: Way, workers: readonly string[]): readonly NodeSpec[] {
+function createPool(
+  { fault, queue, worker }: VariantConfig,
+  workers: readonly string[],
+): readonly NodeSpec[] {
   const work = fault === 'a worker is slow' ? SLOW : WORK;
   return [
     pirateQueue('Q', queue),
@@ -118,10 +126,10 @@ function poolOf({ fault, queue, worker }: Way, workers: readonly string[]): read
   ];
 }
 
-function claimsFor(variant: string) {
-  return claimsOf(lesson, variant, [
-    workersWaitForEver(POOL),
-    jobGivenToAGhost(POOL),
+function createClaims(variant: string) {
+  return selectClaims(lesson, variant, [
+    workersWaitForever(POOL),
+    jobGivenToADeadWorker(POOL),
     jobGivenToABusyWorker(POOL),
     executedTwice(),
     answeredOrGivenUp(ms(7500)),
@@ -137,25 +145,25 @@ function upTo(millis: number): Range {
  * which model checking ignores. For the same reason, neither side's liveness expires in the other
  * models.
  */
-function smallest(variant: string): Smallest | null {
-  const way = wayOf(variant);
-  const usual = {
-    network: calmConnections,
-    claims: claimsFor(variant),
+function smallest(variant: string): MinimalModel | null {
+  const config = getConfig(variant);
+  const common = {
+    network: reliableNetwork,
+    claims: createClaims(variant),
     disabled: ['socket/rcvtimeo', 'queue/poll'],
   };
-  if (way.queue === SIMPLE) return { ...usual, ...oneAsksLater(way) };
-  if (way.fault === 'the queue restarts') return null;
-  return { ...usual, ...(way.fault === 'none' ? threeJobs(way) : oneJobAskedTwice(way)) };
+  if (config.queue === SIMPLE) return { ...common, ...callAfterRestart(config) };
+  if (config.fault === 'the queue restarts') return null;
+  return { ...common, ...(config.fault === 'none' ? threeJobs(config) : oneJobRetried(config)) };
 }
 
-type Small = Omit<Smallest, 'network' | 'claims' | 'disabled'>;
+type ModelSetup = Omit<MinimalModel, 'network' | 'claims' | 'disabled'>;
 
 /** The queue restarts after one client has been served, and then the other client calls. */
-function oneAsksLater(way: Way): Small {
+function callAfterRestart(config: VariantConfig): ModelSetup {
   const clients = ['A', 'B'].map((name) => client(name, { think: upTo(100) }));
   return {
-    nodes: [...clients, ...poolOf(way, ['W1'])],
+    nodes: [...clients, ...createPool(config, ['W1'])],
     script: [when({ kind: 'end' }, crash('Q')), when({ kind: 'crash' }, restart('Q'))],
     whenIdle: ['client/patience', 'client/think'],
     eager: ['Q>A', 'Q>B', 'A>Q', 'B>Q'],
@@ -163,13 +171,13 @@ function oneAsksLater(way: Way): Small {
 }
 
 /** Three jobs and one worker, whose heartbeat is due when it finishes the first job. */
-function threeJobs(way: Way): Small {
+function threeJobs(config: VariantConfig): ModelSetup {
   const heartbeatIsDue = { type: 'clockStep', node: 'W1', by: seconds(1) } as const;
   return {
     nodes: [
       client('A', { requests: 2, think: upTo(100) }),
       client('B', { think: upTo(100) }),
-      ...poolOf(way, ['W1']),
+      ...createPool(config, ['W1']),
     ],
     script: [when({ kind: 'step', node: 'W1', enters: 'busy' }, heartbeatIsDue)],
     whenIdle: ['client/patience'],
@@ -178,10 +186,10 @@ function threeJobs(way: Way): Small {
 }
 
 /** A may time out once, at any point. */
-function oneJobAskedTwice(way: Way): Small {
+function oneJobRetried(config: VariantConfig): ModelSetup {
   const patience = [upTo(100), upTo(100)];
   return {
-    nodes: [client('A', { think: upTo(100), patience }), ...poolOf(way, POOL.workers)],
+    nodes: [client('A', { think: upTo(100), patience }), ...createPool(config, POOL.workers)],
     script: [],
     whenIdle: ['client/think'],
     eager: ['Q>A', 'A>Q'],

@@ -3,13 +3,13 @@ import {
   LATE_REPLY_TAKEN,
   RESPONSE_AFTER_RECONNECT,
   SENT_AFTER_GIVING_UP,
-  WAITS_FOR_EVER,
+  WAITS_FOREVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const always = { 'response-after-reconnect': holds, 'waits-for-ever': holds };
 
-const away: readonly Beat[] = [
+const outage: readonly Beat[] = [
   {
     when: { kind: 'crash', node: 'S' },
     text: prose`The server crashes. C does not notice, and keeps sending requests.`,
@@ -20,8 +20,8 @@ const away: readonly Beat[] = [
   },
 ];
 
-const LUCKY = prose`The request that C abandoned was lost in the crash, or C abandoned none. So no
-  old request was left to send.`;
+const NO_VIOLATION = prose`The request that C abandoned was lost in the crash, or C abandoned none.
+  So no old request was left to send.`;
 
 export const lesson: Lesson = {
   id: 'rpc/reconnect',
@@ -76,7 +76,7 @@ export const lesson: Lesson = {
     messages: ['request', 'reply'],
     holds: [{ name: 'request', part: 'client', path: ['number'], nodes: ['C'] }],
   },
-  claims: [LATE_REPLY_TAKEN, SENT_AFTER_GIVING_UP, RESPONSE_AFTER_RECONNECT, WAITS_FOR_EVER],
+  claims: [LATE_REPLY_TAKEN, SENT_AFTER_GIVING_UP, RESPONSE_AFTER_RECONNECT, WAITS_FOREVER],
   variants: [
     {
       id: 'relaxed',
@@ -84,13 +84,13 @@ export const lesson: Lesson = {
       ends: 'one reply behind',
       expect: { ...always, 'late-reply-taken-for-the-new-one': sometimes(29) },
       story: [
-        ...away,
+        ...outage,
         {
           when: { violated: 'late-reply-taken-for-the-new-one' },
           text: 'C gets a reply, but it belongs to an earlier request. C does not notice.',
         },
       ],
-      otherwise: LUCKY,
+      otherwise: NO_VIOLATION,
     },
     {
       id: 'correlated',
@@ -98,7 +98,7 @@ export const lesson: Lesson = {
       ends: 'correct',
       expect: { ...always, 'late-reply-taken-for-the-new-one': holds },
       story: [
-        ...away,
+        ...outage,
         {
           when: { kind: 'fact', type: 'executed', after: { kind: 'end', node: 'C', why: 'info' } },
           text: prose`The server has restarted, and replies. C’s socket accepts only a reply with
@@ -116,7 +116,7 @@ export const lesson: Lesson = {
         'sent-after-giving-up': holds,
       },
       story: [
-        ...away,
+        ...outage,
         {
           when: { kind: 'end', node: 'C', why: 'ok', after: { kind: 'restart' } },
           text: 'C has reconnected, and gets the reply to its request.',
@@ -133,14 +133,14 @@ export const lesson: Lesson = {
         'sent-after-giving-up': sometimes(37),
       },
       story: [
-        ...away,
+        ...outage,
         {
           when: { violated: 'sent-after-giving-up' },
           text: prose`The server has restarted, and receives a request from a socket that C has
             closed. It will do the work, but no client will read the reply.`,
         },
       ],
-      otherwise: LUCKY,
+      otherwise: NO_VIOLATION,
     },
   ],
 };

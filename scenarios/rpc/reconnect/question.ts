@@ -1,11 +1,11 @@
 /** Question: after a client abandons a request, which reply does it get to the next one? */
-import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { numberOf } from '../moments.ts';
+import { getRequestNumber } from '../events.ts';
 
 export const question: Question = {
   // In some runs the server is not down for long enough, and there is nothing to ask.
-  stop: (run) => (momentsOf(run).next ? run.first({ kind: 'crash', node: 'S' }) : null),
+  stop: (run) => (findKeyEvents(run).next ? run.first({ kind: 'crash', node: 'S' }) : null),
 
   ask: ({ parameters }) => ({
     text: prose`The server will be down for ${String((parameters['away'] ?? 0) / 1000)} s. Meanwhile
@@ -21,19 +21,20 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const { gaveUp, next, late, end } = momentsOf(run);
-    const [before, asked] = [numberOf(gaveUp), numberOf(next)];
-    const got = numberOf(end);
-    const isWrong = got === before;
+    const { gaveUp, next, late, end } = findKeyEvents(run);
+    const [previous, current] = [getRequestNumber(gaveUp), getRequestNumber(next)];
+    const received = getRequestNumber(end);
+    const isWrong = received === previous;
     return {
-      right: isWrong ? 1 : got === asked ? 0 : 2,
-      happened: `For request ${asked}, C got ${got === '' ? 'no reply' : `reply ${got}`}.`,
+      right: isWrong ? 1 : received === current ? 0 : 2,
+      happened:
+        `For request ${current}, C got ` + `${received === '' ? 'no reply' : `reply ${received}`}.`,
       because: isWrong
-        ? prose`Reply ${before} arrived ${apart(next, late)} after C had made request ${asked}. C’s
-          socket accepts whichever reply arrives next.`
-        : whyRight(run),
+        ? prose`Reply ${previous} arrived ${formatGap(next, late)} after C had made request
+          ${current}. C’s socket accepts whichever reply arrives next.`
+        : explainOutcome(run),
       decides: isWrong ? late : next,
-      ...(isWrong ? { label: `reply ${before}, for request ${asked}` } : {}),
+      ...(isWrong ? { label: `reply ${previous}, for request ${current}` } : {}),
       shows: end,
       measure: timeFrom(next, late),
     };
@@ -57,26 +58,26 @@ const DROPPED: Readonly<Record<string, string>> = {
   'fresh-and-lingering': 'but it was addressed to a socket that C had closed',
 };
 
-function whyRight(run: Played): string {
-  const { gaveUp, next, late, end } = momentsOf(run);
+function explainOutcome(run: RunHistory): string {
+  const { gaveUp, next, late, end } = findKeyEvents(run);
   if (end?.why !== 'ok') return 'The server was still down when C abandoned that request too.';
-  const before = numberOf(gaveUp);
-  if (!late) return `Reply ${before} never arrived, because that request was lost in the crash.`;
+  const previous = getRequestNumber(gaveUp);
+  if (!late) return `Reply ${previous} never arrived, because that request was lost in the crash.`;
   return (timeFrom(next, late) ?? 0) < 0
-    ? prose`Reply ${before} also arrived, but ${apart(next, late)} before C made its next request.
-      So it was dropped.`
-    : `Reply ${before} arrived first, ${DROPPED[run.variant] ?? ''}.`;
+    ? prose`Reply ${previous} also arrived, but ${formatGap(next, late)} before C made its next
+      request. So it was dropped.`
+    : `Reply ${previous} arrived first, ${DROPPED[run.variant] ?? ''}.`;
 }
 
 /** Finds the request that C abandoned, the request after it, and the late reply to the first. */
-function momentsOf(run: Played) {
+function findKeyEvents(run: RunHistory) {
   const failed = run.first({ kind: 'end', node: 'C', data: { error: 'no answer' } });
   const calls = run.all({ kind: 'begin', node: 'C' });
-  const gaveUp = calls.findLast(({ index }) => index < (failed?.index ?? 0)) ?? null;
+  const abandoned = calls.findLast(({ index }) => index < (failed?.index ?? 0)) ?? null;
   const next = calls.find(({ index }) => index > (failed?.index ?? Infinity)) ?? null;
   const end = run.all({ kind: 'end', node: 'C' }).find(({ index }) => index > (next?.index ?? 0));
   const late = run.all({ kind: 'deliver', node: 'C', type: 'reply' }).find((reply) => {
-    return numberOf(reply) === numberOf(gaveUp);
+    return getRequestNumber(reply) === getRequestNumber(abandoned);
   });
-  return { gaveUp, next, end: end ?? null, late: late ?? null };
+  return { gaveUp: abandoned, next, end: end ?? null, late: late ?? null };
 }

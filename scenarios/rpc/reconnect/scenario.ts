@@ -2,7 +2,7 @@
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
-import { waitsForEver } from '../../../sim-core/protocols/rpc/claims.ts';
+import { waitsForever } from '../../../sim-core/protocols/rpc/claims.ts';
 import { LAZY_PIRATE, rpcClient, rpcServer } from '../../../sim-core/protocols/rpc/index.ts';
 import type { ClientOptions } from '../../../sim-core/protocols/rpc/index.ts';
 import {
@@ -10,13 +10,13 @@ import {
   responseAfterReconnect,
   sentAfterGivingUp,
 } from '../../../sim-core/protocols/rpc/retry-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
-import { connectAtOnce } from '../orders.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
+import { connectAtOnce } from '../reductions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Pick<ClientOptions, 'renews' | 'socket'>>> = {
+const VARIANTS: Readonly<Record<string, Pick<ClientOptions, 'renews' | 'socket'>>> = {
   relaxed: { renews: false, socket: { relaxed: true } },
   correlated: { renews: false, socket: { relaxed: true, correlate: true } },
   'fresh-socket': { renews: true },
@@ -29,20 +29,20 @@ export const scenario: Scenario = {
   build: (variant, parameters) => build(variant, parameters, 5),
   /** The server may crash at any point and restart at any later point. C makes two requests. */
   smallest: (variant) => {
-    const built = build(variant, { away: 3000 }, 2);
+    const buildCluster = build(variant, { away: 3000 }, 2);
     return {
-      ...built,
+      ...buildCluster,
       script: [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))],
       // The server may restart only after C's last request.
-      claims: built.claims.filter(({ kind }) => kind !== 'eventually'),
+      claims: buildCluster.claims.filter(({ kind }) => kind !== 'eventually'),
       disabled: [],
       eager: [...connectAtOnce('C', 'S'), 'client/think'],
     };
   },
 };
 
-function build(variant: string, parameters: Parameters, requests: number): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters, requests: number): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const [once = { low: 0, high: 0 }] = LAZY_PIRATE;
   return {
     nodes: [
@@ -54,20 +54,20 @@ function build(variant: string, parameters: Parameters, requests: number): Built
         // numbers either.
         patience: [once],
         compares: false,
-        ...way,
+        ...config,
       }),
       rpcServer('S', { work: { takes: [{ low: ms(200), high: ms(600) }] } }),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [
       at(seconds(1), crash('S')),
       when({ kind: 'crash' }, restart('S'), { after: ms(parameters['away'] ?? 3000) }),
     ],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       lateReplyTaken(),
       sentAfterGivingUp(),
       responseAfterReconnect(),
-      waitsForEver(),
+      waitsForever(),
     ]),
     ends: seconds(20),
   };

@@ -6,7 +6,7 @@ import {
   LONGEST_WAIT,
   SOME_ARE_ANSWERED,
   TIMES_WORKED,
-  WAITS_FOR_EVER,
+  WAITS_FOREVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
 import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 
@@ -80,7 +80,7 @@ export const lesson: Lesson = {
     CLIENT_GIVES_UP,
     DONE_TOO_LATE,
     EXECUTED_IF_ACKNOWLEDGED,
-    WAITS_FOR_EVER,
+    WAITS_FOREVER,
     SOME_ARE_ANSWERED,
   ],
   measures: [TIMES_WORKED, LONGEST_WAIT],

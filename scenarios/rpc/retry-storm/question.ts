@@ -1,13 +1,13 @@
 /** Question: how many clients get a reply if all call at once? */
-import type { Played } from '../../../sim-core/run/played.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { DONE } from '../moments.ts';
+import { EXECUTED } from '../events.ts';
 
 export const question: Question = {
-  stop: (run) => (clientsIn(run) > 1 ? run.first({ kind: 'begin' }) : null),
+  stop: (run) => (countClients(run) > 1 ? run.first({ kind: 'begin' }) : null),
 
   ask: (run) => ({
-    text: prose`The server gets requests from ${String(clientsIn(run))} clients at the same time.
+    text: prose`The server gets requests from ${String(countClients(run))} clients at the same time.
       Each request takes 0.9 s. A client that times out retries, and makes at most three attempts.
       How many clients will get a reply?`,
     choices: [
@@ -19,33 +19,33 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const clients = clientsIn(run);
+    const clients = countClients(run);
     const answered = run.all({ kind: 'end', why: 'ok' }).length;
-    const done = run.all(DONE).length;
+    const done = run.all(EXECUTED).length;
     const right = answered === clients ? 0 : answered === 0 ? 3 : 2 * answered > clients ? 1 : 2;
-    const again = run.first({ kind: 'send', type: 'request', nth: clients + 1 });
+    const firstRetry = run.first({ kind: 'send', type: 'request', nth: clients + 1 });
     return {
       right,
       happened: `${right === 0 ? 'All' : `${answered} of`} ${clients} clients got a reply.`,
       because:
         right === 0
-          ? (ALL[run.variant] ?? '')
+          ? (WHY_ALL_SERVED[run.variant] ?? '')
           : done <= clients
             ? 'The other requests missed their deadlines, so the server skipped them.'
             : prose`The server computed ${String(done)} replies for ${String(clients)} requests.
               Most came too late, after their clients had retried or given up.`,
-      decides: again,
-      ...(again ? { label: 'the first retry' } : {}),
+      decides: firstRetry,
+      ...(firstRetry ? { label: 'the first retry' } : {}),
       shows: run.last({ kind: 'end' }),
     };
   },
 };
 
-function clientsIn({ parameters }: Played): number {
+function countClients({ parameters }: RunHistory): number {
   return parameters['clients'] ?? 0;
 }
 
-const ALL: Readonly<Record<string, string>> = {
+const WHY_ALL_SERVED: Readonly<Record<string, string>> = {
   fixed: 'No client had to wait so long that it gave up.',
   backoff: 'They waited longer each time, so the server caught up.',
   jitter: 'They waited longer each time, so the server caught up.',

@@ -6,7 +6,7 @@ import { ms, seconds } from '../../../sim-core/base/time.ts';
 import {
   clientGivesUp,
   someAreAnswered,
-  waitsForEver,
+  waitsForever,
 } from '../../../sim-core/protocols/rpc/claims.ts';
 import {
   BACKOFF,
@@ -21,12 +21,17 @@ import {
   doneTooLate,
   executedIfAcknowledged,
 } from '../../../sim-core/protocols/rpc/retry-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Pick<ClientOptions, 'patience' | 'saysUntil'>>> = {
+const VARIANTS: Readonly<Record<string, Pick<ClientOptions, 'patience' | 'saysUntil'>>> = {
   fixed: { patience: LAZY_PIRATE },
   backoff: { patience: DOUBLED },
   jitter: { patience: BACKOFF },
@@ -42,23 +47,23 @@ export const scenario: Scenario = {
     time that the server needs for all of them.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const clients = Array.from({ length: parameters['clients'] ?? 6 }, (_, n) => `C${n + 1}`);
   return {
     nodes: [
       rpcServer('S', { work: { takes: [{ low: ms(910), high: ms(950) }] } }),
       ...clients.map((name) =>
-        rpcClient(name, { servers: ['S'], think: { low: 0, high: ms(50) }, ...way }),
+        rpcClient(name, { servers: ['S'], think: { low: 0, high: ms(50) }, ...config }),
       ),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       clientGivesUp(),
       doneTooLate(),
       executedIfAcknowledged(),
-      waitsForEver(),
+      waitsForever(),
       someAreAnswered(),
     ]),
     measures: [timesWorked(), longestCall()],
@@ -70,6 +75,8 @@ function build(variant: string, parameters: Parameters): Built {
  * One client, which may time out at any point. The claims about whether it has to time out depend
  * on elapsed time, and are omitted.
  */
-function smallest(variant: string): Smallest {
-  return inStates(build(variant, { clients: 1 }), { but: ['client-gives-up', 'done-too-late'] });
+function smallest(variant: string): MinimalModel {
+  return minimalModel(build(variant, { clients: 1 }), {
+    but: ['client-gives-up', 'done-too-late'],
+  });
 }

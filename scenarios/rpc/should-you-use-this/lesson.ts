@@ -10,7 +10,7 @@ import {
   NEVER_ANSWERED,
   NEVER_DONE,
   SOME_ARE_ANSWERED,
-  WAITS_FOR_EVER,
+  WAITS_FOREVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
@@ -57,7 +57,7 @@ export const lesson: Lesson = {
   picture: {
     messages: ['request', 'reply', 'ClientRequest', 'ClientReply'],
   },
-  claims: [WAITS_FOR_EVER, EXECUTED_TWICE, SOME_ARE_ANSWERED, ANSWERED_OR_GIVEN_UP],
+  claims: [WAITS_FOREVER, EXECUTED_TWICE, SOME_ARE_ANSWERED, ANSWERED_OR_GIVEN_UP],
   measures: [NEVER_ANSWERED, NEVER_DONE, DONE_TWICE, LONGEST_WAIT],
   pairs: [
     {

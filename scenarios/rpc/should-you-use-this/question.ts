@@ -1,7 +1,7 @@
 /** Question: what is the worst effect of a restart on ten clients? */
-import { saidIn, violationIn, type Played } from '../../../sim-core/run/played.ts';
+import { getField, findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { isOpen } from '../moments.ts';
+import { isOpen } from '../events.ts';
 
 export const question: Question = {
   stop: { kind: 'crash' },
@@ -23,23 +23,23 @@ export const question: Question = {
   tell(run) {
     const ends = run.all({ kind: 'end' });
     const open = ends.filter(isOpen);
-    const again = violationIn(run, 'executed-twice');
+    const duplicate = findViolation(run, 'executed-twice');
     const failed = ends.find(({ why }) => why !== 'ok') ?? null;
-    const right = open.length > 0 ? 3 : again ? 2 : failed ? 1 : 0;
+    const right = open.length > 0 ? 3 : duplicate ? 2 : failed ? 1 : 0;
     return {
       right,
       happened:
         [
           'Some waited a little longer.',
           `${failed?.node ?? ''} got an error.`,
-          `${saidIn(again, 'request').split('#')[0] ?? ''}’s job was executed twice.`,
+          `${getField(duplicate, 'request').split('#')[0] ?? ''}’s job was executed twice.`,
           open.length === 1
             ? `${open[0]?.node ?? ''} waits forever.`
             : `${open.length} clients wait forever.`,
         ][right] ?? '',
-      because: becauseOf(run, right),
-      decides: right === 2 ? again : run.first({ kind: 'crash' }),
-      shows: right === 2 ? again : right === 1 ? failed : null,
+      because: explainOutcome(run, right),
+      decides: right === 2 ? duplicate : run.first({ kind: 'crash' }),
+      shows: right === 2 ? duplicate : right === 1 ? failed : null,
     };
   },
 
@@ -54,7 +54,7 @@ export const question: Question = {
       : null,
 };
 
-function becauseOf({ variant }: Played, right: number): string {
+function explainOutcome({ variant }: RunHistory, right: number): string {
   if (right === 3) {
     return prose`The requests that the server had received were lost in the crash. No request is
       resent, and no client is notified.`;

@@ -1,7 +1,7 @@
 /** Scenario: ten clients with one job each, and four server designs under the same faults. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
-import { leftOut } from '../../../sim-core/checkers/measure.ts';
+import { notApplicable } from '../../../sim-core/checkers/measure.ts';
 import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -9,7 +9,7 @@ import { counter, raftClient, raftServer } from '../../../sim-core/protocols/raf
 import {
   answeredOrGivenUp,
   someAreAnswered,
-  waitsForEver,
+  waitsForever,
 } from '../../../sim-core/protocols/rpc/claims.ts';
 import {
   httpClient,
@@ -25,15 +25,15 @@ import {
   neverDone,
 } from '../../../sim-core/protocols/rpc/measures.ts';
 import { noneExecutedTwice } from '../../../sim-core/protocols/rpc/retry-claims.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 const CLIENTS = Array.from({ length: 10 }, (_, n) => `C${n + 1}`);
 
 /** Returns a client's think time. The last client always calls after the server has restarted. */
-function thinks(client: string) {
+function getThinkTime(client: string) {
   return client === 'C10' ? { low: ms(1800), high: ms(1900) } : { low: 0, high: ms(1500) };
 }
 
@@ -49,18 +49,18 @@ const BUILDS: Readonly<Record<string, () => readonly NodeSpec[]>> = {
   'req-and-rep': () => [
     rpcServer('S', { work: WORK }),
     ...CLIENTS.map((name) =>
-      rpcClient(name, { servers: ['S'], think: thinks(name), patience: [] }),
+      rpcClient(name, { servers: ['S'], think: getThinkTime(name), patience: [] }),
     ),
   ],
   'lazy-pirate': () => [
     rpcServer('S', { work: WORK }),
     ...CLIENTS.map((name) =>
-      rpcClient(name, { servers: ['S'], think: thinks(name), patience: LAZY_PIRATE }),
+      rpcClient(name, { servers: ['S'], think: getThinkTime(name), patience: LAZY_PIRATE }),
     ),
   ],
   'thread-per-request': () => [
     httpServer('S', WORK),
-    ...CLIENTS.map((name) => httpClient(name, 'S', thinks(name))),
+    ...CLIENTS.map((name) => httpClient(name, 'S', getThinkTime(name))),
   ],
   'raft-with-sessions': () => [
     ...RAFT.map((name) =>
@@ -76,7 +76,7 @@ const BUILDS: Readonly<Record<string, () => readonly NodeSpec[]>> = {
         servers: RAFT,
         commands: [{ op: 'add', by: 1 }],
         key: 'jobs',
-        think: thinks(name),
+        think: getThinkTime(name),
         patience: ms(500),
       }),
     ),
@@ -92,23 +92,23 @@ export const scenario: Scenario = {
     election, and its timers never stop firing.`,
 };
 
-function build(variant: string): Built {
+function build(variant: string): Cluster {
   const nodes = lookUp(BUILDS, variant);
   const isRaft = variant === 'raft-with-sessions';
-  const where = isRaft ? 'in one server’s life' : 'anywhere';
+  const scope = isRaft ? 'in one server’s life' : 'anywhere';
   // The Raft variant does not model the work, so its waiting times are not comparable.
-  const wait = isRaft ? leftOut(longestCall(), 'not compared') : longestCall();
+  const wait = isRaft ? notApplicable(longestCall(), 'not compared') : longestCall();
   return {
     nodes: nodes(),
-    network: calmConnections,
+    network: reliableNetwork,
     script: faults(),
-    claims: claimsOf(lesson, variant, [
-      waitsForEver(),
-      noneExecutedTwice(where),
+    claims: selectClaims(lesson, variant, [
+      waitsForever(),
+      noneExecutedTwice(scope),
       someAreAnswered(),
       answeredOrGivenUp(ms(7500)),
     ]),
-    measures: [neverAnswered(), neverDone(), doneTwice(where), wait],
+    measures: [neverAnswered(), neverDone(), doneTwice(scope), wait],
     ends: seconds(12),
   };
 }
@@ -117,16 +117,16 @@ function build(variant: string): Built {
  * One client, and S may crash once. Raft elects at most two leaders, and its client makes two
  * attempts.
  */
-function smallest(variant: string): Smallest {
-  const built = build(variant);
-  const nodes = built.nodes.filter(({ name }) => name === 'C1' || !CLIENTS.includes(name));
+function smallest(variant: string): MinimalModel {
+  const buildCluster = build(variant);
+  const nodes = buildCluster.nodes.filter(({ name }) => name === 'C1' || !CLIENTS.includes(name));
   if (variant !== 'raft-with-sessions')
-    return inStates(built, {
+    return minimalModel(buildCluster, {
       nodes,
       script: [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))],
     });
   const elections = { 'S/raft/electionTimeout': 1, 'S2/raft/electionTimeout': 1 };
-  return inStates(built, {
+  return minimalModel(buildCluster, {
     nodes,
     script: [],
     disabled: ['S>S3', 'S3>S'],
@@ -137,17 +137,17 @@ function smallest(variant: string): Smallest {
 
 /** The server crashes during its sixth request. One message in fifty resets its connection. */
 function faults(): readonly ScriptedFault[] {
-  const breaks = CLIENTS.flatMap((client) => {
+  const resets = CLIENTS.flatMap((client) => {
     const reset = { type: 'reset', between: [client, 'S'] } as const;
     return [
       ...REQUESTS.map((type) => when({ kind: 'send', node: client, type }, reset, ODDS)),
       ...REPLIES.map((type) => when({ kind: 'send', node: 'S', peer: client, type }, reset, ODDS)),
     ];
   });
-  const dies = REQUESTS.map((type) =>
+  const crashes = REQUESTS.map((type) =>
     when({ kind: 'deliver', node: 'S', type, nth: 6 }, crash('S'), { after: ms(50) }),
   );
-  return [...dies, when({ kind: 'crash' }, restart('S'), { after: ms(300) }), ...breaks];
+  return [...crashes, when({ kind: 'crash' }, restart('S'), { after: ms(300) }), ...resets];
 }
 
 const REQUESTS = ['request', 'ClientRequest'];

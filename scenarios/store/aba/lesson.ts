@@ -3,8 +3,8 @@ import {
   CONFLICT_REFUSED,
   STORE_IS_LINEARIZABLE,
 } from '../../../sim-core/protocols/store/claim-words.ts';
-import { EVERYBODY_HEARS } from '../../../sim-core/protocols/store/reply-claim-words.ts';
-import { FOOLED } from '../../../sim-core/protocols/store/taking-claim-words.ts';
+import { EVERYBODY_IS_ANSWERED } from '../../../sim-core/protocols/store/reply-claim-words.ts';
+import { FOOLED } from '../../../sim-core/protocols/store/check-then-act-claim-words.ts';
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { UNMATCHED_CONTENT } from '../later-manuals.ts';
 
@@ -43,7 +43,7 @@ export const lesson: Lesson = {
     { name: 'think', title: 'A thinks for up to', unit: 'ms', least: 0, most: 1000, usual: 40 },
   ],
   picture: { holds: [{ name: 'car', part: 'store', path: ['entries', 'car', 'content'] }] },
-  claims: [FOOLED, CONFLICT_REFUSED, EVERYBODY_HEARS, STORE_IS_LINEARIZABLE],
+  claims: [FOOLED, CONFLICT_REFUSED, EVERYBODY_IS_ANSWERED, STORE_IS_LINEARIZABLE],
   variants: [
     {
       id: 'value-only',

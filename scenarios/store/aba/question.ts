@@ -1,7 +1,7 @@
 /** Question: A reads a car and buys it later. Does it get the same car? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
-import { arrival } from '../arrivals.ts';
+import { firstArrival } from '../arrivals.ts';
 
 export const question: Question = {
   stop: { kind: 'begin', node: 'A', type: 'get' },
@@ -17,17 +17,17 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const look = arrival(run, 'A', 'get');
-    const order = arrival(run, 'A', 'compare_and_swap');
+    const read = firstArrival(run, 'A', 'get');
+    const swap = firstArrival(run, 'A', 'compare_and_swap');
     const has = run.first({ kind: 'fact', node: 'A', type: 'holds' });
     const changes = run.all({ kind: 'fact', type: 'committed' }).filter(({ index }) => {
-      return index > (look?.index ?? 0) && index < (order?.index ?? 0);
+      return index > (read?.index ?? 0) && index < (swap?.index ?? 0);
     });
     return {
-      ...toldOf(has !== null, order ? changes.length : null),
-      decides: changes.at(-1) ?? order ?? look,
+      ...describeOutcome(has !== null, swap ? changes.length : null),
+      decides: changes.at(-1) ?? swap ?? read,
       shows: run.last({ kind: 'end', node: 'A' }),
-      measure: order ? changes.length : null,
+      measure: swap ? changes.length : null,
     };
   },
 
@@ -46,8 +46,8 @@ export const question: Question = {
 };
 
 /** @param changes number of changes while A was thinking, or null if A did not try to buy */
-function toldOf(hasOne: boolean, changes: number | null) {
-  if (hasOne && changes === 0) {
+function describeOutcome(hasCar: boolean, changes: number | null) {
+  if (hasCar && changes === 0) {
     return {
       right: 0,
       happened: 'A got the car that it saw.',
@@ -55,7 +55,7 @@ function toldOf(hasOne: boolean, changes: number | null) {
       label: 'still the same car',
     };
   }
-  if (hasOne) {
+  if (hasCar) {
     return {
       right: 1,
       happened: 'A got another roadster.',
@@ -64,12 +64,12 @@ function toldOf(hasOne: boolean, changes: number | null) {
       label: 'another roadster',
     };
   }
-  const refused = { right: 2, happened: 'A got no car.', label: 'not the car that A wants' };
+  const noCar = { right: 2, happened: 'A got no car.', label: 'not the car that A wants' };
   if (changes === null) {
-    return { ...refused, because: 'B had already taken it. A saw that and did not try to buy.' };
+    return { ...noCar, because: 'B had already taken it. A saw that and did not try to buy.' };
   }
   return {
-    ...refused,
+    ...noCar,
     because:
       changes === 1
         ? 'B took the car while A was thinking, so A’s swap was rejected.'

@@ -2,12 +2,12 @@
 import { ms } from '../../../sim-core/base/time.ts';
 import { conflictRefused, storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
 import { lookAndTake } from '../../../sim-core/protocols/store/programs/look-and-take.ts';
 import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
-import { fooled } from '../../../sim-core/protocols/store/taking-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import { fooled } from '../../../sim-core/protocols/store/check-then-act-claims.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -28,7 +28,7 @@ export const scenario: Scenario = {
   }),
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const cars = lookUp(CARS, variant);
   const [first, second, third] = cars;
   const contents = { car: first };
@@ -41,7 +41,7 @@ function build(variant: string, parameters: Parameters): Built {
   const think = ms(parameters['think'] ?? 0);
   const swap = (comparand: string, content: string) => {
     const request = { type: 'compare_and_swap', alias: 'car', content, comparand } as const;
-    return errands([{ after: { low: 0, high: ms(60) }, request }]);
+    return scriptedCalls([{ after: { low: 0, high: ms(60) }, request }]);
   };
   return {
     nodes: [
@@ -50,9 +50,9 @@ function build(variant: string, parameters: Parameters): Built {
       storeClient('B', 'server', [swap(first, second)]),
       storeClient('C', 'server', [swap(second, third)]),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       fooled(),
       conflictRefused(),
       everybodyIsAnswered(['A', 'B', 'C']),

@@ -1,6 +1,6 @@
 /** Question: after three writes in a row, does the entry hold the last one sent? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
+import { formatGap, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
 import { drop, type Question } from '../../vocabulary.ts';
 import { arrivals } from '../arrivals.ts';
 
@@ -26,12 +26,12 @@ export const question: Question = {
 
   tell(run) {
     const writes = arrivals(run, 'A', 'update');
-    const newest = writes.find((write) => saidIn(write, 'content') === '503') ?? null;
+    const newest = writes.find((write) => getField(write, 'content') === '503') ?? null;
     const last = writes.at(-1) ?? null;
     const older = writes.filter((write) => write !== newest).at(-1) ?? null;
-    const look = run.last({ kind: 'end', type: 'get' });
-    const found = saidIn(look, 'value');
-    const by = apart(older, newest);
+    const read = run.last({ kind: 'end', type: 'get' });
+    const found = getField(read, 'value');
+    const by = formatGap(older, newest);
     const isNewest = found === '503';
     return {
       right: ['503', '502', '501'].indexOf(found),
@@ -43,7 +43,7 @@ export const question: Question = {
           'succeeded.',
       decides: last,
       label: `${found} arrives last`,
-      shows: look,
+      shows: read,
       measure: timeFrom(older, newest),
     };
   },

@@ -13,15 +13,15 @@ import {
 } from '../../../sim-core/protocols/store/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { UNMATCHED_CONTENT } from '../later-manuals.ts';
-import { ofEach } from '../two-clients.ts';
+import { forEachClient } from '../two-clients.ts';
 
-const bothRead = ofEach((client) => ({
+const bothRead = forEachClient((client) => ({
   when: { kind: 'end', node: client, type: 'get', data: { value: '10' } },
   text: `${client} reads 10 and computes 11.`,
 }));
 
 /** Story step for a swap that succeeds after the same client's earlier swap was rejected. */
-function triesAgain(node: string): Beat {
+function retryBeat(node: string): Beat {
   const swap = { kind: 'end', node, type: 'compare_and_swap' } as const;
   return {
     when: { ...swap, why: 'ok', after: { ...swap, why: 'fail' } },
@@ -139,7 +139,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
           text: 'The swap is rejected with `unmatched_content`. The reply contains the current value, 11.',
         },
-        ...['A', 'B'].map(triesAgain),
+        ...['A', 'B'].map(retryBeat),
       ],
       otherwise: 'No swap was rejected in this run.',
     },

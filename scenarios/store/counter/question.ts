@@ -1,8 +1,8 @@
 /** Question: do two increments take the counter from 10 to 12? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { beforeOrAfter, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
+import { beforeOrAfter, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
-import { arrival, otherOf } from '../arrivals.ts';
+import { firstArrival, otherClient } from '../arrivals.ts';
 
 const WRITES = ['update', 'get_update', 'compare_and_swap'];
 
@@ -20,29 +20,29 @@ export const question: Question = {
 
   tell(run) {
     const write = run.first({ kind: 'fact', type: 'committed' });
-    const writer = arrival(run, 'A', ...WRITES)?.at === write?.at ? 'A' : 'B';
-    const later = otherOf(writer);
-    const look = arrival(run, later, 'get');
-    const looked = beforeOrAfter(look, write);
+    const writer = firstArrival(run, 'A', ...WRITES)?.at === write?.at ? 'A' : 'B';
+    const later = otherClient(writer);
+    const read = firstArrival(run, later, 'get');
+    const readTiming = beforeOrAfter(read, write);
     const last = run.last({ kind: 'fact', type: 'committed' });
-    const refused = run.first({ kind: 'end', node: later, why: 'fail' });
-    const right = ['12', '11', '10'].indexOf(saidIn(last, 'value'));
-    const told = run.first({ kind: 'fact', type: 'noticed' })
+    const rejected = run.first({ kind: 'end', node: later, why: 'fail' });
+    const right = ['12', '11', '10'].indexOf(getField(last, 'value'));
+    const detail = run.first({ kind: 'fact', type: 'noticed' })
       ? 'The reply said that the write had replaced 11, not 10.'
       : 'Each call was atomic, but the read and write together were not.';
-    const both = prose`${later} read the counter ${looked} ${writer}’s 11 arrived, and also wrote
-      11. ${told}`;
-    const refusal = prose`${later} also read 10, but its write of 11 was rejected. It then added one
-      to the stored 11.`;
-    const inTurn = `${later} read the counter ${looked} ${writer}’s 11 arrived.`;
+    const whyLost = prose`${later} read the counter ${readTiming} ${writer}’s 11 arrived, and also
+      wrote 11. ${detail}`;
+    const whyRejected = prose`${later} also read 10, but its write of 11 was rejected. It then added
+      one to the stored 11.`;
+    const whySequential = `${later} read the counter ${readTiming} ${writer}’s 11 arrived.`;
     return {
       right,
       happened: right === 0 ? 'It holds *12*.' : 'It holds *11*, so one increment was lost.',
-      because: right > 0 ? both : refused ? refusal : inTurn,
-      decides: refused ?? look,
-      label: refused ? `${later}’s swap is rejected` : `${looked} the first write`,
+      because: right > 0 ? whyLost : rejected ? whyRejected : whySequential,
+      decides: rejected ?? read,
+      label: rejected ? `${later}’s swap is rejected` : `${readTiming} the first write`,
       shows: last,
-      measure: timeFrom(write, look),
+      measure: timeFrom(write, read),
     };
   },
 

@@ -19,12 +19,12 @@ import {
   lostSilently,
   updateLost,
 } from '../../../sim-core/protocols/store/update-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Increment>> = {
+const VARIANTS: Readonly<Record<string, Increment>> = {
   'get-and-update': 'update',
   'get-update': 'get_update',
   'compare-and-swap': 'compare_and_swap',
@@ -40,8 +40,8 @@ export const scenario: Scenario = {
   smallest: (variant) => ({ ...build(variant, { think: 0 }), disabled: ['store/timeout'] }),
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const how = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const how = lookUp(VARIANTS, variant);
   const client = { think: ms(parameters['think'] ?? 0), alias: 'counter', how };
   return {
     nodes: [
@@ -49,9 +49,9 @@ function build(variant: string, parameters: Parameters): Built {
       storeServer('server', contents),
       countingClient('B', 'server', client),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       updateLost(),
       lostSilently(),
       everyLossIsNoticed(),

@@ -4,39 +4,39 @@ import {
   CONFLICT_REFUSED,
   STORE_IS_LINEARIZABLE,
 } from '../../../sim-core/protocols/store/claim-words.ts';
-import { EVERYBODY_HEARS } from '../../../sim-core/protocols/store/reply-claim-words.ts';
+import { EVERYBODY_IS_ANSWERED } from '../../../sim-core/protocols/store/reply-claim-words.ts';
 import {
   BOOKED_TWICE,
   REFUSED_BY_OWN_BOOKING,
-} from '../../../sim-core/protocols/store/taking-claim-words.ts';
+} from '../../../sim-core/protocols/store/check-then-act-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { UNMATCHED_CONTENT } from '../later-manuals.ts';
-import { ofEach } from '../two-clients.ts';
+import { forEachClient } from '../two-clients.ts';
 
 const always = { 'everybody-is-answered': holds, 'store-is-linearizable': holds };
 
 /** @param free the result of reading a free seat */
-function looks(free: Pick<Pattern, 'why' | 'data'>): readonly Beat[] {
+function readBeats(free: Pick<Pattern, 'why' | 'data'>): readonly Beat[] {
   return [
-    ...ofEach((client) => ({
+    ...forEachClient((client) => ({
       when: { kind: 'end', node: client, type: 'get', ...free },
       text: `${client} reads the seat, sees that it is free, and starts thinking.`,
     })),
-    ...ofEach((client, other) => ({
+    ...forEachClient((client, other) => ({
       when: { kind: 'end', node: client, type: 'get', data: { value: other } },
       text: `${client} reads the seat and sees that ${other} has it.`,
     })),
   ];
 }
 
-const seesFree = looks({ data: { value: 'free' } });
-const seesNoEntry = looks({ why: 'fail' });
+const seesFree = readBeats({ data: { value: 'free' } });
+const seesNoEntry = readBeats({ why: 'fail' });
 
 function hasSeat(client: string): Pattern {
   return { kind: 'fact', node: client, type: 'holds' };
 }
 
-const booked = ofEach((client, other) => ({
+const booked = forEachClient((client, other) => ({
   when: hasSeat(client),
   unless: hasSeat(other),
   text: `${client} books the seat and gets ok.`,
@@ -83,7 +83,7 @@ export const lesson: Lesson = {
     BOOKED_TWICE,
     REFUSED_BY_OWN_BOOKING,
     CONFLICT_REFUSED,
-    EVERYBODY_HEARS,
+    EVERYBODY_IS_ANSWERED,
     STORE_IS_LINEARIZABLE,
   ],
   variants: [
@@ -95,7 +95,7 @@ export const lesson: Lesson = {
       story: [
         ...seesFree,
         ...booked,
-        ...ofEach((client, other) => ({
+        ...forEachClient((client, other) => ({
           when: { ...hasSeat(client), after: hasSeat(other) },
           text: prose`${client} also books, relying on its earlier read. It gets ok too, because
             \`update\` always succeeds. The seat is booked twice, and ${other} is not notified.`,
@@ -111,7 +111,7 @@ export const lesson: Lesson = {
       story: [
         ...seesNoEntry,
         ...booked,
-        ...ofEach((client) => ({
+        ...forEachClient((client) => ({
           when: { kind: 'end', node: client, type: 'put', why: 'fail' },
           text: `${client} is too late, and its \`put\` fails with \`alias_already_exists\`.`,
         })),
@@ -126,7 +126,7 @@ export const lesson: Lesson = {
       story: [
         ...seesFree,
         ...booked,
-        ...ofEach((client) => ({
+        ...forEachClient((client) => ({
           when: { kind: 'end', node: client, type: 'compare_and_swap', why: 'fail' },
           text: prose`${client}’s swap is rejected with \`unmatched_content\` because the seat is no
             longer free. The reply says who has it.`,
@@ -141,7 +141,7 @@ export const lesson: Lesson = {
       expect: { ...always, 'booked-twice': holds, 'refused-by-own-booking': sometimes(20) },
       story: [
         ...seesNoEntry,
-        ...ofEach((client) => ({
+        ...forEachClient((client) => ({
           when: {
             kind: 'lose',
             node: client,

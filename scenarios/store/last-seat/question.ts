@@ -1,13 +1,13 @@
 /** Question: two clients may both see the seat as free. How many of them get it? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { beforeOrAfter, timeFrom } from '../../../sim-core/run/played.ts';
+import { beforeOrAfter, timeFrom } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { drop, prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { arrival, arrivals, laterOf, otherOf } from '../arrivals.ts';
+import { drop, prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { firstArrival, arrivals, laterEvent, otherClient } from '../arrivals.ts';
 
 const BOOKINGS = ['update', 'put', 'compare_and_swap'];
 
-const soldTwice: HowOften = {
+const soldTwice: RateQuestion = {
   ask: 'In how many of 100 runs do both clients get a confirmation?',
   counts: [1],
   yes: 'sold the seat twice',
@@ -18,7 +18,7 @@ const soldTwice: HowOften = {
   },
 };
 
-const staysEmpty: HowOften = {
+const staysEmpty: RateQuestion = {
   ask: 'In how many of 100 runs does the seat stay empty?',
   counts: [2],
   yes: 'left the seat empty',
@@ -40,15 +40,15 @@ export const question: Question = {
 
   tell(run) {
     const booked = run.first({ kind: 'fact', type: 'committed' });
-    const first = arrival(run, 'A', ...BOOKINGS)?.at === booked?.at ? 'A' : 'B';
-    const other = otherOf(first);
+    const first = firstArrival(run, 'A', ...BOOKINGS)?.at === booked?.at ? 'A' : 'B';
+    const other = otherClient(first);
     // The client may have read the seat more than once if replies are lost.
-    const look = arrivals(run, other, 'get').at(-1) ?? null;
-    const looked = beforeOrAfter(look, booked);
-    const told = run.all({ kind: 'fact', type: 'holds' });
-    const measure = timeFrom(booked, look);
-    const shows = told.at(-1) ?? null;
-    if (told.length === 0) {
+    const read = arrivals(run, other, 'get').at(-1) ?? null;
+    const readTiming = beforeOrAfter(read, booked);
+    const confirmations = run.all({ kind: 'fact', type: 'holds' });
+    const measure = timeFrom(booked, read);
+    const shows = confirmations.at(-1) ?? null;
+    if (confirmations.length === 0) {
       return {
         right: 2,
         happened: 'Neither got a confirmation, so the seat stays empty.',
@@ -60,20 +60,21 @@ export const question: Question = {
         measure,
       };
     }
-    const refused = run.all({ kind: 'end', node: other, why: 'fail' }).find(isBooking);
-    const because = refused
+    const rejected = run.all({ kind: 'end', node: other, why: 'fail' }).find(isBooking);
+    const because = rejected
       ? `${other} also saw a free seat, but its booking was rejected.`
-      : `${other} read the seat ${looked} ${first} booked it, and saw that it was taken.`;
+      : `${other} read the seat ${readTiming} ${first} booked it, and saw that it was taken.`;
     return {
-      right: told.length === 2 ? 1 : 0,
-      happened: told.length === 2 ? 'Both got a confirmation.' : 'One of them got a confirmation.',
+      right: confirmations.length === 2 ? 1 : 0,
+      happened:
+        confirmations.length === 2 ? 'Both got a confirmation.' : 'One of them got a confirmation.',
       because:
-        told.length === 2
-          ? `${other} read the seat ${looked} ${first} booked it, and relied on what it saw.`
+        confirmations.length === 2
+          ? `${other} read the seat ${readTiming} ${first} booked it, and relied on what it saw.`
           : because,
-      decides: refused ?? look,
-      label: refused ? `${other} is rejected` : `${other} reads ${looked} ${first} books`,
-      shows: laterOf(shows, refused ?? look),
+      decides: rejected ?? read,
+      label: rejected ? `${other} is rejected` : `${other} reads ${readTiming} ${first} books`,
+      shows: laterEvent(shows, rejected ?? read),
       measure,
     };
   },

@@ -14,9 +14,9 @@ import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-cla
 import {
   bookedTwice,
   refusedByOwnBooking,
-} from '../../../sim-core/protocols/store/taking-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+} from '../../../sim-core/protocols/store/check-then-act-claims.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -24,7 +24,7 @@ import { question } from './question.ts';
 const SEAT = 'seat 14c';
 
 /** In the `put` variants a free seat has no entry. */
-const WAYS: Readonly<Record<string, Pick<LookAndTake, 'how' | 'wanted'>>> = {
+const VARIANTS: Readonly<Record<string, Pick<LookAndTake, 'how' | 'wanted'>>> = {
   'look-think-update': { how: 'update', wanted: 'free' },
   'put-per-seat': { how: 'put', wanted: null },
   'compare-and-swap': { how: 'compare_and_swap', wanted: 'free' },
@@ -40,34 +40,34 @@ export const scenario: Scenario = {
    */
   smallest: (variant) => ({
     ...build(variant, { think: 0 }),
-    script: isLossy(variant) ? [when(SECOND_ANSWER, RESET)] : [],
+    script: isLossy(variant) ? [when(SECOND_REPLY, RESET)] : [],
     disabled: isLossy(variant) ? [] : ['store/timeout'],
     whenIdle: ['store/timeout'],
     eager: isLossy(variant) ? ['server>B'] : [],
   }),
 };
 
-const SECOND_ANSWER: Pattern = { kind: 'send', node: 'server', peer: 'A', nth: 2 };
+const SECOND_REPLY: Pattern = { kind: 'send', node: 'server', peer: 'A', nth: 2 };
 const RESET: Fault = { type: 'reset', between: ['A', 'server'] };
 
 function isLossy(variant: string): boolean {
   return variant === 'put-answer-lost';
 }
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
-  const contents = way.wanted === null ? {} : { [SEAT]: way.wanted };
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const contents = config.wanted === null ? {} : { [SEAT]: config.wanted };
   const times = { start: ms(200), think: ms(parameters['think'] ?? 0) };
   const client = (name: string) => {
-    const program = lookAndTake({ ...way, alias: SEAT, content: name }, times);
+    const program = lookAndTake({ ...config, alias: SEAT, content: name }, times);
     return storeClient(name, 'server', [program], ms(100));
   };
-  const often = { answers: ratio(1, 5) };
+  const resetRates = { answers: ratio(1, 5) };
   return {
     nodes: [client('A'), storeServer('server', contents), client('B')],
-    network: calmConnections,
-    script: isLossy(variant) ? ['A', 'B'].flatMap((who) => connectionBreaks(who, often)) : [],
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: isLossy(variant) ? ['A', 'B'].flatMap((who) => connectionBreaks(who, resetRates)) : [],
+    claims: selectClaims(lesson, variant, [
       bookedTwice(),
       refusedByOwnBooking(),
       conflictRefused(),

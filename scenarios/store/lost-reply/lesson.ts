@@ -3,7 +3,7 @@ import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { STORE_IS_LINEARIZABLE } from '../../../sim-core/protocols/store/claim-words.ts';
 import {
   CLIENT_KNOWS_IN_THE_END,
-  EVERYBODY_HEARS,
+  EVERYBODY_IS_ANSWERED,
   NO_REPLY_IS_NO_FAILURE,
   RETRY_UNDOES_ANOTHER,
   TOLD_EXISTS_BY_OWN_PUT,
@@ -19,7 +19,7 @@ const always = {
 const gaveUp: Pattern = { kind: 'end', node: 'A', why: 'info' };
 
 /** Story steps for a lost request or reply. A cannot tell the two apart. */
-function silence(type: 'put' | 'update'): readonly Beat[] {
+function timeoutBeats(type: 'put' | 'update'): readonly Beat[] {
   return [
     {
       when: { kind: 'lose', node: 'server', type },
@@ -37,7 +37,7 @@ function silence(type: 'put' | 'update'): readonly Beat[] {
   ];
 }
 
-const SPARED = 'In this run no reply was lost, or the loss did no harm.';
+const NO_HARM = 'In this run no reply was lost, or the loss did no harm.';
 
 export const lesson: Lesson = {
   id: 'store/lost-reply',
@@ -91,7 +91,7 @@ export const lesson: Lesson = {
     CLIENT_KNOWS_IN_THE_END,
     RETRY_UNDOES_ANOTHER,
     NO_REPLY_IS_NO_FAILURE,
-    EVERYBODY_HEARS,
+    EVERYBODY_IS_ANSWERED,
     STORE_IS_LINEARIZABLE,
   ],
   variants: [
@@ -105,14 +105,14 @@ export const lesson: Lesson = {
         'client-knows-in-the-end': sometimes(15),
       },
       story: [
-        ...silence('put'),
+        ...timeoutBeats('put'),
         {
           when: { violated: 'told-exists-by-own-put' },
           text: prose`A retries its \`put\`, which is rejected with \`alias_already_exists\`. A
             concludes that another client has the car, but the car is A’s.`,
         },
       ],
-      otherwise: SPARED,
+      otherwise: NO_HARM,
     },
     {
       id: 'token-and-get',
@@ -125,7 +125,7 @@ export const lesson: Lesson = {
         'retry-undoes-another': holds,
       },
       story: [
-        ...silence('put'),
+        ...timeoutBeats('put'),
         {
           when: { kind: 'begin', node: 'A', type: 'get' },
           text: 'A reads the entry instead of retrying the `put`.',
@@ -139,7 +139,7 @@ export const lesson: Lesson = {
           text: 'A reads *sedan*, so it knows that B was first.',
         },
       ],
-      otherwise: SPARED,
+      otherwise: NO_HARM,
     },
     {
       id: 'retry-update',
@@ -147,14 +147,14 @@ export const lesson: Lesson = {
       ends: 'undoes B’s write',
       expect: { ...always, 'retry-undoes-another': sometimes(16) },
       story: [
-        ...silence('update'),
+        ...timeoutBeats('update'),
         {
           when: { violated: 'retry-undoes-another' },
           text: prose`A’s \`update\` is executed a second time. B changed the entry in between. Its
             *sedan* is overwritten, and B is not notified.`,
         },
       ],
-      otherwise: SPARED,
+      otherwise: NO_HARM,
     },
   ],
 };

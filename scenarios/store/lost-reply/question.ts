@@ -1,8 +1,8 @@
 /** Question: A asks for the car and gets no reply. Who owns it, and does A know? */
-import { beforeOrAfter, saidIn, type Played } from '../../../sim-core/run/played.ts';
+import { beforeOrAfter, getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { arrival } from '../arrivals.ts';
+import { firstArrival } from '../arrivals.ts';
 
 const HAPPENED = [
   'A has the car and knows it.',
@@ -11,11 +11,11 @@ const HAPPENED = [
   'B has the car, but A thinks that A has it.',
 ];
 
-const ENDS_A_WAY: readonly EventKind[] = ['deliver', 'lose', 'linkDown'];
+const DELIVERY_OUTCOMES: readonly EventKind[] = ['deliver', 'lose', 'linkDown'];
 
 export const question: Question = {
   // Stops while the first request is in flight and may still be lost.
-  stop: (run) => run.events.find(({ kind }) => ENDS_A_WAY.includes(kind)) ?? null,
+  stop: (run) => run.events.find(({ kind }) => DELIVERY_OUTCOMES.includes(kind)) ?? null,
 
   ask: () => ({
     text: prose`A and B both want the \`car\`, and A’s connection breaks now and then. How will it
@@ -39,7 +39,7 @@ export const question: Question = {
 
   tell(run) {
     const last = run.last({ kind: 'fact', type: 'committed' });
-    const isItsOwn = saidIn(last, 'value') === 'roadster';
+    const isItsOwn = getField(last, 'value') === 'roadster';
     const thought = run.all({ kind: 'fact', node: 'A' }).at(-1) ?? null;
     const thinksSo = thought?.type === 'believes';
     const right = isItsOwn ? (thinksSo ? 0 : 1) : thinksSo ? 3 : 2;
@@ -48,8 +48,8 @@ export const question: Question = {
     return {
       right,
       happened: HAPPENED[right] ?? '',
-      because: whyIn(run, right),
-      decides: isReplaced ? last : (lost ?? arrival(run, right === 2 ? 'B' : 'A')),
+      because: explainOutcome(run, right),
+      decides: isReplaced ? last : (lost ?? firstArrival(run, right === 2 ? 'B' : 'A')),
       label: isReplaced
         ? 'B overwrites it'
         : lost
@@ -71,22 +71,23 @@ export const question: Question = {
   },
 };
 
-function whyIn(run: Played, right: number): string {
+function explainOutcome(run: RunHistory, right: number): string {
   const lost = run.first({ kind: 'lose' });
-  const isAnswer = lost?.type === 'reply';
-  const again = run.variant === 'token-and-get' ? 'read the entry' : 'retried';
+  const isReply = lost?.type === 'reply';
+  const reaction = run.variant === 'token-and-get' ? 'read the entry' : 'retried';
   switch (right) {
     case 0:
       if (!lost) return 'Its call was executed, and the reply arrived.';
-      return isAnswer
-        ? `Only the reply was lost. A ${again} and learned the outcome.`
-        : `Its request was lost. A ${again}, and the car was still free.`;
+      return isReply
+        ? `Only the reply was lost. A ${reaction} and learned the outcome.`
+        : `Its request was lost. A ${reaction}, and the car was still free.`;
     case 1:
       return 'Only the reply was lost. A retried and was rejected because of its own `put`.';
     case 2:
-      return lost && !isAnswer
+      return lost && !isReply
         ? 'A’s request was lost, and B’s arrived before A retried.'
-        : `B’s request arrived ${beforeOrAfter(arrival(run, 'B'), arrival(run, 'A'))} A’s.`;
+        : `B’s request arrived ${beforeOrAfter(firstArrival(run, 'B'), firstArrival(run, 'A'))} ` +
+            'A’s.';
     default:
       return 'A got ok. Then B’s `update` overwrote the roadster, and A was not notified.';
   }

@@ -4,7 +4,10 @@ import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
-import { insist, type Insistence } from '../../../sim-core/protocols/store/programs/insist.ts';
+import {
+  retryWrite,
+  type RetryOptions,
+} from '../../../sim-core/protocols/store/programs/retry-write.ts';
 import {
   clientKnowsInTheEnd,
   everybodyIsAnswered,
@@ -12,13 +15,13 @@ import {
   refusedByOwnPut,
   retryUndoesAnother,
 } from '../../../sim-core/protocols/store/reply-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Pick<Insistence, 'write' | 'onSilence'>>> = {
+const VARIANTS: Readonly<Record<string, Pick<RetryOptions, 'write' | 'onSilence'>>> = {
   'retry-put': { write: 'put', onSilence: 'write again' },
   'token-and-get': { write: 'put', onSilence: 'look' },
   'retry-update': { write: 'update', onSilence: 'write again' },
@@ -38,21 +41,21 @@ export const scenario: Scenario = {
   }),
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
-  const patience = ms(parameters['patience'] ?? 100);
-  const a = insist({ ...way, alias: 'car', content: 'roadster', think: ms(20) });
-  const b = insist({ ...way, alias: 'car', content: 'sedan', think: ms(100) });
-  const often = ratio(1, parameters['breaks'] ?? 5);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const timeout = ms(parameters['patience'] ?? 100);
+  const a = retryWrite({ ...config, alias: 'car', content: 'roadster', think: ms(20) });
+  const b = retryWrite({ ...config, alias: 'car', content: 'sedan', think: ms(100) });
+  const resetRate = ratio(1, parameters['breaks'] ?? 5);
   return {
     nodes: [
-      storeClient('A', 'server', [a], patience),
+      storeClient('A', 'server', [a], timeout),
       storeServer('server', {}),
-      storeClient('B', 'server', [b], patience),
+      storeClient('B', 'server', [b], timeout),
     ],
-    network: calmConnections,
-    script: connectionBreaks('A', { requests: often, answers: often }),
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: connectionBreaks('A', { requests: resetRate, answers: resetRate }),
+    claims: selectClaims(lesson, variant, [
       refusedByOwnPut(),
       clientKnowsInTheEnd(),
       retryUndoesAnother(),

@@ -30,7 +30,7 @@ const copies: readonly Beat[] = [
   },
 ];
 
-const waits: Beat = {
+const retries: Beat = {
   when: { kind: 'deliver', type: 'reply', data: { error: 'try_again' } },
   text: prose`N3 replies \`try_again\` because it cannot yet know whether \`car\` exists. The client
     retries a little later.`,
@@ -176,7 +176,7 @@ export const lesson: Lesson = {
           text: prose`N3 sends N1 the versions that it has. N1 sends only the entries that have
             changed since, and N3 rejects requests until they arrive.`,
         },
-        waits,
+        retries,
         complete,
       ],
     },
@@ -185,7 +185,7 @@ export const lesson: Lesson = {
       title: 'join and reject',
       ends: 'a longer wait',
       expect: good,
-      story: [joins, waits, complete],
+      story: [joins, retries, complete],
     },
   ],
 };

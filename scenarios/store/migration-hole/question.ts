@@ -1,10 +1,15 @@
 /** Question: a client puts an entry that is migrating to another node. What is the reply? */
-import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import {
+  formatGap,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 /** Explanations for the variants in which N3 always knows about the car. */
-const WAITS: Readonly<Record<string, string>> = {
+const WHY_N3_KNOWS: Readonly<Record<string, string>> = {
   'copy-then-join': 'N3 had fetched its entries before it joined.',
   'copy-hand-over-join': 'N3 had fetched its entries before it joined.',
   'try-again': 'N3 served requests only once it had all its entries.',
@@ -28,9 +33,9 @@ export const question: Question = {
     const isOk = end?.why === 'ok';
     const puts = run.all({ kind: 'deliver', peer: 'B', type: 'put' });
     const put = puts.filter(({ index }) => index < (end?.index ?? 0)).at(-1) ?? null;
-    const car = firstCarAt(run, isOk);
+    const car = findFirstCar(run, isOk);
     return {
-      right: isOk ? 1 : saidIn(end, 'error') === 'alias_already_exists' ? 0 : 2,
+      right: isOk ? 1 : getField(end, 'error') === 'alias_already_exists' ? 0 : 2,
       happened: isOk
         ? 'B got ok. Now there are two cars.'
         : 'B’s put failed because the entry already exists.',
@@ -38,9 +43,10 @@ export const question: Question = {
         put?.node !== 'N3'
           ? 'N1 handled the request, and it still had the `car`.'
           : isOk
-            ? prose`B’s \`put\` reached N3 ${apart(put, car)} before the \`car\` did. N3 has to
+            ? prose`B’s \`put\` reached N3 ${formatGap(put, car)} before the \`car\` did. N3 has to
               overwrite one of the two.`
-            : (WAITS[run.variant] ?? `B’s \`put\` reached N3 ${apart(put, car)} after a \`car\`.`),
+            : (WHY_N3_KNOWS[run.variant] ??
+              `B’s \`put\` reached N3 ${formatGap(put, car)} after a \`car\`.`),
       decides: put,
       label: `${put?.node ?? ''} gets B’s put`,
       shows: end,
@@ -62,9 +68,9 @@ export const question: Question = {
 };
 
 /** Returns the event that first gave N3 a car: the migrated entry, or an earlier update from A. */
-function firstCarAt(run: Played, isWithoutA: boolean): TraceEvent | null {
+function findFirstCar(run: RunHistory, ignoreA: boolean): TraceEvent | null {
   const at = { kind: 'deliver', node: 'N3' } as const;
   const moved = run.first({ ...at, type: 'migrant', data: { alias: 'car' } });
-  const written = isWithoutA ? null : run.first({ ...at, peer: 'A', type: 'update' });
+  const written = ignoreA ? null : run.first({ ...at, peer: 'A', type: 'update' });
   return written && written.index < (moved?.index ?? Infinity) ? written : moved;
 }

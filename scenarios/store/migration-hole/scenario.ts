@@ -11,10 +11,15 @@ import {
   presentEntryNotFound,
 } from '../../../sim-core/protocols/store/hive-claims.ts';
 import { hiveClient, hiveNode, type Migration } from '../../../sim-core/protocols/store/index.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp } from '../../vocabulary.ts';
-import { CHECKS, NO_SUSPICION, RESTS_ONCE, within } from '../hive.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
+import { CHECK_INTERVAL, NO_SUSPICION, ONE_BACKOFF, within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -39,9 +44,9 @@ export const scenario: Scenario = {
   smallest,
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const migration = lookUp(MIGRATIONS, variant);
-  const hive = { founders: ['N1', 'N2'], ids, contents, stabilization: CHECKS, migration };
+  const hive = { founders: ['N1', 'N2'], ids, contents, stabilization: CHECK_INTERVAL, migration };
   const think = within(0, parameters['think'] ?? 100);
   const get = { after: within(0, 30), request: { type: 'get', alias: 'car' } } as const;
   const update = { type: 'update', alias: 'car', content: 'sedan' } as const;
@@ -50,14 +55,14 @@ function build(variant: string, parameters: Parameters): Built {
   const client = { nodes: ['N2'], attempts: 20, backoff: within(5, 10) };
   return {
     nodes: [
-      hiveClient('A', errands([{ after: think, request: update }, get]), client),
+      hiveClient('A', scriptedCalls([{ after: think, request: update }, get]), client),
       ...hive.founders.map((name) => hiveNode(name, hive)),
       hiveNode('N3', hive, { contact: 'N2', joins: within(20, 20) }),
-      hiveClient('B', errands([{ after: think, request: put }, get]), client),
+      hiveClient('B', scriptedCalls([{ after: think, request: put }, get]), client),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       presentEntryNotFound(contents),
       acknowledgedUpdateLost(contents),
       neverTwoSuccessfulPuts(contents),
@@ -68,6 +73,6 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /** The same cluster, without neighbour checks. */
-function smallest(variant: string): Smallest {
-  return inStates(build(variant, {}), { disabled: NO_SUSPICION, budgets: RESTS_ONCE });
+function smallest(variant: string): MinimalModel {
+  return minimalModel(build(variant, {}), { disabled: NO_SUSPICION, budgets: ONE_BACKOFF });
 }

@@ -7,8 +7,8 @@ import {
 } from '../../../sim-core/protocols/store/hive-claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
-const first = { kind: 'crash', node: 'N1' } as const;
-const second = { kind: 'crash', node: 'N2' } as const;
+const firstCrash = { kind: 'crash', node: 'N1' } as const;
+const secondCrash = { kind: 'crash', node: 'N2' } as const;
 
 const written: Beat = {
   when: { kind: 'end', node: 'A', type: 'update', why: 'ok' },
@@ -21,7 +21,7 @@ const gone: Beat = {
     ask, but it has no copy of \`car\`.`,
 };
 
-const still: Beat = {
+const survives: Beat = {
   when: { kind: 'end', node: 'A', type: 'get', why: 'ok' },
   text: 'A reads *sedan*. Two nodes have crashed, and nothing is lost.',
 };
@@ -94,17 +94,17 @@ export const lesson: Lesson = {
       story: [
         written,
         {
-          when: first,
+          when: firstCrash,
           text: 'N1 crashes. It owned `car`, and the only other copy is on its successor, N2.',
         },
         {
-          when: { kind: 'deliver', node: 'N3', peer: 'N2', type: 'replicate', after: first },
+          when: { kind: 'deliver', node: 'N3', peer: 'N2', type: 'replicate', after: firstCrash },
           text: prose`N2 has detected the crash and taken over. It now copies \`car\` to N3, so
             there are two copies again.`,
         },
-        { when: second, text: 'N2 crashes.' },
+        { when: secondCrash, text: 'N2 crashes.' },
         gone,
-        still,
+        survives,
       ],
     },
     {
@@ -112,7 +112,11 @@ export const lesson: Lesson = {
       title: 'one copy',
       ends: 'unavailable',
       expect: { ...safe, 'present-entry-not-found': breaks },
-      story: [written, { when: first, text: 'N1 crashes, and no other node has `car`.' }, gone],
+      story: [
+        written,
+        { when: firstCrash, text: 'N1 crashes, and no other node has `car`.' },
+        gone,
+      ],
     },
     {
       id: 'four-copies',
@@ -125,9 +129,9 @@ export const lesson: Lesson = {
           text: 'All three other nodes have the new `car`, so N1 can acknowledge A’s write.',
         },
         written,
-        { when: first, text: 'N1 crashes.' },
-        { when: second, text: 'N2 also crashes. N3 and N4 still have `car`.' },
-        still,
+        { when: firstCrash, text: 'N1 crashes.' },
+        { when: secondCrash, text: 'N2 also crashes. N3 and N4 still have `car`.' },
+        survives,
       ],
     },
     {
@@ -137,7 +141,7 @@ export const lesson: Lesson = {
       expect: { ...safe, 'writes-do-not-wait': breaks },
       story: [
         {
-          when: second,
+          when: secondCrash,
           text: 'N2, which has the replica, crashes. The other nodes have not noticed yet.',
         },
         {
@@ -146,7 +150,7 @@ export const lesson: Lesson = {
             wait.`,
         },
         {
-          when: { kind: 'deliver', node: 'N3', peer: 'N1', type: 'replicate', after: second },
+          when: { kind: 'deliver', node: 'N3', peer: 'N1', type: 'replicate', after: secondCrash },
           text: 'N1 has given up on N2. N3 is next in the ring and gets the copy.',
         },
         {

@@ -1,13 +1,13 @@
 /** Question: two nodes crash in turn. Is the entry still there? */
-import { apart, saidIn } from '../../../sim-core/run/played.ts';
+import { formatGap, getField } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-const ALWAYS: Readonly<Record<string, string>> = {
+const FIXED_REASONS: Readonly<Record<string, string>> = {
   'one-copy': 'Only N1 had it.',
   'four-copies': 'N3 and N4 also had copies.',
 };
 
-const N1_DIES = { kind: 'crash', node: 'N1' } as const;
+const N1_CRASH = { kind: 'crash', node: 'N1' } as const;
 
 export const question: Question = {
   // Omits the last variant, in which only the replica crashes.
@@ -25,22 +25,22 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const death = run.first({ kind: 'crash', node: 'N2' });
-    const copies = run.all({ kind: 'deliver', node: 'N3', type: 'replicate', after: N1_DIES });
+    const secondCrash = run.first({ kind: 'crash', node: 'N2' });
+    const copies = run.all({ kind: 'deliver', node: 'N3', type: 'replicate', after: N1_CRASH });
     const isEnough = run.variant === 'four-copies';
-    const copy = copies.find((one) => saidIn(one, 'entries').includes('sedan')) ?? null;
-    const look = run.last({ kind: 'end', node: 'A', type: 'get' });
-    const found = saidIn(look, 'value');
+    const copy = copies.find((one) => getField(one, 'entries').includes('sedan')) ?? null;
+    const read = run.last({ kind: 'end', node: 'A', type: 'get' });
+    const found = getField(read, 'value');
     const last = copy
-      ? `N2 made a new copy on N3 ${apart(copy, death)} before it crashed.`
+      ? `N2 made a new copy on N3 ${formatGap(copy, secondCrash)} before it crashed.`
       : 'N2 had the only other copy, and crashed before N3 got one.';
     return {
       right: found === 'sedan' ? 0 : found === '' ? 1 : 2,
       happened: found === '' ? 'A found nothing.' : `A read *${found}*.`,
-      because: ALWAYS[run.variant] ?? last,
-      decides: isEnough ? death : (copy ?? death),
+      because: FIXED_REASONS[run.variant] ?? last,
+      decides: isEnough ? secondCrash : (copy ?? secondCrash),
       label: isEnough ? 'two copies are left' : copy ? 'N3 has a copy' : 'no copy is left',
-      shows: look,
+      shows: read,
     };
   },
 

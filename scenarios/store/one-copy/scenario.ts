@@ -14,14 +14,14 @@ import {
   writesDoNotWait,
 } from '../../../sim-core/protocols/store/hive-claims.ts';
 import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, prose } from '../../vocabulary.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, prose } from '../../vocabulary.ts';
 import { within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly replication: number;
   /** Delay before A's update. `reads` is the delay between the reply and A's read. */
   readonly writes: Range;
@@ -31,24 +31,27 @@ interface Way {
   readonly duration: (gap: number) => number;
 }
 
-const FIRST = 100;
+const FIRST_CRASH_MS = 100;
 
-const bothDie: Omit<Way, 'replication'> = {
+const bothCrash: Omit<VariantConfig, 'replication'> = {
   writes: within(0, 30),
   reads: (gap) => within(gap + 400, gap + 400),
-  crashes: (gap) => [at(ms(FIRST), crash('N1')), at(ms(FIRST + gap), crash('N2'))],
+  crashes: (gap) => [
+    at(ms(FIRST_CRASH_MS), crash('N1')),
+    at(ms(FIRST_CRASH_MS + gap), crash('N2')),
+  ],
   duration: (gap) => gap + 500,
 };
 
-const WAYS: Readonly<Record<string, Way>> = {
-  'two-copies': { replication: 2, ...bothDie },
-  'one-copy': { replication: 1, ...bothDie },
-  'four-copies': { replication: 4, ...bothDie },
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
+  'two-copies': { replication: 2, ...bothCrash },
+  'one-copy': { replication: 1, ...bothCrash },
+  'four-copies': { replication: 4, ...bothCrash },
   'replica-down': {
     replication: 2,
-    writes: within(FIRST + 5, FIRST + 15),
+    writes: within(FIRST_CRASH_MS + 5, FIRST_CRASH_MS + 15),
     reads: () => within(20, 20),
-    crashes: () => [at(ms(FIRST), crash('N2'))],
+    crashes: () => [at(ms(FIRST_CRASH_MS), crash('N2'))],
     duration: () => 400,
   },
 };
@@ -66,30 +69,30 @@ export const scenario: Scenario = {
     detect the first crash before the second.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const gap = parameters['gap'] ?? 200;
   const stabilization = { least: ms(50), most: ms(50) };
-  const { replication } = way;
+  const { replication } = config;
   const hive = { founders: ['N1', 'N2', 'N3', 'N4'], ids, contents, stabilization, replication };
-  const program = errands([
-    { after: way.writes, request: { type: 'update', alias: 'car', content: 'sedan' } },
-    { after: way.reads(gap), request: { type: 'get', alias: 'car' } },
+  const program = scriptedCalls([
+    { after: config.writes, request: { type: 'update', alias: 'car', content: 'sedan' } },
+    { after: config.reads(gap), request: { type: 'get', alias: 'car' } },
   ]);
-  const patience = { timeout: ms(500), attempts: 20, backoff: within(20, 40) };
+  const retries = { timeout: ms(500), attempts: 20, backoff: within(20, 40) };
   return {
     nodes: [
-      hiveClient('A', program, { nodes: ['N4', 'N3'], ...patience }),
+      hiveClient('A', program, { nodes: ['N4', 'N3'], ...retries }),
       ...hive.founders.map((name) => hiveNode(name, hive)),
     ],
-    network: calmConnections,
-    script: way.crashes(gap),
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: config.crashes(gap),
+    claims: selectClaims(lesson, variant, [
       presentEntryNotFound(contents),
       acknowledgedUpdateLost(contents),
       writesDoNotWait(),
       everyoneIsAnswered({ A: 2 }),
     ]),
-    ends: ms(FIRST + way.duration(gap)),
+    ends: ms(FIRST_CRASH_MS + config.duration(gap)),
   };
 }

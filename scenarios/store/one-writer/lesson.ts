@@ -5,11 +5,11 @@ import {
   UPDATE_LOST,
 } from '../../../sim-core/protocols/store/claim-words.ts';
 import { EVERY_CHANGE_ARRIVES } from '../../../sim-core/protocols/store/purpose-claim-words.ts';
-import { EVERYBODY_HEARS } from '../../../sim-core/protocols/store/reply-claim-words.ts';
+import { EVERYBODY_IS_ANSWERED } from '../../../sim-core/protocols/store/reply-claim-words.ts';
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
-import { ofEach } from '../two-clients.ts';
+import { forEachClient } from '../two-clients.ts';
 
-const kept = {
+const safe = {
   'lost-silently': holds,
   'update-lost': holds,
   'every-change-arrives': holds,
@@ -63,7 +63,7 @@ export const lesson: Lesson = {
     LOST_SILENTLY,
     UPDATE_LOST,
     EVERY_CHANGE_ARRIVES,
-    EVERYBODY_HEARS,
+    EVERYBODY_IS_ANSWERED,
     STORE_IS_LINEARIZABLE,
   ],
   variants: [
@@ -72,13 +72,13 @@ export const lesson: Lesson = {
       title: 'each client reads and writes',
       ends: 'silent',
       expect: {
-        ...kept,
+        ...safe,
         'lost-silently': sometimes(54),
         'update-lost': sometimes(54),
         'every-change-arrives': sometimes(54),
       },
       story: [
-        ...ofEach((client) => ({
+        ...forEachClient((client) => ({
           when: { ...oldList, node: client },
           text: `${client} reads the list, which has both old prices, in order to change one of them.`,
         })),
@@ -99,7 +99,7 @@ export const lesson: Lesson = {
       id: 'one-producer',
       title: 'one producer for each entry',
       ends: 'all there',
-      expect: kept,
+      expect: safe,
       story: [
         {
           when: { kind: 'fact', type: 'committed' },
@@ -116,7 +116,7 @@ export const lesson: Lesson = {
       id: 'answers-lost',
       title: 'one producer, lost replies',
       ends: 'written twice, harmlessly',
-      expect: kept,
+      expect: safe,
       story: [
         ...PRODUCERS.flatMap(([client, product]) => [
           {

@@ -1,10 +1,10 @@
 /** Question: each client changes a different price. Do both changes survive? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { beforeOrAfter, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
-import { drop, prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { arrival, otherOf } from '../arrivals.ts';
+import { beforeOrAfter, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { drop, prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { firstArrival, otherClient } from '../arrivals.ts';
 
-const often: HowOften = {
+const often: RateQuestion = {
   ask: 'In how many of 100 runs is one of the new prices missing?',
   counts: [1, 2],
   yes: 'lost a new price',
@@ -26,13 +26,13 @@ export const question: Question = {
 
   tell(run) {
     const read = run.all({ kind: 'end', node: 'till' });
-    const found = read.map((event) => saidIn(event, 'value')).join(', ');
+    const found = read.map((event) => getField(event, 'value')).join(', ');
     const prices = ['tea 3', 'milk 2'].filter((price) => found.includes(price));
     const first = run.first({ kind: 'fact', type: 'committed' });
-    const writer = arrival(run, 'A', 'update')?.at === first?.at ? 'A' : 'B';
-    const other = otherOf(writer);
-    const look = arrival(run, other, 'get');
-    const looked = beforeOrAfter(look, first);
+    const writer = firstArrival(run, 'A', 'update')?.at === first?.at ? 'A' : 'B';
+    const other = otherClient(writer);
+    const otherRead = firstArrival(run, other, 'get');
+    const readTiming = beforeOrAfter(otherRead, first);
     const isOwn = run.variant !== 'everybody';
     return {
       right: 2 - prices.length,
@@ -43,13 +43,13 @@ export const question: Question = {
       because: isOwn
         ? 'Each price has its own entry, and only one client writes it.'
         : prices.length === 2
-          ? `${other} read the list ${looked} ${writer}’s new list arrived.`
-          : prose`${other} read the list ${looked} ${writer}’s new list arrived, and wrote back the
-            old price of ${writer === 'A' ? 'tea' : 'milk'}.`,
-      decides: look ?? first,
+          ? `${other} read the list ${readTiming} ${writer}’s new list arrived.`
+          : prose`${other} read the list ${readTiming} ${writer}’s new list arrived, and wrote back
+            the old price of ${writer === 'A' ? 'tea' : 'milk'}.`,
+      decides: otherRead ?? first,
       label: isOwn ? 'a separate entry' : `${other} reads the list`,
       shows: read.at(-1) ?? null,
-      measure: timeFrom(first, look),
+      measure: timeFrom(first, otherRead),
     };
   },
 

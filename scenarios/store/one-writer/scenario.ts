@@ -10,31 +10,36 @@ import type { Fault } from '../../../sim-core/network/faults.ts';
 import { storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
 import { amend } from '../../../sim-core/protocols/store/programs/amend.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
-import { insist } from '../../../sim-core/protocols/store/programs/insist.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
+import { retryWrite } from '../../../sim-core/protocols/store/programs/retry-write.ts';
 import { everyChangeArrives } from '../../../sim-core/protocols/store/purpose-claims.ts';
 import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
 import { lostSilently, updateLost } from '../../../sim-core/protocols/store/update-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   /** One list that all clients write, or one entry per price. */
   readonly entries: 'list' | 'each its own';
   readonly losesReplies?: true;
   /** Restrictions that keep the minimal model's state space small. */
-  readonly orders: Pick<Smallest, 'disabled' | 'whenIdle' | 'eager'>;
+  readonly orders: Pick<MinimalModel, 'disabled' | 'whenIdle' | 'eager'>;
 }
 
-const PATIENT_TILL = ['program/pause'];
+const TILL_TIMERS = ['program/pause'];
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   everybody: {
     entries: 'list',
-    orders: { disabled: ['store/timeout'], whenIdle: PATIENT_TILL },
+    orders: { disabled: ['store/timeout'], whenIdle: TILL_TIMERS },
   },
   'one-producer': {
     entries: 'each its own',
@@ -45,7 +50,7 @@ const WAYS: Readonly<Record<string, Way>> = {
     losesReplies: true,
     orders: {
       disabled: [],
-      whenIdle: ['store/timeout', ...PATIENT_TILL],
+      whenIdle: ['store/timeout', ...TILL_TIMERS],
       eager: ['server>B', 'server>till'],
     },
   },
@@ -61,40 +66,42 @@ export const scenario: Scenario = {
   /** In the lossy variant, A's connection breaks twice, at any point. */
   smallest: (variant) => ({
     ...build(variant, {}),
-    script: wayOf(variant).losesReplies ? [1, 2].map(() => at(0, BREAK)) : [],
-    ...wayOf(variant).orders,
+    script: getConfig(variant).losesReplies ? [1, 2].map(() => at(0, BREAK)) : [],
+    ...getConfig(variant).orders,
   }),
 };
 
 const BREAK: Fault = { type: 'reset', between: ['A', 'server'] };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = wayOf(variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = getConfig(variant);
   const think = ms(parameters['think'] ?? 0);
   const start = ms(60);
-  const setting = (alias: keyof typeof OWN, to: string): Part =>
-    way.entries === 'list'
+  const setPrice = (alias: keyof typeof OWN, to: string): Part =>
+    config.entries === 'list'
       ? amend({ alias: 'prices', from: OWN[alias], to, start, think })
-      : insist({ alias, content: to, write: 'update', onSilence: 'write again', think: start });
-  const contents = way.entries === 'list' ? LIST : OWN;
+      : retryWrite({ alias, content: to, write: 'update', onSilence: 'write again', think: start });
+  const contents = config.entries === 'list' ? LIST : OWN;
   // The till reads after both lists are written, which takes 110 ms plus the time for a change.
-  const changed = way.entries === 'list' ? think + ms(110) : 0;
+  const changed = config.entries === 'list' ? think + ms(110) : 0;
   const later = { low: Math.max(ms(130), changed), high: Math.max(ms(130), changed) };
-  const looks = Object.keys(contents).map((alias, n) => ({
+  const reads = Object.keys(contents).map((alias, n) => ({
     after: n === 0 ? later : { low: 0, high: 0 },
     request: { type: 'get', alias } as const,
   }));
-  const often = { answers: ratio(1, 3) };
+  const resetRates = { answers: ratio(1, 3) };
   return {
     nodes: [
-      storeClient('A', 'server', [setting('tea', 'tea 3')], ms(50)),
+      storeClient('A', 'server', [setPrice('tea', 'tea 3')], ms(50)),
       storeServer('server', contents),
-      storeClient('B', 'server', [setting('milk', 'milk 2')], ms(50)),
-      storeClient('till', 'server', [errands(looks)]),
+      storeClient('B', 'server', [setPrice('milk', 'milk 2')], ms(50)),
+      storeClient('till', 'server', [scriptedCalls(reads)]),
     ],
-    network: calmConnections,
-    script: way.losesReplies ? ['A', 'B'].flatMap((who) => connectionBreaks(who, often)) : [],
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: config.losesReplies
+      ? ['A', 'B'].flatMap((who) => connectionBreaks(who, resetRates))
+      : [],
+    claims: selectClaims(lesson, variant, [
       lostSilently(),
       updateLost(),
       everyChangeArrives('till', ['tea 3', 'milk 2']),
@@ -104,7 +111,7 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-function wayOf(variant: string): Way {
-  const way = lookUp(WAYS, variant);
-  return way;
+function getConfig(variant: string): VariantConfig {
+  const config = lookUp(VARIANTS, variant);
+  return config;
 }

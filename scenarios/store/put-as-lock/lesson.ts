@@ -6,11 +6,11 @@ import {
   REMOVED_ANOTHERS_LOCK,
   TWO_HOLDERS,
 } from '../../../sim-core/protocols/store/lock-claim-words.ts';
-import { EVERYBODY_HEARS } from '../../../sim-core/protocols/store/reply-claim-words.ts';
+import { EVERYBODY_IS_ANSWERED } from '../../../sim-core/protocols/store/reply-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { ofEach } from '../two-clients.ts';
+import { forEachClient } from '../two-clients.ts';
 
-const alone = {
+const exclusive = {
   'two-holders': holds,
   'removed-anothers-lock': holds,
   'everybody-is-answered': holds,
@@ -24,19 +24,19 @@ const removed: Pattern = {
   type: 'committed',
   data: { version: 2 },
 };
-const answerLost: Pattern = { kind: 'lose', type: 'reply' };
+const replyLost: Pattern = { kind: 'lose', type: 'reply' };
 
-function hasIt(client: string): Pattern {
+function holdsLock(client: string): Pattern {
   return { kind: 'fact', node: client, type: 'holds' };
 }
 
-function dies(client: string): Pattern {
-  return { kind: 'crash', node: client, after: hasIt(client) };
+function crashesWithLock(client: string): Pattern {
+  return { kind: 'crash', node: client, after: holdsLock(client) };
 }
 
-const taken = ofEach((client, other) => ({
-  when: hasIt(client),
-  unless: hasIt(other),
+const taken = forEachClient((client, other) => ({
+  when: holdsLock(client),
+  unless: holdsLock(other),
   text: `${client}’s \`put\` succeeds because the entry did not exist. ${client} holds the lock.`,
 }));
 
@@ -47,8 +47,8 @@ const expired: readonly Beat[] = [
     text: prose`The entry expires and the store removes it. The store cannot know whether the owner
       has crashed or is just slow.`,
   },
-  ...ofEach((owner, other) => ({
-    when: { ...hasIt(other), after: { ...expires, after: dies(owner) } },
+  ...forEachClient((owner, other) => ({
+    when: { ...holdsLock(other), after: { ...expires, after: crashesWithLock(owner) } },
     text: `${owner} has crashed, and ${other} gets the lock. This is the purpose of the expiry.`,
   })),
   {
@@ -58,7 +58,7 @@ const expired: readonly Beat[] = [
   },
 ];
 
-const IN_TIME = prose`No two clients held the lock at once in this run. The first had finished or
+const NO_OVERLAP = prose`No two clients held the lock at once in this run. The first had finished or
   crashed by the time the second got it.`;
 
 export const lesson: Lesson = {
@@ -121,24 +121,24 @@ export const lesson: Lesson = {
     LOCK_NEVER_FREE,
     TWO_HOLDERS,
     REMOVED_ANOTHERS_LOCK,
-    EVERYBODY_HEARS,
+    EVERYBODY_IS_ANSWERED,
   ],
   variants: [
     {
       id: 'owner-dies',
       title: 'its owner crashes',
       ends: 'locked forever',
-      expect: { ...alone, 'lock-never-free': sometimes(32) },
+      expect: { ...exclusive, 'lock-never-free': sometimes(32) },
       story: [
         ...taken,
-        ...ofEach((owner) => ({
-          when: dies(owner),
+        ...forEachClient((owner) => ({
+          when: crashesWithLock(owner),
           unless: removed,
           text: prose`${owner} crashes. The entry remains, because the store treats it like any
             other entry.`,
         })),
-        ...ofEach((owner, other) => ({
-          when: { kind: 'step', node: other, enters: 'gaveUp', after: dies(owner) },
+        ...forEachClient((owner, other) => ({
+          when: { kind: 'step', node: other, enters: 'gaveUp', after: crashesWithLock(owner) },
           unless: removed,
           text: prose`${other} gives up after many attempts. No client is left to remove the
             entry.`,
@@ -150,7 +150,7 @@ export const lesson: Lesson = {
       id: 'put-and-remove',
       title: 'no client crashes',
       ends: 'one after the other',
-      expect: { ...alone, 'lock-never-free': holds },
+      expect: { ...exclusive, 'lock-never-free': holds },
       story: [
         ...taken,
         {
@@ -161,8 +161,8 @@ export const lesson: Lesson = {
           when: removed,
           text: 'The owner finishes and releases the lock.',
         },
-        ...ofEach((client, other) => ({
-          when: { ...hasIt(client), after: hasIt(other) },
+        ...forEachClient((client, other) => ({
+          when: { ...holdsLock(client), after: holdsLock(other) },
           text: `Now ${client} holds the lock.`,
         })),
       ],
@@ -185,22 +185,22 @@ export const lesson: Lesson = {
             client. A third client could take it.`,
         },
       ],
-      otherwise: IN_TIME,
+      otherwise: NO_OVERLAP,
     },
     {
       id: 'expiry-and-remove-if',
       title: 'expiry and remove_if',
       ends: 'still two owners',
-      expect: { ...alone, 'two-holders': sometimes(30), 'lock-never-free': holds },
+      expect: { ...exclusive, 'two-holders': sometimes(30), 'lock-never-free': holds },
       story: [
         ...expired,
-        ...ofEach((owner) => ({
+        ...forEachClient((owner) => ({
           when: { kind: 'end', node: owner, type: 'remove_if', why: 'fail', after: expires },
           text: prose`${owner} finishes. \`remove_if\` does not find its token and removes nothing.
             ${owner} learns that it lost the lock only after doing its work.`,
         })),
       ],
-      otherwise: IN_TIME,
+      otherwise: NO_OVERLAP,
     },
     {
       id: 'put-again',
@@ -215,7 +215,7 @@ export const lesson: Lesson = {
       },
       story: [
         {
-          when: answerLost,
+          when: replyLost,
           text: 'A reply is lost. The client cannot know whether its call was executed.',
         },
         {
@@ -239,26 +239,26 @@ export const lesson: Lesson = {
       id: 'look-and-remove-if',
       title: 'a token per acquisition',
       ends: 'one after the other',
-      expect: { ...alone, 'refused-by-own-put': holds },
+      expect: { ...exclusive, 'refused-by-own-put': holds },
       story: [
         {
-          when: answerLost,
+          when: replyLost,
           text: 'A reply is lost. The client cannot know whether its call was executed.',
         },
         ...[1, 2].flatMap((turn) =>
-          ofEach((client) => ({
+          forEachClient((client) => ({
             when: { kind: 'end', node: client, type: 'get', data: { value: `${client}${turn}` } },
             text: prose`${client} reads the entry and finds its current token, so it knows that it
               holds the lock.`,
           })),
         ),
-        ...ofEach((client) => ({
+        ...forEachClient((client) => ({
           when: {
             kind: 'end',
             node: client,
             type: 'remove_if',
             why: 'fail',
-            after: { ...answerLost, node: client },
+            after: { ...replyLost, node: client },
           },
           text: prose`${client} had already released the lock. Its second \`remove_if\` does not
             remove the other client’s lock.`,

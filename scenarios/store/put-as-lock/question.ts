@@ -1,16 +1,16 @@
 /** Question: one client holds the lock. When does the other get it? */
-import { apart, type Played } from '../../../sim-core/run/played.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { otherOf } from '../arrivals.ts';
+import { formatGap, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { otherClient } from '../arrivals.ts';
 
-const neverFree: HowOften = {
+const neverFree: RateQuestion = {
   ask: 'In how many of 100 runs does the other client never get the lock?',
   counts: [3],
   yes: 'never freed the lock',
   no: 'freed the lock',
 };
 
-const bothHaveIt: HowOften = {
+const twoOwners: RateQuestion = {
   ask: 'In how many of 100 runs do both clients hold the lock at once?',
   counts: [1],
   yes: 'had two owners at once',
@@ -23,10 +23,12 @@ export const question: Question = {
   stop: { kind: 'fact', type: 'holds' },
 
   ask(run) {
-    const { owner, other } = clientsIn(run);
-    const mayDie = run.variant === 'put-and-remove' ? '' : `, and ${owner} may crash`;
+    const { owner, other } = findClients(run);
+    const mayCrash = run.variant === 'put-and-remove' ? '' : `, and ${owner} may crash`;
     return {
-      text: `${owner} holds the lock. ${other} also wants it${mayDie}. When will ${other} get it?`,
+      text:
+        `${owner} holds the lock. ${other} also wants it${mayCrash}. When will ${other} get ` +
+        'it?',
       choices: [
         { text: `when ${owner} releases it`, because: 'That is what locks are for.' },
         { text: `while ${owner} still holds it`, because: 'No client can wait forever.' },
@@ -37,13 +39,13 @@ export const question: Question = {
   },
 
   tell(run) {
-    const { owner, other } = clientsIn(run);
+    const { owner, other } = findClients(run);
     const turn = run.first({ kind: 'fact', node: other, type: 'holds' });
     const soFar = turn ? run.before(turn) : run;
-    const death = soFar.first({ kind: 'crash', node: owner });
+    const crash = soFar.first({ kind: 'crash', node: owner });
     const release = soFar.first({ kind: 'fact', node: owner, type: 'releases' });
-    const right = !turn ? 3 : release ? 0 : death ? 2 : 1;
-    const goesOn = run.first({ kind: 'fact', node: owner, type: 'releases' });
+    const right = !turn ? 3 : release ? 0 : crash ? 2 : 1;
+    const finalRelease = run.first({ kind: 'fact', node: owner, type: 'releases' });
     const expiry = soFar.first({ kind: 'timerFired', node: 'server', type: 'expiry' });
     return {
       right,
@@ -55,22 +57,23 @@ export const question: Question = {
       ][right]!,
       because: [
         `${owner} had finished by then, so ${other}’s next \`put\` succeeded.`,
-        `The lock expired, but ${owner} kept working. Both held it for ${apart(turn, goesOn)}.`,
+        `The lock expired, but ${owner} kept working. Both held it for ` +
+          `${formatGap(turn, finalRelease)}.`,
         `${owner} crashed while holding the lock. The lock then expired, and ${other} took it.`,
         prose`${owner} crashed while holding the lock. The store treats it like any other entry, and
           no other client removes it.`,
       ][right]!,
-      decides: death ?? release ?? expiry,
-      label: death ? `${owner} crashes` : release ? `${owner} finishes` : 'the lock expires',
+      decides: crash ?? release ?? expiry,
+      label: crash ? `${owner} crashes` : release ? `${owner} finishes` : 'the lock expires',
       shows: turn,
     };
   },
 
-  often: (variant) => ({ 'owner-dies': neverFree, 'put-and-remove': null })[variant] ?? bothHaveIt,
+  often: (variant) => ({ 'owner-dies': neverFree, 'put-and-remove': null })[variant] ?? twoOwners,
 };
 
 /** Returns the first client to hold the lock, and the other client. */
-function clientsIn(run: Played) {
+function findClients(run: RunHistory) {
   const owner = run.first({ kind: 'end', type: 'put', why: 'ok' })?.node ?? '';
-  return { owner, other: otherOf(owner) };
+  return { owner, other: otherClient(owner) };
 }

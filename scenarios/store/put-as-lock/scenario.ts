@@ -11,23 +11,33 @@ import {
   removedAnothersLock,
   twoHolders,
 } from '../../../sim-core/protocols/store/lock-claims.ts';
-import { lock, type Locking } from '../../../sim-core/protocols/store/programs/lock.ts';
+import { lock, type LockOptions } from '../../../sim-core/protocols/store/programs/lock.ts';
 import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way extends Pick<Locking, 'release' | 'onSilence'> {
+interface VariantConfig extends Pick<LockOptions, 'release' | 'onSilence'> {
   /** The injected fault: the first lock holder may crash, or connections may break. */
   readonly trouble: 'none' | 'a death' | 'breaks';
   readonly expires: boolean;
 }
 
-const plain: Way = { release: 'remove', onSilence: 'put again', trouble: 'none', expires: false };
+const plain: VariantConfig = {
+  release: 'remove',
+  onSilence: 'put again',
+  trouble: 'none',
+  expires: false,
+};
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'owner-dies': { ...plain, trouble: 'a death' },
   'put-and-remove': plain,
   'expiry-and-remove': { ...plain, trouble: 'a death', expires: true },
@@ -42,35 +52,35 @@ const WAYS: Readonly<Record<string, Way>> = {
 };
 
 /** Acquisitions per client, the limit on failed attempts, and the fault script. */
-interface Course extends Pick<Locking, 'turns' | 'tries'> {
+interface Workload extends Pick<LockOptions, 'turns' | 'tries'> {
   readonly script: readonly ScriptedFault[];
 }
 
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant, parameters) => build(variant, parameters, usual),
+  build: (variant, parameters) => build(variant, parameters, defaultWorkload),
   smallest: (variant) => ({
-    ...build(variant, { work: 80, expiry: 50 }, smallest),
+    ...build(variant, { work: 80, expiry: 50 }, minimalWorkload),
     disabled: [],
-    ...leastChoice(variant),
+    ...getRestrictions(variant),
   }),
 };
 
-const hasIt: Pattern = { kind: 'fact', type: 'holds' };
+const holdsLock: Pattern = { kind: 'fact', type: 'holds' };
 
-function usual({ trouble, expires }: Way, expiry: number): Course {
+function defaultWorkload({ trouble, expires }: VariantConfig, expiry: number): Workload {
   switch (trouble) {
     case 'none':
       return { turns: 1, tries: 8, script: [] };
     case 'a death': {
-      const dies = when(hasIt, crash(THAT_NODE), { chance: ratio(1, 3), after: ms(2) });
+      const ownerCrash = when(holdsLock, crash(THAT_NODE), { chance: ratio(1, 3), after: ms(2) });
       const tries = expires ? Math.max(8, triesUntil(expiry)) : 8;
-      return { turns: 1, tries, script: [dies] };
+      return { turns: 1, tries, script: [ownerCrash] };
     }
     case 'breaks': {
-      const often = { answers: ratio(1, 10) };
-      const script = ['A', 'B'].flatMap((client) => connectionBreaks(client, often));
+      const resetRates = { answers: ratio(1, 10) };
+      const script = ['A', 'B'].flatMap((client) => connectionBreaks(client, resetRates));
       return { turns: 2, tries: 12, script };
     }
   }
@@ -81,20 +91,20 @@ function usual({ trouble, expires }: Way, expiry: number): Course {
  * are lost. No client crashes in the expiry variants, because it is enough that the work can
  * outlast the lock.
  */
-function smallest({ trouble, expires }: Way): Course {
+function minimalWorkload({ trouble, expires }: VariantConfig): Workload {
   if (expires) return { turns: 1, tries: 2, script: [] };
   if (trouble === 'none') return { turns: 2, tries: 4, script: [] };
   if (trouble === 'a death') {
-    return { turns: 1, tries: 2, script: [when({ ...hasIt, node: 'A' }, crash('A'))] };
+    return { turns: 1, tries: 2, script: [when({ ...holdsLock, node: 'A' }, crash('A'))] };
   }
-  const answer: Pattern = { kind: 'send', node: 'server', peer: 'A' };
+  const reply: Pattern = { kind: 'send', node: 'server', peer: 'A' };
   const breaks: Fault = { type: 'reset', between: ['A', 'server'] };
-  return { turns: 2, tries: 2, script: [when(answer, breaks, { times: 2 })] };
+  return { turns: 2, tries: 2, script: [when(reply, breaks, { times: 2 })] };
 }
 
 /** Reduces the state space. Replies are delivered eagerly where no other node is affected. */
-function leastChoice(variant: string): Pick<Smallest, 'whenIdle' | 'eager'> {
-  const { trouble, expires } = WAYS[variant] ?? plain;
+function getRestrictions(variant: string): Pick<MinimalModel, 'whenIdle' | 'eager'> {
+  const { trouble, expires } = VARIANTS[variant] ?? plain;
   const patient = ['program/again', 'store/timeout'];
   if (expires || trouble === 'none') return { whenIdle: patient, eager: ['server>A', 'server>B'] };
   if (trouble === 'a death') return { whenIdle: patient, eager: ['server>B'] };
@@ -103,36 +113,36 @@ function leastChoice(variant: string): Pick<Smallest, 'whenIdle' | 'eager'> {
 }
 
 /** @param expiry lifetime of an expiring lock, in milliseconds */
-type CourseOf = (way: Way, expiry: number) => Course;
+type WorkloadFactory = (config: VariantConfig, expiry: number) => Workload;
 
 /** Minimum delay before a rejected client retries, in milliseconds. */
-const SOONEST = 20;
+const MIN_RETRY_MS = 20;
 
 /** Returns enough attempts for a client to outlast a lock that expires after `expiry` ms. */
 function triesUntil(expiry: number): number {
-  return Math.ceil(expiry / SOONEST) + 2;
+  return Math.ceil(expiry / MIN_RETRY_MS) + 2;
 }
 
-function build(variant: string, parameters: Parameters, courseOf: CourseOf): Built {
-  const way = lookUp(WAYS, variant);
-  const { release, onSilence, expires } = way;
+function build(variant: string, parameters: Parameters, createWorkload: WorkloadFactory): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { release, onSilence, expires } = config;
   const expiry = parameters['expiry'] ?? 50;
-  const { turns, tries, script } = courseOf(way, expiry);
+  const { turns, tries, script } = createWorkload(config, expiry);
   const lasts = expires ? { expires: ms(expiry) } : {};
-  const pace = {
+  const timing = {
     rest: { low: 0, high: ms(40) },
     work: { low: 0, high: ms(parameters['work'] ?? 120) },
-    again: { low: ms(SOONEST), high: ms(40) },
+    again: { low: ms(MIN_RETRY_MS), high: ms(40) },
   };
   const client = (name: string) => {
     const locking = { alias: 'lock', token: name, release, onSilence, turns, tries, ...lasts };
-    return storeClient(name, 'server', [lock(locking, pace)], ms(50));
+    return storeClient(name, 'server', [lock(locking, timing)], ms(50));
   };
   return {
     nodes: [client('A'), storeServer('server', {}, { expiry: expires }), client('B')],
-    network: calmConnections,
+    network: reliableNetwork,
     script,
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       twoHolders(),
       removedAnothersLock(),
       lockNeverFree(),

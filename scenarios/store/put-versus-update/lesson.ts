@@ -15,15 +15,15 @@ import { holds, prose, sometimes, type Beat, type Lesson, type Variant } from '.
 type Write = 'put' | 'update' | 'compare_and_swap';
 
 /** Story steps in which a client reads the other's value after its own write was acknowledged. */
-function wronged(a: Write, b: Write): readonly Beat[] {
+function readsOtherValue(a: Write, b: Write): readonly Beat[] {
   return [
     {
-      when: { ...reads('A', 'sedan'), after: told('A', a, 'ok') },
+      when: { ...reads('A', 'sedan'), after: returns('A', a, 'ok') },
       text: prose`A reads *sedan*. Its write of *roadster* succeeded, and no reply ever said that it
         was overwritten.`,
     },
     {
-      when: { ...reads('B', 'roadster'), after: told('B', b, 'ok') },
+      when: { ...reads('B', 'roadster'), after: returns('B', b, 'ok') },
       text: prose`B reads *roadster*. Its write of *sedan* succeeded, and no reply ever said that it
         was overwritten.`,
     },
@@ -33,16 +33,16 @@ function wronged(a: Write, b: Write): readonly Beat[] {
 /** Story steps in which one client's write overwrites the other's. */
 const replaced: readonly Beat[] = [
   {
-    when: { ...lands('sedan'), after: lands('roadster') },
+    when: { ...committed('sedan'), after: committed('roadster') },
     text: 'The server executes B’s `update`. It overwrites *roadster*, because *update always succeeds*.',
   },
   {
-    when: { ...lands('roadster'), after: lands('sedan') },
+    when: { ...committed('roadster'), after: committed('sedan') },
     text: 'The server executes A’s `update`. It overwrites *sedan*, because *update always succeeds*.',
   },
 ];
 
-function told(node: string, type: Write, why: 'ok' | 'fail'): Pattern {
+function returns(node: string, type: Write, why: 'ok' | 'fail'): Pattern {
   return { kind: 'end', node, type, why };
 }
 
@@ -50,7 +50,7 @@ function reads(node: string, value: string): Pattern {
   return { kind: 'end', node, type: 'get', why: 'ok', data: { value } };
 }
 
-function lands(value: string): Pattern {
+function committed(value: string): Pattern {
   return { kind: 'fact', type: 'committed', data: { value } };
 }
 
@@ -63,7 +63,7 @@ const always = {
   'both-clients-read-back': holds,
 };
 
-interface Mixed {
+interface MixedConfig {
   readonly id: string;
   readonly title: string;
   readonly putter: string;
@@ -76,7 +76,7 @@ interface Mixed {
 /**
  * Creates a variant in which one client puts and the other updates, against the manual's advice.
  */
-function mixed({ id, title, putter, updater, updated, surprise }: Mixed): Variant {
+function mixedVariant({ id, title, putter, updater, updated, surprise }: MixedConfig): Variant {
   return {
     id,
     title,
@@ -89,16 +89,16 @@ function mixed({ id, title, putter, updater, updated, surprise }: Mixed): Varian
     },
     story: [
       {
-        when: told(putter, 'put', 'ok'),
+        when: returns(putter, 'put', 'ok'),
         text: `${putter} is first. Its \`put\` creates the entry and succeeds.`,
       },
       {
-        when: told(putter, 'put', 'fail'),
+        when: returns(putter, 'put', 'fail'),
         text: prose`The entry exists, so this \`put\` is rejected with \`alias_already_exists\`. The
           client knows that it was too late.`,
       },
       {
-        when: lands(updated),
+        when: committed(updated),
         text: `The server executes ${updater}’s \`update\`, whether or not the entry exists.`,
       },
       ...surprise,
@@ -172,25 +172,25 @@ export const lesson: Lesson = {
           text: 'A client’s write succeeds, and the client now assumes that the entry holds its value.',
         },
         ...replaced,
-        ...wronged('update', 'update'),
+        ...readsOtherValue('update', 'update'),
       ],
       otherwise: NOT_SILENT,
     },
-    mixed({
+    mixedVariant({
       id: 'a-put-b-update',
       title: 'A put, B update',
       putter: 'A',
       updater: 'B',
       updated: 'sedan',
-      surprise: wronged('put', 'update'),
+      surprise: readsOtherValue('put', 'update'),
     }),
-    mixed({
+    mixedVariant({
       id: 'a-update-b-put',
       title: 'A update, B put',
       putter: 'B',
       updater: 'A',
       updated: 'roadster',
-      surprise: wronged('update', 'put'),
+      surprise: readsOtherValue('update', 'put'),
     }),
     {
       id: 'both-put',
@@ -218,11 +218,11 @@ export const lesson: Lesson = {
             executed.`,
         },
         {
-          when: { ...reads('A', 'roadster'), after: told('A', 'put', 'ok') },
+          when: { ...reads('A', 'roadster'), after: returns('A', 'put', 'ok') },
           text: 'A reads *roadster*, its own value.',
         },
         {
-          when: { ...reads('A', 'sedan'), after: told('A', 'put', 'fail') },
+          when: { ...reads('A', 'sedan'), after: returns('A', 'put', 'fail') },
           text: 'A reads *sedan*. It expects that, because its `put` was rejected.',
         },
       ],
@@ -274,7 +274,7 @@ export const lesson: Lesson = {
           text: prose`The second swap also succeeds. It replaced exactly the value that its client
             had read, which was the other client’s value.`,
         },
-        ...wronged('compare_and_swap', 'compare_and_swap'),
+        ...readsOtherValue('compare_and_swap', 'compare_and_swap'),
       ],
       otherwise: NOT_SILENT,
     },

@@ -1,7 +1,12 @@
 /** Question: will the first writer read back its own value? */
-import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import {
+  formatGap,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { laterOf } from '../arrivals.ts';
+import { laterEvent } from '../arrivals.ts';
 
 const WROTE: Readonly<Record<string, string>> = { A: 'roadster', B: 'sedan' };
 
@@ -11,7 +16,7 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'server', nth: 2 },
 
   ask(run) {
-    const { first, own, others } = writersIn(run);
+    const { first, own, others } = findWriters(run);
     return {
       text: `${first} has stored *${own}*. What will it get when it reads \`car\` later?`,
       choices: [
@@ -24,18 +29,18 @@ export const question: Question = {
   },
 
   tell(run) {
-    const { first, other, own, others } = writersIn(run);
-    const answer = run.last({ kind: 'end', node: first, type: 'get' });
-    const found = saidIn(answer, 'value');
+    const { first, other, own, others } = findWriters(run);
+    const reply = run.last({ kind: 'end', node: first, type: 'get' });
+    const found = getField(reply, 'value');
     const write = run.first({ kind: 'deliver', node: 'server', peer: other });
-    const look = run.first({ kind: 'deliver', node: 'server', peer: first, type: 'get' });
-    const refused = run.first({ kind: 'end', node: other, why: 'fail' });
-    const by = apart(write, look);
+    const read = run.first({ kind: 'deliver', node: 'server', peer: first, type: 'get' });
+    const rejected = run.first({ kind: 'end', node: other, why: 'fail' });
+    const by = formatGap(write, read);
     const isOwn = found === own;
     return {
       right: isOwn ? 0 : found === others ? 1 : found === '' ? 2 : 3,
       happened: isOwn ? `${first} read its own *${own}*.` : `${first} read *${found}*.`,
-      because: refused
+      because: rejected
         ? prose`${other} tried to store *${others}* and was rejected, so it knows that it was too
           late.`
         : isOwn
@@ -45,9 +50,9 @@ export const question: Question = {
             \`get\`. Both writes succeeded, and ${first} was never told that its value was
             overwritten.`,
       decides: write,
-      label: refused ? `${other} is rejected` : `${isOwn ? first : other} was first, by ${by}`,
-      shows: laterOf(answer, write),
-      measure: timeFrom(write, look),
+      label: rejected ? `${other} is rejected` : `${isOwn ? first : other} was first, by ${by}`,
+      shows: laterEvent(reply, write),
+      measure: timeFrom(write, read),
     };
   },
 
@@ -66,7 +71,7 @@ export const question: Question = {
 };
 
 /** Returns the clients in the order their writes reached the server, and the values they wrote. */
-function writersIn(run: Played) {
+function findWriters(run: RunHistory) {
   const first = run.first({ kind: 'deliver', node: 'server' })?.peer ?? '';
   const other = first === 'A' ? 'B' : 'A';
   return { first, other, own: WROTE[first] ?? '', others: WROTE[other] ?? '' };

@@ -11,12 +11,12 @@ import {
   sessionsAreKept,
 } from '../../../sim-core/protocols/store/claims.ts';
 import { storeServer, writingClient, type Write } from '../../../sim-core/protocols/store/index.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, drop, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, drop, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly a: Write;
   readonly b: Write;
   readonly contents: Readonly<Record<string, string>>;
@@ -25,16 +25,16 @@ interface Way {
 const put: Write = { type: 'put' };
 const update: Write = { type: 'update' };
 const takeIfFree: Write = { type: 'compare_and_swap', comparand: 'free' };
-const lookFirst: Write = { type: 'get, then compare_and_swap' };
+const readFirst: Write = { type: 'get, then compare_and_swap' };
 const free = { car: 'free' };
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'both-update': { a: update, b: update, contents: {} },
   'a-put-b-update': { a: put, b: update, contents: {} },
   'a-update-b-put': { a: update, b: put, contents: {} },
   'both-put': { a: put, b: put, contents: {} },
   'compare-and-swap': { a: takeIfFree, b: takeIfFree, contents: free },
-  'get-then-compare-and-swap': { a: lookFirst, b: lookFirst, contents: free },
+  'get-then-compare-and-swap': { a: readFirst, b: readFirst, contents: free },
 };
 
 export const scenario = {
@@ -48,20 +48,25 @@ export const scenario = {
   }),
 } satisfies Scenario;
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
-  const pace = { think: ms(parameters['think'] ?? 0), pause: ms(parameters['pause'] ?? 0) };
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const timing = { think: ms(parameters['think'] ?? 0), pause: ms(parameters['pause'] ?? 0) };
   return {
     nodes: [
-      writingClient('A', 'server', { ...pace, alias: 'car', content: 'roadster', write: way.a }),
-      storeServer('server', way.contents),
-      writingClient('B', 'server', { ...pace, alias: 'car', content: 'sedan', write: way.b }),
+      writingClient('A', 'server', {
+        ...timing,
+        alias: 'car',
+        content: 'roadster',
+        write: config.a,
+      }),
+      storeServer('server', config.contents),
+      writingClient('B', 'server', { ...timing, alias: 'car', content: 'sedan', write: config.b }),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       silentConflict(),
-      storeIsLinearizable(way.contents),
+      storeIsLinearizable(config.contents),
       sessionsAreKept(),
       callsAreExactlyOnce(),
       oneSuccessfulPutPerAlias(),

@@ -3,7 +3,7 @@ import { READS_THE_NEWEST } from '../../../sim-core/protocols/store/claim-words.
 import { EVERYONE_IS_ANSWERED, FOUND } from '../../../sim-core/protocols/store/hive-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
-const away: readonly Beat[] = [
+const outage: readonly Beat[] = [
   { when: { kind: 'crash', node: 'N2' }, text: 'N2, which has the replica of `car`, crashes.' },
   {
     when: { kind: 'end', node: 'A', type: 'update', why: 'ok' },
@@ -16,7 +16,7 @@ const away: readonly Beat[] = [
   },
 ];
 
-const told: Beat = {
+const caughtUp: Beat = {
   when: { kind: 'deliver', node: 'N2', type: 'replicate', data: { all: true } },
   text: prose`N1 sees that the ring is stable again and sends N2 the new \`car\`. The replica is now
     up to date.`,
@@ -81,13 +81,13 @@ export const lesson: Lesson = {
         'everyone-is-answered': holds,
       },
       story: [
-        ...away,
+        ...outage,
         {
           when: { violated: 'reads-the-newest' },
           text: prose`This time B asks N2 and reads *roadster*. The update was acknowledged before
             this read began.`,
         },
-        told,
+        caughtUp,
       ],
       otherwise: 'In this run B did not read from N2 until N2 was up to date.',
     },
@@ -97,13 +97,13 @@ export const lesson: Lesson = {
       ends: 'always the newest',
       expect: { 'reads-the-newest': holds, found: holds, 'everyone-is-answered': holds },
       story: [
-        ...away,
+        ...outage,
         {
           when: { kind: 'deliver', node: 'B', type: 'reply', data: { error: 'wrong_peer' } },
           text: prose`N2 replies \`wrong_peer\`. It has a replica, but does not yet know whether it
             is up to date. B asks N1 instead.`,
         },
-        told,
+        caughtUp,
       ],
     },
   ],

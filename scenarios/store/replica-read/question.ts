@@ -1,6 +1,6 @@
 /** Question: a node restarts with a stale copy. What does a client read? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
+import { formatGap, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
@@ -18,32 +18,32 @@ export const question: Question = {
 
   tell(run) {
     const reads = run.all({ kind: 'end', node: 'B', type: 'get' });
-    const values = reads.map((read) => saidIn(read, 'value'));
+    const values = reads.map((read) => getField(read, 'value'));
     const old = values.indexOf('roadster');
     const right = old < 0 ? 0 : values.slice(0, old).includes('sedan') ? 2 : 1;
-    const back = { kind: 'restart', node: 'N2' } as const;
-    const told =
+    const restart = { kind: 'restart', node: 'N2' } as const;
+    const catchUp =
       run
-        .all({ kind: 'deliver', node: 'N2', type: 'replicate', after: back })
-        .find((event) => saidIn(event, 'entries').includes('sedan')) ?? null;
-    const asked = run.first({ kind: 'deliver', node: 'N2', peer: 'B', type: 'get' });
-    const isLate = (asked?.index ?? Infinity) > (told?.index ?? Infinity);
-    const by = apart(asked, told);
+        .all({ kind: 'deliver', node: 'N2', type: 'replicate', after: restart })
+        .find((event) => getField(event, 'entries').includes('sedan')) ?? null;
+    const request = run.first({ kind: 'deliver', node: 'N2', peer: 'B', type: 'get' });
+    const isLate = (request?.index ?? Infinity) > (catchUp?.index ?? Infinity);
+    const by = formatGap(request, catchUp);
     return {
       right,
       happened: `B read *${values.join('*, *')}*.`,
       because:
         right > 0
           ? `B asked N2 ${by} before the change reached it.`
-          : asked && !isLate
+          : request && !isLate
             ? 'N2 replied that it was the wrong node until it was up to date.'
-            : asked
+            : request
               ? `B asked N2 only ${by} after the change had reached it.`
               : 'B never asked N2. The other nodes served its reads.',
-      decides: asked ?? told,
-      label: asked ? `${by} ${isLate ? 'after' : 'before'} the change` : 'N2 is up to date',
+      decides: request ?? catchUp,
+      label: request ? `${by} ${isLate ? 'after' : 'before'} the change` : 'N2 is up to date',
       shows: right > 0 ? (reads[old] ?? null) : (reads.at(-1) ?? null),
-      measure: timeFrom(told, asked),
+      measure: timeFrom(catchUp, request),
     };
   },
 

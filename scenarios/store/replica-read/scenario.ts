@@ -13,9 +13,9 @@ import {
   hiveNode,
   type ReadsReplicas,
 } from '../../../sim-core/protocols/store/index.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, drop, lookUp, prose } from '../../vocabulary.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, drop, lookUp, prose } from '../../vocabulary.ts';
 import { within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -30,8 +30,8 @@ const contents = { car: 'roadster' };
 /** `car` has id 63,993, so N1 owns it. Its replica is on N2. */
 const ids = { N1: 10_000, N2: 30_000, N3: 50_000 };
 
-const AWAY = ms(10);
-const BACK = ms(260);
+const CRASH_AT = ms(10);
+const RESTART_AT = ms(260);
 
 export const scenario: Scenario = {
   lesson,
@@ -45,7 +45,7 @@ export const scenario: Scenario = {
     misses an update, and restarts.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const readsReplicas = lookUp(READS, variant);
   const pause = parameters['pause'] ?? 60;
   const hive = {
@@ -63,13 +63,13 @@ function build(variant: string, parameters: Parameters): Built {
   const first = { after: within(250, 350), request: get };
   return {
     nodes: [
-      hiveClient('A', errands([{ after: within(150, 160), request: update }]), client),
+      hiveClient('A', scriptedCalls([{ after: within(150, 160), request: update }]), client),
       ...hive.founders.map((name) => hiveNode(name, hive)),
-      hiveClient('B', errands([first, again, again]), { ...client, replicas: 2 }),
+      hiveClient('B', scriptedCalls([first, again, again]), { ...client, replicas: 2 }),
     ],
-    network: calmConnections,
-    script: [at(AWAY, crash('N2')), at(BACK, restart('N2'))],
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: [at(CRASH_AT, crash('N2')), at(RESTART_AT, restart('N2'))],
+    claims: selectClaims(lesson, variant, [
       readsTheNewest(),
       found(['B']),
       everyoneIsAnswered({ A: 1, B: 3 }),

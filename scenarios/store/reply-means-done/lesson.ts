@@ -10,16 +10,16 @@ import {
 } from '../../../sim-core/protocols/store/durability-claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
-const toldOk: Beat = {
+const acknowledged: Beat = {
   when: { kind: 'end', type: 'put', why: 'ok' },
   text: 'A client gets ok. As far as it knows, its entry is stored.',
 };
 
-const refused = { kind: 'end', type: 'put', why: 'fail' } as const;
+const rejected = { kind: 'end', type: 'put', why: 'fail' } as const;
 
-const both = { kind: 'fact', type: 'committed', nth: 2 } as const;
+const secondWrite = { kind: 'fact', type: 'committed', nth: 2 } as const;
 
-const kept = {
+const durable = {
   'acknowledged-write-lost': holds,
   'answered-in-the-end': holds,
   'store-is-linearizable': holds,
@@ -104,7 +104,7 @@ export const lesson: Lesson = {
         'sessions-are-kept': sometimes(21),
       },
       story: [
-        toldOk,
+        acknowledged,
         {
           when: { kind: 'crash' },
           text: 'The power fails. Data that was not yet synced to disk is lost.',
@@ -120,7 +120,7 @@ export const lesson: Lesson = {
       id: 'sync',
       title: '--sync',
       ends: 'all there',
-      expect: kept,
+      expect: durable,
       story: [
         {
           when: { kind: 'synced' },
@@ -140,9 +140,9 @@ export const lesson: Lesson = {
       id: 'process-dies',
       title: 'write cache, process crash only',
       ends: 'all there',
-      expect: kept,
+      expect: durable,
       story: [
-        toldOk,
+        acknowledged,
         {
           when: { kind: 'crash' },
           text: prose`The daemon is killed. The operating system keeps running and writes the
@@ -158,14 +158,14 @@ export const lesson: Lesson = {
       id: 'no-memory',
       title: '--sync, entry too large',
       ends: 'rejected, never stored',
-      expect: { ...kept, 'refused-write-never-appears': holds },
+      expect: { ...durable, 'refused-write-never-appears': holds },
       story: [
         {
-          when: refused,
+          when: rejected,
           text: 'The write is rejected with `no_memory`. The `car` needs more memory than the daemon has.',
         },
         {
-          when: { kind: 'end', node: 'A', type: 'get', why: 'fail', after: refused },
+          when: { kind: 'end', node: 'A', type: 'get', why: 'fail', after: rejected },
           text: 'A reads its entry and does not find it, which matches the rejection.',
         },
       ],
@@ -175,15 +175,15 @@ export const lesson: Lesson = {
       id: 'evicted',
       title: '--sync, memory for one entry',
       ends: 'evicted but still there',
-      expect: kept,
+      expect: durable,
       story: [
         {
-          when: both,
+          when: secondWrite,
           text: prose`A second entry is written, but only one fits in memory. The other is evicted
             and now exists only on disk.`,
         },
         {
-          when: { kind: 'end', type: 'get', why: 'ok', after: both },
+          when: { kind: 'end', type: 'get', why: 'ok', after: secondWrite },
           text: 'A client reads its entry. If it is not in memory, it is loaded from disk.',
         },
       ],
@@ -200,9 +200,9 @@ export const lesson: Lesson = {
         'sessions-are-kept': breaks,
       },
       story: [
-        toldOk,
+        acknowledged,
         {
-          when: both,
+          when: secondWrite,
           text: prose`The second entry is written, but only one fits in memory. The first is
             evicted, and there is no disk to keep it.`,
         },

@@ -1,8 +1,8 @@
 /** Question: the store acknowledges a write and then fails. Does the write survive? */
-import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { arrival } from '../arrivals.ts';
+import { firstArrival } from '../arrivals.ts';
 
 const CLIENTS = ['A', 'B'];
 
@@ -35,9 +35,9 @@ export const question: Question = {
 
   tell(run) {
     const losers = CLIENTS.filter((client) => hasLost(run, client));
-    const fails = run.first({ kind: 'crash' });
-    const last = lastAnswered(run, fails);
-    const before = apart(last, fails);
+    const failure = run.first({ kind: 'crash' });
+    const last = findLastAcknowledged(run, failure);
+    const before = formatGap(last, failure);
     const isCached = run.variant === 'write-cache';
     const disk = `the disk needs ${run.parameters['sync'] ?? 0} ms`;
     return {
@@ -54,10 +54,10 @@ export const question: Question = {
           : last
             ? `The last entry arrived ${before} before the failure, and ${disk}.`
             : 'In this run no write had been acknowledged when the power failed.',
-      decides: last ?? fails,
+      decides: last ?? failure,
       label: last ? `${before} before the failure` : 'no reply yet',
       shows: run.last({ kind: 'end', type: 'get', ...(losers[0] ? { node: losers[0] } : {}) }),
-      measure: timeFrom(last, fails),
+      measure: timeFrom(last, failure),
     };
   },
 
@@ -77,21 +77,23 @@ export const question: Question = {
   },
 };
 
-function hasLost(run: Played, client: string): boolean {
-  const told = run.first({ kind: 'end', node: client, type: 'put', why: 'ok' });
+function hasLost(run: RunHistory, client: string): boolean {
+  const acknowledged = run.first({ kind: 'end', node: client, type: 'put', why: 'ok' });
   const found = run.last({ kind: 'end', node: client, type: 'get' });
-  return told !== null && found?.why === 'fail';
+  return acknowledged !== null && found?.why === 'fail';
 }
 
 /** Returns the last acknowledged put that arrived before the failure. */
-function lastAnswered(run: Played, fails: TraceEvent | null): TraceEvent | null {
-  const told = CLIENTS.filter((client) => {
+function findLastAcknowledged(run: RunHistory, failure: TraceEvent | null): TraceEvent | null {
+  const acknowledged = CLIENTS.filter((client) => {
     return run.first({ kind: 'end', node: client, type: 'put', why: 'ok' }) !== null;
   });
-  const puts = told.map((client) => arrival(run, client, 'put')).filter((put) => put !== null);
+  const puts = acknowledged
+    .map((client) => firstArrival(run, client, 'put'))
+    .filter((put) => put !== null);
   return (
     puts
-      .filter(({ index }) => index < (fails?.index ?? 0))
+      .filter(({ index }) => index < (failure?.index ?? 0))
       .toSorted((one, other) => other.index - one.index)[0] ?? null
   );
 }

@@ -11,14 +11,23 @@ import {
   answeredInTheEnd,
   refusedWriteNeverAppears,
 } from '../../../sim-core/protocols/store/durability-claims.ts';
-import { storeServer, writingClient, type Care } from '../../../sim-core/protocols/store/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import {
+  storeServer,
+  writingClient,
+  type StorageOptions,
+} from '../../../sim-core/protocols/store/index.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Daemon {
-  readonly care: Care;
+interface DaemonConfig {
+  readonly care: StorageOptions;
   /** Kind of failure: the whole machine, only the daemon's process, or none. */
   readonly fails: 'power' | 'process' | 'nothing';
   /** Number of crashes in the minimal model. It is as high as model checking can still finish. */
@@ -26,16 +35,16 @@ interface Daemon {
 }
 
 /** `car` with its roadster needs 11 bytes, and `bike` with its tandem needs 10. */
-const EITHER = 15;
-const BIKE = 10;
+const ROOM_FOR_EITHER = 15;
+const ROOM_FOR_BIKE = 10;
 
-const DAEMONS: Readonly<Record<string, Daemon>> = {
+const DAEMONS: Readonly<Record<string, DaemonConfig>> = {
   'write-cache': { care: { disk: 'write cache' }, fails: 'power', times: 2 },
   'process-dies': { care: { disk: 'write cache' }, fails: 'process', times: 3 },
   sync: { care: { disk: 'sync' }, fails: 'power', times: 3 },
-  'no-memory': { care: { disk: 'sync', room: BIKE }, fails: 'power', times: 3 },
-  evicted: { care: { disk: 'sync', room: EITHER }, fails: 'power', times: 3 },
-  transient: { care: { disk: 'transient', room: EITHER }, fails: 'nothing', times: 0 },
+  'no-memory': { care: { disk: 'sync', room: ROOM_FOR_BIKE }, fails: 'power', times: 3 },
+  evicted: { care: { disk: 'sync', room: ROOM_FOR_EITHER }, fails: 'power', times: 3 },
+  transient: { care: { disk: 'transient', room: ROOM_FOR_EITHER }, fails: 'nothing', times: 0 },
 };
 
 export const scenario: Scenario = {
@@ -46,21 +55,21 @@ export const scenario: Scenario = {
   smallest,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const { care, fails } = daemonOf(variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const { care, fails } = getDaemon(variant);
   const think = ms(parameters['think'] ?? 0);
   const sync = ms(parameters['sync'] ?? 0);
   return {
     nodes: [
-      putting('A', think, { alias: 'car', content: 'roadster' }),
+      puttingClient('A', think, { alias: 'car', content: 'roadster' }),
       storeServer('server', {}, care),
-      putting('B', think, { alias: 'bike', content: 'tandem' }),
+      puttingClient('B', think, { alias: 'bike', content: 'tandem' }),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: fails === 'nothing' ? [] : [at(ms(30), crash('server')), at(ms(40), restart('server'))],
     // After a process crash the operating system still writes the buffered data.
     ...(fails === 'power' ? { disks: { low: sync, high: sync } } : {}),
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       acknowledgedWriteLost(),
       refusedWriteNeverAppears(),
       answeredInTheEnd(['A', 'B']),
@@ -75,15 +84,15 @@ function build(variant: string, parameters: Parameters): Built {
  * Timeouts are disabled, so a request in flight during a crash never gets a reply. The liveness
  * claim is therefore only sampled.
  */
-function smallest(variant: string): Smallest | null {
-  const { care, times } = daemonOf(variant);
+function smallest(variant: string): MinimalModel | null {
+  const { care, times } = getDaemon(variant);
   // With only one client nothing is evicted, and this variant loses nothing otherwise.
   if (care.disk === 'transient') return null;
   const { claims, ...built } = build(variant, { sync: 1 });
   return {
     ...built,
     nodes: [
-      putting('A', 0, { alias: 'car', content: 'roadster' }),
+      puttingClient('A', 0, { alias: 'car', content: 'roadster' }),
       storeServer('server', {}, care),
     ],
     script: [
@@ -95,17 +104,17 @@ function smallest(variant: string): Smallest | null {
   };
 }
 
-function daemonOf(variant: string): Daemon {
+function getDaemon(variant: string): DaemonConfig {
   const daemon = lookUp(DAEMONS, variant);
   return daemon;
 }
 
 /** Creates a client that puts its entry and, whatever the reply, reads it after the restart. */
-function putting(
+function puttingClient(
   name: string,
   think: Micros,
   entry: { readonly alias: string; readonly content: string },
 ): NodeSpec {
-  const pace = { think, rest: ms(60), pause: ms(20) };
-  return writingClient(name, 'server', { ...entry, write: { type: 'put' }, ...pace }, ms(60));
+  const timing = { think, rest: ms(60), pause: ms(20) };
+  return writingClient(name, 'server', { ...entry, write: { type: 'put' }, ...timing }, ms(60));
 }

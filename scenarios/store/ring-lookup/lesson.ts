@@ -7,13 +7,13 @@ import {
 } from '../../../sim-core/protocols/store/hive-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
-const looks: Beat = {
+const lookup: Beat = {
   when: { kind: 'deliver', node: 'A', type: 'successor' },
   text: prose`A computes the id of \`car\` and asks the only node it knows for the successor of that
     id. The successor should have the entry.`,
 };
 
-const refusals: readonly Beat[] = [
+const rejections: readonly Beat[] = [
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'wrong_peer' } },
     text: prose`A gets \`wrong_peer\`. While the request was in flight, a node joined between
@@ -92,8 +92,8 @@ export const lesson: Lesson = {
         'everyone-is-answered': holds,
       },
       story: [
-        looks,
-        ...refusals,
+        lookup,
+        ...rejections,
         {
           when: { violated: 'three-strikes' },
           text: prose`The library gives up after the third failure in a row. A’s program gets an
@@ -113,8 +113,8 @@ export const lesson: Lesson = {
         'everyone-is-answered': holds,
       },
       story: [
-        looks,
-        ...refusals,
+        lookup,
+        ...rejections,
         {
           when: { kind: 'step', node: 'A', enters: 'resting' },
           text: prose`A waits 10 to 30 ms before it repeats the lookup, which gives the ring time to
@@ -133,7 +133,7 @@ export const lesson: Lesson = {
         found: holds,
         'everyone-is-answered': holds,
       },
-      story: [looks, ...refusals, readsIt],
+      story: [lookup, ...rejections, readsIt],
     },
     {
       id: 'stable',
@@ -145,7 +145,7 @@ export const lesson: Lesson = {
         found: holds,
         'everyone-is-answered': holds,
       },
-      story: [looks, readsIt],
+      story: [lookup, readsIt],
     },
   ],
 };

@@ -1,5 +1,5 @@
 /** Question: an entry keeps changing owner. How often is the client's request rejected? */
-import { saidIn, type Played } from '../../../sim-core/run/played.ts';
+import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -29,9 +29,9 @@ export const question: Question = {
 
   tell(run) {
     const end = run.first({ kind: 'end', node: 'A' });
-    const refusals = refusalsIn(end ? run.before(end) : run);
-    const right = Math.min(refusals.length, 3);
-    const last = refusals.at(-1) ?? null;
+    const rejections = findRejections(end ? run.before(end) : run);
+    const right = Math.min(rejections.length, 3);
+    const last = rejections.at(-1) ?? null;
     return {
       right,
       happened: HAPPENED[right] ?? '',
@@ -41,9 +41,9 @@ export const question: Question = {
           : right === 3
             ? prose`Each time, the ring changed while A’s \`get\` was in flight. The library gives
               up after three errors in a row.`
-            : `When A’s \`get\` arrived, ${refusals.map(whyRefused).join('. Then ')}.`,
+            : `When A’s \`get\` arrived, ${rejections.map(describeRejection).join('. Then ')}.`,
       decides: last ?? end,
-      label: last ? whyRefused(last) : 'the right node',
+      label: last ? describeRejection(last) : 'the right node',
       shows: end,
     };
   },
@@ -56,15 +56,15 @@ export const question: Question = {
   },
 };
 
-function refusalsIn(run: Played): readonly TraceEvent[] {
+function findRejections(run: RunHistory): readonly TraceEvent[] {
   return run.all({ kind: 'deliver', node: 'A', type: 'reply' }).filter((reply) => {
-    return saidIn(reply, 'error') !== '';
+    return getField(reply, 'error') !== '';
   });
 }
 
-function whyRefused(reply: TraceEvent): string {
+function describeRejection(reply: TraceEvent): string {
   const node = reply.peer ?? '';
-  const error = saidIn(reply, 'error');
+  const error = getField(reply, 'error');
   if (error === 'wrong_peer') return `${node} no longer owned the car`;
   return error === 'try_again' ? `${node} did not have the car yet` : `${node} was still joining`;
 }

@@ -10,22 +10,27 @@ import {
   threeStrikes,
 } from '../../../sim-core/protocols/store/hive-claims.ts';
 import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
-import { around, CHECKS, NO_SUSPICION, RESTS_ONCE, within } from '../hive.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
+import { hiveNetwork, CHECK_INTERVAL, NO_SUSPICION, ONE_BACKOFF, within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly newcomers: readonly string[];
   readonly hasBackoff: boolean;
 }
 
 const NEWCOMERS = ['N3', 'N4', 'N5'];
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'joins-in-a-row': { newcomers: NEWCOMERS, hasBackoff: false },
   'retry-with-backoff': { newcomers: NEWCOMERS, hasBackoff: true },
   'one-join': { newcomers: ['N3'], hasBackoff: false },
@@ -46,30 +51,30 @@ export const scenario: Scenario = {
     or between two attempts.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const gap = parameters['gap'] ?? 20;
   const hive = {
     founders: ['N1', 'N2'],
     ids,
     contents,
-    stabilization: CHECKS,
+    stabilization: CHECK_INTERVAL,
     migration: 'join, refuse, pull',
   } as const;
   const get = { after: within(0, 40), request: { type: 'get', alias: 'car' } } as const;
-  const patience = way.hasBackoff ? { attempts: 20, backoff: within(10, 30) } : {};
+  const retries = config.hasBackoff ? { attempts: 20, backoff: within(10, 30) } : {};
   return {
     nodes: [
-      hiveClient('A', errands([get, get, get]), { nodes: ['N2'], ...patience }),
+      hiveClient('A', scriptedCalls([get, get, get]), { nodes: ['N2'], ...retries }),
       ...hive.founders.map((name) => hiveNode(name, hive)),
-      ...way.newcomers.map((name, place) => {
-        const joins = within(20 + gap * place, 30 + gap * place);
+      ...config.newcomers.map((name, index) => {
+        const joins = within(20 + gap * index, 30 + gap * index);
         return hiveNode(name, hive, { contact: 'N1', joins });
       }),
     ],
-    network: around(['A']),
+    network: hiveNetwork(['A']),
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       threeStrikes(contents),
       rightNodeOrError(contents),
       found(['A']),
@@ -80,8 +85,8 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /** One read, at most two new nodes and no neighbour checks. `three-strikes` depends on timing. */
-function smallest(variant: string): Smallest {
-  const timeouts = { ...RESTS_ONCE.timeouts, 'program/pause': 1, 'N5/ring/join': 0 };
+function smallest(variant: string): MinimalModel {
+  const timeouts = { ...ONE_BACKOFF.timeouts, 'program/pause': 1, 'N5/ring/join': 0 };
   const but = variant === 'stable' ? [] : ['three-strikes'];
-  return inStates(build(variant, {}), { disabled: NO_SUSPICION, budgets: { timeouts }, but });
+  return minimalModel(build(variant, {}), { disabled: NO_SUSPICION, budgets: { timeouts }, but });
 }

@@ -16,16 +16,16 @@ const story: readonly Beat[] = [
     text: 'A client writes its price for `stock3`, and the write succeeds.',
   },
   {
-    when: { ...lands('504.5'), after: lands('503.5') },
+    when: { ...committed('504.5'), after: committed('503.5') },
     text: 'B overwrites it: 504.5 replaces 503.5. `update` always succeeds.',
   },
   {
-    when: { ...lands('503.5'), after: lands('504.5') },
+    when: { ...committed('503.5'), after: committed('504.5') },
     text: 'A overwrites it: 503.5 replaces 504.5. `update` always succeeds.',
   },
 ];
 
-function lands(value: string): Pattern {
+function committed(value: string): Pattern {
   return { kind: 'fact', type: 'committed', data: { value } };
 }
 

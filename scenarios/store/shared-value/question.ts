@@ -1,16 +1,21 @@
 /** Question: in the run of “Put versus update”, which client gets a value that it did not want? */
-import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import {
+  formatGap,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../sim-core/run/run-history.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
-import { arrival, laterOf, otherOf } from '../arrivals.ts';
+import { firstArrival, laterEvent, otherClient } from '../arrivals.ts';
 
-const SET: Readonly<Record<string, string>> = { A: '503.5', B: '504.5' };
+const PRICES: Readonly<Record<string, string>> = { A: '503.5', B: '504.5' };
 
 export const question: Question = {
   stop: { kind: 'deliver', node: 'server', nth: 2 },
 
   ask(run) {
-    const { first, other } = writersIn(run);
+    const { first, other } = findWriters(run);
     const wanted = run.variant === 'mine' ? 'its own price' : 'the newest price';
     return {
       text: prose`A and B each set a price and read it later. Each wants to get ${wanted}. Which of
@@ -25,12 +30,12 @@ export const question: Question = {
   },
 
   tell(run) {
-    const { first, other } = writersIn(run);
-    const write = arrival(run, other, 'update');
-    const look = arrival(run, first, 'get');
-    const answer = run.last({ kind: 'end', node: first, type: 'get' });
-    const by = apart(write, look);
-    const isReplaced = saidIn(answer, 'value') !== SET[first];
+    const { first, other } = findWriters(run);
+    const write = firstArrival(run, other, 'update');
+    const read = firstArrival(run, first, 'get');
+    const reply = run.last({ kind: 'end', node: first, type: 'get' });
+    const by = formatGap(write, read);
+    const isReplaced = getField(reply, 'value') !== PRICES[first];
     const lost = [first, other].map((client) => isDisappointed(run, client));
     const right = lost[0] ? (lost[1] ? 3 : 1) : lost[1] ? 2 : 0;
     const moral =
@@ -47,12 +52,12 @@ export const question: Question = {
       ][right]!,
       because: isReplaced
         ? prose`${other}’s \`update\` arrived ${by} before ${first}’s \`get\`, so ${first} read the
-          newest price, *${saidIn(answer, 'value')}*. ${moral}`
+          newest price, *${getField(reply, 'value')}*. ${moral}`
         : `${first} read the entry ${by} before ${other}’s price overwrote its own.`,
       decides: write,
       label: `${isReplaced ? other : first} was first, by ${by}`,
-      shows: laterOf(answer, write),
-      measure: timeFrom(write, look),
+      shows: laterEvent(reply, write),
+      measure: timeFrom(write, read),
     };
   },
 
@@ -74,14 +79,14 @@ export const question: Question = {
 };
 
 /** Returns the clients in the order their writes reached the server. */
-function writersIn(run: Played) {
+function findWriters(run: RunHistory) {
   const first = run.first({ kind: 'deliver', node: 'server' })?.peer ?? '';
-  return { first, other: otherOf(first) };
+  return { first, other: otherClient(first) };
 }
 
-function isDisappointed(run: Played, client: string): boolean {
-  const look = arrival(run, client, 'get');
-  const found = saidIn(run.last({ kind: 'end', node: client, type: 'get' }), 'value');
-  if (run.variant === 'mine' || !look) return found !== SET[client];
-  return found !== saidIn(run.before(look).last({ kind: 'fact', type: 'committed' }), 'value');
+function isDisappointed(run: RunHistory, client: string): boolean {
+  const read = firstArrival(run, client, 'get');
+  const found = getField(run.last({ kind: 'end', node: client, type: 'get' }), 'value');
+  if (run.variant === 'mine' || !read) return found !== PRICES[client];
+  return found !== getField(run.before(read).last({ kind: 'fact', type: 'committed' }), 'value');
 }

@@ -9,8 +9,8 @@ import {
   sessionsAreKept,
 } from '../../../sim-core/protocols/store/claims.ts';
 import { storeServer, writingClient, type Write } from '../../../sim-core/protocols/store/index.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -24,18 +24,18 @@ export const scenario: Scenario = {
   }),
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const pace = { think: ms(parameters['think'] ?? 0), pause: ms(parameters['pause'] ?? 0) };
+function build(variant: string, parameters: Parameters): Cluster {
+  const timing = { think: ms(parameters['think'] ?? 0), pause: ms(parameters['pause'] ?? 0) };
   const write: Write = { type: 'update' };
   return {
     nodes: [
-      writingClient('A', 'server', { ...pace, alias: 'stock3', content: '503.5', write }),
+      writingClient('A', 'server', { ...timing, alias: 'stock3', content: '503.5', write }),
       storeServer('server', {}),
-      writingClient('B', 'server', { ...pace, alias: 'stock3', content: '504.5', write }),
+      writingClient('B', 'server', { ...timing, alias: 'stock3', content: '504.5', write }),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       silentConflict(),
       readsTheNewest(),
       storeIsLinearizable({}),

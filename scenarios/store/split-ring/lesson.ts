@@ -10,16 +10,16 @@ import {
 } from '../../../sim-core/protocols/store/hive-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
-const walled = { kind: 'partition' } as const;
-const fallen = { kind: 'heal' } as const;
+const partitioned = { kind: 'partition' } as const;
+const healed = { kind: 'heal' } as const;
 
-const wall: Beat = {
-  when: walled,
+const partitionBeat: Beat = {
+  when: partitioned,
   text: prose`The network partitions. N1, N2 and client A are on one side, and N3 and client B are
     on the other. N3 owns \`lock\`.`,
 };
 
-const falls: Beat = { when: fallen, text: 'The partition heals.' };
+const healBeat: Beat = { when: healed, text: 'The partition heals.' };
 
 export const lesson: Lesson = {
   id: 'store/split-ring',
@@ -92,20 +92,20 @@ export const lesson: Lesson = {
         'a-put-succeeds': holds,
       },
       story: [
-        wall,
+        partitionBeat,
         {
-          when: { kind: 'end', node: 'B', type: 'put', why: 'ok', after: walled },
+          when: { kind: 'end', node: 'B', type: 'put', why: 'ok', after: partitioned },
           text: 'B’s put of `lock` succeeds on N3, which owns the entry.',
         },
         {
-          when: { kind: 'end', node: 'A', type: 'put', why: 'ok', after: walled },
-          unless: fallen,
+          when: { kind: 'end', node: 'A', type: 'put', why: 'ok', after: partitioned },
+          unless: healed,
           text: prose`A’s put of \`lock\` succeeds. N1 and N2 have given up on N3, and N1 has taken
             over its range.`,
         },
-        falls,
+        healBeat,
         {
-          when: { kind: 'deliver', type: 'migrant', node: 'N3', after: fallen },
+          when: { kind: 'deliver', type: 'migrant', node: 'N3', after: healed },
           text: prose`The two rings have merged. N1 sends N3 the entries in N3’s range, which
             overwrites N3’s own \`lock\`.`,
         },
@@ -128,19 +128,19 @@ export const lesson: Lesson = {
         'a-put-succeeds': holds,
       },
       story: [
-        wall,
+        partitionBeat,
         {
           when: { kind: 'deliver', node: 'B', type: 'reply', data: { error: 'unstable_hive' } },
           text: prose`N3 is only one of three nodes, so it rejects the put. B keeps retrying while
             the partition lasts.`,
         },
         {
-          when: { kind: 'end', node: 'A', type: 'put', why: 'ok', after: walled },
+          when: { kind: 'end', node: 'A', type: 'put', why: 'ok', after: partitioned },
           text: 'N1 asks N2, which agrees. Two of three is a majority, so A gets the lock.',
         },
-        falls,
+        healBeat,
         {
-          when: { kind: 'end', node: 'B', type: 'put', why: 'fail', after: fallen },
+          when: { kind: 'end', node: 'B', type: 'put', why: 'fail', after: healed },
           text: 'B’s put is now rejected with `alias_already_exists`.',
         },
       ],

@@ -1,47 +1,47 @@
 /** Question: clients on both sides of a partition want the lock. Which one is rejected? */
-import type { Played } from '../../../sim-core/run/played.ts';
+import type { RunHistory } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { otherOf } from '../arrivals.ts';
+import { otherClient } from '../arrivals.ts';
 
-const ALONE: Readonly<Record<string, string>> = {
+const WHY_FIRST_LOSES: Readonly<Record<string, string>> = {
   A: 'N3 owns the lock, and it is on the other side.',
   B: 'There is only one node on its side.',
 };
 
-const ASKS = { kind: 'begin', type: 'put' } as const;
+const PUT_BEGINS = { kind: 'begin', type: 'put' } as const;
 
 export const question: Question = {
   // Stops after the first put has begun and before any node has received it.
-  stop: (run) => run.events[(run.first(ASKS)?.index ?? Infinity) + 1] ?? null,
+  stop: (run) => run.events[(run.first(PUT_BEGINS)?.index ?? Infinity) + 1] ?? null,
 
   ask(run) {
-    const { first, second } = askersIn(run);
+    const { first, second } = findClients(run);
     return {
       text: prose`A temporary partition splits the ring: A is with N1 and N2, and B is with N3. Both
         want the same \`lock\`. Which of them will be rejected?`,
       choices: [
         { text: `${second}, the last to ask`, because: 'First come, first served.' },
         { text: 'neither', because: 'Neither side hears from the other.' },
-        { text: `${first}, although it asks first`, because: ALONE[first] ?? '' },
+        { text: `${first}, although it asks first`, because: WHY_FIRST_LOSES[first] ?? '' },
         { text: 'both', because: 'Half a ring must not decide.' },
       ],
     };
   },
 
   tell(run) {
-    const { second } = askersIn(run);
+    const { second } = findClients(run);
     const puts = run.all({ kind: 'end', type: 'put' });
-    const refused = puts.filter(({ why }) => why === 'fail').map(({ node }) => node);
-    const [loser = ''] = refused;
+    const rejected = puts.filter(({ why }) => why === 'fail').map(({ node }) => node);
+    const [loser = ''] = rejected;
     // If neither is rejected, N1 has served A on behalf of N3.
-    const asks = loser || 'A';
-    const put = run.last({ kind: 'deliver', peer: asks, type: 'put' });
+    const client = loser || 'A';
+    const put = run.last({ kind: 'deliver', peer: client, type: 'put' });
     return {
-      right: refused.length === 0 ? 1 : refused.length === 2 ? 3 : loser === second ? 0 : 2,
-      happened: loser === '' ? 'Neither was rejected.' : `${refused.join(' and ')} was rejected.`,
-      because: whyIn(run, loser),
+      right: rejected.length === 0 ? 1 : rejected.length === 2 ? 3 : loser === second ? 0 : 2,
+      happened: loser === '' ? 'Neither was rejected.' : `${rejected.join(' and ')} was rejected.`,
+      because: explainOutcome(run, loser),
       decides: put,
-      label: `${put?.node ?? ''} replies to ${asks}`,
+      label: `${put?.node ?? ''} replies to ${client}`,
       shows: puts.at(-1) ?? null,
     };
   },
@@ -58,12 +58,12 @@ export const question: Question = {
   },
 };
 
-function askersIn(run: Played) {
-  const first = run.first(ASKS)?.node ?? '';
-  return { first, second: otherOf(first) };
+function findClients(run: RunHistory) {
+  const first = run.first(PUT_BEGINS)?.node ?? '';
+  return { first, second: otherClient(first) };
 }
 
-function whyIn(run: Played, loser: string): string {
+function explainOutcome(run: RunHistory, loser: string): string {
   if (run.first({ kind: 'end', type: 'put', why: 'info' })) {
     return 'But one client got no reply, because its side could not reach enough nodes in time.';
   }

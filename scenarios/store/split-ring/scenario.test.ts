@@ -8,12 +8,12 @@ it.each([
   ['quorum', [13, 16, 25, 59]],
 ])('both puts get a reply when the partition lasts a second: %s', (variant, seeds) => {
   const { id, parameters = [] } = splitRing.lesson;
-  const wall = parameters.find(({ name }) => name === 'wall')?.most ?? 0;
-  const answers = seeds.map((seed) => {
+  const duration = parameters.find(({ name }) => name === 'wall')?.most ?? 0;
+  const outcomes = seeds.map((seed) => {
     const ends: string[] = [];
     run(
       splitRing,
-      { scenario: id, variant, parameters: { wall }, seed, interventions: [] },
+      { scenario: id, variant, parameters: { wall: duration }, seed, interventions: [] },
       {
         recorder: {
           event({ kind, type, why }) {
@@ -24,5 +24,5 @@ it.each([
     );
     return ends.toSorted();
   });
-  expect(answers).toEqual(seeds.map(() => ['fail', 'ok']));
+  expect(outcomes).toEqual(seeds.map(() => ['fail', 'ok']));
 });

@@ -16,9 +16,14 @@ import {
   aPutSucceeds,
 } from '../../../sim-core/protocols/store/hive-claims.ts';
 import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
 import { within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -28,10 +33,10 @@ const BY_MAJORITY: Readonly<Record<string, boolean>> = { rejoin: false, quorum: 
 /** `lock` has id 57,400, so N3 owns it. In a ring without N3, N1 would own it. */
 const ids = { N1: 10_000, N2: 30_000, N3: 60_000 };
 
-const WALL = ms(100);
+const PARTITION_AT = ms(100);
 
 /** Default duration of the partition, in milliseconds. */
-const USUAL = 400;
+const DEFAULT_DURATION = 400;
 
 export const scenario: Scenario = {
   lesson,
@@ -43,12 +48,12 @@ export const scenario: Scenario = {
     states.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const byMajority = lookUp(BY_MAJORITY, variant);
-  const stands = parameters['wall'] ?? USUAL;
-  const falls = WALL + ms(stands);
+  const duration = parameters['wall'] ?? DEFAULT_DURATION;
+  const healsAt = PARTITION_AT + ms(duration);
   // A put caught by the partition gets its reply after the heal, so timeouts grow with it.
-  const longer = Math.max(0, stands - USUAL);
+  const longer = Math.max(0, duration - DEFAULT_DURATION);
   const hive = {
     founders: ['N1', 'N2', 'N3'],
     ids,
@@ -59,13 +64,13 @@ function build(variant: string, parameters: Parameters): Built {
   const client = (name: string, node: string) => {
     const put = { type: 'put', alias: 'lock', content: name } as const;
     const get = { type: 'get', alias: 'lock' } as const;
-    const program = errands([
+    const program = scriptedCalls([
       { after: within(0, 500), request: put },
       { after: within(400, 400), request: get },
     ]);
     // Enough time and attempts to outlast the partition.
-    const patience = { timeout: ms(1000 + longer), attempts: 30, backoff: within(20, 40) };
-    return hiveClient(name, program, { nodes: [node], ...patience });
+    const retries = { timeout: ms(1000 + longer), attempts: 30, backoff: within(20, 40) };
+    return hiveClient(name, program, { nodes: [node], ...retries });
   };
   return {
     nodes: [
@@ -73,25 +78,25 @@ function build(variant: string, parameters: Parameters): Built {
       ...hive.founders.map((name) => hiveNode(name, hive)),
       client('B', 'N3'),
     ],
-    network: calmConnections,
-    script: [at(WALL, partition(['A', 'N1', 'N2'], ['N3', 'B'])), at(falls, heal())],
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: [at(PARTITION_AT, partition(['A', 'N1', 'N2'], ['N3', 'B'])), at(healsAt, heal())],
+    claims: selectClaims(lesson, variant, [
       oneSuccessfulPutPerAlias(),
       acknowledgedPutOverwritten(),
       conflictRefused(),
       aPutSucceeds(),
     ]),
     measures: [waitForPut()],
-    ends: Math.max(falls, ms(500)) + ms(700 + longer),
+    ends: Math.max(healsAt, ms(500)) + ms(700 + longer),
   };
 }
 
 /** A permanent partition from the start. Each node checks twice, and each client puts once. */
-function smallest(variant: string): Smallest {
-  const wall = ['N1', 'N2'].flatMap((name) => [`${name}>N3`, `N3>${name}`]);
-  return inStates(build(variant, {}), {
+function smallest(variant: string): MinimalModel {
+  const cutLinks = ['N1', 'N2'].flatMap((name) => [`${name}>N3`, `N3>${name}`]);
+  return minimalModel(build(variant, {}), {
     script: [],
-    disabled: [...wall, 'ring/search', 'store/timeout'],
+    disabled: [...cutLinks, 'ring/search', 'store/timeout'],
     budgets: { timeouts: { 'ring/check': 2, 'store/backoff': 0, 'program/pause': 1 } },
     but: ['acknowledged-put-overwritten'],
   });

@@ -1,8 +1,8 @@
 /** Question: a film is replaced while it plays. What does the client end up seeing? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { earlierOf, saidIn } from '../../../sim-core/run/played.ts';
+import { pickEarlier, getField } from '../../../sim-core/run/run-history.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
-import { arrival, arrivals, laterOf } from '../arrivals.ts';
+import { firstArrival, arrivals, laterEvent } from '../arrivals.ts';
 
 const HAPPENED = [
   'A has seen the old film.',
@@ -12,7 +12,7 @@ const HAPPENED = [
 ];
 
 /** A's reaction to a conflict, by variant. */
-const THEN: Readonly<Record<string, string>> = {
+const REACTIONS: Readonly<Record<string, string>> = {
   'goes-on': 'A got `conflict` and resumed at the same position in the new cut.',
   stops: 'A got `conflict` and stopped.',
   'starts-over': 'A got `conflict` and started over with the new cut.',
@@ -20,7 +20,8 @@ const THEN: Readonly<Record<string, string>> = {
 
 export const question: Question = {
   // In some runs B's update comes first.
-  stop: (run) => earlierOf(run.first({ kind: 'begin', node: 'A' }), arrival(run, 'B', 'update')),
+  stop: (run) =>
+    pickEarlier(run.first({ kind: 'begin', node: 'A' }), firstArrival(run, 'B', 'update')),
 
   ask: () => ({
     text: prose`A is about to stream a film, scene by scene. B may replace it with another cut at
@@ -36,24 +37,24 @@ export const question: Question = {
   tell(run) {
     const cut = run.first({ kind: 'fact', type: 'committed' });
     const seen = run.last({ kind: 'fact', node: 'A', type: 'believes' });
-    const film = saidIn(seen, 'value');
+    const film = getField(seen, 'value');
     const hasOld = film.includes('They meet.');
     const hasNew = film.includes('They weep.');
     const right = film === '' ? 3 : hasOld && hasNew ? 2 : hasNew ? 1 : 0;
     const scenes = arrivals(run, 'A', 'get_stream').filter(({ index }) => {
       return index < (cut?.index ?? Infinity);
     }).length;
-    const isTold = run.first({ kind: 'end', node: 'A', why: 'fail' }) !== null;
+    const hadConflict = run.first({ kind: 'end', node: 'A', why: 'fail' }) !== null;
     return {
       right,
       happened: HAPPENED[right] ?? '',
-      because: isTold
-        ? `The new cut arrived ${WHEN[scenes] ?? ''}. ${THEN[run.variant] ?? ''}`
+      because: hadConflict
+        ? `The new cut arrived ${WHEN[scenes] ?? ''}. ${REACTIONS[run.variant] ?? ''}`
         : 'The new cut arrived ' +
           `${right === 0 ? 'after the last scene' : 'before A opened the film'}.`,
       decides: cut,
       label: 'another cut',
-      shows: laterOf(seen ?? run.last({ kind: 'end', node: 'A' }), cut),
+      shows: laterEvent(seen ?? run.last({ kind: 'end', node: 'A' }), cut),
       measure: scenes,
     };
   },

@@ -11,7 +11,7 @@ import {
   storeServer,
   type AfterConflict,
 } from '../../../sim-core/protocols/store/index.ts';
-import { invoke } from '../../../sim-core/protocols/store/programs/asking.ts';
+import { invoke } from '../../../sim-core/protocols/store/programs/calls.ts';
 import { oneByOne } from '../../../sim-core/protocols/store/programs/one-by-one.ts';
 import {
   conflictIsReported,
@@ -20,8 +20,8 @@ import {
   reopenCompletes,
   streamEnds,
 } from '../../../sim-core/protocols/store/stream-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -43,7 +43,7 @@ export const scenario: Scenario = {
   smallest: (variant) => ({ ...build(variant, {}), disabled: ['store/timeout'] }),
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const afterConflict = lookUp(PLAYERS, variant);
   const show = ms(parameters['scene'] ?? 0);
   const player = { alias: 'film', afterConflict, think: ms(10), show, bufferSize: SCENE };
@@ -56,9 +56,9 @@ function build(variant: string, parameters: Parameters): Built {
         oneByOne([update], { think: ms(parameters['cut'] ?? 0), onSilence: 'go on' }),
       ]),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       mixedContentAccepted({ film }),
       mixedContentWouldBeSeen(),
       conflictIsReported(),

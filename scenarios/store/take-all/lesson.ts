@@ -11,7 +11,7 @@ import { UNMATCHED_CONTENT } from '../later-manuals.ts';
 const always = { 'every-letter-is-posted': holds, 'store-is-linearizable': holds };
 const safe = { ...always, 'letter-lost': holds };
 
-const looks: Pattern = { kind: 'end', node: 'A', type: 'get', why: 'ok' };
+const reads: Pattern = { kind: 'end', node: 'A', type: 'get', why: 'ok' };
 const lost: Pattern = { kind: 'lose', node: 'A', type: 'reply' };
 
 const posted: Beat = {
@@ -71,7 +71,7 @@ export const lesson: Lesson = {
       expect: { ...always, 'letter-lost': sometimes(54) },
       story: [
         posted,
-        { when: looks, text: 'A has fetched the letters and is reading them.' },
+        { when: reads, text: 'A has fetched the letters and is reading them.' },
         {
           when: { violated: 'letter-lost' },
           text: prose`A empties the box. A letter that arrived after A’s read is lost, although both
@@ -132,7 +132,7 @@ export const lesson: Lesson = {
       expect: safe,
       story: [
         posted,
-        { when: looks, text: 'A gets a copy. The letters stay in the box while A reads them.' },
+        { when: reads, text: 'A gets a copy. The letters stay in the box while A reads them.' },
         {
           when: lost,
           text: prose`A reply is lost. That is harmless, because A can retry and no unread letter

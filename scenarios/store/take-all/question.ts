@@ -1,11 +1,16 @@
 /** Question: a mailbox is emptied while letters arrive. Is any letter lost? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { beforeOrAfter, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+import {
+  beforeOrAfter,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { drop, prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { arrival, laterOf } from '../arrivals.ts';
+import { drop, prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { firstArrival, laterEvent } from '../arrivals.ts';
 
-const often: HowOften = {
+const often: RateQuestion = {
   ask: 'In how many of 100 runs is a letter lost?',
   counts: [1, 2],
   yes: 'lost a letter',
@@ -38,10 +43,10 @@ export const question: Question = {
 
   tell(run) {
     const lost = lostLetters(run);
-    const emptied = arrival(run, 'A', 'update', 'get_update', 'get_remove', 'remove_if');
+    const emptied = firstArrival(run, 'A', 'update', 'get_update', 'get_remove', 'remove_if');
     const right = Math.min(lost.length, 2);
     const happened =
-      right === 0 ? 'No letter was lost.' : `Everything that ${listed(lost)} wrote was lost.`;
+      right === 0 ? 'No letter was lost.' : `Everything that ${formatList(lost)} wrote was lost.`;
     if (run.variant !== 'get-and-update') {
       const broken = right > 0 ? run.first({ kind: 'lose', node: 'A', type: 'reply' }) : null;
       return {
@@ -67,7 +72,7 @@ export const question: Question = {
             ok.`,
       decides: next ?? emptied,
       label: next ? `a letter, ${came} A’s update` : 'A empties the box',
-      shows: laterOf(emptied, next),
+      shows: laterEvent(emptied, next),
       measure: timeFrom(emptied, next),
     };
   },
@@ -88,25 +93,25 @@ export const question: Question = {
 };
 
 /** Returns the first letter that arrived after A's read. */
-function nextLetter(run: Played): TraceEvent | null {
-  const looked = run.first({ kind: 'deliver', node: 'server', peer: 'A', type: 'get' });
+function nextLetter(run: RunHistory): TraceEvent | null {
+  const read = run.first({ kind: 'deliver', node: 'server', peer: 'A', type: 'get' });
   const posted = run.all({ kind: 'fact', type: 'committed' });
   return (
     posted.find((event) => {
-      return event.index > (looked?.index ?? Infinity) && saidIn(event, 'value') !== '';
+      return event.index > (read?.index ?? Infinity) && getField(event, 'value') !== '';
     }) ?? null
   );
 }
 
 /** Returns the senders whose letters A never received and that are not in the box either. */
-function lostLetters(run: Played): readonly string[] {
+function lostLetters(run: RunHistory): readonly string[] {
   const got = run.all({ kind: 'end', node: 'A', why: 'ok' });
   const left = run.last({ kind: 'fact', type: 'committed' });
-  const there = [...got, left].map((event) => saidIn(event, 'value')).join(', ');
+  const there = [...got, left].map((event) => getField(event, 'value')).join(', ');
   return WRITERS.filter((writer) => !there.includes(`from ${writer}`));
 }
 
 /** "B", "B and C", "B, C and D" */
-function listed(names: readonly string[]): string {
+function formatList(names: readonly string[]): string {
   return names.join(', ').replace(/, (\w+)$/, ' and $1');
 }

@@ -10,20 +10,24 @@ import {
   everyLetterArrives,
   letterLost,
 } from '../../../sim-core/protocols/store/mailbox-claims.ts';
-import { empty, post, type Emptying } from '../../../sim-core/protocols/store/programs/mailbox.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, drop, lookUp } from '../../vocabulary.ts';
+import {
+  empty,
+  post,
+  type EmptyStrategy,
+} from '../../../sim-core/protocols/store/programs/mailbox.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, drop, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
-  readonly how: Emptying;
+interface VariantConfig {
+  readonly how: EmptyStrategy;
   /** True if some replies to A are lost. */
   readonly lossy?: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'get-and-update': { how: 'get, update' },
   'get-update': { how: 'get_update' },
   'get-remove': { how: 'get_remove' },
@@ -32,7 +36,7 @@ const WAYS: Readonly<Record<string, Way>> = {
 };
 
 /** In the minimal model, the first reply to A is lost or arrives just before the reset. */
-const FIRST_ANSWER: Pattern = { kind: 'send', node: 'server', peer: 'A' };
+const FIRST_REPLY: Pattern = { kind: 'send', node: 'server', peer: 'A' };
 const RESET: Fault = { type: 'reset', between: ['A', 'server'] };
 
 export const scenario: Scenario = {
@@ -42,10 +46,10 @@ export const scenario: Scenario = {
   build: (variant, parameters) => build(variant, parameters, ['B', 'C']),
   smallest: (variant) => ({
     ...build(variant, { read: 0 }, isOneCall(variant) ? ['B', 'C'] : ['B']),
-    script: WAYS[variant]?.lossy ? [when(FIRST_ANSWER, RESET)] : [],
+    script: VARIANTS[variant]?.lossy ? [when(FIRST_REPLY, RESET)] : [],
     disabled: [],
     whenIdle: ['store/timeout'],
-    eager: leastChoice(variant),
+    eager: getEagerLinks(variant),
   }),
 };
 
@@ -55,27 +59,27 @@ function isOneCall(variant: string): boolean {
 }
 
 /** Returns the links to deliver eagerly. They affect no other node, and this shrinks the search. */
-function leastChoice(variant: string): readonly string[] {
+function getEagerLinks(variant: string): readonly string[] {
   if (isOneCall(variant)) return ['server>A', 'server>B', 'server>C'];
   return variant === 'get-and-remove-if' ? ['server>B'] : [];
 }
 
-function build(variant: string, parameters: Parameters, writers: readonly string[]): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters, writers: readonly string[]): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const contents = { mailbox: 'from D' };
-  const owner = empty('mailbox', way.how, { start: ms(60), read: ms(parameters['read'] ?? 0) });
-  const patience = ms(100);
+  const owner = empty('mailbox', config.how, { start: ms(60), read: ms(parameters['read'] ?? 0) });
+  const timeout = ms(100);
   return {
     nodes: [
-      storeClient('A', 'server', [owner], patience),
+      storeClient('A', 'server', [owner], timeout),
       storeServer('server', contents),
       ...writers.map((writer) =>
-        storeClient(writer, 'server', [post('mailbox', `from ${writer}`, ms(100))], patience),
+        storeClient(writer, 'server', [post('mailbox', `from ${writer}`, ms(100))], timeout),
       ),
     ],
-    network: calmConnections,
-    script: way.lossy ? connectionBreaks('A', { answers: ratio(1, 5) }) : [],
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: config.lossy ? connectionBreaks('A', { answers: ratio(1, 5) }) : [],
+    claims: selectClaims(lesson, variant, [
       letterLost('A', ['from D']),
       everyLetterArrives(writers),
       storeIsLinearizable(contents),

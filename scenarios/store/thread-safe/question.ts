@@ -1,9 +1,9 @@
 /** Question: thread safety isolates single calls. Does it also isolate a read and a write? */
-import { beforeOrAfter, timeFrom } from '../../../sim-core/run/played.ts';
+import { beforeOrAfter, timeFrom } from '../../../sim-core/run/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 /** Explanations for runs in which the next thread also read 10. */
-const TOO: Readonly<Record<string, string>> = {
+const WHY_STALE: Readonly<Record<string, string>> = {
   'two-calls': prose`The handle isolates single calls. It does not stop a thread from running
     between another thread’s \`get\` and \`update\`.`,
   'second-process': 'It runs in the other process, which has its own mutex.',
@@ -25,24 +25,24 @@ export const question: Question = {
 
   tell(run) {
     const write = run.first({ kind: 'fact', type: 'committed' });
-    const reader = run.first({ kind: 'deliver', node: 'server', type: 'get' });
-    const look = run.first({ kind: 'deliver', node: 'server', type: 'get', nth: 2 });
+    const firstRead = run.first({ kind: 'deliver', node: 'server', type: 'get' });
+    const secondRead = run.first({ kind: 'deliver', node: 'server', type: 'get', nth: 2 });
     const hasMutex = run.first({ kind: 'fact', type: 'holds' }) !== null;
-    const isOld = (look?.index ?? 0) < (write?.index ?? 0);
-    const by = `${beforeOrAfter(look, write)} the first 11`;
+    const isOld = (secondRead?.index ?? 0) < (write?.index ?? 0);
+    const by = `${beforeOrAfter(secondRead, write)} the first 11`;
     const value = isOld ? '10' : '11';
     return {
       right: isOld ? 1 : 0,
       happened: `The next thread read *${value}*${isOld ? ', too' : ''}.`,
       because: isOld
-        ? `Its \`get\` arrived ${by}. ${TOO[run.variant] ?? ''}`
-        : hasMutex && look?.peer === reader?.peer
+        ? `Its \`get\` arrived ${by}. ${WHY_STALE[run.variant] ?? ''}`
+        : hasMutex && secondRead?.peer === firstRead?.peer
           ? 'It had to wait for the mutex until the first thread had read and written.'
           : `Its \`get\` arrived ${by}. That was chance, because nothing made it wait.`,
-      decides: look,
+      decides: secondRead,
       label: by,
       shows: run.first({ kind: 'end', type: 'get', data: { value }, nth: isOld ? 2 : 1 }),
-      measure: timeFrom(write, look),
+      measure: timeFrom(write, secondRead),
     };
   },
 

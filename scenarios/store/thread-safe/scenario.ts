@@ -16,19 +16,24 @@ import {
   everyThreadAddsOne,
   incrementLost,
 } from '../../../sim-core/protocols/store/thread-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly how: Increment;
   readonly mutex: boolean;
   /** Processes that run the program, each on its own machine. */
   readonly processes: readonly string[];
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'two-calls': { how: 'update', mutex: false, processes: ['A'] },
   mutex: { how: 'update', mutex: true, processes: ['A'] },
   'second-process': { how: 'update', mutex: true, processes: ['A', 'B'] },
@@ -39,24 +44,24 @@ const contents = { counter: '10' };
 
 export const scenario: Scenario = { lesson, question, build, smallest };
 
-function build(variant: string, { think = 0 }: Parameters): Built {
-  return built(variant, ['T1', 'T2'], ms(think));
+function build(variant: string, { think = 0 }: Parameters): Cluster {
+  return buildCluster(variant, ['T1', 'T2'], ms(think));
 }
 
 /** With two processes, each has only one thread. More threads give too many interleavings. */
-function smallest(variant: string): Smallest {
-  const { mutex, processes } = wayOf(variant);
+function smallest(variant: string): MinimalModel {
+  const { mutex, processes } = getConfig(variant);
   const isAlone = processes.length === 1;
   return {
-    ...built(variant, isAlone ? ['T1', 'T2'] : ['T1'], 0),
+    ...buildCluster(variant, isAlone ? ['T1', 'T2'] : ['T1'], 0),
     disabled: ['handle/timeout'],
     // When threads share a mutex, the order in which they request it matters.
     ...(isAlone && mutex ? {} : { eager: ['call A', 'call B'] }),
   };
 }
 
-function built(variant: string, threads: readonly string[], think: Micros): Built {
-  const { processes, ...counting } = wayOf(variant);
+function buildCluster(variant: string, threads: readonly string[], think: Micros): Cluster {
+  const { processes, ...counting } = getConfig(variant);
   const program = { ...counting, threads, think, alias: 'counter' };
   const [a = '', ...others] = processes;
   return {
@@ -65,9 +70,9 @@ function built(variant: string, threads: readonly string[], think: Micros): Buil
       storeServer('server', contents),
       ...others.map((name) => countingThreads(name, 'server', program)),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       incrementLost(Number(contents.counter)),
       conflictRefused(),
       everyThreadAddsOne(threads.length * processes.length),
@@ -77,7 +82,7 @@ function built(variant: string, threads: readonly string[], think: Micros): Buil
   };
 }
 
-function wayOf(variant: string): Way {
-  const way = lookUp(WAYS, variant);
-  return way;
+function getConfig(variant: string): VariantConfig {
+  const config = lookUp(VARIANTS, variant);
+  return config;
 }

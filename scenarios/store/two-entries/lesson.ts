@@ -10,17 +10,17 @@ import {
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const always = { 'reader-gets-a-pair': holds, 'store-is-linearizable': holds };
-const whole = { 'torn-pair-accepted': holds, ...always };
+const consistent = { 'torn-pair-accepted': holds, ...always };
 
 const believes: Pattern = { kind: 'fact', node: 'B', type: 'believes' };
-const doubts: Pattern = { kind: 'fact', node: 'B', type: 'noticed' };
+const noticesMismatch: Pattern = { kind: 'fact', node: 'B', type: 'noticed' };
 
-function lands(key: string, value: string): Pattern {
+function committed(key: string, value: string): Pattern {
   return { kind: 'fact', type: 'committed', data: { key, value } };
 }
 
 const halfWay: Beat = {
-  when: lands('car', 'roadster'),
+  when: committed('car', 'roadster'),
   text: prose`The server executes A’s first \`update\`. The car is now a *roadster*, but the
     motorbike is still a *tourer*.`,
 };
@@ -92,15 +92,15 @@ export const lesson: Lesson = {
       id: 'until-they-match',
       title: 'read until they match',
       ends: 'noticed',
-      expect: { ...whole, 'mismatch-noticed': sometimes(87) },
+      expect: { ...consistent, 'mismatch-noticed': sometimes(87) },
       story: [
         halfWay,
         {
-          when: doubts,
+          when: noticesMismatch,
           text: prose`The two halves do not match. B can detect that, because it knows what a valid
             pair looks like. It will read again a little later.`,
         },
-        { when: { ...believes, after: doubts }, text: 'Now they match.' },
+        { when: { ...believes, after: noticesMismatch }, text: 'Now they match.' },
       ],
       otherwise: 'In this run they matched on the first read.',
     },
@@ -121,7 +121,7 @@ export const lesson: Lesson = {
             writes the version last and has not written it yet.`,
         },
         {
-          when: doubts,
+          when: noticesMismatch,
           text: 'The version has changed, so B discards what it read and reads again.',
         },
       ],
@@ -132,18 +132,18 @@ export const lesson: Lesson = {
       id: 'version-before-and-after',
       title: 'a version, before and after',
       ends: 'noticed',
-      expect: whole,
+      expect: consistent,
       story: [
         {
-          when: lands('version', '1'),
+          when: committed('version', '1'),
           text: 'A first makes the version odd, to signal that a write is in progress.',
         },
         {
-          when: doubts,
+          when: noticesMismatch,
           text: prose`The version is odd or has changed, so B discards what it read and starts
             again.`,
         },
-        { when: lands('version', '2'), text: 'The version is even again. A has finished.' },
+        { when: committed('version', '2'), text: 'The version is even again. A has finished.' },
         {
           when: believes,
           text: 'The version was even and unchanged, so A did not write in between.',
@@ -154,15 +154,15 @@ export const lesson: Lesson = {
       id: 'aliases-then-pointer',
       title: 'new keys, then a pointer',
       ends: 'the old pair or the new one',
-      expect: whole,
+      expect: consistent,
       story: [
         {
-          when: lands('car 1', 'roadster'),
+          when: committed('car 1', 'roadster'),
           text: prose`A puts the new halves into new entries, which B does not read yet. The old
             entries are unchanged.`,
         },
         {
-          when: lands('newest', '1'),
+          when: committed('newest', '1'),
           text: 'A single atomic call makes this pair the newest.',
         },
         {
@@ -176,7 +176,7 @@ export const lesson: Lesson = {
       id: 'one-entry',
       title: 'one entry',
       ends: 'the old pair or the new one',
-      expect: whole,
+      expect: consistent,
       story: [
         {
           when: { kind: 'fact', type: 'committed' },
@@ -189,7 +189,7 @@ export const lesson: Lesson = {
       id: 'once-told-so',
       title: 'B waits for a notification',
       ends: 'the new pair',
-      expect: whole,
+      expect: consistent,
       story: [
         halfWay,
         {

@@ -1,11 +1,11 @@
 /** Question: two entries are written in turn and read in turn. Which pair does the reader get? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { saidIn, type Played } from '../../../sim-core/run/played.ts';
+import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { drop, prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { arrivals, laterOf } from '../arrivals.ts';
+import { drop, prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { arrivals, laterEvent } from '../arrivals.ts';
 
-const often: HowOften = {
+const often: RateQuestion = {
   ask: 'In how many of 100 runs does B accept an old half and a new half as a pair?',
   counts: [2],
   yes: 'mixed an old half and a new one',
@@ -20,13 +20,13 @@ const SAFE: Readonly<Record<string, string>> = {
 };
 
 /** Reasons why B read again, by variant. */
-const AGAIN: Readonly<Record<string, string>> = {
+const WHY_REREAD: Readonly<Record<string, string>> = {
   'until-they-match': 'The first two values did not match, so B read again.',
   'version-last': 'The version changed while B was reading, so B read again.',
   'version-before-and-after': 'The version showed a write in progress, so B read again.',
 };
 
-const TORN: Readonly<Record<string, string>> = {
+const WHY_TORN: Readonly<Record<string, string>> = {
   'once-told-so': 'A notified B that a pair was complete, and was already writing the next.',
   'version-last': prose`The version was the same before and after. But A writes it last and had not
     written it yet.`,
@@ -47,10 +47,10 @@ export const question: Question = {
 
   tell(run) {
     const belief = run.first({ kind: 'fact', node: 'B', type: 'believes' });
-    const [car = '', motorbike = ''] = halvesIn(belief);
+    const [car = '', motorbike = ''] = getHalves(belief);
     const isTorn = car !== motorbike;
     const right = isTorn ? 2 : car === 'tourer' ? 1 : 0;
-    const doubt = run.first({ kind: 'fact', node: 'B', type: 'noticed' });
+    const mismatch = run.first({ kind: 'fact', node: 'B', type: 'noticed' });
     const [first, second] = arrivals(run, 'A', 'update');
     const isAround = run.variant === 'naive' && isTorn && car === 'tourer';
     const change = SAFE[run.variant] ? null : isAround ? second : first;
@@ -64,16 +64,16 @@ export const question: Question = {
         ? `B accepted a *${car}* and a *${motorbike}* as a pair.`
         : `B read two ${car}s, which match.`,
       because: isTorn
-        ? (TORN[run.variant] ?? between)
-        : (SAFE[run.variant] ?? (doubt ? (AGAIN[run.variant] ?? '') : inTurn)),
-      decides: doubt ?? change ?? belief,
-      label: doubt
+        ? (WHY_TORN[run.variant] ?? between)
+        : (SAFE[run.variant] ?? (mismatch ? (WHY_REREAD[run.variant] ?? '') : inTurn)),
+      decides: mismatch ?? change ?? belief,
+      label: mismatch
         ? 'B reads again'
         : change
-          ? `A writes ${saidIn(change, 'alias')}`
+          ? `A writes ${getField(change, 'alias')}`
           : 'B has its pair',
-      shows: laterOf(belief, change ?? null),
-      measure: run.variant === 'naive' ? roomIn(run) : null,
+      shows: laterEvent(belief, change ?? null),
+      measure: run.variant === 'naive' ? computeMargin(run) : null,
     };
   },
 
@@ -91,7 +91,7 @@ export const question: Question = {
   },
 };
 
-function halvesIn(belief: TraceEvent | null): readonly string[] {
+function getHalves(belief: TraceEvent | null): readonly string[] {
   const { value = [] } = (belief?.data ?? {}) as { readonly value?: readonly string[] };
   return value;
 }
@@ -103,7 +103,7 @@ function halvesIn(belief: TraceEvent | null): readonly string[] {
  *     A ──●───────────●──
  *     B ────●──●─────────    the smaller of the two gaps
  */
-function roomIn(run: Played): number | null {
+function computeMargin(run: RunHistory): number | null {
   const [a1, a2] = arrivals(run, 'A', 'update');
   const [b1, b2] = arrivals(run, 'B', 'get');
   if (!a1 || !a2 || !b1 || !b2) return null;

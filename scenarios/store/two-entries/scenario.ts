@@ -2,7 +2,7 @@
  * Torn read scenario. A writes two related entries and B reads both. Each variant is a protocol.
  */
 import { ms } from '../../../sim-core/base/time.ts';
-import { tell, word } from '../../../sim-core/protocols/program/index.ts';
+import { notify, notifier } from '../../../sim-core/protocols/program/index.ts';
 import { storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
 import {
@@ -11,23 +11,23 @@ import {
   readings,
   tornPairAccepted,
 } from '../../../sim-core/protocols/store/pair-claims.ts';
-import { invoke } from '../../../sim-core/protocols/store/programs/asking.ts';
+import { invoke } from '../../../sim-core/protocols/store/programs/calls.ts';
 import { oneByOne } from '../../../sim-core/protocols/store/programs/one-by-one.ts';
 import * as pairs from '../../../sim-core/protocols/store/programs/pairs.ts';
 import { readPair } from '../../../sim-core/protocols/store/programs/read-pair.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, pairs.PairWay>> = {
+const VARIANTS: Readonly<Record<string, pairs.PairProtocol>> = {
   naive: pairs.naive,
   'until-they-match': pairs.untilTheyMatch,
   'version-last': pairs.versionLast,
   'version-before-and-after': pairs.versionBeforeAndAfter,
   'aliases-then-pointer': pairs.aliasesThenPointer,
   'one-entry': pairs.oneEntry,
-  'once-told-so': pairs.onceToldSo,
+  'once-told-so': pairs.afterNotification,
 };
 
 /** The value of both halves, initially and after each round. */
@@ -38,7 +38,7 @@ export const scenario: Scenario = {
   question,
   build: (variant, parameters) => build(variant, parameters, ['B']),
   smallest: (variant) => ({
-    ...build(variant, { think: 0, rounds: 1 }, readersOfSmallest(variant)),
+    ...build(variant, { think: 0, rounds: 1 }, getMinimalReaders(variant)),
     disabled: ['store/timeout'],
     whenIdle: ['program/again'],
     eager: TWO_CALLS.includes(variant) ? [] : ['server>B'],
@@ -49,35 +49,35 @@ export const scenario: Scenario = {
 const TWO_CALLS: readonly string[] = ['naive', 'until-they-match', 'once-told-so'];
 
 /** Adds a second reader where one reader would give too few interleavings. */
-function readersOfSmallest(variant: string): readonly string[] {
+function getMinimalReaders(variant: string): readonly string[] {
   return variant === 'one-entry' || variant === 'once-told-so' ? ['B', 'C'] : ['B'];
 }
 
-function build(variant: string, parameters: Parameters, readers: readonly string[]): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters, readers: readonly string[]): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const think = ms(parameters['think'] ?? 0);
   const [first, ...later] = CONTENTS;
-  const contents = way.contents(first);
+  const contents = config.contents(first);
   const rounds = later.slice(0, parameters['rounds'] ?? 1);
   const calls = rounds.flatMap((content, n) => [
-    ...way.writes(content, n + 1).map(invoke),
-    ...(way.told ? [tell(readers)] : []),
+    ...config.writes(content, n + 1).map(invoke),
+    ...(config.told ? [notify(readers)] : []),
   ]);
   // A write without a reply may not have happened, so it is retried before the next write.
-  const manner = { think, onSilence: 'call again' } as const;
-  const writer = [oneByOne(calls, manner), ...(way.told ? [word()] : [])];
+  const options = { think, onSilence: 'call again' } as const;
+  const writer = [oneByOne(calls, options), ...(config.told ? [notifier()] : [])];
   const times = { think, again: ms(20) };
   // With the default timeout, a reader waiting for matching halves could poll for a minute.
-  const patience = ms(200);
+  const timeout = ms(200);
   return {
     nodes: [
-      storeClient('A', 'server', writer, patience),
+      storeClient('A', 'server', writer, timeout),
       storeServer('server', contents),
-      ...readers.map((reader) => storeClient(reader, 'server', [readPair(way, times)], patience)),
+      ...readers.map((reader) => storeClient(reader, 'server', [readPair(config, times)], timeout)),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       tornPairAccepted(),
       mismatchNoticed(),
       readerGetsAPair(readers),

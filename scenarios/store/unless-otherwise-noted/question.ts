@@ -1,11 +1,11 @@
 /** Question: one call changes many entries. Is the change atomic? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { apart } from '../../../sim-core/run/played.ts';
+import { formatGap } from '../../../sim-core/run/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
-import { laterOf } from '../arrivals.ts';
+import { laterEvent } from '../arrivals.ts';
 
-const ASKED: Readonly<Record<string, string>> = {
+const PROMPTS: Readonly<Record<string, string>> = {
   'remove-all': prose`A removes all entries with one call, \`remove_all\`. Will B ever find one
     entry gone and then another still there?`,
   batch: prose`A paints the fleet blue with one call, a batch. Will B ever see a blue vehicle and
@@ -24,7 +24,7 @@ export const question: Question = {
   },
 
   ask: ({ variant }) => ({
-    text: ASKED[variant] ?? '',
+    text: PROMPTS[variant] ?? '',
     choices: [
       { text: 'no', because: 'One call is one change.' },
       { text: 'yes, for a moment', because: 'The change takes time to complete.' },
@@ -54,7 +54,7 @@ export const question: Question = {
         right: 1,
         happened: 'Yes, for a moment: a blue `car` and a red `bike`.',
         because: prose`A batch executes one operation at a time. It reached the \`bike\`
-          ${apart(old, changed)} after B’s read.`,
+          ${formatGap(old, changed)} after B’s read.`,
         decides: run.first({ kind: 'fact', type: 'committed' }),
         label: 'only the car is blue',
         shows: old,
@@ -67,7 +67,7 @@ export const question: Question = {
       because: WHY_NOT[run.variant] ?? '',
       decides: done,
       label: 'the call is complete',
-      shows: laterOf(run.last({ kind: 'end', node: 'B' }), done),
+      shows: laterEvent(run.last({ kind: 'end', node: 'B' }), done),
     };
   },
 

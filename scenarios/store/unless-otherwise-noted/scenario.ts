@@ -11,15 +11,23 @@ import {
   okAndNotDone,
 } from '../../../sim-core/protocols/store/hive-claims.ts';
 import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
-import { errands, type Errand } from '../../../sim-core/protocols/store/programs/errands.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp } from '../../vocabulary.ts';
-import { CHECKS, NO_SUSPICION, RESTS_ONCE, within } from '../hive.ts';
+import {
+  scriptedCalls,
+  type ScriptedCall,
+} from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
+import { CHECK_INTERVAL, NO_SUSPICION, ONE_BACKOFF, within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
-  readonly call: Errand['request'];
+interface VariantConfig {
+  readonly call: ScriptedCall['request'];
   readonly contents: Readonly<Record<string, string>>;
   readonly reads: readonly string[];
   readonly script: readonly ScriptedFault[];
@@ -28,13 +36,13 @@ interface Way {
 /** N1 owns `car` (id 63,993), and N3 owns `bike` (id 36,202). */
 const ids = { N1: 10_000, N2: 30_000, N3: 50_000 };
 const fleet = { car: 'red', bus: 'red', boat: 'red', bike: 'red' };
-const ends = ['car', 'bike'];
+const firstAndLast = ['car', 'bike'];
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'remove-all': {
     call: { type: 'remove_all' },
     contents: fleet,
-    reads: ends,
+    reads: firstAndLast,
     // N3 restarts while the entries are being removed.
     script: [at(ms(40), crash('N3')), at(ms(80), restart('N3'))],
   },
@@ -44,7 +52,7 @@ const WAYS: Readonly<Record<string, Way>> = {
       operations: Object.keys(fleet).map((alias) => ({ type: 'update', alias, content: 'blue' })),
     },
     contents: fleet,
-    reads: ends,
+    reads: firstAndLast,
     script: [],
   },
   'one-entry': {
@@ -57,25 +65,25 @@ const WAYS: Readonly<Record<string, Way>> = {
 
 export const scenario: Scenario = { lesson, question, build, smallest };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
-  const { call, contents, reads, script } = way;
-  const hive = { founders: ['N1', 'N2', 'N3'], ids, contents, stabilization: CHECKS };
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { call, contents, reads, script } = config;
+  const hive = { founders: ['N1', 'N2', 'N3'], ids, contents, stabilization: CHECK_INTERVAL };
   const client = { nodes: ['N1', 'N2'], timeout: ms(100), attempts: 20, backoff: within(5, 10) };
   const think = within(0, parameters['think'] ?? 100);
-  const looks = [0, 1, 2, 3].map((n): Errand => {
+  const gets = [0, 1, 2, 3].map((n): ScriptedCall => {
     const alias = reads[n % reads.length] ?? '';
     return { after: n === 0 ? think : within(0, 5), request: { type: 'get', alias } };
   });
   return {
     nodes: [
-      hiveClient('A', errands([{ after: think, request: call }]), client),
+      hiveClient('A', scriptedCalls([{ after: think, request: call }]), client),
       ...hive.founders.map((name) => hiveNode(name, hive)),
-      hiveClient('B', errands(looks), client),
+      hiveClient('B', scriptedCalls(gets), client),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script,
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       halfDone(contents),
       okAndNotDone(contents, call.type),
       everyoneIsAnswered({ A: 1 }),
@@ -85,8 +93,8 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /** B reads twice. Neighbour checks are off, so `remove-all` with its crash has no minimal model. */
-function smallest(variant: string): Smallest | null {
+function smallest(variant: string): MinimalModel | null {
   if (variant === 'remove-all') return null;
-  const budgets = { timeouts: { ...RESTS_ONCE.timeouts, 'B/program/pause': 2 } };
-  return inStates(build(variant, {}), { disabled: NO_SUSPICION, budgets });
+  const budgets = { timeouts: { ...ONE_BACKOFF.timeouts, 'B/program/pause': 2 } };
+  return minimalModel(build(variant, {}), { disabled: NO_SUSPICION, budgets });
 }

@@ -8,13 +8,13 @@ import {
   AGE_AT_USE,
   LOOKS,
 } from '../../../sim-core/protocols/store/delay-claim-words.ts';
-import { EVERYBODY_HEARS } from '../../../sim-core/protocols/store/reply-claim-words.ts';
+import { EVERYBODY_IS_ANSWERED } from '../../../sim-core/protocols/store/reply-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { UNMATCHED_CONTENT } from '../later-manuals.ts';
 
 const always = { 'everybody-is-answered': holds, 'store-is-linearizable': holds } as const;
 
-const looksAt: Beat = {
+const priceRead: Beat = {
   when: { kind: 'fact', type: 'read' },
   text: 'The store reads the price for A. From this moment A’s copy starts to age.',
 };
@@ -68,7 +68,7 @@ export const lesson: Lesson = {
       { name: 'has seen', part: 'program', path: ['price'] },
     ],
   },
-  claims: [ACTED_ON_AN_OLD_PRICE, CONFLICT_REFUSED, EVERYBODY_HEARS, STORE_IS_LINEARIZABLE],
+  claims: [ACTED_ON_AN_OLD_PRICE, CONFLICT_REFUSED, EVERYBODY_IS_ANSWERED, STORE_IS_LINEARIZABLE],
   measures: [AGE_AT_USE, LOOKS],
   pairs: [
     {
@@ -110,7 +110,7 @@ export const lesson: Lesson = {
       title: 'poll',
       ends: 'silent',
       expect: { ...always, 'acted-on-an-old-price': sometimes(46) },
-      story: [looksAt, boughtAtAnOldPrice],
+      story: [priceRead, boughtAtAnOldPrice],
       otherwise: STILL_THE_PRICE,
     },
     {
@@ -119,7 +119,7 @@ export const lesson: Lesson = {
       ends: 'silent, less often',
       expect: { ...always, 'acted-on-an-old-price': sometimes(25) },
       story: [
-        looksAt,
+        priceRead,
         {
           when: { kind: 'begin', type: 'get', nth: 3 },
           text: 'A polls repeatedly, and mostly gets the price that it already knows.',
@@ -134,7 +134,7 @@ export const lesson: Lesson = {
       ends: 'silent, even less often',
       expect: { ...always, 'acted-on-an-old-price': sometimes(17) },
       story: [
-        looksAt,
+        priceRead,
         {
           when: { kind: 'step', node: 'A', enters: 'checking' },
           text: 'A decides to buy and reads the price again. Then it buys immediately.',
@@ -149,7 +149,7 @@ export const lesson: Lesson = {
       ends: 'rejected, then correct',
       expect: { ...always, 'acted-on-an-old-price': holds, 'conflict-refused': sometimes(54) },
       story: [
-        looksAt,
+        priceRead,
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
           text: 'A gets `unmatched_content` because the price has changed. The reply has the new price.',

@@ -1,8 +1,8 @@
 /** Question: A buys at a price that it read earlier. Is that price still current? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
+import { formatGap, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
-import { arrival, arrivals } from '../arrivals.ts';
+import { firstArrival, arrivals } from '../arrivals.ts';
 
 export const question: Question = {
   stop: { kind: 'deliver', node: 'server' },
@@ -18,20 +18,20 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const order = arrival(run, 'A', 'update', 'compare_and_swap');
+    const order = firstArrival(run, 'A', 'update', 'compare_and_swap');
     const soFar = order ? run.before(order) : run;
-    const look = arrivals(soFar, 'A', 'get').at(-1) ?? null;
+    const read = arrivals(soFar, 'A', 'get').at(-1) ?? null;
     const change = arrivals(soFar, 'B', 'update').at(-1) ?? null;
-    const isOld = (change?.index ?? 0) > (look?.index ?? 0);
-    const isRefused = isOld && order?.type === 'compare_and_swap';
-    const price = saidIn(change, 'content');
-    const came = `${price} arrived ${apart(change, order)} before A’s order.`;
+    const isOld = (change?.index ?? 0) > (read?.index ?? 0);
+    const isRejected = isOld && order?.type === 'compare_and_swap';
+    const price = getField(change, 'content');
+    const came = `${price} arrived ${formatGap(change, order)} before A’s order.`;
     return {
-      right: isRefused ? 2 : isOld ? 1 : 0,
-      happened: isRefused
+      right: isRejected ? 2 : isOld ? 1 : 0,
+      happened: isRejected
         ? 'Not at first. A’s order was rejected.'
-        : `${isOld ? 'No' : 'Yes'}: A bought at *${priceIn(saidIn(order, 'content'))}*.`,
-      because: isRefused
+        : `${isOld ? 'No' : 'Yes'}: A bought at *${parsePrice(getField(order, 'content'))}*.`,
+      because: isRejected
         ? `${came} The store compared the prices, rejected the order and returned the new price.`
         : isOld
           ? `${came} The store accepted the order, and A does not know about the change.`
@@ -39,7 +39,7 @@ export const question: Question = {
       decides: isOld ? change : order,
       label: isOld ? `now the price is ${price}` : 'still the same price',
       shows: run.first({ kind: 'end', node: 'A', type: order?.type ?? '' }),
-      measure: timeFrom(look, change),
+      measure: timeFrom(read, change),
     };
   },
 
@@ -58,6 +58,6 @@ export const question: Question = {
 };
 
 /** Extracts the price from an order such as `sold at 502`. */
-function priceIn(order: string): string {
+function parsePrice(order: string): string {
   return order.split(' ').at(-1) ?? '';
 }

@@ -4,65 +4,65 @@ import { conflictRefused, storeIsLinearizable } from '../../../sim-core/protocol
 import {
   actedOnAnOldPrice,
   ageAtUse,
-  looks,
+  priceReads,
 } from '../../../sim-core/protocols/store/delay-claims.ts';
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
 import { buy, type Purchase } from '../../../sim-core/protocols/store/programs/buy.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
 import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Pick<Purchase, 'how' | 'poll'>>> = {
+const VARIANTS: Readonly<Record<string, Pick<Purchase, 'how' | 'poll'>>> = {
   poll: { how: 'as last seen', poll: ms(50) },
   'poll-faster': { how: 'as last seen', poll: ms(10) },
   'read-again': { how: 'after another look', poll: ms(50) },
   'compare-and-swap': { how: 'compare_and_swap', poll: ms(50) },
 };
 
-const FIRST = { offer: '501' };
-const OTHERS = ['502', '503', '504', '505'];
+const INITIAL = { offer: '501' };
+const LATER_PRICES = ['502', '503', '504', '505'];
 
 /** The minimal model's prices: just enough for A to act on a stale one. */
-const FEW = OTHERS.slice(0, 2);
+const MINIMAL_PRICES = LATER_PRICES.slice(0, 2);
 
 export const scenario: Scenario = {
   lesson,
   question,
   build,
   smallest: (variant) => ({
-    ...built(variant, {}, FEW),
+    ...buildCluster(variant, {}, MINIMAL_PRICES),
     disabled: ['store/timeout', 'program/poll'],
     eager: ['server>B'],
   }),
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  return built(variant, parameters, OTHERS);
+function build(variant: string, parameters: Parameters): Cluster {
+  return buildCluster(variant, parameters, LATER_PRICES);
 }
 
-function built(variant: string, parameters: Parameters, prices: readonly string[]): Built {
-  const way = lookUp(WAYS, variant);
+function buildCluster(variant: string, parameters: Parameters, prices: readonly string[]): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const after = { low: 0, high: ms(parameters['gap'] ?? 0) };
   const offers = prices.map((content) => {
     return { after, request: { type: 'update', alias: 'offer', content } as const };
   });
   return {
     nodes: [
-      storeClient('A', 'server', [buy({ ...way, alias: 'offer', decide: ms(200) })]),
-      storeServer('server', FIRST),
-      storeClient('B', 'server', [errands(offers)]),
+      storeClient('A', 'server', [buy({ ...config, alias: 'offer', decide: ms(200) })]),
+      storeServer('server', INITIAL),
+      storeClient('B', 'server', [scriptedCalls(offers)]),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       actedOnAnOldPrice(),
       conflictRefused(),
       everybodyIsAnswered(['A', 'B']),
-      storeIsLinearizable(FIRST),
+      storeIsLinearizable(INITIAL),
     ]),
-    measures: [ageAtUse('A'), looks()],
+    measures: [ageAtUse('A'), priceReads()],
   };
 }

@@ -11,28 +11,28 @@ import { set } from './set.ts';
 
 /** In display order. */
 export const MODELS: readonly AnyModel[] = [
-  anyModel(register),
-  anyModel(casRegister),
-  anyModel(entryStore),
-  anyModel(keyValue),
-  anyModel(set),
-  anyModel(queue),
-  anyModel(mutex),
-  anyModel(counter),
+  toAnyModel(register),
+  toAnyModel(casRegister),
+  toAnyModel(entryStore),
+  toAnyModel(keyValue),
+  toAnyModel(set),
+  toAnyModel(queue),
+  toAnyModel(mutex),
+  toAnyModel(counter),
 ];
 
 /** A model whose states are opaque to other code. */
 export type AnyModel = Model;
 
 /** The casts are safe: a model receives only its own states, and `holds` validates initial ones. */
-export function anyModel<State extends Json>(model: Model<State>): AnyModel {
+export function toAnyModel<State extends Json>(model: Model<State>): AnyModel {
   return {
     ...model,
     apply: (state, call) => model.apply(state as State, call),
     supply: (state) => model.supply(state as State),
     mergeStates(calls) {
-      const alike = model.mergeStates?.(calls);
-      return alike ? (state) => alike(state as State) : null;
+      const reduce = model.mergeStates?.(calls);
+      return reduce ? (state) => reduce(state as State) : null;
     },
     ...(model.normal ? { normal: (state) => model.normal?.(state as State) ?? state } : {}),
     words: (state, about) => model.words(state as State, about),

@@ -2,9 +2,9 @@
  * Counter model. `add` adds an integer and may return the new value. `read` returns the value. Sums
  * beyond 2^53 are not distinguished.
  */
-import { argument, becomes, isA, returning } from './model.ts';
+import { getArgument, becomes, hasKind, expectResult } from './model.ts';
 import type { Model } from './model.ts';
-import { shown } from './shown.ts';
+import { formatValue } from './format-value.ts';
 import type { Supply } from './supply.ts';
 
 export const counter: Model<number> = {
@@ -15,49 +15,52 @@ export const counter: Model<number> = {
       takes: { by: 'integer' },
       returns: 'integer or nothing',
       past: 'added',
-      object: (call) => shown(argument(call, 'by')),
+      object: (call) => formatValue(getArgument(call, 'by')),
     },
     read: {
       takes: {},
       returns: 'integer',
       reads: true,
       past: 'read',
-      object: ({ value }) => shown(value),
+      object: ({ value }) => formatValue(value),
     },
   },
   initial: 0,
   apply(number, call) {
-    if (call.name === 'read') return returning(call, number, number);
-    const sum = number + Number(argument(call, 'by'));
-    return call.value === null ? becomes(sum) : returning(call, sum, sum);
+    if (call.name === 'read') return expectResult(call, number, number);
+    const sum = number + Number(getArgument(call, 'by'));
+    return call.value === null ? becomes(sum) : expectResult(call, sum, sum);
   },
-  supply: sums,
+  supply: createSupply,
   words: (number) => `is ${number}`,
-  holds: (value): value is number => isA('integer', value),
+  holds: (value): value is number => hasKind('integer', value),
 };
 
 /** Allows values between the lowest and the highest sum, in steps of the addends' GCD. */
-function sums(number: number): Supply {
+function createSupply(number: number): Supply {
   let [low, high, step] = [number, number, 0];
   return {
     add(call) {
       if (call.name === 'read') return;
-      const by = Number(argument(call, 'by'));
+      const by = Number(getArgument(call, 'by'));
       if (by < 0) low += by;
       else high += by;
-      step = commonDivisor(Math.abs(by), step);
+      step = gcd(Math.abs(by), step);
     },
     allows(call) {
       if (call.outcome !== 'ok' || call.value === null) return true;
-      const before = Number(call.value) - (call.name === 'add' ? Number(argument(call, 'by')) : 0);
+      const before =
+        Number(call.value) - (call.name === 'add' ? Number(getArgument(call, 'by')) : 0);
       if (![low, high, before].every(Number.isSafeInteger)) return true;
-      const far = before - number;
-      return low <= before && before <= high && (step === 0 ? far === 0 : far % step === 0);
+      const distance = before - number;
+      return (
+        low <= before && before <= high && (step === 0 ? distance === 0 : distance % step === 0)
+      );
     },
   };
 }
 
-function commonDivisor(a: number, b: number): number {
+function gcd(a: number, b: number): number {
   while (b !== 0) [a, b] = [b, a % b];
   return a;
 }

@@ -3,10 +3,17 @@
  * Calls and errors are those of the C API without their prefix. The model follows the manual and is
  * independent of our server.
  */
-import { argument, becomes, isA, refusing, returning, same } from './model.ts';
-import type { Model, ModelCall, Next, OperationModel } from './model.ts';
-import { shown } from './shown.ts';
-import { cellAlike, cellSupply, type CellCall } from './supply.ts';
+import {
+  getArgument,
+  becomes,
+  hasKind,
+  expectRejection,
+  expectResult,
+  isEqualJson,
+} from './model.ts';
+import type { Model, ModelCall, NextState, OperationModel } from './model.ts';
+import { formatValue } from './format-value.ts';
+import { mergeCellStates, createCellSupply, type CellCall } from './supply.ts';
 
 type Content = string | null;
 
@@ -20,10 +27,10 @@ export const entryStore: Model<Content> = {
   noun: 'store',
   source: 'wrpme manual, C API: put, get, update, get_update, compare_and_swap, remove (2012)',
   operations: {
-    put: writing('put', [ALREADY]),
-    get: { ...asking('got', [MISSING]), returns: 'text', reads: true },
-    update: writing('updated to', []),
-    get_update: { ...writing('got and updated to', [MISSING]), returns: 'text' },
+    put: writeOperation('put', [ALREADY]),
+    get: { ...nullaryOperation('got', [MISSING]), returns: 'text', reads: true },
+    update: writeOperation('updated to', []),
+    get_update: { ...writeOperation('got and updated to', [MISSING]), returns: 'text' },
     compare_and_swap: {
       takes: { content: 'text', comparand: 'text' },
       returns: 'text',
@@ -32,24 +39,28 @@ export const entryStore: Model<Content> = {
       past: 'swapped',
       hasParentheses: true,
       object: (call) =>
-        `${shown(argument(call, 'comparand'))} → ${shown(argument(call, 'content'))}`,
+        `${formatValue(getArgument(call, 'comparand'))} → ${formatValue(getArgument(call, 'content'))}`,
     },
-    remove: asking('removed', [MISSING]),
+    remove: nullaryOperation('removed', [MISSING]),
     remove_if: {
       takes: { comparand: 'text' },
       refusals: [MISSING, UNMATCHED],
       past: 'removed',
-      object: (call) => shown(argument(call, 'comparand')),
+      object: (call) => formatValue(getArgument(call, 'comparand')),
     },
-    get_remove: { ...asking('got and removed', [MISSING]), returns: 'text' },
-    open_stream: { ...asking('opened', [MISSING]), reads: true, object: () => 'a stream' },
+    get_remove: { ...nullaryOperation('got and removed', [MISSING]), returns: 'text' },
+    open_stream: {
+      ...nullaryOperation('opened', [MISSING]),
+      reads: true,
+      object: () => 'a stream',
+    },
     get_stream: {
       takes: { offset: 'integer', buffer_size: 'integer', 'token?': 'integer' },
       returns: 'text',
       refusals: [MISSING, PAST_THE_END],
       reads: true,
       past: 'streamed',
-      object: ({ value }) => shown(value === '' ? null : value),
+      object: ({ value }) => formatValue(value === '' ? null : value),
       isNamedByAnswer: true,
     },
   },
@@ -64,108 +75,113 @@ export const entryStore: Model<Content> = {
   ],
   initial: null,
   apply(entry, call) {
-    const content = String(argument(call, 'content'));
-    if (call.name === 'update') return refusable(call, becomes(content));
+    const content = String(getArgument(call, 'content'));
+    if (call.name === 'update') return unlessFailed(call, becomes(content));
     if (call.name === 'put') {
-      return entry === null ? refusable(call, becomes(content)) : refusing(call, ALREADY, entry);
+      return entry === null
+        ? unlessFailed(call, becomes(content))
+        : expectRejection(call, ALREADY, entry);
     }
-    return entry === null ? refusing(call, MISSING, entry) : applied(entry, call);
+    return entry === null ? expectRejection(call, MISSING, entry) : applyToEntry(entry, call);
   },
-  words: (content) => (content === null ? 'has no entry' : `holds ${shown(content)}`),
+  words: (content) => (content === null ? 'has no entry' : `holds ${formatValue(content)}`),
   plain(call) {
-    if (call.name === 'update') return { is: 'write', value: argument(call, 'content') };
+    if (call.name === 'update') return { is: 'write', value: getArgument(call, 'content') };
     // A get that found no entry counts as a read of null.
     const value = call.outcome === 'fail' ? null : call.value;
     return call.name === 'get' ? { is: 'read', value } : null;
   },
-  supply: (content) => cellSupply(cellOf, content),
+  supply: (content) => createCellSupply(toCellCall, content),
   // The cast is safe because the function returns one of the states that it was given.
-  mergeStates: (calls) => cellAlike(cellOf, calls) as ((content: Content) => Content) | null,
-  holds: (value): value is Content => isA('text or nothing', value),
+  mergeStates: (calls) =>
+    mergeCellStates(toCellCall, calls) as ((content: Content) => Content) | null,
+  holds: (value): value is Content => hasKind('text or nothing', value),
 };
 
 /** Applies a call to an existing entry. */
-function applied(entry: string, call: ModelCall): Next<Content> {
-  const content = String(argument(call, 'content'));
-  const matches = same(entry, argument(call, 'comparand'));
+function applyToEntry(entry: string, call: ModelCall): NextState<Content> {
+  const content = String(getArgument(call, 'content'));
+  const matches = isEqualJson(entry, getArgument(call, 'comparand'));
   switch (call.name) {
     case 'get':
-      return refusable(call, returning(call, entry, entry));
+      return unlessFailed(call, expectResult(call, entry, entry));
     case 'get_update':
-      return refusable(call, returning(call, entry, content));
+      return unlessFailed(call, expectResult(call, entry, content));
     case 'compare_and_swap':
       // The original content is returned whether or not it matched.
       return matches
-        ? refusable(call, returning(call, entry, content))
-        : refusing(call, UNMATCHED, entry) && returning(call, entry, entry);
+        ? unlessFailed(call, expectResult(call, entry, content))
+        : expectRejection(call, UNMATCHED, entry) && expectResult(call, entry, entry);
     case 'remove':
-      return refusable(call, becomes(null));
+      return unlessFailed(call, becomes(null));
     case 'remove_if':
-      return matches ? refusable(call, becomes(null)) : refusing(call, UNMATCHED, entry);
+      return matches ? unlessFailed(call, becomes(null)) : expectRejection(call, UNMATCHED, entry);
     case 'get_remove':
-      return refusable(call, returning(call, entry, null));
+      return unlessFailed(call, expectResult(call, entry, null));
     case 'open_stream':
-      return refusable(call, becomes(entry));
+      return unlessFailed(call, becomes(entry));
     case 'get_stream':
-      return streamed(entry, call);
+      return applyStream(entry, call);
     default:
       return null;
   }
 }
 
 /** Returns a chunk of the current content. The reply does not show if it matches earlier chunks. */
-function streamed(entry: string, call: ModelCall): Next<Content> {
-  const offset = Number(argument(call, 'offset'));
-  if (entry.length <= offset) return refusing(call, PAST_THE_END, entry);
-  const piece = entry.slice(offset, offset + Number(argument(call, 'buffer_size')));
-  return refusable(call, returning(call, piece, entry));
+function applyStream(entry: string, call: ModelCall): NextState<Content> {
+  const offset = Number(getArgument(call, 'offset'));
+  if (entry.length <= offset) return expectRejection(call, PAST_THE_END, entry);
+  const chunk = entry.slice(offset, offset + Number(getArgument(call, 'buffer_size')));
+  return unlessFailed(call, expectResult(call, chunk, entry));
 }
 
-function cellOf(call: ModelCall): CellCall {
+function toCellCall(call: ModelCall): CellCall {
   const { name, outcome, error, value } = call;
-  const comparand = argument(call, 'comparand');
-  const brings = BRINGING.has(name)
-    ? { brings: argument(call, 'content') }
+  const comparand = getArgument(call, 'comparand');
+  const writes = WRITING.has(name)
+    ? { brings: getArgument(call, 'content') }
     : REMOVING.has(name)
       ? { brings: null }
       : {};
-  if (name === 'update') return brings;
+  if (name === 'update') return writes;
   if (outcome === 'info') {
     const from = name === 'put' ? { from: null } : COMPARING.has(name) ? { from: comparand } : {};
-    return { ...brings, ...from, asks: [null, comparand] };
+    return { ...writes, ...from, asks: [null, comparand] };
   }
-  if (outcome === 'fail') return error === MISSING ? { needs: null } : refusedCell(call);
-  if (name === 'put') return { ...brings, needs: null };
+  if (outcome === 'fail') return error === MISSING ? { needs: null } : toRejectedCellCall(call);
+  if (name === 'put') return { ...writes, needs: null };
   if (name === 'get_stream') return { asks: 'all' };
-  if (name === 'remove' || name === 'open_stream') return { ...brings, asks: [null] };
-  return { ...brings, needs: name === 'remove_if' ? comparand : value };
+  if (name === 'remove' || name === 'open_stream') return { ...writes, asks: [null] };
+  return { ...writes, needs: name === 'remove_if' ? comparand : value };
 }
 
-const BRINGING: ReadonlySet<string> = new Set(['put', 'update', 'get_update', 'compare_and_swap']);
+const WRITING: ReadonlySet<string> = new Set(['put', 'update', 'get_update', 'compare_and_swap']);
 const COMPARING: ReadonlySet<string> = new Set(['compare_and_swap', 'remove_if']);
 const REMOVING: ReadonlySet<string> = new Set(['remove', 'remove_if', 'get_remove']);
 
 /** Describes a call that was rejected although the entry exists. */
-function refusedCell(call: ModelCall): CellCall {
+function toRejectedCellCall(call: ModelCall): CellCall {
   if (call.name === 'get_stream') return { asks: 'all' };
-  const asks = [null, argument(call, 'comparand')];
-  return call.name === 'compare_and_swap' ? { needs: call.value, asks } : { asks };
+  const compares = [null, getArgument(call, 'comparand')];
+  return call.name === 'compare_and_swap'
+    ? { needs: call.value, asks: compares }
+    : { asks: compares };
 }
 
 /** Returns null if the call failed although it must succeed in this state. */
-function refusable(call: ModelCall, next: Next<Content>): Next<Content> {
+function unlessFailed(call: ModelCall, next: NextState<Content>): NextState<Content> {
   return call.outcome === 'fail' ? null : next;
 }
 
-function writing(past: string, refusals: readonly string[]): OperationModel {
+function writeOperation(past: string, refusals: readonly string[]): OperationModel {
   return {
     takes: { content: 'text' },
     refusals,
     past,
-    object: (call) => shown(argument(call, 'content')),
+    object: (call) => formatValue(getArgument(call, 'content')),
   };
 }
 
-function asking(past: string, refusals: readonly string[]): OperationModel {
-  return { takes: {}, refusals, past, object: ({ value }) => shown(value) };
+function nullaryOperation(past: string, refusals: readonly string[]): OperationModel {
+  return { takes: {}, refusals, past, object: ({ value }) => formatValue(value) };
 }

@@ -3,68 +3,68 @@
  * returns it. A key that was never written holds the empty string.
  */
 import { compareNames } from '../../base/names.ts';
-import { argument, becomes, isA, returning } from './model.ts';
+import { getArgument, becomes, hasKind, expectResult } from './model.ts';
 import type { Model, ModelCall, OperationModel } from './model.ts';
-import { visible } from './shown.ts';
+import { escapeInvisible } from './format-value.ts';
 import type { Supply } from './supply.ts';
 
-const MOST_SHOWN = 24;
+const MAX_LENGTH = 24;
 
 export const keyValue: Model<string> = {
   name: 'key-value',
   noun: 'key',
   source: 'MIT 6.5840 (6.824), lab 4: Put, Append and Get',
   operations: {
-    put: writing('put'),
-    append: writing('appended'),
+    put: writeOperation('put'),
+    append: writeOperation('appended'),
     get: {
       takes: {},
       returns: 'text',
       reads: true,
       past: 'got',
-      object: ({ value }) => quoted(String(value)),
+      object: ({ value }) => quoteTail(String(value)),
     },
   },
   initial: '',
   apply(text, call) {
-    if (call.name === 'get') return returning(call, text, text);
-    const value = String(argument(call, 'value'));
+    if (call.name === 'get') return expectResult(call, text, text);
+    const value = String(getArgument(call, 'value'));
     return becomes(call.name === 'put' ? value : text + value);
   },
-  words: (text) => `holds ${quoted(text)}`,
+  words: (text) => `holds ${quoteTail(text)}`,
   plain(call) {
-    if (call.name === 'put') return { is: 'write', value: argument(call, 'value') };
+    if (call.name === 'put') return { is: 'write', value: getArgument(call, 'value') };
     return call.name === 'get' ? { is: 'read', value: call.value } : null;
   },
-  supply: supplyOf,
-  mergeStates: untilSeen,
-  holds: (value): value is string => isA('text', value),
+  supply: createSupply,
+  mergeStates: mergeUnobserved,
+  holds: (value): value is string => hasKind('text', value),
 };
 
 /** Comparison limit, after which every result is allowed. Long histories would need too many. */
-const MOST_TRIED = 1_000_000;
+const MAX_COMPARISONS = 1_000_000;
 
 /** A result must be the initial value or a put value, followed by appended pieces. */
-function supplyOf(text: string): Supply {
-  const begins = new Texts();
-  const pieces = new Texts();
-  begins.add(text);
+function createSupply(text: string): Supply {
+  const prefixes = new StringSet();
+  const pieces = new StringSet();
+  prefixes.add(text);
   let tried = 0;
   return {
     add(call) {
-      if (call.name === 'put') begins.add(String(argument(call, 'value')));
-      if (call.name === 'append') pieces.add(String(argument(call, 'value')));
+      if (call.name === 'put') prefixes.add(String(getArgument(call, 'value')));
+      if (call.name === 'append') pieces.add(String(getArgument(call, 'value')));
     },
     allows({ name, outcome, value }) {
       if (name !== 'get' || outcome !== 'ok') return true;
       const got = String(value);
-      const reached = new Set(begins.matchEnds(got, 0));
+      const reached = new Set(prefixes.matchEnds(got, 0));
       // The loop also visits the positions that it adds to the set.
-      for (const place of reached) {
-        if (place === got.length) return true;
+      for (const position of reached) {
+        if (position === got.length) return true;
         tried += pieces.lengths.size;
-        if (tried > MOST_TRIED) return true;
-        for (const end of pieces.matchEnds(got, place)) reached.add(end);
+        if (tried > MAX_COMPARISONS) return true;
+        for (const end of pieces.matchEnds(got, position)) reached.add(end);
       }
       return false;
     },
@@ -72,7 +72,7 @@ function supplyOf(text: string): Supply {
 }
 
 /** A set of strings to match inside another string. */
-class Texts {
+class StringSet {
   readonly lengths = new Set<number>();
   private readonly texts = new Set<string>();
 
@@ -82,22 +82,22 @@ class Texts {
   }
 
   /** Returns the end position of each string that occurs at this position. */
-  matchEnds(whole: string, place: number): number[] {
-    const ends = [...this.lengths].map((length) => place + length);
-    return ends.filter((end) => end <= whole.length && this.texts.has(whole.slice(place, end)));
+  matchEnds(whole: string, position: number): number[] {
+    const ends = [...this.lengths].map((length) => position + length);
+    return ends.filter((end) => end <= whole.length && this.texts.has(whole.slice(position, end)));
   }
 }
 
 /** Merges all states that are not a prefix of any result, because no `get` can observe them. */
-function untilSeen(calls: readonly ModelCall[]): (text: string) => string {
+function mergeUnobserved(calls: readonly ModelCall[]): (text: string) => string {
   const got = calls.filter(({ name, outcome }) => name === 'get' && outcome === 'ok');
   const seen = [...new Set(got.map(({ value }) => String(value)))].sort(compareNames);
   let other: string | null = null;
-  return (text) => (isBeginning(text, seen) ? text : (other ??= text));
+  return (text) => (isPrefixOfAny(text, seen) ? text : (other ??= text));
 }
 
 /** Binary search: if any string has this prefix, the first one that is not smaller does. */
-function isBeginning(text: string, sorted: readonly string[]): boolean {
+function isPrefixOfAny(text: string, sorted: readonly string[]): boolean {
   let [low, high] = [0, sorted.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
@@ -107,13 +107,13 @@ function isBeginning(text: string, sorted: readonly string[]): boolean {
   return sorted[low]?.startsWith(text) ?? false;
 }
 
-function writing(past: string): OperationModel {
-  const object = (call: ModelCall): string => quoted(String(argument(call, 'value')));
+function writeOperation(past: string): OperationModel {
+  const object = (call: ModelCall): string => quoteTail(String(getArgument(call, 'value')));
   return { takes: { value: 'text' }, past, object };
 }
 
 /** Shows only the end of a long string, because appends change the end. */
-function quoted(text: string): string {
-  const end = visible(text.slice(-MOST_SHOWN));
-  return text.length > MOST_SHOWN ? `“…${end}”` : `“${end}”`;
+function quoteTail(text: string): string {
+  const end = escapeInvisible(text.slice(-MAX_LENGTH));
+  return text.length > MAX_LENGTH ? `“…${end}”` : `“${end}”`;
 }

@@ -28,7 +28,7 @@ export interface Model<State extends Json = Json> {
   /** The initial state, unless a history specifies another. */
   readonly initial: State;
   /** Returns the next state, or null if the call cannot have this result in this state. */
-  apply(state: State, call: ModelCall): Next<State>;
+  apply(state: State, call: ModelCall): NextState<State>;
   /**
    * Describes a state: "holds 2", "is free".
    * @param about if only one partition is known, a call on that partition ("does not have 2")
@@ -77,7 +77,7 @@ export interface PlainOperation {
 }
 
 /** The state is boxed because null is a valid state. */
-export type Next<State> = { readonly state: State } | null;
+export type NextState<State> = { readonly state: State } | null;
 
 export interface OperationModel {
   /** The argument fields. A name that ends in a question mark is optional. */
@@ -112,7 +112,7 @@ export type ValueKind =
   | 'boolean'
   | 'list';
 
-export function isA(kind: ValueKind, value: Json): boolean {
+export function hasKind(kind: ValueKind, value: Json): boolean {
   switch (kind) {
     case 'anything':
       return true;
@@ -137,30 +137,34 @@ export function isList(value: Json): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-export function becomes<State>(state: State): Next<State> {
+export function becomes<State>(state: State): NextState<State> {
   return { state };
 }
 
 /** Moves to `state` if the call returned the expected value. */
-export function returning<State>(call: ModelCall, value: Json, state: State): Next<State> {
-  return call.outcome === 'info' || same(call.value, value) ? { state } : null;
+export function expectResult<State>(call: ModelCall, value: Json, state: State): NextState<State> {
+  return call.outcome === 'info' || isEqualJson(call.value, value) ? { state } : null;
 }
 
 /** Moves to `state` if the call was rejected with the expected error. */
-export function refusing<State>(call: ModelCall, error: string, state: State): Next<State> {
+export function expectRejection<State>(
+  call: ModelCall,
+  error: string,
+  state: State,
+): NextState<State> {
   return call.outcome === 'info' || call.error === error ? { state } : null;
 }
 
-export function same(a: Json, b: Json): boolean {
+export function isEqualJson(a: Json, b: Json): boolean {
   if (a === b) return true;
-  return isComposed(a) && isComposed(b) && canonical(a) === canonical(b);
+  return isComposite(a) && isComposite(b) && canonical(a) === canonical(b);
 }
 
-function isComposed(value: Json): value is object & Json {
+function isComposite(value: Json): value is object & Json {
   return typeof value === 'object' && value !== null;
 }
 
 /** Returns an argument, or null if it was omitted. */
-export function argument(call: ModelCall, field: string): Json {
+export function getArgument(call: ModelCall, field: string): Json {
   return call.args[field] ?? null;
 }

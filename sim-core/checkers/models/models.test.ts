@@ -1,9 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical, type Json } from '../../base/json.ts';
-import { anyHistory, plain, SMALL, type AnyHistory } from '../../testing/any-history.ts';
-import { drawn } from '../../testing/drawing.ts';
-import type { ObjectAnswer } from '../../testing/plain-objects.ts';
+import {
+  anyHistory,
+  createReferenceObject,
+  SMALL,
+  type GeneratedHistory,
+} from '../../testing/any-history.ts';
+import { parseDrawing } from '../../testing/drawing.ts';
+import type { ObjectResult } from '../../testing/plain-objects.ts';
 import type { HistoryOperation } from '../history.ts';
 import { MODELS, type AnyModel } from './all.ts';
 import { isList } from './model.ts';
@@ -14,8 +19,8 @@ describe.each(models)('a %s', (_, model) => {
   it.each(['few', 'unique'] as const)(
     'accepts the results of the reference object, with %s values',
     (values) => {
-      forAll(model, { values }, (made) => {
-        for (const { one, before, after } of walk(model, made)) {
+      forAll(model, { values }, (generated) => {
+        for (const { one, before, after } of walk(model, generated)) {
           expect(after, canonical([before, one.args, one.value])).not.toBeNull();
         }
       });
@@ -23,21 +28,22 @@ describe.each(models)('a %s', (_, model) => {
   );
 
   it('rejects results from other states and wrong rejections', () => {
-    forAll(model, {}, (made) => {
-      for (const { one, before, truth } of walk(model, made)) {
-        for (const told of otherAnswers(model, made, one, truth)) {
-          const accepted = model.apply(before, { ...one, ...told }) !== null;
-          expect(accepted, canonical([before, one.name, one.args, told.error, told.value])).toBe(
-            isTold(model, one, told, truth),
-          );
+    forAll(model, {}, (generated) => {
+      for (const { one, before, truth } of walk(model, generated)) {
+        for (const result of listOtherResults(model, generated, one, truth)) {
+          const accepted = model.apply(before, { ...one, ...result }) !== null;
+          expect(
+            accepted,
+            canonical([before, one.name, one.args, result.error, result.value]),
+          ).toBe(isCorrect(model, one, result, truth));
         }
       }
     });
   });
 
   it('applies an operation with an unknown outcome, whatever its result', () => {
-    forAll(model, {}, (made) => {
-      for (const { one, before, after } of walk(model, made)) {
+    forAll(model, {}, (generated) => {
+      for (const { one, before, after } of walk(model, generated)) {
         const lost = { ...one, outcome: 'info', value: null, error: '' } as const;
         expect(model.apply(before, lost)).toEqual(after);
       }
@@ -45,8 +51,8 @@ describe.each(models)('a %s', (_, model) => {
   });
 
   it('keeps its state on reads and rejected calls', () => {
-    forAll(model, {}, (made) => {
-      for (const { one, before, after } of walk(model, made)) {
+    forAll(model, {}, (generated) => {
+      for (const { one, before, after } of walk(model, generated)) {
         const isIdle = model.operations[one.name]?.reads === true || one.outcome === 'fail';
         if (isIdle) expect(after?.state).toEqual(before);
       }
@@ -55,8 +61,8 @@ describe.each(models)('a %s', (_, model) => {
 
   it('reaches only valid states, and describes its states and operations', () => {
     expect(model.holds(model.initial)).toBe(true);
-    forAll(model, {}, (made) => {
-      for (const { one, before } of walk(model, made)) {
+    forAll(model, {}, (generated) => {
+      for (const { one, before } of walk(model, generated)) {
         expect(model.holds(before)).toBe(true);
         expect(model.words(before)).toMatch(/^(?:holds|is|has) ./);
         const { past, object } = model.operations[one.name] ?? { past: '', object: () => '' };
@@ -67,23 +73,23 @@ describe.each(models)('a %s', (_, model) => {
 });
 
 it('describes the state of each model', () => {
-  const words = (name: string, state: Json) => modelOf(name).words(state);
-  expect(words('register', null)).toBe('holds nothing');
-  expect(words('cas-register', 2)).toBe('holds 2');
-  expect(words('entry-store', null)).toBe('has no entry');
-  expect(words('entry-store', 'sedan')).toBe('holds sedan');
-  expect(words('key-value', '')).toBe('holds “”');
-  expect(words('set', ['a', 'b'])).toBe('holds {a, b}');
-  expect(words('queue', [])).toBe('is empty');
-  expect(words('queue', [1, 2])).toBe('holds 1, 2');
-  expect(words('mutex', null)).toBe('is free');
-  expect(words('mutex', { owner: null })).toBe('is held');
-  expect(words('mutex', { owner: 'A' })).toBe('is held by A');
-  expect(words('counter', -1)).toBe('is -1');
+  const describeState = (name: string, state: Json) => findModel(name).words(state);
+  expect(describeState('register', null)).toBe('holds nothing');
+  expect(describeState('cas-register', 2)).toBe('holds 2');
+  expect(describeState('entry-store', null)).toBe('has no entry');
+  expect(describeState('entry-store', 'sedan')).toBe('holds sedan');
+  expect(describeState('key-value', '')).toBe('holds “”');
+  expect(describeState('set', ['a', 'b'])).toBe('holds {a, b}');
+  expect(describeState('queue', [])).toBe('is empty');
+  expect(describeState('queue', [1, 2])).toBe('holds 1, 2');
+  expect(describeState('mutex', null)).toBe('is free');
+  expect(describeState('mutex', { owner: null })).toBe('is held');
+  expect(describeState('mutex', { owner: 'A' })).toBe('is held by A');
+  expect(describeState('counter', -1)).toBe('is -1');
 });
 
 it('rejects values that are not valid states', () => {
-  const cannot: readonly (readonly [string, Json])[] = [
+  const invalid: readonly (readonly [string, Json])[] = [
     ['entry-store', 1],
     ['key-value', null],
     ['set', 'a'],
@@ -93,42 +99,42 @@ it('rejects values that are not valid states', () => {
     ['counter', 0.5],
     ['counter', '1'],
   ];
-  for (const [name, state] of cannot) expect(modelOf(name).holds(state), name).toBe(false);
+  for (const [name, state] of invalid) expect(findModel(name).holds(state), name).toBe(false);
 });
 
 it('compares composite values by content', () => {
-  const [write, read] = drawn('A  |- w1 -|  |- r1 -|');
+  const [write, read] = parseDrawing('A  |- w1 -|  |- r1 -|');
   const parts = { to: ['a', { b: null }] };
-  const written = modelOf('register').apply(null, { ...write!, args: { value: parts } });
+  const written = findModel('register').apply(null, { ...write!, args: { value: parts } });
   const again = { ...read!, value: { to: ['a', { b: null }] } };
-  expect(modelOf('register').apply(written!.state, again)).not.toBeNull();
+  expect(findModel('register').apply(written!.state, again)).not.toBeNull();
 });
 
-interface Walked {
+interface WalkStep {
   readonly one: HistoryOperation;
   readonly before: Json;
   readonly after: { readonly state: Json } | null;
-  readonly truth: ObjectAnswer;
+  readonly truth: ObjectResult;
 }
 
-type Told = Pick<HistoryOperation, 'outcome' | 'value' | 'error'>;
+type CallResult = Pick<HistoryOperation, 'outcome' | 'value' | 'error'>;
 
 /** Generates histories of one client, with sequential calls and correct results. */
 function forAll(
   model: AnyModel,
   style: { readonly values?: 'few' | 'unique' },
-  law: (made: AnyHistory) => void,
+  property: (generated: GeneratedHistory) => void,
 ): void {
   const operations = { min: 1, max: 15 };
   const alone = { ...SMALL, operations, clients: 1, wrongResults: 0, losses: 0, ...style };
-  fc.assert(fc.property(anyHistory(model, alone), law), { numRuns: 50 });
+  fc.assert(fc.property(anyHistory(model, alone), property), { numRuns: 50 });
 }
 
 /** Returns each operation with the state before and after it. */
-function walk(model: AnyModel, { history, initial }: AnyHistory): Walked[] {
-  const begins = initial['x'];
-  let state = begins === undefined ? model.initial : begins;
-  const object = plain(model, state);
+function walk(model: AnyModel, { history, initial }: GeneratedHistory): WalkStep[] {
+  const initialState = initial['x'];
+  let state = initialState === undefined ? model.initial : initialState;
+  const object = createReferenceObject(model, state);
   return history.map((one) => {
     const before = state;
     const after = model.apply(before, one);
@@ -138,42 +144,42 @@ function walk(model: AnyModel, { history, initial }: AnyHistory): Walked[] {
 }
 
 /** Returns the results of other calls with the same name, and every possible rejection. */
-function otherAnswers(
+function listOtherResults(
   model: AnyModel,
-  { history }: AnyHistory,
+  { history }: GeneratedHistory,
   { name }: HistoryOperation,
-  { value }: ObjectAnswer,
-): Told[] {
+  { value }: ObjectResult,
+): CallResult[] {
   const elsewhere = history.filter((other) => other.name === name);
   const refusals = model.operations[name]?.refusals ?? [];
-  const refused = refusals.map((error): Told => ({ outcome: 'fail', value, error }));
-  const seen = elsewhere.map(({ outcome, value: told, error }) => ({
+  const rejected = refusals.map((error): CallResult => ({ outcome: 'fail', value, error }));
+  const seen = elsewhere.map(({ outcome, value: result, error }) => ({
     outcome,
-    value: told,
+    value: result,
     error,
   }));
-  return [...seen, ...refused];
+  return [...seen, ...rejected];
 }
 
 /** True if the result equals the true one in every field that the operation defines. */
-function isTold(
+function isCorrect(
   model: AnyModel,
   { name }: HistoryOperation,
-  told: Told,
-  truth: ObjectAnswer,
+  result: CallResult,
+  truth: ObjectResult,
 ): boolean {
-  if (told.outcome !== truth.outcome || told.error !== truth.error) return false;
+  if (result.outcome !== truth.outcome || result.error !== truth.error) return false;
   const returns = model.operations[name]?.returns;
   if (returns === undefined) return true;
-  if (returns === 'integer or nothing' && told.value === null) return true;
-  return spelled(told.value) === spelled(truth.value);
+  if (returns === 'integer or nothing' && result.value === null) return true;
+  return toCanonical(result.value) === toCanonical(truth.value);
 }
 
 /** Returns canonical text, treating lists as sets. */
-function spelled(value: Json): string {
+function toCanonical(value: Json): string {
   return isList(value) ? value.map(canonical).toSorted().join() : canonical(value);
 }
 
-function modelOf(name: string): AnyModel {
+function findModel(name: string): AnyModel {
   return MODELS.find((model) => model.name === name)!;
 }

@@ -3,10 +3,10 @@
  * client can release it.
  */
 import type { Json } from '../../base/json.ts';
-import { argument, becomes, same } from './model.ts';
-import type { Model, ModelCall, Next, OperationModel } from './model.ts';
-import { shown } from './shown.ts';
-import { cellAlike, cellSupply, type CellCall } from './supply.ts';
+import { getArgument, becomes, isEqualJson } from './model.ts';
+import type { Model, ModelCall, NextState, OperationModel } from './model.ts';
+import { formatValue } from './format-value.ts';
+import { mergeCellStates, createCellSupply, type CellCall } from './supply.ts';
 
 /** Null if the lock is free. Otherwise `owner` is the holder, or null for an anonymous one. */
 type Holder = { readonly owner: Json } | null;
@@ -15,35 +15,35 @@ export const mutex: Model<Holder> = {
   name: 'mutex',
   source: 'Knossos, mutex; with owners: Jepsen’s Hazelcast analysis (2017), owner-aware mutex',
   operations: {
-    acquire: byOwner('acquired', ['held']),
-    release: byOwner('released', ['not_held']),
+    acquire: ownerOperation('acquired', ['held']),
+    release: ownerOperation('released', ['not_held']),
   },
   initial: null,
   apply: (holder, call) =>
     call.name === 'acquire' ? acquire(holder, call) : release(holder, call),
   words: (holder) => {
     if (holder === null) return 'is free';
-    return holder.owner === null ? 'is held' : `is held by ${shown(holder.owner)}`;
+    return holder.owner === null ? 'is held' : `is held by ${formatValue(holder.owner)}`;
   },
-  supply: (holder) => cellSupply(cellOf, holder),
+  supply: (holder) => createCellSupply(toCellCall, holder),
   // The cast is safe because the function returns one of the states that it was given.
-  mergeStates: (calls) => cellAlike(cellOf, calls) as ((holder: Holder) => Holder) | null,
+  mergeStates: (calls) => mergeCellStates(toCellCall, calls) as ((holder: Holder) => Holder) | null,
   holds: (value): value is Holder => value === null || isHolder(value),
 };
 
-function acquire(holder: Holder, call: ModelCall): Next<Holder> {
-  if (holder !== null) return refused(holder, call, 'held');
-  return call.outcome === 'fail' ? null : becomes({ owner: argument(call, 'owner') });
+function acquire(holder: Holder, call: ModelCall): NextState<Holder> {
+  if (holder !== null) return rejectWith(holder, call, 'held');
+  return call.outcome === 'fail' ? null : becomes({ owner: getArgument(call, 'owner') });
 }
 
-function release(holder: Holder, call: ModelCall): Next<Holder> {
-  if (holder === null || !same(holder.owner, argument(call, 'owner')))
-    return refused(holder, call, 'not_held');
+function release(holder: Holder, call: ModelCall): NextState<Holder> {
+  if (holder === null || !isEqualJson(holder.owner, getArgument(call, 'owner')))
+    return rejectWith(holder, call, 'not_held');
   return call.outcome === 'fail' ? null : becomes(null);
 }
 
-function cellOf(call: ModelCall): CellCall {
-  const own = { owner: argument(call, 'owner') };
+function toCellCall(call: ModelCall): CellCall {
+  const own = { owner: getArgument(call, 'owner') };
   const [found, left] = call.name === 'acquire' ? [null, own] : [own, null];
   if (call.outcome === 'ok') return { needs: found, brings: left };
   return call.outcome === 'fail' ? { asks: [found] } : { asks: [found], from: found, brings: left };
@@ -54,10 +54,10 @@ function isHolder(value: Json): boolean {
 }
 
 /** A call with an unknown outcome may have been rejected, in which case it changed nothing. */
-function refused(holder: Holder, call: ModelCall, error: string): Next<Holder> {
+function rejectWith(holder: Holder, call: ModelCall, error: string): NextState<Holder> {
   return call.outcome === 'info' || call.error === error ? becomes(holder) : null;
 }
 
-function byOwner(past: string, refusals: readonly string[]): OperationModel {
+function ownerOperation(past: string, refusals: readonly string[]): OperationModel {
   return { takes: { 'owner?': 'anything' }, refusals, past, object: () => 'the lock' };
 }

@@ -3,10 +3,17 @@
  * `empty` if there is none.
  */
 import type { Json } from '../../base/json.ts';
-import { ByValue } from '../by-value.ts';
-import { argument, becomes, isList, refusing, returning, same } from './model.ts';
+import { JsonMap } from '../json-map.ts';
+import {
+  getArgument,
+  becomes,
+  isList,
+  expectRejection,
+  expectResult,
+  isEqualJson,
+} from './model.ts';
 import type { Model } from './model.ts';
-import { listed, shown } from './shown.ts';
+import { formatValues, formatValue } from './format-value.ts';
 import type { Supply } from './supply.ts';
 
 type Values = readonly Json[];
@@ -18,53 +25,54 @@ export const queue: Model<Values> = {
     enqueue: {
       takes: { value: 'anything' },
       past: 'enqueued',
-      object: (call) => shown(argument(call, 'value')),
+      object: (call) => formatValue(getArgument(call, 'value')),
     },
     dequeue: {
       takes: {},
       returns: 'anything',
       refusals: ['empty'],
       past: 'dequeued',
-      object: ({ value }) => shown(value),
+      object: ({ value }) => formatValue(value),
     },
   },
   initial: [],
   apply(values, call) {
-    if (call.name === 'enqueue') return becomes([...values, argument(call, 'value')]);
+    if (call.name === 'enqueue') return becomes([...values, getArgument(call, 'value')]);
     const [first] = values;
-    if (first === undefined) return refusing(call, 'empty', values);
-    if (call.outcome === 'fail' || returning(call, first, values) === null) return null;
+    if (first === undefined) return expectRejection(call, 'empty', values);
+    if (call.outcome === 'fail' || expectResult(call, first, values) === null) return null;
     return becomes(values.slice(1));
   },
-  words: (values) => (values.length === 0 ? 'is empty' : `holds ${listed(values)}`),
+  words: (values) => (values.length === 0 ? 'is empty' : `holds ${formatValues(values)}`),
   plain(call) {
-    if (call.name === 'enqueue') return { is: 'enqueue', value: argument(call, 'value') };
+    if (call.name === 'enqueue') return { is: 'enqueue', value: getArgument(call, 'value') };
     return { is: call.outcome === 'fail' ? 'empty' : 'dequeue', value: call.value };
   },
-  supply: supplyOf,
+  supply: createSupply,
   holds: isList,
 };
 
 /** A dequeued value must be present or enqueued, and every value ahead of it must be dequeued. */
-function supplyOf(values: Values): Supply {
-  const put = new ByValue<true>();
-  const taken = new ByValue<true>();
+function createSupply(values: Values): Supply {
+  const enqueued = new JsonMap<true>();
+  const dequeued = new JsonMap<true>();
   // A dequeue with an unknown outcome may have removed any value.
   let isAnyTaken = false;
   return {
     add(call) {
-      if (call.name === 'enqueue') put.set(argument(call, 'value'), true);
+      if (call.name === 'enqueue') enqueued.set(getArgument(call, 'value'), true);
       else if (call.outcome === 'info') isAnyTaken = true;
-      else if (call.outcome === 'ok') taken.set(call.value, true);
+      else if (call.outcome === 'ok') dequeued.set(call.value, true);
     },
     allows(call) {
       if (call.name === 'enqueue' || call.outcome === 'info') return true;
-      const isWanted = (value: Json): boolean => call.outcome === 'ok' && same(value, call.value);
+      const isWanted = (value: Json): boolean =>
+        call.outcome === 'ok' && isEqualJson(value, call.value);
       for (const value of values) {
         if (isWanted(value)) return true;
-        if (!isAnyTaken && !taken.get(value)) return false;
+        if (!isAnyTaken && !dequeued.get(value)) return false;
       }
-      return call.outcome === 'fail' || put.get(call.value) === true;
+      return call.outcome === 'fail' || enqueued.get(call.value) === true;
     },
   };
 }

@@ -3,15 +3,22 @@
  * adds `cas`, which replaces the value only if it equals the expected one.
  */
 import type { Json } from '../../base/json.ts';
-import { argument, becomes, isA, refusing, returning, same } from './model.ts';
-import type { Model, ModelCall, Next, OperationModel, PlainOperation } from './model.ts';
-import { shown } from './shown.ts';
-import { cellAlike, cellSupply, type CellCall } from './supply.ts';
+import {
+  getArgument,
+  becomes,
+  hasKind,
+  expectRejection,
+  expectResult,
+  isEqualJson,
+} from './model.ts';
+import type { Model, ModelCall, NextState, OperationModel, PlainOperation } from './model.ts';
+import { formatValue } from './format-value.ts';
+import { mergeCellStates, createCellSupply, type CellCall } from './supply.ts';
 
 const write: OperationModel = {
   takes: { value: 'anything' },
   past: 'wrote',
-  object: (call) => shown(argument(call, 'value')),
+  object: (call) => formatValue(getArgument(call, 'value')),
 };
 
 const read: OperationModel = {
@@ -19,7 +26,7 @@ const read: OperationModel = {
   returns: 'anything',
   reads: true,
   past: 'read',
-  object: ({ value }) => shown(value),
+  object: ({ value }) => formatValue(value),
 };
 
 const cas: OperationModel = {
@@ -27,7 +34,8 @@ const cas: OperationModel = {
   refusals: ['mismatch'],
   past: 'swapped',
   hasParentheses: true,
-  object: (call) => `${shown(argument(call, 'from'))} → ${shown(argument(call, 'to'))}`,
+  object: (call) =>
+    `${formatValue(getArgument(call, 'from'))} → ${formatValue(getArgument(call, 'to'))}`,
 };
 
 export const register: Model = {
@@ -36,11 +44,11 @@ export const register: Model = {
   operations: { write, read },
   initial: null,
   apply: readOrWrite,
-  words: (value) => `holds ${shown(value)}`,
+  words: (value) => `holds ${formatValue(value)}`,
   plain,
-  supply: (value) => cellSupply(cellOf, value),
-  mergeStates: (calls) => cellAlike(cellOf, calls),
-  holds: (value): value is Json => isA('anything', value),
+  supply: (value) => createCellSupply(toCellCall, value),
+  mergeStates: (calls) => mergeCellStates(toCellCall, calls),
+  holds: (value): value is Json => hasKind('anything', value),
 };
 
 /** `cas` fails with `mismatch` if it finds another value. Any other failure had no effect. */
@@ -51,30 +59,32 @@ export const casRegister: Model = {
   operations: { write, read, cas },
   initial: null,
   apply: (state, call) => (call.name === 'cas' ? swap(state, call) : readOrWrite(state, call)),
-  words: (value) => `holds ${shown(value)}`,
+  words: (value) => `holds ${formatValue(value)}`,
   plain,
-  supply: (value) => cellSupply(cellOf, value),
-  mergeStates: (calls) => cellAlike(cellOf, calls),
-  holds: (value): value is Json => isA('anything', value),
+  supply: (value) => createCellSupply(toCellCall, value),
+  mergeStates: (calls) => mergeCellStates(toCellCall, calls),
+  holds: (value): value is Json => hasKind('anything', value),
 };
 
-function readOrWrite(state: Json, call: ModelCall): Next<Json> {
-  return call.name === 'write' ? becomes(argument(call, 'value')) : returning(call, state, state);
+function readOrWrite(state: Json, call: ModelCall): NextState<Json> {
+  return call.name === 'write'
+    ? becomes(getArgument(call, 'value'))
+    : expectResult(call, state, state);
 }
 
-function swap(state: Json, call: ModelCall): Next<Json> {
-  const matches = same(state, argument(call, 'from'));
-  if (!matches) return refusing(call, 'mismatch', state);
-  return call.outcome === 'fail' ? null : becomes(argument(call, 'to'));
+function swap(state: Json, call: ModelCall): NextState<Json> {
+  const matches = isEqualJson(state, getArgument(call, 'from'));
+  if (!matches) return expectRejection(call, 'mismatch', state);
+  return call.outcome === 'fail' ? null : becomes(getArgument(call, 'to'));
 }
 
 /** A `cas` has no equivalent plain operation. */
 function plain(call: ModelCall): PlainOperation | null {
-  if (call.name === 'write') return { is: 'write', value: argument(call, 'value') };
+  if (call.name === 'write') return { is: 'write', value: getArgument(call, 'value') };
   return call.name === 'read' ? { is: 'read', value: call.value } : null;
 }
 
-function cellOf({ name, args, outcome, value }: ModelCall): CellCall {
+function toCellCall({ name, args, outcome, value }: ModelCall): CellCall {
   if (name === 'write') return { brings: args['value'] ?? null };
   if (name === 'read') return outcome === 'ok' ? { needs: value } : {};
   const { from = null, to = null } = args;

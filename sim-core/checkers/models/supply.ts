@@ -4,7 +4,7 @@
  * produced. During a search, it prunes states from which the next result is impossible.
  */
 import type { Json } from '../../base/json.ts';
-import { ByValue } from '../by-value.ts';
+import { JsonMap } from '../json-map.ts';
 import type { ModelCall } from './model.ts';
 
 /** Starts from a state, and collects the calls that may follow in any order. */
@@ -31,13 +31,13 @@ export interface CellCall {
   readonly asks?: readonly Json[] | 'all';
 }
 
-export type CellOf = (call: ModelCall) => CellCall;
+export type CellCallMapper = (call: ModelCall) => CellCall;
 
 /** Supply for a cell: a value must be the initial one or be written by some call. */
-export function cellSupply(cellOf: CellOf, state: Json): Supply {
-  const values = new ByValue<true>();
+export function createCellSupply(toCellCall: CellCallMapper, state: Json): Supply {
+  const values = new JsonMap<true>();
   /** Values that conditional writes would produce, keyed by the value that they require. */
-  const waiting = new ByValue<Json[]>();
+  const waiting = new JsonMap<Json[]>();
   const reach = (first: Json): void => {
     const reached = [first];
     for (const value of reached) {
@@ -50,7 +50,7 @@ export function cellSupply(cellOf: CellOf, state: Json): Supply {
   reach(state);
   return {
     add(call) {
-      const { brings, needs, from = needs } = cellOf(call);
+      const { brings, needs, from = needs } = toCellCall(call);
       if (brings === undefined) return;
       if (from === undefined || values.get(from)) return reach(brings);
       const others = waiting.get(from);
@@ -58,24 +58,24 @@ export function cellSupply(cellOf: CellOf, state: Json): Supply {
       else waiting.set(from, [brings]);
     },
     allows(call) {
-      const { needs } = cellOf(call);
+      const { needs } = toCellCall(call);
       return needs === undefined || values.get(needs) === true;
     },
   };
 }
 
 /** Merges all values that no call distinguishes. The first one encountered represents the rest. */
-export function cellAlike(
-  cellOf: CellOf,
+export function mergeCellStates(
+  toCellCall: CellCallMapper,
   calls: readonly ModelCall[],
 ): ((state: Json) => Json) | null {
-  const told = new ByValue<true>();
+  const distinguished = new JsonMap<true>();
   for (const call of calls) {
-    const { needs, asks = [] } = cellOf(call);
+    const { needs, asks = [] } = toCellCall(call);
     if (asks === 'all') return null;
-    if (needs !== undefined) told.set(needs, true);
-    for (const value of asks) told.set(value, true);
+    if (needs !== undefined) distinguished.set(needs, true);
+    for (const value of asks) distinguished.set(value, true);
   }
   let other: { readonly state: Json } | null = null;
-  return (state) => (told.get(state) ? state : (other ??= { state }).state);
+  return (state) => (distinguished.get(state) ? state : (other ??= { state }).state);
 }

@@ -5,13 +5,13 @@ import type { ScriptedFault, TimedFault } from '../../kernel/script.ts';
 import type { Rule } from '../../network/rules.ts';
 import { gossips, anyGossip } from '../../testing/gossip.ts';
 import { pingPong } from '../../testing/ping-pong.ts';
-import { begins, caused, crashes, ends, executes } from '../../testing/posted.ts';
-import { watch, type Tiny } from '../../testing/tiny.ts';
-import { event, judged, type Said } from '../../testing/told.ts';
-import { judge, type ClaimWords, type Verdict } from '../claim.ts';
-import { converges, type Convergence, type Settled } from './converges.ts';
+import { begins, caused, crashes, ends, executes } from '../../testing/request-events.ts';
+import { runTiny, type TinyWorld } from '../../testing/tiny.ts';
+import { event, judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
+import { createMonitors, type ClaimInfo, type Verdict } from '../claim.ts';
+import { converges, type ConvergenceOptions, type SettledCondition } from './converges.ts';
 
-const WORDS: ClaimWords = {
+const WORDS: ClaimInfo = {
   name: 'converges',
   kind: 'eventually',
   sentence: 'After a core is healed, its clients get responses.',
@@ -20,8 +20,8 @@ const WORDS: ClaimWords = {
 
 const healed = event('liveness', { data: { core: ['A', 'S'] } });
 
-function verdict(story: readonly Said[], convergence?: Convergence, cut = false) {
-  return judged(converges(WORDS, convergence), story, cut);
+function verdict(story: readonly EventBuilder[], convergence?: ConvergenceOptions, cut = false) {
+  return judgeEvents(converges(WORDS, convergence), story, cut);
 }
 
 describe('convergence of a healed core', () => {
@@ -100,11 +100,11 @@ describe('tiny worlds', () => {
       fc.property(anyGossip(6), (tiny) => {
         const names = tiny.nodes.map(({ name }) => name);
         const heal: TimedFault = { at: ms(20), fault: { type: 'liveness', core: names } };
-        const troubles = tiny.network?.rules.filter(({ type }) => type !== 'latency') ?? [];
-        const rules: Rule[] = [...troubles, { type: 'latency', latency: FIXED }];
+        const faultRules = tiny.network?.rules.filter(({ type }) => type !== 'latency') ?? [];
+        const rules: Rule[] = [...faultRules, { type: 'latency', latency: FIXED }];
         const script = [...(tiny.script ?? []).filter(isBefore(ms(20))), heal];
-        const [said] = run({ ...tiny, script, network: { links: 'unordered', rules } });
-        expect(said).toMatchObject({ outcome: 'holds' });
+        const [result] = run({ ...tiny, script, network: { links: 'unordered', rules } });
+        expect(result).toMatchObject({ outcome: 'holds' });
       }),
       { numRuns: 40 },
     );
@@ -115,16 +115,16 @@ describe('tiny worlds', () => {
       { at: 100, fault: { type: 'crash', node: 'B' } },
       { at: 200, fault: { type: 'liveness', core: ['A'] } },
     ];
-    const [said] = run({ nodes: gossips(['A', 'B'], 2), script });
-    expect(said).toMatchObject({ outcome: 'violated' });
-    expect(said?.sentence).toMatch(/^A's ask of news, begun at .* ms, got no response/);
-    expect(said?.sentence).toContain('B had been down since 0.1 ms.');
+    const [result] = run({ nodes: gossips(['A', 'B'], 2), script });
+    expect(result).toMatchObject({ outcome: 'violated' });
+    expect(result?.sentence).toMatch(/^A's ask of news, begun at .* ms, got no response/);
+    expect(result?.sentence).toContain('B had been down since 0.1 ms.');
   });
 
   it('converge in ping-pong unless the ball was lost before the healing', () => {
     const game = pingPong(5, { talks: true });
     const heal: TimedFault = { at: 100, fault: { type: 'liveness', core: ['A', 'B'] } };
-    const wall: TimedFault = {
+    const partition: TimedFault = {
       at: 0,
       fault: { type: 'partition', wall: { type: 'groups', groups: [['A'], ['B']] } },
     };
@@ -133,7 +133,7 @@ describe('tiny worlds', () => {
       premises: 1,
     });
     const late = { ...heal, at: ms(10) };
-    expect(run({ ...game, script: [wall, late] }, { settled: hits(10) })[0]).toMatchObject({
+    expect(run({ ...game, script: [partition, late] }, { settled: hits(10) })[0]).toMatchObject({
       outcome: 'violated',
       sentence: 'The ball was hit too seldom: A waited for nothing; B waited for nothing.',
     });
@@ -146,7 +146,7 @@ function isBefore(moment: number) {
   return (one: ScriptedFault): boolean => 'at' in one && one.at < moment;
 }
 
-function hits(times: number): Settled {
+function hits(times: number): SettledCondition {
   return {
     otherwise: 'The ball was hit too seldom',
     watch() {
@@ -161,9 +161,9 @@ function hits(times: number): Settled {
   };
 }
 
-function run(tiny: Tiny, convergence?: Convergence): Verdict[] {
-  const { outcome, events } = watch(tiny);
-  const court = judge([converges(WORDS, convergence)]);
-  for (const one of events) court.see(one);
-  return court.verdicts({ events: events.length, cut: outcome.bound >= 0 });
+function run(tiny: TinyWorld, convergence?: ConvergenceOptions): Verdict[] {
+  const { outcome, events } = runTiny(tiny);
+  const monitors = createMonitors([converges(WORDS, convergence)]);
+  for (const one of events) monitors.see(one);
+  return monitors.verdicts({ events: events.length, cut: outcome.bound >= 0 });
 }

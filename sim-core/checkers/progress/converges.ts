@@ -10,38 +10,38 @@
  *                            │ must complete          must complete    too recent to check
  */
 import { compareNames, type NodeId } from '../../base/names.ts';
-import { timeWords, type Instant, type Micros } from '../../base/time.ts';
+import { formatTime, type Instant, type Micros } from '../../base/time.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   holds,
   unknown,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type Monitor,
   type RunEnd,
 } from '../claim.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { inOrder } from '../stated.ts';
+import { count } from '../../base/format.ts';
+import { toWitness } from '../stated.ts';
 import { NodeWaits, type OpenWait } from './node-waits.ts';
 
-export interface Convergence {
+export interface ConvergenceOptions {
   /** Time allowed for a response. Operations or a healing closer to the end are not checked. */
   readonly within?: Micros;
-  readonly settled?: Settled;
+  readonly settled?: SettledCondition;
 }
 
 /** A protocol's condition for having converged, based on the facts that its nodes report. */
-export interface Settled {
+export interface SettledCondition {
   /** The verdict if the condition is false: "No leader was known". */
   readonly otherwise: string;
   /** Creates a monitor for one run. It sees all events and is queried at the end. */
   watch(): { see(event: TraceEvent): void; holds(core: readonly NodeId[]): boolean };
 }
 
-export function converges(words: ClaimWords, convergence: Convergence = {}): Claim {
-  return { ...words, monitor: () => new Converges(convergence) };
+export function converges(words: ClaimInfo, convergence: ConvergenceOptions = {}): Claim {
+  return { ...words, monitor: () => new ConvergenceMonitor(convergence) };
 }
 
 interface Healing {
@@ -50,15 +50,15 @@ interface Healing {
   readonly core: readonly NodeId[];
 }
 
-class Converges implements Monitor {
+class ConvergenceMonitor implements Monitor {
   private readonly waits = new NodeWaits();
-  private readonly settled: ReturnType<Settled['watch']> | null;
+  private readonly settled: ReturnType<SettledCondition['watch']> | null;
   private healing: Healing | null = null;
   private completed = 0;
   private now: Instant | 0 = 0;
   private violation: Judgement | null = null;
 
-  constructor(private readonly convergence: Convergence) {
+  constructor(private readonly convergence: ConvergenceOptions) {
     this.settled = convergence.settled?.watch() ?? null;
   }
 
@@ -84,9 +84,9 @@ class Converges implements Monitor {
       const { sentence, witness } = due;
       return run.cut ? unknown(sentence, witness) : { ...due, premises: premises + 1 };
     }
-    const answers = `The core completed ${count(completed, 'operation')} after it was healed`;
+    const summary = `The core completed ${count(completed, 'operation')} after it was healed`;
     const rest = settled ? ', and it converged' : '';
-    return holds(`${answers}${rest}.`, premises, [healing.event]);
+    return holds(`${summary}${rest}.`, premises, [healing.event]);
   }
 
   /**
@@ -99,9 +99,9 @@ class Converges implements Monitor {
     if (!healing || !operation || !healing.core.includes(event.node)) return;
     if (event.why !== 'info') this.completed++;
     else if (event.cause !== operation.event && healing.event < operation.event) {
-      const gaveUp = `and the client gave up at ${timeWords(event.at)}`;
+      const gaveUp = `and the client gave up at ${formatTime(event.at)}`;
       const witness = [healing.event, operation.event, event.index];
-      this.violation ??= violated(this.sentence(unanswered(operation), gaveUp), witness);
+      this.violation ??= violated(this.sentence(describeIncomplete(operation), gaveUp), witness);
     }
   }
 
@@ -111,8 +111,8 @@ class Converges implements Monitor {
     const open = healing.core.flatMap((node) => this.waits.openOperations(node));
     const old = open.find(({ at }) => this.now - at >= within);
     if (!old) return null;
-    const witness = inOrder([healing.event, old.event]);
-    return violated(this.sentence(unanswered(old), ''), witness);
+    const witness = toWitness([healing.event, old.event]);
+    return violated(this.sentence(describeIncomplete(old), ''), witness);
   }
 
   private checkSettled({ core, event }: Healing): Judgement | null {
@@ -123,12 +123,12 @@ class Converges implements Monitor {
 
   private sentence(what: string, more: string): string {
     const nodes = new Set([...this.waits.nodes, ...(this.healing?.core ?? [])]);
-    const each = [...nodes].sort(compareNames).map((node) => this.waits.words(node));
+    const each = [...nodes].sort(compareNames).map((node) => this.waits.text(node));
     return `${[what, more].filter((words) => words !== '').join(', ')}: ${each.join('; ')}.`;
   }
 }
 
 /** Describes an incomplete operation: "B's put of car, begun at 12 ms, got no response". */
-function unanswered({ node, at, words }: OpenWait): string {
-  return `${node}'s ${words}, begun at ${timeWords(at)}, got no response`;
+function describeIncomplete({ node, at, words }: OpenWait): string {
+  return `${node}'s ${words}, begun at ${formatTime(at)}, got no response`;
 }

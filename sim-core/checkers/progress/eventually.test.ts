@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { begins, ends, executes } from '../../testing/posted.ts';
-import { judged } from '../../testing/told.ts';
-import { holds, type ClaimWords } from '../claim.ts';
-import { eachEventually, eventually, notYet, onOperationEnd } from './eventually.ts';
+import { begins, ends, executes } from '../../testing/request-events.ts';
+import { judgeEvents } from '../../testing/event-builder.ts';
+import { holds, type ClaimInfo } from '../claim.ts';
+import { eachEventually, eventually, judgeMissing, onOperationEnd } from './eventually.ts';
 
-const WORDS: ClaimWords = { name: 'it-happens', kind: 'eventually', sentence: '', source: '' };
+const WORDS: ClaimInfo = { name: 'it-happens', kind: 'eventually', sentence: '', source: '' };
 
 describe('an eventually claim', () => {
   const claim = eventually(
@@ -17,14 +17,14 @@ describe('an eventually claim', () => {
 
   it('holds from the first occurrence', () => {
     const story = [begins('A', 'A#1'), executes('S1', 'A#1'), executes('S2', 'A#1')];
-    expect(judged(claim, story)).toEqual(holds('S1 did it.', 1, [1]));
+    expect(judgeEvents(claim, story)).toEqual(holds('S1 did it.', 1, [1]));
   });
 
   it('is violated if nothing happens, and unknown if the run was truncated', () => {
     const sentence = 'It did not happen.';
     const never = { outcome: 'violated', sentence, witness: [1], premises: 1 };
-    expect(judged(claim, [begins('A', 'A#1'), ends('A', 'A#1')])).toEqual(never);
-    expect(judged(claim, [], true)).toMatchObject({ outcome: 'unknown', witness: [] });
+    expect(judgeEvents(claim, [begins('A', 'A#1'), ends('A', 'A#1')])).toEqual(never);
+    expect(judgeEvents(claim, [], true)).toMatchObject({ outcome: 'unknown', witness: [] });
   });
 
   it('can check operations when they end', () => {
@@ -37,7 +37,7 @@ describe('an eventually claim', () => {
       begins('A', 'A#2'),
       ends('A', 'A#2'),
     ];
-    expect(judged(eventually(WORDS, ok, ''), story).witness).toEqual([3]);
+    expect(judgeEvents(eventually(WORDS, ok, ''), story).witness).toEqual([3]);
   });
 
   it('creates a new observer for every run', () => {
@@ -49,8 +49,8 @@ describe('an eventually claim', () => {
       },
       'Once at most.',
     );
-    expect(judged(second, [executes('S', 'r')]).outcome).toBe('violated');
-    expect(judged(second, [executes('S', 'r')]).outcome).toBe('violated');
+    expect(judgeEvents(second, [executes('S', 'r')]).outcome).toBe('violated');
+    expect(judgeEvents(second, [executes('S', 'r')]).outcome).toBe('violated');
   });
 });
 
@@ -67,21 +67,26 @@ describe('an eventually claim for each client', () => {
   const fails = [begins('B', 'B#0'), ends('B', 'B#0', 'fail')];
 
   it('holds once all clients pass, with each one’s last pass as the witness', () => {
-    expect(judged(claim, [...b!, ...a!, ...fails, ...b!])).toEqual(holds('Both, of 4.', 2, [3, 7]));
+    expect(judgeEvents(claim, [...b!, ...a!, ...fails, ...b!])).toEqual(
+      holds('Both, of 4.', 2, [3, 7]),
+    );
   });
 
   it('does not hold while a client has not passed', () => {
     const story = [...a!, ...fails];
-    expect(judged(claim, story)).toMatchObject({ outcome: 'violated', sentence: 'B did not.' });
-    expect(judged(claim, story, true)).toMatchObject({ outcome: 'unknown', witness: [1] });
-    expect(judged(claim, []).sentence).toBe('A and B did not.');
+    expect(judgeEvents(claim, story)).toMatchObject({
+      outcome: 'violated',
+      sentence: 'B did not.',
+    });
+    expect(judgeEvents(claim, story, true)).toMatchObject({ outcome: 'unknown', witness: [1] });
+    expect(judgeEvents(claim, []).sentence).toBe('A and B did not.');
   });
 });
 
 it('a missing event is reported with the witness of partial progress', () => {
   const partly = { witness: [3], premises: 1 };
-  expect(notYet('B did not.', { events: 9, cut: false }, partly)).toMatchObject(partly);
-  expect(notYet('B did not.', { events: 9, cut: true }, partly)).toMatchObject({
+  expect(judgeMissing('B did not.', { events: 9, cut: false }, partly)).toMatchObject(partly);
+  expect(judgeMissing('B did not.', { events: 9, cut: true }, partly)).toMatchObject({
     outcome: 'unknown',
     witness: [3],
   });

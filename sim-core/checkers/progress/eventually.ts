@@ -5,55 +5,60 @@ import {
   unknown,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type RunEnd,
 } from '../claim.ts';
 import { findStateMethod } from '../deprecated-fields.ts';
-import { gatherHistory, type HistoryOperation } from '../history.ts';
-import { asData, keysOf, type Keepable } from '../kept.ts';
-import { beginLook, memoryOf, type Look, type Looking } from '../look.ts';
-import { inOrder } from '../stated.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../history.ts';
+import { serializeState, toKeySet, type MonitorState } from '../monitor-state.ts';
+import {
+  startObserver,
+  getObserverMemory,
+  type Observer,
+  type ObserverFactory,
+} from '../observer.ts';
+import { toWitness } from '../stated.ts';
 
 /**
- * @param shown creates the observer for one run, whose first judgement is final
+ * @param test creates the observer for one run, whose first judgement is final
  * @param otherwise the verdict's sentence if the observer gives no judgement
  * @public
  */
 export function eventually(
-  words: ClaimWords,
-  shown: Looking<Judgement | null>,
+  info: ClaimInfo,
+  test: ObserverFactory<Judgement | null>,
   otherwise: string,
 ): Claim {
   return {
-    ...words,
-    ...memoryOf(shown),
+    ...info,
+    ...getObserverMemory(test),
     monitor() {
       let found: Judgement | null = null;
-      const look = beginLook(shown, () => found);
+      const observer = startObserver(test, () => found);
       return {
-        ...look,
+        ...observer,
         see(event) {
-          found ??= look.see(event);
+          found ??= observer.see(event);
         },
-        verdict: (run) => found ?? notYet(otherwise, run),
+        verdict: (run) => found ?? judgeMissing(otherwise, run),
       };
     },
   };
 }
 
 /** Creates an observer that checks each operation separately when it ends. */
-export function onOperationEnd<Found>(
-  shown: (ended: HistoryOperation) => Found | null,
-): () => Look<Found | null> {
+export function onOperationEnd<Result>(
+  test: (ended: HistoryOperation) => Result | null,
+): () => Observer<Result | null> {
   return () => {
-    const history = gatherHistory();
+    const history = createHistoryRecorder();
     return {
       eventKinds: ['begin', 'end'],
       state: () => history,
       see(event) {
         const ended = history.see(event);
-        return ended === null ? null : shown(ended);
+        return ended === null ? null : test(ended);
       },
     };
   };
@@ -64,7 +69,7 @@ export interface OperationTest {
   /** True if the operation satisfies the claim for its client. */
   shows(ended: HistoryOperation): boolean;
   /** Returns the state that the test needs. Omitted if the test is stateless. */
-  state?(): Keepable;
+  state?(): MonitorState;
   fine(): string;
   /** @param who the clients with no passing operation, such as "A and B" */
   otherwise(who: string): string;
@@ -72,31 +77,34 @@ export interface OperationTest {
 
 /** Claims that every client has an operation that passes the test. The last one is the witness. */
 export function eachEventually(
-  words: ClaimWords,
+  info: ClaimInfo,
   clients: readonly NodeId[],
-  shown: () => OperationTest,
+  test: () => OperationTest,
 ): Claim {
   return {
-    ...words,
+    ...info,
     memory: { eventKinds: ['begin', 'end'] },
     monitor() {
-      const look = shown();
-      const history = gatherHistory();
+      const observer = test();
+      const history = createHistoryRecorder();
       const done = new Map<NodeId, number>();
       return {
         see(event) {
           const ended = history.see(event);
-          if (ended && look.shows(ended)) done.set(ended.node, event.index);
+          if (ended && observer.shows(ended)) done.set(ended.node, event.index);
         },
         state: () =>
           clients.every((client) => done.has(client))
             ? 'holds'
-            : asData([history, keysOf(done), findStateMethod(look)?.()]),
+            : serializeState([history, toKeySet(done), findStateMethod(observer)?.()]),
         verdict(run) {
-          const witness = inOrder(done.values());
+          const witness = toWitness(done.values());
           const others = clients.filter((client) => !done.has(client));
-          if (others.length === 0) return holds(look.fine(), clients.length, witness);
-          return notYet(look.otherwise(others.join(' and ')), run, { witness, premises: 1 });
+          if (others.length === 0) return holds(observer.fine(), clients.length, witness);
+          return judgeMissing(observer.otherwise(others.join(' and ')), run, {
+            witness,
+            premises: 1,
+          });
         },
       };
     },
@@ -107,7 +115,7 @@ export function eachEventually(
  * Judges something that did not happen: violated, or unknown if the run was truncated.
  * The witness shows any partial progress. Without one, it is the last event of the run.
  */
-export function notYet(
+export function judgeMissing(
   sentence: string,
   { cut, events }: RunEnd,
   { witness = [], premises = 1 }: Partial<Pick<Judgement, 'witness' | 'premises'>> = {},

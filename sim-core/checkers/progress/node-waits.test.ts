@@ -4,12 +4,12 @@ import {
   caused,
   crashes,
   delivers,
-  doubles,
+  duplicates,
   ends,
   sends,
-  states,
-} from '../../testing/posted.ts';
-import { event, type Said } from '../../testing/told.ts';
+  reports,
+} from '../../testing/request-events.ts';
+import { event, type EventBuilder } from '../../testing/event-builder.ts';
 import { awaits, has, resumes, wants } from '../../testing/waiting.ts';
 import { NodeWaits } from './node-waits.ts';
 
@@ -20,7 +20,7 @@ const SHARE = { resource: 'x', mode: 'shared' } as const;
 const ask = sends('B', 'A', 'B#1');
 
 describe('a node waits', () => {
-  it.each<[string, Said[], string]>([
+  it.each<[string, EventBuilder[], string]>([
     ['a response', [begins('A', 'A#1')], 'a response to its put of car (begun at 0 ms)'],
     ['a timer', [sets], 'its timer patience (for 0.001 ms)'],
     ['a reply to a blocking call', [awaits('A', 'A#1', 'B')], "B's reply to A#1 (for 0.001 ms)"],
@@ -52,10 +52,10 @@ describe('a node waits', () => {
       `${[5, 4, 3].map((n) => `ask from B (for 0.00${n} ms)`).join(', ')} and 2 more messages`,
     ],
   ])('for %s', (_, story, what) => {
-    expect(after([...story, note])).toBe(`A waited for ${what}`);
+    expect(describeAfter([...story, note])).toBe(`A waited for ${what}`);
   });
 
-  it.each<[string, Said[]]>([
+  it.each<[string, EventBuilder[]]>([
     ['its call completes', [begins('A', 'A#1'), ends('A', 'A#1')]],
     ['its timer fires', [sets, event('timerFired', timer)]],
     ['its timer is cancelled', [sets, event('timerCancelled', timer)]],
@@ -63,11 +63,11 @@ describe('a node waits', () => {
     ['its lock is granted', [wants('A', 'x'), has('A', 'x')]],
     [
       'its thread gets the lock',
-      [...THREAD.map((fact) => states('A', { fact, ...SHARE, by: 'A/t' }))],
+      [...THREAD.map((fact) => reports('A', { fact, ...SHARE, by: 'A/t' }))],
     ],
     [
       'the wait belongs to another node',
-      [states('A', { fact: 'wants', resource: 'x', mode: 'shared', by: 'B' })],
+      [reports('A', { fact: 'wants', resource: 'x', mode: 'shared', by: 'B' })],
     ],
     ['the message arrives', [ask, delivers(0, 'A')]],
     ['the message is lost', [ask, caused(event('lose', { node: 'A' }), 0)]],
@@ -80,57 +80,61 @@ describe('a node waits', () => {
     ],
     ['the waiting instance closes', [sets, event('close', { node: 'A', peerPart: 'client' })]],
   ])('for nothing if %s', (_, story) => {
-    expect(after(story)).toBe('A waited for nothing');
+    expect(describeAfter(story)).toBe('A waited for nothing');
   });
 
   it('for a resource that one of its threads wants', () => {
-    const thread = states('A', { fact: 'wants', ...SHARE, by: 'A/t' });
-    expect(after([thread])).toBe('A waited for x (for 0 ms)');
+    const thread = reports('A', { fact: 'wants', ...SHARE, by: 'A/t' });
+    expect(describeAfter([thread])).toBe('A waited for x (for 0 ms)');
   });
 
   it('for a duplicate of a delivered message', () => {
-    const story = [ask, delivers(0, 'A'), doubles(0, 'B', 'A', 'B#1')];
-    expect(after(story)).toBe('A waited for ask from B (for 0 ms)');
-    expect(after([...story, delivers(0, 'A', 1)])).toBe('A waited for nothing');
+    const story = [ask, delivers(0, 'A'), duplicates(0, 'B', 'A', 'B#1')];
+    expect(describeAfter(story)).toBe('A waited for ask from B (for 0 ms)');
+    expect(describeAfter([...story, delivers(0, 'A', 1)])).toBe('A waited for nothing');
   });
 
   it('for a held message, and names the obstacle', () => {
     const held = { node: 'A', peer: 'B', type: 'ask', why: 'partition' };
     const delayed = (by: number | null) => caused(event('delay', { ...held, data: { by } }), 0);
-    expect(after([ask, delayed(null)])).toBe(
+    expect(describeAfter([ask, delayed(null)])).toBe(
       'A waited for ask from B, held back by a partition (for 0.001 ms)',
     );
-    expect(after([ask, delayed(5)])).toBe('A waited for ask from B (for 0.001 ms)');
+    expect(describeAfter([ask, delayed(5)])).toBe('A waited for ask from B (for 0.001 ms)');
   });
 
   it('for a response even after the kernel closes its operations at the end', () => {
-    expect(after([begins('A', 'A#1'), caused(ends('A', 'A#1', 'info'), 0)])).toContain(
+    expect(describeAfter([begins('A', 'A#1'), caused(ends('A', 'A#1', 'info'), 0)])).toContain(
       'put of car',
     );
-    expect(after([begins('A', 'A#1'), caused(ends('A', 'A#1', 'info'), -1)])).toContain('nothing');
+    expect(describeAfter([begins('A', 'A#1'), caused(ends('A', 'A#1', 'info'), -1)])).toContain(
+      'nothing',
+    );
   });
 });
 
 describe('a node is idle', () => {
   it('while it is down, and loses its waits when it restarts', () => {
     const story = [sets, begins('A', 'A#1'), ask, crashes('A')];
-    expect(after(story)).toBe('A had been down since 0.003 ms');
-    expect(after([...story, event('restart', { node: 'A' })])).toBe(
+    expect(describeAfter(story)).toBe('A had been down since 0.003 ms');
+    expect(describeAfter([...story, event('restart', { node: 'A' })])).toBe(
       'A waited for ask from B (for 0.002 ms)',
     );
   });
 
   it('while it is paused, and keeps its waits when it resumes', () => {
     const story = [sets, event('pause', { node: 'A' })];
-    expect(after(story)).toBe('A had been paused since 0.001 ms');
-    expect(after([...story, event('resume', { node: 'A' })])).toContain('its timer patience');
+    expect(describeAfter(story)).toBe('A had been paused since 0.001 ms');
+    expect(describeAfter([...story, event('resume', { node: 'A' })])).toContain(
+      'its timer patience',
+    );
   });
 });
 
 const note = event('note', { node: 'B' });
 
-function after(story: readonly Said[]): string {
+function describeAfter(story: readonly EventBuilder[]): string {
   const waits = new NodeWaits();
-  story.forEach((said, index) => waits.see(said(index)));
-  return waits.words('A');
+  story.forEach((build, index) => waits.see(build(index)));
+  return waits.text('A');
 }

@@ -5,11 +5,11 @@
  */
 import { canonical, type Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { allOf } from '../../base/numbers-in-words.ts';
-import { timeWords, type Instant } from '../../base/time.ts';
+import { formatList } from '../../base/format.ts';
+import { formatTime, type Instant } from '../../base/time.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { stated } from '../stated.ts';
-import { nodeOf } from '../waiting/wait-for.ts';
+import { readFact } from '../stated.ts';
+import { getPartyNode } from '../waiting/wait-for.ts';
 
 /** Something that a node waits for, with the event at which the wait began. */
 export interface OpenWait {
@@ -68,22 +68,22 @@ export class NodeWaits {
   }
 
   /** Describes a node: "S1 had been down since 3 ms", "B waited for its timer retry (for 4 ms)". */
-  words(node: NodeId): string {
+  text(node: NodeId): string {
     const out = this.unavailable.get(node);
-    if (out) return `${node} had been ${out.words} since ${timeWords(out.at)}`;
+    if (out) return `${node} had been ${out.words} since ${formatTime(out.at)}`;
     const all = ORDER.flatMap((name) => this.describeList(node, name));
-    return `${node} waited for ${allOf(all.length === 0 ? ['nothing'] : all)}`;
+    return `${node} waited for ${formatList(all.length === 0 ? ['nothing'] : all)}`;
   }
 
   private describeList(node: NodeId, name: List): string[] {
     const { before, since, rest } = LISTS[name];
     const all = [...this.list(node, name).values()];
-    const told = all.slice(0, MOST).map(({ words, at }) => {
-      const time = timeWords(since === 'for' ? this.now - at : at);
+    const texts = all.slice(0, MAX_LISTED).map(({ words, at }) => {
+      const time = formatTime(since === 'for' ? this.now - at : at);
       return `${before}${words} (${since} ${time})`;
     });
-    const more = all.length - MOST;
-    return more > 0 ? [...told, `${more} more ${rest}`] : told;
+    const more = all.length - MAX_LISTED;
+    return more > 0 ? [...texts, `${more} more ${rest}`] : texts;
   }
 
   private list(node: NodeId, name: List): Map<string, OpenWait> {
@@ -146,8 +146,8 @@ export class NodeWaits {
     { type, index, at }: TraceEvent,
     { to, from, id }: { readonly to: NodeId; readonly from: NodeId; readonly id: string },
   ): void {
-    const words = `${type} from ${from}`;
-    const message = { node: to, part: '', event: index, at, words };
+    const text = `${type} from ${from}`;
+    const message = { node: to, part: '', event: index, at, words: text };
     this.ensureLists(to).underway.set(id, message);
   }
 
@@ -156,8 +156,8 @@ export class NodeWaits {
     const id = `${cause} ${copy}`;
     const message = this.list(node, 'underway').get(id);
     if (!message || (data as { readonly by: number | null }).by !== null) return;
-    const words = `${type} from ${peer}, held back by a ${why}`;
-    this.list(node, 'underway').set(id, { ...message, words });
+    const text = `${type} from ${peer}, held back by a ${why}`;
+    this.list(node, 'underway').set(id, { ...message, words: text });
   }
 
   // Handles operations, timers, processing and blocking.
@@ -171,16 +171,16 @@ export class NodeWaits {
       case 'end':
         return this.end(event);
       case 'timerSet':
-        return this.put('timers', timer, lasting(event, type));
+        return this.put('timers', timer, createWait(event, type));
       case 'timerFired':
       case 'timerCancelled':
         return void this.list(node, 'timers').delete(timer);
       case 'take':
-        return this.put('work', part, lasting(event, type));
+        return this.put('work', part, createWait(event, type));
       case 'step':
         return void this.list(node, 'work').delete(part);
       case 'blocked':
-        return this.put('held', `${part} ${event.why}`, lasting(event, heldWords(event)));
+        return this.put('held', `${part} ${event.why}`, createWait(event, describeBlocked(event)));
       case 'unblocked':
         return void this.list(node, 'held').delete(`${part} ${event.why}`);
     }
@@ -189,7 +189,7 @@ export class NodeWaits {
   private begin(event: TraceEvent): void {
     const { key } = event.data as { readonly key: string };
     const what = `${event.type}${key === '' ? '' : ` of ${key}`}`;
-    this.put('calls', String(event.n), lasting(event, what));
+    this.put('calls', String(event.n), createWait(event, what));
   }
 
   /**
@@ -208,25 +208,26 @@ export class NodeWaits {
 
   private seeFact(event: TraceEvent): void {
     const { node } = event;
-    const awaits = stated(event, 'awaits');
+    const awaits = readFact(event, 'awaits');
     if (awaits) {
-      const words = `${awaits.of}'s reply to ${awaits.request}`;
-      this.put('awaits', `${awaits.by} ${awaits.request}`, lasting(event, words));
+      const text = `${awaits.of}'s reply to ${awaits.request}`;
+      this.put('awaits', `${awaits.by} ${awaits.request}`, createWait(event, text));
     }
-    const resumes = stated(event, 'resumes');
+    const resumes = readFact(event, 'resumes');
     if (resumes) this.list(node, 'awaits').delete(`${resumes.by} ${resumes.request}`);
-    const wants = stated(event, 'wants');
+    const wants = readFact(event, 'wants');
     // A lock server also reports its clients' waits, which are not its own.
-    if (wants && nodeOf(wants.by ?? node) === node) {
-      this.put('wants', `${wants.by} ${wants.resource}`, lasting(event, wants.resource));
+    if (wants && getPartyNode(wants.by ?? node) === node) {
+      this.put('wants', `${wants.by} ${wants.resource}`, createWait(event, wants.resource));
     }
-    const had = stated(event, 'holds') ?? stated(event, 'releases');
-    if (had) this.list(node, 'wants').delete(`${had.by} ${had.resource}`);
+    const acquiredOrReleased = readFact(event, 'holds') ?? readFact(event, 'releases');
+    if (acquiredOrReleased)
+      this.list(node, 'wants').delete(`${acquiredOrReleased.by} ${acquiredOrReleased.resource}`);
   }
 }
 
 /** Maximum number of waits of one kind to list. */
-const MOST = 3;
+const MAX_LISTED = 3;
 
 function emptyLists(): Record<List, Map<string, OpenWait>> {
   const list = (): Map<string, OpenWait> => new Map();
@@ -241,11 +242,11 @@ function emptyLists(): Record<List, Map<string, OpenWait>> {
   };
 }
 
-function lasting({ node, part, index, at }: TraceEvent, words: string): OpenWait {
-  return { node, part, event: index, at, words };
+function createWait({ node, part, index, at }: TraceEvent, text: string): OpenWait {
+  return { node, part, event: index, at, words: text };
 }
 
-function heldWords({ why, peer, data }: TraceEvent): string {
+function describeBlocked({ why, peer, data }: TraceEvent): string {
   if (why === 'full') return `space on its link to ${peer}`;
   const { state } = data as { readonly state: Json };
   return `an input in state ${typeof state === 'string' ? state : canonical(state)}`;

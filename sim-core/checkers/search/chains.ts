@@ -25,26 +25,26 @@ export interface Chains {
  * operation that never ends is the last of its chain. All chains are in one group.
  * @param operations in order of invocation
  */
-export function chainsInTime(operations: readonly HistoryOperation[]): Chains {
-  return chainsOf([operations.map((_, number) => number)], operations);
+export function buildRealTimeChains(operations: readonly HistoryOperation[]): Chains {
+  return buildChains([operations.map((_, number) => number)], operations);
 }
 
 /**
  * Builds chains for each client separately. Program order is the real-time order of a client's own
  * calls, so its concurrent calls are unordered. Calls of different clients are unordered too.
  */
-export function chainsByClient(operations: readonly HistoryOperation[]): Chains {
+export function buildClientChains(operations: readonly HistoryOperation[]): Chains {
   const clients = new Map<string, number[]>();
   operations.forEach(({ node }, number) => {
     const own = clients.get(node);
     if (own) own.push(number);
     else clients.set(node, [number]);
   });
-  return chainsOf([...clients.values()], operations);
+  return buildChains([...clients.values()], operations);
 }
 
 /** @param groups operation indexes, with each group in order of invocation */
-function chainsOf(
+function buildChains(
   groups: readonly (readonly number[])[],
   operations: readonly HistoryOperation[],
 ): Chains {
@@ -61,20 +61,20 @@ function chainsOf(
       if (ended !== Infinity) open.add({ end: ended, chain });
     }
   });
-  return linked(chainOf, groupOf, groups.length);
+  return linkChains(chainOf, groupOf, groups.length);
 }
 
 /** A chain that can be extended once its last operation has ended. */
-interface Open {
+interface OpenChain {
   readonly end: number;
   readonly chain: number;
 }
 
-function byEnd(a: Open, b: Open): number {
+function byEnd(a: OpenChain, b: OpenChain): number {
   return a.end - b.end;
 }
 
-function linked(chainOf: Int32Array, groupOf: readonly number[], groups: number): Chains {
+function linkChains(chainOf: Int32Array, groupOf: readonly number[], groups: number): Chains {
   const after = new Int32Array(chainOf.length).fill(-1);
   const first = new Int32Array(groupOf.length).fill(-1);
   for (let operation = chainOf.length - 1; operation >= 0; operation--) {

@@ -5,7 +5,7 @@
  */
 
 /** Memory limit in 32-bit words. It is fixed, so that every machine gives up at the same point. */
-const MOST_WORDS = 16_000_000;
+const MAX_WORDS = 16_000_000;
 
 export class DeadEnds {
   private table = new Int32Array(16).fill(-1);
@@ -19,7 +19,7 @@ export class DeadEnds {
   }
 
   get isFull(): boolean {
-    return (this.count + 1) * (this.width + 3) > MOST_WORDS;
+    return (this.count + 1) * (this.width + 3) > MAX_WORDS;
   }
 
   /** Adds a configuration. Returns true if it is new. */

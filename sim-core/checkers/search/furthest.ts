@@ -10,7 +10,7 @@ export interface ReachedOrder {
 }
 
 /** Maximum number of furthest orders to keep. */
-const MOST_KEPT = 4;
+const MAX_ORDERS = 4;
 
 /** The furthest point reached, the operation due there, and the states and orders that reach it. */
 export class Furthest {
@@ -21,7 +21,7 @@ export class Furthest {
   private readonly lastSeen: number[] = [];
   private time = 0;
   private at: number[] = [];
-  private readonly orders: Kept[] = [];
+  private readonly orders: StoredOrder[] = [];
   private count = 0;
 
   get states(): readonly number[] {
@@ -30,15 +30,15 @@ export class Furthest {
 
   /** The stored orders, longest first. */
   get longest(): readonly ReachedOrder[] {
-    const kept = this.orders.slice(0, this.count);
-    return kept.sort((a, b) => b.order.length - a.order.length);
+    const stored = this.orders.slice(0, this.count);
+    return stored.sort((a, b) => b.order.length - a.order.length);
   }
 
-  reach(far: number, due: number, state: number): void {
-    this.now = far;
-    if (far < this.progress) return;
-    if (far > this.progress) {
-      this.progress = far;
+  reach(progress: number, due: number, state: number): void {
+    this.now = progress;
+    if (progress < this.progress) return;
+    if (progress > this.progress) {
+      this.progress = progress;
       this.due = due;
       this.time++;
       this.at = [];
@@ -52,25 +52,26 @@ export class Furthest {
   /** Records an order that cannot be extended. */
   end(path: Int32Array, placed: number, state: number): void {
     if (this.now < this.progress) return;
-    const kept = this.findSlot(placed);
-    if (!kept) return;
-    kept.order.length = kept.sharedPrefix;
-    for (let i = kept.sharedPrefix; i < placed; i++) kept.order.push(path[i] ?? 0);
-    kept.sharedPrefix = placed;
-    kept.state = state;
+    const stored = this.findSlot(placed);
+    if (!stored) return;
+    stored.order.length = stored.sharedPrefix;
+    for (let i = stored.sharedPrefix; i < placed; i++) stored.order.push(path[i] ?? 0);
+    stored.sharedPrefix = placed;
+    stored.state = state;
   }
 
   /** Notes that the path has shrunk to this length, so stored orders share at most this prefix. */
   forget(length: number): void {
-    for (const kept of this.orders) if (kept.sharedPrefix > length) kept.sharedPrefix = length;
+    for (const stored of this.orders)
+      if (stored.sharedPrefix > length) stored.sharedPrefix = length;
   }
 
   /** Returns a free slot, or the slot of a shorter order. */
-  private findSlot(length: number): Kept | null {
-    if (this.count < MOST_KEPT) {
-      const kept = (this.orders[this.count] ??= { order: [], state: 0, sharedPrefix: 0 });
+  private findSlot(length: number): StoredOrder | null {
+    if (this.count < MAX_ORDERS) {
+      const stored = (this.orders[this.count] ??= { order: [], state: 0, sharedPrefix: 0 });
       this.count++;
-      return kept;
+      return stored;
     }
     const shortest = this.orders.reduce((a, b) => (b.order.length < a.order.length ? b : a));
     return shortest.order.length < length ? shortest : null;
@@ -80,7 +81,7 @@ export class Furthest {
 /**
  * A stored order and the length of the prefix that it shares with the path, which is not copied.
  */
-interface Kept {
+interface StoredOrder {
   readonly order: number[];
   state: number;
   sharedPrefix: number;

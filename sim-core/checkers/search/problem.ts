@@ -4,20 +4,20 @@ import type { HistoryOperation } from '../history.ts';
 import type { AnyModel } from '../models/all.ts';
 import type { Chains } from './chains.ts';
 import type { Problem } from './search.ts';
-import { States, type Apply } from './states.ts';
+import { StateTable, type Apply } from './states.ts';
 
 /**
  * Default budget in search steps. A step is one check of a candidate operation, and comparing
  * states also costs steps. The default takes about a quarter of a second. Counting steps instead of
  * time gives the same result on every machine.
  */
-export const USUAL_BUDGET = 20_000_000;
+export const DEFAULT_BUDGET = 20_000_000;
 
 /**
  * Drops the operations that carry no information: failures other than rejections, and reads with an
  * unknown outcome.
  */
-export function tellingOperations(
+export function filterInformative(
   model: AnyModel,
   history: readonly HistoryOperation[],
 ): HistoryOperation[] {
@@ -38,12 +38,12 @@ export interface SearchInput {
 }
 
 /** @param apply the transition function, if it differs from the model's */
-export function problemOf(
+export function createProblem(
   { model, operations, initial, kinds }: SearchInput,
   chains: Chains,
   apply: Apply = model.apply,
 ): Problem {
-  const states = new States(apply, operations);
+  const states = new StateTable(apply, operations);
   const { length } = operations;
   const [begun, ended] = [new Float64Array(length), new Float64Array(length)];
   const pure = new Uint8Array(length);

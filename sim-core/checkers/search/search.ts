@@ -16,14 +16,14 @@
  * up after a fixed number of steps, which is the same on every machine.
  */
 import { DeadEnds, mix } from './dead-ends.ts';
-import type { Ahead } from './ahead.ts';
+import type { Lookahead } from './lookahead.ts';
 import type { Chains } from './chains.ts';
 import { Furthest, type ReachedOrder } from './furthest.ts';
-import type { States } from './states.ts';
+import type { StateTable } from './states.ts';
 
 export interface Problem {
   readonly chains: Chains;
-  readonly states: States;
+  readonly states: StateTable;
   readonly initial: number;
   /** Times of each operation, in order of invocation. An end may be `Infinity`. */
   readonly begun: Float64Array;
@@ -36,7 +36,7 @@ export interface Problem {
    */
   readonly kinds: Int32Array;
   /** Set if only the result matters, and not the full set of stuck states. */
-  readonly ahead?: Ahead;
+  readonly ahead?: Lookahead;
 }
 
 export interface SearchResult {
@@ -148,7 +148,7 @@ class Search {
         if (head < 0 || (pure[head] === 0 && !ahead?.mayComeAtOnce(head))) continue;
         const next = this.mustWait(chain, head) ? -1 : states.after(this.state, head);
         if (next < 0) continue;
-        this.place(head, next);
+        this.index(head, next);
         // This operation may have blocked another.
         placed = true;
       }
@@ -161,7 +161,7 @@ class Search {
     const { ended } = this.problem;
     this.steps += heads.length;
     this.due = -1;
-    let soonest = Infinity;
+    let earliest = Infinity;
     if (!isOneGroup) limits.fill(Infinity);
     for (let chain = 0; chain < heads.length; chain++) {
       const head = heads[chain] ?? -1;
@@ -170,11 +170,11 @@ class Search {
         const group = groupOf[chain] ?? 0;
         if (end < (limits[group] ?? 0)) limits[group] = end;
       }
-      if (end >= soonest) continue;
-      soonest = end;
+      if (end >= earliest) continue;
+      earliest = end;
       this.due = head;
     }
-    this.limit = soonest;
+    this.limit = earliest;
   }
 
   /** True if a remaining operation of the same group ended before this one began. */
@@ -209,7 +209,7 @@ class Search {
     this.chosen = start;
     if (count === 0) this.furthest.end(this.path, this.placed, this.state);
     if (count !== 1) return false;
-    this.place(this.choices[start] ?? 0, this.choices[start + 1] ?? 0);
+    this.index(this.choices[start] ?? 0, this.choices[start + 1] ?? 0);
     return true;
   }
 
@@ -225,7 +225,7 @@ class Search {
       const next = this.frameNext[frame] ?? 0;
       if (next < this.chosen) {
         this.frameNext[frame] = next + 2;
-        this.place(this.choices[next] ?? 0, this.choices[next + 1] ?? 0);
+        this.index(this.choices[next] ?? 0, this.choices[next + 1] ?? 0);
         return true;
       }
       this.chosen = this.frameStart[frame] ?? 0;
@@ -269,13 +269,13 @@ class Search {
     if (this.chosen - start < 4) return;
     this.gathered++;
     let kept = start;
-    for (let place = start; place < this.chosen; place += 2) {
-      const operation = choices[place] ?? 0;
+    for (let index = start; index < this.chosen; index += 2) {
+      const operation = choices[index] ?? 0;
       const kind = kinds[operation] ?? 0;
       if (kindSince[kind] === this.gathered) continue;
       kindSince[kind] = this.gathered;
       choices[kept] = operation;
-      choices[kept + 1] = choices[place + 1] ?? 0;
+      choices[kept + 1] = choices[index + 1] ?? 0;
       kept += 2;
     }
     this.chosen = kept;
@@ -286,20 +286,20 @@ class Search {
     const { choices } = this;
     const { ended } = this.problem;
     const end = ended[operation] ?? Infinity;
-    let place = this.chosen;
-    for (; place > start; place -= 2) {
-      const before = choices[place - 2] ?? 0;
+    let index = this.chosen;
+    for (; index > start; index -= 2) {
+      const before = choices[index - 2] ?? 0;
       if ((ended[before] ?? Infinity) <= end) break;
-      choices[place] = before;
-      choices[place + 1] = choices[place - 1] ?? 0;
+      choices[index] = before;
+      choices[index + 1] = choices[index - 1] ?? 0;
       this.steps++;
     }
-    choices[place] = operation;
-    choices[place + 1] = next;
+    choices[index] = operation;
+    choices[index + 1] = next;
     this.chosen += 2;
   }
 
-  private place(operation: number, next: number): void {
+  private index(operation: number, next: number): void {
     const { chainOf, after } = this.problem.chains;
     this.before[this.placed] = this.state;
     this.state = next;

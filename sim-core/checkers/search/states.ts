@@ -1,23 +1,23 @@
 /** State interning. The search represents the states of an object as small integers. */
 import { canonical, type Json } from '../../base/json.ts';
 import type { HistoryOperation } from '../history.ts';
-import type { Next } from '../models/model.ts';
+import type { NextState } from '../models/model.ts';
 
-export type Apply = (state: Json, operation: HistoryOperation) => Next<Json>;
+export type Apply = (state: Json, operation: HistoryOperation) => NextState<Json>;
 
 /** Cost of applying an operation to a new state, in search steps. */
-const TRYING = 8;
+const APPLY_COST = 8;
 
 /** Cost of serializing a state, per character. */
-const WRITING = 4;
+const SERIALIZE_COST = 4;
 
 /** Limit on the estimated bytes of all states. It is fixed, so every machine gives up equally. */
-const MOST_BYTES = 128_000_000;
+const MAX_BYTES = 128_000_000;
 
 /** Overhead per state in bytes, including its entries in maps and lists. */
-const EACH = 100;
+const STATE_OVERHEAD = 100;
 
-export class States {
+export class StateTable {
   /** Total cost so far, in search steps. */
   cost = 0;
   private bytes = 0;
@@ -39,7 +39,7 @@ export class States {
   }
 
   get isFull(): boolean {
-    return this.bytes > MOST_BYTES;
+    return this.bytes > MAX_BYTES;
   }
 
   /** Returns the state after the operation, or -1 if its result is impossible in this state. */
@@ -49,7 +49,7 @@ export class States {
     const before = this.get(state);
     const next = call ? this.apply(before, call) : null;
     const found = next === null ? -1 : next.state === before ? state : this.intern(next.state);
-    this.cost += TRYING;
+    this.cost += APPLY_COST;
     this.tried[operation] = state;
     this.found[operation] = found;
     return found;
@@ -60,16 +60,16 @@ export class States {
   }
 
   intern(state: Json): number {
-    const known = isPlain(state) ? this.plain.get(state) : undefined;
+    const known = isPrimitive(state) ? this.plain.get(state) : undefined;
     if (known !== undefined) return known;
     const number = this.states.push(state) - 1;
     const size = this.sizeOf(number);
-    if (isPlain(state)) {
+    if (isPrimitive(state)) {
       this.plain.set(state, number);
-      this.bytes += EACH + size;
+      this.bytes += STATE_OVERHEAD + size;
     } else {
       this.cost += size;
-      this.bytes += EACH + 8 * size;
+      this.bytes += STATE_OVERHEAD + 8 * size;
     }
     return number;
   }
@@ -86,12 +86,12 @@ export class States {
    */
   identity(number: number): number {
     const state = this.get(number);
-    if (isPlain(state)) return number;
+    if (isPrimitive(state)) return number;
     const known = this.identities[number];
     if (known !== undefined) return known;
     const text = canonical(state);
-    this.cost += WRITING * text.length;
-    this.bytes += EACH + text.length;
+    this.cost += SERIALIZE_COST * text.length;
+    this.bytes += STATE_OVERHEAD + text.length;
     const identity = this.composed.get(text) ?? number;
     this.composed.set(text, identity);
     this.identities[number] = identity;
@@ -99,6 +99,6 @@ export class States {
   }
 }
 
-function isPlain(state: Json): boolean {
+function isPrimitive(state: Json): boolean {
   return typeof state !== 'object' || state === null;
 }

@@ -1,10 +1,10 @@
 /** Session recording: the clients' operations, and the versions that stores report for them. */
 import type { Json } from '../../base/json.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { gatherHistory, type HistoryOperation } from '../history.ts';
-import { asData, byKey, keysOf, type Keepable } from '../kept.ts';
-import { groupsBy } from '../linearizability-parts.ts';
-import { stated } from '../stated.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../history.ts';
+import { serializeState, projectMap, toKeySet, type MonitorState } from '../monitor-state.ts';
+import { groupBy } from '../linearizability-parts.ts';
+import { readFact } from '../stated.ts';
 
 /**
  * An operation in a session. A session belongs to one client. It continues after a call with an
@@ -15,7 +15,7 @@ import { stated } from '../stated.ts';
  * reply.
  */
 export interface SessionOperation {
-  readonly operation: Called;
+  readonly operation: SessionCall;
   /** Identifies the session. */
   readonly session: string;
   /**
@@ -27,21 +27,24 @@ export interface SessionOperation {
   readonly wrote: ReadonlyMap<string, VersionRange>;
 }
 
-type Called = Pick<HistoryOperation, 'node' | 'name' | 'request' | 'begun' | 'ended' | 'outcome'>;
+type SessionCall = Pick<
+  HistoryOperation,
+  'node' | 'name' | 'request' | 'begun' | 'ended' | 'outcome'
+>;
 
 /** The lowest and highest version of a key. They differ if the request was executed twice. */
 export interface VersionRange {
-  readonly low: Stamp;
-  readonly high: Stamp;
+  readonly low: VersionStamp;
+  readonly high: VersionStamp;
 }
 
-export interface Stamp {
+export interface VersionStamp {
   readonly version: number;
   /** Index of the event that reports the version. */
   readonly event: number;
 }
 
-interface Open extends SessionOperation {
+interface MutableOperation extends SessionOperation {
   readonly read: Map<string, VersionRange>;
   readonly wrote: Map<string, VersionRange>;
 }
@@ -57,71 +60,79 @@ export const SESSION_EVENTS = [
   'read',
 ] as const;
 
-export function gatherSessions() {
-  const history = gatherHistory();
-  const operations: Open[] = [];
-  const byRequest = new Map<string, Open>();
+export function createSessionRecorder() {
+  const history = createHistoryRecorder();
+  const operations: MutableOperation[] = [];
+  const byRequest = new Map<string, MutableOperation>();
   /** Requests outside any client operation that have no reply yet, by request id. */
-  const unawaited = new Map<string, Called>();
+  const unawaited = new Map<string, SessionCall>();
   const crashes = new Map<string, number>();
 
-  function begin(operation: Called | undefined): void {
+  function begin(operation: SessionCall | undefined): void {
     if (!operation) return;
     const { node, request } = operation;
     const session = `${node} ${crashes.get(node) ?? 0}`;
-    const open: Open = { operation, session, read: new Map(), wrote: new Map() };
+    const open: MutableOperation = { operation, session, read: new Map(), wrote: new Map() };
     operations.push(open);
     if (request !== '') byRequest.set(request, open);
   }
-  function ask({ node, type: name, request, index: begun }: TraceEvent): void {
+  function onSend({ node, type: name, request, index: begun }: TraceEvent): void {
     if (request === '' || byRequest.has(request)) return;
-    const operation: Called = { node, name, request, begun, ended: Infinity, outcome: 'info' };
+    const operation: SessionCall = { node, name, request, begun, ended: Infinity, outcome: 'info' };
     unawaited.set(request, operation);
     begin(operation);
   }
-  function hear({ node, request, index: ended }: TraceEvent): void {
+  function onDeliver({ node, request, index: ended }: TraceEvent): void {
     const operation = unawaited.get(request);
     if (operation?.node !== node) return;
     Object.assign(operation, { ended, outcome: 'ok' });
     unawaited.delete(request);
   }
-  function learn(event: TraceEvent): void {
-    const asked = byRequest.get(event.request);
-    if (!asked) return;
-    const committed = stated(event, 'committed');
-    if (committed) widen(asked.wrote, committed, event.index);
-    const read = event.index < asked.operation.ended ? stated(event, 'read') : null;
-    if (read) widen(asked.read, read, event.index);
+  function onFact(event: TraceEvent): void {
+    const target = byRequest.get(event.request);
+    if (!target) return;
+    const committed = readFact(event, 'committed');
+    if (committed) widen(target.wrote, committed, event.index);
+    const read = event.index < target.operation.ended ? readFact(event, 'read') : null;
+    if (read) widen(target.read, read, event.index);
   }
   return {
     /** In order of invocation. */
     operations: operations as readonly SessionOperation[],
     state: (): Json =>
-      asData([history, crashes, keysOf(unawaited), bySession(operations, byRequest)]),
+      serializeState([
+        history,
+        crashes,
+        toKeySet(unawaited),
+        groupBySession(operations, byRequest),
+      ]),
     see(event: TraceEvent): void {
       const { kind, node } = event;
       history.see(event);
       if (kind === 'begin') begin(history.operations.at(-1));
-      if (kind === 'send') ask(event);
-      if (kind === 'deliver') hear(event);
-      if (kind === 'fact') learn(event);
+      if (kind === 'send') onSend(event);
+      if (kind === 'deliver') onDeliver(event);
+      if (kind === 'fact') onFact(event);
       if (kind === 'crash') crashes.set(node, (crashes.get(node) ?? 0) + 1);
     },
   };
 }
 
 /** Sessions are checked separately, so the state omits the order between sessions. */
-function bySession(operations: readonly Open[], byRequest: ReadonlyMap<string, Open>): Keepable {
+function groupBySession(
+  operations: readonly MutableOperation[],
+  byRequest: ReadonlyMap<string, MutableOperation>,
+): MonitorState {
   const versions = ({ low, high }: VersionRange) => [low.version, high.version];
-  return byKey(
-    groupsBy(operations, ({ session }) => session),
+  return projectMap(
+    groupBy(operations, ({ session }) => session),
     (own) =>
       own.map((one) => {
         const { request, outcome, begun } = one.operation;
-        const after = own.flatMap(({ operation }, place) =>
-          operation.ended < begun ? [place] : [],
+        const after = own.flatMap(({ operation }, index) =>
+          operation.ended < begun ? [index] : [],
         );
-        const [read, wrote] = [byKey(one.read, versions), byKey(one.wrote, versions)];
+        const [read, wrote] = [projectMap(one.read, versions), projectMap(one.wrote, versions)];
         return {
           request: byRequest.get(request) === one ? request : '',
           outcome,

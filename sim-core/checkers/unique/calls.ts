@@ -2,7 +2,7 @@
  * Operations viewed as register or queue calls. If every value is written only once, each result
  * identifies its write, and no search is needed.
  */
-import { ByValue } from '../by-value.ts';
+import { JsonMap } from '../json-map.ts';
 import type { HistoryOperation } from '../history.ts';
 import type { AnyModel } from '../models/all.ts';
 import type { PlainOperation } from '../models/model.ts';
@@ -12,12 +12,12 @@ export interface PlainCall extends PlainOperation {
 }
 
 /** Result of a search-free method: a linearization, or a conflict that rules one out. */
-export type QuickAnswer =
+export type QuickResult =
   | { readonly order: readonly HistoryOperation[] }
-  | { readonly order: null; readonly clash: Clash };
+  | { readonly order: null; readonly clash: Conflict };
 
 /** An operation that cannot be linearized, and the single operation it conflicts with, if any. */
-export interface Clash {
+export interface Conflict {
   readonly culprit: HistoryOperation;
   readonly against: HistoryOperation | null;
 }
@@ -33,13 +33,13 @@ export interface PlainCalls {
 /**
  * Converts the operations, or returns null if one is not of these kinds. `kinds[0]` is the write.
  */
-export function plainCalls(
+export function toPlainCalls(
   model: AnyModel,
   operations: readonly HistoryOperation[],
   kinds: readonly PlainOperation['is'][],
 ): PlainCalls | null {
   const calls: PlainCall[] = [];
-  const firsts = new ByValue<number>();
+  const firsts = new JsonMap<number>();
   const same = new Int32Array(operations.length);
   let isUnique = true;
   for (const operation of operations) {

@@ -22,9 +22,9 @@
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
 import type { HistoryOperation } from '../history.ts';
-import { ByValue } from '../by-value.ts';
-import type { Clash, PlainCall, QuickAnswer } from './calls.ts';
-import { windowAt, type TimeWindow } from './within.ts';
+import { JsonMap } from '../json-map.ts';
+import type { Conflict, PlainCall, QuickResult } from './calls.ts';
+import { findWindow, type TimeWindow } from './time-window.ts';
 
 interface Item {
   readonly put: HistoryOperation;
@@ -38,11 +38,11 @@ interface Item {
  * Returns null if a dequeue has an unknown outcome, or the pairing of equal values is ambiguous.
  * @param calls in order of invocation
  */
-export function explainQueue(
+export function checkQueue(
   calls: readonly PlainCall[],
   initial: readonly Json[],
-): QuickAnswer | null {
-  const quick = explainEmptyQueue([...puttingIn(initial), ...calls]);
+): QuickResult | null {
+  const quick = checkFromEmpty([...toInitialEnqueues(initial), ...calls]);
   if (!quick) return null;
   if (quick.order === null) {
     const { culprit, against } = quick.clash;
@@ -55,14 +55,14 @@ export function explainQueue(
 }
 
 /** Represents the initial values as sequential enqueues before the history. */
-function puttingIn(values: readonly Json[]): PlainCall[] {
-  return values.map((value, place) => {
-    const at = place - values.length;
-    return { is: 'enqueue', value, operation: { ...NOBODYS, begun: at, ended: at } };
+function toInitialEnqueues(values: readonly Json[]): PlainCall[] {
+  return values.map((value, index) => {
+    const at = index - values.length;
+    return { is: 'enqueue', value, operation: { ...INITIAL_ENQUEUE, begun: at, ended: at } };
   });
 }
 
-const NOBODYS: HistoryOperation = {
+const INITIAL_ENQUEUE: HistoryOperation = {
   node: '',
   process: 0,
   name: 'enqueue',
@@ -77,15 +77,15 @@ const NOBODYS: HistoryOperation = {
   error: '',
 };
 
-function explainEmptyQueue(calls: readonly PlainCall[]): QuickAnswer | null {
+function checkFromEmpty(calls: readonly PlainCall[]): QuickResult | null {
   const of = (kind: PlainCall['is']) => calls.filter(({ is }) => is === kind);
   const dequeues = of('dequeue');
   if (dequeues.some(({ operation }) => operation.ended === Infinity)) return null;
   const empties = of('empty').map(({ operation }) => operation);
   for (const first of [byBeginning, byEnd]) {
-    const [puts, takes] = [byValue(of('enqueue'), first), byValue(dequeues, first)];
+    const [puts, takes] = [groupByValue(of('enqueue'), first), groupByValue(dequeues, first)];
     const isCertain = [...puts.values(), ...takes.values()].every(isInBothOrders);
-    const answer = explainPairs(pairsOf(puts, takes), empties);
+    const answer = checkPairs(pairCalls(puts, takes), empties);
     if (answer.order || answer.isCertain || isCertain) return answer;
   }
   return null;
@@ -98,11 +98,14 @@ function byBeginning(a: HistoryOperation, b: HistoryOperation): number {
 }
 
 function byEnd(a: HistoryOperation, b: HistoryOperation): number {
-  return inOrder(a.ended, b.ended);
+  return compareNumbers(a.ended, b.ended);
 }
 
-function byValue(calls: readonly PlainCall[], order: typeof byEnd): ByValue<HistoryOperation[]> {
-  const found = new ByValue<HistoryOperation[]>();
+function groupByValue(
+  calls: readonly PlainCall[],
+  order: typeof byEnd,
+): JsonMap<HistoryOperation[]> {
+  const found = new JsonMap<HistoryOperation[]>();
   for (const { value, operation } of calls) {
     const equal = found.get(value);
     if (equal) equal.push(operation);
@@ -117,8 +120,8 @@ function byValue(calls: readonly PlainCall[], order: typeof byEnd): ByValue<Hist
  * take effect in order of invocation.
  */
 function isInBothOrders(equal: Operations): boolean {
-  return equal.every(({ begun, ended }, place) => {
-    const before = equal[place - 1];
+  return equal.every(({ begun, ended }, index) => {
+    const before = equal[index - 1];
     return !before || (before.begun < begun && before.ended <= ended);
   });
 }
@@ -126,26 +129,26 @@ function isInBothOrders(equal: Operations): boolean {
 interface Pairs {
   readonly items: readonly Item[];
   /** The first value that is dequeued without being enqueued, or before it is enqueued. */
-  readonly clash: Certain<Clash> | null;
+  readonly clash: Certain<Conflict> | null;
 }
 
 /** `isCertain` is true if the result holds however equal values are paired. */
 type Certain<T> = T & { readonly isCertain: boolean };
 
 /** Pairs enqueues with dequeues. Among equal values, the first enqueued is the first dequeued. */
-function pairsOf(puts: ByValue<HistoryOperation[]>, takes: ByValue<HistoryOperation[]>): Pairs {
+function pairCalls(puts: JsonMap<HistoryOperation[]>, takes: JsonMap<HistoryOperation[]>): Pairs {
   const items: Item[] = [];
-  const clashes: Certain<Clash>[] = [];
+  const clashes: Certain<Conflict>[] = [];
   for (const [value, put] of puts.entries()) {
     const taken = takes.get(value) ?? [];
-    put.forEach((one, place) => items.push(itemOf(one, taken[place] ?? null)));
+    put.forEach((one, index) => items.push(createItem(one, taken[index] ?? null)));
   }
   for (const [value, taken] of takes.entries()) {
     const put = puts.get(value) ?? [];
-    taken.forEach((culprit, place) => {
-      const own = put[place];
+    taken.forEach((culprit, index) => {
+      const own = put[index];
       if (own && own.begun < culprit.ended) return;
-      clashes.push({ culprit, against: own ?? taken[place - 1] ?? null, isCertain: !own });
+      clashes.push({ culprit, against: own ?? taken[index - 1] ?? null, isCertain: !own });
     });
   }
   clashes.sort((a, b) => {
@@ -154,26 +157,26 @@ function pairsOf(puts: ByValue<HistoryOperation[]>, takes: ByValue<HistoryOperat
   return { items, clash: clashes[0] ?? null };
 }
 
-function itemOf(put: HistoryOperation, taken: HistoryOperation | null): Item {
+function createItem(put: HistoryOperation, taken: HistoryOperation | null): Item {
   if (!taken) return { put, taken, putBy: put.ended, takenFrom: Infinity };
   const putBy = Math.min(put.ended, taken.ended);
   return { put, taken, putBy, takenFrom: Math.max(taken.begun, put.begun) };
 }
 
-function explainPairs({ items, clash }: Pairs, empties: Operations): Certain<QuickAnswer> {
+function checkPairs({ items, clash }: Pairs, empties: Operations): Certain<QuickResult> {
   if (clash) return { order: null, clash, isCertain: clash.isCertain };
   const certain = items.filter(({ putBy }) => putBy !== Infinity);
-  return { ...(clashIn(certain) ?? withEmpties(certain, empties)), isCertain: false };
+  return { ...(findConflict(certain) ?? placeEmpties(certain, empties)), isCertain: false };
 }
 
 /** Finds two values that each precede the other. */
-function clashIn(items: readonly Item[]): QuickAnswer | null {
-  const byPutting = items.toSorted((a, b) => a.putBy - b.putBy);
+function findConflict(items: readonly Item[]): QuickResult | null {
+  const byEnqueue = items.toSorted((a, b) => a.putBy - b.putBy);
   let next = 0;
   let latest: Item | null = null;
   for (const item of items.toSorted((a, b) => a.put.begun - b.put.begun)) {
-    for (; next < byPutting.length; next++) {
-      const earlier = byPutting[next];
+    for (; next < byEnqueue.length; next++) {
+      const earlier = byEnqueue[next];
       if (!earlier || earlier.putBy > item.put.begun) break;
       if (latest === null || earlier.takenFrom > latest.takenFrom) latest = earlier;
     }
@@ -185,11 +188,11 @@ function clashIn(items: readonly Item[]): QuickAnswer | null {
 }
 
 /** Finds, for each empty dequeue, a time at which the queue can be empty. */
-function withEmpties(items: readonly Item[], empties: readonly HistoryOperation[]): QuickAnswer {
-  const full = fullTimes(items);
+function placeEmpties(items: readonly Item[], empties: readonly HistoryOperation[]): QuickResult {
+  const full = findNonEmptyWindows(items);
   const found: Moment[] = [];
   for (const operation of empties) {
-    const at = windowAt(full, operation.begun);
+    const at = findWindow(full, operation.begun);
     const moment = at?.until ?? operation.begun;
     if (operation.ended < moment) {
       return { order: null, clash: { culprit: operation, against: at?.since.put ?? null } };
@@ -197,7 +200,7 @@ function withEmpties(items: readonly Item[], empties: readonly HistoryOperation[
     found.push({ at: moment, operation });
   }
   return {
-    order: orderOf(
+    order: buildOrder(
       items,
       found.sort((a, b) => a.at - b.at),
     ),
@@ -205,8 +208,8 @@ function withEmpties(items: readonly Item[], empties: readonly HistoryOperation[
 }
 
 /** Returns the windows in which the queue must hold some value, from the end of its enqueue on. */
-function fullTimes(items: readonly Item[]): Full[] {
-  const times: Full[] = [];
+function findNonEmptyWindows(items: readonly Item[]): NonEmptyWindow[] {
+  const times: NonEmptyWindow[] = [];
   for (const item of items.toSorted((a, b) => a.putBy - b.putBy)) {
     if (item.takenFrom <= item.putBy) continue;
     const last = times.at(-1);
@@ -217,7 +220,7 @@ function fullTimes(items: readonly Item[]): Full[] {
   return times;
 }
 
-interface Full extends TimeWindow {
+interface NonEmptyWindow extends TimeWindow {
   readonly since: Item;
 }
 
@@ -231,7 +234,7 @@ interface Moment {
  * Builds the order. Between two empty moments, it orders the values that must be enqueued by then
  * so that both relations hold. Each call takes effect as early as possible.
  */
-function orderOf(items: readonly Item[], empties: readonly Moment[]): HistoryOperation[] {
+function buildOrder(items: readonly Item[], empties: readonly Moment[]): HistoryOperation[] {
   const moments = [...new Set(empties.map(({ at }) => at)), Infinity];
   const left = items.toSorted((a, b) => a.putBy - b.putBy);
   const placed: Moment[] = [];
@@ -240,7 +243,8 @@ function orderOf(items: readonly Item[], empties: readonly Moment[]): HistoryOpe
     const from = next;
     while (next < left.length && (left[next]?.putBy ?? 0) < moment) next++;
     // Push one at a time, because 100,000 items are too many for an argument list.
-    for (const one of inTime(inBothOrders(left.slice(from, next)), since)) placed.push(one);
+    for (const one of assignTimes(sortByBothOrders(left.slice(from, next)), since))
+      placed.push(one);
     for (let empty = empties[nextEmpty]; empty?.at === moment; empty = empties[++nextEmpty]) {
       placed.push(empty);
     }
@@ -251,7 +255,7 @@ function orderOf(items: readonly Item[], empties: readonly Moment[]): HistoryOpe
 }
 
 /** @param since the earliest time for any of the calls */
-function inTime(items: readonly Item[], since: number): Moment[] {
+function assignTimes(items: readonly Item[], since: number): Moment[] {
   const placed: Moment[] = [];
   let [put, taken] = [since, since];
   for (const item of items) {
@@ -265,14 +269,14 @@ function inTime(items: readonly Item[], since: number): Moment[] {
 }
 
 /** Topological sort: repeatedly takes an item that no remaining item precedes. */
-function inBothOrders(items: readonly Item[]): Item[] {
+function sortByBothOrders(items: readonly Item[]): Item[] {
   const takenBy = ({ taken }: Item): number => taken?.ended ?? Infinity;
-  const puts = new Front(
+  const puts = new Frontier(
     items,
     ({ put }) => put.begun,
     ({ putBy }) => putBy,
   );
-  const takes = new Front(items, ({ takenFrom }) => takenFrom, takenBy);
+  const takes = new Frontier(items, ({ takenFrom }) => takenFrom, takenBy);
   const ready: Item[] = [];
   const free = new Map<Item, number>();
   for (let next = 0; next < items.length; next++) {
@@ -290,7 +294,7 @@ function inBothOrders(items: readonly Item[]): Item[] {
 }
 
 /** Tracks the minimal intervals, which no remaining interval precedes. */
-class Front {
+class Frontier {
   private readonly byBeginning: readonly Item[];
   private readonly byEnd: readonly Item[];
   private readonly gone = new Set<Item>();
@@ -302,8 +306,8 @@ class Front {
     private readonly begins: (item: Item) => number,
     private readonly ends: (item: Item) => number,
   ) {
-    this.byBeginning = items.toSorted((a, b) => inOrder(begins(a), begins(b)));
-    this.byEnd = items.toSorted((a, b) => inOrder(ends(a), ends(b)));
+    this.byBeginning = items.toSorted((a, b) => compareNumbers(begins(a), begins(b)));
+    this.byEnd = items.toSorted((a, b) => compareNumbers(ends(a), ends(b)));
   }
 
   remove(item: Item): void {
@@ -324,6 +328,6 @@ class Front {
 }
 
 /** Compares numbers. Subtracting equal infinities would give NaN. */
-function inOrder(a: number, b: number): number {
+function compareNumbers(a: number, b: number): number {
   return a === b ? 0 : a - b;
 }

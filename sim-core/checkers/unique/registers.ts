@@ -14,9 +14,9 @@
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
 import type { HistoryOperation } from '../history.ts';
-import { ByValue } from '../by-value.ts';
-import type { PlainCall, QuickAnswer } from './calls.ts';
-import { windowAt } from './within.ts';
+import { JsonMap } from '../json-map.ts';
+import type { PlainCall, QuickResult } from './calls.ts';
+import { findWindow } from './time-window.ts';
 
 interface Cluster {
   /** Null for the initial value. */
@@ -33,13 +33,13 @@ interface Cluster {
  * Returns null if the initial value is written again, because values are then not unique.
  * @param calls in order of invocation, with every value written once
  */
-export function explainRegister(calls: readonly PlainCall[], initial: Json): QuickAnswer | null {
-  const clusters = new ByValue<Cluster>();
-  clusters.set(initial, clusterOf(null));
+export function checkRegister(calls: readonly PlainCall[], initial: Json): QuickResult | null {
+  const clusters = new JsonMap<Cluster>();
+  clusters.set(initial, createCluster(null));
   for (const { is, value, operation } of calls) {
     if (is !== 'write') continue;
     if (clusters.get(value)) return null;
-    clusters.set(value, clusterOf(operation));
+    clusters.set(value, createCluster(operation));
   }
   for (const { is, value, operation } of calls) {
     if (is !== 'read') continue;
@@ -50,13 +50,13 @@ export function explainRegister(calls: readonly PlainCall[], initial: Json): Qui
       return { order: null, clash: { culprit: operation, against: write } };
     }
     cluster.reads.push(operation);
-    takeIn(cluster, operation);
+    extendZone(cluster, operation);
   }
-  return explainClusters([...clusters.values()].filter(isCertain));
+  return checkClusters([...clusters.values()].filter(isCertain));
 }
 
 /** The initial value has the time -1, before all operations. */
-function clusterOf(write: HistoryOperation | null): Cluster {
+function createCluster(write: HistoryOperation | null): Cluster {
   const { ended = -1, begun = -1 } = write ?? {};
   return {
     write,
@@ -68,7 +68,7 @@ function clusterOf(write: HistoryOperation | null): Cluster {
   };
 }
 
-function takeIn(cluster: Cluster, read: HistoryOperation): void {
+function extendZone(cluster: Cluster, read: HistoryOperation): void {
   if (read.ended < cluster.firstEnd) {
     cluster.firstEnd = read.ended;
     cluster.firstToEnd = read;
@@ -88,14 +88,14 @@ function isForward({ firstEnd, lastBegun }: Cluster): boolean {
   return firstEnd < lastBegun;
 }
 
-function explainClusters(clusters: readonly Cluster[]): QuickAnswer {
+function checkClusters(clusters: readonly Cluster[]): QuickResult {
   const forward = clusters
     .filter(isForward)
     .map((cluster) => ({ from: cluster.firstEnd, until: cluster.lastBegun, cluster }))
     .sort((a, b) => a.from - b.from);
-  for (const [place, { from, cluster }] of forward.entries()) {
-    const before = forward[place - 1];
-    if (before && from < before.until) return clashOf(before.cluster, cluster);
+  for (const [index, { from, cluster }] of forward.entries()) {
+    const before = forward[index - 1];
+    if (before && from < before.until) return createConflict(before.cluster, cluster);
   }
   const placed: { at: number; cluster: Cluster }[] = [];
   for (const cluster of clusters) {
@@ -104,8 +104,8 @@ function explainClusters(clusters: readonly Cluster[]): QuickAnswer {
       continue;
     }
     // If the zone starts within a forward zone, place the cluster at the end of that zone.
-    const around = windowAt(forward, cluster.lastBegun);
-    if (around && cluster.firstEnd < around.until) return clashOf(around.cluster, cluster);
+    const around = findWindow(forward, cluster.lastBegun);
+    if (around && cluster.firstEnd < around.until) return createConflict(around.cluster, cluster);
     placed.push({ at: around?.until ?? cluster.lastBegun, cluster });
   }
   placed.sort((a, b) => a.at - b.at || a.cluster.lastBegun - b.cluster.lastBegun);
@@ -115,7 +115,7 @@ function explainClusters(clusters: readonly Cluster[]): QuickAnswer {
 }
 
 /** The last call to begin still saw one value after a call with the other value had ended. */
-function clashOf(one: Cluster, other: Cluster): QuickAnswer {
+function createConflict(one: Cluster, other: Cluster): QuickResult {
   const [last, first] = one.lastBegun < other.lastBegun ? [other, one] : [one, other];
   assert(last.lastToBegin !== null, 'the initial value precedes all operations');
   return { order: null, clash: { culprit: last.lastToBegin, against: first.firstToEnd } };

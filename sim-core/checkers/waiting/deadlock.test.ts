@@ -1,22 +1,22 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { crashes, executes, states } from '../../testing/posted.ts';
-import { event, judged, type Said } from '../../testing/told.ts';
+import { crashes, executes, reports } from '../../testing/request-events.ts';
+import { event, judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
 import { awaits, has, releases, resumes, uses, wants } from '../../testing/waiting.ts';
-import type { ClaimWords } from '../claim.ts';
-import { stated } from '../stated.ts';
+import type { ClaimInfo } from '../claim.ts';
+import { readFact } from '../stated.ts';
 import { deadlockFree } from './deadlock.ts';
-import { WaitFor, type WaitForOptions } from './wait-for.ts';
+import { WaitForGraph, type WaitForOptions } from './wait-for.ts';
 
-const WORDS: ClaimWords = {
+const WORDS: ClaimInfo = {
   name: 'deadlock-free',
   kind: 'always',
   sentence: 'There is no cycle of waits.',
   source: 'Coffman, Elphick and Shoshani, System Deadlocks, 1971',
 };
 
-function verdict(story: readonly Said[], options?: WaitForOptions) {
-  return judged(deadlockFree(WORDS, options), story);
+function verdict(story: readonly EventBuilder[], options?: WaitForOptions) {
+  return judgeEvents(deadlockFree(WORDS, options), story);
 }
 
 describe('a deadlock', () => {
@@ -74,9 +74,9 @@ describe('a deadlock', () => {
     expect(verdict([...held, ...waits, ...both]).sentence).toBe(
       'B holds e and wants d; D holds d and wants a; A holds a and wants e.',
     );
-    const graph = new WaitFor();
-    [...held, wants('A', 'b'), wants('A', 'c'), ...waits.slice(0, 3)].forEach((said, index) =>
-      graph.see(said(index)),
+    const graph = new WaitForGraph();
+    [...held, wants('A', 'b'), wants('A', 'c'), ...waits.slice(0, 3)].forEach((build, index) =>
+      graph.see(build(index)),
     );
     expect(graph.cycleThrough('A')?.map(({ from }) => from)).toEqual(['A', 'B', 'D']);
   });
@@ -125,10 +125,14 @@ describe('a deadlock', () => {
 
   it('drops the waits of a crashed node, whichever node reported them', () => {
     const mode = 'exclusive';
-    const says = (fact: 'wants' | 'holds', by: string, resource: string) =>
-      states('S', { fact, resource, mode, by });
-    const held = [says('holds', 'A', 'x'), says('holds', 'B/t', 'y'), says('wants', 'A', 'y')];
-    const last = says('wants', 'B/t', 'x');
+    const reportedByServer = (fact: 'wants' | 'holds', by: string, resource: string) =>
+      reports('S', { fact, resource, mode, by });
+    const held = [
+      reportedByServer('holds', 'A', 'x'),
+      reportedByServer('holds', 'B/t', 'y'),
+      reportedByServer('wants', 'A', 'y'),
+    ];
+    const last = reportedByServer('wants', 'B/t', 'x');
     const nodes = ['A', 'B', 'S'].map((node) => event('start', { node }));
     expect(verdict([...nodes, ...held, crashes('S'), last]).outcome).toBe('violated');
     expect(verdict([...nodes, ...held, crashes('A'), last]).outcome).toBe('holds');
@@ -136,23 +140,36 @@ describe('a deadlock', () => {
       'B/t holds y and wants x; A holds x and wants y.',
     );
     // A thread whose name has no node prefix is on the node that reports it.
-    const threads = [says('holds', 't1', 'x'), says('holds', 't2', 'y'), says('wants', 't1', 'y')];
-    expect(verdict([...nodes, ...threads, crashes('S'), says('wants', 't2', 'x')]).outcome).toBe(
-      'holds',
-    );
+    const threads = [
+      reportedByServer('holds', 't1', 'x'),
+      reportedByServer('holds', 't2', 'y'),
+      reportedByServer('wants', 't1', 'y'),
+    ];
+    expect(
+      verdict([...nodes, ...threads, crashes('S'), reportedByServer('wants', 't2', 'x')]).outcome,
+    ).toBe('holds');
   });
 
   it('ends when the lock server crashes, if its locks are volatile', () => {
     const mode = 'exclusive';
-    const says = (fact: 'wants' | 'holds', by: string, resource: string) =>
-      states('S', { fact, resource, mode, by });
+    const reportedByServer = (fact: 'wants' | 'holds', by: string, resource: string) =>
+      reports('S', { fact, resource, mode, by });
     const nodes = ['A', 'B', 'S'].map((node) => event('start', { node }));
     // The crash removes everything that S reported about A, both holds and requests.
-    const held = [says('holds', 'A', 'x'), crashes('S'), says('holds', 'B', 'y')];
-    const story = [says('holds', 'B', 'y'), says('wants', 'A', 'y'), crashes('S'), has('B', 'y')];
+    const held = [
+      reportedByServer('holds', 'A', 'x'),
+      crashes('S'),
+      reportedByServer('holds', 'B', 'y'),
+    ];
+    const story = [
+      reportedByServer('holds', 'B', 'y'),
+      reportedByServer('wants', 'A', 'y'),
+      crashes('S'),
+      has('B', 'y'),
+    ];
     const stories = [
-      [...held, says('wants', 'A', 'y'), says('wants', 'B', 'x')],
-      [...story, says('holds', 'A', 'x'), says('wants', 'B', 'x')],
+      [...held, reportedByServer('wants', 'A', 'y'), reportedByServer('wants', 'B', 'x')],
+      [...story, reportedByServer('holds', 'A', 'x'), reportedByServer('wants', 'B', 'x')],
     ];
     for (const story of stories) {
       expect(verdict([...nodes, ...story]).outcome).toBe('violated');
@@ -164,7 +181,7 @@ describe('a deadlock', () => {
   });
 
   it('includes only the thread that a call names, not the others on its node', () => {
-    const worker = states('A', { fact: 'awaits', request: 'A#1', of: 'B', by: 'A/w' });
+    const worker = reports('A', { fact: 'awaits', request: 'A#1', of: 'B', by: 'A/w' });
     // Another thread of A may reply.
     expect(verdict([worker, awaits('B', 'B#1', 'A')]).outcome).toBe('holds');
     expect(verdict([worker, awaits('B', 'B#1', 'A/other')]).outcome).toBe('holds');
@@ -190,8 +207,8 @@ describe('a deadlock', () => {
   });
 
   it('can involve a single thread if the lock is not reentrant', () => {
-    const again = (who: string, mode: 'shared' | 'exclusive', behind?: 'writers'): Said =>
-      states(who, {
+    const again = (who: string, mode: 'shared' | 'exclusive', behind?: 'writers'): EventBuilder =>
+      reports(who, {
         fact: 'wants',
         resource: 'x',
         mode,
@@ -210,8 +227,8 @@ describe('a deadlock', () => {
   });
 
   it('occurs in a pool only if all of its holders are stuck', () => {
-    const wantsAny = (who: string): Said =>
-      states(who, { fact: 'wants', resource: 'threads', mode: 'exclusive', pool: true });
+    const wantsAny = (who: string): EventBuilder =>
+      reports(who, { fact: 'wants', resource: 'threads', mode: 'exclusive', pool: true });
     const pool = [has('Q1', 'threads'), has('Q2', 'threads'), wantsAny('D')];
     expect(verdict([...pool, awaits('Q1', 'D', 'D')]).outcome).toBe('holds');
     expect(verdict([...pool, awaits('Q1', 'D', 'D'), awaits('Q2', 'D', 'D')])).toMatchObject({
@@ -240,9 +257,9 @@ describe('for any sequence of facts', () => {
     (options) => {
       fc.assert(
         fc.property(fc.array(anyFact, { maxLength: 40 }), (story) => {
-          const graph = new WaitFor(options);
-          story.every((said, index) => {
-            const change = graph.see(said(index));
+          const graph = new WaitForGraph(options);
+          story.every((build, index) => {
+            const change = graph.see(build(index));
             const found = change !== null && graph.cycleThrough(change.by) !== null;
             const closed = isCyclic(PARTIES, (one) => graph.edgesFrom(one).map(({ to }) => to));
             expect(found).toBe(closed);
@@ -257,7 +274,7 @@ describe('for any sequence of facts', () => {
 
 const PARTIES = ['A', 'B', 'C', 'D'];
 
-const anyFact: fc.Arbitrary<Said> = fc
+const anyFact: fc.Arbitrary<EventBuilder> = fc
   .record({
     who: fc.constantFrom(...PARTIES),
     what: fc.constantFrom(wants, wants, has, has, releases),
@@ -285,10 +302,10 @@ describe('dining philosophers', () => {
     fc.assert(
       fc.property(anyOrder, (order) => {
         const story = dine(order, (seat) => [seat, (seat + 1) % FORKS]);
-        const graph = new WaitFor();
+        const graph = new WaitForGraph();
         const closed = story.findIndex((_, last) => hasCycle(story.slice(0, last + 1)));
-        const found = story.findIndex((said, index) => {
-          const change = graph.see(said(index));
+        const found = story.findIndex((build, index) => {
+          const change = graph.see(build(index));
           return change !== null && graph.cycleThrough(change.by) !== null;
         });
         expect(found).toBe(closed);
@@ -324,17 +341,20 @@ describe('dining philosophers', () => {
 });
 
 /** Returns the facts for this order of moves. A blocked philosopher skips the move. */
-function dine(order: readonly number[], forksOf: (seat: number) => readonly number[]): Said[] {
-  const story: Said[] = [];
+function dine(
+  order: readonly number[],
+  getForks: (seat: number) => readonly number[],
+): EventBuilder[] {
+  const story: EventBuilder[] = [];
   const holder = new Map<number, number>();
   const done = new Map<number, number>();
   for (const seat of order) {
     const step = done.get(seat) ?? 0;
-    const fork = forksOf(seat)[step < 2 ? 0 : 1] ?? 0;
+    const fork = getForks(seat)[step < 2 ? 0 : 1] ?? 0;
     const [who, what] = [`P${seat}`, `fork ${fork}`];
     if (step === 4) {
-      story.push(...forksOf(seat).map((one) => releases(who, `fork ${one}`)));
-      for (const one of forksOf(seat)) holder.delete(one);
+      story.push(...getForks(seat).map((one) => releases(who, `fork ${one}`)));
+      for (const one of getForks(seat)) holder.delete(one);
     } else if (step % 2 === 0) story.push(wants(who, what));
     else if (holder.has(fork)) continue;
     else {
@@ -347,16 +367,17 @@ function dine(order: readonly number[], forksOf: (seat: number) => readonly numb
 }
 
 /** Brute force: rebuilds the wait-for relation from all facts, then takes its closure. */
-function hasCycle(story: readonly Said[]): boolean {
+function hasCycle(story: readonly EventBuilder[]): boolean {
   const holder = new Map<string, string>();
   const wanted = new Map<string, string>();
-  story.forEach((said, index) => {
-    const made = said(index);
-    const fact = stated(made, 'wants') ?? stated(made, 'holds') ?? stated(made, 'releases');
-    if (made.type === 'wants') wanted.set(made.node, fact?.resource ?? '');
-    if (made.type === 'holds') wanted.delete(made.node);
-    if (made.type === 'holds') holder.set(fact?.resource ?? '', made.node);
-    if (made.type === 'releases') holder.delete(fact?.resource ?? '');
+  story.forEach((build, index) => {
+    const built = build(index);
+    const fact =
+      readFact(built, 'wants') ?? readFact(built, 'holds') ?? readFact(built, 'releases');
+    if (built.type === 'wants') wanted.set(built.node, fact?.resource ?? '');
+    if (built.type === 'holds') wanted.delete(built.node);
+    if (built.type === 'holds') holder.set(fact?.resource ?? '', built.node);
+    if (built.type === 'releases') holder.delete(fact?.resource ?? '');
   });
   const who = ['P0', 'P1', 'P2', 'P3', 'P4'];
   return isCyclic(who, (one) => [holder.get(wanted.get(one) ?? '') ?? '']);

@@ -1,24 +1,25 @@
 import { expect, it } from 'vitest';
-import { states } from '../../testing/posted.ts';
-import { judged, type Said } from '../../testing/told.ts';
+import { reports } from '../../testing/request-events.ts';
+import { judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
 import { has, releases, uses, wants } from '../../testing/waiting.ts';
-import type { ClaimWords } from '../claim.ts';
+import type { ClaimInfo } from '../claim.ts';
 import { leftWaiting } from './left-waiting.ts';
 
-const WORDS: ClaimWords = {
+const WORDS: ClaimInfo = {
   name: 'waits-for-ever',
   kind: 'never',
   sentence: 'A client waits forever.',
   source: 'Holt, Some Deadlock Properties of Computer Systems, 1972',
 };
 
-function wantsAgain(by: string, resource: string): Said {
-  return states(by, { fact: 'wants', resource, mode: 'exclusive', again: true });
+function wantsAgain(by: string, resource: string): EventBuilder {
+  return reports(by, { fact: 'wants', resource, mode: 'exclusive', again: true });
 }
 
-const verdict = (story: readonly Said[], cut = false) => judged(leftWaiting(WORDS), story, cut);
+const verdict = (story: readonly EventBuilder[], cut = false) =>
+  judgeEvents(leftWaiting(WORDS), story, cut);
 
-it.each<[string, Said[], string]>([
+it.each<[string, EventBuilder[], string]>([
   [
     'a lock that is never released',
     [has('A', 'x'), wants('B', 'x')],
@@ -37,7 +38,7 @@ it.each<[string, Said[], string]>([
   expect(verdict(story, true).outcome).toBe('unknown');
 });
 
-it.each<[string, Said[], number]>([
+it.each<[string, EventBuilder[], number]>([
   ['a run without requests', [], 0],
   ['clients that take turns', [...uses('A', 'x'), ...uses('B', 'x')], 2],
   [

@@ -1,18 +1,23 @@
 /** Detection of resource requests that are still pending at the end of a run. */
-import { timeWords } from '../../base/time.ts';
-import { holds, unknown, violated, type Claim, type ClaimWords } from '../claim.ts';
-import { SHARING, WaitFor, type ResourceRequest, type WaitForOptions } from './wait-for.ts';
+import { formatTime } from '../../base/time.ts';
+import { holds, unknown, violated, type Claim, type ClaimInfo } from '../claim.ts';
+import {
+  RESOURCE_EVENTS,
+  WaitForGraph,
+  type ResourceRequest,
+  type WaitForOptions,
+} from './wait-for.ts';
 
 /**
  * The run must last longer than any hold that is eventually released. A party that waits for itself
  * or in a cycle also counts as left waiting.
  */
-export function leftWaiting(words: ClaimWords, options: WaitForOptions = {}): Claim {
+export function leftWaiting(info: ClaimInfo, options: WaitForOptions = {}): Claim {
   return {
-    ...words,
-    memory: { eventKinds: SHARING, isAboutTheEnd: true },
+    ...info,
+    memory: { eventKinds: RESOURCE_EVENTS, isAboutTheEnd: true },
     monitor() {
-      const graph = new WaitFor(options);
+      const graph = new WaitForGraph(options);
       let requests = 0;
       return {
         see(event) {
@@ -26,8 +31,8 @@ export function leftWaiting(words: ClaimWords, options: WaitForOptions = {}): Cl
             const sentence = requests === 1 ? 'One request had to wait, but not forever.' : many;
             return holds(requests === 0 ? 'No request had to wait.' : sentence, requests);
           }
-          const witness = [waiting.event, ...graph.holdersOf(waiting.resource).map(eventOf)];
-          const sentence = waitingWords(graph, waiting);
+          const witness = [waiting.event, ...graph.holdersOf(waiting.resource).map(getEvent)];
+          const sentence = describeWait(graph, waiting);
           witness.sort((a, b) => a - b);
           return cut ? unknown(sentence, witness) : violated(sentence, witness, requests);
         },
@@ -36,14 +41,14 @@ export function leftWaiting(words: ClaimWords, options: WaitForOptions = {}): Cl
   };
 }
 
-function eventOf({ event }: ResourceRequest): number {
+function getEvent({ event }: ResourceRequest): number {
   return event;
 }
 
 /** Describes the wait: "B has waited for lock since 12 ms, and A never releases it." */
-function waitingWords(graph: WaitFor, { by, resource, at }: ResourceRequest): string {
+function describeWait(graph: WaitForGraph, { by, resource, at }: ResourceRequest): string {
   const [holder] = graph.holdersOf(resource);
-  const since = `${by} has waited for ${resource} since ${timeWords(at)}`;
+  const since = `${by} has waited for ${resource} since ${formatTime(at)}`;
   if (!holder) return `${since}, and it is never granted.`;
   if (holder.by === by) return `${since}, but already holds it.`;
   return `${since}, and ${holder.by} never releases it.`;

@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { crashes } from '../../testing/posted.ts';
-import { judged, type Said } from '../../testing/told.ts';
+import { crashes } from '../../testing/request-events.ts';
+import { judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
 import { has, releases, wants } from '../../testing/waiting.ts';
-import type { ClaimWords } from '../claim.ts';
+import type { ClaimInfo } from '../claim.ts';
 import { mutualExclusion } from './mutual-exclusion.ts';
 
-const WORDS: ClaimWords = {
+const WORDS: ClaimInfo = {
   name: 'two-holders',
   kind: 'never',
   sentence: 'Two clients hold an exclusive resource.',
   source: 'Dijkstra, Solution of a Problem in Concurrent Programming Control, 1965',
 };
 
-const verdict = (story: readonly Said[]) => judged(mutualExclusion(WORDS), story);
+const verdict = (story: readonly EventBuilder[]) => judgeEvents(mutualExclusion(WORDS), story);
 
 describe('mutual exclusion', () => {
   it('is violated when a second client acquires a held resource', () => {
@@ -25,7 +25,7 @@ describe('mutual exclusion', () => {
     });
   });
 
-  it.each<[string, Said[]]>([
+  it.each<[string, EventBuilder[]]>([
     ['clients that take turns', [has('A', 'x'), releases('A', 'x'), has('B', 'x')]],
     ['holders of different resources', [has('A', 'x'), has('B', 'y')]],
     ['shared holders', [has('A', 'x', 'shared'), has('B', 'x', 'shared')]],
@@ -41,17 +41,17 @@ describe('mutual exclusion', () => {
     fc.assert(
       fc.property(fc.array(edit, { maxLength: 8 }), (changes) => {
         const story = changes.map(([who, what, takes]) => (takes ? has : releases)(who, what));
-        const isKept = changes.every((_, last) =>
-          ['x', 'y'].every((what) => holdersAfter(changes.slice(0, last + 1), what) < 2),
+        const isExclusive = changes.every((_, last) =>
+          ['x', 'y'].every((what) => countHolders(changes.slice(0, last + 1), what) < 2),
         );
-        expect(verdict(story).outcome).toBe(isKept ? 'holds' : 'violated');
+        expect(verdict(story).outcome).toBe(isExclusive ? 'holds' : 'violated');
       }),
     );
   });
 
   it('counts the acquisitions in the scenario’s own terms', () => {
     const claim = mutualExclusion(WORDS, 'The seat was booked');
-    expect(judged(claim, [has('A', 'x')]).sentence).toBe('The seat was booked once.');
+    expect(judgeEvents(claim, [has('A', 'x')]).sentence).toBe('The seat was booked once.');
     expect(verdict([has('A', 'x'), has('B', 'y')]).sentence).toBe(
       'A resource was acquired twice, with no conflicting holders.',
     );
@@ -63,7 +63,7 @@ describe('mutual exclusion', () => {
 });
 
 /** Counts the clients whose last fact about the resource is `holds`. */
-function holdersAfter(edits: readonly (readonly [string, string, boolean])[], what: string) {
+function countHolders(edits: readonly (readonly [string, string, boolean])[], what: string) {
   return ['A', 'B', 'C'].filter(
     (who) => edits.findLast((edit) => edit[0] === who && edit[1] === what)?.[2],
   ).length;

@@ -8,44 +8,44 @@
  * The checker counts the parties that act as holders, whatever a lock server believes. A crashed
  * party no longer acts.
  */
-import { timeWords } from '../../base/time.ts';
-import { timesWords } from '../../base/numbers-in-words.ts';
-import { holds, violated, type Claim, type ClaimWords, type Judgement } from '../claim.ts';
-import { keptUntil } from '../kept.ts';
-import { conflict, SHARING, WaitFor } from './wait-for.ts';
+import { formatTime } from '../../base/time.ts';
+import { formatTimes } from '../../base/format.ts';
+import { holds, violated, type Claim, type ClaimInfo, type Judgement } from '../claim.ts';
+import { stateUntilDecided } from '../monitor-state.ts';
+import { isConflicting, RESOURCE_EVENTS, WaitForGraph } from './wait-for.ts';
 
 /**
  * @param words the claim in a scenario's own terms: two holders of a lock, a seat sold twice
  * @param action starts the verdict if the claim holds, as in "The seat was booked once."
  */
-export function mutualExclusion(words: ClaimWords, action = 'A resource was acquired'): Claim {
+export function mutualExclusion(info: ClaimInfo, action = 'A resource was acquired'): Claim {
   return {
-    ...words,
-    memory: { eventKinds: SHARING },
+    ...info,
+    memory: { eventKinds: RESOURCE_EVENTS },
     monitor() {
-      const graph = new WaitFor({ onCrash: 'freed' });
-      let had = 0;
-      let broken: Judgement | null = null;
+      const graph = new WaitForGraph({ onCrash: 'freed' });
+      let acquisitions = 0;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const change = graph.see(event);
           if (change?.type !== 'has') return;
-          had++;
+          acquisitions++;
           const { by, hold } = change;
           const others = graph.holdersOf(hold.resource);
-          const other = others.find((one) => one.by !== by && conflict(one, hold));
-          if (!other || broken) return;
-          const since = `${other.by} has held ${hold.resource} since ${timeWords(other.at)}`;
+          const other = others.find((one) => one.by !== by && isConflicting(one, hold));
+          if (!other || violation) return;
+          const since = `${other.by} has held ${hold.resource} since ${formatTime(other.at)}`;
           const sentence = `${since}, and now ${by} holds it too.`;
-          broken = violated(sentence, [other.event, event.index]);
+          violation = violated(sentence, [other.event, event.index]);
         },
-        state: () => keptUntil(broken, graph),
+        state: () => stateUntilDecided(violation, graph),
         verdict() {
-          if (broken) return { ...broken, premises: had };
+          if (violation) return { ...violation, premises: acquisitions };
 
-          const overlap = had === 1 ? '' : ', with no conflicting holders';
-          const kept = `${action} ${timesWords(had)}${overlap}.`;
-          return holds(had === 0 ? 'No resource was held.' : kept, had);
+          const overlap = acquisitions === 1 ? '' : ', with no conflicting holders';
+          const summary = `${action} ${formatTimes(acquisitions)}${overlap}.`;
+          return holds(acquisitions === 0 ? 'No resource was held.' : summary, acquisitions);
         },
       };
     },

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { crashes } from '../../testing/posted.ts';
-import { judged, type Said } from '../../testing/told.ts';
+import { crashes } from '../../testing/request-events.ts';
+import { judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
 import { has, releases, uses, wants } from '../../testing/waiting.ts';
-import type { ClaimWords } from '../claim.ts';
+import type { ClaimInfo } from '../claim.ts';
 import { starvationFree } from './starvation.ts';
 
-const WORDS: ClaimWords = {
+const WORDS: ClaimInfo = {
   name: 'starvation-free',
   kind: 'always',
   sentence: 'No request is overtaken forever.',
   source: 'Courtois, Heymans and Parnas, Concurrent Control with Readers and Writers, 1971',
 };
 
-function verdict(story: readonly Said[], most = 2, cut = false) {
-  return judged(starvationFree(WORDS, most), story, cut);
+function verdict(story: readonly EventBuilder[], maxOvertakes = 2, cut = false) {
+  return judgeEvents(starvationFree(WORDS, maxOvertakes), story, cut);
 }
 
 const reads = (who: string) => uses(who, 'book', 'shared');
@@ -55,7 +55,7 @@ describe('starvation', () => {
     expect(verdict(readers, 3).sentence).toContain('; R2, R3 and R4 requested it later');
   });
 
-  it.each<[string, Said[]]>([
+  it.each<[string, EventBuilder[]]>([
     ['earlier requests', [wants('A', 'x'), wants('W', 'x'), has('A', 'x'), releases('A', 'x')]],
     ['compatible shared requests', [wants('R', 'book', 'shared'), ...reads('R1'), ...reads('R2')]],
     ['holders of another resource', [wants('W', 'book'), ...uses('A', 'other')]],

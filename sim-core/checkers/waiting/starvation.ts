@@ -4,25 +4,25 @@
  * on a Problem in Concurrent Programming Control", 1966.
  */
 import type { Json } from '../../base/json.ts';
-import { timeWords } from '../../base/time.ts';
+import { formatTime } from '../../base/time.ts';
 import {
   holds,
   unknown,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type Monitor,
   type RunEnd,
 } from '../claim.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { count, timesWords } from '../../base/numbers-in-words.ts';
-import { keptUntil } from '../kept.ts';
-import { stated } from '../stated.ts';
+import { count, formatTimes } from '../../base/format.ts';
+import { stateUntilDecided } from '../monitor-state.ts';
+import { readFact } from '../stated.ts';
 import {
-  conflict,
-  SHARING,
-  WaitFor,
+  isConflicting,
+  RESOURCE_EVENTS,
+  WaitForGraph,
   type Hold,
   type ResourceRequest,
   type WaitForOptions,
@@ -34,14 +34,14 @@ import {
  * still waiting at the end.
  */
 export function starvationFree(
-  words: ClaimWords,
-  most: number,
+  info: ClaimInfo,
+  maxOvertakes: number,
   { of, ...options }: StarvationOptions = {},
 ): Claim {
   return {
-    ...words,
-    memory: { eventKinds: SHARING },
-    monitor: () => new Starvation(most, new WaitFor(options), of),
+    ...info,
+    memory: { eventKinds: RESOURCE_EVENTS },
+    monitor: () => new StarvationMonitor(maxOvertakes, new WaitForGraph(options), of),
   };
 }
 
@@ -50,27 +50,28 @@ export interface StarvationOptions extends WaitForOptions {
   readonly of?: ResourceRequest['mode'] | undefined;
 }
 
-class Starvation implements Monitor {
+class StarvationMonitor implements Monitor {
   private readonly overtakers = new WeakMap<ResourceRequest, Hold[]>();
   private requests = 0;
   private violation: Judgement | null = null;
 
   constructor(
-    private readonly most: number,
-    private readonly graph: WaitFor,
+    private readonly maxOvertakes: number,
+    private readonly graph: WaitForGraph,
     private readonly of: ResourceRequest['mode'] | undefined,
   ) {}
 
   see(event: TraceEvent): void {
     const change = this.graph.see(event);
-    const wants = stated(event, 'wants');
+    const wants = readFact(event, 'wants');
     if (wants && change?.type === 'waits' && this.isChecked(wants)) this.requests++;
     if (change?.type !== 'gave back' || this.violation) return;
     for (const request of this.graph.waitersOf(change.hold.resource)) {
       if (!this.isChecked(request) || !overtakes(change.hold, request)) continue;
       const before = [...(this.overtakers.get(request) ?? []), change.hold];
       this.overtakers.set(request, before);
-      if (before.length > this.most) this.violation ??= starved(request, before, '');
+      if (before.length > this.maxOvertakes)
+        this.violation ??= reportStarvation(request, before, '');
     }
   }
 
@@ -80,29 +81,30 @@ class Starvation implements Monitor {
     const requests = graph.pendingRequests.map((request) => {
       const { by, resource, event } = request;
       const later = graph.waitersOf(resource).filter((other) => event < other.event);
-      const having = graph.holdersOf(resource).filter(({ asked }) => event < asked);
+      const holders = graph.holdersOf(resource).filter(({ asked }) => event < asked);
       const times = this.overtakers.get(request)?.length ?? 0;
-      return [`${by} ${resource}`, [times, parties(later), parties(having)]] as const;
+      return [`${by} ${resource}`, [times, parties(later), parties(holders)]] as const;
     });
-    return keptUntil(this.violation, [graph, new Map(requests)]);
+    return stateUntilDecided(this.violation, [graph, new Map(requests)]);
   }
 
   verdict({ cut }: RunEnd): Judgement {
     if (this.violation) return { ...this.violation, premises: this.requests };
     for (const request of this.graph.pendingRequests.filter((one) => this.isChecked(one))) {
-      const having = this.graph
+      const holders = this.graph
         .holdersOf(request.resource)
         .filter((hold) => overtakes(hold, request));
-      const all = [...(this.overtakers.get(request) ?? []), ...having];
+      const all = [...(this.overtakers.get(request) ?? []), ...holders];
       if (all.length === 0) continue;
-      const { sentence, witness } = starved(
+      const { sentence, witness } = reportStarvation(
         request,
         all,
         `, and ${request.by} was still waiting at the end`,
       );
       return cut ? unknown(sentence, witness) : violated(sentence, witness, this.requests);
     }
-    const times = this.most === 0 ? 'at all' : `more than ${timesWords(this.most)}`;
+    const times =
+      this.maxOvertakes === 0 ? 'at all' : `more than ${formatTimes(this.maxOvertakes)}`;
     const none = this.requests === 1 ? ', and was not' : '; none was';
     const sentence = `${count(this.requests, 'request')} had to wait${none} overtaken ${times}.`;
     return holds(this.requests === 0 ? 'No request had to wait.' : sentence, this.requests);
@@ -114,24 +116,24 @@ class Starvation implements Monitor {
 }
 
 function overtakes(hold: Hold, request: ResourceRequest): boolean {
-  return hold.by !== request.by && request.event < hold.asked && conflict(hold, request);
+  return hold.by !== request.by && request.event < hold.asked && isConflicting(hold, request);
 }
 
-function starved(
+function reportStarvation(
   { by, resource, at, event }: ResourceRequest,
   overtakers: Hold[],
   rest: string,
 ): Judgement {
-  const asked = `${by} requested ${resource} at ${timeWords(at)}`;
-  const sentence = `${asked}; ${namesOf(overtakers)} requested it later but got it first${rest}.`;
+  const asked = `${by} requested ${resource} at ${formatTime(at)}`;
+  const sentence = `${asked}; ${formatHolders(overtakers)} requested it later but got it first${rest}.`;
   return violated(sentence, [event, ...overtakers.map((hold) => hold.event)]);
 }
 
 /** Lists the holders: "R1 (twice) and R2". */
-function namesOf(holds: readonly Hold[]): string {
+function formatHolders(holds: readonly Hold[]): string {
   const times = new Map<string, number>();
   for (const { by } of holds) times.set(by, (times.get(by) ?? 0) + 1);
-  const names = [...times].map(([by, n]) => (n === 1 ? by : `${by} (${timesWords(n)})`));
+  const names = [...times].map(([by, n]) => (n === 1 ? by : `${by} (${formatTimes(n)})`));
   const last = names.pop() ?? '';
   return names.length === 0 ? last : `${names.join(', ')} and ${last}`;
 }

@@ -25,8 +25,8 @@ import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import type { Instant } from '../../base/time.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { asData, byKey, type Keepable } from '../kept.ts';
-import { stated, type Stated } from '../stated.ts';
+import { serializeState, projectMap, type MonitorState } from '../monitor-state.ts';
+import { readFact, type FactFields } from '../stated.ts';
 
 export type Party = string;
 
@@ -41,7 +41,7 @@ export interface WaitForOptions {
   readonly queue?: 'none' | 'first come, first served';
 }
 
-interface Mark {
+interface FactOrigin {
   readonly by: Party;
   /** The node that reported the fact. */
   readonly node: NodeId;
@@ -49,12 +49,12 @@ interface Mark {
   readonly at: Instant;
 }
 
-export interface ResourceRequest extends Mark {
+export interface ResourceRequest extends FactOrigin {
   readonly resource: string;
   readonly mode: Mode;
   /** From the fact: whether the party already holds the resource, and which requests go first. */
   readonly again?: true;
-  readonly behind?: Stated<'wants'>['behind'];
+  readonly behind?: FactFields<'wants'>['behind'];
   readonly pool?: true;
 }
 
@@ -63,7 +63,7 @@ export interface Hold extends ResourceRequest {
   readonly asked: number;
 }
 
-export interface BlockingCall extends Mark {
+export interface BlockingCall extends FactOrigin {
   readonly request: string;
   readonly of: Party;
   /** True once the call has been executed. Only the reply is outstanding, and nothing blocks it. */
@@ -85,13 +85,13 @@ export type GraphChange =
   | { readonly type: 'waits'; readonly by: Party }
   | { readonly type: 'has' | 'gave back'; readonly by: Party; readonly hold: Hold };
 
-type Mode = Stated<'wants'>['mode'];
+type Mode = FactFields<'wants'>['mode'];
 
 /** Events about resources. The next list has the events about blocking calls. */
-export const SHARING = ['start', 'crash', 'wants', 'holds', 'releases'] as const;
-export const CALLING = ['awaits', 'resumes', 'executed', 'recalled'] as const;
+export const RESOURCE_EVENTS = ['start', 'crash', 'wants', 'holds', 'releases'] as const;
+export const CALL_EVENTS = ['awaits', 'resumes', 'executed', 'recalled'] as const;
 
-export class WaitFor {
+export class WaitForGraph {
   private readonly holders = new Table<Hold>();
   private readonly waiters = new Table<ResourceRequest>();
   /** Resource requests and awaited replies, by party. */
@@ -109,17 +109,17 @@ export class WaitFor {
     if (event.kind === 'start') this.nodes.add(event.node);
     if (event.kind === 'crash') this.crash(event.node);
     if (event.kind !== 'fact') return null;
-    const wants = stated(event, 'wants');
+    const wants = readFact(event, 'wants');
     if (wants) return this.want({ ...wants, ...this.recordOrigin(event, wants) });
-    const holds = stated(event, 'holds');
+    const holds = readFact(event, 'holds');
     if (holds) return this.hold({ ...holds, ...this.recordOrigin(event, holds) });
-    const releases = stated(event, 'releases');
+    const releases = readFact(event, 'releases');
     if (releases) return this.release({ ...releases, ...this.recordOrigin(event, releases) });
-    const awaits = stated(event, 'awaits');
+    const awaits = readFact(event, 'awaits');
     if (awaits) return this.call({ ...awaits, ...this.recordOrigin(event, awaits) });
-    const done = stated(event, 'executed') ?? stated(event, 'recalled');
+    const done = readFact(event, 'executed') ?? readFact(event, 'recalled');
     if (done) this.finish(done.request);
-    const resumes = stated(event, 'resumes');
+    const resumes = readFact(event, 'resumes');
     if (resumes) this.calls.remove(resumes.by ?? event.node, resumes.request);
     return null;
   }
@@ -133,7 +133,7 @@ export class WaitFor {
       return { node, mode, again, behind, pool, first: new Set(first.map(({ by }) => by)) };
     });
     const calls = this.calls.state(({ node, of }) => ({ node, of }));
-    return asData([holders, waiters, calls, this.done, this.parties, this.nodes]);
+    return serializeState([holders, waiters, calls, this.done, this.parties, this.nodes]);
   }
 
   waitersOf(resource: string): ResourceRequest[] {
@@ -160,7 +160,7 @@ export class WaitFor {
 
   /** Resolves a name to a party that facts have named, or else to its node. */
   private resolveParty(name: string): Party {
-    return this.parties.has(name) ? name : nodeOf(name);
+    return this.parties.has(name) ? name : getPartyNode(name);
   }
 
   edgesFrom(party: Party): Edge[] {
@@ -200,11 +200,11 @@ export class WaitFor {
     const stuck = new Set([...this.parties].filter((party) => this.edgesFrom(party).length > 0));
     const isStuck = (party: Party): boolean => {
       const edges = this.edgesFrom(party);
-      const isFirst = ({ wait }: Edge, place: number) =>
-        edges.findIndex((other) => other.wait === wait) === place;
+      const isFirst = ({ wait }: Edge, index: number) =>
+        edges.findIndex((other) => other.wait === wait) === index;
       return edges.filter(isFirst).some(({ wait }) => {
-        const ways = edges.filter((edge) => edge.wait === wait).map(({ to }) => stuck.has(to));
-        return 'pool' in wait && wait.pool ? !ways.includes(false) : ways.includes(true);
+        const blockers = edges.filter((edge) => edge.wait === wait).map(({ to }) => stuck.has(to));
+        return 'pool' in wait && wait.pool ? !blockers.includes(false) : blockers.includes(true);
       });
     };
     for (let before = -1; before !== stuck.size;) {
@@ -273,7 +273,8 @@ export class WaitFor {
 
   private crash(node: NodeId): void {
     const isFreed = this.options.onCrash === 'freed';
-    const isGone = (one: Mark): boolean => this.isOn(node, one) || (isFreed && one.node === node);
+    const isGone = (one: FactOrigin): boolean =>
+      this.isOn(node, one) || (isFreed && one.node === node);
     for (const request of this.requests.all()) {
       if (isGone(request)) this.forget(request.by, request.resource);
     }
@@ -287,19 +288,21 @@ export class WaitFor {
   }
 
   /** A party that is not named after a node is on the node that reports its facts. */
-  private isOn(node: NodeId, { by, node: speaker }: Mark): boolean {
-    const home = nodeOf(by);
-    return home === node || (speaker === node && !this.nodes.has(home));
+  private isOn(node: NodeId, { by, node: reporter }: FactOrigin): boolean {
+    const home = getPartyNode(by);
+    return home === node || (reporter === node && !this.nodes.has(home));
   }
 
   private findBlockers(request: ResourceRequest): (Hold | ResourceRequest)[] {
-    const all = this.holders.of(request.resource).filter((hold) => conflict(request, hold));
+    const all = this.holders.of(request.resource).filter((hold) => isConflicting(request, hold));
     const others = all.filter(({ by }) => by !== request.by);
     // In a pool, a party waits for itself only if it holds the whole pool.
     const isOwn = request.again === true && (!request.pool || others.length === 0);
     const holders = isOwn ? all : others;
     const first = this.waiters.of(request.resource).filter((other) => {
-      return other.by !== request.by && conflict(request, other) && this.goesFirst(other, request);
+      return (
+        other.by !== request.by && isConflicting(request, other) && this.goesFirst(other, request)
+      );
     });
     return [...holders, ...first];
   }
@@ -313,7 +316,7 @@ export class WaitFor {
   private recordOrigin(
     { node, index, at }: TraceEvent,
     { by = node }: { readonly by?: Party },
-  ): Mark {
+  ): FactOrigin {
     this.nodes.add(node);
     this.parties.add(by);
     return { by, node, event: index, at };
@@ -321,12 +324,12 @@ export class WaitFor {
 }
 
 /** Returns the node that a party is on. */
-export function nodeOf(party: Party): NodeId {
+export function getPartyNode(party: Party): NodeId {
   return party.split('/')[0] ?? party;
 }
 
 /** True unless both modes are shared. */
-export function conflict(
+export function isConflicting(
   one: Pick<ResourceRequest, 'mode'>,
   other: Pick<ResourceRequest, 'mode'>,
 ): boolean {
@@ -340,7 +343,7 @@ function pathTo(last: Edge, reached: ReadonlyMap<Party, Edge | null>): Cycle {
 }
 
 /** A two-level map that preserves insertion order. */
-class Table<Entry extends Mark> {
+class Table<Entry extends FactOrigin> {
   private readonly rows = new Map<string, Map<string, Entry>>();
 
   get(row: string, column: string): Entry | undefined {
@@ -351,9 +354,9 @@ class Table<Entry extends Mark> {
     return [...(this.rows.get(row)?.values() ?? [])];
   }
 
-  some(isMeant: (entry: Entry) => boolean): boolean {
+  some(matches: (entry: Entry) => boolean): boolean {
     for (const row of this.rows.values()) {
-      for (const entry of row.values()) if (isMeant(entry)) return true;
+      for (const entry of row.values()) if (matches(entry)) return true;
     }
     return false;
   }
@@ -363,8 +366,8 @@ class Table<Entry extends Mark> {
     return entries.sort((one, other) => one.event - other.event);
   }
 
-  state(matters: (entry: Entry) => Keepable): Keepable {
-    return byKey(this.rows, (row) => byKey(row, matters));
+  state(project: (entry: Entry) => MonitorState): MonitorState {
+    return projectMap(this.rows, (row) => projectMap(row, project));
   }
 
   put(row: string, column: string, entry: Entry): void {

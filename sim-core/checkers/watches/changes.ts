@@ -1,7 +1,7 @@
 /** Store history: the changes of a store in version order, against which watches are checked. */
 import type { Json } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
-import type { Stated } from '../stated.ts';
+import type { FactFields } from '../stated.ts';
 
 /** A write to one key. All changes with the same version form one transaction. */
 export interface StoreChange {
@@ -14,11 +14,11 @@ export interface StoreChange {
 }
 
 /** The keys and kinds of change that a watch subscribes to. */
-export type WatchFilter = Pick<Stated<'watches'>, 'keys' | 'without'>;
+export type WatchFilter = Pick<FactFields<'watches'>, 'keys' | 'without'>;
 
 export interface StoreHistory {
   /** Returns the changes that match the filter, sorted by version and then by key. */
-  matching(asked: WatchFilter): readonly StoreChange[];
+  matching(filter: WatchFilter): readonly StoreChange[];
   /** The store's write to this key at this version, if any. */
   at(key: string, version: number): StoreChange | null;
   /** The last write to this key before this version, if any. */
@@ -29,68 +29,68 @@ export interface StoreHistory {
  * Commits may be reported in any order, and more than once. Two commits to one key in the same
  * version were merged before the first was visible, so the version holds the last one.
  */
-export function historyOf(stated: readonly StoreChange[]): StoreHistory {
-  const changes = lastOfEach([...stated].sort(byVersion));
-  const byKey = listsByKey(changes);
+export function buildStoreHistory(reported: readonly StoreChange[]): StoreHistory {
+  const changes = keepLastWrites([...reported].sort(byVersion));
+  const byKey = groupByKey(changes);
   const lists = new Map<string, readonly StoreChange[]>();
   return {
-    matching(asked) {
-      const name = nameOf(asked);
+    matching(filter) {
+      const name = getFilterKey(filter);
       const known = lists.get(name);
       if (known) return known;
-      const { keys } = asked;
+      const { keys } = filter;
       const candidates = 'key' in keys ? (byKey.get(keys.key) ?? []) : changes;
-      const list = candidates.filter((change) => isAskedFor(asked, change));
+      const list = candidates.filter((change) => matchesFilter(filter, change));
       lists.set(name, list);
       return list;
     },
     at(key, version) {
       const ofKey = byKey.get(key) ?? [];
-      const change = ofKey[firstFrom(ofKey, version)];
+      const change = ofKey[lowerBound(ofKey, version)];
       return change?.version === version ? change : null;
     },
     before(key, version) {
       const ofKey = byKey.get(key) ?? [];
-      return ofKey[firstFrom(ofKey, version) - 1] ?? null;
+      return ofKey[lowerBound(ofKey, version) - 1] ?? null;
     },
   };
 }
 
-export function isAskedFor(
+export function matchesFilter(
   { keys, without }: WatchFilter,
   { key, value }: Pick<StoreChange, 'key' | 'value'>,
 ): boolean {
-  const named = 'key' in keys ? key === keys.key : key.startsWith(keys.prefix);
+  const matchesKey = 'key' in keys ? key === keys.key : key.startsWith(keys.prefix);
   const unwanted = without !== undefined && (without === 'removals') === (value === null);
-  return named && !unwanted;
+  return matchesKey && !unwanted;
 }
 
 /**
  * Returns the index of the first change at or after this version in a sorted list. With a key, it
  * also skips the smaller keys of that version.
  */
-export function firstFrom(list: readonly StoreChange[], version: number, key = ''): number {
+export function lowerBound(list: readonly StoreChange[], version: number, key = ''): number {
   let [low, high] = [0, list.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
     const change = list[middle];
-    if (change && comparePlaces(change, { version, key }) < 0) low = middle + 1;
+    if (change && comparePositions(change, { version, key }) < 0) low = middle + 1;
     else high = middle;
   }
   return low;
 }
 
-type Place = Pick<StoreChange, 'version' | 'key'>;
+type ChangePosition = Pick<StoreChange, 'version' | 'key'>;
 
-function comparePlaces(a: Place, b: Place): number {
+function comparePositions(a: ChangePosition, b: ChangePosition): number {
   return a.version - b.version || compareNames(a.key, b.key);
 }
 
 function byVersion(a: StoreChange, b: StoreChange): number {
-  return comparePlaces(a, b) || a.event - b.event;
+  return comparePositions(a, b) || a.event - b.event;
 }
 
-function listsByKey(changes: readonly StoreChange[]): Map<string, StoreChange[]> {
+function groupByKey(changes: readonly StoreChange[]): Map<string, StoreChange[]> {
   const lists = new Map<string, StoreChange[]>();
   for (const change of changes) {
     const list = lists.get(change.key);
@@ -100,14 +100,14 @@ function listsByKey(changes: readonly StoreChange[]): Map<string, StoreChange[]>
   return lists;
 }
 
-function lastOfEach(sorted: readonly StoreChange[]): StoreChange[] {
-  return sorted.filter(({ key, version }, place) => {
-    const next = sorted[place + 1];
+function keepLastWrites(sorted: readonly StoreChange[]): StoreChange[] {
+  return sorted.filter(({ key, version }, index) => {
+    const next = sorted[index + 1];
     return next?.key !== key || next.version !== version;
   });
 }
 
-function nameOf({ keys, without }: WatchFilter): string {
+function getFilterKey({ keys, without }: WatchFilter): string {
   const kind = without ?? 'nothing';
   return 'key' in keys ? `key ${kind} ${keys.key}` : `prefix ${kind} ${keys.prefix}`;
 }

@@ -1,9 +1,9 @@
 /** Watch guarantees about missing events: reliable, resumable and bookmarkable. */
 import { assert } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
-import { breach, named, type WatchBreach } from './breach.ts';
+import { createViolation, formatVersion, type WatchViolation } from './violation.ts';
 import type { StoreChange } from './changes.ts';
-import { firstAfter, type FollowedWatch, type SeenChange } from './follow.ts';
+import { firstAfter, type AlignedWatch, type ReceivedChange } from './align.ts';
 import type { BookmarkEvent } from './record.ts';
 
 /**
@@ -16,83 +16,86 @@ import type { BookmarkEvent } from './record.ts';
  * no separate name for that, because its robustness tests compare the whole stream with the
  * expected one. A commit counts wherever in the run it is reported.
  */
-export function reliable(followed: FollowedWatch): WatchBreach[] {
-  return [...untrue(followed), ...gaps(followed)];
+export function checkReliable(watch: AlignedWatch): WatchViolation[] {
+  return [...findWrongValues(watch), ...findGaps(watch)];
 }
 
-function untrue({ seen, opened }: FollowedWatch): WatchBreach[] {
+function findWrongValues({ seen, opened }: AlignedWatch): WatchViolation[] {
   return seen.flatMap((one) => {
     const { change, watcher, value } = one;
     if (change && canonical(change.value) === canonical(value)) return [];
-    const [told, held] = [
-      `${watcher} was notified that ${named(one)}`,
-      change && state(change.value),
+    const [received, held] = [
+      `${watcher} was notified that ${formatVersion(one)}`,
+      change && describeChange(change.value),
     ];
     const truth = held ? `in ${opened.store} it ${held}` : `${opened.store} has no such version`;
-    const words = `${told} ${state(value)}, but ${truth}`;
-    return [breach('reliable', { about: one, by: one, with: [change?.event] }, words)];
+    const text = `${received} ${describeChange(value)}, but ${truth}`;
+    return [createViolation('reliable', { about: one, by: one, with: [change?.event] }, text)];
   });
 }
 
 /** Describes a change: "holds sedan", "is a removal". */
-function state(value: SeenChange['value']): string {
+function describeChange(value: ReceivedChange['value']): string {
   if (value === null) return 'is a removal';
   return `holds ${typeof value === 'string' ? value : canonical(value)}`;
 }
 
-function gaps(followed: FollowedWatch): WatchBreach[] {
-  const { from, seen } = followed;
-  const owed = seen.filter(({ index }) => index >= from).sort((a, b) => a.index - b.index);
-  const found: WatchBreach[] = [];
+function findGaps(watch: AlignedWatch): WatchViolation[] {
+  const { from, seen } = watch;
+  const required = seen.filter(({ index }) => index >= from).sort((a, b) => a.index - b.index);
+  const found: WatchViolation[] = [];
   let next = from;
-  for (const one of owed) {
-    if (next < one.index) found.push(gap(followed, { from: next, end: one.index }, one));
+  for (const one of required) {
+    if (next < one.index) found.push(reportGap(watch, { from: next, end: one.index }, one));
     next = one.index + 1;
   }
   // The rest of the last change's transaction may be missing, even if no bookmark reveals it.
-  const reach = reachOf(followed, owed.at(-1));
+  const reach = findProgress(watch, required.at(-1));
   if (!reach || reach.end <= next) return found;
-  return [...found, gap(followed, { from: next, end: reach.end }, reach.by)];
+  return [...found, reportGap(watch, { from: next, end: reach.end }, reach.by)];
 }
 
 /** Returns the watch's progress: its highest received change, or a bookmark beyond that. */
-function reachOf(followed: FollowedWatch, highest: SeenChange | undefined): Reach | null {
-  const bookmarks = followed.received.filter((one) => one.kind === 'bookmarked');
-  const told = highest ? [highest, ...bookmarks] : bookmarks;
-  return told.reduce<Reach | null>((furthest, by) => {
-    const end = firstAfter(followed, by.version);
+function findProgress(
+  watch: AlignedWatch,
+  highest: ReceivedChange | undefined,
+): WatchProgress | null {
+  const bookmarks = watch.received.filter((one) => one.kind === 'bookmarked');
+  const received = highest ? [highest, ...bookmarks] : bookmarks;
+  return received.reduce<WatchProgress | null>((furthest, by) => {
+    const end = firstAfter(watch, by.version);
     return furthest && furthest.end >= end ? furthest : { by, end };
   }, null);
 }
 
-interface Reach {
-  readonly by: SeenChange | BookmarkEvent;
+interface WatchProgress {
+  readonly by: ReceivedChange | BookmarkEvent;
   /** Index of the first change beyond it. */
   readonly end: number;
 }
 
 /** A range of consecutive matching changes that were never received. */
-interface Hole {
+interface Gap {
   readonly from: number;
   readonly end: number;
 }
 
-function gap(
-  { matching }: FollowedWatch,
-  { from, end }: Hole,
-  by: SeenChange | BookmarkEvent,
-): WatchBreach {
+function reportGap(
+  { matching }: AlignedWatch,
+  { from, end }: Gap,
+  by: ReceivedChange | BookmarkEvent,
+): WatchViolation {
   const first = matching[from];
   assert(first !== undefined, 'a gap must contain a change');
   const more = end - from - 1;
-  const what = more === 0 ? named(first) : `${named(first)} and ${more} more`;
-  const words = `${by.watcher} never received ${what}, although ${reached(by)}`;
-  return breach('reliable', { about: first, by, with: [first.event] }, words);
+  const what = more === 0 ? formatVersion(first) : `${formatVersion(first)} and ${more} more`;
+  const text = `${by.watcher} never received ${what}, although ${describeProgress(by)}`;
+  return createViolation('reliable', { about: first, by, with: [first.event] }, text);
 }
 
 /** Describes the event that reveals a gap: "it received version 5 of car". */
-function reached(by: SeenChange | BookmarkEvent): string {
-  if (by.kind === 'observed') return `it received ${named(by)}`;
+function describeProgress(by: ReceivedChange | BookmarkEvent): string {
+  if (by.kind === 'observed') return `it received ${formatVersion(by)}`;
   return `it received a bookmark for version ${by.version}`;
 }
 
@@ -101,17 +104,17 @@ function reached(by: SeenChange | BookmarkEvent): string {
  * change, and to no earlier or later version. This applies to every watch, whether or not it
  * resumes another.
  */
-export function resumable({ seen, opened, matching, from }: FollowedWatch): WatchBreach[] {
+export function checkResumable({ seen, opened, matching, from }: AlignedWatch): WatchViolation[] {
   const first = seen.find(({ index }) => index >= 0);
   const due = matching[from];
   if (!first || first.version === due?.version) return [];
   const start = `${first.watcher} watched for changes after version ${opened.after}`;
   const stale = first.version <= opened.after;
   const missed = stale || !due ? first : due;
-  const also = stale ? '' : ` instead of ${named(missed)}`;
-  const words = `${start}, but first received ${named(first)}${also}`;
-  const shown = { about: missed, by: first, with: [opened.event, first.change?.event] };
-  return [breach('resumable', { ...shown, with: [...shown.with, missed.event] }, words)];
+  const also = stale ? '' : ` instead of ${formatVersion(missed)}`;
+  const text = `${start}, but first received ${formatVersion(first)}${also}`;
+  const site = { about: missed, by: first, with: [opened.event, first.change?.event] };
+  return [createViolation('resumable', { ...site, with: [...site.with, missed.event] }, text)];
 }
 
 /**
@@ -119,36 +122,41 @@ export function resumable({ seen, opened, matching, from }: FollowedWatch): Watc
  * to the bookmark's version. After the bookmark, it receives only newer changes. A bookmark applies
  * only to its own watch, so a watch that resumes from an earlier version receives changes again.
  */
-export function bookmarkable(followed: FollowedWatch): WatchBreach[] {
-  const { matching, from, received } = followed;
-  const found: WatchBreach[] = [];
+export function checkBookmarkable(watch: AlignedWatch): WatchViolation[] {
+  const { matching, from, received } = watch;
+  const found: WatchViolation[] = [];
   const known = new Set<number>();
   let best: BookmarkEvent | undefined;
   /** All required changes before `next` have been received. */
   let [next, blamed] = [from, -1];
   for (const one of received) {
     if (one.kind === 'observed') {
-      if (best && one.index >= 0 && one.version <= best.version) found.push(late(one, best));
+      if (best && one.index >= 0 && one.version <= best.version)
+        found.push(reportLateChange(one, best));
       known.add(one.index);
       while (known.has(next)) next++;
       continue;
     }
     if (!best || best.version < one.version) best = one;
-    const missing = next < firstAfter(followed, one.version) ? matching[next] : undefined;
-    if (missing && blamed !== next) found.push(early(one, missing));
+    const missing = next < firstAfter(watch, one.version) ? matching[next] : undefined;
+    if (missing && blamed !== next) found.push(reportEarlyBookmark(one, missing));
     if (missing) blamed = next;
   }
   return found;
 }
 
-function late(one: SeenChange, bookmark: BookmarkEvent): WatchBreach {
+function reportLateChange(one: ReceivedChange, bookmark: BookmarkEvent): WatchViolation {
   const after = `after a bookmark for version ${bookmark.version}`;
-  const words = `${one.watcher} received ${named(one)} ${after}`;
-  return breach('bookmarkable', { about: one, by: one, with: [bookmark.event] }, words);
+  const text = `${one.watcher} received ${formatVersion(one)} ${after}`;
+  return createViolation('bookmarkable', { about: one, by: one, with: [bookmark.event] }, text);
 }
 
-function early(bookmark: BookmarkEvent, missing: StoreChange): WatchBreach {
-  const said = `${bookmark.watcher} received a bookmark for version`;
-  const words = `${said} ${bookmark.version} without having received ${named(missing)}`;
-  return breach('bookmarkable', { about: missing, by: bookmark, with: [missing.event] }, words);
+function reportEarlyBookmark(bookmark: BookmarkEvent, missing: StoreChange): WatchViolation {
+  const prefix = `${bookmark.watcher} received a bookmark for version`;
+  const text = `${prefix} ${bookmark.version} without having received ${formatVersion(missing)}`;
+  return createViolation(
+    'bookmarkable',
+    { about: missing, by: bookmark, with: [missing.event] },
+    text,
+  );
 }

@@ -1,9 +1,9 @@
 /** Watch recording: the stores' writes, and the watchers' subscriptions and received events. */
 import type { Json } from '../../base/json.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { asData, byKey } from '../kept.ts';
-import { groupsBy } from '../linearizability-parts.ts';
-import { stated, type Stated } from '../stated.ts';
+import { serializeState, projectMap } from '../monitor-state.ts';
+import { groupBy } from '../linearizability-parts.ts';
+import { readFact, type FactFields } from '../stated.ts';
 import type { StoreChange } from './changes.ts';
 
 export interface WatchRecord {
@@ -26,61 +26,61 @@ export interface Watch {
   readonly received: readonly WatchEvent[];
 }
 
-export interface WatchOpened extends Stated<'watches'> {
+export interface WatchOpened extends FactFields<'watches'> {
   readonly event: number;
 }
 
 export type WatchEvent = ObservedEvent | BookmarkEvent;
 
-export interface ObservedEvent extends Stated<'observed'> {
+export interface ObservedEvent extends FactFields<'observed'> {
   readonly kind: 'observed';
   readonly event: number;
 }
 
-export interface BookmarkEvent extends Stated<'bookmarked'> {
+export interface BookmarkEvent extends FactFields<'bookmarked'> {
   readonly kind: 'bookmarked';
   readonly event: number;
 }
 
-export function gatherWatches() {
+export function createWatchRecorder() {
   const stores = new Map<string, StoreChange[]>();
   const watches: (Watch & { readonly received: WatchEvent[] })[] = [];
   /** The events of each watcher's current watch. */
-  const standing = new Map<string, WatchEvent[]>();
+  const current = new Map<string, WatchEvent[]>();
 
   function open(watcher: string, opened: WatchOpened | null): WatchEvent[] {
-    const told: WatchEvent[] = [];
-    watches.push({ watcher, opened, received: told });
-    standing.set(watcher, told);
-    return told;
+    const received: WatchEvent[] = [];
+    watches.push({ watcher, opened, received });
+    current.set(watcher, received);
+    return received;
   }
-  function tell(told: WatchEvent): void {
-    (standing.get(told.watcher) ?? open(told.watcher, null)).push(told);
+  function receive(received: WatchEvent): void {
+    (current.get(received.watcher) ?? open(received.watcher, null)).push(received);
   }
   return {
     record: { stores, watches } satisfies WatchRecord,
-    see(said: TraceEvent): void {
-      const event = said.index;
-      const committed = stated(said, 'committed');
+    see(entry: TraceEvent): void {
+      const event = entry.index;
+      const committed = readFact(entry, 'committed');
       if (committed) pushTo(stores, committed.store, { ...committed, event });
-      const opened = stated(said, 'watches');
+      const opened = readFact(entry, 'watches');
       if (opened) open(opened.watcher, { ...opened, event });
-      const observed = stated(said, 'observed');
-      if (observed) tell({ ...observed, kind: 'observed', event });
-      const bookmarked = stated(said, 'bookmarked');
-      if (bookmarked) tell({ ...bookmarked, kind: 'bookmarked', event });
+      const observed = readFact(entry, 'observed');
+      if (observed) receive({ ...observed, kind: 'observed', event });
+      const bookmarked = readFact(entry, 'bookmarked');
+      if (bookmarked) receive({ ...bookmarked, kind: 'bookmarked', event });
     },
   };
 }
 
 /** Returns the record as monitor state: each watcher's watches in order, without event indexes. */
-export function keptOf({ stores, watches }: WatchRecord): Json {
-  const said = <Said extends { readonly event: number }>({ event: _, ...rest }: Said) => rest;
-  const byWatcher = groupsBy(watches, ({ watcher }) => watcher);
-  return asData([
-    byKey(stores, (changes) => changes.map(said)),
-    byKey(byWatcher, (own) =>
-      own.map(({ opened, received }) => [opened && said(opened), received.map(said)]),
+export function serializeRecord({ stores, watches }: WatchRecord): Json {
+  const entry = <Entry extends { readonly event: number }>({ event: _, ...rest }: Entry) => rest;
+  const byWatcher = groupBy(watches, ({ watcher }) => watcher);
+  return serializeState([
+    projectMap(stores, (changes) => changes.map(entry)),
+    projectMap(byWatcher, (own) =>
+      own.map(({ opened, received }) => [opened && entry(opened), received.map(entry)]),
     ),
   ]);
 }

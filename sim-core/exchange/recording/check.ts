@@ -10,40 +10,41 @@ import type { Shape } from './shapes.ts';
 export type Problem = string | null;
 
 /** Callback for each field that the shape lacks. The message suggests similar names, if any. */
-export type OnUnknownField = (sentence: string) => void;
+export type OnUnknownField = (message: string) => void;
 
 /**
  * Validates an object. An unknown field is not an error, because a later version of Lightcone may
  * have added it. It is still reported, because it may be a typo.
  */
-export function problemWith(shape: Shape, value: Json, onUnknownField: OnUnknownField): Problem {
+export function checkShape(shape: Shape, value: Json, onUnknownField: OnUnknownField): Problem {
   if (!isObject(value)) return `${shape.what} must be an object, not ${quoted(value)}.`;
   let found = 0;
   for (const field in value) {
     const kind = Object.hasOwn(shape.fields, field) ? shape.fields[field] : undefined;
-    if (kind === undefined) onUnknownField(unknownField(shape, field));
-    else if (!kind.is(value[field] ?? null)) return wrongKind(field, kind.words, value[field]);
+    if (kind === undefined) onUnknownField(describeUnknownField(shape, field));
+    else if (!kind.is(value[field] ?? null))
+      return describeWrongKind(field, kind.words, value[field]);
     else if (shape.required.includes(field)) found++;
   }
-  return found === shape.required.length ? null : missing(shape, value);
+  return found === shape.required.length ? null : describeMissingField(shape, value);
 }
 
-export function wrongKind(field: string, words: string, value: Json | undefined): string {
+export function describeWrongKind(field: string, words: string, value: Json | undefined): string {
   if (words === COUNT.words && typeof value === 'number' && value < 0) {
     return `“${field}” must not be negative.`;
   }
   return `“${field}” must be ${words}, not ${quoted(value)}.`;
 }
 
-function unknownField({ what, fields }: Shape, field: string): string {
+function describeUnknownField({ what, fields }: Shape, field: string): string {
   const names = Object.keys(fields);
   const hint = nearest(field, names) === null ? '' : `. ${suggest(field, names)}`;
   return `${what} has no field ${quoted(field)}${hint}`;
 }
 
-function missing({ required, fields }: Shape, value: Fields): string {
+function describeMissingField({ required, fields }: Shape, value: Fields): string {
   const field = required.find((one) => !Object.hasOwn(value, one)) ?? '';
-  const strangers = Object.keys(value).filter((one) => !Object.hasOwn(fields, one));
-  const near = nearest(field, strangers);
+  const unknownFields = Object.keys(value).filter((one) => !Object.hasOwn(fields, one));
+  const near = nearest(field, unknownFields);
   return `“${field}” is missing${near === null ? '.' : `. Is ${quoted(near)} a typo?`}`;
 }

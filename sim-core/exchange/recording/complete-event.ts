@@ -3,10 +3,10 @@ import { canonical, type Json } from '../../base/json.ts';
 import type { Instant } from '../../base/time.ts';
 import type { EventKind, TraceEvent } from '../../trace/event.ts';
 import type { Fields } from '../../base/fields.ts';
-import type { Defaults, Inherited } from './defaults.ts';
+import type { Defaults, InheritedFields } from './defaults.ts';
 
 /** An event's position in the ordered trace. */
-export interface Placed {
+export interface EventPosition {
   readonly index: number;
   readonly at: Instant;
   /** Index of the event that caused this one, or -1. */
@@ -15,14 +15,18 @@ export interface Placed {
   readonly source: TraceEvent | undefined;
 }
 
-export function completeEvent(fields: Fields, placed: Placed, defaults: Defaults): TraceEvent {
-  const { index, at, cause } = placed;
+export function completeEvent(
+  fields: Fields,
+  position: EventPosition,
+  defaults: Defaults,
+): TraceEvent {
+  const { index, at, cause } = position;
   const kind = fields['kind'] as EventKind;
   const node = textOr(fields['node'], '');
-  const place = { kind, node, part: textOr(fields['part'], '') };
-  const source = defaults.findSource(place, placed.source);
+  const origin = { kind, node, part: textOr(fields['part'], '') };
+  const source = defaults.findSource(origin, position.source);
   const inherited = defaults.inherited(kind, source);
-  const where = {
+  const route = {
     kind,
     node,
     part: textOr(fields['part'], inherited.part),
@@ -33,27 +37,27 @@ export function completeEvent(fields: Fields, placed: Placed, defaults: Defaults
   const event = {
     index,
     at,
-    ...where,
+    ...route,
     cause,
-    n: numberOr(fields['n'], defaults.getSequenceNumber(where, source)),
+    n: numberOr(fields['n'], defaults.getSequenceNumber(route, source)),
     copy: numberOr(fields['copy'], 0),
     request: textOr(fields['request'], inherited.request),
     why: textOr(fields[kind === 'end' ? 'outcome' : 'why'], ''),
-    ...saidIn(fields, { kind, node, inherited }, defaults),
+    ...readPayload(fields, { kind, node, inherited }, defaults),
   };
   defaults.record(event, source);
   return event;
 }
 
-interface Said {
+interface PayloadContext {
   readonly kind: EventKind;
   readonly node: string;
-  readonly inherited: Inherited;
+  readonly inherited: InheritedFields;
 }
 
-function saidIn(
+function readPayload(
   fields: Fields,
-  { kind, node, inherited }: Said,
+  { kind, node, inherited }: PayloadContext,
   defaults: Defaults,
 ): Pick<TraceEvent, 'data' | 'text'> {
   const { key = '', args = {}, value, error, data } = fields;
@@ -71,10 +75,10 @@ function withText(data: Json): Pick<TraceEvent, 'data' | 'text'> {
   return { data, text: canonical(data) };
 }
 
-function textOr(value: Json | undefined, usual: string): string {
-  return typeof value === 'string' ? value : usual;
+function textOr(value: Json | undefined, fallback: string): string {
+  return typeof value === 'string' ? value : fallback;
 }
 
-function numberOr(value: Json | undefined, usual: number): number {
-  return typeof value === 'number' ? value : usual;
+function numberOr(value: Json | undefined, fallback: number): number {
+  return typeof value === 'number' ? value : fallback;
 }

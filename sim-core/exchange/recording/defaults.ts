@@ -3,15 +3,15 @@
  * this module, event by event, so the reader fills in exactly what the writer omits.
  */
 import { isInTransit, type EventKind, type TraceEvent } from '../../trace/event.ts';
-import { formatPlace } from '../../trace/places.ts';
+import { formatLocation } from '../../trace/locations.ts';
 
 /** Fields that a message event inherits from its `send`, and an `end` from its `begin`. */
-export type Inherited = Pick<
+export type InheritedFields = Pick<
   TraceEvent,
   'part' | 'peer' | 'peerPart' | 'type' | 'request' | 'data' | 'text'
 >;
 
-const NOTHING: Inherited = {
+const EMPTY: InheritedFields = {
   part: '',
   peer: '',
   peerPart: '',
@@ -22,7 +22,7 @@ const NOTHING: Inherited = {
 };
 
 /** True for the kinds of event that happen to a message after it is sent. */
-export function isCarried(kind: EventKind): boolean {
+export function isMessageEvent(kind: EventKind): boolean {
   return kind === 'deliver' || isInTransit(kind);
 }
 
@@ -40,26 +40,26 @@ export class Defaults {
     { kind, node, part }: Pick<TraceEvent, 'kind' | 'node' | 'part'>,
     cause: TraceEvent | undefined,
   ): TraceEvent | null {
-    if (isCarried(kind)) return cause?.kind === 'send' ? cause : null;
+    if (isMessageEvent(kind)) return cause?.kind === 'send' ? cause : null;
     if (kind !== 'end') return null;
     if (cause?.kind === 'begin') return cause;
-    const begun = this.begun.get(formatPlace(node, part)) ?? [];
+    const begun = this.begun.get(formatLocation(node, part)) ?? [];
     while (this.ended.has(begun.at(-1)?.index ?? -1)) begun.pop();
     return begun.at(-1) ?? null;
   }
 
-  inherited(kind: EventKind, source: TraceEvent | null): Inherited {
-    if (!source) return NOTHING;
+  inherited(kind: EventKind, source: TraceEvent | null): InheritedFields {
+    if (!source) return EMPTY;
     const { type, request } = source;
-    if (kind === 'end') return { ...NOTHING, type, request };
+    if (kind === 'end') return { ...EMPTY, type, request };
     const { node: peer, part: peerPart, peerPart: part } = source;
-    const said = kind === 'delay' ? NOTHING : source;
-    return { part, peer, peerPart, type, request, data: said.data, text: said.text };
+    const payload = kind === 'delay' ? EMPTY : source;
+    return { part, peer, peerPart, type, request, data: payload.data, text: payload.text };
   }
 
   /** Returns the event's sequence number among events with the same counter key, from 0. */
-  getSequenceNumber(event: Counted, source: TraceEvent | null): number {
-    return source?.n ?? this.counts.get(countedAs(event)) ?? 0;
+  getSequenceNumber(event: CountedFields, source: TraceEvent | null): number {
+    return source?.n ?? this.counts.get(getCounterKey(event)) ?? 0;
   }
 
   /** Returns the process number, which increases after each operation with an unknown outcome. */
@@ -76,8 +76,8 @@ export class Defaults {
   /** Records a completed event. */
   record(event: TraceEvent, source: TraceEvent | null): void {
     const { kind, node, why, n } = event;
-    const counted = countedAs(event);
-    if (counted !== '') this.counts.set(counted, n + 1);
+    const counterKey = getCounterKey(event);
+    if (counterKey !== '') this.counts.set(counterKey, n + 1);
     if (kind === 'begin') this.begin(event);
     if (kind !== 'end') return;
     if (why === 'info') this.unknown.set(node, this.getProcess(node) + 1);
@@ -85,25 +85,25 @@ export class Defaults {
   }
 
   private begin(event: TraceEvent): void {
-    const place = formatPlace(event.node, event.part);
-    const begun = this.begun.get(place);
+    const key = formatLocation(event.node, event.part);
+    const begun = this.begun.get(key);
     if (begun) begun.push(event);
-    else this.begun.set(place, [event]);
+    else this.begun.set(key, [event]);
   }
 }
 
-type Counted = Pick<TraceEvent, 'kind' | 'node' | 'part' | 'peer' | 'peerPart' | 'type'>;
+type CountedFields = Pick<TraceEvent, 'kind' | 'node' | 'part' | 'peer' | 'peerPart' | 'type'>;
 
 /** Returns the key of the counter that numbers this event, or '' if the event is not numbered. */
-function countedAs({ kind, node, part, peer, peerPart, type }: Counted): string {
+function getCounterKey({ kind, node, part, peer, peerPart, type }: CountedFields): string {
   switch (kind) {
     case 'send':
-      return `send ${formatPlace(node, formatPlace(peer, type))}`;
+      return `send ${formatLocation(node, formatLocation(peer, type))}`;
     case 'begin':
       return `begin ${node}`;
     case 'timerSet':
     case 'take':
-      return `${kind} ${formatPlace(node, part)}/${peerPart}/${type}`;
+      return `${kind} ${formatLocation(node, part)}/${peerPart}/${type}`;
     default:
       return '';
   }

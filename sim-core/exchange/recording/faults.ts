@@ -5,21 +5,21 @@
 import type { Json } from '../../base/json.ts';
 import { fault } from '../../run/fault-schema.ts';
 import type { EventKind } from '../../trace/event.ts';
-import { asWhole, isObject, type Fields } from '../../base/fields.ts';
+import { coerceInteger, isObject, type Fields } from '../../base/fields.ts';
 import { integerToText } from '../event-file.ts';
-import { wrongKind, type Problem } from './check.ts';
+import { describeWrongKind, type Problem } from './check.ts';
 
 /** Returns an error message if the event's fault data is invalid, or null. */
-export function problemWithFault(kind: EventKind, data: Json, node: string): Problem {
-  const told = FAULTS[kind];
-  if (!told || (kind === 'heal' && data === null)) return null;
-  if (!isObject(data)) return wrongKind('data', 'an object', data);
+export function checkFault(kind: EventKind, data: Json, node: string): Problem {
+  const toFault = FAULTS[kind];
+  if (!toFault || (kind === 'heal' && data === null)) return null;
+  if (!isObject(data)) return describeWrongKind('data', 'an object', data);
   if (data['type'] === 'drawn')
     return 'a recorded partition must name its nodes, so its type cannot be “drawn”.';
   const aliases = new Map<string, string>();
   const alias = (name: Json): Json => findAlias(name, aliases);
-  const found = fault.safeParse(told(mapNodes(data, alias), String(alias(node))));
-  return found.success ? null : (found.error.issues[0]?.message ?? 'the fault is invalid.');
+  const result = fault.safeParse(toFault(mapNodes(data, alias), String(alias(node))));
+  return result.success ? null : (result.error.issues[0]?.message ?? 'the fault is invalid.');
 }
 
 /** Omits null fields, and converts quoted numbers and integer node names, in a fault's data. */
@@ -27,7 +27,7 @@ export function normalizeFault(kind: EventKind, data: Fields): Fields {
   if (!FAULTS[kind]) return data;
   const present = Object.entries(data).filter(([, value]) => value !== null);
   const fields = present.map(([field, value]) => {
-    return [field, NUMBER_FIELDS.has(field) ? asWhole(value) : value] as const;
+    return [field, NUMBER_FIELDS.has(field) ? coerceInteger(value) : value] as const;
   });
   return mapNodes(Object.fromEntries(fields), integerToText);
 }

@@ -1,10 +1,10 @@
 /** Recorded verdicts keep enough lesson data to be shown as the lesson would show them. */
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
-import { conflictOf } from '../../checkers/claim.ts';
+import { classifyConflict } from '../../checkers/claim.ts';
 import { isObservation } from '../../run/observation.ts';
-import { builtOf, runBuilt } from '../../run/run.ts';
-import { recordingOfRun } from './from-run.ts';
+import { buildCluster, runCluster } from '../../run/run.ts';
+import { toRecording } from './from-run.ts';
 
 const WORST = ['silent', 'noticed', 'refused'] as const;
 
@@ -12,18 +12,18 @@ it.each(SCENARIOS.map((scenario) => [scenario.lesson.id, scenario] as const))('%
   const { lesson } = one;
   for (const { id: variant, expect: expected } of lesson.variants) {
     const spec = { scenario: id, variant, parameters: {}, seed: lesson.seed, interventions: [] };
-    const built = builtOf(one, spec);
-    const { trace, verdicts, measured } = runBuilt(built, spec, { record: true });
-    const { links } = built.network;
+    const cluster = buildCluster(one, spec);
+    const { trace, verdicts, measured } = runCluster(cluster, spec, { record: true });
+    const { links } = cluster.network;
     const run = { lesson, spec, links, trace: trace!, verdicts, measured };
-    const recorded = recordingOfRun(run).verdicts;
-    const signs = recorded.map(({ conflict }) => conflict);
-    const worst = WORST.find((conflict) => signs.includes(conflict)) ?? null;
-    expect(worst).toBe(conflictOf(lesson.claims, verdicts));
+    const recorded = toRecording(run).verdicts;
+    const conflicts = recorded.map(({ conflict }) => conflict);
+    const worst = WORST.find((conflict) => conflicts.includes(conflict)) ?? null;
+    expect(worst).toBe(classifyConflict(lesson.claims, verdicts));
     for (const { claim, kind, hoped = false, promise } of recorded) {
       expect(promise).toBe(lesson.claims.find(({ name }) => name === claim)?.sentence);
-      const mayNotCome = kind === 'eventually' && expected[claim]?.is !== 'holds';
-      expect(hoped).toBe(mayNotCome || isObservation(lesson, variant, claim));
+      const isOptional = kind === 'eventually' && expected[claim]?.is !== 'holds';
+      expect(hoped).toBe(isOptional || isObservation(lesson, variant, claim));
     }
   }
 });

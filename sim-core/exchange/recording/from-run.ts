@@ -1,6 +1,6 @@
 /** Conversion of a lesson's run to a recording. Only the lesson data needed for display is kept. */
 import type { Verdict } from '../../checkers/claim.ts';
-import type { Measured } from '../../checkers/measure.ts';
+import type { Measurement } from '../../checkers/measure.ts';
 import type { Lesson } from '../../run/lesson.ts';
 import { isObservation } from '../../run/observation.ts';
 import type { LinkKind } from '../../run/spec.ts';
@@ -14,10 +14,10 @@ export interface LessonRun {
   readonly links: LinkKind;
   readonly trace: TraceData;
   readonly verdicts: readonly Verdict[];
-  readonly measured: readonly Measured[];
+  readonly measured: readonly Measurement[];
 }
 
-export function recordingOfRun(run: LessonRun): Recording {
+export function toRecording(run: LessonRun): Recording {
   const { lesson, spec, links, trace, verdicts, measured } = run;
   const variant = lesson.variants.find(({ id }) => id === spec.variant);
   return {
@@ -25,21 +25,21 @@ export function recordingOfRun(run: LessonRun): Recording {
     links,
     begins: 0,
     trace,
-    verdicts: verdicts.map((verdict) => recorded(verdict, run)),
+    verdicts: verdicts.map((verdict) => toRecordedVerdict(verdict, run)),
     measured,
     notices: [],
   };
 }
 
-function recorded(verdict: Verdict, { lesson, spec }: LessonRun): RecordedVerdict {
+function toRecordedVerdict(verdict: Verdict, { lesson, spec }: LessonRun): RecordedVerdict {
   const { claim, kind, outcome, premises } = verdict;
-  const known = lesson.claims.find(({ name }) => name === claim);
-  const sign = known?.conflict;
+  const definition = lesson.claims.find(({ name }) => name === claim);
+  const sign = definition?.conflict;
   const expected = lesson.variants.find(({ id }) => id === spec.variant)?.expect[claim];
   const isHoped = kind === 'eventually' && expected?.is !== 'holds';
   return {
     ...verdict,
-    ...(known ? { promise: known.sentence, source: known.source } : {}),
+    ...(definition ? { promise: definition.sentence, source: definition.source } : {}),
     ...(sign && sign.when === outcome && premises > 0 ? { conflict: sign.is } : {}),
     ...(isHoped || isObservation(lesson, spec.variant, claim) ? { hoped: true as const } : {}),
   };

@@ -1,13 +1,17 @@
 /** Recordings in the forms that test harnesses write. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { fileOf, opened, type Written } from '../../testing/recording-file.ts';
+import {
+  buildRecordingFile,
+  openRecording,
+  type JsonFields,
+} from '../../testing/recording-file.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { openTrace } from '../../trace/trace.ts';
 import { readRecording } from './read.ts';
 import { writeRecording } from './write.ts';
 
-const EVENTS: readonly Written[] = [
+const EVENTS: readonly JsonFields[] = [
   { at: 0, kind: 'begin', node: '1', type: 'read', key: '3', state: 'waiting' },
   { at: 1, kind: 'send', node: '1', peer: '2', type: 'get', id: 7, data: { key: '3' }, n: 4 },
   { at: 850, kind: 'deliver', node: '2', cause: 7 },
@@ -16,7 +20,7 @@ const EVENTS: readonly Written[] = [
   { at: 880, kind: 'clock', node: '2', data: { by: 10 } },
   { at: 900, kind: 'end', node: '1', outcome: 'ok', value: null },
 ];
-const PLAIN = fileOf(EVENTS, { nodes: ['1', '2'] });
+const PLAIN = buildRecordingFile(EVENTS, { nodes: ['1', '2'] });
 const LINES = EVENTS.map((event) => JSON.stringify(event));
 
 describe('a recording is read identically', () => {
@@ -31,7 +35,7 @@ describe('a recording is read identically', () => {
     ['with integer names', PLAIN.replace(/"([12])"/g, '$1').replace('"key":"3"', '"key":3')],
     [
       'with null fields',
-      fileOf(
+      buildRecordingFile(
         EVENTS.map((one) => ({ ...nulls, ...one })),
         { title: null, nodes: null },
       ),
@@ -41,13 +45,13 @@ describe('a recording is read identically', () => {
     ['as a list', JSON.stringify(EVENTS)],
   ])('%s', (_, text) => {
     expect(text).not.toBe(PLAIN);
-    expect(opened(text).notices).toEqual([]);
+    expect(openRecording(text).notices).toEqual([]);
     expect(rewrite(text)).toBe(rewrite(PLAIN));
   });
 });
 
 it('null clears the data of a delivery in a file without other null fields', () => {
-  const text = fileOf([EVENTS[1]!, { ...EVENTS[2], data: null }]);
+  const text = buildRecordingFile([EVENTS[1]!, { ...EVENTS[2], data: null }]);
   expect(listEvents(text).map(({ data }) => data)).toEqual([{ key: '3' }, null]);
 });
 
@@ -74,8 +78,8 @@ describe('times', () => {
   ])('%s are 850 microseconds apart', (times, notice) => {
     const text = notes(times);
     expect(listEvents(text).map(({ at }) => at)).toEqual([0, 850]);
-    expect(opened(text).trace.ends).toBe(850);
-    expect(opened(text).notices.join()).toMatch(notice);
+    expect(openRecording(text).trace.ends).toBe(850);
+    expect(openRecording(text).notices.join()).toMatch(notice);
     expect(rewrite(rewrite(text))).toBe(rewrite(text));
   });
 
@@ -86,7 +90,7 @@ describe('times', () => {
   ])('can be in %s', (unit, at) => {
     const text = notes(`0 ${at}`, `{"unit":"${unit}","begins":-${at},"ends":${at}}`);
     expect(listEvents(text).map((event) => event.at)).toEqual([850, 1700]);
-    expect(opened(text).notices).toEqual([]);
+    expect(openRecording(text).notices).toEqual([]);
   });
 
   it.each([
@@ -121,7 +125,7 @@ it('names may contain slashes', () => {
     ['a%2Fb', 'c'],
     [pod, ''],
   ] as const;
-  const text = fileOf([
+  const text = buildRecordingFile([
     ...places.map(([node, part]) => ({ at: 0, kind: 'begin', node, part, type: `op of ${node}` })),
     ...places.map(([node, part]) => ({ at: 1, kind: 'end', node, part, outcome: 'ok' })),
     { at: 2, kind: 'partition', data: { type: 'groups', groups: [['a/b'], [pod]] } },
@@ -130,7 +134,7 @@ it('names may contain slashes', () => {
   expect(listEvents(text).slice(4, 8)).toMatchObject(
     places.map(([node, part]) => ({ node, part, type: `op of ${node}` })),
   );
-  expect([0, 1, 2, 3].map(openTrace(opened(text).trace).lane)).toEqual([0, 1, 2, 3]);
+  expect([0, 1, 2, 3].map(openTrace(openRecording(text).trace).lane)).toEqual([0, 1, 2, 3]);
   expect(rewrite(rewrite(text))).toBe(rewrite(text));
 });
 
@@ -148,12 +152,12 @@ it('the JSON Lines example of the manual opens', () => {
 });
 
 function listEvents(text: string): TraceEvent[] {
-  const trace = openTrace(opened(text).trace);
+  const trace = openTrace(openRecording(text).trace);
   return Array.from({ length: trace.length }, (_, index) => trace.event(index));
 }
 
 function rewrite(text: string): string {
-  const written = writeRecording(opened(text));
+  const written = writeRecording(openRecording(text));
   if (!written.ok) throw new Error(written.error);
   return written.value;
 }

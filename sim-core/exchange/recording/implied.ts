@@ -4,7 +4,7 @@
  *     m1 is sent and never mentioned again            it was lost, at the time it was due
  *     m1 is received twice                            the network duplicated it
  */
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Fields } from '../../base/fields.ts';
 import { compareEvents, type Log } from './log.ts';
@@ -13,8 +13,8 @@ import type { Notices } from './notices.ts';
 /** @param ends end time of the log; messages sent shortly before may still be in flight */
 export function addImplied(log: Log, ends: Micros, notices: Notices): void {
   const { times } = log;
-  const receipts = receiptsOf(log);
-  const due = usualLatency(times, receipts);
+  const receipts = collectReceipts(log);
+  const due = medianLatency(times, receipts);
   let lost = 0;
   receipts.first.forEach((received, sent) => {
     if (received !== NONE || times[sent]! + due > ends) return;
@@ -39,8 +39,8 @@ const NONE = -1;
 /** Also marks a message that the log declares to be still in flight. */
 const NO_MESSAGE = -2;
 
-function receiptsOf({ events, causes }: Log): Receipts {
-  const again = new Map<number, number[]>();
+function collectReceipts({ events, causes }: Log): Receipts {
+  const repeats = new Map<number, number[]>();
   const first = Int32Array.from(events, ({ kind, underway }) => {
     return kind === 'send' && underway !== true ? NONE : NO_MESSAGE;
   });
@@ -48,27 +48,27 @@ function receiptsOf({ events, causes }: Log): Receipts {
     if ((kind !== 'deliver' && kind !== 'lose') || copy !== 0) return;
     const sent = causes[event] ?? -1;
     const before = first[sent] ?? NO_MESSAGE;
-    const others = again.get(sent);
+    const others = repeats.get(sent);
     if (before === NONE) first[sent] = event;
     else if (others) others.push(event);
-    else if (before !== NO_MESSAGE) again.set(sent, [before, event]);
+    else if (before !== NO_MESSAGE) repeats.set(sent, [before, event]);
   });
-  return { first, repeats: again };
+  return { first, repeats };
 }
 
 /** Returns the median latency of the messages that arrived. */
-function usualLatency(times: readonly Micros[], { first }: Receipts): Micros {
-  const took = new Float64Array(first.length);
+function medianLatency(times: readonly Micros[], { first }: Receipts): Micros {
+  const latencies = new Float64Array(first.length);
   let arrived = 0;
   first.forEach((received, sent) => {
-    if (received >= 0) took[arrived++] = times[received]! - times[sent]!;
+    if (received >= 0) latencies[arrived++] = times[received]! - times[sent]!;
   });
-  return Math.max(0, took.subarray(0, arrived).sort()[arrived >> 1] ?? 0);
+  return Math.max(0, latencies.subarray(0, arrived).sort()[arrived >> 1] ?? 0);
 }
 
 function addCopies(log: Log, sent: number, received: readonly number[]): void {
-  const [first = -1, ...again] = received.toSorted((a, b) => compareEvents(log, a, b));
-  again.forEach((event, number) => {
+  const [first = -1, ...repeats] = received.toSorted((a, b) => compareEvents(log, a, b));
+  repeats.forEach((event, number) => {
     const copy = number + 1;
     const copied = add(log, { kind: 'duplicate', at: log.times[first]!, copy }, sent);
     log.after.set(copied, first);

@@ -3,6 +3,6 @@
 /** A name, and the JSON text of its value. */
 export type Field = readonly [name: string, text: string];
 
-export function objectText(fields: readonly Field[]): string {
+export function formatObject(fields: readonly Field[]): string {
   return `{${fields.map(([name, text]) => `${JSON.stringify(name)}:${text}`).join(',')}}`;
 }

@@ -5,7 +5,7 @@
 import type { Json } from '../../base/json.ts';
 import { isObject } from '../../base/fields.ts';
 import { integerToText } from '../event-file.ts';
-import { parseTimestamp, TIMESTAMP_WORDS } from '../timestamp.ts';
+import { parseTimestamp, TIMESTAMP_DESCRIPTION } from '../timestamp.ts';
 
 export interface Kind {
   /** Description for error messages: "an integer", as in “n” must be an integer. */
@@ -27,21 +27,21 @@ const INTEGER_AS_NAME: Alternative = { schema: { type: 'integer' }, read: intege
 const QUOTED_NUMBER: Alternative = {
   schema: { type: 'string' },
   read: (value) =>
-    isText(value) && parseTimestamp(value)?.isDate === false ? finiteOr(value) : value,
+    isText(value) && parseTimestamp(value)?.isDate === false ? parseIfFinite(value) : value,
 };
 
-const LONGEST_NAME = 200;
-const GREATEST = 0xffffffff;
+const MAX_NAME_LENGTH = 200;
+const MAX_COUNT = 0xffffffff;
 
 export const ANYTHING: Kind = { words: 'anything', schema: {}, is: () => true };
 
-export const MOMENT: Kind = {
-  words: TIMESTAMP_WORDS,
+export const TIMESTAMP: Kind = {
+  words: TIMESTAMP_DESCRIPTION,
   schema: { type: ['number', 'string'] },
   is: (value) => typeof value === 'number' || parseTimestamp(value) !== null,
 };
 
-export const COUNT = wholeUpTo(GREATEST, `an integer from 0 to ${GREATEST}`);
+export const COUNT = integerUpTo(MAX_COUNT, `an integer from 0 to ${MAX_COUNT}`);
 
 export const TEXT: Kind = {
   words: 'a string',
@@ -51,33 +51,33 @@ export const TEXT: Kind = {
 };
 
 export const NAME: Kind = {
-  words: `a string of at most ${LONGEST_NAME} characters`,
-  schema: { type: 'string', maxLength: LONGEST_NAME },
+  words: `a string of at most ${MAX_NAME_LENGTH} characters`,
+  schema: { type: 'string', maxLength: MAX_NAME_LENGTH },
   alternative: INTEGER_AS_NAME,
-  is: (value) => isText(value) && value.length <= LONGEST_NAME,
+  is: (value) => isText(value) && value.length <= MAX_NAME_LENGTH,
 };
 
 export const NODE: Kind = {
-  words: `a name of 1 to ${LONGEST_NAME} characters`,
-  schema: { type: 'string', minLength: 1, maxLength: LONGEST_NAME },
+  words: `a name of 1 to ${MAX_NAME_LENGTH} characters`,
+  schema: { type: 'string', minLength: 1, maxLength: MAX_NAME_LENGTH },
   alternative: INTEGER_AS_NAME,
   is: (value) => value !== '' && NAME.is(value),
 };
 
 export const PART = matching(
   /^[^\n\r]*$/,
-  LONGEST_NAME,
-  `a single-line name of at most ${LONGEST_NAME} characters`,
+  MAX_NAME_LENGTH,
+  `a single-line name of at most ${MAX_NAME_LENGTH} characters`,
 );
 
 /** An integer id equals its decimal string: 7 is "7". */
 export const ID: Kind = {
-  words: `an integer, or a string of at most ${LONGEST_NAME} characters`,
-  schema: { anyOf: [{ type: 'integer' }, { type: 'string', maxLength: LONGEST_NAME }] },
+  words: `an integer, or a string of at most ${MAX_NAME_LENGTH} characters`,
+  schema: { anyOf: [{ type: 'integer' }, { type: 'string', maxLength: MAX_NAME_LENGTH }] },
   is: (value) => Number.isInteger(value) || NAME.is(value),
 };
 
-export const SWITCH: Kind = {
+export const BOOLEAN: Kind = {
   words: 'true or false',
   schema: { type: 'boolean' },
   alternative: {
@@ -89,13 +89,13 @@ export const SWITCH: Kind = {
 
 export const OBJECT: Kind = { words: 'an object', schema: { type: 'object' }, is: isObject };
 
-export const OBJECT_OR_NOTHING: Kind = {
+export const OBJECT_OR_NULL: Kind = {
   words: 'an object or null',
   schema: { type: ['object', 'null'] },
   is: (value) => value === null || isObject(value),
 };
 
-export const NUMBER_OR_NOTHING: Kind = {
+export const NUMBER_OR_NULL: Kind = {
   words: 'a number or null',
   schema: { type: ['number', 'null'] },
   alternative: QUOTED_NUMBER,
@@ -112,22 +112,22 @@ export const STATE: Kind = {
 
 export function oneOf(words: readonly string[]): Kind {
   return {
-    words: listed(words.map((word) => `“${word}”`)),
+    words: joinWithOr(words.map((word) => `“${word}”`)),
     schema: { enum: words },
     is: (value) => isText(value) && words.includes(value),
   };
 }
 
-function listed(words: readonly string[]): string {
+function joinWithOr(words: readonly string[]): string {
   return [words.slice(0, -1).join(', '), ...words.slice(-1)].filter(Boolean).join(' or ');
 }
 
-export function listOf(kind: Kind, words: string, most: number | null = null): Kind {
+export function listOf(kind: Kind, words: string, max: number | null = null): Kind {
   return {
     ...(kind.alternative ? { alternative: listAlternative(kind, kind.alternative) } : {}),
-    words: most === null ? words : `${words} (at most ${most})`,
-    schema: { type: 'array', items: kind.schema, ...(most === null ? {} : { maxItems: most }) },
-    is: (value) => isList(value) && (most === null || value.length <= most) && value.every(kind.is),
+    words: max === null ? words : `${words} (at most ${max})`,
+    schema: { type: 'array', items: kind.schema, ...(max === null ? {} : { maxItems: max }) },
+    is: (value) => isList(value) && (max === null || value.length <= max) && value.every(kind.is),
   };
 }
 
@@ -142,7 +142,7 @@ function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-function finiteOr(text: string): Json {
+function parseIfFinite(text: string): Json {
   return Number.isFinite(Number(text)) ? Number(text) : text;
 }
 
@@ -150,20 +150,20 @@ function isText(value: Json): value is string {
   return typeof value === 'string';
 }
 
-function wholeUpTo(most: number, words: string): Kind {
+function integerUpTo(max: number, words: string): Kind {
   return {
     words,
-    schema: { type: 'integer', minimum: 0, maximum: most },
+    schema: { type: 'integer', minimum: 0, maximum: max },
     alternative: QUOTED_NUMBER,
-    is: (value) => Number.isSafeInteger(value) && Number(value) >= 0 && Number(value) <= most,
+    is: (value) => Number.isSafeInteger(value) && Number(value) >= 0 && Number(value) <= max,
   };
 }
 
-function matching(pattern: RegExp, most: number, words: string): Kind {
+function matching(pattern: RegExp, max: number, words: string): Kind {
   return {
     words,
-    schema: { type: 'string', pattern: pattern.source, maxLength: most },
+    schema: { type: 'string', pattern: pattern.source, maxLength: max },
     alternative: INTEGER_AS_NAME,
-    is: (value) => isText(value) && value.length <= most && pattern.test(value),
+    is: (value) => isText(value) && value.length <= max && pattern.test(value),
   };
 }

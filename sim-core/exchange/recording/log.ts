@@ -2,14 +2,14 @@
  * Event log: a file's events in any order, each linked to its cause by id. Implied events are
  * appended at the end.
  */
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import { quoted } from '../../base/quoted.ts';
-import { ok, wrong, type Result } from '../../base/result.ts';
+import { ok, err, type Result } from '../../base/result.ts';
 import type { EventKind } from '../../trace/event.ts';
 import type { Fields } from '../../base/fields.ts';
-import { isCarried } from './defaults.ts';
+import { isMessageEvent } from './defaults.ts';
 import type { Notices } from './notices.ts';
-import type { PlaceOf } from './read-events.ts';
+import type { DescribePosition } from './read-events.ts';
 
 export interface Log {
   /** Number of events that came from the file. They come first. */
@@ -34,10 +34,10 @@ export function compareEvents({ times, remainders }: Log, a: number, b: number):
 export function openLog(
   events: readonly Fields[],
   { times, remainders }: Pick<Log, 'times' | 'remainders'>,
-  placeOf: PlaceOf,
+  describePosition: DescribePosition,
   notices: Notices,
 ): Result<Log> {
-  const ids = idsOf(events, placeOf);
+  const ids = indexIds(events, describePosition);
   if (!ids.ok) return ids;
   const causes = events.map(({ cause }) => {
     return cause === undefined ? -1 : (ids.value.get(String(cause)) ?? -1);
@@ -51,30 +51,35 @@ export function openLog(
     remainders,
     ids: ids.value,
   };
-  const wronged = events.findIndex((_, event) => problemWithMessage(log, event) !== null);
-  if (wronged >= 0) return wrong(`${placeOf(wronged)}: ${problemWithMessage(log, wronged)}`);
-  tellLostCauses(log, notices);
+  const invalid = events.findIndex((_, event) => checkMessage(log, event) !== null);
+  if (invalid >= 0) return err(`${describePosition(invalid)}: ${checkMessage(log, invalid)}`);
+  reportMissingCauses(log, notices);
   return ok(log);
 }
 
-function idsOf(events: readonly Fields[], placeOf: PlaceOf): Result<ReadonlyMap<string, number>> {
+function indexIds(
+  events: readonly Fields[],
+  describePosition: DescribePosition,
+): Result<ReadonlyMap<string, number>> {
   const ids = new Map<string, number>();
   for (const [event, { id }] of events.entries()) {
     if (id === undefined) continue;
     const name = String(id);
     const other = ids.get(name);
     if (other !== undefined) {
-      return wrong(`${placeOf(event)}: event ${other} already has the “id” ${quoted(name)}.`);
+      return err(
+        `${describePosition(event)}: event ${other} already has the “id” ${quoted(name)}.`,
+      );
     }
     ids.set(name, event);
   }
   return ok(ids);
 }
 
-function problemWithMessage({ events, causes }: Log, event: number): string | null {
+function checkMessage({ events, causes }: Log, event: number): string | null {
   const fields = events[event] ?? {};
   const { kind, node, type, cause } = fields;
-  if (!isCarried(kind as EventKind)) return null;
+  if (!isMessageEvent(kind as EventKind)) return null;
   const sent = events[causes[event] ?? -1];
   if (sent?.['kind'] === 'send') {
     const { peer } = sent;
@@ -89,7 +94,7 @@ function problemWithMessage({ events, causes }: Log, event: number): string | nu
 }
 
 /** Reports causes that are missing, which happens when a log starts in the middle of a run. */
-function tellLostCauses({ events, causes }: Log, notices: Notices): void {
+function reportMissingCauses({ events, causes }: Log, notices: Notices): void {
   const lost = events.filter(({ cause }, event) => cause !== undefined && causes[event] === -1);
   if (lost.length === 0) return;
   const first = quoted(lost[0]?.['cause']);

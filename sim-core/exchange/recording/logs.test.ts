@@ -2,29 +2,33 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../base/json.ts';
-import { fileOf, opened, type Written } from '../../testing/recording-file.ts';
+import {
+  buildRecordingFile,
+  openRecording,
+  type JsonFields,
+} from '../../testing/recording-file.ts';
 import { lightCone } from '../../trace/causality.ts';
-import { spansOf } from '../../trace/spans.ts';
+import { computeSpans } from '../../trace/spans.ts';
 import { openTrace } from '../../trace/trace.ts';
 import { transcript } from '../../trace/transcript.ts';
 import { writeRecording } from './write.ts';
 
 describe('a message', () => {
   it('inherits its payload from its send', () => {
-    const told = tellingOf([send(1000, 'A', 'B', 'm1'), deliver(1850, 'B', 'm1')]);
-    expect(told.lines).toEqual(['0.000  A -> B  put {"x":1}', '0.850  B <- A  put {"x":1}']);
-    expect(told.notices).toEqual([]);
+    const result = readLog([send(1000, 'A', 'B', 'm1'), deliver(1850, 'B', 'm1')]);
+    expect(result.lines).toEqual(['0.000  A -> B  put {"x":1}', '0.850  B <- A  put {"x":1}']);
+    expect(result.notices).toEqual([]);
   });
 
   it('is delivered even if its send is not in the log', () => {
     const event = { ...deliver(5, 'B', 'm0'), type: 'put', peer: 'A' };
-    const { lines, notices } = tellingOf([event, send(9, 'B', 'A', 'm1'), deliver(12, 'A', 'm1')]);
+    const { lines, notices } = readLog([event, send(9, 'B', 'A', 'm1'), deliver(12, 'A', 'm1')]);
     expect(lines[0]).toBe('0.000  B <- A  put');
     expect(notices).toEqual(['The cause of 1 event is not in the recording (first: “m0”).']);
   });
 
   it('that never arrives is lost when due, unless the log ends first', () => {
-    const { lines, notices, spans } = tellingOf([
+    const { lines, notices, spans } = readLog([
       send(0, 'A', 'B', 'm1'),
       deliver(400, 'B', 'm1'),
       send(1000, 'A', 'B', 'm2'),
@@ -37,7 +41,7 @@ describe('a message', () => {
   });
 
   it('that arrives twice was duplicated', () => {
-    const { spans } = tellingOf([
+    const { spans } = readLog([
       send(0, 'A', 'B', 'm1'),
       deliver(400, 'B', 'm1'),
       deliver(400, 'B', 'm1'),
@@ -52,7 +56,7 @@ describe('a message', () => {
 });
 
 describe('the order of events', () => {
-  const calm = [
+  const baseline = [
     send(0, 'A', 'B', 'm1'),
     deliver(400, 'B', 'm1'),
     note(450, 'B', 'done'),
@@ -62,19 +66,19 @@ describe('the order of events', () => {
   ];
 
   it('does not depend on the order of the lines', () => {
-    const lines = tellingOf(calm).lines;
+    const lines = readLog(baseline).lines;
     fc.assert(
-      fc.property(fc.shuffledSubarray(calm, { minLength: calm.length }), (shuffled) => {
-        expect(tellingOf(shuffled).lines).toEqual(lines);
+      fc.property(fc.shuffledSubarray(baseline, { minLength: baseline.length }), (shuffled) => {
+        expect(readLog(shuffled).lines).toEqual(lines);
       }),
     );
   });
 
   it('survives clock skew: the clock is set forward and keeps its rate', () => {
-    const late = calm
+    const late = baseline
       .map((event) => (event['node'] === 'B' ? earlier(event, 5000) : event))
-      .map(sinceLong);
-    const { lines, notices } = tellingOf(late);
+      .map(sinceEpoch);
+    const { lines, notices } = readLog(late);
     expect(lines).toEqual([
       '0.000  A -> B  put {"x":1}',
       '0.000  B <- A  put {"x":1}',
@@ -95,8 +99,8 @@ describe('the order of events', () => {
       send(5000, 'B', 'A', 'm2'),
       deliver(4000, 'A', 'm2'),
       note(4500, 'A', 'done'),
-    ].map(sinceLong);
-    const { lines, notices } = tellingOf(drifting);
+    ].map(sinceEpoch);
+    const { lines, notices } = readLog(drifting);
     expect(lines).toEqual([
       '1.000  A -> B  put {"x":1}',
       '1.000  B <- A  put {"x":1}',
@@ -111,12 +115,12 @@ describe('the order of events', () => {
 
   it('respects causality for any clock offsets', () => {
     fc.assert(
-      fc.property(fc.array(talk, { maxLength: 30 }), offsets, (messages, clocks) => {
+      fc.property(fc.array(message, { maxLength: 30 }), offsets, (messages, clocks) => {
         const events = messages.flatMap(({ from, to, at, took }, number) => [
           earlier(send(at, from, to, number), clocks[from] ?? 0),
           earlier(deliver(at + took, to, number), clocks[to] ?? 0),
         ]);
-        const { trace } = tellingOf(events.map(sinceLong));
+        const { trace } = readLog(events.map(sinceEpoch));
         for (let index = 0; index < trace.length; index++) {
           expect(trace.cause(index)).toBeLessThan(index);
           expect(trace.at(index)).toBeGreaterThanOrEqual(index > 0 ? trace.at(index - 1) : 0);
@@ -127,7 +131,7 @@ describe('the order of events', () => {
 
   const names = ['A', 'B', 'C'];
   const offsets = fc.record(Object.fromEntries(names.map((name) => [name, fc.nat(5000)])));
-  const talk = fc
+  const message = fc
     .record({
       way: fc.shuffledSubarray(names, { minLength: 2 }),
       at: fc.nat(9000),
@@ -138,7 +142,7 @@ describe('the order of events', () => {
 
 describe('a node', () => {
   it('keeps its last reported state until it crashes', () => {
-    const { trace, spans } = tellingOf([
+    const { trace, spans } = readLog([
       {
         ...note(0, 'A', 'up'),
         state: 'follower',
@@ -163,7 +167,7 @@ describe('a node', () => {
   it('ends calls by id, else latest first, and the rest when the log ends', () => {
     const call = (at: number, id: string) => ({ at, kind: 'begin', node: 'A', id, type: id });
     const end = { kind: 'end', node: 'A', outcome: 'ok' };
-    const { spans } = tellingOf([
+    const { spans } = readLog([
       call(0, 'a'),
       call(1, 'b'),
       call(2, 'c'),
@@ -187,24 +191,26 @@ it('payloads survive a round trip: numbers, nested objects and any key', () => {
     fc.constant(JSON.parse(`{"__proto__":${JSON.stringify(odd)},"2":{"1":null}}`) as Json),
   );
   fc.assert(
-    fc.property(values, values, (said, held) => {
-      const event = { ...note(0, 'A', said), variables: { held }, disk: held };
-      const recording = opened(fileOf([event]));
+    fc.property(values, values, (payload, held) => {
+      const event = { ...note(0, 'A', payload), variables: { held }, disk: held };
+      const recording = openRecording(buildRecordingFile([event]));
       const trace = openTrace(recording.trace);
       const own = trace.stateAt(0, 0)?.parts[0];
       const plain = (value: Json | undefined) => JSON.parse(JSON.stringify(value)) as Json;
-      expect(trace.event(0).data).toEqual(plain(said));
+      expect(trace.event(0).data).toEqual(plain(payload));
       expect([own?.context, own?.durable]).toEqual([{ held: plain(held) }, plain(held)]);
       const text = writeRecording(recording);
-      expect(text.ok && writeRecording(opened(text.value))).toEqual(text);
+      expect(text.ok && writeRecording(openRecording(text.value))).toEqual(text);
     }),
   );
 });
 
 it('required fields are written even if they are empty', () => {
   const call = { at: 0, kind: 'begin', node: 'A', type: '' };
-  const text = writeRecording(opened(fileOf([call, { at: 1, kind: 'bound', why: '' }])));
-  expect(text.ok && writeRecording(opened(text.value))).toEqual(text);
+  const text = writeRecording(
+    openRecording(buildRecordingFile([call, { at: 1, kind: 'bound', why: '' }])),
+  );
+  expect(text.ok && writeRecording(openRecording(text.value))).toEqual(text);
 });
 
 it('a repaired recording is written in its repaired form', () => {
@@ -215,39 +221,39 @@ it('a repaired recording is written in its repaired form', () => {
     note(9000, 'A', 'over'),
     { at: 700, kind: 'begin', node: 'A', type: 'get' },
   ];
-  const mended = opened(fileOf(events));
-  const text = writeRecording(mended);
-  const again = opened(text.ok ? text.value : '');
-  expect(mended.notices).toHaveLength(2);
-  expect(again).toEqual({ ...mended, notices: [] });
+  const repaired = openRecording(buildRecordingFile(events));
+  const text = writeRecording(repaired);
+  const again = openRecording(text.ok ? text.value : '');
+  expect(repaired.notices).toHaveLength(2);
+  expect(again).toEqual({ ...repaired, notices: [] });
   expect(lightCone(openTrace(again.trace), 0).future).toEqual([1, 0]);
 });
 
-function tellingOf(events: readonly Written[]) {
-  const { trace: data, notices } = opened(fileOf(events));
+function readLog(events: readonly JsonFields[]) {
+  const { trace: data, notices } = openRecording(buildRecordingFile(events));
   const trace = openTrace(data);
   const lines = transcript(trace)
     .split('\n')
     .map((line) => line.trim());
-  return { trace, notices, lines, spans: spansOf(trace) };
+  return { trace, notices, lines, spans: computeSpans(trace) };
 }
 
-function send(at: number, node: string, peer: string, id: Json): Written {
+function send(at: number, node: string, peer: string, id: Json): JsonFields {
   return { at, kind: 'send', node, peer, id, type: 'put', data: { x: 1 } };
 }
 
-function deliver(at: number, node: string, cause: Json): Written {
+function deliver(at: number, node: string, cause: Json): JsonFields {
   return { at, kind: 'deliver', node, cause };
 }
 
-function note(at: number, node: string, data: Json): Written {
+function note(at: number, node: string, data: Json): JsonFields {
   return { at, kind: 'note', node, data };
 }
 
-function sinceLong(event: Written): Written {
+function sinceEpoch(event: JsonFields): JsonFields {
   return earlier(event, -1_714_644_000_000_000);
 }
 
-function earlier(event: Written, by: number): Written {
+function earlier(event: JsonFields, by: number): JsonFields {
   return { ...event, at: Number(event['at']) - by };
 }

@@ -3,11 +3,11 @@ import type { Json } from '../../base/json.ts';
 import { quoted } from '../../base/quoted.ts';
 import type { TraceRecorder } from '../../trace/record.ts';
 import type { Fields } from '../../base/fields.ts';
-import { MOST_PARTS, MOST_VARIABLES } from './recording.ts';
+import { MAX_PARTS, MAX_VARIABLES } from './recording.ts';
 
 /** A node's state in the form that a trace recorder accepts. */
-type Reading = Parameters<NonNullable<TraceRecorder['settled']>>[1];
-type PartReading = Reading['parts'][number];
+type NodeReading = Parameters<NonNullable<TraceRecorder['settled']>>[1];
+type PartReading = NodeReading['parts'][number];
 
 interface Node {
   readonly parts: Map<string, PartReading>;
@@ -21,49 +21,50 @@ export class NodeStates {
    * Returns the node's state after this event, or null if the event has no state fields. Returns an
    * error message if the node is too large to traverse at every event.
    */
-  after(event: Fields, name: string, part: string): Reading | string | null {
+  after(event: Fields, name: string, part: string): NodeReading | string | null {
     const { kind, states, timers } = event;
-    const isOwn = SAID.some((field) => event[field] !== undefined);
-    const isSaid = isOwn || states !== undefined || timers !== undefined;
+    const isOwn = STATE_FIELDS.some((field) => event[field] !== undefined);
+    const hasState = isOwn || states !== undefined || timers !== undefined;
     const known = this.nodes.get(name);
-    if (!isSaid && !(kind === 'crash' && known)) return null;
+    if (!hasState && !(kind === 'crash' && known)) return null;
     const node: Node = known && kind !== 'crash' ? known : { parts: new Map(), timers: [] };
     const { parts } = node;
-    for (const [other, said] of Object.entries((states ?? {}) as Fields)) {
-      if (said === null) parts.delete(other);
-      else parts.set(other, partAfter(parts.get(other), other, said as Fields));
+    for (const [other, update] of Object.entries((states ?? {}) as Fields)) {
+      if (update === null) parts.delete(other);
+      else parts.set(other, updatePart(parts.get(other), other, update as Fields));
     }
-    if (isOwn) parts.set(part, partAfter(parts.get(part), part, event));
+    if (isOwn) parts.set(part, updatePart(parts.get(part), part, event));
     if (timers !== undefined) node.timers = timers as readonly string[];
     this.nodes.set(name, node);
-    if (parts.size > MOST_PARTS) return `${quoted(name)} has more than ${MOST_PARTS} parts.`;
-    if (isLarge(parts.get(part))) return `a part may have at most ${MOST_VARIABLES} “variables”.`;
+    if (parts.size > MAX_PARTS) return `${quoted(name)} has more than ${MAX_PARTS} parts.`;
+    if (isLarge(parts.get(part))) return `a part may have at most ${MAX_VARIABLES} “variables”.`;
     return { name, parts: [...parts.values()], timers: () => node.timers };
   }
 }
 
 function isLarge(part: PartReading | undefined): boolean {
-  return part !== undefined && Object.keys(part.context).length > MOST_VARIABLES;
+  return part !== undefined && Object.keys(part.context).length > MAX_VARIABLES;
 }
 
 /** Fields with which an event updates the state of its own part. */
-const SAID = ['state', 'variables', 'gone', 'disk'] as const;
+const STATE_FIELDS = ['state', 'variables', 'gone', 'disk'] as const;
 
-function partAfter(before: PartReading | undefined, name: string, said: Fields): PartReading {
-  const { state, variables, gone, disk } = said;
+function updatePart(before: PartReading | undefined, name: string, update: Fields): PartReading {
+  const { state, variables, gone, disk } = update;
   const { value = '', context = {}, durable = null } = before ?? {};
   return {
     name,
     value: state === undefined ? value : state,
-    context: variables || gone ? contextAfter(context, variables as Fields, gone) : context,
+    context: variables || gone ? updateContext(context, variables as Fields, gone) : context,
     durable: disk === undefined ? durable : disk,
   };
 }
 
-function contextAfter(before: Fields, changed: Fields = {}, gone: Json = []): Fields {
-  const left = new Set(gone as readonly string[]);
-  const kept = left.size === 0 ? before : Object.fromEntries(entriesWithout(before, left));
-  return { ...kept, ...changed };
+function updateContext(before: Fields, changed: Fields = {}, gone: Json = []): Fields {
+  const removed = new Set(gone as readonly string[]);
+  const remaining =
+    removed.size === 0 ? before : Object.fromEntries(entriesWithout(before, removed));
+  return { ...remaining, ...changed };
 }
 
 function entriesWithout(fields: Fields, names: ReadonlySet<string>) {

@@ -2,12 +2,12 @@
  * Alternative spellings in a recording, converted before validation: null for an absent field, a
  * number as text, and an integer where a name is expected. Values such as `data` stay unchanged.
  */
-import { asWhole, isObject, type Fields } from '../../base/fields.ts';
+import { coerceInteger, isObject, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import type { EventKind } from '../../trace/event.ts';
 import { normalizeFault } from './faults.ts';
 import type { Kind } from './kinds.ts';
-import { EVENTS, FACTS, HEAD, PART_STATE, type Shape } from './shapes.ts';
+import { EVENTS, FACTS, HEADER, PART_STATE, type Shape } from './shapes.ts';
 
 /** Returns the value itself if it needs no change, or is not an object. */
 export function normalize({ fields: kinds }: Pick<Shape, 'fields'>, value: Json): Json {
@@ -24,9 +24,9 @@ export function normalize({ fields: kinds }: Pick<Shape, 'fields'>, value: Json)
   return normal ?? value;
 }
 
-export function normalizeHead(head: Json): Json {
+export function normalizeHeader(head: Json): Json {
   return isObject(head) && head['version'] !== undefined
-    ? normalize(HEAD, { ...head, version: asWhole(head['version']) })
+    ? normalize(HEADER, { ...head, version: coerceInteger(head['version']) })
     : head;
 }
 

@@ -1,5 +1,5 @@
 /** Notices about input that was ignored or repaired. Repeated notices are reported once. */
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 
 export class Notices {
   private readonly ignored = new Map<string, { readonly where: string; times: number }>();
@@ -9,11 +9,11 @@ export class Notices {
   ignore(where: string, field: string): void {
     const known = this.ignored.get(field);
     if (known) known.times++;
-    else if (this.ignored.size < MOST) this.ignored.set(field, { where, times: 1 });
+    else if (this.ignored.size < MAX_IGNORED_FIELDS) this.ignored.set(field, { where, times: 1 });
   }
 
-  add(sentence: string): void {
-    this.others.push(sentence);
+  add(message: string): void {
+    this.others.push(message);
   }
 
   messages(): readonly string[] {
@@ -26,4 +26,4 @@ export class Notices {
 }
 
 /** Maximum number of distinct ignored fields to report. */
-const MOST = 8;
+const MAX_IGNORED_FIELDS = 8;

@@ -5,14 +5,14 @@
  * Ordering of Events in a Distributed System", 1978, the rules for physical clocks).
  */
 import { Heap } from '../../base/heap.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import { compareEvents, type Log } from './log.ts';
 import type { Notices } from './notices.ts';
 
 /** The ordered events or, if no order exists, an event on a causal cycle. */
 export type Order = { readonly order: ArrayLike<number> } | { readonly circular: number };
 
-export function orderOf(log: Log, notices: Notices): Order {
+export function orderEvents(log: Log, notices: Notices): Order {
   if (isInOrder(log)) return { order: Uint32Array.from(log.times.keys()) };
   const merge = new Merge(log);
   const order = merge.run();
@@ -28,12 +28,13 @@ export function orderOf(log: Log, notices: Notices): Order {
 function isInOrder(log: Log): boolean {
   return log.times.every((_, event) => {
     return (
-      (event === 0 || compareEvents(log, event - 1, event) < 0) && awaitedBy(log, event) < event
+      (event === 0 || compareEvents(log, event - 1, event) < 0) &&
+      getPredecessor(log, event) < event
     );
   });
 }
 
-function awaitedBy({ causes, after }: Log, event: number): number {
+function getPredecessor({ causes, after }: Log, event: number): number {
   return after.get(event) ?? causes[event] ?? -1;
 }
 
@@ -58,7 +59,7 @@ class Merge {
     const { times } = log;
     this.ready = new Heap((a, b) => compareEvents(log, a, b));
     this.isDone = new Uint8Array(times.length);
-    this.lanes = lanesOf(log);
+    this.lanes = groupByLane(log);
   }
 
   run(): Uint32Array {
@@ -92,7 +93,7 @@ class Merge {
     let event = nextOn.values().next().value ?? -1;
     while (!seen.has(event)) {
       seen.add(event);
-      event = nextOn.get(awaitedBy(this.log, event)) ?? -1;
+      event = nextOn.get(getPredecessor(this.log, event)) ?? -1;
     }
     return event;
   }
@@ -101,7 +102,7 @@ class Merge {
   private offer(lane: Lane): void {
     const event = lane.events[lane.next];
     if (event === undefined) return;
-    const cause = awaitedBy(this.log, event);
+    const cause = getPredecessor(this.log, event);
     if (cause >= 0 && this.isDone[cause] === 0) {
       const waiting = this.waiting.get(cause);
       if (waiting) waiting.push(lane);
@@ -118,7 +119,7 @@ class Merge {
  * Groups events by node, in clock order. Simultaneous events keep the order of the file. Each
  * implied event gets its own lane, so that it is merged as early as possible.
  */
-function lanesOf(log: Log): readonly Lane[] {
+function groupByLane(log: Log): readonly Lane[] {
   const { events, written } = log;
   const lanes = new Map<string | number, number[]>();
   events.forEach(({ node }, event) => {

@@ -1,29 +1,29 @@
 /** Parsing of a recording's verdicts. Witness ids are resolved to event indices. */
 import type { Json } from '../../base/json.ts';
 import { quoted } from '../../base/quoted.ts';
-import { ok, wrong, type Result } from '../../base/result.ts';
-import type { Evidence, OrderShown } from '../../checkers/evidence.ts';
+import { ok, err, type Result } from '../../base/result.ts';
+import type { Evidence, EvidenceOrder } from '../../checkers/evidence.ts';
 import type { Fields } from '../../base/fields.ts';
-import { problemWith } from './check.ts';
+import { checkShape } from './check.ts';
 import { normalize } from './normalize.ts';
 import type { Notices } from './notices.ts';
 import type { RecordedVerdict } from './recording.ts';
 import { EVIDENCE, ORDER, ORDER_STEP, STUCK, VERDICT, type Shape } from './shapes.ts';
 
 /** Returns the index of the event with this id, or undefined. */
-export type EventOf = (id: string) => number | undefined;
+export type FindEvent = (id: string) => number | undefined;
 
 export function readVerdicts(
   verdicts: readonly Json[],
-  eventOf: EventOf,
+  findEvent: FindEvent,
   notices: Notices,
 ): Result<readonly RecordedVerdict[]> {
   const read: RecordedVerdict[] = [];
-  for (const [place, verdict] of verdicts.entries()) {
-    const reader = new Reader(`Verdict ${place}`, eventOf, notices);
-    const found = reader.verdict(verdict);
-    if (reader.problem !== null) return wrong(`Verdict ${place}: ${reader.problem}`);
-    read.push(found);
+  for (const [index, verdict] of verdicts.entries()) {
+    const reader = new Reader(`Verdict ${index}`, findEvent, notices);
+    const parsed = reader.verdict(verdict);
+    if (reader.problem !== null) return err(`Verdict ${index}: ${reader.problem}`);
+    read.push(parsed);
   }
   return ok(read);
 }
@@ -36,7 +36,7 @@ class Reader {
 
   constructor(
     private readonly where: string,
-    private readonly eventOf: EventOf,
+    private readonly findEvent: FindEvent,
     private readonly notices: Notices,
   ) {}
 
@@ -64,19 +64,19 @@ class Reader {
     };
   }
 
-  private order(value: Json): OrderShown {
+  private order(value: Json): EvidenceOrder {
     const { steps = [], stuck = null } = this.fields(ORDER, value);
     return {
       steps: this.list(steps).map((step) => {
         const { begun = '', words, leaves, point } = this.fields(ORDER_STEP, step);
-        const told = { begun: this.event(begun), words: String(words), leaves: String(leaves) };
-        return point === undefined ? told : { ...told, point: this.event(point) };
+        const parsed = { begun: this.event(begun), words: String(words), leaves: String(leaves) };
+        return point === undefined ? parsed : { ...parsed, point: this.event(point) };
       }),
       stuck: stuck === null ? null : this.stuck(stuck),
     };
   }
 
-  private stuck(value: Json): OrderShown['stuck'] {
+  private stuck(value: Json): EvidenceOrder['stuck'] {
     const { begun = '', words, because } = this.fields(STUCK, value);
     return { begun: this.event(begun), words: String(words), because: String(because) };
   }
@@ -84,7 +84,7 @@ class Reader {
   /** Returns the fields of a valid object, and no fields for an invalid one. */
   private fields(shape: Shape, written: Json): Fields {
     const value = normalize(shape, written);
-    const problem = problemWith(shape, value, (field) => this.notices.ignore(this.where, field));
+    const problem = checkShape(shape, value, (field) => this.notices.ignore(this.where, field));
     this.problem ??= problem;
     return problem === null ? (value as Fields) : {};
   }
@@ -94,7 +94,7 @@ class Reader {
   }
 
   private event(id: Json): number {
-    const event = this.eventOf(String(id));
+    const event = this.findEvent(String(id));
     if (event === undefined) this.problem ??= `no event has the “id” ${quoted(id)}.`;
     return event ?? 0;
   }

@@ -6,66 +6,73 @@
  */
 import type { Json } from '../../base/json.ts';
 import { quoted } from '../../base/quoted.ts';
-import { ok, wrong, type Result } from '../../base/result.ts';
-import { timeWords, type Micros } from '../../base/time.ts';
-import type { Measured } from '../../checkers/measure.ts';
+import { ok, err, type Result } from '../../base/result.ts';
+import { formatTime, type Micros } from '../../base/time.ts';
+import type { Measurement } from '../../checkers/measure.ts';
 import type { LinkKind } from '../../run/spec.ts';
 import type { NodeInfo } from '../../trace/columns.ts';
 import { isObject, type Fields } from '../../base/fields.ts';
 import { readEventFile, type FileLayout } from '../event-file.ts';
-import { problemWith } from './check.ts';
-import { settleClocks } from './clocks.ts';
+import { checkShape } from './check.ts';
+import { correctClockSkew } from './clocks.ts';
 import { addImplied } from './implied.ts';
-import { lanesOf } from './lanes.ts';
+import { readLanes } from './lanes.ts';
 import { openLog, type Log } from './log.ts';
-import { normalize, normalizeHead } from './normalize.ts';
+import { normalize, normalizeHeader } from './normalize.ts';
 import { Notices } from './notices.ts';
-import { orderOf } from './order.ts';
-import { checkEvents, type PlaceOf } from './read-events.ts';
+import { orderEvents } from './order.ts';
+import { checkEvents, type DescribePosition } from './read-events.ts';
 import { readVerdicts } from './read-verdicts.ts';
 import {
   FORMAT,
-  LARGEST_RECORDING,
-  LONGEST,
-  tooLarge,
+  MAX_RECORDING_BYTES,
+  MAX_DURATION,
+  describeTooLarge,
   VERSION,
   type Recording,
 } from './recording.ts';
-import { HEAD, MEASURED } from './shapes.ts';
+import { HEADER, MEASURED } from './shapes.ts';
 import { readTimes, type TimeFields, type Times } from './times.ts';
-import { traceOf } from './trace-of.ts';
+import { buildTrace } from './build-trace.ts';
 
 export function readRecording(text: string): Result<Recording> {
-  if (text.length > LARGEST_RECORDING) return wrong(tooLarge(text.length));
+  if (text.length > MAX_RECORDING_BYTES) return err(describeTooLarge(text.length));
   const read = readEventFile(text, LAYOUT);
   if (!read.ok) return read;
   const { lineOf } = read.value;
-  const value = normalizeHead(read.value.value);
+  const value = normalizeHeader(read.value.value);
   const notices = new Notices();
-  const problem = problemWithHead(value, notices);
-  if (problem !== null) return wrong(problem);
-  const head = value as unknown as Head; // The header has been validated.
-  const placeOf: PlaceOf = (event) => `Event ${event}, on line ${lineOf(event)}`;
-  const events = checkEvents(head.events, placeOf, notices);
+  const problem = checkHeader(value, notices);
+  if (problem !== null) return err(problem);
+  const header = value as unknown as Header; // The header has been validated.
+  const describePosition: DescribePosition = (event) => `Event ${event}, on line ${lineOf(event)}`;
+  const events = checkEvents(header.events, describePosition, notices);
   if (!events.ok) return events;
-  const nodes = lanesOf(head.nodes, events.value, placeOf, notices);
+  const nodes = readLanes(header.nodes, events.value, describePosition, notices);
   if (!nodes.ok) return nodes;
-  const times = readTimes(head, events.value, placeOf, notices);
+  const times = readTimes(header, events.value, describePosition, notices);
   if (!times.ok) return times;
-  const log = openLog(events.value, times.value, placeOf, notices);
+  const log = openLog(events.value, times.value, describePosition, notices);
   if (!log.ok) return log;
-  return inOrder({ head, span: times.value, nodes: nodes.value, log: log.value, placeOf, notices });
+  return buildRecording({
+    head: header,
+    span: times.value,
+    nodes: nodes.value,
+    log: log.value,
+    placeOf: describePosition,
+    notices,
+  });
 }
 
 const LAYOUT: FileLayout = {
   defaults: { format: FORMAT, version: VERSION },
-  headerFields: Object.keys(HEAD.fields),
+  headerFields: Object.keys(HEADER.fields),
   eventFields: ['at', 'kind'],
   times: ['at', 'begins', 'ends'],
   values: [],
 };
 
-interface Head extends TimeFields {
+interface Header extends TimeFields {
   readonly title?: string;
   readonly links?: LinkKind;
   readonly nodes?: readonly Json[];
@@ -74,7 +81,7 @@ interface Head extends TimeFields {
   readonly events: readonly Json[];
 }
 
-function problemWithHead(value: Json, notices: Notices): string | null {
+function checkHeader(value: Json, notices: Notices): string | null {
   const { format, version } = isObject(value) ? value : {};
   if (format === undefined) return 'This file is not a recording: “format” is missing.';
   if (format !== FORMAT) {
@@ -84,36 +91,44 @@ function problemWithHead(value: Json, notices: Notices): string | null {
   if (version !== VERSION) {
     return `The “version” of a recording must be ${VERSION}, not ${quoted(version)}.`;
   }
-  const problem = problemWith(HEAD, value, (field) => notices.ignore('The recording', field));
+  const problem = checkShape(HEADER, value, (field) => notices.ignore('The recording', field));
   return problem === null ? null : `In the recording, ${problem}`;
 }
 
-interface Opened {
-  readonly head: Head;
+interface ParsedLog {
+  readonly head: Header;
   readonly span: Pick<Times, 'begins' | 'ends'>;
   readonly nodes: readonly NodeInfo[];
   readonly log: Log;
-  readonly placeOf: PlaceOf;
+  readonly placeOf: DescribePosition;
   readonly notices: Notices;
 }
 
-function inOrder({ head, span, nodes, log, placeOf, notices }: Opened): Result<Recording> {
-  settleClocks(log, notices);
-  const begins = span.begins ?? leastOf(log.times);
+function buildRecording({
+  head,
+  span,
+  nodes,
+  log,
+  placeOf,
+  notices,
+}: ParsedLog): Result<Recording> {
+  correctClockSkew(log, notices);
+  const begins = span.begins ?? minTime(log.times);
   log.times.forEach((at, event) => (log.times[event] = at - begins));
-  const far = log.times.findIndex((at) => at < 0 || at > LONGEST);
-  if (far >= 0) return wrong(`${placeOf(far)}: ${tooFar(log.times[far] ?? 0)}`);
-  const ends = Math.max(greatestOf(log.times), (span.ends ?? begins) - begins);
-  if (ends > LONGEST) return wrong(`The recording “ends” too late: ${tooFar(ends)}`);
+  const outOfRange = log.times.findIndex((at) => at < 0 || at > MAX_DURATION);
+  if (outOfRange >= 0)
+    return err(`${placeOf(outOfRange)}: ${describeOutOfRange(log.times[outOfRange] ?? 0)}`);
+  const ends = Math.max(maxTime(log.times), (span.ends ?? begins) - begins);
+  if (ends > MAX_DURATION) return err(`The recording “ends” too late: ${describeOutOfRange(ends)}`);
   addImplied(log, ends, notices);
-  const found = orderOf(log, notices);
+  const found = orderEvents(log, notices);
   if ('circular' in found) {
     const cause = log.causes[found.circular];
     const problem = `its cause, event ${cause}, can only happen after it. The events form a cycle.`;
-    return wrong(`${placeOf(found.circular)}: ${problem}`);
+    return err(`${placeOf(found.circular)}: ${problem}`);
   }
-  const traced = traceOf({ nodes, log, order: found.order, ends });
-  if ('problem' in traced) return wrong(`${placeOf(traced.event)}: ${traced.problem}`);
+  const traced = buildTrace({ nodes, log, order: found.order, ends });
+  if ('problem' in traced) return err(`${placeOf(traced.event)}: ${traced.problem}`);
   const { trace, findEvent } = traced;
   const verdicts = readVerdicts(head.verdicts ?? [], findEvent, notices);
   if (!verdicts.ok) return verdicts;
@@ -130,33 +145,33 @@ function inOrder({ head, span, nodes, log, placeOf, notices }: Opened): Result<R
   });
 }
 
-function tooFar(after: Micros): string {
+function describeOutOfRange(after: Micros): string {
   if (after < 0) return '“at” must not be earlier than the recording’s “begins”.';
-  const longest = `a recording may last at most ${timeWords(LONGEST)}`;
-  return `the time is ${timeWords(after)} after the start, but ${longest}. ${UNIT_HINT}`;
+  const longest = `a recording may last at most ${formatTime(MAX_DURATION)}`;
+  return `the time is ${formatTime(after)} after the start, but ${longest}. ${UNIT_HINT}`;
 }
 
 const UNIT_HINT = 'If the times are not microseconds, set “unit”, as in "unit": "ns".';
 
-function readMeasured(written: readonly Json[], notices: Notices): Result<readonly Measured[]> {
+function readMeasured(written: readonly Json[], notices: Notices): Result<readonly Measurement[]> {
   const values = written.map((value) => normalize(MEASURED, value));
-  for (const [place, value] of values.entries()) {
-    const where = `Measure ${place}`;
-    const problem = problemWith(MEASURED, value, (field) => notices.ignore(where, field));
-    if (problem !== null) return wrong(`${where}: ${problem}`);
+  for (const [index, value] of values.entries()) {
+    const where = `Measure ${index}`;
+    const problem = checkShape(MEASURED, value, (field) => notices.ignore(where, field));
+    if (problem !== null) return err(`${where}: ${problem}`);
   }
   return ok(
     (values as readonly Fields[]).map((fields) => {
-      const { name, title, unit, value, otherwise } = fields as unknown as Measured;
+      const { name, title, unit, value, otherwise } = fields as unknown as Measurement;
       return { name, title, unit, value, ...(otherwise === undefined ? {} : { otherwise }) };
     }),
   );
 }
 
-function leastOf(times: readonly number[]): number {
+function minTime(times: readonly number[]): number {
   return times.reduce((least, at) => Math.min(least, at), times[0] ?? 0);
 }
 
-function greatestOf(times: readonly number[]): number {
+function maxTime(times: readonly number[]): number {
   return times.reduce((greatest, at) => Math.max(greatest, at), 0);
 }

@@ -3,7 +3,7 @@
  * `docs/recording-format.md` describes the file format.
  */
 import type { ConflictOutcome, Verdict } from '../../checkers/claim.ts';
-import type { Measured } from '../../checkers/measure.ts';
+import type { Measurement } from '../../checkers/measure.ts';
 import type { LinkKind } from '../../run/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 
@@ -11,18 +11,18 @@ export const FORMAT = 'lightcone-recording';
 export const VERSION = 1;
 
 /** Maximum size, both in bytes of the file and in characters of its text. */
-export const LARGEST_RECORDING = 50_000_000;
+export const MAX_RECORDING_BYTES = 50_000_000;
 
 /** The same limit as for a run. */
-export const MOST_EVENTS = 1_000_000;
+export const MAX_EVENTS = 1_000_000;
 
-export const MOST_NODES = 256;
+export const MAX_NODES = 256;
 /** Limits on a node's parts at any one time, and on a part's variables. */
-export const MOST_PARTS = 10_000;
-export const MOST_VARIABLES = 200;
+export const MAX_PARTS = 10_000;
+export const MAX_VARIABLES = 200;
 
 /** Maximum time from the first event to the last, in microseconds (1 h 11 min). */
-export const LONGEST = 0xffffffff;
+export const MAX_DURATION = 0xffffffff;
 
 /** Time units that a file may use. */
 export const TIME_UNITS = ['s', 'ms', 'us', 'ns'] as const;
@@ -36,7 +36,7 @@ export interface Recording {
   readonly begins: number;
   readonly trace: TraceData;
   readonly verdicts: readonly RecordedVerdict[];
-  readonly measured: readonly Measured[];
+  readonly measured: readonly Measurement[];
   /** Messages about defects in the file that were repaired or ignored. */
   readonly notices: readonly string[];
 }
@@ -53,6 +53,6 @@ export interface RecordedVerdict extends Verdict {
   readonly hoped?: true;
 }
 
-export function tooLarge(bytes: number): string {
-  return `This recording has ${bytes} bytes. The limit is ${LARGEST_RECORDING}.`;
+export function describeTooLarge(bytes: number): string {
+  return `This recording has ${bytes} bytes. The limit is ${MAX_RECORDING_BYTES}.`;
 }

@@ -10,22 +10,31 @@ import { format } from 'oxfmt';
 import { describe, expect, it, test } from 'vitest';
 import { fromJSONSchema } from 'zod';
 import type { Json } from '../../base/json.ts';
-import { timeWords } from '../../base/time.ts';
-import { fileOf, opened } from '../../testing/recording-file.ts';
+import { formatTime } from '../../base/time.ts';
+import { buildRecordingFile, openRecording } from '../../testing/recording-file.ts';
 import { openTrace } from '../../trace/trace.ts';
 import type { EventKind } from '../../trace/event.ts';
-import { DEEPEST } from '../../base/json-text.ts';
+import { MAX_DEPTH } from '../../base/json-text.ts';
 import type { Kind } from './kinds.ts';
 import { readRecording } from './read.ts';
 import {
-  LARGEST_RECORDING,
-  LONGEST,
-  MOST_EVENTS,
-  MOST_NODES,
-  MOST_PARTS,
-  MOST_VARIABLES,
+  MAX_RECORDING_BYTES,
+  MAX_DURATION,
+  MAX_EVENTS,
+  MAX_NODES,
+  MAX_PARTS,
+  MAX_VARIABLES,
 } from './recording.ts';
-import { EVENTS, FACTS, HEAD, LANE, MEASURED, PART_STATE, VERDICT, type Shape } from './shapes.ts';
+import {
+  EVENTS,
+  FACTS,
+  HEADER,
+  LANE,
+  MEASURED,
+  PART_STATE,
+  VERDICT,
+  type Shape,
+} from './shapes.ts';
 import { writeRecording } from './write.ts';
 
 type Schema = { readonly [keyword: string]: Json };
@@ -33,18 +42,18 @@ type Schema = { readonly [keyword: string]: Json };
 const docs = (name: string) => new URL(`../../../docs/${name}`, import.meta.url);
 const page = readFileSync(docs('recording-format.md'), 'utf8');
 const [inFile = [], inNode = [], inEvent = [], ofCall = [], ofState = [], inVerdict = []] =
-  tablesUnder('field');
+  findTables('field');
 
 describe('the manual', () => {
   it('starts with a valid recording', () => {
     const example = /```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '';
-    const { trace, notices } = opened(example);
+    const { trace, notices } = openRecording(example);
     expect(notices).toEqual([]);
     expect(openTrace(trace).event(1)).toMatchObject({ kind: 'deliver', peer: 'client', at: 850 });
   });
 
   it.each([
-    ['a recording', inFile, HEAD.fields],
+    ['a recording', inFile, HEADER.fields],
     ['a node', inNode, LANE.fields],
     ['an event', [...inEvent, ...ofCall, ...ofState], eventFields()],
     ['a verdict', inVerdict, VERDICT.fields],
@@ -53,7 +62,7 @@ describe('the manual', () => {
   });
 
   it('lists the required fields of each event kind', () => {
-    const rows = tablesUnder('kind').flat();
+    const rows = findTables('kind').flat();
     expect(rows.map(([kind]) => kind).sort()).toEqual([...EVENTS.keys()].map(code).sort());
     for (const [kind, { required }] of EVENTS) {
       const needed = rows.find(([name]) => name === code(kind))?.at(-1) ?? '';
@@ -68,48 +77,48 @@ describe('the manual', () => {
   });
 
   it('lists the known facts', () => {
-    const rows = tablesUnder('type').flat();
+    const rows = findTables('type').flat();
     const known = Object.entries(FACTS).map(([name, fields]) => {
-      const said = Object.entries<Kind>(fields).map(
-        ([field, kind]) => `${code(field)}: ${inAWord(kind)}`,
+      const described = Object.entries<Kind>(fields).map(
+        ([field, kind]) => `${code(field)}: ${describeKind(kind)}`,
       );
-      return [code(name), said.join(', ')];
+      return [code(name), described.join(', ')];
     });
     expect(rows.map((row) => row.slice(0, 2))).toEqual(known);
   });
 
   it('states the current limits', () => {
     const limits = new Map(
-      tablesUnder('quantity')
+      findTables('quantity')
         .flat()
         .map(([of = '', limit = '']) => [of, limit]),
     );
     const grouped = (number: number) => String(number).replace(/\B(?=(\d{3})+$)/g, ',');
-    expect(limits.get('file size')).toBe(`${grouped(LARGEST_RECORDING)} bytes`);
-    expect(limits.get('events')).toBe(grouped(MOST_EVENTS));
-    expect(limits.get('nodes')).toContain(`${MOST_NODES}, `);
+    expect(limits.get('file size')).toBe(`${grouped(MAX_RECORDING_BYTES)} bytes`);
+    expect(limits.get('events')).toBe(grouped(MAX_EVENTS));
+    expect(limits.get('nodes')).toContain(`${MAX_NODES}, `);
     expect(limits.get('parts per node')).toBe(
-      `${grouped(MOST_PARTS)} at a time, each with up to ${MOST_VARIABLES} ${code('variables')}`,
+      `${grouped(MAX_PARTS)} at a time, each with up to ${MAX_VARIABLES} ${code('variables')}`,
     );
-    expect(timeWords(LONGEST)).toBe('4294.967295 s');
+    expect(formatTime(MAX_DURATION)).toBe('4294.967295 s');
     expect(limits.get('duration')).toBe('4294 s, or 1 h 11 min');
-    expect(limits.get('nesting depth of lists and objects')).toBe(String(DEEPEST));
+    expect(limits.get('nesting depth of lists and objects')).toBe(String(MAX_DEPTH));
   });
 });
 
 test('the schema matches the reader', async () => {
-  const written = JSON.stringify(wholeSchema());
+  const written = JSON.stringify(buildSchema());
   const { code } = await format('schema.json', written, { printWidth: 100 });
   await expect(code).toMatchFileSnapshot(fileURLToPath(docs('recording.schema.json')));
 });
 
 describe('the schema accepts', () => {
-  const schema = fromJSONSchema(wholeSchema());
+  const schema = fromJSONSchema(buildSchema());
   const accepts = (text: string) => schema.safeParse(JSON.parse(text)).success;
   const example = readFileSync(docs('recording-etcd.json'), 'utf8');
 
   it('the example, before and after a round trip', () => {
-    const text = writeRecording(opened(example));
+    const text = writeRecording(openRecording(example));
     expect([accepts(example), text.ok && accepts(text.value)]).toEqual([true, true]);
   });
 
@@ -126,7 +135,7 @@ describe('the schema accepts', () => {
       {},
       [],
     );
-    let refused = 0;
+    let rejected = 0;
     fc.assert(
       fc.property(fc.nat(), fc.nat(), values, (event, field, value) => {
         const { events } = whole;
@@ -137,44 +146,44 @@ describe('the schema accepts', () => {
         const text = JSON.stringify({ ...whole, events: others });
         const isAccepted = accepts(text);
         if (readRecording(text).ok) expect([changed, isAccepted]).toEqual([changed, true]);
-        if (!isAccepted) refused++;
+        if (!isAccepted) rejected++;
       }),
       { numRuns: 300 },
     );
-    expect(refused).toBeGreaterThan(50);
+    expect(rejected).toBeGreaterThan(50);
   });
 
   it('no event without a time or with an unknown kind', () => {
     const bad = [{ kind: 'heal' }, { at: 1, kind: 'heel' }, { at: 1, kind: 'note' }, 7];
-    expect(bad.map((event) => accepts(fileOf([event])))).toEqual(bad.map(() => false));
+    expect(bad.map((event) => accepts(buildRecordingFile([event])))).toEqual(bad.map(() => false));
   });
 });
 
 // Generates the schema from the shapes and the manual's tables.
 
-function wholeSchema(): Schema {
-  const { nodes, verdicts, measured, events, ...head } = propertiesOf(HEAD, inFile);
+function buildSchema(): Schema {
+  const { nodes, verdicts, measured, events, ...head } = propertySchemas(HEADER, inFile);
   const lane = {
-    anyOf: [LANE.fields['name']!.schema, { type: 'integer' }, objectOf(LANE, inNode)],
+    anyOf: [LANE.fields['name']!.schema, { type: 'integer' }, objectSchema(LANE, inNode)],
   };
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     title: 'Lightcone recording, version 1',
     type: 'object',
-    required: HEAD.required,
+    required: HEADER.required,
     properties: {
       ...head,
       nodes: { ...nodes, items: lane },
-      verdicts: { ...verdicts, items: objectOf(VERDICT, inVerdict) },
-      measured: { ...measured, items: objectOf(MEASURED, []) },
+      verdicts: { ...verdicts, items: objectSchema(VERDICT, inVerdict) },
+      measured: { ...measured, items: objectSchema(MEASURED, []) },
       events: { ...events, items: { $ref: '#/$defs/event' } },
     },
-    $defs: { event: eventSchema(), part: objectOf(PART_STATE, ofState), wall: WALL },
+    $defs: { event: eventSchema(), part: objectSchema(PART_STATE, ofState), wall: PARTITION },
   };
 }
 
 function eventSchema(): Schema {
-  const properties = propertiesOf({ fields: eventFields(), required: ['at', 'kind'] }, [
+  const properties = propertySchemas({ fields: eventFields(), required: ['at', 'kind'] }, [
     ...inEvent,
     ...ofCall,
     ...ofState,
@@ -184,9 +193,9 @@ function eventSchema(): Schema {
     type: 'object',
     required: ['at', 'kind'],
     properties: { ...properties, states: { ...properties['states'], additionalProperties: part } },
-    anyOf: [...kindsByNeed()].map(([need, kinds]) => {
+    anyOf: [...groupKinds()].map(([need, kinds]) => {
       const required = need.split(' ').slice(2);
-      const data = WALLED[kinds[0] ?? 'note'];
+      const data = PARTITION_DATA[kinds[0] ?? 'note'];
       // Some validators enforce `required` only for fields that are also listed in `properties`.
       const needed = Object.fromEntries(required.map((field) => [field, true]));
       return {
@@ -199,11 +208,11 @@ function eventSchema(): Schema {
 }
 
 /** Groups the event kinds that have the same required fields. */
-function kindsByNeed(): ReadonlyMap<string, readonly EventKind[]> {
+function groupKinds(): ReadonlyMap<string, readonly EventKind[]> {
   const groups = new Map<string, readonly EventKind[]>();
   for (const [kind, { required }] of EVENTS) {
     // A kind with its own data schema forms its own group.
-    const need = `${kind in WALLED ? kind : 'any'} ${required.slice(1).join(' ')}`;
+    const need = `${kind in PARTITION_DATA ? kind : 'any'} ${required.slice(1).join(' ')}`;
     groups.set(need, [...(groups.get(need) ?? []), kind]);
   }
   return groups;
@@ -213,7 +222,7 @@ const NAME = { type: ['string', 'integer'] };
 const NAMES = { type: 'array', items: NAME };
 const GROUPS = { type: 'array', items: NAMES, minItems: 2 };
 
-const WALL: Schema = {
+const PARTITION: Schema = {
   anyOf: Object.entries<Schema>({
     groups: { groups: GROUPS },
     isolate: { node: NAME },
@@ -227,17 +236,17 @@ const WALL: Schema = {
   })),
 };
 
-const WALLED: { readonly [Kind in EventKind]?: Schema } = {
+const PARTITION_DATA: { readonly [Kind in EventKind]?: Schema } = {
   partition: { $ref: '#/$defs/wall' },
   heal: { anyOf: [{ $ref: '#/$defs/wall' }, { type: 'null' }] },
 };
 
-function objectOf({ fields, required: needs }: Shape, rows: readonly Row[]): Schema {
+function objectSchema({ fields, required: needs }: Shape, rows: readonly Row[]): Schema {
   const required = needs.length === 0 ? {} : { required: needs };
   return {
     type: 'object',
     ...required,
-    properties: propertiesOf({ fields, required: needs }, rows),
+    properties: propertySchemas({ fields, required: needs }, rows),
   };
 }
 
@@ -255,7 +264,7 @@ function widen({ schema, alternative, is }: Kind, isNeeded: boolean): Schema {
   return isSimple ? { ...schema, type: types } : { anyOf: [schema, ...others] };
 }
 
-function propertiesOf(
+function propertySchemas(
   { fields, required }: Omit<Shape, 'what'>,
   rows: readonly Row[],
 ): Record<string, Schema> {
@@ -277,7 +286,7 @@ function eventFields(): Shape['fields'] {
 type Row = readonly string[];
 
 /** Returns the rows of each table whose first column has this heading. */
-function tablesUnder(heading: string): readonly (readonly Row[])[] {
+function findTables(heading: string): readonly (readonly Row[])[] {
   const tables = page.split('\n\n').filter((paragraph) => paragraph.startsWith('|'));
   const cells = (row: string) =>
     row
@@ -296,7 +305,7 @@ function plain(text: string): string {
   return text.replaceAll('`', '').replace(/\[([^\]]*)\]\([^)]*\)/g, '$1');
 }
 
-function inAWord({ schema }: Kind): string {
+function describeKind({ schema }: Kind): string {
   if (Array.isArray(schema['enum']))
     return schema['enum'].map((one) => code(`"${one}"`)).join(' or ');
   const words = { string: 'text', integer: 'integer', boolean: 'boolean', object: 'object' };

@@ -1,25 +1,25 @@
 /** Shapes of the objects in a recording: their fields, and which fields are required. */
-import type { Stated } from '../../checkers/stated.ts';
+import type { FactFields } from '../../checkers/stated.ts';
 import { EVENT_KINDS, type EventKind, type FactName } from '../../trace/event.ts';
 import {
   ANYTHING,
   COUNT,
   ID,
   listOf,
-  MOMENT,
+  TIMESTAMP,
   NAME,
   NODE,
-  NUMBER_OR_NOTHING,
+  NUMBER_OR_NULL,
   OBJECT,
-  OBJECT_OR_NOTHING,
+  OBJECT_OR_NULL,
   oneOf,
   PART,
   STATE,
-  SWITCH,
+  BOOLEAN,
   TEXT,
   type Kind,
 } from './kinds.ts';
-import { FORMAT, MOST_EVENTS, MOST_NODES, TIME_UNITS, VERSION } from './recording.ts';
+import { FORMAT, MAX_EVENTS, MAX_NODES, TIME_UNITS, VERSION } from './recording.ts';
 
 export interface Shape {
   /** Name for error messages: "a node", as in “a node has no field …”. */
@@ -32,7 +32,7 @@ const TEXTS = listOf(TEXT, 'a list of strings');
 const IDS = listOf(ID, 'a list of event ids');
 const OBJECTS = listOf(OBJECT, 'a list of objects');
 
-export const HEAD: Shape = {
+export const HEADER: Shape = {
   what: 'a recording',
   fields: {
     $schema: TEXT,
@@ -45,12 +45,12 @@ export const HEAD: Shape = {
     title: NAME,
     links: oneOf(['ordered', 'unordered']),
     unit: oneOf(TIME_UNITS),
-    begins: MOMENT,
-    ends: MOMENT,
-    nodes: listOf(ANYTHING, 'a list of nodes', MOST_NODES),
+    begins: TIMESTAMP,
+    ends: TIMESTAMP,
+    nodes: listOf(ANYTHING, 'a list of nodes', MAX_NODES),
     verdicts: OBJECTS,
     measured: OBJECTS,
-    events: listOf(ANYTHING, 'a list of events', MOST_EVENTS),
+    events: listOf(ANYTHING, 'a list of events', MAX_EVENTS),
   },
   required: ['format', 'version', 'events'],
 };
@@ -74,7 +74,7 @@ export const VERDICT: Shape = {
     witness: IDS,
     premises: COUNT,
     conflict: oneOf(['silent', 'noticed', 'refused']),
-    hoped: SWITCH,
+    hoped: BOOLEAN,
     evidence: OBJECT,
   },
   required: ['claim', 'outcome', 'sentence'],
@@ -89,7 +89,7 @@ export const EVIDENCE: Shape = {
 
 export const ORDER: Shape = {
   what: 'an order',
-  fields: { steps: OBJECTS, stuck: OBJECT_OR_NOTHING },
+  fields: { steps: OBJECTS, stuck: OBJECT_OR_NULL },
   required: ['steps'],
 };
 
@@ -108,7 +108,7 @@ export const STUCK: Shape = {
 
 export const MEASURED: Shape = {
   what: 'a measure',
-  fields: { name: NAME, title: NAME, unit: NAME, value: NUMBER_OR_NOTHING, otherwise: NAME },
+  fields: { name: NAME, title: NAME, unit: NAME, value: NUMBER_OR_NULL, otherwise: NAME },
   required: ['name', 'title', 'unit', 'value'],
 };
 
@@ -119,8 +119,8 @@ export const PART_STATE: Shape = {
   required: [],
 };
 
-const EVERY = {
-  at: MOMENT,
+const COMMON_FIELDS = {
+  at: TIMESTAMP,
   kind: oneOf(EVENT_KINDS),
   node: NODE,
   id: ID,
@@ -137,12 +137,12 @@ const EVERY = {
   timers: TEXTS,
 };
 
-const SAID = { data: ANYTHING, why: NAME };
-const CALLED = { key: TEXT, args: OBJECT, process: COUNT };
-const RETURNED = { outcome: oneOf(['ok', 'fail', 'info']), value: ANYTHING, error: TEXT };
+const PAYLOAD_FIELDS = { data: ANYTHING, why: NAME };
+const BEGIN_FIELDS = { key: TEXT, args: OBJECT, process: COUNT };
+const END_FIELDS = { outcome: oneOf(['ok', 'fail', 'info']), value: ANYTHING, error: TEXT };
 
 /** Required fields besides `at` and `kind`. */
-const NEEDS: { readonly [Kind in EventKind]: readonly string[] } = {
+const REQUIRED_FIELDS: { readonly [Kind in EventKind]: readonly string[] } = {
   start: ['node'],
   crash: ['node'],
   restart: ['node'],
@@ -183,22 +183,29 @@ const NEEDS: { readonly [Kind in EventKind]: readonly string[] } = {
 };
 
 export const EVENTS: ReadonlyMap<EventKind, Shape> = new Map(
-  EVENT_KINDS.map((kind) => [kind, shapeOf(kind)]),
+  EVENT_KINDS.map((kind) => [kind, createShape(kind)]),
 );
 
-function shapeOf(kind: EventKind): Shape {
-  const own = { begin: CALLED, end: RETURNED, send: { ...SAID, underway: SWITCH } };
-  const fields = { ...EVERY, ...(kind in own ? own[kind as keyof typeof own] : SAID) };
-  return { what: `“${kind}”`, fields, required: ['at', 'kind', ...NEEDS[kind]] };
+function createShape(kind: EventKind): Shape {
+  const own = {
+    begin: BEGIN_FIELDS,
+    end: END_FIELDS,
+    send: { ...PAYLOAD_FIELDS, underway: BOOLEAN },
+  };
+  const fields = {
+    ...COMMON_FIELDS,
+    ...(kind in own ? own[kind as keyof typeof own] : PAYLOAD_FIELDS),
+  };
+  return { what: `“${kind}”`, fields, required: ['at', 'kind', ...REQUIRED_FIELDS[kind]] };
 }
 
-type FactFields = {
+type FactShapes = {
   readonly [Name in FactName]: {
-    readonly [Field in keyof Stated<Name> & string as `${Field}` | `${Field}?`]?: Kind;
+    readonly [Field in keyof FactFields<Name> & string as `${Field}` | `${Field}?`]?: Kind;
   };
 };
 
-const SHARE = {
+const LOCK_FIELDS = {
   resource: TEXT,
   mode: oneOf(['shared', 'exclusive']),
   'by?': TEXT,
@@ -208,7 +215,7 @@ const DROPS = ['full', 'no peer', 'no subscriber', 'peer left', 'no condition', 
 const ENTRY = { index: COUNT, term: COUNT, command: ANYTHING, 'configuration?': OBJECT };
 
 /** Data fields of known facts. A field whose name ends in a question mark is optional. */
-export const FACTS: FactFields = {
+export const FACTS: FactShapes = {
   committed: { store: TEXT, key: TEXT, version: COUNT, value: ANYTHING },
   read: { key: TEXT, version: COUNT, 'store?': TEXT },
   adopted: { store: TEXT, version: COUNT },
@@ -224,13 +231,13 @@ export const FACTS: FactFields = {
   became: { index: COUNT, state: ANYTHING },
   dropped: { to: TEXT, why: oneOf(DROPS) },
   wants: {
-    ...SHARE,
-    'again?': SWITCH,
+    ...LOCK_FIELDS,
+    'again?': BOOLEAN,
     'behind?': oneOf(['writers', 'earlier requests']),
-    'pool?': SWITCH,
+    'pool?': BOOLEAN,
   },
-  holds: SHARE,
-  releases: { ...SHARE, 'again?': SWITCH },
+  holds: LOCK_FIELDS,
+  releases: { ...LOCK_FIELDS, 'again?': BOOLEAN },
   awaits: { request: TEXT, of: TEXT, 'by?': TEXT },
   resumes: { request: TEXT, 'by?': TEXT },
   watches: {
@@ -239,7 +246,7 @@ export const FACTS: FactFields = {
     keys: OBJECT,
     after: COUNT,
     'without?': oneOf(['puts', 'removals']),
-    'pieces?': SWITCH,
+    'pieces?': BOOLEAN,
   },
   observed: {
     watcher: TEXT,
@@ -248,7 +255,7 @@ export const FACTS: FactFields = {
     value: ANYTHING,
     response: COUNT,
     'previous?': ANYTHING,
-    'creates?': SWITCH,
+    'creates?': BOOLEAN,
   },
   bookmarked: { watcher: TEXT, version: COUNT },
   believes: { about: TEXT, value: ANYTHING },

@@ -5,11 +5,11 @@
 import type { Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { quoted } from '../../base/quoted.ts';
-import { ok, wrong, type Result } from '../../base/result.ts';
+import { ok, err, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/time.ts';
 import { parseTimestamp, TICKS_PER_UNIT, type Timestamp } from '../timestamp.ts';
 import type { Notices } from './notices.ts';
-import type { PlaceOf } from './read-events.ts';
+import type { DescribePosition } from './read-events.ts';
 import type { TimeUnit } from './recording.ts';
 
 /** The fields of a recording's header that concern time. */
@@ -30,13 +30,13 @@ export interface Times {
 
 /** @param events validated events, each with a timestamp in `at` */
 export function readTimes(
-  head: TimeFields,
+  header: TimeFields,
   events: readonly Fields[],
-  placeOf: PlaceOf,
+  describePosition: DescribePosition,
   notices: Notices,
 ): Result<Times> {
-  const written = [...events.map(({ at }) => at), head.begins, head.ends];
-  const unit = head.unit ?? inferUnit(written, notices);
+  const written = [...events.map(({ at }) => at), header.begins, header.ends];
+  const unit = header.unit ?? inferUnit(written, notices);
   const times: (Micros | undefined)[] = [];
   const remainders: number[] = [];
   for (const [index, time] of written.entries()) {
@@ -46,8 +46,8 @@ export function readTimes(
     }
     const [micros, remainder] = roundToMicros(parseTimestamp(time)!, unit);
     if (!Number.isSafeInteger(micros)) {
-      const place = index < events.length ? placeOf(index) : 'In the recording';
-      return wrong(`${place}: the time ${quoted(time)} is too large for the unit “${unit}”.`);
+      const position = index < events.length ? describePosition(index) : 'In the recording';
+      return err(`${position}: the time ${quoted(time)} is too large for the unit “${unit}”.`);
     }
     times.push(micros);
     while (remainders.length < index) remainders.push(0);
@@ -96,21 +96,21 @@ const EPOCH_UNITS = [
  * other numbers follows from their magnitude. Every inferred or doubtful unit is reported.
  */
 function inferUnit(written: readonly (Json | undefined)[], notices: Notices): TimeUnit {
-  let [least, greatest, hasFraction] = [Infinity, -Infinity, false];
+  let [min, max, hasFraction] = [Infinity, -Infinity, false];
   for (const time of written) {
     // A date gives NaN, as does an absent field.
     const number = Number(time);
     if (Number.isNaN(number)) continue;
-    least = Math.min(least, number);
-    greatest = Math.max(greatest, number);
+    min = Math.min(min, number);
+    max = Math.max(max, number);
     hasFraction ||= !Number.isInteger(number);
   }
-  if (greatest > Number.MAX_SAFE_INTEGER) {
+  if (max > Number.MAX_SAFE_INTEGER) {
     notices.add('The times were read as nanoseconds, and are shown to the nearest microsecond.');
     return 'ns';
   }
   const epoch = EPOCH_UNITS.find(
-    ({ perSecond }) => least >= EARLIEST * perSecond && least < LATEST * perSecond,
+    ({ perSecond }) => min >= EARLIEST * perSecond && min < LATEST * perSecond,
   );
   if (epoch && hasFraction) {
     notices.add(`The times were read as ${epoch.name} since 1970. If they are not, set “unit”.`);

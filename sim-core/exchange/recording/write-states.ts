@@ -1,11 +1,11 @@
 /** Serialisation of each event's state changes as fields of a recording. */
 import { canonical, type Json } from '../../base/json.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { nameOf, type FieldName } from '../../trace/states.ts';
+import { parseSlotName, type FieldName } from '../../trace/states.ts';
 import { openTexts } from '../../trace/texts.ts';
 import type { PartSnapshot, Trace } from '../../trace/trace.ts';
 import { openValues } from '../../trace/values.ts';
-import { objectText, type Field } from './json-fields.ts';
+import { formatObject, type Field } from './json-fields.ts';
 
 export class StateWriter {
   private readonly names: readonly FieldName[];
@@ -17,7 +17,7 @@ export class StateWriter {
 
   constructor(private readonly trace: Trace) {
     const { data } = trace;
-    this.names = data.states.fields.map(nameOf);
+    this.names = data.states.fields.map(parseSlotName);
     this.held = new Uint32Array(this.names.length);
     this.valueOf = openValues(data, openTexts(data.texts));
     data.states.step.forEach((_, row) => {
@@ -69,12 +69,12 @@ export class StateWriter {
   ): readonly Field[] {
     const lane = this.trace.nodes.findIndex(({ name }) => name === node);
     const { parts = [], timers = [] } = this.trace.stateAt(lane, index) ?? {};
-    const left = parts.map((part): Field => [part.name, objectText(fieldsOfPart(part))]);
+    const left = parts.map((part): Field => [part.name, formatObject(serializePart(part))]);
     const isFirst = slots.some(
       ({ before, slot }) => before === 0 && this.names[slot]?.what === 'timers',
     );
     return [
-      ...(left.length > 0 || isFirst ? [['states', objectText(left)] as const] : []),
+      ...(left.length > 0 || isFirst ? [['states', formatObject(left)] as const] : []),
       ...(timers.length > 0 ? [['timers', canonical(timers)] as const] : []),
     ];
   }
@@ -135,7 +135,7 @@ class PartChange {
     const { state, variables, gone, disk } = this;
     return [
       ...(state === null ? [] : [['state', state] as const]),
-      ...(variables.length === 0 ? [] : [['variables', objectText(variables)] as const]),
+      ...(variables.length === 0 ? [] : [['variables', formatObject(variables)] as const]),
       ...(gone.length === 0 ? [] : [['gone', JSON.stringify(gone)] as const]),
       ...(disk === null ? [] : [['disk', disk] as const]),
     ];
@@ -146,18 +146,18 @@ class PartChange {
 function partFields(
   { part }: TraceEvent,
   parts: ReadonlyMap<string, PartChange>,
-  isSaid: boolean,
+  hasFields: boolean,
 ): readonly Field[] {
   const own = parts.size === 1 ? parts.get(part)?.fields : null;
   if (own && own.length > 0) return own;
-  if (parts.size === 0 && isSaid) return [];
+  if (parts.size === 0 && hasFields) return [];
   const all = [...parts].map(([name, { fields }]): Field => {
-    return [name, fields === null ? 'null' : objectText(fields)];
+    return [name, fields === null ? 'null' : formatObject(fields)];
   });
-  return [['states', objectText(all)]];
+  return [['states', formatObject(all)]];
 }
 
-function fieldsOfPart({ value, context, durable }: PartSnapshot): readonly Field[] {
+function serializePart({ value, context, durable }: PartSnapshot): readonly Field[] {
   const variables = Object.entries(context);
   return [
     ...(value === '' ? [] : [['state', canonical(value)] as const]),
@@ -166,7 +166,7 @@ function fieldsOfPart({ value, context, durable }: PartSnapshot): readonly Field
       : [
           [
             'variables',
-            objectText(variables.map(([name, held]) => [name, canonical(held)])),
+            formatObject(variables.map(([name, held]) => [name, canonical(held)])),
           ] as const,
         ]),
     ...(durable === null ? [] : [['disk', canonical(durable)] as const]),

@@ -3,15 +3,15 @@
  * keeps the file short and readable. Reading and rewriting a file gives identical bytes.
  */
 import { canonical, type Json } from '../../base/json.ts';
-import { ok, wrong, type Result } from '../../base/result.ts';
+import { ok, err, type Result } from '../../base/result.ts';
 import { utf8Length } from '../../base/utf8.ts';
 import type { NodeInfo } from '../../trace/columns.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { spansOf } from '../../trace/spans.ts';
+import { computeSpans } from '../../trace/spans.ts';
 import { openTrace, type Trace } from '../../trace/trace.ts';
 import type { Fields } from '../../base/fields.ts';
-import { objectText, type Field } from './json-fields.ts';
-import { FORMAT, LARGEST_RECORDING, VERSION, type Recording } from './recording.ts';
+import { formatObject, type Field } from './json-fields.ts';
+import { FORMAT, MAX_RECORDING_BYTES, VERSION, type Recording } from './recording.ts';
 import { EVENTS, MEASURED, VERDICT, type Shape } from './shapes.ts';
 import { Defaults } from './defaults.ts';
 import { StateWriter } from './write-states.ts';
@@ -20,45 +20,45 @@ import { StateWriter } from './write-states.ts';
 export function writeRecording(recording: Recording): Result<string> {
   const { title, links, begins, trace: data, verdicts, measured } = recording;
   const trace = openTrace(data);
-  const head: readonly Field[] = [
+  const header: readonly Field[] = [
     ['format', JSON.stringify(FORMAT)],
     ['version', String(VERSION)],
     ...(title === '' ? [] : [['title', JSON.stringify(title)] as const]),
     ['links', JSON.stringify(links)],
     ['begins', String(begins)],
     ['ends', String(begins + trace.ends)],
-    ['nodes', listText(trace.nodes.map(nodeText))],
-    ...listed(
+    ['nodes', formatList(trace.nodes.map(formatNode))],
+    ...listField(
       'verdicts',
-      verdicts.map((verdict) => shapeText(VERDICT, verdict)),
+      verdicts.map((verdict) => formatShape(VERDICT, verdict)),
     ),
-    ...listed(
+    ...listField(
       'measured',
-      measured.map((one) => shapeText(MEASURED, one)),
+      measured.map((one) => formatShape(MEASURED, one)),
     ),
   ];
-  const lines = head.map(([name, text]) => `  "${name}": ${text},\n`).join('');
-  const events = eventTexts(trace, begins);
-  const text = `{\n${lines}  "events": ${listText(events)}\n}`;
-  if (events.length === trace.length && isSmall(text)) return ok(text);
-  const most = `the limit is ${LARGEST_RECORDING} bytes`;
-  return wrong(`This run is too long to save as a recording: ${most}.`);
+  const lines = header.map(([name, text]) => `  "${name}": ${text},\n`).join('');
+  const events = formatEvents(trace, begins);
+  const text = `{\n${lines}  "events": ${formatList(events)}\n}`;
+  if (events.length === trace.length && isWithinLimit(text)) return ok(text);
+  const limit = `the limit is ${MAX_RECORDING_BYTES} bytes`;
+  return err(`This run is too long to save as a recording: ${limit}.`);
 }
 
 /** In UTF-8, a character takes at most three bytes, and a surrogate pair takes four. */
-function isSmall(text: string): boolean {
-  return 3 * text.length <= LARGEST_RECORDING || utf8Length(text) <= LARGEST_RECORDING;
+function isWithinLimit(text: string): boolean {
+  return 3 * text.length <= MAX_RECORDING_BYTES || utf8Length(text) <= MAX_RECORDING_BYTES;
 }
 
-function listed(name: string, items: readonly string[]): readonly Field[] {
-  return items.length === 0 ? [] : [[name, listText(items)]];
+function listField(name: string, items: readonly string[]): readonly Field[] {
+  return items.length === 0 ? [] : [[name, formatList(items)]];
 }
 
-function listText(items: readonly string[]): string {
+function formatList(items: readonly string[]): string {
   return items.length === 0 ? '[]' : `[\n    ${items.join(',\n    ')}\n  ]`;
 }
 
-function nodeText({ name, group, parts, threads }: NodeInfo): string {
+function formatNode({ name, group, parts, threads }: NodeInfo): string {
   const hasThreads = threads.some((thread) => thread !== '');
   const fields: readonly Field[] = [
     ['name', JSON.stringify(name)],
@@ -66,36 +66,36 @@ function nodeText({ name, group, parts, threads }: NodeInfo): string {
     ...(parts.length === 0 ? [] : [['parts', JSON.stringify(parts)] as const]),
     ...(hasThreads ? [['threads', JSON.stringify(threads)] as const] : []),
   ];
-  return fields.length === 1 ? JSON.stringify(name) : objectText(fields);
+  return fields.length === 1 ? JSON.stringify(name) : formatObject(fields);
 }
 
 /** Serialises the fields of a shape, in the shape's order. */
-function shapeText({ fields }: Shape, value: object): string {
+function formatShape({ fields }: Shape, value: object): string {
   const given = Object.keys(fields).flatMap((field): Field[] => {
     const one: Json | undefined = Reflect.get(value, field);
     return one === undefined ? [] : [[field, canonical(one)]];
   });
-  return objectText(given);
+  return formatObject(given);
 }
 
 /** Serialises events until the size limit is reached. */
-function eventTexts(trace: Trace, begins: number): readonly string[] {
+function formatEvents(trace: Trace, begins: number): readonly string[] {
   const defaults = new Defaults();
   const states = new StateWriter(trace);
-  const underway = new Set<number>();
-  for (const { from, sent, fate } of spansOf(trace).messages) {
-    if (fate === 'underway' && from === sent) underway.add(from);
+  const inFlight = new Set<number>();
+  for (const { from, sent, fate } of computeSpans(trace).messages) {
+    if (fate === 'underway' && from === sent) inFlight.add(from);
   }
   const texts: string[] = [];
-  let room = LARGEST_RECORDING;
+  let room = MAX_RECORDING_BYTES;
   for (let index = 0; index < trace.length && room > 0; index++) {
     const event = trace.event(index);
     const fields = [
-      ...fieldsOf(event, event.cause < 0 ? undefined : trace.event(event.cause), defaults),
-      ...(underway.has(index) ? [['underway', 'true'] as const] : []),
+      ...serializeEvent(event, event.cause < 0 ? undefined : trace.event(event.cause), defaults),
+      ...(inFlight.has(index) ? [['underway', 'true'] as const] : []),
       ...states.serialize(event),
     ];
-    const text = `{"id":${index},"at":${begins + event.at},${objectText(fields).slice(1)}`;
+    const text = `{"id":${index},"at":${begins + event.at},${formatObject(fields).slice(1)}`;
     texts.push(text);
     room -= text.length;
   }
@@ -103,7 +103,7 @@ function eventTexts(trace: Trace, begins: number): readonly string[] {
 }
 
 /** Returns the event's fields that the reader cannot infer, except for its id and time. */
-function fieldsOf(
+function serializeEvent(
   event: TraceEvent,
   cause: TraceEvent | undefined,
   defaults: Defaults,
@@ -113,8 +113,8 @@ function fieldsOf(
   const inherited = defaults.inherited(kind, source);
   const fields: Field[] = [['kind', `"${kind}"`]];
   const needs = EVENTS.get(kind)?.required ?? [];
-  const add = (name: string, is: string | number, usual: string | number): void => {
-    if (is !== usual || needs.includes(name)) fields.push([name, JSON.stringify(is)]);
+  const add = (name: string, is: string | number, fallback: string | number): void => {
+    if (is !== fallback || needs.includes(name)) fields.push([name, JSON.stringify(is)]);
   };
   add('node', node, '');
   add('part', event.part, inherited.part);
@@ -133,12 +133,12 @@ function fieldsOf(
   return fields;
 }
 
-function callFields({ data }: TraceEvent, usualProcess: number): readonly Field[] {
+function callFields({ data }: TraceEvent, defaultProcess: number): readonly Field[] {
   const { process = 0, key = '', args = {} } = data as Fields;
   return [
     ...(key === '' ? [] : [['key', canonical(key)] as const]),
     ...(canonical(args) === '{}' ? [] : [['args', canonical(args)] as const]),
-    ...(process === usualProcess ? [] : [['process', canonical(process)] as const]),
+    ...(process === defaultProcess ? [] : [['process', canonical(process)] as const]),
   ];
 }
 

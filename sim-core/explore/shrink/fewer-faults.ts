@@ -7,45 +7,41 @@
  * A fault that the original run repairs is also repaired in the short run. A lack of progress
  * behind a partition that never heals would be a different failure.
  */
-import { calmed } from '../../kernel/by-steps.ts';
+import { withoutRandomFaults } from '../../kernel/follow-steps.ts';
 import type { RunResult } from '../../run/run.ts';
 import type { Intervention } from '../../run/spec.ts';
-import { stepsIn } from '../../run/steps-in.ts';
+import { extractSteps } from '../../run/extract-steps.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { isTrouble } from './reading.ts';
-import { traceOf, type Failure, type Piece, type Trials, type Work } from './trials.ts';
+import { isPerturbed } from './readability.ts';
+import { getTrace, type Failure, type TracedStep, type Trials, type Work } from './trials.ts';
 
-export class FewerFaults {
+export class FaultShrinker {
   /** Empty: no step is late, so there is no need to compare with other variants. */
   readonly spared: readonly string[] = [];
 
   /**
-   * @param long the recorded run that `best` was derived from
+   * @param original the recorded run that `best` was derived from
    * @param best the shortest failure so far
    */
   constructor(
     private readonly trials: Trials,
-    private readonly long: RunResult,
+    private readonly original: RunResult,
     public best: Failure,
   ) {}
 
   *shrink(): Work {
-    const trace = traceOf(this.long);
-    const broken = leftBroken(trace);
-    let troubles = troublesIn(trace);
-    for (let before = Infinity; troubles.length < before;) {
-      before = troubles.length;
+    const trace = getTrace(this.original);
+    const broken = findUnrepaired(trace);
+    let faults = listFaults(trace);
+    for (let before = Infinity; faults.length < before;) {
+      before = faults.length;
       for (let size = before; size >= 1; size = size > 2 ? Math.max(2, size >> 1) : size - 1) {
         // Small ranges may start anywhere, because a fault and its repair are often adjacent.
         const stride = size > 2 ? size : 1;
-        for (
-          let end = troubles.length;
-          end >= size;
-          end = Math.min(end - stride, troubles.length)
-        ) {
-          const rest = troubles.toSpliced(end - size, size);
-          if (this.attempt(rest, broken)) troubles = rest;
+        for (let end = faults.length; end >= size; end = Math.min(end - stride, faults.length)) {
+          const rest = faults.toSpliced(end - size, size);
+          if (this.attempt(rest, broken)) faults = rest;
           yield;
         }
       }
@@ -55,15 +51,18 @@ export class FewerFaults {
   /** Does nothing, because the steps of a timed run cannot be moved. */
   *polish(): Work {}
 
-  private attempt(troubles: readonly Intervention[], broken: ReadonlySet<string>): boolean {
-    const { trials, long } = this;
-    const { interventions, ...calm } = calmed({ ...trials.whole, ...long.spec });
-    const built = { ...trials.whole, network: calm.network, script: calm.script };
-    const spec = { ...long.spec, interventions: [...interventions, ...troubles] };
-    const result = trials.run(spec, { record: true }, built);
-    if (result === null || (long.ended === 'quiet' && result.ended !== 'quiet')) return false;
-    if (![...leftBroken(traceOf(result))].every((one) => broken.has(one))) return false;
-    const failure = toItsEnd(trials, result, this.best.pieces);
+  private attempt(faults: readonly Intervention[], broken: ReadonlySet<string>): boolean {
+    const { trials, original } = this;
+    const { interventions, ...faultFree } = withoutRandomFaults({
+      ...trials.whole,
+      ...original.spec,
+    });
+    const cluster = { ...trials.whole, network: faultFree.network, script: faultFree.script };
+    const spec = { ...original.spec, interventions: [...interventions, ...faults] };
+    const result = trials.run(spec, { record: true }, cluster);
+    if (result === null || (original.ended === 'quiet' && result.ended !== 'quiet')) return false;
+    if (![...findUnrepaired(getTrace(result))].every((one) => broken.has(one))) return false;
+    const failure = followToEnd(trials, result, this.best.pieces);
     if (failure) this.best = failure;
     return failure !== null;
   }
@@ -75,20 +74,24 @@ export class FewerFaults {
  * witness and all faults, and the run continues normally from there.
  * @param known steps whose origins are known
  */
-export function toItsEnd(trials: Trials, run: RunResult, known?: readonly Piece[]): Failure | null {
-  const trace = traceOf(run);
-  const found = stepsIn(trace);
-  const origins = new Map(known?.map(({ step, origin }) => [textOf(step), origin]));
+export function followToEnd(
+  trials: Trials,
+  run: RunResult,
+  known?: readonly TracedStep[],
+): Failure | null {
+  const trace = getTrace(run);
+  const found = extractSteps(trace);
+  const origins = new Map(known?.map(({ step, origin }) => [getStepKey(step), origin]));
   const last = Math.max(...(run.verdicts[0]?.witness ?? []));
   const pieces = found.map(({ step, event }) => {
-    return { step, origin: known ? (origins.get(textOf(step)) ?? -1) : event };
+    return { step, origin: known ? (origins.get(getStepKey(step)) ?? -1) : event };
   });
-  const shown = found.filter(({ event }) => event <= last).length;
-  const troubled = pieces.findLastIndex(({ step }) => isTrouble(step)) + 1;
+  const witnessed = found.filter(({ event }) => event <= last).length;
+  const throughLastFault = pieces.findLastIndex(({ step }) => isPerturbed(step)) + 1;
   // A missing event is witnessed at the very end, which does not require listing every step before
   // it.
-  const needed = Math.max(troubled, shown < pieces.length ? shown : 0);
-  const stopped = trials.needsTime ? trials.follow(run.spec, pieces.slice(0, shown)) : null;
+  const needed = Math.max(throughLastFault, witnessed < pieces.length ? witnessed : 0);
+  const stopped = trials.needsTime ? trials.follow(run.spec, pieces.slice(0, witnessed)) : null;
   if (stopped && trials.follow(run.spec, stopped.pieces, 'goes on')) return stopped;
   return (
     (run.ended === 'quiet' ? trials.follow(run.spec, pieces, 'quiet') : null) ??
@@ -96,7 +99,7 @@ export function toItsEnd(trials: Trials, run: RunResult, known?: readonly Piece[
   );
 }
 
-function textOf(step: Piece['step']): string {
+function getStepKey(step: TracedStep['step']): string {
   return 'take' in step ? step.take : `${step.fault.type} ${step.at}`;
 }
 
@@ -104,19 +107,28 @@ function textOf(step: Piece['step']): string {
  * Returns every fault, loss, duplicate and delay of a run (scripted, random or manual) as an
  * intervention.
  */
-function troublesIn(trace: Trace): Intervention[] {
-  const faults = new Map(stepsIn(trace).map(({ step, event }) => [event, step]));
+function listFaults(trace: Trace): Intervention[] {
+  const faults = new Map(extractSteps(trace).map(({ step, event }) => [event, step]));
   return Array.from({ length: trace.length }, (_, index): Intervention[] => {
     const event = trace.event(index);
     const step = faults.get(index);
-    if (!step || !('fault' in step)) return onMessage(event);
+    if (!step || !('fault' in step)) return toMessageFault(event);
     // Faults come first within an instant, but this fault reacts to an event of its own instant.
-    const isAnswer = event.cause >= 0 && trace.at(event.cause) === event.at;
-    return [{ do: 'fault', at: event.at + (isAnswer ? 1 : 0), fault: step.fault }];
+    const isReaction = event.cause >= 0 && trace.at(event.cause) === event.at;
+    return [{ do: 'fault', at: event.at + (isReaction ? 1 : 0), fault: step.fault }];
   }).flat();
 }
 
-function onMessage({ kind, why, peer, node, type, n, copy, data }: TraceEvent): Intervention[] {
+function toMessageFault({
+  kind,
+  why,
+  peer,
+  node,
+  type,
+  n,
+  copy,
+  data,
+}: TraceEvent): Intervention[] {
   const message = { from: peer, to: node, type, n, copy };
   if (kind === 'lose' && (why === 'loss' || why === 'you')) return [{ do: 'drop', ...message }];
   if (kind === 'duplicate') return [{ do: 'duplicate', ...message, copy: copy - 1 }];
@@ -126,29 +138,29 @@ function onMessage({ kind, why, peer, node, type, n, copy, data }: TraceEvent): 
 }
 
 /** Returns the faults that are still in effect at the end of the run, such as `S1 down`. */
-function leftBroken(trace: Trace): ReadonlySet<string> {
+function findUnrepaired(trace: Trace): ReadonlySet<string> {
   const broken = new Set<string>();
   const set = (what: string, is: boolean) => (is ? broken.add(what) : broken.delete(what));
   for (let index = 0; index < trace.length; index++) {
     const kind = trace.kind(index);
-    if (!LASTING.has(kind)) continue;
+    if (!LASTING_KINDS.has(kind)) continue;
     const { node, text } = trace.event(index);
     if (kind === 'crash' || kind === 'restart') set(`${node} down`, kind === 'crash');
     if (kind === 'crash' || kind === 'pause' || kind === 'resume')
       set(`${node} paused`, kind === 'pause');
     if (kind === 'partition' || kind === 'clog') set(`${kind} ${text}`, true);
     if (kind === 'unclog') set(`clog ${text}`, false);
-    if (kind === 'heal') forget(broken, 'partition ');
-    if (kind === 'unclog' && text === '{}') forget(broken, 'clog ');
+    if (kind === 'heal') deleteByPrefix(broken, 'partition ');
+    if (kind === 'unclog' && text === '{}') deleteByPrefix(broken, 'clog ');
     if (kind !== 'weather' && kind !== 'slowSync' && !text.includes('"ppm"')) continue;
     // Only the last change counts.
-    forget(broken, `${kind} ${node} `);
+    deleteByPrefix(broken, `${kind} ${node} `);
     set(`${kind} ${node} ${text}`, true);
   }
   return broken;
 }
 
-const LASTING: ReadonlySet<string> = new Set([
+const LASTING_KINDS: ReadonlySet<string> = new Set([
   'crash',
   'restart',
   'pause',
@@ -162,6 +174,6 @@ const LASTING: ReadonlySet<string> = new Set([
   'clock',
 ]);
 
-function forget(broken: Set<string>, beginning: string): void {
-  for (const one of broken) if (one.startsWith(beginning)) broken.delete(one);
+function deleteByPrefix(broken: Set<string>, prefix: string): void {
+  for (const one of broken) if (one.startsWith(prefix)) broken.delete(one);
 }

@@ -10,15 +10,15 @@
  * Removing ever smaller ranges is delta debugging (Zeller and Hildebrandt, 2002). The remaining
  * steps are matched by kind, as in DEMi (Scott et al., NSDI 2016).
  */
-import { kindOf } from '../../kernel/by-steps.ts';
+import { getActionKind } from '../../kernel/follow-steps.ts';
 import type { Step } from '../../kernel/interventions.ts';
-import { changesOfNode, nodeOf } from './reading.ts';
-import type { Failure, Piece, Trials, Work } from './trials.ts';
+import { countNodeSwitches, getStepNode } from './readability.ts';
+import type { Failure, TracedStep, Trials, Work } from './trials.ts';
 
 /** The number of pairs is quadratic, so pairs are tried only in runs of at most this many steps. */
-const LONGEST_FOR_PAIRS = 24;
+const MAX_STEPS_FOR_PAIRS = 24;
 
-export class FewerSteps {
+export class StepShrinker {
   /** Fixed variants that pass the best steps. They must also pass any shorter candidate. */
   spared: readonly string[];
 
@@ -32,11 +32,11 @@ export class FewerSteps {
 
   *shrink(): Work {
     yield* this.truncate();
-    yield* this.attempt(this.pieces.map(untimed));
+    yield* this.attempt(this.pieces.map(withoutTime));
     for (let before = Infinity; this.pieces.length < before;) {
       before = this.pieces.length;
-      yield* this.removeGroups(nodeOf);
-      yield* this.removeGroups(kindOfStep);
+      yield* this.removeGroups(getStepNode);
+      yield* this.removeGroups(getStepKind);
       yield* this.removeRanges();
       yield* this.simplify();
     }
@@ -44,24 +44,24 @@ export class FewerSteps {
 
   /** Runs the expensive passes, which are worthwhile only for the best of several seeds. */
   *polish(): Work {
-    while (this.pieces.length <= LONGEST_FOR_PAIRS && (yield* this.removePair())) {
+    while (this.pieces.length <= MAX_STEPS_FOR_PAIRS && (yield* this.removePair())) {
       yield* this.shrink();
     }
     while (yield* this.groupByNode());
   }
 
-  private get pieces(): readonly Piece[] {
+  private get pieces(): readonly TracedStep[] {
     return this.best.pieces;
   }
 
   /** Returns true, and keeps these steps as the best, if they fail in the same way. */
-  private *attempt(pieces: readonly Piece[]): Work<boolean> {
+  private *attempt(pieces: readonly TracedStep[]): Work<boolean> {
     const failure = this.trials.follow(this.best.spec, pieces);
     const spared = failure ? this.trials.findPassingVariants(failure) : [];
-    const isTheSame = failure !== null && this.spared.every((one) => spared.includes(one));
-    if (isTheSame) [this.best, this.spared] = [failure, spared];
+    const isSameFailure = failure !== null && this.spared.every((one) => spared.includes(one));
+    if (isSameFailure) [this.best, this.spared] = [failure, spared];
     yield;
-    return isTheSame;
+    return isSameFailure;
   }
 
   private *truncate(): Work {
@@ -71,9 +71,9 @@ export class FewerSteps {
     if (needed < taken.length) yield* this.attempt(this.pieces.slice(0, needed));
   }
 
-  private *removeGroups(groupOf: (step: Step) => string): Work {
-    for (const group of new Set(this.pieces.map(({ step }) => groupOf(step)).reverse())) {
-      const rest = this.pieces.filter(({ step }) => groupOf(step) !== group);
+  private *removeGroups(getGroup: (step: Step) => string): Work {
+    for (const group of new Set(this.pieces.map(({ step }) => getGroup(step)).reverse())) {
+      const rest = this.pieces.filter(({ step }) => getGroup(step) !== group);
       if (rest.length + 1 < this.pieces.length) yield* this.attempt(rest);
     }
   }
@@ -102,12 +102,13 @@ export class FewerSteps {
   }
 
   private *simplify(): Work {
-    if (this.pieces.some(({ step }) => 'at' in step)) yield* this.attempt(this.pieces.map(untimed));
-    for (const plainer of [untimed, unfated]) {
-      for (let place = 0; place < this.pieces.length; place++) {
-        const piece = this.pieces[place];
-        if (!piece || plainer(piece) === piece) continue;
-        yield* this.attempt(this.pieces.with(place, plainer(piece)));
+    if (this.pieces.some(({ step }) => 'at' in step))
+      yield* this.attempt(this.pieces.map(withoutTime));
+    for (const simplifyStep of [withoutTime, withoutOutcome]) {
+      for (let index = 0; index < this.pieces.length; index++) {
+        const piece = this.pieces[index];
+        if (!piece || simplifyStep(piece) === piece) continue;
+        yield* this.attempt(this.pieces.with(index, simplifyStep(piece)));
       }
     }
   }
@@ -118,12 +119,12 @@ export class FewerSteps {
    */
   private *groupByNode(): Work<boolean> {
     const { pieces } = this;
-    const changes = changesOfNode(pieces);
+    const changes = countNodeSwitches(pieces);
     for (const [from, piece] of pieces.entries()) {
       const others = pieces.toSpliced(from, 1);
-      for (const to of placesBeside(others, from, nodeOf(piece.step))) {
+      for (const to of findAdjacentPositions(others, from, getStepNode(piece.step))) {
         const moved = others.toSpliced(to, 0, piece);
-        if (changesOfNode(moved) < changes && (yield* this.attempt(moved))) return true;
+        if (countNodeSwitches(moved) < changes && (yield* this.attempt(moved))) return true;
       }
     }
     return false;
@@ -131,22 +132,26 @@ export class FewerSteps {
 }
 
 /** Returns the positions just after the node's previous step and just before its next step. */
-function placesBeside(pieces: readonly Piece[], place: number, node: string): number[] {
-  const before = pieces.findLastIndex(({ step }, at) => at < place && nodeOf(step) === node);
-  const after = pieces.findIndex(({ step }, at) => at >= place && nodeOf(step) === node);
+function findAdjacentPositions(
+  pieces: readonly TracedStep[],
+  index: number,
+  node: string,
+): number[] {
+  const before = pieces.findLastIndex(({ step }, at) => at < index && getStepNode(step) === node);
+  const after = pieces.findIndex(({ step }, at) => at >= index && getStepNode(step) === node);
   return [...(before < 0 ? [] : [before + 1]), ...(after < 0 ? [] : [after])];
 }
 
-function kindOfStep(step: Step): string {
-  return 'fault' in step ? 'fault' : kindOf(step.take);
+function getStepKind(step: Step): string {
+  return 'fault' in step ? 'fault' : getActionKind(step.take);
 }
 
-function untimed(piece: Piece): Piece {
+function withoutTime(piece: TracedStep): TracedStep {
   const { at, ...step } = piece.step;
   return at === undefined ? piece : { ...piece, step };
 }
 
-function unfated(piece: Piece): Piece {
+function withoutOutcome(piece: TracedStep): TracedStep {
   if (!('fate' in piece.step)) return piece;
   const { fate: _, ...step } = piece.step;
   return { ...piece, step };

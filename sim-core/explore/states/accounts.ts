@@ -1,12 +1,12 @@
 /** Budget accounting. The amount of each budget that a run has spent is one piece of its state. */
 import type { Budgets } from '../../run/budgets.ts';
-import { ByValue, type Values } from './values.ts';
+import { ValueMap, type Values } from './values.ts';
 
 /** `FREE` is the account of a move that costs nothing. `USED_UP` marks an exhausted budget. */
 export const FREE = -1;
 export const USED_UP = -1;
 
-type Counts = { readonly [what: string]: number };
+type Counts = { readonly [key: string]: number };
 
 /**
  * A budget for one kind of move. `pay` returns the new counts, or null if the move is not allowed.
@@ -25,7 +25,7 @@ interface Spending {
 export class Accounts {
   readonly nothing: number;
   private readonly accounts: Account[] = [];
-  private readonly known = new ByValue<Spending>();
+  private readonly known = new ValueMap<Spending>();
 
   constructor(
     private readonly values: Values,
@@ -36,12 +36,12 @@ export class Accounts {
 
   /** Returns the account for this kind of fault. */
   of(faults: 'losses' | 'duplicates'): number {
-    return this.account(faults, (counts) => oneMore(counts, faults, this.budgets[faults]));
+    return this.account(faults, (counts) => increment(counts, faults, this.budgets[faults]));
   }
 
   ofCrash(node: string): number {
     return this.account(`crash ${node}`, (counts) => {
-      return oneMore({ ...counts, [`down ${node}`]: 1 }, 'crashes', this.budgets.crashes);
+      return increment({ ...counts, [`down ${node}`]: 1 }, 'crashes', this.budgets.crashes);
     });
   }
 
@@ -54,9 +54,9 @@ export class Accounts {
 
   /** @param timer `part/timer` */
   ofTimer(node: string, timer: string): number {
-    const [name, most] = [`${node}/${timer}`, mostTimeouts(this.budgets, node, timer)];
-    if (most === Infinity) return FREE;
-    return this.account(`${name} ${most}`, (counts) => oneMore(counts, name, most));
+    const [name, max] = [`${node}/${timer}`, getMaxTimeouts(this.budgets, node, timer)];
+    if (max === Infinity) return FREE;
+    return this.account(`${name} ${max}`, (counts) => increment(counts, name, max));
   }
 
   /** An account's name, which includes a timer's budget. */
@@ -86,11 +86,11 @@ export class Accounts {
 }
 
 /** Returns how often a timer (`part/timer`) may fire on a node. */
-export function mostTimeouts({ timeouts }: Budgets, node: string, timer: string): number {
+export function getMaxTimeouts({ timeouts }: Budgets, node: string, timer: string): number {
   return timeouts[`${node}/${timer}`] ?? timeouts[timer] ?? timeouts['*'] ?? Infinity;
 }
 
-function oneMore(counts: Counts, what: string, most: number): Counts | null {
-  const count = (counts[what] ?? 0) + 1;
-  return count > most ? null : { ...counts, [what]: count };
+function increment(counts: Counts, key: string, max: number): Counts | null {
+  const count = (counts[key] ?? 0) + 1;
+  return count > max ? null : { ...counts, [key]: count };
 }

@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import { holds, violated } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { chartOf, fact, send } from '../../kernel/chart.ts';
+import { defineMachine, fact, send } from '../../kernel/machine.ts';
 import { defineNode, definePart } from '../../kernel/part.ts';
 import { auditSearch } from './audit.ts';
-import { mergedReport, partOf } from './parts.ts';
+import { mergeShards, toShardResult } from './shards.ts';
 import { searchAll, searchStates } from './search.ts';
 
-const chart = chartOf()();
+const chart = defineMachine()();
 const WORDS = { name: 'in-order', kind: 'always', sentence: '', source: '' };
 
 /** A sender sends 0, 1, 2 … as datagrams. The receiver emits two facts for each. */
@@ -43,14 +43,14 @@ function inOrder({ eventKinds = ['applied'], reads = 'applied', premise = reads 
       last = data.value;
       return isLate ? violated('Out of order.', []) : 'fine';
     };
-    return { eventKinds: eventKinds, state: () => last, see };
+    return { eventKinds, state: () => last, see };
   });
 }
 
-const findingOf = (claim) => auditSearch(model(claim), searchAll(model(claim))).findings[0];
+const getFinding = (claim) => auditSearch(model(claim), searchAll(model(claim))).findings[0];
 
 it('a correct claim is violated by the search itself', () => {
-  expect(findingOf(inOrder())).toEqual({
+  expect(getFinding(inOrder())).toEqual({
     claim: 'in-order',
     outcome: 'violated',
     steps: [expect.anything(), expect.anything()],
@@ -78,7 +78,7 @@ describe('a claim is not exercised', () => {
       'Did you mean “applied”?',
     ],
   ])('if %s', (_, mistake, vacuity, hint) => {
-    expect(findingOf(inOrder(mistake))).toEqual({
+    expect(getFinding(inOrder(mistake))).toEqual({
       claim: 'in-order',
       outcome: 'holds',
       vacuity,
@@ -87,13 +87,13 @@ describe('a claim is not exercised', () => {
   });
 
   it('if its monitor reads a misspelt name', () => {
-    expect(findingOf(inOrder({ reads: 'aplied' }))).toMatchObject({ vacuity: 'no premise' });
+    expect(getFinding(inOrder({ reads: 'aplied' }))).toMatchObject({ vacuity: 'no premise' });
   });
 
   it('if it saw no event, even where its monitor reports a premise', () => {
     const monitor = () => ({ see() {}, verdict: () => holds('', 1) });
     const claim = { ...WORDS, monitor, memory: { eventKinds: ['crash'] } };
-    expect(findingOf(claim)).toMatchObject({ outcome: 'holds', vacuity: 'no event' });
+    expect(getFinding(claim)).toMatchObject({ outcome: 'holds', vacuity: 'no event' });
   });
 
   it('if it has no memory, and no complete run meets its premise', () => {
@@ -101,8 +101,8 @@ describe('a claim is not exercised', () => {
       ...WORDS,
       monitor: () => ({ see() {}, verdict: () => holds('', premises) }),
     });
-    expect(findingOf(claimWith(0)).vacuity).toBe('no premise');
-    expect(findingOf(claimWith(1))).toEqual({ claim: 'in-order', outcome: 'holds', atRest: true });
+    expect(getFinding(claimWith(0)).vacuity).toBe('no premise');
+    expect(getFinding(claimWith(1))).toEqual({ claim: 'in-order', outcome: 'holds', atRest: true });
   });
 });
 
@@ -117,7 +117,7 @@ it('a walk finds the violation that an incomplete state() hides', () => {
     return { eventKinds: ['applied'], state: () => applied.length, see };
   });
   expect(searchAll(model(forgetful)).findings[0].outcome).toBe('holds');
-  expect(findingOf(forgetful)).toMatchObject({ outcome: 'violated', missedBySearch: true });
+  expect(getFinding(forgetful)).toMatchObject({ outcome: 'violated', missedBySearch: true });
 });
 
 it('the second search finds a violation that an omitted fact hides, and walks miss', () => {
@@ -155,11 +155,11 @@ describe('an invalid model from untyped code is rejected', () => {
 
 it('a claim is exercised if any shard exercised it', () => {
   const config = model(inOrder());
-  const partTo = (depth) => {
+  const searchToDepth = (depth) => {
     const search = searchStates(config, { depth });
     search.advance(Infinity);
-    return partOf(search);
+    return toShardResult(search);
   };
-  expect(mergedReport([partTo(0)]).findings[0].vacuity).toBe('no event');
-  expect(mergedReport([partTo(0), partTo(1)]).findings[0].vacuity).toBeUndefined();
+  expect(mergeShards([searchToDepth(0)]).findings[0].vacuity).toBe('no event');
+  expect(mergeShards([searchToDepth(0), searchToDepth(1)]).findings[0].vacuity).toBeUndefined();
 });

@@ -5,29 +5,34 @@
  * machine takes the same ones. Walks go deep, and `second-search.ts` goes wide. A deep, rare
  * mistake can pass both.
  */
-import { below } from '../../base/integers.ts';
+import { uniformBelow } from '../../base/integers.ts';
 import { canonical } from '../../base/json.ts';
-import { keyedLuck } from '../../base/luck.ts';
+import { keyedRng } from '../../base/rng.ts';
 import { nearest } from '../../base/nearest.ts';
 import { quoted } from '../../base/quoted.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import { getEventKinds } from '../../checkers/deprecated-fields.ts';
-import { isLookedAt, isSettledOnTheWay, recall, type Recalled } from '../../checkers/memory.ts';
-import type { ScheduledChoice } from '../../kernel/order.ts';
-import { remembered } from '../../kernel/remembered.ts';
+import {
+  isObserved,
+  isViolationFinal,
+  replayClaim,
+  type ReplayResult,
+} from '../../checkers/memory.ts';
+import type { ScheduledChoice } from '../../kernel/scheduler.ts';
+import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
-import type { Smallest } from '../../run/scenario.ts';
+import type { MinimalModel } from '../../run/scenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { limitsOf } from '../limits.ts';
-import { runAlong } from './along.ts';
+import { getLimits } from '../limits.ts';
+import { replayPath } from './replay-path.ts';
 import type { Move } from './moves.ts';
-import type { Finding, SearchAnswer } from './report.ts';
+import type { Finding, SearchResult } from './report.ts';
 import { newRow, type Row } from './rows.ts';
 import { searchWithoutMemories } from './second-search.ts';
-import { newPossible, Space } from './space.ts';
+import { createMoveList, StateSpace } from './space.ts';
 
 const WALKS = 100;
-const LONGEST_WALK = 300;
+const MAX_WALK_LENGTH = 300;
 
 interface Walk {
   readonly steps: readonly ScheduledChoice[];
@@ -37,7 +42,10 @@ interface Walk {
 }
 
 /** Returns the result with its `holds` findings corrected. */
-export function auditSearch<Result extends SearchAnswer>(config: Smallest, result: Result): Result {
+export function auditSearch<Result extends SearchResult>(
+  config: MinimalModel,
+  result: Result,
+): Result {
   const claims = config.claims.filter(({ name }) =>
     result.findings.some(({ claim, outcome }) => claim === name && outcome === 'holds'),
   );
@@ -59,7 +67,7 @@ function correctFinding(
   found: readonly ScheduledChoice[] | undefined,
 ): Finding {
   if (finding.outcome !== 'holds') return finding;
-  const hint = findLooksAtMistake(claim, walks, finding.vacuity !== undefined);
+  const hint = findEventKindsMistake(claim, walks, finding.vacuity !== undefined);
   if (hint !== null) return { ...finding, vacuity: finding.vacuity ?? 'hidden events', hint };
   if (finding.vacuity) return finding;
   const violating = walks.filter(({ violated }) => violated.includes(claim.name));
@@ -72,7 +80,7 @@ function correctFinding(
  * Finds a name in `eventKinds` that never occurs, while a similar one occurs and changes the
  * claim's state. For a vacuous claim it also finds any omitted name that would exercise it.
  */
-function findLooksAtMistake(
+function findEventKindsMistake(
   claim: Claim,
   walks: readonly Walk[],
   isVacuous: boolean,
@@ -82,21 +90,22 @@ function findLooksAtMistake(
   if (typeof memory !== 'object' || memory.monitor) return null;
   const events = walks.flatMap((walk) => walk.events);
   const occurring = new Set(events.map(nameEvent));
-  const omitted = [...new Set(events.filter((one) => !isLookedAt(memory, one)).map(nameEvent))];
-  const replay = (walk: Walk, added: string | null): Recalled => {
-    const shown = walk.events.filter((one) => isLookedAt(memory, one) || nameEvent(one) === added);
-    return recall(claim, memory, shown, true);
+  const omitted = [...new Set(events.filter((one) => !isObserved(memory, one)).map(nameEvent))];
+  const replay = (walk: Walk, added: string | null): ReplayResult => {
+    const shown = walk.events.filter((one) => isObserved(memory, one) || nameEvent(one) === added);
+    return replayClaim(claim, memory, shown, true);
   };
-  const describe = ({ state = null, premises }: Recalled): string => canonical([state, premises]);
+  const describe = ({ state = null, premises }: ReplayResult): string =>
+    canonical([state, premises]);
   for (const name of getEventKinds(memory).filter((one) => !occurring.has(one))) {
-    const meant = nearest(name, omitted);
-    if (meant === null) continue;
-    if (walks.some((walk) => describe(replay(walk, meant)) !== describe(replay(walk, null)))) {
-      return `Its eventKinds names ${quoted(name)}. Did you mean ${quoted(meant)}?`;
+    const intended = nearest(name, omitted);
+    if (intended === null) continue;
+    if (walks.some((walk) => describe(replay(walk, intended)) !== describe(replay(walk, null)))) {
+      return `Its eventKinds names ${quoted(name)}. Did you mean ${quoted(intended)}?`;
     }
   }
   const meeting =
-    isVacuous && walks.find((one) => recall(claim, memory, one.events, true).premises > 0);
+    isVacuous && walks.find((one) => replayClaim(claim, memory, one.events, true).premises > 0);
   const needed = meeting && omitted.find((name) => replay(meeting, name).premises > 0);
   return needed ? `Add ${quoted(needed)} to its eventKinds.` : null;
 }
@@ -106,23 +115,23 @@ function nameEvent({ kind, type }: TraceEvent): string {
   return kind === 'fact' ? type : kind;
 }
 
-function takeWalks(config: Smallest, result: SearchAnswer, claims: readonly Claim[]): Walk[] {
+function takeWalks(config: MinimalModel, result: SearchResult, claims: readonly Claim[]): Walk[] {
   const { budgets, seed, reach, depth } = result;
-  const limits = limitsOf(config.keepsEager ? config : { ...config, eager: [] });
-  const space = new Space(config, { budgets, limits, claims: [], seed });
-  const stepper = remembered(standardStepper());
+  const limits = getLimits(config.keepsEager ? config : { ...config, eager: [] });
+  const space = new StateSpace(config, { budgets, limits, claims: [], seed });
+  const stepper = memoizeStepper(standardStepper());
   return Array.from({ length: WALKS }, (_, key) => {
     const { path, isOver } = drawPath(
       space,
       key,
-      reach === 'all' ? LONGEST_WALK : Math.min(depth, LONGEST_WALK),
+      reach === 'all' ? MAX_WALK_LENGTH : Math.min(depth, MAX_WALK_LENGTH),
     );
     const events: TraceEvent[] = [];
     const onEvent = (event: TraceEvent): void => void events.push(event);
-    const run = runAlong(config, path, { seed, claims, stepper, onEvent });
+    const run = replayPath(config, path, { seed, claims, stepper, onEvent });
     const verdicts = run.verdicts(!isOver);
     const violated = claims.filter((claim, index) => {
-      return verdicts[index]?.outcome === 'violated' && (isOver || isSettledOnTheWay(claim));
+      return verdicts[index]?.outcome === 'violated' && (isOver || isViolationFinal(claim));
     });
     return { steps: run.steps, events, violated: violated.map(({ name }) => name) };
   });
@@ -132,26 +141,30 @@ function takeWalks(config: Smallest, result: SearchAnswer, claims: readonly Clai
  * Draws a random path. `isOver` is true if the search would treat its last state as the end of the
  * run.
  */
-function drawPath(space: Space, key: number, longest: number): { path: Move[]; isOver: boolean } {
-  const random = keyedLuck(key);
-  const possible = newPossible();
+function drawPath(
+  space: StateSpace,
+  key: number,
+  maxLength: number,
+): { path: Move[]; isOver: boolean } {
+  const random = keyedRng(key);
+  const enabled = createMoveList();
   const path: Move[] = [];
   let [row, next] = [newRow(), newRow()];
   space.first(row);
-  for (let draw = 0; draw < longest; draw++) {
-    space.listMoves(row, possible);
-    if (possible.count === 0) break;
-    const chosen = below(possible.count, random.u32('pick', 'move', draw));
-    const move = possible.moves[chosen];
+  for (let draw = 0; draw < maxLength; draw++) {
+    space.listMoves(row, enabled);
+    if (enabled.count === 0) break;
+    const chosen = uniformBelow(enabled.count, random.u32('pick', 'move', draw));
+    const move = enabled.moves[chosen];
     if (!move) break;
-    space.take(row, move, possible.positions[chosen] ?? 0, next);
+    space.take(row, move, enabled.positions[chosen] ?? 0, next);
     if (next.length < 0) break;
     // A move that the model's state constraint rejects is not a step of a run.
     if (areEqual(row, next)) continue;
     path.push(move);
     [row, next] = [next, row];
   }
-  return { path, isOver: space.isAtRest(row, possible) };
+  return { path, isOver: space.isAtRest(row, enabled) };
 }
 
 function areEqual(a: Row, b: Row): boolean {

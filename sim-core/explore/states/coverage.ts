@@ -4,74 +4,74 @@
  * states are known, the count also shows how many are never reached by random runs.
  */
 import { canonical } from '../../base/json.ts';
-import { everyLink, underwayOn, type Flight } from '../../kernel/links.ts';
-import { nameOf } from '../../kernel/perform.ts';
+import { listLinks, listInFlight, type Flight } from '../../kernel/links.ts';
+import { getActionName } from '../../kernel/perform.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import { describeNode } from '../../kernel/saved/describe-node.ts';
 import { describeMessage } from '../../kernel/saved/message.ts';
-import { ownerOf } from '../../kernel/saved/node.ts';
-import { describeSurroundings, isOfSurroundings } from '../../kernel/saved/surroundings.ts';
+import { getOwner } from '../../kernel/saved/node.ts';
+import { describeEnvironment, isEnvironmentAction } from '../../kernel/saved/environment.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import type { World } from '../../kernel/world.ts';
-import { builtOf, runBuilt } from '../../run/run.ts';
-import type { Built, Scenario, Smallest } from '../../run/scenario.ts';
+import { buildCluster, runCluster } from '../../run/run.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../run/scenario.ts';
 import type { RunSpec } from '../../run/spec.ts';
-import { limitsOf, type Limits } from '../limits.ts';
-import { MEGABYTE, RUNS_A_POINT, type Coverage, type CoverageReport } from './report.ts';
-import { Hashes } from './rows.ts';
+import { getLimits, type Limits } from '../limits.ts';
+import { MEGABYTE, RUNS_PER_POINT, type Coverage, type CoverageReport } from './report.ts';
+import { HashSet } from './rows.ts';
 import { searchStates } from './search.ts';
-import { hashOf, hashOfAll, type Hash } from './values.ts';
+import { hash64, combineHashes, type Hash } from './values.ts';
 
 /**
  * Memory limit, both for the search that enumerates all states and for the states that seeds visit.
  */
-const MOST_BYTES = 64 * MEGABYTE;
+const MAX_BYTES = 64 * MEGABYTE;
 
 /**
  * Measures the variant's minimal model or, if it has none, the lesson as the spec configures it.
  */
-export function coverageOf(scenario: Scenario, spec: Pick<RunSpec, 'variant' | 'parameters'>) {
-  const smallest = scenario.smallest?.(spec.variant);
-  return smallest ? coverageOfSmallest(smallest) : seeing(builtOf(scenario, spec), null);
+export function measureCoverage(scenario: Scenario, spec: Pick<RunSpec, 'variant' | 'parameters'>) {
+  const model = scenario.smallest?.(spec.variant);
+  return model ? measureModelCoverage(model) : trackCoverage(buildCluster(scenario, spec), null);
 }
 
-export function coverageOfSmallest(config: Smallest): Coverage {
-  const states = allStatesOf(config);
-  return seeing(config, states && { states, limits: limitsOf(config), config });
+export function measureModelCoverage(config: MinimalModel): Coverage {
+  const states = enumerateStates(config);
+  return trackCoverage(config, states && { states, limits: getLimits(config), config });
 }
 
-interface Known {
-  readonly states: Hashes;
+interface KnownStates {
+  readonly states: HashSet;
   readonly limits: Limits;
-  readonly config: Smallest;
+  readonly config: MinimalModel;
 }
 
-const NAMELESS = { scenario: '', variant: '', parameters: {}, interventions: [] };
+const EMPTY_SPEC = { scenario: '', variant: '', parameters: {}, interventions: [] };
 
-function seeing(built: Built, known: Known | null): Coverage {
-  const seen = new Hashes();
+function trackCoverage(cluster: Cluster, known: KnownStates | null): Coverage {
+  const seen = new HashSet();
   const counts: number[] = [];
   const stepper = standardStepper();
-  const unjudged = { ...built, claims: [], measures: [] };
+  const withoutClaims = { ...cluster, claims: [], measures: [] };
   let seeds = 0;
   let isFull = false;
-  const see = (hash: Hash): boolean => {
+  const visit = (hash: Hash): boolean => {
     // A run that exceeds a budget is abandoned. A run that is only ahead of its eager steps returns
     // to known states.
     if (known && !known.states.has(hash)) return known.config.keepsEager === true;
-    isFull ||= !seen.add(hash, MOST_BYTES);
+    isFull ||= !seen.add(hash, MAX_BYTES);
     return !isFull;
   };
   return {
     advance(more) {
       for (const last = seeds + more; seeds < last && !isFull; seeds++) {
-        const watching = watcher(known?.limits ?? null, see);
-        runBuilt(
-          unjudged,
-          { ...NAMELESS, seed: seeds + 1 },
-          { stepper, skipFingerprint: true, ...watching },
+        const hooks = createHooks(known?.limits ?? null, visit);
+        runCluster(
+          withoutClaims,
+          { ...EMPTY_SPEC, seed: seeds + 1 },
+          { stepper, skipFingerprint: true, ...hooks },
         );
-        counts[Math.floor(seeds / RUNS_A_POINT)] = seen.count;
+        counts[Math.floor(seeds / RUNS_PER_POINT)] = seen.count;
       }
       return !isFull;
     },
@@ -89,29 +89,29 @@ function seeing(built: Built, known: Known | null): Coverage {
  * Enumerates the states without crashes or losses, which no seed produces. Returns null if there
  * are too many, or if they depend on random choices.
  */
-function allStatesOf(config: Smallest): Hashes | null {
+function enumerateStates(config: MinimalModel): HashSet | null {
   const budgets = { crashes: 0, losses: 0, duplicates: 0 };
-  const search = searchStates(config, { claims: [], budgets, mostBytes: MOST_BYTES });
+  const search = searchStates(config, { claims: [], budgets, mostBytes: MAX_BYTES });
   search.advance(Infinity);
   const { reach, hasReadings } = search.report();
   if (reach !== 'all' || hasReadings || config.messages === 'kept') return null;
   const { space, rows } = search;
-  const states = new Hashes();
+  const states = new HashSet();
   rows.forEach(({ values, length }) => {
     const world = values.subarray(0, space.surroundings + 1);
     const pieces = [...world, ...values.subarray(space.messages, length)];
-    states.add(hashOfAll(pieces.map((value) => space.values.hashOf(value))));
+    states.add(combineHashes(pieces.map((value) => space.values.hash64(value))));
   });
   return states;
 }
 
 /** Hashes the world after each step. Only the nodes that had an event are hashed again. */
-function watcher(limits: Limits | null, see: (hash: Hash) => boolean) {
+function createHooks(limits: Limits | null, visit: (hash: Hash) => boolean) {
   const nodes = new Map<string, { readonly hash: Hash; readonly entries: number }>();
   const messages = new Map<Flight, Hash>();
-  const hashOfMessage = (flight: Flight): Hash => {
+  const hashMessage = (flight: Flight): Hash => {
     const hash =
-      (!flight.held && messages.get(flight)) || hashOf(canonical(describeMessage(flight)));
+      (!flight.held && messages.get(flight)) || hash64(canonical(describeMessage(flight)));
     if (!flight.held) messages.set(flight, hash);
     return hash;
   };
@@ -119,23 +119,25 @@ function watcher(limits: Limits | null, see: (hash: Hash) => boolean) {
     const pending = world.queue.pending();
     if (pending.some(({ action }) => action.happens === 'start')) return true;
     const pieces = world.nodes.map((node) => {
-      const own = pending.filter(({ action }) => ownerOf(action) === node);
+      const own = pending.filter(({ action }) => getOwner(action) === node);
       const known = nodes.get(node.name);
       // Entries from before a restart disappear without an event.
       if (known?.entries === own.length) return known.hash;
-      const hash = hashOf(canonical(describeNode(world, node, own)));
+      const hash = hash64(canonical(describeNode(world, node, own)));
       nodes.set(node.name, { hash, entries: own.length });
       return hash;
     });
-    const planned = pending.filter(({ action }) => isOfSurroundings(action));
-    pieces.push(hashOf(canonical(describeSurroundings(world, planned))));
-    const flights = everyLink(world).flatMap(underwayOn);
-    if (world.spec.network.links === 'ordered') pieces.push(...flights.map(hashOfMessage));
+    const planned = pending.filter(({ action }) => isEnvironmentAction(action));
+    pieces.push(hash64(canonical(describeEnvironment(world, planned))));
+    const flights = listLinks(world).flatMap(listInFlight);
+    if (world.spec.network.links === 'ordered') pieces.push(...flights.map(hashMessage));
     else {
-      const arriving = flights.filter((flight) => !limits?.disabled({ name: nameOf(flight) }));
-      pieces.push(...arriving.map(hashOfMessage).sort((a, b) => a[0] - b[0]));
+      const arriving = flights.filter(
+        (flight) => !limits?.disabled({ name: getActionName(flight) }),
+      );
+      pieces.push(...arriving.map(hashMessage).sort((a, b) => a[0] - b[0]));
     }
-    return see(hashOfAll(pieces));
+    return visit(combineHashes(pieces));
   };
   const recorder: Recorder = { event: ({ node }) => void nodes.delete(node) };
   return { recorder, afterStep };

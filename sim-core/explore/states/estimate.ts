@@ -8,13 +8,13 @@
 const SPAN = 3;
 
 /** Maximum number of depths to extrapolate. */
-const FARTHEST = 200;
+const MAX_DEPTHS = 200;
 
 /** An estimate above this multiple of the states found so far has rarely been accurate. */
-const BOLDEST = 30;
+const MAX_RATIO = 30;
 
 /** Returns null while the growth is not slowing down. */
-export function expectedStates(widths: readonly number[]): number | null {
+export function estimateStates(widths: readonly number[]): number | null {
   const last = widths.length - 1;
   if (last < 2 * SPAN) return null;
   const sumTo = (depth: number) => sum(widths.slice(depth - SPAN + 1, depth + 1));
@@ -22,13 +22,13 @@ export function expectedStates(widths: readonly number[]): number | null {
   const fall = (factorAt(last - SPAN) - factorAt(last)) / SPAN;
   let factor = factorAt(last) - Math.max(0, fall);
   // The factor falls more slowly towards the end.
-  const share = Math.max(0, fall) / factorAt(last - SPAN);
+  const decay = Math.max(0, fall) / factorAt(last - SPAN);
   let width = widths[last] ?? 0;
   let states = sum(widths);
-  for (let depth = 0; depth < FARTHEST; depth++) {
-    factor *= 1 - share;
+  for (let depth = 0; depth < MAX_DEPTHS; depth++) {
+    factor *= 1 - decay;
     width *= factor;
-    if (width < 1) return states > BOLDEST * sum(widths) ? null : Math.round(states);
+    if (width < 1) return states > MAX_RATIO * sum(widths) ? null : Math.round(states);
     states += width;
   }
   return null;

@@ -1,14 +1,14 @@
 /** Findings of a search. Each new state is checked against the claims when it is discovered. */
 import type { Claim, Judgement } from '../../checkers/claim.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
-import type { ScheduledChoice } from '../../kernel/order.ts';
+import type { ScheduledChoice } from '../../kernel/scheduler.ts';
 import type { Exercise } from './memories.ts';
 import type { Finding, Vacuity } from './report.ts';
 import type { Row } from './rows.ts';
-import { newPossible, type Space } from './space.ts';
+import { createMoveList, type StateSpace } from './space.ts';
 
 /** The search's status for one claim. Shards are merged from these. */
-export interface Known extends Exercise {
+export interface ClaimStatus extends Exercise {
   readonly claim: string;
   readonly needsTime: boolean;
   /**
@@ -30,33 +30,33 @@ export interface Known extends Exercise {
 }
 
 /** Conversion from a state to a real run. */
-export interface Paths {
+export interface PathResolver {
   depthOf(state: number): number;
-  violationAt(state: number): NonNullable<Known['violation']>;
+  violationAt(state: number): NonNullable<ClaimStatus['violation']>;
   /** Returns the outcome of a claim in the run that ends in this state. */
   outcomeAt(state: number, claim: Claim): Pick<Judgement, 'outcome' | 'premises'>;
 }
 
-export function isJudged({ memory }: Claim): boolean {
+export function isModelCheckable({ memory }: Claim): boolean {
   return memory !== NEEDS_TIME;
 }
 
 export class Findings {
   private readonly judged: readonly Claim[];
   /** Keyed by the claim's index in `judged`. */
-  private readonly violations = new Map<number, Known['violation']>();
+  private readonly violations = new Map<number, ClaimStatus['violation']>();
   private readonly unknown = new Set<number>();
   /** Claims without a memory whose premise a complete run has met. */
   private readonly exercised = new Set<number>();
-  private readonly scratch = newPossible();
+  private readonly scratch = createMoveList();
   private restsAfter: number | null = null;
 
   constructor(
     private readonly claims: readonly Claim[],
-    private readonly space: Space,
-    private readonly paths: Paths,
+    private readonly space: StateSpace,
+    private readonly paths: PathResolver,
   ) {
-    this.judged = claims.filter(isJudged);
+    this.judged = claims.filter(isModelCheckable);
   }
 
   /** True if there are claims to check and all of them are violated. */
@@ -68,38 +68,38 @@ export class Findings {
   see(state: number, row: Row): void {
     const { space, violations } = this;
     if (violations.size === this.judged.length) return;
-    for (const place of space.memories.violatedIn(row.values[space.memory] ?? 0)) {
-      if (!violations.has(place)) violations.set(place, this.paths.violationAt(state));
+    for (const index of space.memories.violatedIn(row.values[space.memory] ?? 0)) {
+      if (!violations.has(index)) violations.set(index, this.paths.violationAt(state));
     }
     if (space.isAtRest(row, this.scratch)) this.seeAtRest(state, space.closed(row));
   }
 
-  get known(): Known[] {
+  get known(): ClaimStatus[] {
     return this.claims.map((claim) => {
       const { name, kind, memory } = claim;
-      const place = this.judged.indexOf(claim);
+      const index = this.judged.indexOf(claim);
       const isAboutTheEnd = typeof memory !== 'object' || memory.isAboutTheEnd === true;
-      const { hasSeenEvent, hasMetPremise } = this.space.memories.exerciseOf(place);
+      const { hasSeenEvent, hasMetPremise } = this.space.memories.exerciseOf(index);
       return {
         claim: name,
         hasSeenEvent,
-        hasMetPremise: hasMetPremise || this.exercised.has(place),
-        needsTime: place < 0,
+        hasMetPremise: hasMetPremise || this.exercised.has(index),
+        needsTime: index < 0,
         needsRest: kind === 'eventually' || isAboutTheEnd,
         restsAfter: this.restsAfter,
-        isUnknown: this.unknown.has(place),
-        violation: this.violations.get(place) ?? null,
+        isUnknown: this.unknown.has(index),
+        violation: this.violations.get(index) ?? null,
       };
     });
   }
 
   private seeAtRest(state: number, memory: number): void {
     this.restsAfter ??= this.paths.depthOf(state);
-    this.judged.forEach((claim, place) => {
-      if (this.violations.has(place)) return;
-      const outcome = this.space.memories.atRest(memory, place) ?? this.judgeRun(state, claim);
-      if (outcome === 'violated') this.violations.set(place, this.paths.violationAt(state));
-      if (outcome === 'unknown') this.unknown.add(place);
+    this.judged.forEach((claim, index) => {
+      if (this.violations.has(index)) return;
+      const outcome = this.space.memories.atRest(memory, index) ?? this.judgeRun(state, claim);
+      if (outcome === 'violated') this.violations.set(index, this.paths.violationAt(state));
+      if (outcome === 'unknown') this.unknown.add(index);
     });
   }
 
@@ -110,9 +110,9 @@ export class Findings {
   }
 }
 
-export function findingOf(known: Known): Finding {
-  const { claim, needsTime, needsRest, restsAfter, isUnknown, violation } = known;
-  const notJudged = (why: string): Finding => ({ claim, outcome: 'not judged', why });
+export function toFinding(status: ClaimStatus): Finding {
+  const { claim, needsTime, needsRest, restsAfter, isUnknown, violation } = status;
+  const notChecked = (why: string): Finding => ({ claim, outcome: 'not judged', why });
   if (violation) {
     return {
       claim,
@@ -122,12 +122,12 @@ export function findingOf(known: Known): Finding {
     };
   }
   if (needsTime)
-    return notJudged('This claim depends on elapsed time, which model checking ignores.');
-  if (isUnknown) return notJudged('The claim’s checker could not decide some runs.');
-  const holds = { claim, outcome: 'holds', ...findVacuity(known) } as const;
+    return notChecked('This claim depends on elapsed time, which model checking ignores.');
+  if (isUnknown) return notChecked('The claim’s checker could not decide some runs.');
+  const holds = { claim, outcome: 'holds', ...findVacuity(status) } as const;
   if (!needsRest) return holds;
   if (restsAfter !== null) return { ...holds, atRest: true };
-  return notJudged('This claim depends on how a run ends, and no run finished.');
+  return notChecked('This claim depends on how a run ends, and no run finished.');
 }
 
 function findVacuity({ hasSeenEvent, hasMetPremise }: Exercise): { vacuity?: Vacuity } {

@@ -7,57 +7,63 @@
  * was never exercised is not reported as a pass.
  */
 import type { Claim, Judgement } from '../../checkers/claim.ts';
-import { isLookedAt, recall, timeless, type Memory, type Recalled } from '../../checkers/memory.ts';
+import {
+  isObserved,
+  replayClaim,
+  normalizeEvent,
+  type ClaimMemory,
+  type ReplayResult,
+} from '../../checkers/memory.ts';
 import { EVENT_KINDS, type TraceEvent } from '../../trace/event.ts';
-import { ByValue, ENTRY_BYTES, type Values } from './values.ts';
+import { ValueMap, ENTRY_BYTES, type Values } from './values.ts';
 
 /** The memory of one claim. */
-interface Remembered {
+interface MemoryTable {
   readonly value: number;
   readonly isViolated: boolean;
-  readonly before: Remembered | null;
+  readonly before: MemoryTable | null;
   /** The events that the claim has seen since `before`. */
   readonly events: readonly TraceEvent[];
   /** Successors, keyed by the value of a step's events. */
-  after: Map<number, Remembered> | null;
+  after: Map<number, MemoryTable> | null;
   atRest: Judgement['outcome'] | null;
 }
 
 /** The combined memory of all claims. */
-interface Together {
-  readonly each: readonly Remembered[];
+interface CombinedMemory {
+  readonly each: readonly MemoryTable[];
   /** Indices of the violated claims. */
   readonly violated: readonly number[];
   readonly after: Map<number, number>;
 }
 
-export type Exercise = Readonly<Pick<Remembering, 'hasSeenEvent' | 'hasMetPremise'>>;
+export type Exercise = Readonly<Pick<TrackedClaim, 'hasSeenEvent' | 'hasMetPremise'>>;
 
-interface Remembering {
+interface TrackedClaim {
   readonly claim: Claim;
-  readonly memory: Memory;
+  readonly memory: ClaimMemory;
   /** True if the claim's monitor has a `state()`. */
   readonly hasState: boolean;
-  readonly known: Map<number, Remembered>;
+  readonly known: Map<number, MemoryTable>;
   /** True if any step had an event that the claim observes. */
   hasSeenEvent: boolean;
   hasMetPremise: boolean;
 }
 
 /** The value for a step whose events no claim observes. */
-const NOTHING_TOLD = -1;
+const NO_EVENTS = -1;
 
 /** The memory of a claim that declares none. No two runs are merged for such a claim. */
-const EVERYTHING: Memory = { eventKinds: EVENT_KINDS, isAboutTheEnd: true };
+const FULL_HISTORY: ClaimMemory = { eventKinds: EVENT_KINDS, isAboutTheEnd: true };
 
 export class Memories {
   /** The initial memory. */
   readonly first: number;
   bytes = 0;
-  private readonly claims: readonly Remembering[];
-  private readonly together = new ByValue<Together>();
+  private readonly claims: readonly TrackedClaim[];
+  private readonly together = new ValueMap<CombinedMemory>();
   /** A step's events, filtered for each claim to those that it observes. */
-  private readonly told = new ByValue<readonly (readonly TraceEvent[])[]>();
+  private readonly told = new ValueMap<readonly (readonly TraceEvent[])[]>();
 
   /** @param claims claims that do not depend on time */
   constructor(
@@ -65,8 +71,9 @@ export class Memories {
     private readonly values: Values,
   ) {
     this.claims = claims.map((claim) => {
-      const memory = typeof claim.memory === 'object' ? claim.memory : EVERYTHING;
-      const keeps = memory !== EVERYTHING && recall(claim, memory, [], true).state !== undefined;
+      const memory = typeof claim.memory === 'object' ? claim.memory : FULL_HISTORY;
+      const keeps =
+        memory !== FULL_HISTORY && replayClaim(claim, memory, [], true).state !== undefined;
       return {
         claim,
         memory,
@@ -81,23 +88,23 @@ export class Memories {
 
   /** Returns the value number of a step's observed events. */
   internEvents(events: readonly TraceEvent[]): number {
-    const seen = events.filter((event) => this.claims.some((one) => isLookedAt(one.memory, event)));
-    if (seen.length === 0) return NOTHING_TOLD;
+    const seen = events.filter((event) => this.claims.some((one) => isObserved(one.memory, event)));
+    if (seen.length === 0) return NO_EVENTS;
     const value = this.values.of(seen.map(describe));
     if (this.told.has(value)) return value;
-    const each = this.claims.map(({ memory }) => seen.filter((event) => isLookedAt(memory, event)));
+    const each = this.claims.map(({ memory }) => seen.filter((event) => isObserved(memory, event)));
     this.told.set(value, each);
     this.bytes += 4 * ENTRY_BYTES * (seen.length + each.length);
     return value;
   }
 
-  after(memory: number, told: number): number {
-    if (told === NOTHING_TOLD) return memory;
+  after(memory: number, eventsValue: number): number {
+    if (eventsValue === NO_EVENTS) return memory;
     const { each, after } = this.together.get(memory);
-    const known = after.get(told);
+    const known = after.get(eventsValue);
     if (known !== undefined) return known;
-    const next = this.valueOf(each.map((before, place) => this.next(place, before, told)));
-    after.set(told, next);
+    const next = this.valueOf(each.map((before, index) => this.next(index, before, eventsValue)));
+    after.set(eventsValue, next);
     this.bytes += ENTRY_BYTES;
     return next;
   }
@@ -108,16 +115,16 @@ export class Memories {
   }
 
   /** Returns a claim's outcome if the run ends here, or null if only a real run can decide it. */
-  atRest(memory: number, place: number): Judgement['outcome'] | null {
-    const [one, last] = [this.claims[place], this.together.get(memory).each[place]];
-    if (!one || !last || one.memory === EVERYTHING) return null;
+  atRest(memory: number, index: number): Judgement['outcome'] | null {
+    const [one, last] = [this.claims[index], this.together.get(memory).each[index]];
+    if (!one || !last || one.memory === FULL_HISTORY) return null;
     if (last.isViolated) return 'violated';
-    return (last.atRest ??= replay(one, eventsOf(last), false).outcome);
+    return (last.atRest ??= replay(one, collectEvents(last), false).outcome);
   }
 
   /** Returns how far the states so far have exercised a claim. */
-  exerciseOf(place: number): Exercise {
-    const one = this.claims[place];
+  exerciseOf(index: number): Exercise {
+    const one = this.claims[index];
     return { hasSeenEvent: one?.hasSeenEvent ?? false, hasMetPremise: one?.hasMetPremise ?? false };
   }
 
@@ -126,41 +133,41 @@ export class Memories {
     return this.claims.map(({ claim, known }) => ({ claim: claim.name, memories: known.size }));
   }
 
-  private next(place: number, before: Remembered, told: number): Remembered {
-    const [one, events = []] = [this.claims[place], this.told.get(told)[place]];
+  private next(index: number, before: MemoryTable, eventsValue: number): MemoryTable {
+    const [one, events = []] = [this.claims[index], this.told.get(eventsValue)[index]];
     if (!one || before.isViolated || events.length === 0) return before;
-    const known = before.after?.get(told);
+    const known = before.after?.get(eventsValue);
     if (known) return known;
     one.hasSeenEvent = true;
     const next = this.remember(one, before, events);
-    (before.after ??= new Map()).set(told, next);
+    (before.after ??= new Map()).set(eventsValue, next);
     this.bytes += 2 * ENTRY_BYTES;
     return next;
   }
 
-  private remember(one: Remembering, before: Remembered | null, events: readonly TraceEvent[]) {
+  private remember(one: TrackedClaim, before: MemoryTable | null, events: readonly TraceEvent[]) {
     const { memory, hasState, known } = one;
     const { values } = this;
-    const isAsked = hasState || !memory.isAboutTheEnd;
-    const recalled = isAsked ? replay(one, [...eventsOf(before), ...events], true) : null;
+    const needsReplay = hasState || !memory.isAboutTheEnd;
+    const recalled = needsReplay ? replay(one, [...collectEvents(before), ...events], true) : null;
     const isViolated = recalled?.outcome === 'violated' && !memory.isAboutTheEnd;
     let value = before?.value ?? values.of('nothing yet');
     if (isViolated) value = values.of('violated');
     else if (hasState) value = values.of({ kept: recalled?.state });
     else for (const event of events) value = values.pair(value, values.of(describe(event)));
-    const met = known.get(value);
-    if (met) return met;
-    const made: Remembered = { value, isViolated, before, events, after: null, atRest: null };
-    known.set(value, made);
+    const existing = known.get(value);
+    if (existing) return existing;
+    const created: MemoryTable = { value, isViolated, before, events, after: null, atRest: null };
+    known.set(value, created);
     this.bytes += 6 * ENTRY_BYTES;
-    return made;
+    return created;
   }
 
-  private valueOf(each: readonly Remembered[]): number {
+  private valueOf(each: readonly MemoryTable[]): number {
     const { values } = this;
     const value = each.reduce((all, one) => values.pair(all, one.value), values.of('claims'));
     if (this.together.has(value)) return value;
-    const violated = each.flatMap(({ isViolated }, place) => (isViolated ? [place] : []));
+    const violated = each.flatMap(({ isViolated }, index) => (isViolated ? [index] : []));
     this.together.set(value, { each, violated, after: new Map() });
     this.bytes += ENTRY_BYTES * 8 + 8 * each.length;
     return value;
@@ -171,19 +178,22 @@ export class Memories {
  * Replays events to a fresh monitor. Premise counts are not part of a state, but every step from
  * every memory is replayed once, so a premise that any run meets is recorded here.
  */
-function replay(one: Remembering, events: readonly TraceEvent[], cut: boolean): Recalled {
-  const recalled = recall(one.claim, one.memory, events, cut);
+function replay(one: TrackedClaim, events: readonly TraceEvent[], cut: boolean): ReplayResult {
+  const recalled = replayClaim(one.claim, one.memory, events, cut);
   if (recalled.premises > 0) one.hasMetPremise = true;
   return recalled;
 }
 
-function eventsOf(last: Remembered | null): TraceEvent[] {
+function collectEvents(last: MemoryTable | null): TraceEvent[] {
   const steps: (readonly TraceEvent[])[] = [];
   for (let at = last; at !== null; at = at.before) steps.push(at.events);
   return steps.reverse().flat();
 }
 
 function describe(event: TraceEvent) {
-  const { kind, node, part, peer, peerPart, type, n, request, why, data } = timeless(event, 0);
+  const { kind, node, part, peer, peerPart, type, n, request, why, data } = normalizeEvent(
+    event,
+    0,
+  );
   return [kind, node, part, peer, peerPart, type, n, request, why, data];
 }

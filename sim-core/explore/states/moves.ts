@@ -4,12 +4,12 @@
 import { canonical } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
 import type { Flight } from '../../kernel/links.ts';
-import type { ChosenFate } from '../../kernel/order.ts';
-import { nameOf, type PendingAction } from '../../kernel/perform.ts';
-import { callsIn, describeEntry } from '../../kernel/saved/describe-node.ts';
+import type { ChosenOutcome } from '../../kernel/scheduler.ts';
+import { getActionName, type PendingAction } from '../../kernel/perform.ts';
+import { listThreadCalls, describeEntry } from '../../kernel/saved/describe-node.ts';
 import { describeMessage } from '../../kernel/saved/message.ts';
-import { ownerOf, type Entry } from '../../kernel/saved/node.ts';
-import { describePlanned } from '../../kernel/saved/surroundings.ts';
+import { getOwner, type Entry } from '../../kernel/saved/node.ts';
+import { describeEnvironmentAction } from '../../kernel/saved/environment.ts';
 import type { NodeState } from '../../kernel/world.ts';
 import type { Budgets } from '../../run/budgets.ts';
 import type { Fault } from '../../run/spec.ts';
@@ -20,11 +20,11 @@ import { FREE, type Accounts } from './accounts.ts';
  * Move priorities. An *eager* move excludes all others. A *whenIdle* move waits until no ordinary
  * move is left. A *fault* is optional, so a run can end without it.
  */
-export const TURN = { eager: 0, ordinary: 1, whenIdle: 2, fault: 3 } as const;
+export const PRIORITY = { eager: 0, ordinary: 1, whenIdle: 2, fault: 3 } as const;
 
 export interface Move {
   readonly does:
-    | { readonly fate: ChosenFate }
+    | { readonly fate: ChosenOutcome }
     /** Index among the piece's entries. */
     | { readonly entry: number }
     | { readonly fault: Fault };
@@ -51,9 +51,9 @@ export interface LocalStep {
 }
 
 /** Returns a text that identifies a pending action in any run. */
-export function textOf(what: PendingAction): string {
+export function identifyAction(what: PendingAction): string {
   if (what.happens === 'deliver') return canonical(describeMessage(what));
-  return canonical(ownerOf(what) ? describeEntry(what) : describePlanned(what));
+  return canonical(getOwner(what) ? describeEntry(what) : describeEnvironmentAction(what));
 }
 
 export class Moves {
@@ -64,19 +64,19 @@ export class Moves {
   ) {}
 
   ofMessage(flight: Flight): Move[] {
-    const turn = this.getPriority(flight);
-    if (turn === null || flight.held) return [];
+    const priority = this.getPriority(flight);
+    if (priority === null || flight.held) return [];
     const { losses, duplicates } = this.budgets;
-    const [text, node] = [textOf(flight), flight.link.to.index];
-    const unlucky = (fate: ChosenFate, faults: 'losses' | 'duplicates'): Move => {
+    const [text, node] = [identifyAction(flight), flight.link.to.index];
+    const faultMove = (fate: ChosenOutcome, faults: 'losses' | 'duplicates'): Move => {
       const account = this.accounts.of(faults);
-      return { does: { fate }, text, node, priority: TURN.fault, account, steps: new Map() };
+      return { does: { fate }, text, node, priority: PRIORITY.fault, account, steps: new Map() };
     };
-    const mayDouble = duplicates > 0 && !flight.link.behaviour.ordered;
+    const mayDuplicate = duplicates > 0 && !flight.link.behaviour.ordered;
     return [
-      { does: { fate: 'deliver' }, text, node, priority: turn, account: FREE, steps: new Map() },
-      ...(losses > 0 ? [unlucky('lose', 'losses')] : []),
-      ...(mayDouble ? [unlucky('duplicate', 'duplicates')] : []),
+      { does: { fate: 'deliver' }, text, node, priority, account: FREE, steps: new Map() },
+      ...(losses > 0 ? [faultMove('lose', 'losses')] : []),
+      ...(mayDuplicate ? [faultMove('duplicate', 'duplicates')] : []),
     ];
   }
 
@@ -85,23 +85,30 @@ export class Moves {
     const { crashes, mortal } = this.budgets;
     if (crashes === 0 || mortal?.includes(name) === false) return moves;
     const fault: Fault = { type: running ? 'crash' : 'restart', node: name };
-    const turn = running ? TURN.fault : TURN.ordinary;
+    const priority = running ? PRIORITY.fault : PRIORITY.ordinary;
     const account = running ? this.accounts.ofCrash(name) : this.accounts.ofRestart(name);
     return [
       ...moves,
-      { does: { fault }, text: '', node: index, priority: turn, account, steps: new Map() },
+      { does: { fault }, text: '', node: index, priority, account, steps: new Map() },
     ];
   }
 
   /** The order of the result does not depend on how the entries arose. */
   ofEntries(entries: readonly Entry[], node: number): Move[] {
-    const [firstCall] = callsIn(entries);
+    const [firstCall] = listThreadCalls(entries);
     const moves = entries.flatMap(({ action }, entry): Move[] => {
-      const turn = this.getPriority(action);
-      if (turn === null || (action.happens === 'threadCall' && action !== firstCall)) return [];
+      const priority = this.getPriority(action);
+      if (priority === null || (action.happens === 'threadCall' && action !== firstCall)) return [];
       const account = this.accountOf(action);
       return [
-        { does: { entry }, text: textOf(action), node, priority: turn, account, steps: new Map() },
+        {
+          does: { entry },
+          text: identifyAction(action),
+          node,
+          priority,
+          account,
+          steps: new Map(),
+        },
       ];
     });
     return moves.sort((a, b) => compareNames(a.text, b.text));
@@ -115,9 +122,9 @@ export class Moves {
   /** Returns null if the action is disabled. */
   private getPriority(what: PendingAction): number | null {
     const { disabled, eager, whenIdle } = this.limits;
-    const entry = { name: nameOf(what) };
-    if (eager(entry)) return TURN.eager;
+    const entry = { name: getActionName(what) };
+    if (eager(entry)) return PRIORITY.eager;
     if (disabled(entry)) return null;
-    return whenIdle(entry) ? TURN.whenIdle : TURN.ordinary;
+    return whenIdle(entry) ? PRIORITY.whenIdle : PRIORITY.ordinary;
   }
 }

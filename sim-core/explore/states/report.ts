@@ -1,5 +1,5 @@
 /** Options and results of a state search. They are plain data, so a worker can post them. */
-import type { ScheduledChoice } from '../../kernel/order.ts';
+import type { ScheduledChoice } from '../../kernel/scheduler.ts';
 import type { Budgets } from '../../run/budgets.ts';
 
 export interface SearchOptions {
@@ -22,7 +22,7 @@ export interface SearchOptions {
 }
 
 export const MEGABYTE = 1024 * 1024;
-export const MOST_BYTES = 512 * MEGABYTE;
+export const MAX_BYTES = 512 * MEGABYTE;
 
 /**
  * Search status:
@@ -62,7 +62,7 @@ export interface SearchReport {
 }
 
 /** A search's result without its cost. It is the same on one machine and on many. */
-export type SearchAnswer = Omit<
+export type SearchResult = Omit<
   SearchReport,
   'steps' | 'expected' | 'bytes' | 'mostBytes' | 'varying'
 >;
@@ -124,7 +124,7 @@ export interface Search {
 }
 
 /** Number of runs per point of the coverage curve. */
-export const RUNS_A_POINT = 1000;
+export const RUNS_PER_POINT = 1000;
 
 /** State coverage of the runs with seeds from 1 to `seeds`. */
 export interface CoverageReport {

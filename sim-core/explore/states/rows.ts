@@ -5,7 +5,7 @@
  *
  *     length and move | parent | the row that is compared | the row to expand, if different
  */
-import { mixed, type Hash } from './values.ts';
+import { mix32, type Hash } from './values.ts';
 
 /** A state, as the value numbers of its pieces. */
 export interface Row {
@@ -13,10 +13,10 @@ export interface Row {
   length: number;
 }
 
-const LONGEST_ROW = 2000;
+const MAX_ROW_LENGTH = 2000;
 
 export function newRow(): Row {
-  return { values: new Int32Array(LONGEST_ROW), length: 0 };
+  return { values: new Int32Array(MAX_ROW_LENGTH), length: 0 };
 }
 
 /** The parent of the initial state. */
@@ -24,9 +24,9 @@ export const NO_PARENT = -1;
 
 const SHIFT = 16;
 const BLOCK = 1 << SHIFT;
-const HEAD = 2;
+const HEADER_WORDS = 2;
 
-export class Rows {
+export class StateSet {
   count = 0;
   private block = new Int32Array(BLOCK);
   private readonly blocks = [this.block];
@@ -48,9 +48,9 @@ export class Rows {
    * Makes room for a few thousand more states. Returns false if the total would exceed the memory
    * limit.
    */
-  makeRoom(mostBytes: number): boolean {
+  makeRoom(maxBytes: number): boolean {
     const isFull = 4 * this.count > this.table.length;
-    if (this.bytes + (isFull ? 2 * this.table.byteLength : 0) > mostBytes) return false;
+    if (this.bytes + (isFull ? 2 * this.table.byteLength : 0) > maxBytes) return false;
     if (isFull) this.grow();
     return true;
   }
@@ -60,12 +60,12 @@ export class Rows {
    * @param move index of the parent's move that leads to the state
    */
   add(key: Row, row: Row, parent: number, move: number): number {
-    const hash = hashOf(key);
+    const hash = hashRow(key);
     const slot = this.findSlot(key, hash);
     if (this.table[slot] !== 0) return -1;
     const { length } = key;
     // A block ends with a zero, and no state starts with one.
-    if (this.used + HEAD + this.copies * length >= BLOCK) {
+    if (this.used + HEADER_WORDS + this.copies * length >= BLOCK) {
       this.blocks.push((this.block = new Int32Array(BLOCK)));
       this.used = 0;
     }
@@ -85,14 +85,14 @@ export class Rows {
 
   /** Returns the offset of the state with this row, or -1. */
   find(key: Row): number {
-    return (this.table[this.findSlot(key, hashOf(key))] ?? 0) - 1;
+    return (this.table[this.findSlot(key, hashRow(key))] ?? 0) - 1;
   }
 
   /** Reads the row to expand. */
   read(state: number, into: Row): void {
     const block = this.getBlock(state);
     const length = (into.length = this.word(state) & (BLOCK - 1));
-    const from = (state & (BLOCK - 1)) + HEAD + (this.copies - 1) * length;
+    const from = (state & (BLOCK - 1)) + HEADER_WORDS + (this.copies - 1) * length;
     for (let i = 0; i < length; i++) into.values[i] = block[from + i] ?? 0;
   }
 
@@ -100,17 +100,17 @@ export class Rows {
    * Returns the next state in discovery order, which must exist. The first state is at offset 0.
    */
   after(state: number): number {
-    const next = state + HEAD + this.copies * (this.word(state) & (BLOCK - 1));
+    const next = state + HEADER_WORDS + this.copies * (this.word(state) & (BLOCK - 1));
     return this.word(next) === 0 ? ((state >> SHIFT) + 1) << SHIFT : next;
   }
 
   /** Visits every state's row in discovery order. */
-  forEach(see: (row: Row, n: number) => void): void {
+  forEach(visit: (row: Row, n: number) => void): void {
     const row = newRow();
     for (let n = 0, state = 0; n < this.count; n++) {
       if (n > 0) state = this.after(state);
       this.read(state, row);
-      see(row, n);
+      visit(row, n);
     }
   }
 
@@ -131,7 +131,7 @@ export class Rows {
       if (state < 0) return slot;
       if (table[slot + 1] !== hash || (this.word(state) & (BLOCK - 1)) !== length) continue;
       const block = this.getBlock(state);
-      const from = (state & (BLOCK - 1)) + HEAD;
+      const from = (state & (BLOCK - 1)) + HEADER_WORDS;
       let same = 0;
       while (same < length && block[from + same] === values[same]) same++;
       if (same === length) return slot;
@@ -162,8 +162,8 @@ export class Rows {
 }
 
 /** A set of states identified only by hash, for counting states that cannot be compared. */
-export class Hashes {
-  private readonly rows = new Rows(1);
+export class HashSet {
+  private readonly rows = new StateSet(1);
   private readonly row: Row = { values: new Int32Array(2), length: 2 };
 
   get count(): number {
@@ -171,8 +171,8 @@ export class Hashes {
   }
 
   /** Returns false if the memory limit leaves no room for the hash. */
-  add(hash: Hash, mostBytes = Infinity): boolean {
-    if (!this.rows.makeRoom(mostBytes)) return false;
+  add(hash: Hash, maxBytes = Infinity): boolean {
+    if (!this.rows.makeRoom(maxBytes)) return false;
     this.row.values.set(hash);
     this.rows.add(this.row, this.row, NO_PARENT, 0);
     return true;
@@ -184,10 +184,10 @@ export class Hashes {
   }
 }
 
-function hashOf({ values, length }: Row): number {
+function hashRow({ values, length }: Row): number {
   let hash = length;
   for (let i = 0; i < length; i++) {
     hash = Math.imul((hash ^ (hash >>> 15)) + (values[i] ?? 0), 0x9e3779b1);
   }
-  return mixed(hash);
+  return mix32(hash);
 }

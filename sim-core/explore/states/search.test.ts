@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { holds, violated } from '../../checkers/claim.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
-import { chartOf, fact, persist, send, update } from '../../kernel/chart.ts';
+import { defineMachine, fact, persist, send, update } from '../../kernel/machine.ts';
 import { defineNode, definePart } from '../../kernel/part.ts';
 import { replayOrder } from '../../testing/replay-order.ts';
-import { runBuilt } from '../../run/run.ts';
-import { stepsRun } from '../../run/steps.ts';
-import { countOrders, countPaths, walksBesideRuns } from '../../testing/paths.ts';
-import { coverageOfSmallest } from './coverage.ts';
-import { expectedStates } from './estimate.ts';
-import { mergedReport, partOf } from './parts.ts';
+import { runCluster } from '../../run/run.ts';
+import { withSteps } from '../../run/steps.ts';
+import { countOrders, countPaths, compareWalksWithRuns } from '../../testing/paths.ts';
+import { measureModelCoverage } from './coverage.ts';
+import { estimateStates } from './estimate.ts';
+import { mergeShards, toShardResult } from './shards.ts';
 import { searchAll, searchStates } from './search.ts';
 import { searchShorter } from './shorter.ts';
 
-const chart = chartOf()('tick');
+const chart = defineMachine()('tick');
 
 /**
  * Each sender sends all its letters at once. The counter persists how many arrived and emits a
@@ -89,16 +89,16 @@ function claim(name, kind, isWrong, { keeps, ...more } = { keeps: true }) {
   };
 }
 
-const atMost = (most) => claim('at-most', 'always', (seen) => seen.some((s) => s.value > most));
+const atMost = (max) => claim('at-most', 'always', (seen) => seen.some((s) => s.value > max));
 const firstIsFirst = (more = {}) =>
   claim('first', 'always', ([one]) => one && one.about !== '0', more);
 const allCome = (all) => claim('all', 'eventually', (seen, cut) => !cut && seen.length < all);
 
 const SPEC = { scenario: '', variant: '', parameters: {}, seed: 0, interventions: [] };
 
-function verdictAlong(config, steps, name) {
+function replayVerdict(config, steps, name) {
   const starts = config.nodes.map((node) => ({ take: `start ${node.name}` }));
-  const { verdicts } = runBuilt(config, SPEC, { order: replayOrder([...starts, ...steps]) });
+  const { verdicts } = runCluster(config, SPEC, { order: replayOrder([...starts, ...steps]) });
   return verdicts.find((verdict) => verdict.claim === name).outcome;
 }
 
@@ -150,9 +150,9 @@ describe('the number of paths equals the number of interleavings', () => {
   const room = (whenFull) => ({
     network: { links: 'ordered', rules: [{ type: 'capacity', messages: 1, whenFull }] },
   });
-  const wall = { type: 'partition', wall: { type: 'isolate', node: 'S1' } };
+  const partition = { type: 'partition', wall: { type: 'isolate', node: 'S1' } };
   const script = [
-    { at: 0, fault: wall },
+    { at: 0, fault: partition },
     { when: { kind: 'partition' }, fault: { type: 'heal' } },
   ];
   it.each([
@@ -169,7 +169,7 @@ describe('the number of paths equals the number of interleavings', () => {
     const paths = countPaths(config);
     expect(paths.runs).toBeGreaterThan(10);
     expect(countOrders(config, 3000)).toEqual(paths);
-    for (const { searched, real } of walksBesideRuns(config, 20, 12))
+    for (const { searched, real } of compareWalksWithRuns(config, 20, 12))
       expect(searched).toEqual(real);
   });
 });
@@ -179,7 +179,8 @@ it('a loss breaks a node’s connection to itself and drops all its messages', (
   const nodes = [{ ...counter, parts: [...counter.parts, ...sender.parts] }];
   const config = letters(0, 0, { nodes, budgets: { losses: 1 } });
   expect(countOrders(config, 100)).toEqual(countPaths(config));
-  for (const { searched, real } of walksBesideRuns(config, 20, 4)) expect(searched).toEqual(real);
+  for (const { searched, real } of compareWalksWithRuns(config, 20, 4))
+    expect(searched).toEqual(real);
 });
 
 describe('a step that reads links is not memoized:', () => {
@@ -202,13 +203,17 @@ describe('a step that reads links is not memoized:', () => {
       budgets: { ...faults, timeouts: { '*': ticks } },
     });
     expect(countPaths(config)).toEqual(countOrders(config, 1000));
-    for (const { searched, real } of walksBesideRuns(config, 40, 6)) expect(searched).toEqual(real);
+    for (const { searched, real } of compareWalksWithRuns(config, 40, 6))
+      expect(searched).toEqual(real);
   });
 });
 
 it('a claim without state() remembers every event that it observed', () => {
-  const isAlike = (seen) => seen.length === 4 && seen[0].about === seen[3].about;
-  const config = letters(2, 2, { ...DATAGRAMS, claims: [claim('ends', 'never', isAlike, {})] });
+  const hasEqualEnds = (seen) => seen.length === 4 && seen[0].about === seen[3].about;
+  const config = letters(2, 2, {
+    ...DATAGRAMS,
+    claims: [claim('ends', 'never', hasEqualEnds, {})],
+  });
   expect(countPaths(config)).toEqual({ runs: 24, violated: { ends: 8 } });
 });
 
@@ -225,7 +230,7 @@ describe('a violation', () => {
       const { findings, reach } = searchAll(config, { endsAtViolation: true, symmetry });
       expect(reach).toBe('violation');
       expect(findings[0].steps).toHaveLength(length);
-      expect(verdictAlong(config, findings[0].steps, one.name)).toBe('violated');
+      expect(replayVerdict(config, findings[0].steps, one.name)).toBe('violated');
     }
   });
 
@@ -239,11 +244,11 @@ describe('a violation', () => {
 
   it('with a restart but no crash step is searched with that restart', () => {
     const script = [{ crashAfter: { node: 'S1', part: 'sender', effect: 'message', n: 0 } }];
-    const built = letters(1, 2, { ...DATAGRAMS, script, claims: [atMost(1)] });
-    const scenario = { lesson: { parameters: [] }, build: () => built };
+    const cluster = letters(1, 2, { ...DATAGRAMS, script, claims: [atMost(1)] });
+    const scenario = { lesson: { parameters: [] }, build: () => cluster };
     const letter = (n) => ({ take: `S1>C:letter#${n}~0` });
     const steps = [{ fault: { type: 'restart', node: 'S1' } }, letter(0), letter(1), letter(2)];
-    const search = searchShorter(scenario, stepsRun(SPEC, steps), 'at-most');
+    const search = searchShorter(scenario, withSteps(SPEC, steps), 'at-most');
     search.advance(Infinity);
     expect(search.report().findings[0].steps).toHaveLength(3);
   });
@@ -263,7 +268,7 @@ describe('a violation', () => {
     const config = letters(1, 3, { ...DATAGRAMS, claims: [firstIsFirst({ memory: undefined })] });
     const [{ steps }] = searchAll(config).findings;
     expect(steps).toHaveLength(3);
-    expect(verdictAlong(config, steps, 'first')).toBe('violated');
+    expect(replayVerdict(config, steps, 'first')).toBe('violated');
   });
 });
 
@@ -311,25 +316,25 @@ describe('a search reports its limits', () => {
 
 describe('merged shards give the result of a single machine', () => {
   const config = letters(4, 3, { ...DATAGRAMS, claims: [atMost(4), allCome(13)] });
-  const partsOf = (of, options) =>
+  const searchShards = (of, options) =>
     Array.from({ length: of }, (_, n) => {
       const search = searchStates(config, { ...options, shard: { part: n + 1, of } });
       search.advance(Infinity);
-      return JSON.parse(JSON.stringify(partOf(search)));
+      return JSON.parse(JSON.stringify(toShardResult(search)));
     });
 
   it.each([1, 4, 6, 20])('to depth %i', (depth) => {
-    const parts = partsOf(3, { depth });
+    const parts = searchShards(3, { depth });
     const whole = searchAll(config, { depth });
-    expect(whole).toMatchObject(mergedReport(parts));
-    expect(mergedReport(parts.toReversed())).toEqual(mergedReport(parts));
+    expect(whole).toMatchObject(mergeShards(parts));
+    expect(mergeShards(parts.toReversed())).toEqual(mergeShards(parts));
     // Beyond the first depths, no shard covers every state.
-    expect(mergedReport(parts.slice(1)).states < whole.states).toBe(depth >= 4);
+    expect(mergeShards(parts.slice(1)).states < whole.states).toBe(depth >= 4);
   });
 
   it('to the depth that the shard with the least memory reached', () => {
-    const [full] = partsOf(2, { depth: 20, mostBytes: 600_000 });
-    const merged = mergedReport([full, partsOf(2, { depth: 20 })[1]]);
+    const [full] = searchShards(2, { depth: 20, mostBytes: 600_000 });
+    const merged = mergeShards([full, searchShards(2, { depth: 20 })[1]]);
     expect(merged.reach).toBe('memory');
     expect(searchAll(config, { depth: merged.depth })).toMatchObject({ ...merged, reach: 'depth' });
   });
@@ -338,8 +343,8 @@ describe('merged shards give the result of a single machine', () => {
 describe('the estimate', () => {
   it('is close near the widest depth, and absent for pure doubling', () => {
     const { widths, states } = searchAll(letters(7, 2, DATAGRAMS));
-    expect(Math.abs(expectedStates(widths.slice(0, 8)) / states - 1)).toBeLessThan(0.3);
-    expect(expectedStates([1, 2, 4, 8, 16, 32, 64, 128, 256])).toBeNull();
+    expect(Math.abs(estimateStates(widths.slice(0, 8)) / states - 1)).toBeLessThan(0.3);
+    expect(estimateStates([1, 2, 4, 8, 16, 32, 64, 128, 256])).toBeNull();
   });
 });
 
@@ -352,7 +357,7 @@ describe('seeds', () => {
   });
 
   it('visit all states if random latency can produce every order', () => {
-    const coverage = coverageOfSmallest(letters(1, 2, latency(1, 1000)));
+    const coverage = measureModelCoverage(letters(1, 2, latency(1, 1000)));
     coverage.advance(1);
     expect(coverage.report()).toMatchObject({ seeds: 1, states: 3, known: { states: 4 } });
     coverage.advance(1001);
@@ -360,7 +365,7 @@ describe('seeds', () => {
   });
 
   it('miss states if it cannot', () => {
-    const coverage = coverageOfSmallest(letters(2, 2, latency(5, 5)));
+    const coverage = measureModelCoverage(letters(2, 2, latency(5, 5)));
     coverage.advance(50);
     expect(coverage.report()).toMatchObject({ states: 5, known: { states: 16 } });
   });

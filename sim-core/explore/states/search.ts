@@ -13,42 +13,42 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { Claim } from '../../checkers/claim.ts';
-import { remembered } from '../../kernel/remembered.ts';
+import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { NO_FAULTS, type Budgets } from '../../run/budgets.ts';
-import type { Smallest } from '../../run/scenario.ts';
-import { limitsOf } from '../limits.ts';
-import { expectedStates } from './estimate.ts';
-import { findingOf, Findings, isJudged, type Paths } from './findings.ts';
-import { runAlong } from './along.ts';
+import type { MinimalModel } from '../../run/scenario.ts';
+import { getLimits } from '../limits.ts';
+import { estimateStates } from './estimate.ts';
+import { toFinding, Findings, isModelCheckable, type PathResolver } from './findings.ts';
+import { replayPath } from './replay-path.ts';
 import type { Move } from './moves.ts';
-import { MOST_BYTES, type Reach, type Search } from './report.ts';
+import { MAX_BYTES, type Reach, type Search } from './report.ts';
 import type { SearchOptions, SearchReport } from './report.ts';
-import { newRow, NO_PARENT, Rows, type Row } from './rows.ts';
-import { newPossible, Space } from './space.ts';
+import { newRow, NO_PARENT, StateSet, type Row } from './rows.ts';
+import { createMoveList, StateSpace } from './space.ts';
 import { SymmetryCheck } from './symmetry-check.ts';
-import { alikeWithin, Symmetry } from './symmetry.ts';
+import { findSymmetricGroups, Symmetry } from './symmetry.ts';
 import { validateModel } from './validate-model.ts';
-import { mostVarying } from './varying.ts';
+import { findMostVarying } from './varying.ts';
 
 /** Throws if the options name a claim that the configuration does not have. */
-export function searchStates(config: Smallest, options: SearchOptions = {}): StateSearch {
+export function searchStates(config: MinimalModel, options: SearchOptions = {}): StateSearch {
   return new StateSearch(config, options);
 }
 
 /** Runs the work to completion. */
-export function searchAll(config: Smallest, options: SearchOptions = {}): SearchReport {
+export function searchAll(config: MinimalModel, options: SearchOptions = {}): SearchReport {
   const search = searchStates(config, options);
   search.advance(Infinity);
   return search.report();
 }
 
 /** Shards split the states at the first depth that has this many for each shard. */
-const STATES_A_SHARD = 32;
+const STATES_PER_SHARD = 32;
 
 export class StateSearch implements Search {
-  readonly space: Space;
-  rows: Rows;
+  readonly space: StateSpace;
+  rows: StateSet;
   findings: Findings;
   /** Number of states first reached at each depth. The last entry may be incomplete. */
   widths: number[] = [1];
@@ -69,10 +69,10 @@ export class StateSearch implements Search {
   private readonly row = newRow();
   private readonly next = newRow();
   private readonly key = newRow();
-  private readonly possible = newPossible();
+  private readonly possible = createMoveList();
 
   constructor(
-    private readonly config: Smallest,
+    private readonly config: MinimalModel,
     private readonly options: SearchOptions,
   ) {
     validateModel(config);
@@ -84,20 +84,25 @@ export class StateSearch implements Search {
       'a shard needs a depth limit and cannot use symmetry',
     );
     const budgets = (this.budgets = { ...NO_FAULTS, ...config.budgets, ...options.budgets });
-    const limits = limitsOf(config.keepsEager ? config : { ...config, eager: [] });
-    this.space = new Space(config, { budgets, limits, claims: claims.filter(isJudged), seed });
-    const alike = symmetry ? alikeWithin(config, budgets) : [];
-    this.symmetry = alike.length > 0 ? new Symmetry(this.space, config, alike) : null;
+    const limits = getLimits(config.keepsEager ? config : { ...config, eager: [] });
+    this.space = new StateSpace(config, {
+      budgets,
+      limits,
+      claims: claims.filter(isModelCheckable),
+      seed,
+    });
+    const groups = symmetry ? findSymmetricGroups(config, budgets) : [];
+    this.symmetry = groups.length > 0 ? new Symmetry(this.space, config, groups) : null;
     this.check = this.symmetry && new SymmetryCheck(this.space, this.symmetry, claims);
     this.claims = claims;
-    this.rows = new Rows(this.symmetry ? 2 : 1);
+    this.rows = new StateSet(this.symmetry ? 2 : 1);
     this.findings = new Findings(claims, this.space, this.paths(seed));
     this.begin();
   }
 
   advance(states: number): boolean {
     const { rows, space, options } = this;
-    const { mostBytes = MOST_BYTES } = options;
+    const { mostBytes = MAX_BYTES } = options;
     for (let left = states; left > 0 && this.reach === 'under way'; left--) {
       if (options.endsAtViolation && this.findings.areAllViolated) this.end('violation');
       else if (!rows.makeRoom(mostBytes - space.bytes) || !this.expandNext()) this.end('memory');
@@ -113,7 +118,7 @@ export class StateSearch implements Search {
   report(): SearchReport {
     const { reach, budgets, steps, rows, space, options, varying } = this;
     const widths = this.widths.slice(0, this.depth + 1).filter((width) => width > 0);
-    const guess = reach === 'all' ? rows.count : expectedStates(widths);
+    const estimate = reach === 'all' ? rows.count : estimateStates(widths);
     return {
       reach,
       budgets,
@@ -124,13 +129,13 @@ export class StateSearch implements Search {
       steps,
       depth: widths.length - 1,
       widths,
-      expected: guess !== null && guess >= rows.count ? guess : null,
+      expected: estimate !== null && estimate >= rows.count ? estimate : null,
       bytes: rows.bytes + space.bytes,
-      mostBytes: options.mostBytes ?? MOST_BYTES,
+      mostBytes: options.mostBytes ?? MAX_BYTES,
       varying,
       hasReadings: space.stage.hasReadings,
       hasPrompt: this.config.keepsEager === true && (this.config.eager ?? []).length > 0,
-      findings: this.findings.known.map(findingOf),
+      findings: this.findings.known.map(toFinding),
     };
   }
 
@@ -147,7 +152,7 @@ export class StateSearch implements Search {
   private restartWithoutSymmetry(asymmetry: string): void {
     this.asymmetry = asymmetry;
     this.symmetry = this.check = null;
-    this.rows = new Rows(1);
+    this.rows = new StateSet(1);
     this.findings = new Findings(this.claims, this.space, this.paths(this.options.seed ?? 0));
     this.widths = [1];
     this.state = NO_PARENT;
@@ -161,14 +166,14 @@ export class StateSearch implements Search {
     const width = widths[depth] ?? 0;
     if (width === 0) return this.end('all');
     if (depth === options.depth) return this.end('depth');
-    if (options.shard && width >= STATES_A_SHARD * options.shard.of) this.splitDepth ??= depth;
+    if (options.shard && width >= STATES_PER_SHARD * options.shard.of) this.splitDepth ??= depth;
     this.done = 0;
     widths.push(0);
   }
 
   private end(reach: Reach): void {
     this.reach = reach;
-    if (reach === 'memory' || reach === 'depth') this.varying = mostVarying(this.space);
+    if (reach === 'memory' || reach === 'depth') this.varying = findMostVarying(this.space);
   }
 
   /**
@@ -186,9 +191,9 @@ export class StateSearch implements Search {
     for (let i = 0; i < possible.count; i++) {
       const move = possible.moves[i];
       if (!move) break;
-      const place = possible.positions[i] ?? 0;
-      const step = space.take(row, move, place, next);
-      check?.checkStep(row, move, place, step);
+      const position = possible.positions[i] ?? 0;
+      const step = space.take(row, move, position, next);
+      check?.checkStep(row, move, position, step);
       if (check?.asymmetry) return true;
       if (next.length < 0) return false;
       this.visit(state, i);
@@ -207,18 +212,21 @@ export class StateSearch implements Search {
     this.check?.checkVerdicts(next);
   }
 
-  private paths(seed: number): Paths {
+  private paths(seed: number): PathResolver {
     const { config, rows, space } = this;
-    const stepper = remembered(standardStepper());
+    const stepper = memoizeStepper(standardStepper());
     return {
       depthOf: (state) => rows.movesTo(state).length,
       violationAt(state) {
         const moves = rows.movesTo(state);
-        return { moves, steps: runAlong(config, pathOf(space, moves), { seed, stepper }).steps };
+        return {
+          moves,
+          steps: replayPath(config, resolvePath(space, moves), { seed, stepper }).steps,
+        };
       },
       outcomeAt(state, claim) {
-        const path = pathOf(space, rows.movesTo(state));
-        const { verdicts } = runAlong(config, path, { seed, stepper, claims: [claim] });
+        const path = resolvePath(space, rows.movesTo(state));
+        const { verdicts } = replayPath(config, path, { seed, stepper, claims: [claim] });
         return verdicts()[0] ?? { outcome: 'unknown', premises: 0 };
       },
     };
@@ -226,8 +234,8 @@ export class StateSearch implements Search {
 }
 
 /** @param chosen index of the move taken in each state, starting at the initial state */
-function pathOf(space: Space, chosen: readonly number[]): Move[] {
-  const possible = newPossible();
+function resolvePath(space: StateSpace, chosen: readonly number[]): Move[] {
+  const possible = createMoveList();
   let [row, next]: [Row, Row] = [newRow(), newRow()];
   space.first(row);
   return chosen.map((i) => {

@@ -5,20 +5,20 @@
  */
 import type { Claim } from '../../checkers/claim.ts';
 import { getEventKinds } from '../../checkers/deprecated-fields.ts';
-import type { ScheduledChoice } from '../../kernel/order.ts';
-import { runBuilt } from '../../run/run.ts';
-import type { Smallest } from '../../run/scenario.ts';
-import { stepsRun } from '../../run/steps.ts';
-import type { SearchAnswer } from './report.ts';
+import type { ScheduledChoice } from '../../kernel/scheduler.ts';
+import { runCluster } from '../../run/run.ts';
+import type { MinimalModel } from '../../run/scenario.ts';
+import { withSteps } from '../../run/steps.ts';
+import type { SearchResult } from './report.ts';
 import { searchStates } from './search.ts';
 
 /** The number of states that the second search expands. */
-const MOST_STATES = 3000;
+const MAX_STATES = 3000;
 
 /** Returns the steps of each violation, by claim. A real run has confirmed every one. */
 export function searchWithoutMemories(
-  config: Smallest,
-  { budgets, seed, reach, depth }: SearchAnswer,
+  config: MinimalModel,
+  { budgets, seed, reach, depth }: SearchResult,
   claims: readonly Claim[],
 ): ReadonlyMap<string, readonly ScheduledChoice[]> {
   const violations = new Map<string, readonly ScheduledChoice[]>();
@@ -26,11 +26,11 @@ export function searchWithoutMemories(
   if (widened.length === 0) return violations;
   const options = { budgets, seed, endsAtViolation: true, ...(reach === 'all' ? {} : { depth }) };
   const search = searchStates({ ...config, claims: widened }, options);
-  search.advance(MOST_STATES);
+  search.advance(MAX_STATES);
   const spec = { scenario: '', variant: '', parameters: {}, seed, interventions: [] };
   for (const finding of search.report().findings) {
     if (finding.outcome !== 'violated') continue;
-    const { verdicts } = runBuilt(config, stepsRun(spec, finding.steps));
+    const { verdicts } = runCluster(config, withSteps(spec, finding.steps));
     const verdict = verdicts.find(({ claim }) => claim === finding.claim);
     if (verdict?.outcome === 'violated') violations.set(finding.claim, finding.steps);
   }

@@ -6,10 +6,10 @@
 import { assert } from '../../base/assert.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import type { Budgets } from '../../run/budgets.ts';
-import { builtOf } from '../../run/run.ts';
-import type { Scenario, Smallest } from '../../run/scenario.ts';
+import { buildCluster } from '../../run/run.ts';
+import type { Scenario, MinimalModel } from '../../run/scenario.ts';
 import type { Fault, RunSpec } from '../../run/spec.ts';
-import { stepsOf } from '../../run/steps.ts';
+import { findSteps } from '../../run/steps.ts';
 import type { Search, SearchOptions } from './report.ts';
 import { searchStates } from './search.ts';
 
@@ -23,18 +23,18 @@ export function searchShorter(
   claim: string,
   { mostBytes }: Pick<SearchOptions, 'mostBytes'> = {},
 ): Search {
-  const own = stepsOf(spec);
+  const own = findSteps(spec);
   assert(own !== null, 'the run must be step-driven');
   const { steps, goesOn } = own;
   const faults = steps.flatMap((step) => ('fault' in step ? [step.fault] : []));
-  const built = builtOf(scenario, spec);
-  const config: Smallest = {
-    ...built,
+  const cluster = buildCluster(scenario, spec);
+  const config: MinimalModel = {
+    ...cluster,
     // Each of the run's other faults may occur once, at any time.
     script: [
-      ...built.script.filter((one) => 'crashAfter' in one),
+      ...cluster.script.filter((one) => 'crashAfter' in one),
       ...spec.interventions.filter((one) => one.do === 'crashAfter'),
-      ...beyondBudgets(faults).map((fault) => ({ at: 0, fault })),
+      ...findUnbudgetedFaults(faults).map((fault) => ({ at: 0, fault })),
     ],
     disabled: [],
     whenIdle: [],
@@ -42,7 +42,7 @@ export function searchShorter(
   };
   const search = searchStates(config, {
     claims: [claim],
-    budgets: budgetsOf(steps, faults),
+    budgets: deriveBudgets(steps, faults),
     depth: goesOn ? 0 : Math.max(0, steps.length - 1),
     endsAtViolation: true,
     seed: spec.seed,
@@ -58,7 +58,7 @@ export function searchShorter(
  * Returns the faults that the crash budget does not cover. It covers a crash without a torn write
  * and the restart after it. It does not cover a restart after a process exits or crashes mid-step.
  */
-export function beyondBudgets(faults: readonly Fault[]): Fault[] {
+export function findUnbudgetedFaults(faults: readonly Fault[]): Fault[] {
   const down = new Set<string>();
   return faults.filter((fault) => {
     if (fault.type === 'restart') return !down.delete(fault.node) || fault.disk !== undefined;
@@ -72,7 +72,7 @@ export function beyondBudgets(faults: readonly Fault[]): Fault[] {
  * Derives budgets from a run. Any node may do what one node did, and a timer that never fired may
  * fire once.
  */
-function budgetsOf(steps: readonly Step[], faults: readonly Fault[]): Budgets {
+function deriveBudgets(steps: readonly Step[], faults: readonly Fault[]): Budgets {
   const takes = steps.flatMap((step) => ('take' in step ? [step] : []));
   const timeouts: Record<string, number> = { '*': 1 };
   const counts = new Map<string, number>();

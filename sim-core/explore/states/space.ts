@@ -11,13 +11,13 @@
  */
 import type { Claim } from '../../checkers/claim.ts';
 import type { Budgets } from '../../run/budgets.ts';
-import type { Smallest } from '../../run/scenario.ts';
+import type { MinimalModel } from '../../run/scenario.ts';
 import type { Limits } from '../limits.ts';
 import { Accounts, FREE, USED_UP } from './accounts.ts';
 import { Memories } from './memories.ts';
-import { Moves, TURN, type LocalStep, type Move } from './moves.ts';
+import { Moves, PRIORITY, type LocalStep, type Move } from './moves.ts';
 import type { Row } from './rows.ts';
-import { Stage, type Pieces, type Taken } from './stage.ts';
+import { Stage, type Pieces, type StepResult } from './stage.ts';
 import { ENTRY_BYTES, Values } from './values.ts';
 
 export interface SpaceOptions {
@@ -29,27 +29,27 @@ export interface SpaceOptions {
 }
 
 /** The enabled moves of a state, each with the row position of its piece. */
-export interface Possible {
+export interface MoveList {
   readonly moves: Move[];
   readonly positions: number[];
   count: number;
 }
 
 /** A step that may read or change any piece. It holds all pieces of the next state. */
-interface WideStep extends Pieces, Pick<LocalStep, 'isTakenBack' | 'told'> {
+interface GlobalStep extends Pieces, Pick<LocalStep, 'isTakenBack' | 'told'> {
   readonly isLocal: false;
 }
 
-export type Step = LocalStep | WideStep;
+export type Step = LocalStep | GlobalStep;
 
-export function newPossible(): Possible {
+export function createMoveList(): MoveList {
   return { moves: [], positions: [], count: 0 };
 }
 
 /** Multiplier that combines a node's state and the environment into one key. */
 const NODE_VALUES = 1 << 24;
 
-export class Space {
+export class StateSpace {
   readonly values = new Values();
   readonly stage: Stage;
   readonly memories: Memories;
@@ -61,10 +61,10 @@ export class Space {
   readonly messages: number;
   private readonly spentAt: number;
   private readonly keepsMessages: boolean;
-  private readonly stateConstraint: NonNullable<Smallest['stateConstraint']>;
+  private readonly stateConstraint: NonNullable<MinimalModel['stateConstraint']>;
   private memoizedSteps = 0;
 
-  constructor(config: Smallest, { budgets, limits, claims, seed }: SpaceOptions) {
+  constructor(config: MinimalModel, { budgets, limits, claims, seed }: SpaceOptions) {
     const { values } = this;
     this.accounts = new Accounts(values, budgets);
     this.stage = new Stage(config, seed, values, new Moves(limits, budgets, this.accounts));
@@ -96,18 +96,19 @@ export class Space {
   }
 
   /** Lists the enabled moves of a state, in an order that depends only on the state. */
-  listMoves(row: Row, into: Possible): void {
-    const soonest = this.collectMoves(row, into);
+  listMoves(row: Row, into: MoveList): void {
+    const topPriority = this.collectMoves(row, into);
     let count = 0;
     for (let i = 0; i < into.count; i++) {
       const move = into.moves[i];
       if (!move) break;
       const isDue =
-        move.priority === soonest || (move.priority === TURN.fault && soonest !== TURN.eager);
+        move.priority === topPriority ||
+        (move.priority === PRIORITY.fault && topPriority !== PRIORITY.eager);
       if (!isDue || !this.isWithinBudget(row, move)) continue;
       into.moves[count] = move;
       into.positions[count++] = into.positions[i] ?? 0;
-      if (move.priority === TURN.eager) break;
+      if (move.priority === PRIORITY.eager) break;
     }
     into.count = count;
   }
@@ -115,14 +116,14 @@ export class Space {
   /**
    * True if a run ends here: only faults could still occur, and no budget is holding back a timer.
    */
-  isAtRest(row: Row, scratch: Possible): boolean {
+  isAtRest(row: Row, scratch: MoveList): boolean {
     const last = row.length > this.messages ? row.values[row.length - 1] : undefined;
     const mayArrive = last !== undefined && this.stage.messages.get(last).moves.length > 0;
     if (mayArrive && !this.isOrdered) return false;
     this.collectMoves(row, scratch);
     for (let i = 0; i < scratch.count; i++) {
       const move = scratch.moves[i];
-      if (!move || move.priority === TURN.fault) continue;
+      if (!move || move.priority === PRIORITY.fault) continue;
       if (!('fault' in move.does) || this.isWithinBudget(row, move)) return false;
     }
     return true;
@@ -132,10 +133,10 @@ export class Space {
   closed({ values }: Row): number {
     const { memories, stage } = this;
     let memory = values[this.memory] ?? 0;
-    for (let place = 0; place < this.surroundings; place++) {
+    for (let position = 0; position < this.surroundings; position++) {
       memory = memories.after(
         memory,
-        memories.internEvents(stage.nodes.get(values[place] ?? 0).closing),
+        memories.internEvents(stage.nodes.get(values[position] ?? 0).closing),
       );
     }
     return memory;
@@ -145,13 +146,13 @@ export class Space {
    * Writes the successor state and returns the step. If the messages do not fit, the row's length
    * is set to -1.
    */
-  take(row: Row, move: Move, place: number, into: Row): Step {
-    const step = this.findStep(row, move, place);
+  take(row: Row, move: Move, position: number, into: Row): Step {
+    const step = this.findStep(row, move, position);
     if (step.isTakenBack) {
       copy(row, into);
       return step;
     }
-    if (step.isLocal) this.apply(row, step, { move, place }, into);
+    if (step.isLocal) this.apply(row, step, { move, place: position }, into);
     else this.write(step, row.values[this.memory] ?? 0, into);
     const spent = row.values[this.spentAt] ?? 0;
     into.values[this.spentAt] =
@@ -163,18 +164,18 @@ export class Space {
    * Returns the result of a move: memoized if the step is local, and otherwise computed by the
    * kernel.
    */
-  findStep(row: Row, move: Move, place: number): Step {
+  findStep(row: Row, move: Move, position: number): Step {
     const { values } = row;
     const { n } = this.stage.surroundings.get(values[this.surroundings] ?? 0);
     const key = (values[Math.max(0, move.node)] ?? 0) + n * NODE_VALUES;
-    return move.steps.get(key) ?? this.computeStep(row, move, place, key);
+    return move.steps.get(key) ?? this.computeStep(row, move, position, key);
   }
 
   /** Returns the moves of the piece with this value at this row position. */
-  movesAt(place: number, value: number): readonly Move[] {
+  movesAt(position: number, value: number): readonly Move[] {
     const { nodes, surroundings, messages } = this.stage;
-    if (place < this.surroundings) return nodes.get(value).moves;
-    return (place < this.messages ? surroundings : messages).get(value).moves;
+    if (position < this.surroundings) return nodes.get(value).moves;
+    return (position < this.messages ? surroundings : messages).get(value).moves;
   }
 
   /** A datagram that never arrives is not part of any state. */
@@ -183,16 +184,23 @@ export class Space {
     return !this.isOrdered && moves.length === 0 && !saved.held;
   }
 
-  private computeStep(row: Row, move: Move, place: number, key: number): Step {
-    const taken = this.stage.take(this.readPieces(row), move, place - this.messages);
+  private computeStep(row: Row, move: Move, position: number, key: number): Step {
+    const taken = this.stage.take(this.readPieces(row), move, position - this.messages);
     const { nodes, surroundings, sent, events, isLocal } = taken;
     const isTakenBack = events.some(this.stateConstraint);
-    const told = this.memories.internEvents(isTakenBack ? [] : events);
+    const eventsValue = this.memories.internEvents(isTakenBack ? [] : events);
     if (!isLocal) {
-      const { messages } = this.withKept(taken, row, place);
-      return { isLocal, isTakenBack, nodes, surroundings, messages, told };
+      const { messages } = this.withKept(taken, row, position);
+      return { isLocal, isTakenBack, nodes, surroundings, messages, told: eventsValue };
     }
-    const step = { isLocal, isTakenBack, node: nodes[move.node] ?? 0, surroundings, sent, told };
+    const step = {
+      isLocal,
+      isTakenBack,
+      node: nodes[move.node] ?? 0,
+      surroundings,
+      sent,
+      told: eventsValue,
+    };
     move.steps.set(key, step);
     this.memoizedSteps++;
     return step;
@@ -205,11 +213,11 @@ export class Space {
     if (this.isDropped(message)) return;
     if (this.keepsMessages && values.subarray(this.messages, row.length).includes(message)) return;
     const rank = this.getRank(message);
-    let place = row.length++;
-    for (; place > this.messages && this.getRank(values[place - 1] ?? 0) > rank; place--) {
-      values[place] = values[place - 1] ?? 0;
+    let position = row.length++;
+    for (; position > this.messages && this.getRank(values[position - 1] ?? 0) > rank; position--) {
+      values[position] = values[position - 1] ?? 0;
     }
-    values[place] = message;
+    values[position] = message;
   }
 
   private getRank(message: number): number {
@@ -219,52 +227,53 @@ export class Space {
   }
 
   /** Collects the moves of all pieces. Returns the highest priority among those within budget. */
-  private collectMoves(row: Row, into: Possible): number {
+  private collectMoves(row: Row, into: MoveList): number {
     const { values, length } = row;
-    let soonest: number = TURN.fault;
+    let topPriority: number = PRIORITY.fault;
     into.count = 0;
-    for (let place = 0; place < length; place++) {
-      if (place === this.spentAt || place === this.memory) continue;
-      const value = values[place] ?? 0;
-      const isBehind = this.isOrdered && place > this.messages;
-      if (isBehind && this.getRank(value) === this.getRank(values[place - 1] ?? 0)) continue;
-      for (const move of this.movesAt(place, value)) {
+    for (let position = 0; position < length; position++) {
+      if (position === this.spentAt || position === this.memory) continue;
+      const value = values[position] ?? 0;
+      const isBehind = this.isOrdered && position > this.messages;
+      if (isBehind && this.getRank(value) === this.getRank(values[position - 1] ?? 0)) continue;
+      for (const move of this.movesAt(position, value)) {
         into.moves[into.count] = move;
-        into.positions[into.count++] = place;
-        if (move.priority < soonest && this.isWithinBudget(row, move)) soonest = move.priority;
+        into.positions[into.count++] = position;
+        if (move.priority < topPriority && this.isWithinBudget(row, move))
+          topPriority = move.priority;
       }
     }
-    return soonest;
+    return topPriority;
   }
 
   private isWithinBudget({ values }: Row, { account }: Move): boolean {
     return account === FREE || this.accounts.after(values[this.spentAt] ?? 0, account) !== USED_UP;
   }
 
-  private apply(row: Row, step: LocalStep, made: { move: Move; place: number }, into: Row): void {
+  private apply(row: Row, step: LocalStep, chosen: { move: Move; place: number }, into: Row): void {
     const [from, to] = [row.values, into.values];
-    const gone = made.place >= this.messages && !this.keepsMessages ? made.place : -1;
+    const removed = chosen.place >= this.messages && !this.keepsMessages ? chosen.place : -1;
     let length = 0;
-    for (let place = 0; place < row.length; place++) {
-      if (place !== gone) to[length++] = from[place] ?? 0;
+    for (let position = 0; position < row.length; position++) {
+      if (position !== removed) to[length++] = from[position] ?? 0;
     }
     into.length = length;
-    to[made.move.node] = step.node;
+    to[chosen.move.node] = step.node;
     to[this.surroundings] = step.surroundings;
     to[this.memory] = this.memories.after(from[this.memory] ?? 0, step.told);
     for (const message of step.sent) this.insert(message, into);
   }
 
-  private withKept(taken: Taken, { values }: Row, place: number): Taken {
-    if (!this.keepsMessages || place < this.messages) return taken;
-    return { ...taken, messages: [...taken.messages, values[place] ?? 0] };
+  private withKept(taken: StepResult, { values }: Row, position: number): StepResult {
+    if (!this.keepsMessages || position < this.messages) return taken;
+    return { ...taken, messages: [...taken.messages, values[position] ?? 0] };
   }
 
   private write(step: Pieces & { readonly told: number }, memory: number, into: Row): void {
-    const { nodes, surroundings, messages, told } = step;
+    const { nodes, surroundings, messages, told: eventsValue } = step;
     into.values.set(nodes);
     into.values[this.surroundings] = surroundings;
-    into.values[this.memory] = this.memories.after(memory, told);
+    into.values[this.memory] = this.memories.after(memory, eventsValue);
     into.length = this.messages;
     for (const message of messages) this.insert(message, into);
   }

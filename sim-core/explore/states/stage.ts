@@ -9,37 +9,37 @@
 import { assert } from '../../base/assert.ts';
 import { closeAsUnknown, exceededBound } from '../../kernel/emit.ts';
 import type { EventKind, TraceEvent } from '../../kernel/event.ts';
-import { everyLink, underwayOn, type Flight } from '../../kernel/links.ts';
+import { listLinks, listInFlight, type Flight } from '../../kernel/links.ts';
 import type { PendingAction } from '../../kernel/perform.ts';
-import { remembered } from '../../kernel/remembered.ts';
+import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import { describeNode } from '../../kernel/saved/describe-node.ts';
 import {
   describeMessage,
-  emptyLinks,
+  clearLinks,
   loadMessage,
   saveMessage,
 } from '../../kernel/saved/message.ts';
 import {
   loadConnections,
   loadNode,
-  ownerOf,
+  getOwner,
   saveNode,
   type Entry,
   type SavedNode,
 } from '../../kernel/saved/node.ts';
 import {
-  describeSurroundings,
-  isOfSurroundings,
-  loadSurroundings,
-  saveSurroundings,
-  type SavedSurroundings,
-} from '../../kernel/saved/surroundings.ts';
+  describeEnvironment,
+  isEnvironmentAction,
+  loadEnvironment,
+  saveEnvironment,
+  type SavedEnvironment,
+} from '../../kernel/saved/environment.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { BOUNDS, type NodeState, type World } from '../../kernel/world.ts';
-import type { Built } from '../../run/scenario.ts';
+import type { Cluster } from '../../run/scenario.ts';
 import type { Move, Moves } from './moves.ts';
-import { asEntry, happen, isOfAccount, timelessWorld } from './timeless-world.ts';
-import { ByValue, type Values } from './values.ts';
+import { toAction, executeAction, affectsBehaviour, createUntimedWorld } from './untimed-world.ts';
+import { ValueMap, type Values } from './values.ts';
 
 export interface NodePiece {
   readonly saved: SavedNode;
@@ -56,8 +56,8 @@ export interface MessagePiece {
   readonly to: number;
 }
 
-export interface SurroundingsPiece {
-  readonly saved: SavedSurroundings;
+export interface EnvironmentPiece {
+  readonly saved: SavedEnvironment;
   readonly moves: readonly Move[];
   /** Index among all environments, from 0. */
   readonly n: number;
@@ -71,7 +71,7 @@ export interface Pieces {
 }
 
 /** The world after a step. */
-export interface Taken extends Pieces {
+export interface StepResult extends Pieces {
   readonly events: readonly TraceEvent[];
   /** The messages that the step sent. */
   readonly sent: readonly number[];
@@ -80,7 +80,7 @@ export interface Taken extends Pieces {
 }
 
 /** A step with more events than this means that parts are calling each other in a cycle. */
-const LONGEST_STEP = 100_000;
+const MAX_STEP_EVENTS = 100_000;
 
 /**
  * Estimated size of a saved node (its state machines, excluding its text), and of any other piece.
@@ -88,12 +88,12 @@ const LONGEST_STEP = 100_000;
 const [NODE_BYTES, PIECE_BYTES] = [5000, 1500];
 
 export class Stage {
-  readonly nodes = new ByValue<NodePiece>();
-  readonly messages = new ByValue<MessagePiece>();
-  readonly surroundings = new ByValue<SurroundingsPiece>();
+  readonly nodes = new ValueMap<NodePiece>();
+  readonly messages = new ValueMap<MessagePiece>();
+  readonly surroundings = new ValueMap<EnvironmentPiece>();
   /** Value numbers of all node states, in discovery order. */
   readonly nodeValues: number[] = [];
-  readonly first: Taken;
+  readonly first: StepResult;
   bytes = 0;
   hasReadings = false;
   private readonly world: World;
@@ -104,36 +104,36 @@ export class Stage {
   private readonly loaded: { value: number; entries: Entry[] }[];
 
   constructor(
-    built: Built,
+    cluster: Cluster,
     seed: number,
     private readonly values: Values,
     private readonly moves: Moves,
   ) {
     const recorder = {
       event: (event: TraceEvent) => void this.events.push(event),
-      draw: (domain: string) => void (this.hasReadings ||= isOfAccount(domain)),
+      draw: (domain: string) => void (this.hasReadings ||= affectsBehaviour(domain)),
     };
-    const stepper = remembered(standardStepper());
-    this.world = timelessWorld(built, { seed, stepper, recorder, bounds: this.bounds });
+    const stepper = memoizeStepper(standardStepper());
+    this.world = createUntimedWorld(cluster, { seed, stepper, recorder, bounds: this.bounds });
     this.loaded = this.world.nodes.map(() => ({ value: -1, entries: [] }));
     this.first = { ...this.read(new Set(this.world.nodes), [], []), isLocal: false };
   }
 
   /** @param message for a message's move, the message's index in the state */
-  take(before: Pieces, move: Move, message: number): Taken {
+  take(before: Pieces, move: Move, message: number): StepResult {
     const { world } = this;
     const { flights, planned } = this.load(before);
     const { does } = move;
     if ('fate' in does) {
       const flight = flights[message];
       assert(flight !== undefined, 'a delivered message must be in flight');
-      happen(world, flight, does.fate);
-    } else if ('fault' in does) happen(world, asEntry(does.fault));
+      executeAction(world, flight, does.fate);
+    } else if ('fault' in does) executeAction(world, toAction(does.fault));
     else {
       const entry = (this.loaded[move.node]?.entries ?? planned)[does.entry];
       assert(entry !== undefined, 'an executed entry must have been scheduled');
       entry.cancelled = true;
-      happen(world, entry.action);
+      executeAction(world, entry.action);
     }
     assert(exceededBound(world) === null, 'a step must terminate');
     const touched = this.touchedBy(move);
@@ -144,18 +144,18 @@ export class Stage {
   private load({ nodes, surroundings, messages }: Pieces) {
     const { world } = this;
     world.queue.clear();
-    emptyLinks(world);
+    clearLinks(world);
     // The event counter is not reset, because a waiting step is identified by its event index.
-    this.bounds.events = world.events + LONGEST_STEP;
+    this.bounds.events = world.events + MAX_STEP_EVENTS;
     world.bytes = world.instances = 0;
     this.events = [];
-    this.loaded.forEach((loaded, place) => {
-      const value = nodes[place] ?? -1;
+    this.loaded.forEach((loaded, index) => {
+      const value = nodes[index] ?? -1;
       const { saved } = this.nodes.get(value);
       if (loaded.value !== value) Object.assign(loaded, { value, entries: loadNode(saved) });
       loadConnections(world, saved);
     });
-    const planned = loadSurroundings(world, this.surroundings.get(surroundings).saved);
+    const planned = loadEnvironment(world, this.surroundings.get(surroundings).saved);
     const flights = messages.map((value) => loadMessage(world, this.messages.get(value).saved));
     return { flights, planned };
   }
@@ -174,7 +174,7 @@ export class Stage {
     const isOrdered = spec.network.links === 'ordered';
     // No event reports that a node's connection to itself has broken.
     if (isOrdered && 'fate' in does && does.fate === 'lose') return true;
-    const kinds = isOrdered ? OF_CONNECTIONS : OF_DATAGRAMS;
+    const kinds = isOrdered ? CONNECTION_LINK_EVENTS : DATAGRAM_LINK_EVENTS;
     const hasCapacity = rules.some(({ type }) => type === 'capacity');
     return hasCapacity || this.events.some(({ kind }) => kinds.has(kind));
   }
@@ -187,23 +187,23 @@ export class Stage {
     const { world, events } = this;
     this.hasReadings ||= events.some(({ kind, data }) => kind === 'step' && data !== null);
     const fresh = world.queue.pending();
-    const entriesOf = (old: readonly Entry[], isOwn: (what: PendingAction) => boolean) => [
+    const mergeEntries = (old: readonly Entry[], isOwn: (what: PendingAction) => boolean) => [
       ...old.filter(({ cancelled }) => !cancelled),
       ...fresh.filter(({ action }) => isOwn(action)),
     ];
-    const surroundings = this.readSurroundings(entriesOf(planned, isOfSurroundings));
+    const surroundings = this.readSurroundings(mergeEntries(planned, isEnvironmentAction));
     const messages: number[] = [];
     const sent: number[] = [];
-    for (const flight of everyLink(world).flatMap(underwayOn)) {
+    for (const flight of listLinks(world).flatMap(listInFlight)) {
       const value = this.readMessage(flight);
       messages.push(value);
       if (!before.includes(flight)) sent.push(value);
     }
-    const nodes = this.loaded.map((loaded, place) => {
-      const node = world.nodes[place];
+    const nodes = this.loaded.map((loaded, index) => {
+      const node = world.nodes[index];
       if (!node || !touched.has(node)) return loaded.value;
       loaded.value = -1;
-      const entries = entriesOf(loaded.entries, (what) => ownerOf(what) === node);
+      const entries = mergeEntries(loaded.entries, (what) => getOwner(what) === node);
       return this.readNode(node, entries);
     });
     return { nodes, surroundings, messages, sent, events };
@@ -235,9 +235,9 @@ export class Stage {
   }
 
   private readSurroundings(entries: readonly Entry[]): number {
-    const value = this.values.of(describeSurroundings(this.world, entries));
+    const value = this.values.of(describeEnvironment(this.world, entries));
     if (this.surroundings.has(value)) return value;
-    const saved = saveSurroundings(this.world, entries);
+    const saved = saveEnvironment(this.world, entries);
     const moves = this.moves.ofEntries(entries, -1);
     this.surroundings.set(value, { saved, moves, n: this.environmentCount++ });
     this.bytes += PIECE_BYTES;
@@ -245,5 +245,10 @@ export class Stage {
   }
 }
 
-const OF_DATAGRAMS: ReadonlySet<EventKind> = new Set(['delay']);
-const OF_CONNECTIONS: ReadonlySet<EventKind> = new Set(['delay', 'linkDown', 'crash', 'restart']);
+const DATAGRAM_LINK_EVENTS: ReadonlySet<EventKind> = new Set(['delay']);
+const CONNECTION_LINK_EVENTS: ReadonlySet<EventKind> = new Set([
+  'delay',
+  'linkDown',
+  'crash',
+  'restart',
+]);

@@ -1,12 +1,12 @@
 /** A `symmetric` declaration is verified, and a wrong one does not change the result. */
 import { expect, test } from 'vitest';
 import { holds, violated } from '../../checkers/claim.ts';
-import { chartOf, fact, reply, send, update, when } from '../../kernel/chart.ts';
+import { defineMachine, fact, reply, send, update, when } from '../../kernel/machine.ts';
 import { defineNode, definePart } from '../../kernel/part.ts';
 import { searchAll } from './search.ts';
 
 const NAMES = ['S1', 'S2', 'S3'];
-const chart = chartOf()('ask');
+const chart = defineMachine()('ask');
 
 /** Three senders ask a server for a lock, and the first to arrive gets it. */
 function locking({ grants = (_c, _from) => true, sender = (_name) => ({}), ...more } = {}) {
@@ -144,11 +144,11 @@ test.each([
     },
     'the result of the fault',
   ],
-])('symmetry is discarded for %s', (_, options, words) => {
+])('symmetry is discarded for %s', (_, options, message) => {
   const config = locking(options);
   const depth = config.budgets ? 4 : undefined;
   const { asymmetry, bytes: _bytes, ...report } = searchAll(config, { symmetry: true, depth });
-  expect(asymmetry).toContain(words);
+  expect(asymmetry).toContain(message);
   const { reach, states, steps, widths, findings } = searchAll(config, { depth });
   expect(report).toMatchObject({ isSymmetric: false, reach, states, steps, widths, findings });
 });

@@ -17,11 +17,11 @@
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
 import type { Claim } from '../../checkers/claim.ts';
-import { describeAsymmetry, describeMove } from './asymmetry-words.ts';
-import { isJudged } from './findings.ts';
+import { describeAsymmetry, describeMove } from './describe-asymmetry.ts';
+import { isModelCheckable } from './findings.ts';
 import type { Move } from './moves.ts';
 import { newRow, type Row } from './rows.ts';
-import { newPossible, type Space, type Step } from './space.ts';
+import { createMoveList, type StateSpace, type Step } from './space.ts';
 import type { Renaming, Symmetry } from './symmetry.ts';
 import { ENTRY_BYTES } from './values.ts';
 
@@ -32,7 +32,7 @@ interface RenamedEvents {
 }
 
 /** A move, with the row position of its piece. */
-interface PlacedMove {
+interface PositionedMove {
   readonly move: Move;
   readonly place: number;
 }
@@ -47,17 +47,17 @@ export class SymmetryCheck {
   private readonly events = new Map<string, RenamedEvents>();
   private readonly signatures = new Map<Move, number>();
   private readonly twinRow = newRow();
-  private readonly scratch = newPossible();
+  private readonly scratch = createMoveList();
 
   constructor(
-    private readonly space: Space,
+    private readonly space: StateSpace,
     private readonly symmetry: Symmetry,
     claims: readonly Claim[],
   ) {
     const [identity] = symmetry.renamings;
     assert(identity !== undefined, 'a permutation group must contain the identity');
     this.identity = identity;
-    this.claims = claims.filter(isJudged);
+    this.claims = claims.filter(isModelCheckable);
   }
 
   checkFirst(row: Row): void {
@@ -93,8 +93,11 @@ export class SymmetryCheck {
       return twin !== symmetry.renamed(after, renaming);
     });
     if (!different) return;
-    const words = describeMove(move);
-    this.fail(different, `the claims treat ${words} differently from ${different.rename(words)}`);
+    const description = describeMove(move);
+    this.fail(
+      different,
+      `the claims treat ${description} differently from ${different.rename(description)}`,
+    );
   }
 
   /** Compares the verdicts of a state in which a run is over. Other verdicts are in the memory. */
@@ -114,7 +117,7 @@ export class SymmetryCheck {
   }
 
   /** Takes the step under every renaming. Returns null if a result differs. */
-  private checkNewStep(row: Row, own: PlacedMove, step: Step): RenamedEvents | null {
+  private checkNewStep(row: Row, own: PositionedMove, step: Step): RenamedEvents | null {
     const { space, symmetry, identity, twinRow } = this;
     const told = [step.told];
     for (const renaming of symmetry.renamings.slice(1)) {
@@ -140,7 +143,7 @@ export class SymmetryCheck {
   /**
    * Returns the renamed move in `twinRow`. It exists, because `checkPieces` has compared the moves.
    */
-  private findTwinMove(row: Row, own: PlacedMove, renaming: Renaming): PlacedMove {
+  private findTwinMove(row: Row, own: PositionedMove, renaming: Renaming): PositionedMove {
     const { space, symmetry } = this;
     const piece = symmetry.renamed(row.values[own.place] ?? 0, renaming);
     const place = this.twinRow.values.indexOf(piece);

@@ -8,11 +8,11 @@
 import { assert } from '../../base/assert.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
 import type { Budgets } from '../../run/budgets.ts';
-import type { Smallest } from '../../run/scenario.ts';
-import { mostTimeouts } from './accounts.ts';
+import type { MinimalModel } from '../../run/scenario.ts';
+import { getMaxTimeouts } from './accounts.ts';
 import type { Row } from './rows.ts';
-import type { Space } from './space.ts';
-import { mixed, type Rename } from './values.ts';
+import type { StateSpace } from './space.ts';
+import { mix32, type Rename } from './values.ts';
 
 export interface Renaming {
   /** The new name of each node that is declared symmetric. */
@@ -26,7 +26,7 @@ export interface Renaming {
 }
 
 /** Every state is examined under every renaming. Six symmetric nodes have 720. */
-const MOST_RENAMINGS = 720;
+const MAX_RENAMINGS = 720;
 
 export class Symmetry {
   /** The whole permutation group. The first is the identity. */
@@ -34,20 +34,20 @@ export class Symmetry {
   private readonly ranks: number[] = [];
 
   constructor(
-    private readonly space: Space,
-    { nodes }: Smallest,
-    alike: readonly (readonly NodeId[])[],
+    private readonly space: StateSpace,
+    { nodes }: MinimalModel,
+    symmetric: readonly (readonly NodeId[])[],
   ) {
     const names = nodes.map(({ name }) => name).sort(compareNames);
-    const named = alike.flat();
+    const named = symmetric.flat();
     const areNodes = named.every((name) => names.includes(name));
     assert(
       areNodes && new Set(named).size === named.length,
       'a symmetric node must exist and be in only one group',
     );
-    const words = named.map((name) => name.replace(/\W/g, '\\$&')).join('|');
-    const pattern = new RegExp(`(?<![A-Za-z0-9])(${words})(?![A-Za-z0-9])`, 'g');
-    this.renamings = renamingsOf(alike).map((other) => ({
+    const alternatives = named.map((name) => name.replace(/\W/g, '\\$&')).join('|');
+    const pattern = new RegExp(`(?<![A-Za-z0-9])(${alternatives})(?![A-Za-z0-9])`, 'g');
+    this.renamings = listRenamings(symmetric).map((other) => ({
       names: other,
       rename: (text) => text.replace(pattern, (name) => other.get(name) ?? name),
       places: names.map((name) => names.indexOf(other.get(name) ?? name)),
@@ -74,14 +74,14 @@ export class Symmetry {
     const { high } = this.space.values;
     let sum = 0;
     let behind = 0;
-    for (let place = 0; place < length; place++) {
-      const value = values[place] ?? 0;
-      if (isOrdered && place > messages) {
-        const [a, b] = [stage.messages.get(values[place - 1] ?? 0), stage.messages.get(value)];
+    for (let position = 0; position < length; position++) {
+      const value = values[position] ?? 0;
+      if (isOrdered && position > messages) {
+        const [a, b] = [stage.messages.get(values[position - 1] ?? 0), stage.messages.get(value)];
         behind = a.from === b.from && a.to === b.to ? behind + 1 : 0;
       }
       const hash = high[this.renamed(value, renaming)] ?? 0;
-      sum = (sum + (behind === 0 ? hash : mixed(hash + behind))) | 0;
+      sum = (sum + (behind === 0 ? hash : mix32(hash + behind))) | 0;
     }
     return sum;
   }
@@ -92,15 +92,15 @@ export class Symmetry {
     const { places } = renaming;
     const { ranks } = this;
     into.length = length;
-    for (let place = 0; place < length; place++) {
-      const value = this.renamed(values[place] ?? 0, renaming);
-      if (place < messages) {
-        into.values[place < surroundings ? (places[place] ?? 0) : place] = value;
+    for (let position = 0; position < length; position++) {
+      const value = this.renamed(values[position] ?? 0, renaming);
+      if (position < messages) {
+        into.values[position < surroundings ? (places[position] ?? 0) : position] = value;
         continue;
       }
-      const { from, to } = stage.messages.get(values[place] ?? 0);
+      const { from, to } = stage.messages.get(values[position] ?? 0);
       const rank = isOrdered ? (places[from] ?? 0) * surroundings + (places[to] ?? 0) : value;
-      let at = place - messages;
+      let at = position - messages;
       for (; at > 0 && (ranks[at - 1] ?? 0) > rank; at--) {
         ranks[at] = ranks[at - 1] ?? 0;
         into.values[messages + at] = into.values[messages + at - 1] ?? 0;
@@ -128,38 +128,41 @@ export class Symmetry {
  * Returns the groups of symmetric nodes that have equal budgets, or none if there would be too many
  * renamings.
  */
-export function alikeWithin({ nodes, symmetric = [] }: Smallest, budgets: Budgets): NodeId[][] {
-  const budgetsOf = (node: NodeId): string => {
+export function findSymmetricGroups(
+  { nodes, symmetric = [] }: MinimalModel,
+  budgets: Budgets,
+): NodeId[][] {
+  const getBudgetKey = (node: NodeId): string => {
     const parts = nodes.find(({ name }) => name === node)?.parts ?? [];
     const timers = parts.flatMap(({ name, timers: own }) => {
-      return Object.keys(own).map((timer) => mostTimeouts(budgets, node, `${name}/${timer}`));
+      return Object.keys(own).map((timer) => getMaxTimeouts(budgets, node, `${name}/${timer}`));
     });
     return [budgets.crashes > 0 && (budgets.mortal?.includes(node) ?? true), ...timers].join();
   };
   const groups = symmetric
     .flatMap((group) => {
-      const kinds = [...new Set(group.map(budgetsOf))];
-      return kinds.map((kind) => group.filter((node) => budgetsOf(node) === kind));
+      const kinds = [...new Set(group.map(getBudgetKey))];
+      return kinds.map((kind) => group.filter((node) => getBudgetKey(node) === kind));
     })
     .filter((group) => group.length > 1);
-  let ways = 1;
-  for (const group of groups) for (let n = 2; n <= group.length; n++) ways *= n;
-  return ways <= MOST_RENAMINGS ? groups : [];
+  let renamings = 1;
+  for (const group of groups) for (let n = 2; n <= group.length; n++) renamings *= n;
+  return renamings <= MAX_RENAMINGS ? groups : [];
 }
 
-function renamingsOf(groups: readonly (readonly NodeId[])[]): Map<NodeId, NodeId>[] {
+function listRenamings(groups: readonly (readonly NodeId[])[]): Map<NodeId, NodeId>[] {
   const [group, ...others] = groups;
   if (!group) return [new Map()];
-  return renamingsOf(others).flatMap((rest) =>
-    ordersOf(group).map((order) => {
+  return listRenamings(others).flatMap((rest) =>
+    permutations(group).map((order) => {
       return new Map([...rest, ...order.map((name, i) => [group[i] ?? name, name] as const)]);
     }),
   );
 }
 
-function ordersOf(names: readonly NodeId[]): NodeId[][] {
+function permutations(names: readonly NodeId[]): NodeId[][] {
   if (names.length === 0) return [[]];
   return names.flatMap((name) => {
-    return ordersOf(names.filter((other) => other !== name)).map((rest) => [name, ...rest]);
+    return permutations(names.filter((other) => other !== name)).map((rest) => [name, ...rest]);
   });
 }

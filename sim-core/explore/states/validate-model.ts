@@ -5,9 +5,9 @@
 import { assert } from '../../base/assert.ts';
 import { getEventKinds } from '../../checkers/deprecated-fields.ts';
 import { NO_FAULTS } from '../../run/budgets.ts';
-import type { Smallest } from '../../run/scenario.ts';
+import type { MinimalModel } from '../../run/scenario.ts';
 
-export function validateModel({ nodes, claims, budgets = {}, symmetric = [] }: Smallest): void {
+export function validateModel({ nodes, claims, budgets = {}, symmetric = [] }: MinimalModel): void {
   const known = Object.keys(NO_FAULTS);
   for (const key of Object.keys(budgets)) {
     assert(known.includes(key), `there is no budget "${key}"; the budgets are ${known.join(', ')}`);

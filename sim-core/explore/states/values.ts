@@ -5,7 +5,7 @@
  * Numbers depend on discovery order, but hashes depend only on the value. Hashes are therefore used
  * for all ordering and for comparisons between machines.
  */
-import { canonical, type Loose } from '../../base/json.ts';
+import { canonical, type LooseJson } from '../../base/json.ts';
 
 /** Replaces the node names in a value's text. */
 export type Rename = (text: string) => string;
@@ -19,30 +19,30 @@ export class Values {
   private readonly contents: (string | readonly [number, number])[] = [];
   private readonly known = new Map<string | number, number>();
 
-  of(data: Loose): number {
+  of(data: LooseJson): number {
     const text = canonical(data);
     const known = this.known.get(text);
     if (known !== undefined) return known;
     this.bytes += text.length;
-    return this.add(text, text, ...hashOf(text));
+    return this.add(text, text, ...hash64(text));
   }
 
   pair(first: number, second: number): number {
-    const key = first * MOST + second;
+    const key = first * MAX_VALUES + second;
     const known = this.known.get(key);
     if (known !== undefined) return known;
-    const both = (half: number[]) => mixed(mixed(half[first] ?? 0) + (half[second] ?? 0));
+    const both = (half: number[]) => mix32(mix32(half[first] ?? 0) + (half[second] ?? 0));
     return this.add(key, [first, second], both(this.high), both(this.low));
   }
 
-  hashOf(value: number): Hash {
+  hash64(value: number): Hash {
     return [this.high[value] ?? 0, this.low[value] ?? 0];
   }
 
   /** Returns the text of a value, or '' for a pair. */
   textOf(value: number): string {
-    const made = this.contents[value];
-    return typeof made === 'string' ? made : '';
+    const content = this.contents[value];
+    return typeof content === 'string' ? content : '';
   }
 
   /**
@@ -52,20 +52,25 @@ export class Values {
   renamed(value: number, rename: Rename, done: Map<number, number>): number {
     const known = done.get(value);
     if (known !== undefined) return known;
-    const made = this.contents[value] ?? 'null';
+    const content = this.contents[value] ?? 'null';
     const other =
-      typeof made === 'string'
-        ? this.of(JSON.parse(rename(made)) as Loose)
-        : this.pair(this.renamed(made[0], rename, done), this.renamed(made[1], rename, done));
+      typeof content === 'string'
+        ? this.of(JSON.parse(rename(content)) as LooseJson)
+        : this.pair(this.renamed(content[0], rename, done), this.renamed(content[1], rename, done));
     done.set(value, other);
     this.bytes += ENTRY_BYTES;
     return other;
   }
 
-  private add(key: string | number, made: Values['contents'][number], high: number, low: number) {
+  private add(
+    key: string | number,
+    content: Values['contents'][number],
+    high: number,
+    low: number,
+  ) {
     const value = this.contents.length;
     this.known.set(key, value);
-    this.contents.push(made);
+    this.contents.push(content);
     this.high.push(high);
     this.low.push(low);
     this.bytes += 4 * ENTRY_BYTES;
@@ -74,7 +79,7 @@ export class Values {
 }
 
 /** More values than fit in memory, but few enough that two value numbers fit in one key. */
-const MOST = 1 << 26;
+const MAX_VALUES = 1 << 26;
 
 /** Estimated size of one map entry. */
 export const ENTRY_BYTES = 48;
@@ -82,50 +87,50 @@ export const ENTRY_BYTES = 48;
 export type Hash = readonly [high: number, low: number];
 
 /** Hashes a text. Each half uses a different function. */
-export function hashOf(text: string): Hash {
+export function hash64(text: string): Hash {
   let [high, low] = [0x811c9dc5, text.length];
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);
     high = Math.imul(high ^ unit, 0x01000193);
     low = Math.imul((low ^ (low >>> 15)) + unit, 0x2c1b3c6d);
   }
-  return [mixed(high), mixed(low)];
+  return [mix32(high), mix32(low)];
 }
 
 /** Hashes a sequence of hashes. The order matters. */
-export function hashOfAll(pieces: readonly Hash[]): Hash {
+export function combineHashes(pieces: readonly Hash[]): Hash {
   let [high, low] = [pieces.length, pieces.length];
   for (const piece of pieces) {
-    high = mixed(high + piece[0]);
-    low = mixed(low + piece[1]);
+    high = mix32(high + piece[0]);
+    low = mix32(low + piece[1]);
   }
   return [high, low];
 }
 
 /** MurmurHash3's finaliser. Every bit of the result depends on every bit of the input. */
-export function mixed(word: number): number {
+export function mix32(word: number): number {
   const once = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
   const twice = Math.imul(once ^ (once >>> 13), 0xc2b2ae35);
   return twice ^ (twice >>> 16);
 }
 
 /** A map from value numbers to data. It is a dense array, because it is read very often. */
-export class ByValue<Thing> {
-  private readonly items: (Thing | undefined)[] = [];
+export class ValueMap<Item> {
+  private readonly items: (Item | undefined)[] = [];
 
   has(value: number): boolean {
     return value < this.items.length && this.items[value] !== undefined;
   }
 
   /** Throws if the value has no entry. */
-  get(value: number): Thing {
-    const thing = this.items[value];
-    if (thing === undefined) throw new Error('every piece of a state must have been stored');
-    return thing;
+  get(value: number): Item {
+    const item = this.items[value];
+    if (item === undefined) throw new Error('every piece of a state must have been stored');
+    return item;
   }
 
-  set(value: number, thing: Thing): void {
+  set(value: number, item: Item): void {
     while (this.items.length <= value) this.items.push(undefined);
-    this.items[value] = thing;
+    this.items[value] = item;
   }
 }

@@ -5,9 +5,9 @@ import { hashText } from '../../base/hash.ts';
 import { canonical } from '../../base/json.ts';
 import { readState } from '../../kernel/stepper.ts';
 import type { SearchReport } from './report.ts';
-import type { Space } from './space.ts';
+import type { StateSpace } from './space.ts';
 
-export function mostVarying({ stage, memories }: Space): SearchReport['varying'] {
+export function findMostVarying({ stage, memories }: StateSpace): SearchReport['varying'] {
   const seen = new Map<string, Set<number>>();
   for (const value of stage.nodeValues) {
     for (const { fields: part } of stage.nodes.get(value).saved.parts) {

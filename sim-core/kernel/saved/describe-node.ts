@@ -6,51 +6,51 @@
  * Each table lists every field of its type, so a new field does not compile until it is included or
  * explicitly omitted.
  */
-import { bag, type Loose } from '../../base/json.ts';
+import { toMultiset, type LooseJson } from '../../base/json.ts';
 import type { PendingAction } from '../perform.ts';
 import { isRandomReading } from '../part.ts';
-import { historyOf, readState } from '../stepper.ts';
+import { readHistory, readState } from '../stepper.ts';
 import type { ThreadCall } from '../thread-calls.ts';
 import type { Mail, NodeState, PartState, SuspendedStep, ThreadState, World } from '../world.ts';
-import { connectedBy, partsOf, type Entry } from './node.ts';
+import { listConnectedPeers, listAllParts, type Entry } from './node.ts';
 
-type Described<Thing> = { readonly [Field in keyof Thing]: Loose };
+type Description<T> = { readonly [Field in keyof T]: LooseJson };
 
 /** Marks a field that is constant, derived or irrelevant. */
-const LEFT_OUT = undefined;
+const OMITTED = undefined;
 
 /** @param entries the node's entries in the event queue */
-export function describeNode(world: World, node: NodeState, entries: readonly Entry[]): Loose {
-  const fields: Described<NodeState> = {
+export function describeNode(world: World, node: NodeState, entries: readonly Entry[]): LooseJson {
+  const fields: Description<NodeState> = {
     name: node.name,
-    spec: LEFT_OUT,
-    index: LEFT_OUT,
-    parts: Object.fromEntries(partsOf(node).map((part) => [part.name, describePart(part)])),
+    spec: OMITTED,
+    index: OMITTED,
+    parts: Object.fromEntries(listAllParts(node).map((part) => [part.name, describePart(part)])),
     threads: node.threads.map(describeThread),
     running: node.running,
     paused: node.paused,
     late: node.late.map(describeEntry),
-    opened: LEFT_OUT,
+    opened: OMITTED,
     lives: node.lives,
     clock: node.clock.offset,
     sync: node.sync.high > 0,
     operations: node.operations,
     process: node.process,
-    counters: Object.fromEntries([...node.counters].filter(([what]) => isLuck(node, what))),
+    counters: Object.fromEntries([...node.counters].filter(([what]) => affectsState(node, what))),
   };
-  const connected = bag(connectedBy(world, node).map(({ name }) => name));
-  const planned = bag(entries.map(({ action }) => describeEntry(action)));
-  return { ...fields, connected, planned, calls: callsIn(entries).map(describeEntry) };
+  const connected = toMultiset(listConnectedPeers(world, node).map(({ name }) => name));
+  const planned = toMultiset(entries.map(({ action }) => describeEntry(action)));
+  return { ...fields, connected, planned, calls: listThreadCalls(entries).map(describeEntry) };
 }
 
 /** Returns the in-flight calls between a node's threads, in FIFO order. */
-export function callsIn(entries: readonly Entry[]): ThreadCall[] {
+export function listThreadCalls(entries: readonly Entry[]): ThreadCall[] {
   const calls = entries.map(({ action }) => action).filter((what) => what.happens === 'threadCall');
   return calls.sort((a, b) => a.n - b.n);
 }
 
 /** Describes a pending action of a node. Actions from before a crash have no effect. */
-export function describeEntry(what: PendingAction): Loose {
+export function describeEntry(what: PendingAction): LooseJson {
   switch (what.happens) {
     case 'timer':
       return what.label;
@@ -72,81 +72,84 @@ export function describeEntry(what: PendingAction): Loose {
 }
 
 /** For a closed instance, describes only what it left on disk. */
-function describePart(part: PartState): Described<PartState> | undefined {
+function describePart(part: PartState): Description<PartState> | undefined {
   const { snapshot, durable, operation } = part;
   const isOpen = part.node.parts.includes(part);
-  if (!isOpen && durable === null) return LEFT_OUT;
+  if (!isOpen && durable === null) return OMITTED;
   const read = snapshot && readState(snapshot);
   return {
-    spec: LEFT_OUT,
+    spec: OMITTED,
     name: isOpen,
-    node: LEFT_OUT,
-    thread: LEFT_OUT,
-    address: LEFT_OUT,
-    index: LEFT_OUT,
-    mayBlock: LEFT_OUT,
-    snapshot: snapshot && read && [read.value, withSets(part, read.context), historyOf(snapshot)],
+    node: OMITTED,
+    thread: OMITTED,
+    address: OMITTED,
+    index: OMITTED,
+    mayBlock: OMITTED,
+    snapshot: snapshot && read && [read.value, withSets(part, read.context), readHistory(snapshot)],
     durable: durable && withSets(part, durable),
-    blank: durable === null && part.blank ? withSets(part, part.blank) : LEFT_OUT,
+    blank: durable === null && part.blank ? withSets(part, part.blank) : OMITTED,
     unsynced: part.unsynced,
-    timers: LEFT_OUT,
+    timers: OMITTED,
     operation: operation && [operation.n, operation.type, operation.key, operation.request],
   };
 }
 
-function withSets(part: PartState, data: Loose): Loose {
+function withSets(part: PartState, data: LooseJson): LooseJson {
   const { sets } = part.spec;
   if (!sets || typeof data !== 'object' || data === null) return data;
-  if (Array.isArray(data)) return data.map((item: Loose) => withSets(part, item));
-  const fields = Object.entries(data).map(([field, held]: [string, Loose]) => {
-    return [field, Array.isArray(held) && sets.includes(field) ? bag(held) : withSets(part, held)];
+  if (Array.isArray(data)) return data.map((item: LooseJson) => withSets(part, item));
+  const fields = Object.entries(data).map(([field, value]: [string, LooseJson]) => {
+    return [
+      field,
+      Array.isArray(value) && sets.includes(field) ? toMultiset(value) : withSets(part, value),
+    ];
   });
   return Object.fromEntries(fields);
 }
 
-function describeThread(thread: ThreadState): Described<ThreadState> {
+function describeThread(thread: ThreadState): Description<ThreadState> {
   return {
-    name: LEFT_OUT,
-    node: LEFT_OUT,
+    name: OMITTED,
+    node: OMITTED,
     starts: thread.starts.map(({ part, opened }) => [part.name, opened]),
     calls: thread.calls.map(describeMail),
     inbox: thread.inbox.map(describeMail),
     busy: thread.busy && describeMail(thread.busy),
-    waiting: thread.waiting && describeRest(thread.waiting),
-    syncing: thread.syncing.map(describeRest),
-    blocking: bag(thread.blocking.map(({ part }) => part.name)),
-    awake: LEFT_OUT,
+    waiting: thread.waiting && describeSuspendedStep(thread.waiting),
+    syncing: thread.syncing.map(describeSuspendedStep),
+    blocking: toMultiset(thread.blocking.map(({ part }) => part.name)),
+    awake: OMITTED,
   };
 }
 
 /** The input already contains the type, sender, request id and reply address. */
-function describeMail({ part, input, timer }: Mail): Loose {
+function describeMail({ part, input, timer }: Mail): LooseJson {
   return [part.address, input, timer?.label];
 }
 
-function describeRest({
+function describeSuspendedStep({
   stepContext,
   effects,
   next,
   within,
   freed,
   for: what,
-}: SuspendedStep): Loose {
+}: SuspendedStep): LooseJson {
   const { part, replyTo, request, locks } = stepContext;
   // Effects are plain data. Their interfaces just lack an index signature.
   const rest = effects
     .slice(next)
     .map((effect) => [effect.type, 'params' in effect && effect.params]);
-  const asker = replyTo && `${replyTo.node.name}/${replyTo.part}`;
-  return [part.name, asker, request, locks, rest as Loose, within, freed, what];
+  const replyAddress = replyTo && `${replyTo.node.name}/${replyTo.part}`;
+  return [part.name, replyAddress, request, locks, rest as LooseJson, within, freed, what];
 }
 
 /**
  * True for counters of draws that affect a state machine or a disk. The others affect only timing.
  */
-function isLuck(node: NodeState, counter: string): boolean {
+function affectsState(node: NodeState, counter: string): boolean {
   if (counter.startsWith('torn ')) return true;
-  return partsOf(node).some(({ address, spec }) => {
+  return listAllParts(node).some(({ address, spec }) => {
     const prefix = `reads ${address} `;
     return (
       counter.startsWith(prefix) &&

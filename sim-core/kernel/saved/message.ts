@@ -2,16 +2,16 @@
  * Saving, restoring and describing in-flight messages. Descriptions omit sequence numbers and
  * times.
  */
-import type { Loose } from '../../base/json.ts';
-import { append, everyLink, type Flight } from '../links.ts';
+import type { LooseJson } from '../../base/json.ts';
+import { appendFlight, listLinks, type Flight } from '../links.ts';
 import type { World } from '../world.ts';
 
 /** Two messages with the same description have the same effect on arrival. */
-export function describeMessage(flight: Flight): Loose {
+export function describeMessage(flight: Flight): LooseJson {
   const { link, fromPart, toPart, replyTo, type, request, payload, held } = flight;
   const to = `${link.to.name}/${toPart}`;
-  const answer = `${replyTo.node.name}/${replyTo.part}`;
-  return [fromPart.address, to, type, payload, request, answer, held];
+  const replyAddress = `${replyTo.node.name}/${replyTo.part}`;
+  return [fromPart.address, to, type, payload, request, replyAddress, held];
 }
 
 export function saveMessage(flight: Flight): Flight {
@@ -19,9 +19,9 @@ export function saveMessage(flight: Flight): Flight {
 }
 
 /** Resets all links and connections to their unused state. */
-export function emptyLinks(world: World): void {
+export function clearLinks(world: World): void {
   world.transport.connections.length = 0;
-  for (const link of everyLink(world)) {
+  for (const link of listLinks(world)) {
     link.first = link.last = link.stalled = null;
     link.inFlight = link.sent = link.waiting.length = 0;
     link.freeAt = world.now;
@@ -32,7 +32,7 @@ export function emptyLinks(world: World): void {
 export function loadMessage(world: World, saved: Flight): Flight {
   const flight = { ...saved };
   const { link } = flight;
-  append(flight);
+  appendFlight(flight);
   if (flight.held && link.behaviour.ordered) link.stalled = { since: world.now, event: -1 };
   return flight;
 }

@@ -2,14 +2,14 @@
  * Node snapshots that can be restored into the same world. All mutable kernel objects are copied
  * generically, field by field. Machine states, disk images and mail are immutable and are shared.
  */
-import type { AgendaEntry } from '../agenda.ts';
-import { putConnection } from '../connections.ts';
-import { everyLink, linkBetween } from '../links.ts';
+import type { QueueEntry } from '../event-queue.ts';
+import { restoreConnection } from '../connections.ts';
+import { listLinks, getLink } from '../links.ts';
 import type { PendingAction } from '../perform.ts';
 import { armedTimers, type TimerSlot } from '../timers.ts';
 import type { NodeState, PartState, ThreadState, World } from '../world.ts';
 
-export type Entry = AgendaEntry<PendingAction>;
+export type Entry = QueueEntry<PendingAction>;
 
 export interface SavedNode {
   readonly node: Copy<NodeState>;
@@ -23,21 +23,21 @@ export interface SavedNode {
 }
 
 /** A mutable object and a snapshot of its fields. */
-interface Copy<Thing> {
-  readonly of: Thing;
-  readonly fields: Thing;
+interface Copy<T> {
+  readonly of: T;
+  readonly fields: T;
 }
 
 /** @param entries the node's entries in the event queue (see `getOwner`) */
 export function saveNode(world: World, node: NodeState, entries: readonly Entry[]): SavedNode {
-  const parts = partsOf(node);
+  const parts = listAllParts(node);
   return {
-    node: copyOf(node),
-    threads: node.threads.map(copyOf),
-    parts: parts.map(copyOf),
-    timers: parts.flatMap(armedTimers).map(copyOf),
+    node: snapshot(node),
+    threads: node.threads.map(snapshot),
+    parts: parts.map(snapshot),
+    timers: parts.flatMap(armedTimers).map(snapshot),
     entries,
-    connected: connectedBy(world, node),
+    connected: listConnectedPeers(world, node),
   };
 }
 
@@ -59,24 +59,24 @@ export function loadNode({ node, threads, parts, timers, entries }: SavedNode): 
 /** Restores the node's connections as up. Broken connections are saved with the environment. */
 export function loadConnections(world: World, { node, connected }: SavedNode): void {
   for (const peer of connected) {
-    linkBetween(world, node.of, peer).sent = 1;
-    putConnection(world, node.of, peer);
+    getLink(world, node.of, peer).sent = 1;
+    restoreConnection(world, node.of, peer);
   }
 }
 
 /** Returns the node that an action belongs to, or null for messages and global actions. */
-export function ownerOf(what: PendingAction): NodeState | null {
-  switch (what.happens) {
+export function getOwner(action: PendingAction): NodeState | null {
+  switch (action.happens) {
     case 'start':
     case 'respawn':
-      return what.node;
+      return action.node;
     case 'timer':
     case 'synced':
-      return what.part.node;
+      return action.part.node;
     case 'served':
-      return what.thread.node;
+      return action.thread.node;
     case 'threadCall':
-      return what.mail.part.node;
+      return action.mail.part.node;
     default:
       return null;
   }
@@ -86,33 +86,33 @@ export function ownerOf(what: PendingAction): NodeState | null {
  * Returns the nodes that this one has sent to over an ordered link. Each end is notified if the
  * other crashes.
  */
-export function connectedBy(world: World, node: NodeState): NodeState[] {
+export function listConnectedPeers(world: World, node: NodeState): NodeState[] {
   if (world.spec.network.links !== 'ordered') return [];
-  return everyLink(world)
+  return listLinks(world)
     .filter(({ from, sent }) => from === node && sent > 0)
     .map(({ to }) => to);
 }
 
-export function partsOf({ parts, opened }: NodeState): PartState[] {
+export function listAllParts({ parts, opened }: NodeState): PartState[] {
   return [...new Set([...parts, ...opened.values()])];
 }
 
-function copyOf<Thing extends object>(thing: Thing): Copy<Thing> {
-  return { of: thing, fields: withOwnLists(thing) };
+function snapshot<T extends object>(source: T): Copy<T> {
+  return { of: source, fields: cloneFields(source) };
 }
 
-function restore<Thing extends object>({ of, fields }: Copy<Thing>): void {
-  Object.assign(of, withOwnLists(fields));
+function restore<T extends object>({ of, fields }: Copy<T>): void {
+  Object.assign(of, cloneFields(fields));
 }
 
 /** Returns a shallow copy whose arrays and maps are also copied. */
-function withOwnLists<Thing extends object>(thing: Thing): Thing {
-  const copy = { ...thing } as Record<string, unknown>;
+function cloneFields<T extends object>(source: T): T {
+  const copy = { ...source } as Record<string, unknown>;
   for (const field in copy) {
     const value = copy[field];
     if (Array.isArray(value)) copy[field] = value.slice();
     else if (value instanceof Map) copy[field] = new Map(value);
   }
   // The copy has the same fields and field types as the original.
-  return copy as Thing;
+  return copy as T;
 }

@@ -2,30 +2,30 @@
  * Test node for `reads`. It gets the wall clock on `ask`, the monotonic clock on `measure`, a
  * random number on `toss`, and nothing on `read`.
  */
-import { chartOf, update } from '../chart.ts';
+import { defineMachine, update } from '../machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';
 
-type Page = { readonly clock: number; readonly steady: number; readonly random: number };
+type AlmanacContext = { readonly clock: number; readonly steady: number; readonly random: number };
 
-interface Question {
+interface AlmanacInput {
   readonly type: 'ask' | 'measure' | 'toss' | 'both' | 'read';
   readonly clock?: number;
   readonly steady?: number;
   readonly random?: number;
 }
 
-const machine = chartOf<Page, Question>()().createMachine({
+const machine = defineMachine<AlmanacContext, AlmanacInput>()().createMachine({
   context: ({ input: { clock = -1, steady = -1, random = -1 } }) => ({
     clock,
     steady,
     random,
   }),
   on: {
-    ask: { actions: update(told) },
-    measure: { actions: update(told) },
-    toss: { actions: update(told) },
-    both: { actions: update(told) },
-    read: { actions: update(told) },
+    ask: { actions: update(storeReadings) },
+    measure: { actions: update(storeReadings) },
+    toss: { actions: update(storeReadings) },
+    both: { actions: update(storeReadings) },
+    read: { actions: update(storeReadings) },
   },
 });
 
@@ -43,6 +43,6 @@ export function almanac(name: string): NodeSpec {
 }
 
 /** Missing readings are stored as -1. */
-function told(_: Page, { clock = -1, steady = -1, random = -1 }: Question) {
+function storeReadings(_: AlmanacContext, { clock = -1, steady = -1, random = -1 }: AlmanacInput) {
   return { clock, steady, random };
 }

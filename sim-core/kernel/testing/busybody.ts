@@ -11,7 +11,7 @@ import {
   begin,
   broadcast,
   call,
-  chartOf,
+  defineMachine,
   clearTimer,
   close,
   end,
@@ -23,7 +23,7 @@ import {
   setTimer,
   update,
   when,
-} from '../chart.ts';
+} from '../machine.ts';
 import type { Payload } from '../effects.ts';
 import { defineNode, definePart, type NodeSpec, type PartInput } from '../part.ts';
 import type { Input } from '../stepper.ts';
@@ -37,7 +37,7 @@ type Mouth = {
   readonly told: number;
 };
 
-interface Word {
+interface MouthInput {
   readonly type: 'ask' | 'echo' | 'rumour' | 'noted' | 'remember';
   readonly from: string;
   readonly request: string;
@@ -48,9 +48,9 @@ interface Word {
   readonly key: string;
 }
 
-const mouthOf = chartOf<Mouth, Word>()('tick', 'patience');
+const mouthSetup = defineMachine<Mouth, MouthInput>()('tick', 'patience');
 
-const mouth = mouthOf.createMachine({
+const mouth = mouthSetup.createMachine({
   id: 'mouth',
   context: ({ input }) => initialMouth(input),
   initial: 'talking',
@@ -61,10 +61,10 @@ const mouth = mouthOf.createMachine({
     asking: {
       tags: 'blocking',
       meta: { awaits },
-      entry: [update(counted), persist(), begin(question), send(ask)],
+      entry: [update(countRequest), persist(), begin(question), send(ask)],
       after: { patience: { target: 'talking', actions: end(unknownOutcome) } },
       on: {
-        echo: { guard: when(isAwaited), target: 'talking', actions: [end(answered), write()] },
+        echo: { guard: when(isAwaited), target: 'talking', actions: [end(okOutcome), write()] },
       },
     },
   },
@@ -72,13 +72,16 @@ const mouth = mouthOf.createMachine({
     ask: {
       actions: [update(heard), fact(executed), reply(echo), persist(), setTimer(reminder), visit()],
     },
-    rumour: { actions: [update(heard), send(passOn), clearTimer(reminder)] },
+    rumour: { actions: [update(heard), send(forwardRumour), clearTimer(reminder)] },
     noted: { actions: [persist(), broadcast(rumour)] },
     remember: { actions: [update(({ told }) => ({ told: told + 1 })), write()] },
   },
 });
 
-const diary = chartOf<{ readonly lines: number }, { readonly type: 'write' }>()().createMachine({
+const diary = defineMachine<
+  { readonly lines: number },
+  { readonly type: 'write' }
+>()().createMachine({
   context: ({ input: { restored } }) => ({ lines: Number(restored?.['lines'] ?? 0) }),
   on: {
     write: {
@@ -91,15 +94,17 @@ const diary = chartOf<{ readonly lines: number }, { readonly type: 'write' }>()(
   },
 });
 
-type Visitor = { readonly key: string };
+type InstanceContext = { readonly key: string };
 
-const visitor = chartOf<Visitor, { readonly type: 'nap' }>()('nap').createMachine({
+const instanceMachine = defineMachine<InstanceContext, { readonly type: 'nap' }>()(
+  'nap',
+).createMachine({
   id: 'visitor',
   context: ({ input: { key } }) => ({ key }),
   initial: 'asleep',
   states: {
     asleep: { entry: persist(), after: { nap: 'gone' } },
-    gone: { entry: [write(), close(({ key }: Visitor) => ({ part: 'visitor', key }))] },
+    gone: { entry: [write(), close(({ key }: InstanceContext) => ({ part: 'visitor', key }))] },
   },
 });
 
@@ -127,7 +132,7 @@ export function busybody(name: string): NodeSpec {
     }),
     definePart({
       name: 'visitor',
-      machine: visitor,
+      machine: instanceMachine,
       timers: { nap: { low: 0, high: 8_000 } },
       durable: ['key'],
       instances: true,
@@ -145,11 +150,11 @@ function awaits({ self, asked }: Payload, { type, request }: Input): boolean {
   return type === 'patience' || request === `${String(self)}#${String(asked)}`;
 }
 
-function isAwaited({ self, asked }: Mouth, { request }: Word): boolean {
+function isAwaited({ self, asked }: Mouth, { request }: MouthInput): boolean {
   return request === `${self}#${asked}`;
 }
 
-function counted({ asked }: Mouth) {
+function countRequest({ asked }: Mouth) {
   return { asked: asked + 1 };
 }
 
@@ -162,7 +167,7 @@ function ask({ self, others, asked }: Mouth) {
   return { to: `${to}/mouth`, type: 'ask', request: `${self}#${asked}` };
 }
 
-function answered(_: Mouth, { from }: Word) {
+function okOutcome(_: Mouth, { from }: MouthInput) {
   return { outcome: 'ok', value: from } as const;
 }
 
@@ -170,11 +175,14 @@ function unknownOutcome() {
   return { outcome: 'info', error: 'patience' } as const;
 }
 
-function heard({ heard: before, told }: Mouth, { from, clock = 0, steady = 0, random = 0 }: Word) {
+function heard(
+  { heard: before, told }: Mouth,
+  { from, clock = 0, steady = 0, random = 0 }: MouthInput,
+) {
   return { heard: before + 1, last: from, told: told + ((clock + 2 * steady + random) % 5) };
 }
 
-function executed(_: Mouth, { request }: Word) {
+function executed(_: Mouth, { request }: MouthInput) {
   return { fact: 'executed', request } as const;
 }
 
@@ -200,7 +208,7 @@ function rumour({ others }: Mouth) {
   return { to: others.map((other) => `${other}/mouth`), type: 'rumour', payload: { hops: 2 } };
 }
 
-function passOn({ others, heard: before }: Mouth, { hops }: Word) {
+function forwardRumour({ others, heard: before }: Mouth, { hops }: MouthInput) {
   const to = others[before % others.length];
   if (hops === 0 || to === undefined) return [];
   return { to: `${to}/mouth`, type: 'rumour', payload: { hops: hops - 1 } };

@@ -3,29 +3,29 @@
  * replies and then persists (`boast`), or does not persist (`jot`).
  */
 import type { Json } from '../../base/json.ts';
-import { broadcast, chartOf, fact, persist, reply, update } from '../chart.ts';
+import { broadcast, defineMachine, fact, persist, reply, update } from '../machine.ts';
 import { defineNode, definePart, type NodeSpec, type PartInput } from '../part.ts';
 
 type Book = { readonly words: string; readonly count: number; readonly last: string };
 
-interface Word {
+interface ClerkInput {
   readonly type: 'write' | 'boast' | 'jot' | 'spread' | 'heard';
   readonly word: string;
   readonly request: string;
 }
 
-const chart = chartOf<Book, Word>()();
+const machineSetup = defineMachine<Book, ClerkInput>()();
 
-const machine = chart.createMachine({
-  context: ({ input }) => asOnDisk(input),
+const machine = machineSetup.createMachine({
+  context: ({ input }) => restoreBook(input),
   on: {
-    write: { actions: [update(written), persist(), fact(executed), reply(done)] },
-    boast: { actions: [update(written), reply(done), fact(executed), persist()] },
-    jot: { actions: update(written) },
+    write: { actions: [update(appendWord), persist(), fact(executed), reply(done)] },
+    boast: { actions: [update(appendWord), reply(done), fact(executed), persist()] },
+    jot: { actions: update(appendWord) },
     spread: {
-      actions: [update(written), broadcast(toAll), persist(), reply(done)],
+      actions: [update(appendWord), broadcast(toAll), persist(), reply(done)],
     },
-    heard: { actions: update(written) },
+    heard: { actions: update(appendWord) },
   },
 });
 
@@ -34,16 +34,16 @@ export function clerk(name: string): NodeSpec {
   return defineNode(name, 'clerks', [definePart({ name: 'clerk', machine, timers: {}, durable })]);
 }
 
-function asOnDisk({ restored }: PartInput): Book {
+function restoreBook({ restored }: PartInput): Book {
   const { words = '', count = 0, last = '' } = (restored ?? {}) as { [field: string]: Json };
   return { words: words as string, count: count as number, last: last as string };
 }
 
-function written({ words, count }: Book, { word }: Word) {
+function appendWord({ words, count }: Book, { word }: ClerkInput) {
   return { words: words + word, count: count + 1, last: word };
 }
 
-function executed(_: Book, { request }: Word) {
+function executed(_: Book, { request }: ClerkInput) {
   return { fact: 'executed', request } as const;
 }
 
@@ -51,6 +51,6 @@ function done({ count }: Book) {
   return { type: 'done', payload: { count } };
 }
 
-function toAll(_: Book, { word }: Word) {
+function toAll(_: Book, { word }: ClerkInput) {
   return { to: ['A/clerk', 'B/clerk', 'C/clerk'], type: 'heard', payload: { word } };
 }

@@ -2,28 +2,28 @@
  * Test node for instances. The desk opens and closes keyed guests. A guest sets a timer, replies to
  * `hello` and can close itself.
  */
-import { chartOf, close, note, open, reply, update } from '../chart.ts';
+import { defineMachine, close, note, open, reply, update } from '../machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';
 
-type Nothing = Record<never, never>;
+type EmptyContext = Record<never, never>;
 
-interface Order {
+interface DeskInput {
   readonly type: 'checkIn' | 'checkOut';
   readonly key: string;
 }
 
-const desk = chartOf<Nothing, Order>()().createMachine({
+const desk = defineMachine<EmptyContext, DeskInput>()().createMachine({
   context: {},
-  on: { checkIn: { actions: open(guestOf) }, checkOut: { actions: close(guestOf) } },
+  on: { checkIn: { actions: open(guestInstance) }, checkOut: { actions: close(guestInstance) } },
 });
 
 type Guest = { readonly key: string; readonly greeted: number };
 
-interface Word {
+interface GuestInput {
   readonly type: 'hello' | 'leave';
 }
 
-const guest = chartOf<Guest, Word>()('nap').createMachine({
+const guest = defineMachine<Guest, GuestInput>()('nap').createMachine({
   id: 'guest',
   context: ({ input: { key } }) => ({ key, greeted: 0 }),
   initial: 'asleep',
@@ -44,7 +44,7 @@ export function hotel(name: string): NodeSpec {
   ]);
 }
 
-function guestOf(_: Nothing, { key }: Order) {
+function guestInstance(_: EmptyContext, { key }: DeskInput) {
   return { part: 'guest', key };
 }
 

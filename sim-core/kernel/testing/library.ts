@@ -6,42 +6,42 @@
  *     idle --------------> waiting  --------------------------> idle
  *                          (blocking: awaits its reply or its timeout)
  */
-import { call, chartOf, reply, send, update } from '../chart.ts';
+import { call, defineMachine, reply, send, update } from '../machine.ts';
 import type { Payload } from '../effects.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';
 import type { Input } from '../stepper.ts';
 
 type Library = { readonly asked: number };
 
-interface Word {
+interface LibraryInput {
   readonly type: 'get' | 'answer';
 }
 
-const library = chartOf<Library, Word>()('patience').createMachine({
+const library = defineMachine<Library, LibraryInput>()('patience').createMachine({
   id: 'library',
   context: { asked: 0 },
   initial: 'idle',
   states: {
-    idle: { on: { get: { target: 'waiting', actions: update(counted) } } },
+    idle: { on: { get: { target: 'waiting', actions: update(countRequest) } } },
     waiting: {
       tags: 'blocking',
       meta: { awaits },
-      entry: send(asking),
-      on: { answer: { target: 'idle', actions: call(got('answer')) } },
-      after: { patience: { target: 'idle', actions: call(got('nothing')) } },
+      entry: send(askShelf),
+      on: { answer: { target: 'idle', actions: call(reportResult('answer')) } },
+      after: { patience: { target: 'idle', actions: call(reportResult('nothing')) } },
     },
   },
 });
 
 type Program = { readonly diary: string };
 
-interface Told {
+interface ProgramInput {
   readonly type: 'go' | 'both' | 'got' | 'nudge';
   readonly what: string;
   readonly library: string;
 }
 
-const program = chartOf<Program, Told>()('tick').createMachine({
+const program = defineMachine<Program, ProgramInput>()('tick').createMachine({
   id: 'program',
   context: { diary: '' },
   initial: 'on',
@@ -49,8 +49,8 @@ const program = chartOf<Program, Told>()('tick').createMachine({
     on: { after: { tick: { actions: update(({ diary }) => ({ diary: `${diary} tick` })) } } },
   },
   on: {
-    go: { actions: call((_, { library: part }: Told) => ({ part, type: 'get' })) },
-    both: { actions: [call(asks('left')), call(asks('right'))] },
+    go: { actions: call((_, { library: part }: ProgramInput) => ({ part, type: 'get' })) },
+    both: { actions: [call(callGet('left')), call(callGet('right'))] },
     got: { actions: update(({ diary }, { what }) => ({ diary: `${diary} ${what}` })) },
     nudge: { actions: update(({ diary }) => ({ diary: `${diary} nudge` })) },
   },
@@ -68,13 +68,16 @@ export function reader(name: string): NodeSpec {
   ]);
 }
 
-type Parked = { readonly replyTo: string; readonly request: string };
+type ParkedRequest = { readonly replyTo: string; readonly request: string };
 
-interface Asked extends Parked {
+interface ShelfInput extends ParkedRequest {
   readonly type: 'ask' | 'release' | 'swap';
 }
 
-const shelf = chartOf<{ readonly parked: readonly Parked[] }, Asked>()().createMachine({
+const shelf = defineMachine<
+  { readonly parked: readonly ParkedRequest[] },
+  ShelfInput
+>()().createMachine({
   context: { parked: [] },
   on: {
     ask: {
@@ -108,18 +111,18 @@ function awaits({ asked }: Payload, { type, request }: Input): boolean {
   return type === 'patience' || (type === 'answer' && request === String(asked));
 }
 
-function counted({ asked }: Library) {
+function countRequest({ asked }: Library) {
   return { asked: asked + 1 };
 }
 
-function asking({ asked }: Library) {
+function askShelf({ asked }: Library) {
   return { to: 'S/shelf', type: 'ask', request: String(asked) };
 }
 
-function asks(part: string) {
+function callGet(part: string) {
   return () => ({ part, type: 'get' });
 }
 
-function got(what: string) {
+function reportResult(what: string) {
   return () => ({ part: 'program', type: 'got', payload: { what } });
 }

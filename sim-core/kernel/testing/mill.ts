@@ -2,17 +2,17 @@
  * Test nodes for service times and forwarding: a mill that takes 5 ms per request, and a broker in
  * front of it.
  */
-import { chartOf, forward, reply, update } from '../chart.ts';
+import { defineMachine, forward, reply, update } from '../machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';
 
 type Mill = { readonly ground: number };
 
-interface Grain {
+interface MillInput {
   readonly type: 'grind' | 'look';
   readonly request: string;
 }
 
-const machine = chartOf<Mill, Grain>()().createMachine({
+const machine = defineMachine<Mill, MillInput>()().createMachine({
   context: { ground: 0 },
   on: {
     grind: {
@@ -32,17 +32,17 @@ export function mill(name: string): NodeSpec {
   ]);
 }
 
-interface Wanted extends Grain {
+interface BrokerInput extends MillInput {
   readonly replyTo: string;
 }
 
 /** Forwards `grind` to M, which replies directly to the client. */
 export function broker(name: string): NodeSpec {
-  const chart = chartOf<Record<never, never>, Wanted>()().createMachine({
+  const brokerMachine = defineMachine<Record<never, never>, BrokerInput>()().createMachine({
     context: {},
     on: {
       grind: {
-        actions: forward((_, { replyTo, request }: Wanted) => ({
+        actions: forward((_, { replyTo, request }: BrokerInput) => ({
           to: 'M/stone',
           type: 'grind',
           request,
@@ -52,6 +52,6 @@ export function broker(name: string): NodeSpec {
     },
   });
   return defineNode(name, 'brokers', [
-    definePart({ name: 'desk', machine: chart, timers: {}, durable: [] }),
+    definePart({ name: 'desk', machine: brokerMachine, timers: {}, durable: [] }),
   ]);
 }

@@ -2,7 +2,7 @@
  * Test node with two threads. The front passes papers to the archive, which returns them after a
  * service time. The front keeps handling inputs in the meantime.
  */
-import { call, chartOf, update } from '../chart.ts';
+import { call, defineMachine, update } from '../machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';
 
 type Desk = { readonly done: string };
@@ -12,22 +12,22 @@ interface Paper {
   readonly paper: string;
 }
 
-const front = chartOf<Desk, Paper>()().createMachine({
+const front = defineMachine<Desk, Paper>()().createMachine({
   context: { done: '' },
   on: {
-    work: { actions: [update(noted('+')), call(handing('archive', 'file'))] },
-    filed: { actions: update(noted('-')) },
+    work: { actions: [update(logPaper('+')), call(passPaper('archive', 'file'))] },
+    filed: { actions: update(logPaper('-')) },
   },
 });
 
-const archive = chartOf<Desk, Paper>()().createMachine({
+const archive = defineMachine<Desk, Paper>()().createMachine({
   context: { done: '' },
-  on: { file: { actions: [update(noted('')), call(handing('front', 'filed'))] } },
+  on: { file: { actions: [update(logPaper('')), call(passPaper('front', 'filed'))] } },
 });
 
 /** Creates the node with the given service time per paper. */
-export function office(name: string, takes: number): NodeSpec {
-  const service = { file: { low: takes, high: takes } };
+export function office(name: string, serviceTime: number): NodeSpec {
+  const service = { file: { low: serviceTime, high: serviceTime } };
   const common = { timers: {}, durable: [] };
   return defineNode(name, 'offices', [
     definePart({ name: 'front', machine: front, ...common }),
@@ -35,10 +35,10 @@ export function office(name: string, takes: number): NodeSpec {
   ]);
 }
 
-function noted(sign: string) {
-  return ({ done }: Desk, { paper }: Paper) => ({ done: `${done}${sign}${paper}` });
+function logPaper(marker: string) {
+  return ({ done }: Desk, { paper }: Paper) => ({ done: `${done}${marker}${paper}` });
 }
 
-function handing(part: string, type: string) {
+function passPaper(part: string, type: string) {
   return (_: Desk, { paper }: Paper) => ({ part, type, payload: { paper } });
 }

@@ -6,19 +6,19 @@
  *        ^      sing          |
  *        +--------------------+        sing restarts the doze timer, in either state
  */
-import { chartOf, clearTimer, note, setTimer, update } from '../chart.ts';
+import { defineMachine, clearTimer, note, setTimer, update } from '../machine.ts';
 import { defineNode, definePart, type NodeSpec, type TimerRange } from '../part.ts';
 
-type Night = { readonly rung: string };
+type SleeperContext = { readonly rung: string };
 
-interface Sound {
+interface SleeperInput {
   readonly type: 'shake' | 'sing' | 'watch' | 'unwatch' | 'alarm';
   readonly key: string;
 }
 
-const chart = chartOf<Night, Sound>()('doze');
+const machineSetup = defineMachine<SleeperContext, SleeperInput>()('doze');
 
-const machine = chart.createMachine({
+const machine = machineSetup.createMachine({
   id: 'bed',
   context: { rung: '' },
   initial: 'asleep',
@@ -39,14 +39,14 @@ export function sleeper(name: string, doze: TimerRange, alarm: TimerRange = doze
   ]);
 }
 
-function alarm(_: Night, { key }: Sound) {
+function alarm(_: SleeperContext, { key }: SleeperInput) {
   return { name: 'alarm', key };
 }
 
-function heard({ rung }: Night, { key }: Sound) {
+function heard({ rung }: SleeperContext, { key }: SleeperInput) {
   return { rung: rung + key };
 }
 
-function rang(_: Night, { key }: Sound): string {
+function rang(_: SleeperContext, { key }: SleeperInput): string {
   return `the alarm of ${key}`;
 }

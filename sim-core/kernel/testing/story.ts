@@ -16,54 +16,58 @@
  */
 import { ratio, type Range } from '../../base/integers.ts';
 import type { Fault } from '../../network/faults.ts';
-import { watch } from '../../testing/tiny.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { transcript } from '../../trace/transcript.ts';
 import type { Intervention, TimerName } from '../interventions.ts';
 import type { NodeSpec } from '../part.ts';
 import type { Pattern } from '../pattern.ts';
 import type { EffectBoundary, ScriptedFault, TriggeredFault } from '../script.ts';
-import { nodesOf } from './cast.ts';
+import { createWorldNodes } from './story-worlds.ts';
 import { voice, type OutsideMessage } from './voice.ts';
 
 /** Runs a story and returns the text that its file should contain. */
-export function tell(story: string): string {
+export function runStory(story: string): string {
   return `${story
     .trim()
     .split(/\n\n+/)
-    .map((chapter) => told(chapter.split('\n')))
+    .map((chapter) => runChapter(chapter.split('\n')))
     .join('\n\n')}\n`;
 }
 
-function told(chapter: readonly string[]): string {
+function runChapter(chapter: readonly string[]): string {
   const dashes = chapter.indexOf('----');
-  const asked = dashes < 0 ? chapter : chapter.slice(0, dashes);
-  const commands = asked.filter((line) => !line.startsWith('#'));
-  const happened = commands.length === 0 ? [] : ['----', ...happenings(commands)];
-  return [...asked, ...happened].join('\n');
+  const inputLines = dashes < 0 ? chapter : chapter.slice(0, dashes);
+  const commands = inputLines.filter((line) => !line.startsWith('#'));
+  const happened = commands.length === 0 ? [] : ['----', ...runCommands(commands)];
+  return [...inputLines, ...happened].join('\n');
 }
 
-function happenings([first = '', ...lines]: readonly string[]): string[] {
-  const { world, seed = '1', disks, ends } = settings(first);
-  const hands = lines.filter((line) => line.startsWith('you '));
-  const interventions = hands.map((line) => handOf(line.slice('you '.length)));
+function runCommands([first = '', ...lines]: readonly string[]): string[] {
+  const { world, seed = '1', disks, ends } = parseSettings(first);
+  const interventionLines = lines.filter((line) => line.startsWith('you '));
+  const interventions = interventionLines.map((line) =>
+    parseIntervention(line.slice('you '.length)),
+  );
   const own = lines.filter((line) => !line.startsWith('you ') && !line.includes(' tell '));
-  const nodes = [...nodesOf(world ?? ''), ...outside(lines)];
-  const { trace, outcome } = watch({
+  const nodes = [...createWorldNodes(world ?? ''), ...externalSender(lines)];
+  const { trace, outcome } = runTiny({
     nodes,
     network: { links: 'unordered', rules: RULES },
-    script: own.map(scriptOf),
+    script: own.map(parseScriptLine),
     interventions,
     seed: Number(seed),
-    ...(disks ? { disks: rangeOf(disks) } : {}),
+    ...(disks ? { disks: parseRange(disks) } : {}),
     ...(ends ? { ends: micros(ends) } : {}),
   });
-  const idle = interventions.flatMap((one, i) => (outcome.acted.has(one) ? [] : [hands[i] ?? '']));
+  const unapplied = interventions.flatMap((one, i) =>
+    outcome.acted.has(one) ? [] : [interventionLines[i] ?? ''],
+  );
   return [
     ...transcript(trace, { all: true })
       .split('\n')
       .filter((line) => !NOISE.test(line)),
     ...(outcome.ended === 'quiet' ? [] : [`ended: ${outcome.ended}, ${outcome.at / 1000} ms`]),
-    ...idle.map((line) => `no longer applies: ${line}`),
+    ...unapplied.map((line) => `no longer applies: ${line}`),
   ];
 }
 
@@ -75,69 +79,71 @@ const RULES = [
   { type: 'latency', latency: { shape: 'fixed', micros: 1000 } },
 ] as const;
 
-function outside(lines: readonly string[]): NodeSpec[] {
-  const said = lines.flatMap((line): OutsideMessage[] => {
-    const [at = '', tells, to = '', type = '', ...fields] = line.split(' ');
-    return tells === 'tell' ? [{ at: micros(at), to, type, fields: fieldsOf(fields) }] : [];
+function externalSender(lines: readonly string[]): NodeSpec[] {
+  const messages = lines.flatMap((line): OutsideMessage[] => {
+    const [at = '', verb, to = '', type = '', ...fields] = line.split(' ');
+    return verb === 'tell' ? [{ at: micros(at), to, type, fields: parseFields(fields) }] : [];
   });
-  return said.length === 0 ? [] : [voice('U', said)];
+  return messages.length === 0 ? [] : [voice('U', messages)];
 }
 
 // Line parsers.
 
-function settings(line: string): Readonly<Record<string, string>> {
+function parseSettings(line: string): Readonly<Record<string, string>> {
   const [, world = '', ...rest] = line.split(' ');
   return { world, ...Object.fromEntries(rest.map((word) => word.split('='))) };
 }
 
-function scriptOf(line: string): ScriptedFault {
-  if (line.startsWith('when ')) return triggered(line.slice('when '.length));
-  if (line.startsWith('crashAfter ')) return boundary(line);
+function parseScriptLine(line: string): ScriptedFault {
+  if (line.startsWith('when ')) return parseTrigger(line.slice('when '.length));
+  if (line.startsWith('crashAfter ')) return parseCrashAfter(line);
   const [at = '', ...fault] = line.split(' ');
-  return { at: micros(at), fault: faultOf(fault) };
+  return { at: micros(at), fault: parseFault(fault) };
 }
 
-function handOf(line: string): Intervention {
-  if (line.startsWith('when ')) return { do: 'when', ...triggered(line.slice('when '.length)) };
-  if (line.startsWith('crashAfter ')) return { do: 'crashAfter', ...boundary(line) };
+function parseIntervention(line: string): Intervention {
+  if (line.startsWith('when ')) return { do: 'when', ...parseTrigger(line.slice('when '.length)) };
+  if (line.startsWith('crashAfter ')) return { do: 'crashAfter', ...parseCrashAfter(line) };
   if (line.startsWith('collide ')) {
     const [one = '', other = ''] = line.slice('collide '.length).split(', ');
-    return { do: 'collide', timers: [timerOf(one.split(' ')), timerOf(other.split(' '))] };
+    return { do: 'collide', timers: [parseTimer(one.split(' ')), parseTimer(other.split(' '))] };
   }
   const [at = '', word, ...rest] = line.split(' ');
-  if (word === 'hurry') return { do: 'hurry', at: micros(at), ...timerOf(rest) };
-  return { do: 'fault', at: micros(at), fault: faultOf([word ?? '', ...rest]) };
+  if (word === 'hurry') return { do: 'hurry', at: micros(at), ...parseTimer(rest) };
+  return { do: 'fault', at: micros(at), fault: parseFault([word ?? '', ...rest]) };
 }
 
-function triggered(line: string): TriggeredFault {
-  const [pattern = '', answer = ''] = line.split(': ');
-  const [fault = '', how = ''] = answer.split(', ');
-  const { after, chance, times } = Object.fromEntries(how.split(' ').map((one) => one.split('=')));
+function parseTrigger(line: string): TriggeredFault {
+  const [pattern = '', response = ''] = line.split(': ');
+  const [fault = '', options = ''] = response.split(', ');
+  const { after, chance, times } = Object.fromEntries(
+    options.split(' ').map((one) => one.split('=')),
+  );
   const [num, of] = (chance ?? '').split('/').map(Number);
   return {
-    when: patternOf(pattern.split(' ')),
-    fault: faultOf(fault.split(' ')),
+    when: parsePattern(pattern.split(' ')),
+    fault: parseFault(fault.split(' ')),
     ...(after ? { after: micros(after) } : {}),
     ...(chance ? { chance: ratio(num ?? 0, of ?? 1) } : {}),
     ...(times ? { times: Number(times) } : {}),
   };
 }
 
-function patternOf([kind = '', ...words]: readonly string[]): Pattern {
+function parsePattern([kind = '', ...words]: readonly string[]): Pattern {
   const type = words.find((word) => !word.includes('='));
-  const fields = fieldsOf(words.filter((word) => word.includes('=')));
+  const fields = parseFields(words.filter((word) => word.includes('=')));
   return { kind: kind as Pattern['kind'], ...(type ? { type } : {}), ...fields };
 }
 
-function boundary(line: string) {
-  const [, place = '', effect = '', n = '0', unsynced] = line.split(' ');
-  const [node = '', part = ''] = place.split('/');
+function parseCrashAfter(line: string) {
+  const [, address = '', effect = '', n = '0', unsynced] = line.split(' ');
+  const [node = '', part = ''] = address.split('/');
   const crashAfter = { node, part, effect: effect as EffectBoundary, n: Number(n) };
   return { crashAfter, ...(unsynced ? { unsynced: unsynced as 'lost' | 'torn' } : {}) };
 }
 
 /** "crash S torn", "restart S empty", "clockStep {…}". */
-function faultOf([type = '', ...words]: readonly string[]): Fault {
+function parseFault([type = '', ...words]: readonly string[]): Fault {
   const rest = words.join(' ');
   if (rest.startsWith('{')) return { type, ...(JSON.parse(rest) as object) } as Fault;
   const [node, disk] = words;
@@ -146,13 +152,13 @@ function faultOf([type = '', ...words]: readonly string[]): Fault {
 }
 
 /** "S/bed doze@bed.asleep 0" */
-function timerOf([place = '', timer = '', n = '0']: readonly string[]): TimerName {
-  const [node = '', part = ''] = place.split('/');
+function parseTimer([address = '', timer = '', n = '0']: readonly string[]): TimerName {
+  const [node = '', part = ''] = address.split('/');
   const [name = '', key = ''] = timer.split('@');
   return { node, part, timer: name, key, n: Number(n) };
 }
 
-function fieldsOf(words: readonly string[]): { readonly [field: string]: string | number } {
+function parseFields(words: readonly string[]): { readonly [field: string]: string | number } {
   const pairs = words.map((word): [string, string | number] => {
     const [field = '', value = ''] = word.split('=');
     return [field, /^\d+$/.test(value) ? Number(value) : value];
@@ -160,7 +166,7 @@ function fieldsOf(words: readonly string[]): { readonly [field: string]: string 
   return Object.fromEntries(pairs);
 }
 
-function rangeOf(text: string): Range {
+function parseRange(text: string): Range {
   const [low = '0', high = low] = text.split('..');
   return { low: micros(low), high: micros(high) };
 }

@@ -1,6 +1,6 @@
 /** External test node that sends a story's messages at the given times. */
 import type { Micros } from '../../base/time.ts';
-import { chartOf, send } from '../chart.ts';
+import { defineMachine, send } from '../machine.ts';
 import type { Payload } from '../effects.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';
 
@@ -13,12 +13,12 @@ export interface OutsideMessage {
   readonly fields: Payload;
 }
 
-export function voice(name: string, said: readonly OutsideMessage[]): NodeSpec {
-  const moments = said.map((one, n) => ({ ...one, timer: `at${n}` }));
-  const chart = chartOf<Record<never, never>, { readonly type: string }>()(
+export function voice(name: string, messages: readonly OutsideMessage[]): NodeSpec {
+  const moments = messages.map((one, n) => ({ ...one, timer: `at${n}` }));
+  const machineSetup = defineMachine<Record<never, never>, { readonly type: string }>()(
     ...moments.map(({ timer }) => timer),
   );
-  const machine = chart.createMachine({
+  const machine = machineSetup.createMachine({
     id: 'voice',
     context: {},
     type: 'parallel',

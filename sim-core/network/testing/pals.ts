@@ -3,7 +3,7 @@
  * connection events. A pal replies to `ask`. On `open` or `close` it opens or closes an instance,
  * addressed as `pal#key`.
  */
-import { chartOf, close, open, reply, send, update } from '../../kernel/chart.ts';
+import { defineMachine, close, open, reply, send, update } from '../../kernel/machine.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
 import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
 
@@ -15,28 +15,31 @@ export type Letter = string;
 
 type Album = { readonly got: string };
 
-interface Word {
+interface PalInput {
   readonly type: string;
   readonly from: string;
   readonly peer: string;
   readonly key: string;
 }
 
-const chart = chartOf<Album, Word>()();
+const machineSetup = defineMachine<Album, PalInput>()();
 
-const album = chart.createMachine({
+const album = machineSetup.createMachine({
   context: { got: '' },
   on: {
-    ask: { actions: [update(kept), reply(() => ({ type: 'answer' }))] },
+    ask: { actions: [update(logInput), reply(() => ({ type: 'answer' }))] },
     'link.down': { actions: update(({ got }, { peer }) => ({ got: `${got} ${peer}-down` })) },
     'link.up': { actions: update(({ got }, { peer }) => ({ got: `${got} ${peer}-up` })) },
     open: { actions: open((_, { key }) => ({ part: 'slot', key })) },
     close: { actions: close((_, { key }) => ({ part: 'slot', key })) },
-    '*': { actions: update(kept) },
+    '*': { actions: update(logInput) },
   },
 });
 
-const slot = chart.createMachine({ context: { got: '' }, on: { '*': { actions: update(kept) } } });
+const slot = machineSetup.createMachine({
+  context: { got: '' },
+  on: { '*': { actions: update(logInput) } },
+});
 
 export function pal(name: string, letters: readonly Letter[] = []): NodeSpec {
   const common = { timers: {}, durable: [] };
@@ -48,8 +51,8 @@ export function pal(name: string, letters: readonly Letter[] = []): NodeSpec {
 }
 
 function writer(letters: readonly Letter[]) {
-  const moments = letters.map((letter, i) => ({ timer: `at${i}`, ...read(letter) }));
-  const machine = chartOf<Record<never, never>, Word>()(
+  const moments = letters.map((letter, i) => ({ timer: `at${i}`, ...parseLetter(letter) }));
+  const machine = defineMachine<Record<never, never>, PalInput>()(
     ...moments.map(({ timer }) => timer),
   ).createMachine({
     id: 'pen',
@@ -69,7 +72,7 @@ function writer(letters: readonly Letter[]) {
   return definePart({ name: 'pen', machine, timers, durable: [] });
 }
 
-function read(letter: Letter): { readonly at: number; readonly mail: readonly Outgoing[] } {
+function parseLetter(letter: Letter): { readonly at: number; readonly mail: readonly Outgoing[] } {
   const [at = '', to = '', what = '', key] = letter.split(' ');
   const [type = '', times = '1'] = what.split('*');
   const payload = key === undefined ? {} : { key };
@@ -81,6 +84,6 @@ function read(letter: Letter): { readonly at: number; readonly mail: readonly Ou
   return { at: Number(at) * 1000, mail };
 }
 
-function kept({ got }: Album, { type, from }: Word) {
+function logInput({ got }: Album, { type, from }: PalInput) {
   return { got: `${got} ${from}:${type}` };
 }

@@ -3,7 +3,7 @@
  * `programs/api-request.ts` handles the request itself.
  */
 import type { Address } from '../../base/names.ts';
-import { chartOf, close, open, reply, update } from '../../kernel/chart.ts';
+import { defineMachine, close, open, reply, update } from '../../kernel/machine.ts';
 import type { Close, Open, ReplyEffect } from '../../kernel/effects.ts';
 import type { Endpoint } from './http.machine.ts';
 
@@ -20,7 +20,7 @@ interface HttpRequest {
 }
 
 /** Call from a request handler with the HTTP response to send. */
-interface AnswerCall {
+interface RespondCall {
   readonly type: 'answer';
   readonly key: string;
   readonly status: number;
@@ -28,11 +28,11 @@ interface AnswerCall {
   readonly about: string;
 }
 
-const { createMachine } = chartOf<Api, HttpRequest | AnswerCall>()();
+const { createMachine } = defineMachine<Api, HttpRequest | RespondCall>()();
 
-const handle = { actions: [update(count), open(socket), open(request)] };
+const handle = { actions: [update(count), open(openSocket), open(request)] };
 
-export const apiChart = createMachine({
+export const apiMachine = createMachine({
   id: 'api',
   context: ({ input: { opened } }) => {
     return { requests: 0, connects: opened['connects'] as readonly Address[] };
@@ -41,7 +41,7 @@ export const apiChart = createMachine({
     'POST run': handle,
     'GET poll': handle,
     'GET get': handle,
-    answer: { actions: [reply(answer), close(requestOf), close(socketOf)] },
+    answer: { actions: [reply(respond), close(closeRequest), close(closeSocket)] },
   },
 });
 
@@ -49,7 +49,7 @@ function count({ requests }: Api): Partial<Api> {
   return { requests: requests + 1 };
 }
 
-function socket({ requests, connects }: Api): Open {
+function openSocket({ requests, connects }: Api): Open {
   return { part: 'req', key: String(requests), payload: { type: 'REQ', connects } };
 }
 
@@ -58,14 +58,14 @@ function request({ requests }: Api, { type, query, replyTo, request: about }: Ht
   return { part: 'request', key, payload: { key, endpoint: type, query, to: replyTo, about } };
 }
 
-function answer(_api: Api, { status, to, about }: AnswerCall): ReplyEffect {
+function respond(_api: Api, { status, to, about }: RespondCall): ReplyEffect {
   return { type: 'reply', to, request: about, payload: { status } };
 }
 
-function requestOf(_api: Api, { key }: AnswerCall): Close {
+function closeRequest(_api: Api, { key }: RespondCall): Close {
   return { part: 'request', key };
 }
 
-function socketOf(_api: Api, { key }: AnswerCall): Close {
+function closeSocket(_api: Api, { key }: RespondCall): Close {
   return { part: 'req', key };
 }

@@ -1,13 +1,13 @@
 /** Claims about queries and their cache. The monitors read only facts and operations. */
-import { eachOf } from '../../base/numbers-in-words.ts';
-import { timeWords } from '../../base/time.ts';
+import { formatEach } from '../../base/format.ts';
+import { formatTime } from '../../base/time.ts';
 import { holds, unknown, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
-import { firstBreach, type Breach } from '../../checkers/first-breach.ts';
-import { asData, byKey, keysOf } from '../../checkers/kept.ts';
-import { atEach, type Look } from '../../checkers/look.ts';
+import { firstBreach, type EventCheck } from '../../checkers/first-breach.ts';
+import { serializeState, projectMap, toKeySet } from '../../checkers/monitor-state.ts';
+import { statelessObserver, type Observer } from '../../checkers/observer.ts';
 import type { Measure } from '../../checkers/measure.ts';
 import { eventually } from '../../checkers/progress/eventually.ts';
-import { stated } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
@@ -26,19 +26,19 @@ export function deadlock(): Claim {
   return deadlockFree(DEADLOCK);
 }
 
-function onceEach(times: number): string {
-  return `${eachOf(times, 'query', 'computed once')}.`;
+function describeComputedOnce(times: number): string {
+  return `${formatEach(times, 'query', 'computed once')}.`;
 }
 
 /** Detects a query that is computed twice, from the database's `executed` facts. */
 export function paidTwice(): Claim {
-  return firstBreach(PAID_TWICE, onceEach, () => {
+  return firstBreach(PAID_TWICE, describeComputedOnce, () => {
     const done = new Map<string, number>();
     return {
       eventKinds: ['executed'],
-      state: () => keysOf(done),
+      state: () => toKeySet(done),
       see(event) {
-        const request = stated(event, 'executed')?.request;
+        const request = readFact(event, 'executed')?.request;
         if (request === undefined) return null;
         const before = done.get(request);
         done.set(request, event.index);
@@ -53,7 +53,7 @@ export function paidTwice(): Claim {
  * Returns a user's display name: "C", "T1" or "The colleague". A client with its own node uses the
  * node's name.
  */
-function userOf({ node, part }: TraceEvent): string {
+function getUserName({ node, part }: TraceEvent): string {
   const name = part === 'program' ? node : part;
   return /^[a-z]+$/.test(name) ? `The ${name}` : name;
 }
@@ -62,7 +62,7 @@ function userOf({ node, part }: TraceEvent): string {
 const LEFT_OPEN = 'still open at the end of the run';
 
 /** The kernel's error for an operation whose process crashed. */
-const DIED = 'crashed';
+const CRASHED = 'crashed';
 
 /** @param operations the operations that must complete. The run must last long enough for them. */
 export function waitsForEver(operations: readonly string[] = ['get']): Claim {
@@ -84,13 +84,13 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
           const { error = '' } = event.data as { readonly error?: string };
           if (error === LEFT_OPEN) open ??= begun.get(id) ?? null;
           // A user whose process crashed is no longer waiting.
-          if (error === DIED && begun.has(id)) asked--;
+          if (error === CRASHED && begun.has(id)) asked--;
         },
-        state: () => (open ? 'left open' : asData(keysOf(begun))),
+        state: () => (open ? 'left open' : serializeState(toKeySet(begun))),
         verdict({ cut }) {
-          const all = `${eachOf(asked, 'request', 'completed')}.`;
+          const all = `${formatEach(asked, 'request', 'completed')}.`;
           if (!open) return holds(asked === 0 ? 'There was no request.' : all, asked);
-          const sentence = `${userOf(open)} has waited for a reply since ${timeWords(open.at)}.`;
+          const sentence = `${getUserName(open)} has waited for a reply since ${formatTime(open.at)}.`;
           return cut ? unknown(sentence, [open.index]) : violated(sentence, [open.index], asked);
         },
       };
@@ -101,17 +101,17 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
 /** Detects a `get` that ran the query's SQL itself while the table was being created. */
 export function returnedWithoutResult(): Claim {
   return firstBreach(RETURNED_WITHOUT_RESULT, 'A user got the result', () => {
-    const promised = new Map<string, TraceEvent>();
+    const submitted = new Map<string, TraceEvent>();
     const asked = new Map<string, TraceEvent>();
     const storeBefore = (began: TraceEvent) => {
-      const store = promised.get(keyOf(began));
+      const store = submitted.get(getKey(began));
       return store && store.index < began.index ? store : undefined;
     };
     return {
       eventKinds: ['begin', 'end'],
       state: () => [
-        keysOf(promised),
-        byKey(asked, (began) => [keyOf(began), storeBefore(began) !== undefined]),
+        toKeySet(submitted),
+        projectMap(asked, (began) => [getKey(began), storeBefore(began) !== undefined]),
       ],
       see(event) {
         const { kind, type, node, n, data } = event;
@@ -120,14 +120,14 @@ export function returnedWithoutResult(): Claim {
           readonly value?: string;
         };
         const id = `${node} ${n}`;
-        if (kind === 'begin' && type === 'store') promised.set(key, event);
+        if (kind === 'begin' && type === 'store') submitted.set(key, event);
         if (kind === 'begin' && type === 'get') asked.set(id, event);
         const began = asked.get(id);
         if (kind !== 'end' || !began) return null;
         asked.delete(id);
-        const [query, store] = [keyOf(began), storeBefore(began)];
+        const [query, store] = [getKey(began), storeBefore(began)];
         if (value !== 'worked out' || !store) return 'fine';
-        const asking = `${userOf(began)} computed ${query}`;
+        const asking = `${getUserName(began)} computed ${query}`;
         const sentence = `${asking}, although it had already been submitted.`;
         return violated(sentence, [store.index, began.index, event.index]);
       },
@@ -135,31 +135,31 @@ export function returnedWithoutResult(): Claim {
   });
 }
 
-function keyOf(begin: TraceEvent): string {
+function getKey(begin: TraceEvent): string {
   return (begin.data as { readonly key: string }).key;
 }
 
 export function aResultIsThere(): Claim {
-  const shown = atEach(['executed'], (event) => {
-    const request = stated(event, 'executed')?.request;
+  const observer = statelessObserver(['executed'], (event) => {
+    const request = readFact(event, 'executed')?.request;
     return request === undefined ? null : holds(`${request} was computed.`, 1, [event.index]);
   });
-  return eventually(A_RESULT_IS_THERE, shown, 'No query was computed.');
+  return eventually(A_RESULT_IS_THERE, observer, 'No query was computed.');
 }
 
 export function errorForAResult(): Claim {
-  const look = atEach<Breach>(['end'], (event) => {
+  const observer = statelessObserver<EventCheck>(['end'], (event) => {
     const { kind, type, why, index, data } = event;
     if (kind !== 'end' || type !== 'get') return null;
     if (why !== 'fail') return 'fine';
     const { error = '' } = data as { readonly error?: string };
-    return violated(`${userOf(event)} got the error “${error.replace(/\.$/, '')}”.`, [index]);
+    return violated(`${getUserName(event)} got the error “${error.replace(/\.$/, '')}”.`, [index]);
   });
-  return firstBreach(AN_ERROR_FOR_A_RESULT, 'A user got the result', look);
+  return firstBreach(AN_ERROR_FOR_A_RESULT, 'A user got the result', observer);
 }
 
 export function anotherAsks(): Claim {
-  const shown = (): Look<Judgement | null> => {
+  const observer = (): Observer<Judgement | null> => {
     const asked: number[] = [];
     return {
       eventKinds: ['begin'],
@@ -167,20 +167,20 @@ export function anotherAsks(): Claim {
       see(event) {
         if (event.kind !== 'begin' || event.type !== 'get') return null;
         asked.push(event.index);
-        return asked.length < 2 ? null : holds(`${userOf(event)} asked for it too.`, 1, asked);
+        return asked.length < 2 ? null : holds(`${getUserName(event)} asked for it too.`, 1, asked);
       },
     };
   };
-  return eventually(ANOTHER_ASKS, shown, 'Only one user asked.');
+  return eventually(ANOTHER_ASKS, observer, 'Only one user asked.');
 }
 
 /** @param operation the operation that submits a query */
 export function isAccepted(operation = 'store'): Claim {
-  const shown = atEach(['end'], (event) => {
+  const observer = statelessObserver(['end'], (event) => {
     if (event.kind !== 'end' || event.type !== operation || event.why !== 'ok') return null;
-    return holds(`${userOf(event)}’s query was accepted.`, 1, [event.index]);
+    return holds(`${getUserName(event)}’s query was accepted.`, 1, [event.index]);
   });
-  return eventually(IS_ACCEPTED, shown, 'No query was accepted.');
+  return eventually(IS_ACCEPTED, observer, 'No query was accepted.');
 }
 
 /** Measures the total time that the database spends on queries. @param node the database */

@@ -1,11 +1,11 @@
 /** Claims about the responses that FlowAPI sends to its clients. */
-import { eachOf } from '../../base/numbers-in-words.ts';
+import { formatEach } from '../../base/format.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { keysOf } from '../../checkers/kept.ts';
-import { atEach } from '../../checkers/look.ts';
+import { toKeySet } from '../../checkers/monitor-state.ts';
+import { statelessObserver } from '../../checkers/observer.ts';
 import { eventually } from '../../checkers/progress/eventually.ts';
-import { stated } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/stated.ts';
 import {
   CLIENT_HAS_THE_RESULT,
   UNKNOWN_TO_THE_OTHER_BACKEND,
@@ -14,11 +14,11 @@ import {
 
 /** The client's program ends its `get` operation with the response that it received. */
 export function clientHasTheResult(): Claim {
-  const shown = atEach(['end'], ({ kind, type, why, node, index }) => {
+  const observer = statelessObserver(['end'], ({ kind, type, why, node, index }) => {
     if (kind !== 'end' || type !== 'get' || why !== 'ok') return null;
     return holds(`${node} got the result.`, 1, [index]);
   });
-  return eventually(CLIENT_HAS_THE_RESULT, shown, 'No client got a result.');
+  return eventually(CLIENT_HAS_THE_RESULT, observer, 'No client got a result.');
 }
 
 export function unknownToTheOtherBackend(): Claim {
@@ -26,7 +26,7 @@ export function unknownToTheOtherBackend(): Claim {
     const accepted = new Map<string, number>();
     return {
       eventKinds: ['end'],
-      state: () => keysOf(accepted),
+      state: () => toKeySet(accepted),
       see({ kind, type, why, node, index, data }) {
         if (kind !== 'end') return null;
         if (type === 'run' && why === 'ok') accepted.set(node, index);
@@ -40,23 +40,23 @@ export function unknownToTheOtherBackend(): Claim {
   });
 }
 
-function threadWords(times: number): string {
-  return `${eachOf(times, 'query', 'on one thread')}.`;
+function describeOneThreadEach(times: number): string {
+  return `${formatEach(times, 'query', 'on one thread')}.`;
 }
 
 /** Detects a second job that takes a thread for a query that already has an owner. */
 export function twoJobs(): Claim {
-  return firstBreach(TWO_JOBS, threadWords, () => {
+  return firstBreach(TWO_JOBS, describeOneThreadEach, () => {
     const threads = new Map<string, number>();
     return {
       eventKinds: ['holds', 'releases'],
-      state: () => keysOf(threads),
+      state: () => toKeySet(threads),
       see(event) {
-        const given = stated(event, 'releases');
-        if (given) threads.delete(given.by ?? '');
-        const share = stated(event, 'holds');
-        if (!share?.resource.startsWith('a thread of ')) return null;
-        const { by = '' } = share;
+        const released = readFact(event, 'releases');
+        if (released) threads.delete(released.by ?? '');
+        const acquired = readFact(event, 'holds');
+        if (!acquired?.resource.startsWith('a thread of ')) return null;
+        const { by = '' } = acquired;
         const before = threads.get(by);
         threads.set(by, event.index);
         if (before === undefined) return 'fine';

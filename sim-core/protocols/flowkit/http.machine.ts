@@ -2,13 +2,13 @@
  * HTTP client part. It sends a request and passes the response to the program. There is no timeout.
  */
 import { address, type NodeId } from '../../base/names.ts';
-import { call, chartOf, send, update } from '../../kernel/chart.ts';
+import { call, defineMachine, send, update } from '../../kernel/machine.ts';
 import type { Outgoing, PartCall } from '../../kernel/effects.ts';
 
 /** The three FlowAPI endpoints that the lessons use. */
 export type Endpoint = 'POST run' | 'GET poll' | 'GET get';
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly type: 'reply';
   readonly status: number;
 }
@@ -21,9 +21,9 @@ interface RequestCall {
 
 type Http = { readonly self: string; readonly server: NodeId; readonly sent: number };
 
-const { createMachine } = chartOf<Http, RequestCall | HttpAnswer>()();
+const { createMachine } = defineMachine<Http, RequestCall | HttpResponse>()();
 
-export const httpChart = createMachine({
+export const httpMachine = createMachine({
   id: 'http',
   context: ({ input: { self, opened } }) => {
     return { self: self.node, server: String(opened['server']), sent: 0 };
@@ -40,7 +40,7 @@ function request({ self, server, sent }: Http, { endpoint, query }: RequestCall)
   return { to: address(server, 'api'), type: endpoint, payload: { query }, request: id };
 }
 
-function result(_http: Http, { status }: HttpAnswer): PartCall {
+function result(_http: Http, { status }: HttpResponse): PartCall {
   return { part: 'program', type: 'result', payload: { status } };
 }
 

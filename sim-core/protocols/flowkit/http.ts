@@ -4,18 +4,18 @@
  */
 import type { QueryState } from './query-state.ts';
 
-export type Known = QueryState | 'awol';
+export type ReportedState = QueryState | 'awol';
 
 /** `POST /run` always returns 202 Accepted, even if it starts nothing. */
-export const RUN_ANSWER = 202;
+export const RUN_STATUS = 202;
 
 /** True if FlowMachine starts or restarts the query. Otherwise it only returns the id. */
-export function startsWork(state: Known): boolean {
+export function startsWork(state: ReportedState): boolean {
   return state === 'awol' || state === 'known' || state === 'cancelled';
 }
 
 /** `GET /poll/id` */
-export function pollAnswer(state: Known): number {
+export function pollStatus(state: ReportedState): number {
   switch (state) {
     case 'queued':
     case 'executing':
@@ -31,7 +31,7 @@ export function pollAnswer(state: Known): number {
 }
 
 /** `GET /get/id` */
-export function getAnswer(state: Known): number {
+export function getStatus(state: ReportedState): number {
   switch (state) {
     case 'completed':
       return 200;

@@ -11,23 +11,27 @@ import { lock } from '../locks/index.ts';
 import { connections } from '../postgres/index.ts';
 import { inProcess, redisClient, redisServer, type RedisOptions } from '../redis/index.ts';
 import { simplifiedSocket } from '../zeromq/index.ts';
-import { apiChart } from './api.machine.ts';
-import { httpChart } from './http.machine.ts';
-import { keeperChart } from './keeper.machine.ts';
-import { poolChart } from './pool.machine.ts';
+import { apiMachine } from './api.machine.ts';
+import { httpMachine } from './http.machine.ts';
+import { keeperMachine } from './keeper.machine.ts';
+import { poolMachine } from './pool.machine.ts';
 import { action } from './programs/action.ts';
 import { apiRequest } from './programs/api-request.ts';
 import { broker } from './programs/broker.ts';
-import { claimant, QUERY_LOCK, type Claiming } from './programs/claimant.ts';
-import { flowclient, type Asking, type AskingPace } from './programs/flowclient.ts';
-import { job, type Working } from './programs/job.ts';
-import { maker, type Making } from './programs/maker.ts';
-import { user, type Step, type Using } from './programs/user.ts';
-import { circleIn, type Queries } from './queries.ts';
-import { serverChart } from './server.machine.ts';
+import { claimant, QUERY_LOCK, type ClaimantOptions } from './programs/claimant.ts';
+import {
+  flowclient,
+  type FlowClientOptions,
+  type FlowClientTiming,
+} from './programs/flowclient.ts';
+import { job, type JobOptions } from './programs/job.ts';
+import { maker, type MakerOptions } from './programs/maker.ts';
+import { user, type Step, type UserOptions } from './programs/user.ts';
+import { findCycle, type Queries } from './queries.ts';
+import { serverMachine } from './server.machine.ts';
 import { queryScripts, type MachineOptions } from './scripts.ts';
 
-export type { Piece } from './programs/maker.ts';
+export type { MachinePiece } from './programs/maker.ts';
 export type { Step } from './programs/user.ts';
 export { query, type Queries } from './queries.ts';
 
@@ -44,7 +48,9 @@ const DEFAULTS = {
   builds: { low: ms(20), high: ms(80) },
 };
 
-export interface FlowMachineOptions extends Partial<Omit<Working & Using, 'queries' | 'steps'>> {
+export interface FlowMachineOptions extends Partial<
+  Omit<JobOptions & UserOptions, 'queries' | 'steps'>
+> {
   readonly redis: NodeId;
   /** The replica to connect to if `redis` fails. */
   readonly redisCopy?: NodeId;
@@ -59,7 +65,7 @@ export interface FlowMachineOptions extends Partial<Omit<Working & Using, 'queri
   /** True if query states are stored only in the process. FlowKit stores them in Redis. */
   readonly isKeptInProcess?: boolean;
   /** Users that register a new query, and may also store it. */
-  readonly makers?: Readonly<Record<string, Making & { readonly rest: Range }>>;
+  readonly makers?: Readonly<Record<string, MakerOptions & { readonly rest: Range }>>;
   /** True if no other process creates tables. Defaults to false. */
   readonly isAlone?: boolean;
   /** Size of the query pool. */
@@ -73,7 +79,7 @@ export interface FlowMachineOptions extends Partial<Omit<Working & Using, 'queri
 }
 
 /** Default behaviour. A lesson must opt in to each bug that it demonstrates. */
-const USUAL = {
+const DEFAULT_BEHAVIOUR = {
   queues: 'caller',
   reads: 'once',
   stores: 'dependencies first',
@@ -91,27 +97,27 @@ export function flowMachine(name: NodeId, options: FlowMachineOptions): NodeSpec
     threads = DEFAULTS.threads,
     connections: size = DEFAULTS.connections,
   } = options;
-  const how = { ...USUAL, ...options };
-  const circle = circleIn(options.queries);
-  const needs = circle?.map((one, place) => `${one} needs ${circle[place + 1] ?? circle[0]}`);
-  assert(circle === null, `queries have no dependency cycle, but ${needs?.join(', and ')}`);
+  const config = { ...DEFAULT_BEHAVIOUR, ...options };
+  const cycle = findCycle(options.queries);
+  const needs = cycle?.map((one, index) => `${one} needs ${cycle[index + 1] ?? cycle[0]}`);
+  assert(cycle === null, `queries have no dependency cycle, but ${needs?.join(', and ')}`);
   assert(threads > 0 && size > 0, `${name} has at least one thread and one connection`);
-  assert(how.lease === null || how.lease > 0, `the lease of ${name} is positive`);
+  assert(config.lease === null || config.lease > 0, `the lease of ${name} is positive`);
   return defineNode(name, 'flowmachines', [
-    ...Object.entries(users).map(([who, steps]) => user(who, { ...how, steps }, poll)),
+    ...Object.entries(users).map(([who, steps]) => user(who, { ...config, steps }, poll)),
     ...Object.entries(options.makers ?? {}).map(([who, { rest, ...making }]) =>
       maker(who, making, rest),
     ),
     definePart({
       name: 'pool',
-      machine: poolChart,
+      machine: poolMachine,
       timers: {},
       durable: [],
       options: { threads, isAlone },
     }),
-    ...(how.lease === null ? [] : [keeper(how.lease)]),
-    job(how, { poll, builds }),
-    ...(options.serves ? serving(options) : []),
+    ...(config.lease === null ? [] : [keeper(config.lease)]),
+    job(config, { poll, builds }),
+    ...(options.serves ? serverParts(options) : []),
     options.isKeptInProcess
       ? inProcess(queryScripts())
       : redisClient(redis, ...(options.redisCopy ? [options.redisCopy] : [])),
@@ -119,13 +125,13 @@ export function flowMachine(name: NodeId, options: FlowMachineOptions): NodeSpec
   ]);
 }
 
-function serving(options: FlowMachineOptions): readonly Part[] {
+function serverParts(options: FlowMachineOptions): readonly Part[] {
   const { retriesFailed = false, queries } = options;
   const { serverThreads = DEFAULTS.serverThreads } = options;
   return [
     definePart({
       name: 'server',
-      machine: serverChart,
+      machine: serverMachine,
       timers: {},
       durable: [],
       options: { threads: serverThreads },
@@ -148,7 +154,7 @@ export function flowApi(name: NodeId, { flowmachines, patience }: FlowApiOptions
   return defineNode(name, 'servers', [
     definePart({
       name: 'api',
-      machine: apiChart,
+      machine: apiMachine,
       timers: {},
       durable: [],
       options: { connects },
@@ -168,12 +174,17 @@ export function flowBroker(name: NodeId, flowmachine: NodeId, patience: Range): 
 }
 
 /** Creates a client that uses flowclient. */
-export function flowClient(name: NodeId, api: NodeId, asking: Asking, pace: AskingPace): NodeSpec {
+export function flowClient(
+  name: NodeId,
+  api: NodeId,
+  asking: FlowClientOptions,
+  timing: FlowClientTiming,
+): NodeSpec {
   return defineNode(name, 'clients', [
-    flowclient(asking, pace),
+    flowclient(asking, timing),
     definePart({
       name: 'http',
-      machine: httpChart,
+      machine: httpMachine,
       timers: {},
       durable: [],
       options: { server: api },
@@ -181,7 +192,10 @@ export function flowClient(name: NodeId, api: NodeId, asking: Asking, pace: Aski
   ]);
 }
 
-export interface ClaimantsOptions extends Pick<Claiming, 'query' | 'takes' | 'by' | 'looksAgain'> {
+export interface ClaimantsOptions extends Pick<
+  ClaimantOptions,
+  'query' | 'takes' | 'by' | 'looksAgain'
+> {
   readonly database: NodeId;
   readonly redis?: NodeId;
   /** Start time of each user. */
@@ -206,7 +220,7 @@ function keeper(lease: number): Part {
   const half = { low: ms(lease / 2), high: ms(lease / 2) };
   return definePart({
     name: 'keeper',
-    machine: keeperChart,
+    machine: keeperMachine,
     durable: [],
     timers: { renews: half },
     options: { lease },

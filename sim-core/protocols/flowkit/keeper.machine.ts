@@ -4,7 +4,7 @@
  *
  *   idle --keep--> keeping --renews: extends the leases--> keeping --the last is dropped--> idle
  */
-import { call, chartOf, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, update, when } from '../../kernel/machine.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import { redis } from '../redis/index.ts';
 
@@ -17,17 +17,17 @@ export type Keeper = {
 type Keep = { readonly type: 'keep'; readonly query: string; readonly number: string };
 type Drop = { readonly type: 'drop'; readonly query: string };
 
-const { createMachine } = chartOf<Keeper, Keep | Drop>()('renews');
+const { createMachine } = defineMachine<Keeper, Keep | Drop>()('renews');
 
-export const keeperChart = createMachine({
+export const keeperMachine = createMachine({
   id: 'keeper',
   context: ({ input: { opened } }) => ({ lease: Number(opened['lease']), kept: [] }),
   initial: 'idle',
   on: { keep: { actions: update(keep) }, drop: { actions: update(drop) } },
   states: {
-    idle: { always: { guard: when(hasSome), target: 'keeping' } },
+    idle: { always: { guard: when(hasLeases), target: 'keeping' } },
     keeping: {
-      always: { guard: when(hasNone), target: 'idle' },
+      always: { guard: when(hasNoLeases), target: 'idle' },
       after: { renews: { target: 'keeping', reenter: true, actions: call(renew) } },
     },
   },
@@ -42,12 +42,12 @@ function drop({ kept }: Keeper, { query }: Drop): Partial<Keeper> {
   return { kept: kept.filter((one) => one.query !== query) };
 }
 
-function hasSome({ kept }: Keeper): boolean {
+function hasLeases({ kept }: Keeper): boolean {
   return kept.length > 0;
 }
 
-function hasNone(keeper: Keeper): boolean {
-  return !hasSome(keeper);
+function hasNoLeases(keeper: Keeper): boolean {
+  return !hasLeases(keeper);
 }
 
 function renew({ kept, lease }: Keeper): readonly PartCall[] {

@@ -3,13 +3,13 @@
  * row by row.
  */
 import { describe, expect, it } from 'vitest';
-import { sequencesIn } from '../locks/testing/known-answers.ts';
+import { parseSequences } from '../locks/testing/known-answers.ts';
 import { redis, redisClient, redisServer } from '../redis/index.ts';
 import { playNodes, puppet } from '../zeromq/testing/puppet.ts';
-import { getAnswer, pollAnswer, RUN_ANSWER, startsWork } from './http.ts';
-import { EVENTS, next } from './query-state.ts';
+import { getStatus, pollStatus, RUN_STATUS, startsWork } from './http.ts';
+import { EVENTS, nextState } from './query-state.ts';
 import { queryScripts, stateKey } from './scripts.ts';
-import { HTTP_ANSWERS, SEQUENCES, TRANSITIONS } from './testing/known-answers.ts';
+import { HTTP_STATUSES, SEQUENCES, TRANSITIONS } from './testing/known-answers.ts';
 
 const rows = (table) =>
   table
@@ -19,22 +19,27 @@ const rows = (table) =>
 
 it.each(rows(TRANSITIONS))(
   '%s: each event makes its transition or is rejected',
-  (state, ...ways) => {
-    const told = ways
+  (state, ...cells) => {
+    const results = cells
       .join(' ')
       .split(', ')
-      .map((way) => way.split(' '));
+      .map((cell) => cell.split(' '));
     for (const event of EVENTS) {
-      expect(next(state, event), event).toBe(told.find(([name]) => name === event)?.[1] ?? null);
+      expect(nextState(state, event), event).toBe(
+        results.find(([name]) => name === event)?.[1] ?? null,
+      );
     }
   },
 );
 
-it.each(rows(HTTP_ANSWERS))('%s: run %s and %s, poll %s, get %s', (state, run, does, poll, get) => {
-  expect(RUN_ANSWER).toBe(Number(run));
-  expect(startsWork(state)).toBe(does === 'starts');
-  expect([pollAnswer(state), getAnswer(state)]).toEqual([Number(poll), Number(get)]);
-});
+it.each(rows(HTTP_STATUSES))(
+  '%s: run %s and %s, poll %s, get %s',
+  (state, run, does, poll, get) => {
+    expect(RUN_STATUS).toBe(Number(run));
+    expect(startsWork(state)).toBe(does === 'starts');
+    expect([pollStatus(state), getStatus(state)]).toEqual([Number(poll), Number(get)]);
+  },
+);
 
 describe('in Redis', () => {
   const EVAL = (script) => redis({ type: 'EVAL', script, keys: ['Q'], args: [] });
@@ -43,35 +48,35 @@ describe('in Redis', () => {
     '! half-built': [redis({ type: 'SET', key: stateKey('Q'), value: 'known' })],
   };
 
-  it.each(sequencesIn(SEQUENCES))('$name', ({ steps }) => {
-    const met = new Set();
+  it.each(parseSequences(SEQUENCES))('$name', ({ steps }) => {
+    const initialised = new Set();
     // The flag is false for commands whose replies the table omits: creating a machine object, and
     // faults.
-    const asked = steps.flatMap(([said]) => {
-      if (FAULTS[said]) return FAULTS[said].map((one) => ['fault', one, false]);
-      const [who, event] = said.split(' ');
-      const makes = !met.has(who);
-      met.add(who);
+    const commands = steps.flatMap(([step]) => {
+      if (FAULTS[step]) return FAULTS[step].map((one) => ['fault', one, false]);
+      const [who, event] = step.split(' ');
+      const makes = !initialised.has(who);
+      initialised.add(who);
       const made = makes ? [[who, EVAL('look'), false]] : [];
       return event === 'look' ? [[who, EVAL('look'), true]] : [...made, [who, EVAL(event), true]];
     });
     const isInRedis = steps[0][0] === '! half-built';
-    const names = [...new Set(asked.map(([who]) => who))];
+    const names = [...new Set(commands.map(([who]) => who))];
     const clients = names.map((name) => {
-      const acts = asked.flatMap(([who, one], place) =>
-        who === name ? [[3 * place + 1, one]] : [],
+      const acts = commands.flatMap(([who, one], index) =>
+        who === name ? [[3 * index + 1, one]] : [],
       );
       return puppet(name, [redisClient('R')], acts);
     });
     const server = redisServer('R', { scripts: queryScripts({ isInRedis }) });
-    const told = playNodes([...clients, server])
+    const results = playNodes([...clients, server])
       .filter(({ kind, type }) => kind === 'call' && type === 'result')
-      .map(({ data }) => words(data));
-    const answers = told.filter((_, place) => asked[place][2]);
-    expect(answers).toEqual(steps.flatMap(([said, answer]) => (said[0] === '!' ? [] : [answer])));
+      .map(({ data }) => formatReply(data));
+    const answers = results.filter((_, index) => commands[index][2]);
+    expect(answers).toEqual(steps.flatMap(([step, answer]) => (step[0] === '!' ? [] : [answer])));
   });
 
-  function words({ value, error }) {
+  function formatReply({ value, error }) {
     if (error) return error.split(':')[0];
     if (!Array.isArray(value)) return value;
     return value[1] === 'accepted' ? value[0] : `${value[0]}, refused`;

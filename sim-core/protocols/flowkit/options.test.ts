@@ -1,10 +1,10 @@
 /** Tests that invalid FlowMachine options throw a readable error instead of hanging. */
 import { expect, it } from 'vitest';
 import { flowMachine, query } from './index.ts';
-import { circleIn } from './queries.ts';
+import { findCycle } from './queries.ts';
 
 const SOON = { low: 1, high: 2 };
-const USUAL = { redis: 'Redis', database: 'FlowDB', queries: {}, users: {} };
+const BASE_OPTIONS = { redis: 'Redis', database: 'FlowDB', queries: {}, users: {} };
 
 it.each([
   [{ queries: { Q: query(SOON, 'Q') } }, 'queries have no dependency cycle, but Q needs Q'],
@@ -15,11 +15,13 @@ it.each([
   [{ threads: 0 }, 'A has at least one thread and one connection'],
   [{ connections: 0 }, 'A has at least one thread and one connection'],
   [{ lease: 0 }, 'the lease of A is positive'],
-])('%o: %s', (options, sentence) => {
-  expect(() => flowMachine('A', { ...USUAL, ...options })).toThrow(`Broken invariant: ${sentence}`);
+])('%o: %s', (options, message) => {
+  expect(() => flowMachine('A', { ...BASE_OPTIONS, ...options })).toThrow(
+    `Broken invariant: ${message}`,
+  );
 });
 
 it('does not treat a diamond dependency as a cycle', () => {
   const queries = { A: query(SOON, 'B', 'C'), B: query(SOON, 'D'), C: query(SOON, 'D') };
-  expect(circleIn({ ...queries, D: query(SOON) })).toBe(null);
+  expect(findCycle({ ...queries, D: query(SOON) })).toBe(null);
 });

@@ -6,7 +6,7 @@
  *   serving <----------------------------------------------> serving
  *              over / close the job, open the next one
  */
-import { call, chartOf, close, fact, open, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, close, fact, open, update, when } from '../../kernel/machine.ts';
 import type { Close, Open, PartCall, Payload } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 
@@ -36,14 +36,14 @@ interface Submit {
   readonly given: Payload;
 }
 
-interface Over {
+interface JobEnded {
   readonly type: 'over';
   readonly from: string;
 }
 
-const { createMachine } = chartOf<Pool, Submit | Over>()();
+const { createMachine } = defineMachine<Pool, Submit | JobEnded>()();
 
-export const poolChart = createMachine({
+export const poolMachine = createMachine({
   id: 'pool',
   context: ({ input: { self, opened } }) => {
     const { threads, isAlone } = opened as Pick<Pool, 'threads' | 'isAlone'>;
@@ -51,22 +51,22 @@ export const poolChart = createMachine({
   },
   initial: 'serving',
   on: {
-    submit: { actions: [fact(wants), update(submit), call(taken)] },
-    over: { actions: [fact(releases), close(job), update(leave)] },
+    submit: { actions: [fact(wants), update(submit), call(acknowledge)] },
+    over: { actions: [fact(releases), close(closeJob), update(removeJob)] },
   },
   states: {
     serving: {
-      always: { guard: when(hasNext), actions: [fact(holds), open(next), update(begin)] },
+      always: { guard: when(hasNext), actions: [fact(holds), open(openNextJob), update(begin)] },
     },
   },
 });
 
-function nameOf({ self, isAlone }: Pool, query: string): string {
+function getJobName({ self, isAlone }: Pool, query: string): string {
   return isAlone ? query : `${self}: ${query}`;
 }
 
-function share(pool: Pool, query: string) {
-  const by = nameOf(pool, query);
+function threadResource(pool: Pool, query: string) {
+  const by = getJobName(pool, query);
   return { resource: `a thread of ${pool.self}`, mode: 'exclusive', by } as const;
 }
 
@@ -76,7 +76,7 @@ function isFree({ running, threads }: Pool): boolean {
 
 /** Emits `wants` only if the job has to wait. */
 function wants(pool: Pool, { query }: Submit): readonly Fact[] {
-  return isFree(pool) ? [] : [{ fact: 'wants', pool: true, ...share(pool, query) }];
+  return isFree(pool) ? [] : [{ fact: 'wants', pool: true, ...threadResource(pool, query) }];
 }
 
 function submit({ waiting, submitted }: Pool, { query, given }: Submit): Partial<Pool> {
@@ -84,7 +84,7 @@ function submit({ waiting, submitted }: Pool, { query, given }: Submit): Partial
   return { waiting: [...waiting, { key, query, given }], submitted: submitted + 1 };
 }
 
-function taken(_pool: Pool, { from }: Submit): PartCall {
+function acknowledge(_pool: Pool, { from }: Submit): PartCall {
   return { part: from, type: 'result', payload: { value: null, error: '' } };
 }
 
@@ -94,12 +94,12 @@ function hasNext(pool: Pool): boolean {
 
 function holds(pool: Pool): readonly Fact[] {
   const [first] = pool.waiting;
-  return first ? [{ fact: 'holds', ...share(pool, first.query) }] : [];
+  return first ? [{ fact: 'holds', ...threadResource(pool, first.query) }] : [];
 }
 
-function next(pool: Pool): Open {
+function openNextJob(pool: Pool): Open {
   const { key = '', query = '', given = {} } = pool.waiting[0] ?? {};
-  return { part: 'job', key, payload: { ...given, query, by: nameOf(pool, query) } };
+  return { part: 'job', key, payload: { ...given, query, by: getJobName(pool, query) } };
 }
 
 function begin({ running, waiting: [first, ...rest] }: Pool): Partial<Pool> {
@@ -113,17 +113,17 @@ function isFrom(from: string) {
 /**
  * Two jobs for the same query hold two threads. Emits `releases` only when the last of them ends.
  */
-function releases(pool: Pool, { from }: Over): readonly Fact[] {
+function releases(pool: Pool, { from }: JobEnded): readonly Fact[] {
   const over = pool.running.find(isFrom(from));
   if (!over) return [];
   const others = pool.running.filter(({ query }) => query === over.query).length;
-  return others > 1 ? [] : [{ fact: 'releases', ...share(pool, over.query) }];
+  return others > 1 ? [] : [{ fact: 'releases', ...threadResource(pool, over.query) }];
 }
 
-function job(_pool: Pool, { from }: Over): Close {
+function closeJob(_pool: Pool, { from }: JobEnded): Close {
   return { part: 'job', key: from.slice('job#'.length) };
 }
 
-function leave({ running }: Pool, { from }: Over): Partial<Pool> {
+function removeJob({ running }: Pool, { from }: JobEnded): Partial<Pool> {
   return { running: running.filter((one) => !isFrom(from)(one)) };
 }

@@ -3,13 +3,13 @@ import type { Range } from '../../base/integers.ts';
 
 export type Query = {
   /** Database time for this query, without its dependencies. */
-  readonly takes: Takes;
+  readonly takes: DurationRange;
   /** Queries whose results this query reads, in order. */
   readonly needs: readonly string[];
 };
 
 /** A range of durations in microseconds. */
-type Takes = { readonly low: number; readonly high: number };
+type DurationRange = { readonly low: number; readonly high: number };
 
 export type Queries = { readonly [query: string]: Query };
 
@@ -18,11 +18,11 @@ export function query(takes: Range, ...needs: readonly string[]): Query {
   return { takes: { low, high }, needs };
 }
 
-export function takesOf(queries: Queries, name: string): Takes {
+export function getDuration(queries: Queries, name: string): DurationRange {
   return queries[name]?.takes ?? { low: 0, high: 0 };
 }
 
-export function together(one: Takes, other: Takes): Takes {
+export function addDurations(one: DurationRange, other: DurationRange): DurationRange {
   return { low: one.low + other.low, high: one.high + other.high };
 }
 
@@ -32,10 +32,10 @@ export function together(one: Takes, other: Takes): Takes {
  */
 export function withDependencies(queries: Queries, name: string): readonly string[] {
   const found: string[] = [];
-  const visit = (one: string, above: readonly string[]): void => {
+  const visit = (one: string, path: readonly string[]): void => {
     // Stops at a dependency cycle, which could never start. `findCycle` rejects such queries.
-    if (above.includes(one) || found.includes(one)) return;
-    for (const need of queries[one]?.needs ?? []) visit(need, [...above, one]);
+    if (path.includes(one) || found.includes(one)) return;
+    for (const need of queries[one]?.needs ?? []) visit(need, [...path, one]);
     found.push(one);
   };
   visit(name, []);
@@ -43,22 +43,22 @@ export function withDependencies(queries: Queries, name: string): readonly strin
 }
 
 /** Returns the queries of a dependency cycle in order, or null if there is none. */
-export function circleIn(queries: Queries): readonly string[] | null {
-  const free = new Set<string>();
-  const visit = (one: string, above: readonly string[]): readonly string[] | null => {
-    const place = above.indexOf(one);
-    if (place >= 0) return above.slice(place);
-    if (free.has(one)) return null;
+export function findCycle(queries: Queries): readonly string[] | null {
+  const acyclic = new Set<string>();
+  const visit = (one: string, path: readonly string[]): readonly string[] | null => {
+    const index = path.indexOf(one);
+    if (index >= 0) return path.slice(index);
+    if (acyclic.has(one)) return null;
     for (const need of queries[one]?.needs ?? []) {
-      const circle = visit(need, [...above, one]);
-      if (circle) return circle;
+      const cycle = visit(need, [...path, one]);
+      if (cycle) return cycle;
     }
-    free.add(one);
+    acyclic.add(one);
     return null;
   };
   for (const name of Object.keys(queries)) {
-    const circle = visit(name, []);
-    if (circle) return circle;
+    const cycle = visit(name, []);
+    if (cycle) return cycle;
   }
   return null;
 }

@@ -23,9 +23,9 @@ export type QueryEvent =
   | 'reset'
   | 'finish_resetting';
 
-type Ways = { readonly [state in QueryState]?: QueryState };
+type StateTransitions = { readonly [state in QueryState]?: QueryState };
 
-export const TRANSITIONS: Readonly<Record<QueryEvent, Ways>> = {
+export const TRANSITIONS: Readonly<Record<QueryEvent, StateTransitions>> = {
   queue: { known: 'queued' },
   execute: { queued: 'executing' },
   finish: { executing: 'completed' },
@@ -46,11 +46,11 @@ export const EVENTS: readonly QueryEvent[] = [
 ];
 
 /** @returns the next state, or null if the event is rejected */
-export function next(state: QueryState, event: QueryEvent): QueryState | null {
+export function nextState(state: QueryState, event: QueryEvent): QueryState | null {
   return TRANSITIONS[event][state] ?? null;
 }
 
 /** True if the query is in a state in which callers wait for its result. */
-export function isUnderway(state: QueryState): boolean {
+export function isInProgress(state: QueryState): boolean {
   return state === 'queued' || state === 'executing' || state === 'resetting';
 }

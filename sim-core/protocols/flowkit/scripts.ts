@@ -8,7 +8,7 @@
  */
 import type { Call, Scripts } from '../redis/index.ts';
 import type { Reply } from '../redis/index.ts';
-import { EVENTS, next, type QueryEvent, type QueryState } from './query-state.ts';
+import { EVENTS, nextState, type QueryEvent, type QueryState } from './query-state.ts';
 
 export interface MachineOptions {
   /**
@@ -20,7 +20,11 @@ export interface MachineOptions {
 }
 
 /** Result of an event. The number is the execution number, if executions are numbered. */
-export type Moved = readonly [state: QueryState, was: 'accepted' | 'refused', number?: number];
+export type EventResult = readonly [
+  state: QueryState,
+  was: 'accepted' | 'refused',
+  number?: number,
+];
 
 export function stateKey(query: string): string {
   return `${query}-state`;
@@ -32,34 +36,37 @@ export function eventKey(query: string, event: QueryEvent): string {
 }
 
 /** The error that redis-py raises if the state is missing, because the script then looks up nil. */
-const GONE: Reply = {
+const MISSING_STATE_ERROR: Reply = {
   error: 'ERR Lua redis() command arguments must be strings or integers',
 };
 
 export function queryScripts(options: MachineOptions = {}): Scripts {
-  const events = EVENTS.map((event) => [event, move(event, options)] as const);
+  const events = EVENTS.map((event) => [event, eventScript(event, options)] as const);
   return { ...Object.fromEntries(events), look, renew, tidy };
 }
 
-function move(event: QueryEvent, { isNumbered, isInRedis }: MachineOptions): Scripts[string] {
+function eventScript(
+  event: QueryEvent,
+  { isNumbered, isInRedis }: MachineOptions,
+): Scripts[string] {
   return (call, [query = ''], [number = '', lease = '']) => {
     const key = stateKey(query);
     // A process that submits a query has just created its machine object, which writes `known`.
     if (event === 'queue' && !isInRedis) call({ type: 'SETNX', key, value: 'known' });
     const state = call({ type: 'GET', key }) as QueryState | null;
-    if (state === null) return GONE;
+    if (state === null) return MISSING_STATE_ERROR;
     const counter = `${query}-number`;
     const current = Number(call({ type: 'GET', key: counter }) ?? 0);
-    const isOld = isNumbered === true && number !== '' && Number(number) !== current;
-    const target = isInRedis ? written(call, query, event, state) : next(state, event);
-    if (target === null || isOld) return [state, 'refused'];
+    const isStale = isNumbered === true && number !== '' && Number(number) !== current;
+    const target = isInRedis ? readTransition(call, query, event, state) : nextState(state, event);
+    if (target === null || isStale) return [state, 'refused'];
     call({ type: 'SET', key, value: target, ...(lease ? { PX: Number(lease) } : {}) });
     if (event !== 'execute' || !isNumbered) return [target, 'accepted'];
     return [target, 'accepted', Number(call({ type: 'INCR', key: counter }))];
   };
 }
 
-function written(call: Call, query: string, event: QueryEvent, state: QueryState) {
+function readTransition(call: Call, query: string, event: QueryEvent, state: QueryState) {
   return call({ type: 'HGET', key: eventKey(query, event), field: state }) as QueryState | null;
 }
 
@@ -72,11 +79,11 @@ const renew: Scripts[string] = (call, [query = ''], [number = '', lease = '0']) 
 
 /** Startup cleanup. Resets every queued or executing query, assuming that it is orphaned. */
 const tidy: Scripts[string] = (call, queries) => {
-  const left = queries.filter((query) => {
+  const orphaned = queries.filter((query) => {
     return ['queued', 'executing'].includes(String(call({ type: 'GET', key: stateKey(query) })));
   });
-  for (const query of left) call({ type: 'SET', key: stateKey(query), value: 'known' });
-  return left.length;
+  for (const query of orphaned) call({ type: 'SET', key: stateKey(query), value: 'known' });
+  return orphaned.length;
 };
 
 /**

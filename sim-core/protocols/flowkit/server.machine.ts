@@ -6,7 +6,7 @@
  *   reading --run_query / open it--> reading
  *   reading --another / open it--> acting --acted--> reading
  */
-import { call, chartOf, close, open, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, close, open, update, when } from '../../kernel/machine.ts';
 import type { Close, Open, PartCall } from '../../kernel/effects.ts';
 import { recvFrom, sendTo, type Received, type Sent } from '../zeromq/index.ts';
 
@@ -19,7 +19,7 @@ type Server = {
 };
 
 /** Call from a finished action, with the reply and its recipient. */
-interface Acted {
+interface ActionFinished {
   readonly type: 'acted';
   readonly key: string;
   readonly envelope: readonly string[];
@@ -27,24 +27,27 @@ interface Acted {
   readonly state: string;
 }
 
-const { createMachine } = chartOf<Server, Received | Sent | Acted>()();
+const { createMachine } = defineMachine<Server, Received | Sent | ActionFinished>()();
 
-const runs = [
+const onRunFinished = [
   {
     guard: when(hasNext),
-    actions: [call(answer), close(action), open(next), update(takeNext)],
+    actions: [call(sendReply), close(closeAction), open(next), update(takeNext)],
   },
-  { guard: when(isForRun), actions: [call(answer), close(action), update(free)] },
+  {
+    guard: when(isRunFinished),
+    actions: [call(sendReply), close(closeAction), update(freeThread)],
+  },
 ];
 
-export const serverChart = createMachine({
+export const serverMachine = createMachine({
   id: 'server',
   context: ({ input: { opened } }) => {
     const { threads } = opened as Pick<Server, 'threads'>;
     return { actions: 0, threads, busy: 0, waiting: [] };
   },
   initial: 'reading',
-  on: { acted: runs },
+  on: { acted: onRunFinished },
   states: {
     reading: {
       entry: call(() => recvFrom('router')),
@@ -61,15 +64,18 @@ export const serverChart = createMachine({
             guard: when(isRun),
             target: 'reading',
             reenter: true,
-            actions: [update(count), open(act), update(take)],
+            actions: [update(count), open(openAction), update(takeThread)],
           },
-          { target: 'acting', actions: [update(count), open(act)] },
+          { target: 'acting', actions: [update(count), open(openAction)] },
         ],
       },
     },
     acting: {
       on: {
-        acted: [...runs, { target: 'reading', actions: [call(answer), close(action)] }],
+        acted: [
+          ...onRunFinished,
+          { target: 'reading', actions: [call(sendReply), close(closeAction)] },
+        ],
       },
     },
   },
@@ -91,21 +97,21 @@ function mustWait({ busy, threads }: Server, { as }: Received): boolean {
   return as === 'run_query' && busy >= threads;
 }
 
-function take({ busy }: Server): Partial<Server> {
+function takeThread({ busy }: Server): Partial<Server> {
   return { busy: busy + 1 };
 }
 
-function free({ busy }: Server): Partial<Server> {
+function freeThread({ busy }: Server): Partial<Server> {
   return { busy: busy - 1 };
 }
 
 function queue(server: Server, received: Received): Partial<Server> {
   const counted = { ...server, ...count(server) };
-  return { waiting: [...server.waiting, act(counted, received)] };
+  return { waiting: [...server.waiting, openAction(counted, received)] };
 }
 
-function hasNext(server: Server, acted: Acted): boolean {
-  return isForRun(server, acted) && server.waiting.length > 0;
+function hasNext(server: Server, finished: ActionFinished): boolean {
+  return isRunFinished(server, finished) && server.waiting.length > 0;
 }
 
 /** Called only if an action is waiting. */
@@ -121,7 +127,7 @@ function takeNext({ waiting }: Server): Partial<Server> {
  * True if the finished action is a `run_query`. It ran in the background, so the loop may be
  * waiting for a different action.
  */
-function isForRun(_server: Server, { key }: Acted): boolean {
+function isRunFinished(_server: Server, { key }: ActionFinished): boolean {
   return key.startsWith('run_query');
 }
 
@@ -129,16 +135,16 @@ function count({ actions }: Server): Partial<Server> {
   return { actions: actions + 1 };
 }
 
-function act({ actions }: Server, { as, body, envelope, about }: Received): Open {
+function openAction({ actions }: Server, { as, body, envelope, about }: Received): Open {
   const { query = '' } = body as { readonly query?: string };
   const key = `${as} ${actions}`;
   return { part: 'action', key, payload: { key, action: as, query, envelope, about } };
 }
 
-function answer(_server: Server, { envelope, about, state }: Acted): PartCall {
+function sendReply(_server: Server, { envelope, about, state }: ActionFinished): PartCall {
   return sendTo('router', { as: 'reply', envelope, about, body: { state } });
 }
 
-function action(_server: Server, { key }: Acted): Close {
+function closeAction(_server: Server, { key }: ActionFinished): Close {
   return { part: 'action', key };
 }

@@ -1,10 +1,10 @@
 /** Claims about the query states in Redis and the processes that write them. */
-import { count, eachOf } from '../../base/numbers-in-words.ts';
+import { count, formatEach } from '../../base/format.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { asData, byKey, keysOf } from '../../checkers/kept.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { stated } from '../../checkers/stated.ts';
+import { serializeState, projectMap, toKeySet } from '../../checkers/monitor-state.ts';
+import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   ACCEPTED_AND_NEVER_RUN,
@@ -17,8 +17,8 @@ import {
  * Returns the query, its new state and the writing process, or null if the event is not a state
  * change.
  */
-function saidOf(event: TraceEvent) {
-  const committed = stated(event, 'committed');
+function parseStateChange(event: TraceEvent) {
+  const committed = readFact(event, 'committed');
   const [, query] = /^(.+)-state$/.exec(committed?.key ?? '') ?? [];
   if (!committed || query === undefined) return null;
   // `A:12` is A's twelfth request.
@@ -30,20 +30,20 @@ interface Run {
   readonly event: number;
 }
 
-function endedWords(times: number): string {
-  return `${eachOf(times, 'run', 'ended by the process that started it')}.`;
+function describeEndedByOwner(times: number): string {
+  return `${formatEach(times, 'run', 'ended by the process that started it')}.`;
 }
 
 export function oldOwnerEndsNewRun(): Claim {
-  return firstBreach(OLD_OWNER_ENDS_NEW_RUN, endedWords, () => {
+  return firstBreach(OLD_OWNER_ENDS_NEW_RUN, describeEndedByOwner, () => {
     const runs = new Map<string, Run>();
     return {
       eventKinds: ['committed'],
-      state: () => byKey(runs, ({ by }) => by),
+      state: () => projectMap(runs, ({ by }) => by),
       see(event) {
-        const said = saidOf(event);
-        if (!said) return null;
-        const { query, state, by } = said;
+        const change = parseStateChange(event);
+        if (!change) return null;
+        const { query, state, by } = change;
         if (state === 'executing') runs.set(query, { by, event: event.index });
         const run = runs.get(query);
         if (!run || (state !== 'completed' && state !== 'errored')) return null;
@@ -55,39 +55,40 @@ export function oldOwnerEndsNewRun(): Claim {
   });
 }
 
-function madeWords(times: number): string {
-  return `${eachOf(times, 'table', 'created by one process at a time')}.`;
+function describeSingleOwner(times: number): string {
+  return `${formatEach(times, 'table', 'created by one process at a time')}.`;
 }
 
 /** Returns the process in a job's name: "A" for "A: Q". */
-function processOf(by: string): string {
+function getProcess(by: string): string {
   return by.split(': ')[0] ?? by;
 }
 
 /** Detects a process that starts creating a table before another has finished creating it. */
 export function twoOwners(): Claim {
-  return firstBreach(TWO_OWNERS, madeWords, () => {
-    const making = new Map<string, string>();
+  return firstBreach(TWO_OWNERS, describeSingleOwner, () => {
+    const creators = new Map<string, string>();
     const began = new Map<string, number>();
     return {
       eventKinds: ['wants', 'holds', 'releases'],
-      state: () => making,
+      state: () => creators,
       see(event) {
         const { kind, node, part, index } = event;
-        const share = stated(event, 'wants') ?? stated(event, 'holds');
+        const request = readFact(event, 'wants') ?? readFact(event, 'holds');
         if (kind === 'fact' && event.type === 'releases') {
-          const given = stated(event, 'releases');
-          if (given && making.get(given.resource) === given.by) making.delete(given.resource);
+          const released = readFact(event, 'releases');
+          if (released && creators.get(released.resource) === released.by)
+            creators.delete(released.resource);
         }
-        if (!share?.resource.startsWith('table ') || share.mode === 'shared') return null;
-        const { resource, by = `${node}/${part}` } = share;
-        const other = making.get(resource);
+        if (!request?.resource.startsWith('table ') || request.mode === 'shared') return null;
+        const { resource, by = `${node}/${part}` } = request;
+        const other = creators.get(resource);
         if (other === undefined || other === by) {
-          making.set(resource, by);
+          creators.set(resource, by);
           began.set(resource, index);
           return 'fine';
         }
-        const [one, next] = [other, by].map(processOf);
+        const [one, next] = [other, by].map(getProcess);
         const sentence = `${one} is creating ${resource}, and ${next} starts creating it too.`;
         return violated(sentence, [began.get(resource) ?? index, index]);
       },
@@ -104,13 +105,16 @@ export function failedThoughThere(): Claim {
       const done = new Map<string, number>();
       return {
         see(event) {
-          const said = saidOf(event);
-          if (said) states.set(said.query, { state: said.state, event: event.index });
-          const request = stated(event, 'executed')?.request;
+          const change = parseStateChange(event);
+          if (change) states.set(change.query, { state: change.state, event: event.index });
+          const request = readFact(event, 'executed')?.request;
           if (request !== undefined) done.set(request, event.index);
         },
         state: () =>
-          asData([byKey(states, ({ state }) => state === 'errored' || undefined), keysOf(done)]),
+          serializeState([
+            projectMap(states, ({ state }) => state === 'errored' || undefined),
+            toKeySet(done),
+          ]),
         verdict() {
           const failed = [...states].find(([query, { state }]) => {
             return state === 'errored' && done.has(query);
@@ -145,18 +149,20 @@ export function acceptedAndNeverRun(operation = 'store'): Claim {
           if (kind === 'begin' && type === operation) keys.set(id, key);
           const query = kind === 'end' && why === 'ok' ? keys.get(id) : undefined;
           if (query !== undefined) accepted.set(query, index);
-          const request = stated(event, 'executed')?.request;
+          const request = readFact(event, 'executed')?.request;
           if (request !== undefined) done.add(request);
         },
-        state: () => asData([keys, keysOf(accepted), done]),
+        state: () => serializeState([keys, toKeySet(accepted), done]),
         verdict(run) {
           const left = [...accepted].find(([query]) => !done.has(query));
           if (!left) {
-            const sentence = `${eachOf(accepted.size, 'query', 'accepted and computed')}.`;
+            const sentence = `${formatEach(accepted.size, 'query', 'accepted and computed')}.`;
             return holds(accepted.size === 0 ? 'No query was accepted.' : sentence, accepted.size);
           }
           const [query, event] = left;
-          return notYet(`${query} was accepted but never computed.`, run, { witness: [event] });
+          return judgeMissing(`${query} was accepted but never computed.`, run, {
+            witness: [event],
+          });
         },
       };
     },

@@ -17,48 +17,72 @@
  * message.
  */
 import type { AnyStateMachine } from 'xstate';
-import { call, chartOf, exit, note, reply, send, update, when } from '../../kernel/chart.ts';
+import {
+  call,
+  defineMachine,
+  exit,
+  note,
+  reply,
+  send,
+  update,
+  when,
+} from '../../kernel/machine.ts';
 import type { PartInput } from '../../kernel/part.ts';
-import * as broken from './broken.ts';
+import * as broken from './disconnects.ts';
 import * as events from './events.ts';
-import type { Wire } from './messages.ts';
+import type { WireMessage } from './messages.ts';
 import * as overlay from './overlay.ts';
 import * as registering from './registering.ts';
 import * as resending from './resending.ts';
 import * as rules from './rules.ts';
 
-const { createMachine } = chartOf<rules.Broker, Wire>()('hello', 'heartbeat');
+const { createMachine } = defineMachine<rules.Broker, WireMessage>()('hello', 'heartbeat');
 
 /** XState cannot type the `*` wildcard. The rules declare their own input types. */
-const brokerMachine = createMachine as unknown as (chart: object) => AnyStateMachine;
+const createBrokerMachine = createMachine as unknown as (definition: object) => AnyStateMachine;
 
-const ownAnswer = [reply(rules.answer), call(rules.answerHere)];
+const ownResponse = [reply(rules.respondAsBroker), call(rules.respondLocally)];
 
-const spread = [send(events.spread), call(events.spreadHere)];
+const broadcast = [send(events.broadcast), call(events.broadcastLocally)];
 
 const request = [
   {
     guard: when(events.isPublish),
-    actions: [update(events.number), update(resending.keep), ...spread, ...ownAnswer],
+    actions: [
+      update(events.incrementSeq),
+      update(resending.storeEvent),
+      ...broadcast,
+      ...ownResponse,
+    ],
   },
   { guard: when(resending.isResend), actions: send(resending.resend) },
-  { guard: when(events.isSubscribe), actions: [update(events.subscribe), ...ownAnswer] },
-  { guard: when(registering.isAdd), actions: [update(registering.add), ...ownAnswer] },
-  { guard: when(rules.isForModule), actions: [update(broken.remember), call(rules.toModule)] },
+  { guard: when(events.isSubscribe), actions: [update(events.subscribe), ...ownResponse] },
   {
-    guard: when(rules.goesOn),
-    actions: [update(broken.remember), update(broken.track), send(rules.onward)],
+    guard: when(registering.isServiceAdd),
+    actions: [update(registering.addService), ...ownResponse],
   },
-  { actions: ownAnswer },
+  {
+    guard: when(rules.isForModule),
+    actions: [update(broken.recordServiceUse), call(rules.dispatchToModule)],
+  },
+  {
+    guard: when(rules.isForwarded),
+    actions: [update(broken.recordServiceUse), update(broken.track), send(rules.forwardRequest)],
+  },
+  { actions: ownResponse },
 ];
 
-const response = [update(broken.untrack), reply(rules.passBack), call(rules.passBackHere)];
+const response = [
+  update(broken.untrack),
+  reply(rules.forwardResponse),
+  call(rules.forwardLocalResponse),
+];
 
 /** Inputs from a neighbour, a client or a local module. */
 const on = {
   rpc: request,
   respond: { actions: response },
-  [overlay.HELLO]: { actions: [update(overlay.letIn), reply(overlay.welcome)] },
+  [overlay.HELLO]: { actions: [update(overlay.admitChild), reply(overlay.welcome)] },
   [overlay.HEARTBEAT]: [{ guard: when(overlay.isUnknown), actions: reply(overlay.reject) }, {}],
   [overlay.DISCONNECT]: 'leaving',
   'link.down': [
@@ -66,11 +90,11 @@ const on = {
     { guard: when(overlay.isParent), target: 'unheard' },
     {
       actions: [
-        reply(broken.fail),
-        call(broken.failHere),
-        send(broken.disconnect),
-        call(broken.disconnectHere),
-        update(broken.lose),
+        reply(broken.failRequests),
+        call(broken.failLocalRequests),
+        send(broken.sendDisconnects),
+        call(broken.sendLocalDisconnects),
+        update(broken.removePeer),
       ],
     },
   ],
@@ -80,17 +104,17 @@ const on = {
     { guard: when(overlay.isUnknown), actions: reply(overlay.reject) },
     {
       guard: when(resending.isEarly),
-      actions: [note(events.gapWords), send(resending.askAgain)],
+      actions: [note(events.describeGap), send(resending.requestResend)],
     },
-    { guard: when(resending.isAgain) },
+    { guard: when(resending.isDuplicate) },
     // flux-core only logs a gap. No broker requests the lost events.
     {
       guard: when(events.isGap),
-      actions: [note(events.gapWords), update(events.hear), ...spread],
+      actions: [note(events.describeGap), update(events.recordSeq), ...broadcast],
     },
     {
       guard: when(events.isEvent),
-      actions: [update(events.hear), update(resending.keep), ...spread],
+      actions: [update(events.recordSeq), update(resending.storeEvent), ...broadcast],
     },
 
     { guard: when(rules.isResponse), actions: response },
@@ -101,15 +125,18 @@ const on = {
 /** Blocks all inputs except those about joining. */
 const awaitsParent = { tags: 'blocking', meta: { awaits: overlay.isAboutJoining } };
 
-const early = { rpc: { actions: update(overlay.holdEarly) } };
+const early = { rpc: { actions: update(overlay.queueEarlyRpc) } };
 
 /** Startup configuration of a broker. */
-export type Place = Pick<rules.Broker, 'rank' | 'tree' | 'services' | 'kept' | 'noticesBreaks'>;
+export type BrokerConfig = Pick<
+  rules.Broker,
+  'rank' | 'tree' | 'services' | 'kept' | 'noticesBreaks'
+>;
 
 /** Shared by all brokers. Each receives its position in the tree and its modules as input. */
-export const brokerChart = brokerMachine({
+export const brokerMachine = createBrokerMachine({
   id: 'broker',
-  context: ({ input }: { readonly input: PartInput }) => started(input),
+  context: ({ input }: { readonly input: PartInput }) => createContext(input),
   initial: 'starting',
   states: {
     starting: { always: [{ guard: when(overlay.hasToJoin), target: 'joining' }, 'online'] },
@@ -122,7 +149,7 @@ export const brokerChart = brokerMachine({
         ...early,
         [overlay.WELCOME]: {
           target: 'online',
-          actions: [call(overlay.takeEarly), update(overlay.forgetEarly)],
+          actions: [call(overlay.replayEarlyRpcs), update(overlay.clearEarlyRpcs)],
         },
         'link.up': { target: 'greeting', reenter: true },
       },
@@ -132,30 +159,30 @@ export const brokerChart = brokerMachine({
       after: { heartbeat: 'leaving' },
       on: {
         ...on,
-        'link.up': [{ guard: when(overlay.isParent), actions: send(overlay.beat) }, {}],
+        'link.up': [{ guard: when(overlay.isParent), actions: send(overlay.sendHeartbeat) }, {}],
       },
     },
     leaving: {
-      entry: send(overlay.dismiss),
-      always: { guard: when(overlay.isAlone), target: 'gone' },
+      entry: send(overlay.disconnectChildren),
+      always: { guard: when(overlay.hasNoChildrenOnline), target: 'gone' },
       on: {
-        'link.down': { actions: update(broken.lose) },
-        [overlay.HELLO]: { actions: update(overlay.spurn) },
+        'link.down': { actions: update(broken.removePeer) },
+        [overlay.HELLO]: { actions: update(overlay.spurnHello) },
       },
     },
     gone: { entry: exit(overlay.exitCode) },
   },
 });
 
-function started({ self, opened, lives = 0 }: PartInput): rules.Broker {
-  const place = opened as Place;
+function createContext({ self, opened, lives = 0 }: PartInput): rules.Broker {
+  const config = opened as BrokerConfig;
   return {
-    ...place,
+    ...config,
     self: self.node,
     registered: {},
     seq: 0,
     subscriptions: [],
-    lost: overlay.unknownAtFirst(place.tree, place.rank, lives),
+    lost: overlay.getInitiallyOffline(config.tree, config.rank, lives),
     forwarded: [],
     used: {},
     ...(lives > 0 ? { lives } : {}),

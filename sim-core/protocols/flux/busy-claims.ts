@@ -1,12 +1,12 @@
 /** Claims and measures about a busy reactor: which requests wait, and for how long. */
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { timeWords, type Micros } from '../../base/time.ts';
+import { count } from '../../base/format.ts';
+import { formatTime, type Micros } from '../../base/time.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
-import { gatherHistory } from '../../checkers/history.ts';
-import type { Measure, MeasureWords } from '../../checkers/measure.ts';
+import { createHistoryRecorder } from '../../checkers/history.ts';
+import type { Measure, MeasureInfo } from '../../checkers/measure.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
-import { stated } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   HEARTBEAT_HEARD_LATE,
@@ -16,7 +16,7 @@ import {
 } from './claim-words.ts';
 
 /** A completed operation and its duration. */
-interface Answered {
+interface TimedOperation {
   readonly node: NodeId;
   readonly begun: number;
   readonly ended: number;
@@ -24,10 +24,10 @@ interface Answered {
 }
 
 /** @returns an observer that reports each successful operation with this name */
-function timed(operation: string) {
-  const history = gatherHistory();
+function observeDurations(operation: string) {
+  const history = createHistoryRecorder();
   const begun = new Map<number, number>();
-  return (event: TraceEvent): Answered | null => {
+  return (event: TraceEvent): TimedOperation | null => {
     if (event.kind === 'begin') begun.set(event.index, event.at);
     const ended = history.see(event);
     if (ended?.name !== operation || ended.outcome !== 'ok') return null;
@@ -45,45 +45,45 @@ export function shortRequestsWait(operation: string, within: Micros): Claim {
     ...SHORT_REQUESTS_WAIT,
     memory: NEEDS_TIME,
     monitor() {
-      const look = timed(operation);
-      let answered = 0;
-      let broken: Judgement | null = null;
+      const observe = observeDurations(operation);
+      let completed = 0;
+      let violation: Judgement | null = null;
       return {
         see(event) {
-          const one = look(event);
+          const one = observe(event);
           if (!one) return;
-          answered++;
+          completed++;
           if (one.duration <= within) return;
-          const sentence = `${one.node} waited ${timeWords(one.duration)} for a ${operation}.`;
-          broken ??= violated(sentence, [one.begun, one.ended]);
+          const sentence = `${one.node} waited ${formatTime(one.duration)} for a ${operation}.`;
+          violation ??= violated(sentence, [one.begun, one.ended]);
         },
         verdict: () =>
-          broken ?? holds(`${count(answered, operation)}, each served promptly.`, answered),
+          violation ?? holds(`${count(completed, operation)}, each served promptly.`, completed),
       };
     },
   };
 }
 
 export function longestWait(operation: string): Measure {
-  return longest(LONGEST_WAIT, () => {
-    const look = timed(operation);
-    return (event) => look(event)?.duration ?? null;
+  return measureMaximum(LONGEST_WAIT, () => {
+    const observe = observeDurations(operation);
+    return (event) => observe(event)?.duration ?? null;
   });
 }
 
 /** An interval without a heartbeat, with the events that bound it. */
-interface Silence {
+interface HeartbeatGap {
   readonly node: NodeId;
   readonly length: Micros;
   readonly witness: readonly number[];
 }
 
 /** @returns an observer that reports the gap whenever a module handles a heartbeat */
-function silences(topic: string) {
+function observeGaps(topic: string) {
   // The run starts with an implicit heartbeat.
   let last = { at: 0, witness: [] as readonly number[] };
-  return (event: TraceEvent): Silence | null => {
-    if (stated(event, 'observed')?.key !== topic) return null;
+  return (event: TraceEvent): HeartbeatGap | null => {
+    if (readFact(event, 'observed')?.key !== topic) return null;
     const { node, at, index } = event;
     const silence = { node, length: at - last.at, witness: [...last.witness, index] };
     last = { at, witness: [index] };
@@ -100,47 +100,50 @@ export function heartbeatHeardLate(topic: string, period: Micros): Claim {
     ...HEARTBEAT_HEARD_LATE,
     memory: NEEDS_TIME,
     monitor() {
-      const look = silences(topic);
-      let heard = 0;
-      let broken: Judgement | null = null;
+      const observe = observeGaps(topic);
+      let handled = 0;
+      let violation: Judgement | null = null;
       return {
         see(event) {
-          const silence = look(event);
+          const silence = observe(event);
           if (!silence) return;
-          heard++;
+          handled++;
           const { node, length, witness } = silence;
           if (length <= period * 1.5) return;
-          broken ??= violated(`${node} handled no heartbeat for ${timeWords(length)}.`, witness);
+          violation ??= violated(
+            `${node} handled no heartbeat for ${formatTime(length)}.`,
+            witness,
+          );
         },
         verdict: () =>
-          broken ?? holds(`${count(heard, 'heartbeat')}, each handled in time.`, heard),
+          violation ?? holds(`${count(handled, 'heartbeat')}, each handled in time.`, handled),
       };
     },
   };
 }
 
 export function longestSilence(topic: string): Measure {
-  return longest(LONGEST_SILENCE, () => {
-    const look = silences(topic);
-    return (event) => look(event)?.length ?? null;
+  return measureMaximum(LONGEST_SILENCE, () => {
+    const observe = observeGaps(topic);
+    return (event) => observe(event)?.length ?? null;
   });
 }
 
-function longest(
-  words: MeasureWords,
+function measureMaximum(
+  info: MeasureInfo,
   lengths: () => (event: TraceEvent) => Micros | null,
 ): Measure {
   return {
-    ...words,
+    ...info,
     gauge() {
       const length = lengths();
-      let most: Micros | null = null;
+      let max: Micros | null = null;
       return {
         see(event) {
           const one = length(event);
-          if (one !== null) most = Math.max(most ?? 0, one);
+          if (one !== null) max = Math.max(max ?? 0, one);
         },
-        value: () => most,
+        value: () => max,
       };
     },
   };

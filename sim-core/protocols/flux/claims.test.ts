@@ -1,7 +1,7 @@
 /** Each claim, holding and violated, on hand-written runs. An event's time is its index, in µs. */
 import { describe, expect, it } from 'vitest';
-import { begins, ends, states } from '../../testing/posted.ts';
-import { judged, type Said } from '../../testing/told.ts';
+import { begins, ends, reports } from '../../testing/request-events.ts';
+import { judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
 import {
   heartbeatHeardLate,
   longestSilence,
@@ -11,11 +11,11 @@ import {
 import { BOTH_ANSWERED } from './claim-words.ts';
 import { allAnswered, bothCall, deadlock } from './claims.ts';
 
-const idle = states('S', { fact: 'leads', term: 0 });
+const idle = reports('S', { fact: 'leads', term: 0 });
 
-function hears(seq: number): Said {
+function heartbeat(seq: number): EventBuilder {
   const key = 'heartbeat.pulse';
-  return states('S', {
+  return reports('S', {
     fact: 'observed',
     watcher: 'S/jobs',
     key,
@@ -25,8 +25,8 @@ function hears(seq: number): Said {
   });
 }
 
-function waits(by: string, request: string, of: string): Said {
-  return states(by.split('/')[0] ?? '', { fact: 'awaits', request, of, by });
+function waits(by: string, request: string, of: string): EventBuilder {
+  return reports(by.split('/')[0] ?? '', { fact: 'awaits', request, of, by });
 }
 
 describe('clients of services', () => {
@@ -34,16 +34,19 @@ describe('clients of services', () => {
   const all = [begins('A', 'A#1'), begins('B', 'B#1'), ends('A', 'A#1'), ends('B', 'B#1')];
 
   it('all get responses, or the waiting client is reported', () => {
-    expect(judged(both, all)).toMatchObject({ outcome: 'holds', witness: [2, 3] });
+    expect(judgeEvents(both, all)).toMatchObject({ outcome: 'holds', witness: [2, 3] });
     const sentence = 'B had a call that never succeeded.';
-    expect(judged(both, all.slice(0, 3))).toMatchObject({ outcome: 'violated', sentence });
+    expect(judgeEvents(both, all.slice(0, 3))).toMatchObject({ outcome: 'violated', sentence });
     const unknown = [...all.slice(0, 3), ends('B', 'B#1', 'info')];
-    expect(judged(both, unknown).outcome).toBe('violated');
+    expect(judgeEvents(both, unknown).outcome).toBe('violated');
   });
 
   it('must both make a call', () => {
-    expect(judged(bothCall(['A', 'B']), all)).toMatchObject({ outcome: 'holds', witness: [0, 1] });
-    expect(judged(bothCall(['A', 'C']), all).outcome).toBe('violated');
+    expect(judgeEvents(bothCall(['A', 'B']), all)).toMatchObject({
+      outcome: 'holds',
+      witness: [0, 1],
+    });
+    expect(judgeEvents(bothCall(['A', 'C']), all).outcome).toBe('violated');
   });
 });
 
@@ -52,12 +55,12 @@ describe('two services that wait for each other', () => {
   const second = waits('rank2/nodes', 'rank2/nodes#1', 'rank1/jobs');
 
   it('deadlock unless one of them has already responded', () => {
-    expect(judged(deadlock(), [first, second])).toMatchObject({
+    expect(judgeEvents(deadlock(), [first, second])).toMatchObject({
       outcome: 'violated',
       witness: [0, 1],
     });
-    const answered = states('rank2', { fact: 'executed', request: 'rank1/jobs#1' });
-    expect(judged(deadlock(), [first, answered, second]).outcome).toBe('holds');
+    const answered = reports('rank2', { fact: 'executed', request: 'rank1/jobs#1' });
+    expect(judgeEvents(deadlock(), [first, answered, second]).outcome).toBe('holds');
   });
 });
 
@@ -65,30 +68,30 @@ describe('a busy reactor', () => {
   const slow = [begins('B', 'B#1', 'count'), idle, idle, idle, ends('B', 'B#1')];
 
   it('delays short requests', () => {
-    expect(judged(shortRequestsWait('count', 3), slow)).toMatchObject({
+    expect(judgeEvents(shortRequestsWait('count', 3), slow)).toMatchObject({
       outcome: 'violated',
       witness: [0, 4],
     });
-    expect(judged(shortRequestsWait('count', 4), slow).outcome).toBe('holds');
-    expect(judged(shortRequestsWait('report', 1), slow)).toMatchObject({ premises: 0 });
+    expect(judgeEvents(shortRequestsWait('count', 4), slow).outcome).toBe('holds');
+    expect(judgeEvents(shortRequestsWait('report', 1), slow)).toMatchObject({ premises: 0 });
   });
 
   it('handles heartbeats late', () => {
-    const beats = [idle, hears(1), idle, hears(2), idle, idle, idle, hears(3)];
-    expect(judged(heartbeatHeardLate('heartbeat.pulse', 2), beats)).toMatchObject({
+    const beats = [idle, heartbeat(1), idle, heartbeat(2), idle, idle, idle, heartbeat(3)];
+    expect(judgeEvents(heartbeatHeardLate('heartbeat.pulse', 2), beats)).toMatchObject({
       outcome: 'violated',
       witness: [3, 7],
     });
-    expect(judged(heartbeatHeardLate('heartbeat.pulse', 3), beats).outcome).toBe('holds');
+    expect(judgeEvents(heartbeatHeardLate('heartbeat.pulse', 3), beats).outcome).toBe('holds');
   });
 
   it('is measured by the longest wait and the longest heartbeat gap', () => {
-    const told = [...slow, begins('B', 'B#2', 'count'), ends('B', 'B#2'), hears(1)];
+    const events = [...slow, begins('B', 'B#2', 'count'), ends('B', 'B#2'), heartbeat(1)];
     const gauges = [longestWait('count'), longestSilence('heartbeat.pulse')].map((one) =>
       one.gauge(),
     );
-    told.forEach((said, index) => {
-      for (const gauge of gauges) gauge.see({ ...said(index), n: index < 5 ? 0 : 1 });
+    events.forEach((createEvent, index) => {
+      for (const gauge of gauges) gauge.see({ ...createEvent(index), n: index < 5 ? 0 : 1 });
     });
     expect(gauges.map((gauge) => gauge.value())).toEqual([4, 7]);
   });

@@ -3,11 +3,11 @@
  * any service.
  */
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { holds, type Claim, type ClaimWords } from '../../checkers/claim.ts';
-import { keysOf } from '../../checkers/kept.ts';
+import { count } from '../../base/format.ts';
+import { holds, type Claim, type ClaimInfo } from '../../checkers/claim.ts';
+import { toKeySet } from '../../checkers/monitor-state.ts';
 import { eachEventually, eventually } from '../../checkers/progress/eventually.ts';
-import { stated } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import { BOTH_CALL, DEADLOCK } from './claim-words.ts';
 
@@ -23,7 +23,7 @@ export function deadlock(): Claim {
         ...monitor,
         see(event) {
           monitor.see(event);
-          if (stated(event, 'executed')) served++;
+          if (readFact(event, 'executed')) served++;
         },
         verdict(run) {
           const verdict = monitor.verdict(run);
@@ -36,16 +36,16 @@ export function deadlock(): Claim {
 }
 
 /** @param times number of calls that must succeed, by client */
-export function allAnswered(words: ClaimWords, times: Readonly<Record<NodeId, number>>): Claim {
-  return eachEventually(words, Object.keys(times), () => {
-    const answered = new Map<NodeId, number>();
+export function allAnswered(info: ClaimInfo, times: Readonly<Record<NodeId, number>>): Claim {
+  return eachEventually(info, Object.keys(times), () => {
+    const completed = new Map<NodeId, number>();
     return {
       shows({ node, outcome }) {
-        if (outcome === 'ok') answered.set(node, (answered.get(node) ?? 0) + 1);
-        return answered.get(node) === times[node];
+        if (outcome === 'ok') completed.set(node, (completed.get(node) ?? 0) + 1);
+        return completed.get(node) === times[node];
       },
-      state: () => answered,
-      fine: () => `${count(sum(answered.values()), 'call')}, each completed.`,
+      state: () => completed,
+      fine: () => `${count(sum(completed.values()), 'call')}, each completed.`,
       otherwise: (who) => `${who} had a call that never succeeded.`,
     };
   });
@@ -62,7 +62,7 @@ export function bothCall(clients: readonly NodeId[]): Claim {
       const begun = new Map<NodeId, number>();
       return {
         eventKinds: ['begin'],
-        state: () => keysOf(begun),
+        state: () => toKeySet(begun),
         see({ kind, node, index }) {
           if (kind === 'begin' && !begun.has(node)) begun.set(node, index);
           if (!clients.every((client) => begun.has(client))) return null;

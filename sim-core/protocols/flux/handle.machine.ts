@@ -16,112 +16,130 @@
  * and subscribe again.
  */
 import type { AnyStateMachine } from 'xstate';
-import { begin, call, chartOf, end, reply, send, update, when } from '../../kernel/chart.ts';
+import {
+  begin,
+  call,
+  defineMachine,
+  end,
+  reply,
+  send,
+  update,
+  when,
+} from '../../kernel/machine.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import * as handle from './handle.ts';
-import { READY, responseType, type Wire } from './messages.ts';
+import { READY, responseType, type WireMessage } from './messages.ts';
 
-const { createMachine } = chartOf<handle.Handle, Wire>()('timeout');
+const { createMachine } = defineMachine<handle.Handle, WireMessage>()('timeout');
 
 /** XState cannot type the `*` wildcard. The rules declare their own input types. */
-const handleMachine = createMachine as unknown as (chart: object) => AnyStateMachine;
+const createUntypedMachine = createMachine as unknown as (
+  createHandleMachine: object,
+) => AnyStateMachine;
 
-const meanwhile = {
-  start: { actions: [update(handle.keep), send(handle.askOn)] },
+const asyncCalls = {
+  start: { actions: [update(handle.addFuture), send(handle.sendAsyncRequest)] },
   cancel: { actions: send(handle.cancelFuture) },
-  respond: { actions: reply(handle.answer) },
+  respond: { actions: reply(handle.response) },
 };
 
-const others = [
-  { guard: when(handle.isOfFuture), actions: [call(handle.tell), update(handle.drop)] },
-  { guard: when(handle.isEvent), actions: call(handle.pass) },
-  { guard: when(handle.isRequest), actions: call(handle.serve) },
+const otherInputs = [
+  {
+    guard: when(handle.isFutureResponse),
+    actions: [call(handle.deliverResponse), update(handle.removeFuture)],
+  },
+  { guard: when(handle.isEvent), actions: call(handle.forwardToProgram) },
+  { guard: when(handle.isRequest), actions: call(handle.deliverRequest) },
 ];
 
-const futuresFail = [call(handle.failFutures), update(handle.dropAll)];
+const futuresFail = [call(handle.failFutures), update(handle.clearFutures)];
 
 /** Nothing can be sent until the program reconnects. */
 const cutOff = {
   on: {
     invoke: {
       actions: [
-        update(handle.takeUp),
-        begin(handle.operation),
+        update(handle.startOperation),
+        begin(handle.beginOperation),
         end(handle.unsent),
         call(handle.unsentResult),
-        update(handle.putDown),
+        update(handle.clearOperation),
       ],
     },
-    start: { actions: call(handle.unsentFuture) },
+    start: { actions: call(handle.failUnsentFuture) },
     reconnect: 'reconnecting',
   },
 };
 
 /** `flux_reconnect` blocks, so the program's requests are queued until it completes. */
 const reconnecting = {
-  entry: send(handle.askReady),
+  entry: send(handle.sendReadyRequest),
   on: {
-    invoke: { actions: update(handle.hold) },
-    start: { actions: update(handle.hold) },
+    invoke: { actions: update(handle.queueCall) },
+    start: { actions: update(handle.queueCall) },
     'link.up': { target: 'reconnecting', reenter: true },
     [responseType(READY)]: {
       target: 'idle',
-      actions: [call(handle.takeHeld), update(handle.letGo)],
+      actions: [call(handle.replayQueuedCalls), update(handle.clearQueue)],
     },
   },
 };
 
 /** Shared by all clients without a timeout. */
-export const handleChart = chart({});
+export const handleMachine = createHandleMachine({});
 
 /** Variant for clients whose operations time out. */
-export const impatientHandleChart = chart({
+export const timeoutHandleMachine = createHandleMachine({
   timeout: {
     target: 'idle',
-    actions: [end(handle.timedOut), call(handle.timeoutResult), update(handle.putDown)],
+    actions: [end(handle.timedOut), call(handle.timeoutResult), update(handle.clearOperation)],
   },
 });
 
 /** @param after delayed transitions that end the wait for a response */
-function chart(after: object): AnyStateMachine {
-  return handleMachine({
+function createHandleMachine(after: object): AnyStateMachine {
+  return createUntypedMachine({
     id: 'flux',
-    context: ({ input }: { readonly input: PartInput }) => handle.opened(input),
+    context: ({ input }: { readonly input: PartInput }) => handle.openHandle(input),
     initial: 'starting',
     states: {
-      starting: { always: [{ guard: when(handle.isReborn), target: 'closed' }, 'idle'] },
+      starting: { always: [{ guard: when(handle.hasRestarted), target: 'closed' }, 'idle'] },
       // After a restart, the client's broker may be down.
       closed: {
         on: {
-          invoke: { target: 'reconnecting', actions: update(handle.hold) },
-          start: { target: 'reconnecting', actions: update(handle.hold) },
+          invoke: { target: 'reconnecting', actions: update(handle.queueCall) },
+          start: { target: 'reconnecting', actions: update(handle.queueCall) },
           // Forwarded to the program like an event.
-          'link.up': { target: 'idle', actions: call(handle.pass) },
+          'link.up': { target: 'idle', actions: call(handle.forwardToProgram) },
         },
       },
       idle: {
         on: {
-          ...meanwhile,
+          ...asyncCalls,
           invoke: {
             target: 'waiting',
-            actions: [update(handle.takeUp), begin(handle.operation), send(handle.ask)],
+            actions: [
+              update(handle.startOperation),
+              begin(handle.beginOperation),
+              send(handle.sendRequest),
+            ],
           },
           'link.down': { target: 'cutOff', actions: [call(handle.commsError), ...futuresFail] },
-          '*': others,
+          '*': otherInputs,
         },
       },
       waiting: {
         after,
         on: {
-          ...meanwhile,
+          ...asyncCalls,
           // The kernel rejects a second concurrent operation.
-          invoke: { actions: begin(handle.operation) },
+          invoke: { actions: begin(handle.beginOperation) },
           'link.down': {
             target: 'cutOff',
             actions: [
-              end(handle.cutOff),
+              end(handle.connectionLost),
               call(handle.commsError),
-              update(handle.putDown),
+              update(handle.clearOperation),
               ...futuresFail,
             ],
           },
@@ -129,9 +147,13 @@ function chart(after: object): AnyStateMachine {
             {
               guard: when(handle.isAwaited),
               target: 'idle',
-              actions: [end(handle.ended), call(handle.result), update(handle.putDown)],
+              actions: [
+                end(handle.endOperation),
+                call(handle.reportResult),
+                update(handle.clearOperation),
+              ],
             },
-            ...others,
+            ...otherInputs,
           ],
         },
       },

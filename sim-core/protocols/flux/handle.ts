@@ -4,22 +4,22 @@ import { address, type NodeId } from '../../base/names.ts';
 import type { Json } from '../../base/json.ts';
 import type { Begin, End, Outgoing, PartCall, Payload, ReplyEffect } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
-import type { Invocation } from './asking.ts';
+import type { Invocation } from './api.ts';
 import {
-  answeredBy,
+  getRequestTopic,
   ERRNO,
   errorName,
-  has,
-  payloadOf,
+  hasFlag,
+  getPayload,
   responseType,
   READY,
-  serviceOf,
+  getService,
   type Header,
   type Msg,
   type Rpc,
-  type Wire,
+  type WireMessage,
 } from './messages.ts';
-import { headerOf, rankName } from './rules.ts';
+import { createHeader, rankName } from './rules.ts';
 
 export type Handle = {
   readonly self: NodeId;
@@ -35,10 +35,10 @@ export type Handle = {
   /** Pending asynchronous requests, by the names that the program gave them. */
   readonly futures: { readonly [name: string]: Future };
   /** Requests queued during a reconnect. Default: none. */
-  readonly held?: readonly Held[];
+  readonly held?: readonly QueuedCall[];
 };
 
-type Held = { readonly type: string; readonly payload: Payload };
+type QueuedCall = { readonly type: string; readonly payload: Payload };
 
 type Future = {
   readonly matchtag: number;
@@ -84,29 +84,29 @@ export interface HandleResult {
 }
 
 /** `flux_open` */
-export function opened({ self, opened: { rank }, lives = 0 }: PartInput): Handle {
+export function openHandle({ self, opened: { rank }, lives = 0 }: PartInput): Handle {
   const { node } = self;
   return { self: node, rank: Number(rank), sent: 1000 * lives, invocation: null, futures: {} };
 }
 
-export function isReborn({ sent }: Handle): boolean {
+export function hasRestarted({ sent }: Handle): boolean {
   return sent > 0;
 }
 
 // Operations.
 
-export function takeUp({ sent }: Handle, { invocation }: Invoke): Partial<Handle> {
+export function startOperation({ sent }: Handle, { invocation }: Invoke): Partial<Handle> {
   const matchtag = sent + 1;
   return { sent: matchtag, invocation: { ...invocation, matchtag } };
 }
 
-export function operation(handle: Handle, { invocation }: Invoke): Begin {
+export function beginOperation(handle: Handle, { invocation }: Invoke): Begin {
   const { operation, key, args = {} } = invocation;
   return { operation, key, args, request: requestId(handle, handle.sent) };
 }
 
-export function ask(handle: Handle, { invocation }: Invoke): Outgoing {
-  return requestFor(handle, invocation, handle.sent);
+export function sendRequest(handle: Handle, { invocation }: Invoke): Outgoing {
+  return createRequest(handle, invocation, handle.sent);
 }
 
 /** Requests are numbered per client. `A#3` is A's third request. */
@@ -114,31 +114,34 @@ function requestId({ self }: Handle, matchtag: number): string {
   return `${self}#${matchtag}`;
 }
 
-function requestFor(handle: Handle, rpc: Rpc, matchtag: number): Outgoing {
+function createRequest(handle: Handle, rpc: Rpc, matchtag: number): Outgoing {
   const { topic, payload = {} } = rpc;
   return {
     to: address(rankName(handle.rank), 'broker'),
     type: topic,
-    payload: { ...payload, msg: headerOf(rpc, matchtag, handle.rank) },
+    payload: { ...payload, msg: createHeader(rpc, matchtag, handle.rank) },
     ...(matchtag === 0 ? {} : { request: requestId(handle, matchtag) }),
   };
 }
 
-export function isAwaited({ invocation }: Handle, { type, msg }: Wire): boolean {
-  return answeredBy(type) !== null && invocation !== null && msg?.matchtag === invocation.matchtag;
+export function isAwaited({ invocation }: Handle, { type, msg }: WireMessage): boolean {
+  return (
+    getRequestTopic(type) !== null && invocation !== null && msg?.matchtag === invocation.matchtag
+  );
 }
 
-export function ended({ invocation }: Handle, answer: Wire): End {
-  const errnum = answer.msg?.errnum ?? 0;
-  if (errnum === 0) return { outcome: 'ok', value: valueIn(invocation, payloadOf(answer)) };
-  return { outcome: outcomeOf(errnum), error: errorName(errnum) };
+export function endOperation({ invocation }: Handle, response: WireMessage): End {
+  const errnum = response.msg?.errnum ?? 0;
+  if (errnum === 0)
+    return { outcome: 'ok', value: extractResult(invocation, getPayload(response)) };
+  return { outcome: classifyError(errnum), error: errorName(errnum) };
 }
 
 /**
  * Classifies an error. After some errors the outcome is unknown, because only the response may have
  * been lost.
  */
-function outcomeOf(errnum: number): 'fail' | 'info' {
+function classifyError(errnum: number): 'fail' | 'info' {
   const unknown: readonly number[] = [
     ERRNO.EHOSTUNREACH,
     ERRNO.ECONNRESET,
@@ -148,45 +151,45 @@ function outcomeOf(errnum: number): 'fail' | 'info' {
   return unknown.includes(errnum) ? 'info' : 'fail';
 }
 
-function valueIn(invocation: Invocation | null, payload: Payload): Json {
+function extractResult(invocation: Invocation | null, payload: Payload): Json {
   const path = invocation?.returns;
   if (path === undefined) return Object.keys(payload).length === 0 ? null : payload;
-  return path.split('.').reduce(fieldIn, payload as Json);
+  return path.split('.').reduce(getField, payload as Json);
 }
 
-function fieldIn(value: Json, field: string): Json {
+function getField(value: Json, field: string): Json {
   if (typeof value !== 'object' || value === null) return null;
   return (value as Payload)[field] ?? null;
 }
 
-export function result(handle: Handle, answer: Wire): PartCall {
-  const { outcome, error = null, value = null } = ended(handle, answer);
+export function reportResult(handle: Handle, response: WireMessage): PartCall {
+  const { outcome, error = null, value = null } = endOperation(handle, response);
   const { operation = '', key = '' } = handle.invocation ?? {};
   const payload = { operation, key, outcome, error, value };
   return { part: 'program', type: 'result', payload };
 }
 
-export function putDown(): Partial<Handle> {
+export function clearOperation(): Partial<Handle> {
   return { invocation: null };
 }
 
 // Futures.
 
 /** Registers a future, unless it expects no response. */
-export function keep({ sent, futures }: Handle, { future, rpc }: Start): Partial<Handle> {
-  if (isUnanswered(rpc)) return {};
+export function addFuture({ sent, futures }: Handle, { future, rpc }: Start): Partial<Handle> {
+  if (isOneWay(rpc)) return {};
   assert(!Object.hasOwn(futures, future), `the future name ${future} is not in use`);
   const { topic, nodeid } = rpc;
-  const kept = { matchtag: sent + 1, topic, ...(nodeid === undefined ? {} : { nodeid }) };
-  return { sent: sent + 1, futures: { ...futures, [future]: kept } };
+  const pending = { matchtag: sent + 1, topic, ...(nodeid === undefined ? {} : { nodeid }) };
+  return { sent: sent + 1, futures: { ...futures, [future]: pending } };
 }
 
-export function askOn(handle: Handle, { rpc }: Start): Outgoing {
-  return requestFor(handle, rpc, isUnanswered(rpc) ? 0 : handle.sent);
+export function sendAsyncRequest(handle: Handle, { rpc }: Start): Outgoing {
+  return createRequest(handle, rpc, isOneWay(rpc) ? 0 : handle.sent);
 }
 
-function isUnanswered({ flags = [] }: Rpc): boolean {
-  return has('noresponse', { flags });
+function isOneWay({ flags = [] }: Rpc): boolean {
+  return hasFlag('noresponse', { flags });
 }
 
 export function cancelFuture(handle: Handle, { future }: CancelFuture): Outgoing[] {
@@ -194,66 +197,66 @@ export function cancelFuture(handle: Handle, { future }: CancelFuture): Outgoing
   if (!open) return [];
   const { matchtag, topic, nodeid } = open;
   const rpc: Rpc = {
-    topic: `${serviceOf(topic)}.cancel`,
+    topic: `${getService(topic)}.cancel`,
     ...(nodeid === undefined ? {} : { nodeid }),
     flags: ['noresponse'],
     payload: { matchtag },
   };
-  return [requestFor(handle, rpc, 0)];
+  return [createRequest(handle, rpc, 0)];
 }
 
-export function isOfFuture(handle: Handle, answer: Wire): boolean {
-  return answeredBy(answer.type) !== null && futureOf(handle, answer) !== null;
+export function isFutureResponse(handle: Handle, response: WireMessage): boolean {
+  return getRequestTopic(response.type) !== null && findFuture(handle, response) !== null;
 }
 
-function futureOf({ futures }: Handle, { msg }: Wire): string | null {
+function findFuture({ futures }: Handle, { msg }: WireMessage): string | null {
   const found = Object.entries(futures).find(([, { matchtag }]) => matchtag === msg?.matchtag);
   return found?.[0] ?? null;
 }
 
-export function tell(handle: Handle, answer: Wire): PartCall {
-  return responseTo(futureOf(handle, answer) ?? '', {
-    topic: answeredBy(answer.type) ?? '',
-    matchtag: answer.msg?.matchtag ?? 0,
-    errnum: answer.msg?.errnum ?? 0,
-    payload: payloadOf(answer),
+export function deliverResponse(handle: Handle, response: WireMessage): PartCall {
+  return createResponseInput(findFuture(handle, response) ?? '', {
+    topic: getRequestTopic(response.type) ?? '',
+    matchtag: response.msg?.matchtag ?? 0,
+    errnum: response.msg?.errnum ?? 0,
+    payload: getPayload(response),
   });
 }
 
-function responseTo(future: string, response: Payload): PartCall {
+function createResponseInput(future: string, response: Payload): PartCall {
   return { part: 'program', type: 'response', payload: { future, ...response } };
 }
 
 /** Removes a completed future. A stream continues until an error response. */
-export function drop(handle: Handle, answer: Wire): Partial<Handle> {
-  if (has('streaming', answer.msg ?? {}) && answer.msg?.errnum === undefined) return {};
-  const { [futureOf(handle, answer) ?? '']: _done, ...futures } = handle.futures;
+export function removeFuture(handle: Handle, response: WireMessage): Partial<Handle> {
+  if (hasFlag('streaming', response.msg ?? {}) && response.msg?.errnum === undefined) return {};
+  const { [findFuture(handle, response) ?? '']: _done, ...futures } = handle.futures;
   return { futures };
 }
 
 // Events.
 
-export function isEvent(_handle: Handle, { msg }: Wire): boolean {
+export function isEvent(_handle: Handle, { msg }: WireMessage): boolean {
   return msg === undefined;
 }
 
-export function pass(_handle: Handle, event: Wire): PartCall {
-  return { part: 'program', type: event.type, payload: payloadOf(event) };
+export function forwardToProgram(_handle: Handle, event: WireMessage): PartCall {
+  return { part: 'program', type: event.type, payload: getPayload(event) };
 }
 
 // Requests for a service that this client registered.
 
-export function isRequest(_handle: Handle, { type, msg }: Wire): boolean {
-  return msg !== undefined && answeredBy(type) === null;
+export function isRequest(_handle: Handle, { type, msg }: WireMessage): boolean {
+  return msg !== undefined && getRequestTopic(type) === null;
 }
 
-export function serve(_handle: Handle, input: Wire): PartCall {
+export function deliverRequest(_handle: Handle, input: WireMessage): PartCall {
   const { type: topic, msg: header, request = '' } = input;
   const msg = { ...header, topic, request };
-  return { part: 'program', type: topic, payload: { ...payloadOf(input), msg } };
+  return { part: 'program', type: topic, payload: { ...getPayload(input), msg } };
 }
 
-export function answer({ rank }: Handle, { msg, errnum, payload }: Respond): ReplyEffect {
+export function response({ rank }: Handle, { msg, errnum, payload }: Respond): ReplyEffect {
   const { topic, request, ...header } = msg;
   return {
     to: address(rankName(rank), 'broker'),
@@ -270,10 +273,10 @@ export function timedOut(): End {
 }
 
 export function timeoutResult({ invocation }: Handle): PartCall {
-  return resultOf(invocation, 'info', 'ETIMEDOUT');
+  return createErrorResult(invocation, 'info', 'ETIMEDOUT');
 }
 
-export function cutOff(): End {
+export function connectionLost(): End {
   return { outcome: 'info', error: 'ECONNRESET' };
 }
 
@@ -286,11 +289,11 @@ export function commsError(): PartCall {
 export function failFutures({ futures }: Handle): PartCall[] {
   const inOrder = Object.entries(futures).sort(([, a], [, b]) => a.matchtag - b.matchtag);
   return inOrder.map(([future, { matchtag, topic }]) =>
-    responseTo(future, { topic, matchtag, errnum: ERRNO.ECONNRESET, payload: {} }),
+    createResponseInput(future, { topic, matchtag, errnum: ERRNO.ECONNRESET, payload: {} }),
   );
 }
 
-export function dropAll(): Partial<Handle> {
+export function clearFutures(): Partial<Handle> {
   return { futures: {} };
 }
 
@@ -300,37 +303,39 @@ export function unsent(): End {
 }
 
 export function unsentResult({ invocation }: Handle): PartCall {
-  return resultOf(invocation, 'fail', 'ECONNRESET');
+  return createErrorResult(invocation, 'fail', 'ECONNRESET');
 }
 
-export function unsentFuture(_handle: Handle, { future, rpc }: Start): PartCall[] {
-  if (isUnanswered(rpc)) return [];
+export function failUnsentFuture(_handle: Handle, { future, rpc }: Start): PartCall[] {
+  if (isOneWay(rpc)) return [];
   const { topic } = rpc;
-  return [responseTo(future, { topic, matchtag: 0, errnum: ERRNO.ECONNRESET, payload: {} })];
+  return [
+    createResponseInput(future, { topic, matchtag: 0, errnum: ERRNO.ECONNRESET, payload: {} }),
+  ];
 }
 
 // Reconnecting.
 
 /** `try_reconnect` in `shell.c`. If the broker is down, this is sent again when it is back up. */
-export function askReady({ rank }: Handle): Outgoing {
+export function sendReadyRequest({ rank }: Handle): Outgoing {
   const msg: Header = { matchtag: 0, route: [] };
   return { to: address(rankName(rank), 'broker'), type: READY, payload: { msg } };
 }
 
-export function hold({ held = [] }: Handle, input: Invoke | Start): Partial<Handle> {
+export function queueCall({ held = [] }: Handle, input: Invoke | Start): Partial<Handle> {
   const { type, from: _program, ...payload } = input as unknown as { type: string } & Payload;
   return { held: [...held, { type, payload }] };
 }
 
-export function takeHeld({ held = [] }: Handle): PartCall[] {
+export function replayQueuedCalls({ held = [] }: Handle): PartCall[] {
   return held.map((one) => ({ part: 'flux', ...one }));
 }
 
-export function letGo(): Partial<Handle> {
+export function clearQueue(): Partial<Handle> {
   return { held: [] };
 }
 
-function resultOf(
+function createErrorResult(
   invocation: Invocation | null,
   outcome: HandleResult['outcome'],
   error: string,

@@ -6,26 +6,30 @@ import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../base/names.ts';
 import { ms, seconds, type Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
-import { brokerChart, type Place } from './broker.machine.ts';
-import { handleChart, impatientHandleChart } from './handle.machine.ts';
+import { brokerMachine, type BrokerConfig } from './broker.machine.ts';
+import { handleMachine, timeoutHandleMachine } from './handle.machine.ts';
 import { isBroker, rankName } from './rules.ts';
 
 /** @public */
-export { cancel, reconnect } from './asking.ts';
-export { answer, invoke, listen, serve, start } from './asking.ts';
-export { publish, respond, rpc, subscribe } from './asking.ts';
-export type { Invocation } from './asking.ts';
-export { gatherFailures, type Failures } from './failures.ts';
+export { cancel, reconnect } from './api.ts';
+export { respondToRequest, invoke, listen, serve, start } from './api.ts';
+export { publish, respond, rpc, subscribe } from './api.ts';
+export type { Invocation } from './api.ts';
+export { trackFailures, type FailureTracker } from './failures.ts';
 export type { HandleResult } from './handle.ts';
-export { ERRNO, errorName, senderOf } from './messages.ts';
-export type { ModuleRequest, Msg, Published, Response, Rpc } from './messages.ts';
+export { ERRNO, errorName, getSender } from './messages.ts';
+export type { ModuleRequest, Msg, PublishedEvent, Response, Rpc } from './messages.ts';
 export { calls } from './programs/calls.ts';
 export { connectedProgram } from './programs/connected.ts';
 export { rankName } from './rules.ts';
 export type { Tree } from './tree.ts';
 export { heartbeat, PULSE } from './services/heartbeat.ts';
 export { workingService, type WorkingStyle } from './services/working.ts';
-export { askingService, type AskingService, type WaitingStyle } from './services/asking.ts';
+export {
+  callingService,
+  type CallingServiceOptions,
+  type WaitingStyle,
+} from './services/calling.ts';
 
 export interface Instance {
   /** Number of brokers, ranked from 0. Fixed while the instance runs. */
@@ -72,7 +76,7 @@ export function fluxInstance(instance: Instance): readonly NodeSpec[] {
 
 const broker = definePart({
   name: 'broker',
-  machine: brokerChart,
+  machine: brokerMachine,
   timers: { hello: { low: 0, high: 0 }, heartbeat: { low: seconds(300), high: seconds(300) } },
   durable: [],
 });
@@ -80,21 +84,21 @@ const broker = definePart({
 /**
  * Delay before systemd restarts a broker that has exited (`RestartSec`, which is seconds in Flux).
  */
-const RESTART = ms(10);
+const RESTART_DELAY = ms(10);
 
-function brokerNode(modules: readonly Part[], where: Omit<Place, 'services'>): NodeSpec {
+function brokerNode(modules: readonly Part[], config: Omit<BrokerConfig, 'services'>): NodeSpec {
   const served = modules.filter(({ instances }) => !instances);
-  const services = Object.fromEntries(served.map((module) => [module.name, methodsOf(module)]));
-  const options: Place = { ...where, services };
+  const services = Object.fromEntries(served.map((module) => [module.name, listMethods(module)]));
+  const options: BrokerConfig = { ...config, services };
   const parts = [{ ...broker, options }, ...modules];
-  return { ...defineNode(rankName(where.rank), 'brokers', parts), respawns: RESTART };
+  return { ...defineNode(rankName(config.rank), 'brokers', parts), respawns: RESTART_DELAY };
 }
 
 function withoutThread({ thread: _own, ...part }: Part): Part {
   return part;
 }
 
-function methodsOf({ name, machine }: Part): readonly string[] {
+function listMethods({ name, machine }: Part): readonly string[] {
   return machine.events.filter((type: string) => type.startsWith(`${name}.`));
 }
 
@@ -109,17 +113,17 @@ export interface FluxClient {
   readonly timeout?: Micros;
 }
 
-const patient = definePart({ name: 'flux', machine: handleChart, timers: {}, durable: [] });
+const defaultHandle = definePart({ name: 'flux', machine: handleMachine, timers: {}, durable: [] });
 
-const withTimeout = definePart({
+const timeoutHandle = definePart({
   name: 'flux',
-  machine: impatientHandleChart,
+  machine: timeoutHandleMachine,
   timers: { timeout: { low: 0, high: 0 } },
   durable: [],
 });
 
-function impatient(timeout: Micros): Part {
-  return { ...withTimeout, timers: { timeout: { low: timeout, high: timeout } } };
+function createTimeoutHandle(timeout: Micros): Part {
+  return { ...timeoutHandle, timers: { timeout: { low: timeout, high: timeout } } };
 }
 
 /** Creates a client process with a handle to a broker. */
@@ -128,6 +132,6 @@ export function fluxClient(
   { rank, program, beside = [], timeout }: FluxClient,
 ): NodeSpec {
   assert(!isBroker(name), 'a client does not have a broker’s name');
-  const handle = timeout === undefined ? patient : impatient(timeout);
+  const handle = timeout === undefined ? defaultHandle : createTimeoutHandle(timeout);
   return defineNode(name, 'clients', [program, ...beside, { ...handle, options: { rank } }]);
 }

@@ -76,17 +76,17 @@ export interface Response {
 }
 
 /** An event as input to a module or program. Its fields are siblings of `seq`. */
-export type Published<Topic extends string, Fields = unknown> = {
+export type PublishedEvent<Topic extends string, Fields = unknown> = {
   readonly type: Topic;
   readonly seq: number;
 } & Fields;
 
-export function has(flag: Flag, { flags = [] }: Pick<Header, 'flags'>): boolean {
+export function hasFlag(flag: Flag, { flags = [] }: Pick<Header, 'flags'>): boolean {
   return flags.includes(flag);
 }
 
 /** Returns the original sender of a request. Matchtags are unique only per sender (RFC 6). */
-export function senderOf({ route }: Pick<Header, 'route'>): Hop {
+export function getSender({ route }: Pick<Header, 'route'>): Hop {
   return route[0] ?? '';
 }
 
@@ -103,18 +103,18 @@ export function responseType(topic: string): string {
 }
 
 /** Returns the request topic of a response type, or null if the type is not a response. */
-export function answeredBy(type: string): string | null {
+export function getRequestTopic(type: string): string | null {
   return type.endsWith(RESPONSE) ? type.slice(0, -RESPONSE.length) : null;
 }
 
 /** Returns the service name, which is a topic's first word. The rest names the method (RFC 3). */
-export function serviceOf(topic: string): string {
+export function getService(topic: string): string {
   const dot = topic.indexOf('.');
   return dot < 0 ? topic : topic.slice(0, dot);
 }
 
 /** A message on the wire: the payload's fields and the header. */
-export interface Wire {
+export interface WireMessage {
   readonly type: string;
   readonly from: string;
   readonly request?: string;
@@ -128,7 +128,7 @@ export interface Wire {
 const NOT_PAYLOAD: readonly string[] = ['type', 'from', 'request', 'replyTo', 'msg'];
 
 /** Returns the payload without the envelope fields. */
-export function payloadOf(message: Wire): Payload {
+export function getPayload(message: WireMessage): Payload {
   const fields = Object.entries(message).filter(([field]) => !NOT_PAYLOAD.includes(field));
   return Object.fromEntries(fields) as Payload;
 }

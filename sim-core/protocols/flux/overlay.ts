@@ -8,9 +8,9 @@
  * crashed. It finds out from the restarted parent, or after a long time without a heartbeat.
  */
 import type { Outgoing, PartCall, Payload, ReplyEffect } from '../../kernel/effects.ts';
-import type { Connection } from './broken.ts';
-import type { Wire } from './messages.ts';
-import { isBroker, partOf, rankName, type Broker, type ModuleRpc } from './rules.ts';
+import type { LinkChange } from './disconnects.ts';
+import type { WireMessage } from './messages.ts';
+import { isBroker, getAddress, rankName, type Broker, type ModuleRpc } from './rules.ts';
 import { childrenOf, parentOf, type Tree } from './tree.ts';
 
 export const HELLO = 'overlay.hello';
@@ -26,7 +26,7 @@ export const DISCONNECT = 'control disconnect';
  * Returns the children that are offline at startup: none when the instance starts, and all after a
  * restart.
  */
-export function unknownAtFirst(tree: Tree, rank: number, lives: number) {
+export function getInitiallyOffline(tree: Tree, rank: number, lives: number) {
   return lives === 0 ? [] : childrenOf(tree, rank).map(rankName);
 }
 
@@ -46,93 +46,93 @@ export function isAboutJoining(context: Payload, input: { readonly type: string 
   return isAboutLink(input) && isParent(context as Broker, input);
 }
 
-function isAboutLink(input: { readonly type: string }): input is Connection {
+function isAboutLink(input: { readonly type: string }): input is LinkChange {
   return input.type === 'link.up' || input.type === 'link.down';
 }
 
 /** `overlay_hello_parent` */
 export function sayHello({ tree, rank }: Broker): Outgoing[] {
-  return toParent({ tree, rank }, HELLO);
+  return sendToParent({ tree, rank }, HELLO);
 }
 
 /** `hello_request_handler` */
-export function welcome(_broker: Broker, { from }: Wire): ReplyEffect {
-  return { to: partOf(from), type: WELCOME };
+export function welcome(_broker: Broker, { from }: WireMessage): ReplyEffect {
+  return { to: getAddress(from), type: WELCOME };
 }
 
-export function letIn({ lost }: Broker, { from }: Wire): Partial<Broker> {
+export function admitChild({ lost }: Broker, { from }: WireMessage): Partial<Broker> {
   return { lost: lost.filter((one) => one !== from) };
 }
 
 /** Queues a module's request. flux-core loads modules only after the broker has joined. */
-export function holdEarly({ early = [] }: Broker, asked: ModuleRpc): Partial<Broker> {
-  const { matchtag, rpc, about, from: module } = asked;
+export function queueEarlyRpc({ early = [] }: Broker, request: ModuleRpc): Partial<Broker> {
+  const { matchtag, rpc, about, from: module } = request;
   return { early: [...early, { matchtag, rpc, about, module }] };
 }
 
-export function takeEarly({ early = [] }: Broker): PartCall[] {
+export function replayEarlyRpcs({ early = [] }: Broker): PartCall[] {
   return early.map((payload) => ({ part: 'broker', type: 'rpc', payload }));
 }
 
-export function forgetEarly(): Partial<Broker> {
+export function clearEarlyRpcs(): Partial<Broker> {
   return { early: [] };
 }
 
 // Broken connections.
 
-export function isParent({ tree, rank }: Pick<Broker, 'tree' | 'rank'>, { peer }: Connection) {
+export function isParent({ tree, rank }: Pick<Broker, 'tree' | 'rank'>, { peer }: LinkChange) {
   const parent = parentOf(tree, rank);
   return parent !== null && peer === rankName(parent);
 }
 
 /** True if the connection was restored before either end sent anything, so neither noticed. */
-export function isUnnoticed({ noticesBreaks = true }: Broker, { peer }: Connection): boolean {
+export function isUnnoticed({ noticesBreaks = true }: Broker, { peer }: LinkChange): boolean {
   return !noticesBreaks && isBroker(peer);
 }
 
 /** `sync_cb` */
-export function beat({ tree, rank }: Broker): Outgoing[] {
-  return toParent({ tree, rank }, HEARTBEAT);
+export function sendHeartbeat({ tree, rank }: Broker): Outgoing[] {
+  return sendToParent({ tree, rank }, HEARTBEAT);
 }
 
-function toParent({ tree, rank }: Pick<Broker, 'tree' | 'rank'>, type: string): Outgoing[] {
+function sendToParent({ tree, rank }: Pick<Broker, 'tree' | 'rank'>, type: string): Outgoing[] {
   const parent = parentOf(tree, rank);
-  return parent === null ? [] : [{ to: partOf(rankName(parent)), type, payload: { rank } }];
+  return parent === null ? [] : [{ to: getAddress(rankName(parent)), type, payload: { rank } }];
 }
 
 /** `child_cb`: true if the sender is a child that is not online. */
-export function isUnknown({ lost }: Broker, { from }: Wire): boolean {
+export function isUnknown({ lost }: Broker, { from }: WireMessage): boolean {
   return lost.includes(from);
 }
 
-export function reject(_broker: Broker, { from }: Wire): ReplyEffect {
-  return { to: partOf(from), type: DISCONNECT };
+export function reject(_broker: Broker, { from }: WireMessage): ReplyEffect {
+  return { to: getAddress(from), type: DISCONNECT };
 }
 
 /**
  * If breaks go unnoticed, a child sends no heartbeat when its connection is restored. A parent that
  * has restarted meanwhile rejects it immediately instead.
  */
-export function isForgotten(broker: Broker, connection: Connection): boolean {
+export function isForgotten(broker: Broker, connection: LinkChange): boolean {
   return isUnnoticed(broker, connection) && broker.lost.includes(connection.peer);
 }
 
-export function rejectPeer(_broker: Broker, { peer }: Connection): ReplyEffect {
-  return { to: partOf(peer), type: DISCONNECT };
+export function rejectPeer(_broker: Broker, { peer }: LinkChange): ReplyEffect {
+  return { to: getAddress(peer), type: DISCONNECT };
 }
 
 // Shutdown. Children exit first, as in flux-core, where a broker waits for them.
 
-export function dismiss(broker: Broker): Outgoing[] {
-  return childrenOnline(broker).map((child) => ({ to: partOf(child), type: DISCONNECT }));
+export function disconnectChildren(broker: Broker): Outgoing[] {
+  return childrenOnline(broker).map((child) => ({ to: getAddress(child), type: DISCONNECT }));
 }
 
 /** `spurn_hello`: a restarted child has to wait until this broker has restarted too. */
-export function spurn({ lost }: Broker, { from }: Wire): Partial<Broker> {
+export function spurnHello({ lost }: Broker, { from }: WireMessage): Partial<Broker> {
   return lost.includes(from) ? {} : { lost: [...lost, from] };
 }
 
-export function isAlone(broker: Broker): boolean {
+export function hasNoChildrenOnline(broker: Broker): boolean {
   return childrenOnline(broker).length === 0;
 }
 

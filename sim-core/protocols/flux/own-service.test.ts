@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { wayOf, type Broker, type ModuleRpc } from './rules.ts';
+import { findNextHop, type Broker, type ModuleRpc } from './rules.ts';
 
 const broker = {
   self: 'rank1',
@@ -11,12 +11,12 @@ const broker = {
 } as unknown as Broker;
 
 /** Creates a request from the module `kvs` to its own service. */
-function asks(nodeid?: 'upstream'): ModuleRpc {
+function createRequest(nodeid?: 'upstream'): ModuleRpc {
   const rpc = { topic: 'kvs.getroot', ...(nodeid ? { nodeid } : {}) };
   return { type: 'rpc', from: 'kvs', matchtag: 1, rpc, about: null };
 }
 
 it('routes a module’s request to its own service, unless it is sent upstream', () => {
-  expect(wayOf(broker, asks())).toEqual({ to: 'here' });
-  expect(wayOf(broker, asks('upstream'))).toEqual({ to: 'rank0' });
+  expect(findNextHop(broker, createRequest())).toEqual({ to: 'here' });
+  expect(findNextHop(broker, createRequest('upstream'))).toEqual({ to: 'rank0' });
 });

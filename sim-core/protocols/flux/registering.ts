@@ -4,25 +4,25 @@
  * removed and requests for them are rejected.
  */
 import type { NodeId } from '../../base/names.ts';
-import { topicOf, requestOf, wayOf, type Broker, type Taken } from './rules.ts';
+import { getTopic, parseRequest, findNextHop, type Broker, type IncomingRequest } from './rules.ts';
 
 /** True for a request to register an unused name here. A name that is taken is rejected. */
-export function isAdd(broker: Broker, input: Taken): boolean {
-  if (topicOf(input) !== 'service.add') return false;
-  const way = wayOf(broker, input);
+export function isServiceAdd(broker: Broker, input: IncomingRequest): boolean {
+  if (getTopic(input) !== 'service.add') return false;
+  const hop = findNextHop(broker, input);
   const { services, registered } = broker;
-  const name = nameIn(broker, input);
+  const name = getServiceName(broker, input);
   const isTaken = Object.hasOwn(services, name) || Object.hasOwn(registered, name);
-  return 'to' in way && way.to === 'here' && !isTaken;
+  return 'to' in hop && hop.to === 'here' && !isTaken;
 }
 
-export function add(broker: Broker, input: Taken): Partial<Broker> {
-  const client = requestOf(broker, input).header.route.at(-1) ?? '';
-  return { registered: { ...broker.registered, [nameIn(broker, input)]: client } };
+export function addService(broker: Broker, input: IncomingRequest): Partial<Broker> {
+  const client = parseRequest(broker, input).header.route.at(-1) ?? '';
+  return { registered: { ...broker.registered, [getServiceName(broker, input)]: client } };
 }
 
-function nameIn(broker: Broker, input: Taken): string {
-  return String(requestOf(broker, input).payload['service']);
+function getServiceName(broker: Broker, input: IncomingRequest): string {
+  return String(parseRequest(broker, input).payload['service']);
 }
 
 export function withoutClient({ registered }: Broker, client: NodeId): Broker['registered'] {

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
-import { watch } from '../../testing/tiny.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { programPart } from '../program/index.ts';
 import { fluxClient, fluxInstance, listen, start } from './index.ts';
 
 const EVENTS = 6;
 
 /** Publishes an event each millisecond. */
-const herald = programPart<{ readonly n: number }, { readonly type: 'response' }>({
+const publisher = programPart<{ readonly n: number }, { readonly type: 'response' }>({
   memory: { n: 0 },
   begins: 'telling',
   timers: { each: { low: ms(1), high: ms(1) } },
@@ -51,8 +51,8 @@ const listener = programPart<Record<never, never>, News>({
  * Returns the events that a client at the end of a chain of three brokers receives, if its broker's
  * upstream connection breaks.
  */
-function heard(resendsEvents: boolean): unknown[] {
-  const { events } = watch({
+function receiveEvents(resendsEvents: boolean): unknown[] {
+  const { events } = runTiny({
     nodes: [
       ...fluxInstance({
         size: 3,
@@ -61,7 +61,7 @@ function heard(resendsEvents: boolean): unknown[] {
         resendsEvents,
         noticesBreaks: false,
       }),
-      fluxClient('herald', { rank: 0, program: herald }),
+      fluxClient('herald', { rank: 0, program: publisher }),
       fluxClient('listener', { rank: 2, program: listener }),
     ],
     network: {
@@ -76,12 +76,12 @@ function heard(resendsEvents: boolean): unknown[] {
 
 describe('an event lost to a broken connection', () => {
   it('stays lost by default, as in flux-core', () => {
-    const all = heard(false);
+    const all = receiveEvents(false);
     expect(all.length).toBeLessThan(EVENTS);
     expect(all.at(-1)).toBe(EVENTS);
   });
 
   it('is resent in order if brokers request it', () => {
-    expect(heard(true)).toEqual([1, 2, 3, 4, 5, 6]);
+    expect(receiveEvents(true)).toEqual([1, 2, 3, 4, 5, 6]);
   });
 });

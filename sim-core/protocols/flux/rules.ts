@@ -1,25 +1,25 @@
 /**
  * Broker rules for requests and responses, following RFC 3, "Request Routing". Events are in
- * `events.ts`, and broken connections are in `broken.ts`.
+ * `events.ts`, and broken connections are in `disconnects.ts`.
  */
 import { address, type Address, type NodeId } from '../../base/names.ts';
 import type { Outgoing, PartCall, Payload, ReplyEffect } from '../../kernel/effects.ts';
 import type { Subscription } from './events.ts';
-import type { Forwarded, Used } from './broken.ts';
-import type { Kept } from './resending.ts';
+import type { ForwardedRequest, UsedService } from './disconnects.ts';
+import type { StoredEvent } from './resending.ts';
 import {
-  answeredBy,
+  getRequestTopic,
   ERRNO,
-  has,
-  payloadOf,
+  hasFlag,
+  getPayload,
   READY,
   responseType,
-  serviceOf,
+  getService,
   type Header,
   type Hop,
   type Msg,
   type Rpc,
-  type Wire,
+  type WireMessage,
 } from './messages.ts';
 import { childToward, parentOf, type Tree } from './tree.ts';
 
@@ -37,20 +37,20 @@ export type Broker = {
   /** Children that are not online. */
   readonly lost: readonly NodeId[];
   /** Forwarded requests that are waiting for a response. */
-  readonly forwarded: readonly Forwarded[];
+  readonly forwarded: readonly ForwardedRequest[];
   /** Services to notify when a client disconnects, by client. */
-  readonly used: { readonly [client: string]: readonly Used[] };
+  readonly used: { readonly [client: string]: readonly UsedService[] };
   /** Events stored for resending. Omitted if resending is off. */
-  readonly kept?: readonly Kept[];
+  readonly kept?: readonly StoredEvent[];
   /** Number of earlier crashes. Default: 0. */
   readonly lives?: number;
   /** Default: true, as in flux-core. */
   readonly noticesBreaks?: boolean;
   /** Module requests queued while the broker joins. Default: none. */
-  readonly early?: readonly Early[];
+  readonly early?: readonly QueuedRpc[];
 };
 
-type Early = Omit<ModuleRpc, 'type' | 'from'>;
+type QueuedRpc = Omit<ModuleRpc, 'type' | 'from'>;
 
 /** A module's request for its broker to send an RPC. */
 export interface ModuleRpc {
@@ -66,7 +66,7 @@ export interface ModuleRpc {
 }
 
 /** A module's response to a request. */
-interface ModuleAnswer {
+interface ModuleResponse {
   readonly type: 'respond';
   readonly from: string;
   readonly msg: Msg;
@@ -75,7 +75,7 @@ interface ModuleAnswer {
 }
 
 /** An incoming request from another process or from a local module. */
-export type Taken = Wire | ModuleRpc;
+export type IncomingRequest = WireMessage | ModuleRpc;
 
 /** A request in normalised form, whether it came from another process or from a local module. */
 export interface BrokerRequest {
@@ -90,31 +90,31 @@ export function rankName(rank: number): NodeId {
 }
 
 /** Normalises a request. Each hop adds the sender's name to the route, as a ROUTER socket does. */
-export function requestOf(broker: Broker, input: Taken): BrokerRequest {
-  if (isModuleRpc(input)) return requestOfModule(broker, input);
+export function parseRequest(broker: Broker, input: IncomingRequest): BrokerRequest {
+  if (isModuleRpc(input)) return parseModuleRequest(broker, input);
   const { type, from, request = '', msg = NO_HEADER } = input;
   const header = { ...msg, route: [...msg.route, from] };
-  return { topic: type, header, payload: payloadOf(input), request };
+  return { topic: type, header, payload: getPayload(input), request };
 }
 
 const NO_HEADER: Header = { matchtag: 0, route: [] };
 
-function isModuleRpc(input: Taken): input is ModuleRpc {
+function isModuleRpc(input: IncomingRequest): input is ModuleRpc {
   return input.type === 'rpc';
 }
 
-function requestOfModule(
+function parseModuleRequest(
   { self, rank }: Broker,
   { from, matchtag, rpc, about, module: part = from }: ModuleRpc,
 ): BrokerRequest {
   const module = address(self, part);
-  const header = { ...headerOf(rpc, matchtag, rank), route: [module] };
+  const header = { ...createHeader(rpc, matchtag, rank), route: [module] };
   const { topic, payload = {} } = rpc;
   return { topic, header, payload, request: about ?? `${module}#${matchtag}` };
 }
 
 /** @param rank the sender's rank; "upstream" is relative to it at every hop */
-export function headerOf({ nodeid, flags = [] }: Rpc, matchtag: number, rank: number): Header {
+export function createHeader({ nodeid, flags = [] }: Rpc, matchtag: number, rank: number): Header {
   const isUpstream = nodeid === 'upstream';
   const all = isUpstream ? [...flags, 'upstream' as const] : flags;
   const target = isUpstream ? rank : nodeid;
@@ -135,36 +135,38 @@ type NextHop = { readonly to: 'here' | NodeId } | { readonly errnum: number };
  * Routes a request. Without a rank, it goes to the first broker with the service on the path to the
  * root. With a rank, it goes there whether or not that rank has the service.
  */
-export function wayOf(broker: Broker, input: Taken): NextHop {
-  const topic = topicOf(input);
-  const header = headerIn(broker, input);
+export function findNextHop(broker: Broker, input: IncomingRequest): NextHop {
+  const topic = getTopic(input);
+  const header = getHeader(broker, input);
   const { rank } = broker;
   const { nodeid } = header;
-  const isUpstream = has('upstream', header);
-  if (isUpstream && nodeid === rank) return upward(broker, ERRNO.EHOSTUNREACH);
+  const isUpstream = hasFlag('upstream', header);
+  if (isUpstream && nodeid === rank) return routeUp(broker, ERRNO.EHOSTUNREACH);
   if (nodeid === undefined || isUpstream) {
-    return serverOf(broker, topic) ?? upward(broker, ERRNO.ENOSYS);
+    return findLocalService(broker, topic) ?? routeUp(broker, ERRNO.ENOSYS);
   }
-  if (nodeid !== rank) return toward(broker, nodeid);
-  return serverOf(broker, topic) ?? { errnum: ERRNO.ENOSYS };
+  if (nodeid !== rank) return routeToRank(broker, nodeid);
+  return findLocalService(broker, topic) ?? { errnum: ERRNO.ENOSYS };
 }
 
-export function topicOf(input: Taken): string {
+export function getTopic(input: IncomingRequest): string {
   return isModuleRpc(input) ? input.rpc.topic : input.type;
 }
 
-function headerIn({ rank }: Broker, input: Taken): Header {
-  return isModuleRpc(input) ? headerOf(input.rpc, input.matchtag, rank) : (input.msg ?? NO_HEADER);
+function getHeader({ rank }: Broker, input: IncomingRequest): Header {
+  return isModuleRpc(input)
+    ? createHeader(input.rpc, input.matchtag, rank)
+    : (input.msg ?? NO_HEADER);
 }
 
-function upward({ tree, rank, lost }: Broker, atTheRoot: number): NextHop {
+function routeUp({ tree, rank, lost }: Broker, errorAtRoot: number): NextHop {
   const parent = parentOf(tree, rank);
-  return parent === null ? { errnum: atTheRoot } : neighbour(parent, lost);
+  return parent === null ? { errnum: errorAtRoot } : neighbour(parent, lost);
 }
 
-function toward(broker: Broker, nodeid: number): NextHop {
+function routeToRank(broker: Broker, nodeid: number): NextHop {
   const child = childToward(broker.tree, broker.rank, nodeid);
-  return child === null ? upward(broker, ERRNO.EHOSTUNREACH) : neighbour(child, broker.lost);
+  return child === null ? routeUp(broker, ERRNO.EHOSTUNREACH) : neighbour(child, broker.lost);
 }
 
 function neighbour(rank: number, lost: readonly NodeId[]): NextHop {
@@ -173,52 +175,53 @@ function neighbour(rank: number, lost: readonly NodeId[]): NextHop {
 }
 
 /** Built-in services for events, client services and the broker's state. */
-const OWN: readonly string[] = ['event', 'service', 'state-machine'];
+const BUILT_IN_SERVICES: readonly string[] = ['event', 'service', 'state-machine'];
 
 /** Finds the local provider of a service: a module, the broker itself or a client. */
-function serverOf({ services, registered }: Broker, topic: string): NextHop | null {
-  const service = serviceOf(topic);
-  if (OWN.includes(service) || Object.hasOwn(services, service)) return { to: 'here' };
+function findLocalService({ services, registered }: Broker, topic: string): NextHop | null {
+  const service = getService(topic);
+  if (BUILT_IN_SERVICES.includes(service) || Object.hasOwn(services, service))
+    return { to: 'here' };
   const client = Object.hasOwn(registered, service) ? registered[service] : undefined;
   return client === undefined ? null : { to: client };
 }
 
 // Local dispatch and forwarding.
 
-export function isForModule(broker: Broker, input: Taken): boolean {
-  const way = wayOf(broker, input);
-  if (!('to' in way) || way.to !== 'here') return false;
-  const topic = topicOf(input);
-  return broker.services[serviceOf(topic)]?.includes(topic) ?? false;
+export function isForModule(broker: Broker, input: IncomingRequest): boolean {
+  const hop = findNextHop(broker, input);
+  if (!('to' in hop) || hop.to !== 'here') return false;
+  const topic = getTopic(input);
+  return broker.services[getService(topic)]?.includes(topic) ?? false;
 }
 
-export function toModule(broker: Broker, input: Taken): PartCall {
-  const { topic, header, payload, request } = requestOf(broker, input);
+export function dispatchToModule(broker: Broker, input: IncomingRequest): PartCall {
+  const { topic, header, payload, request } = parseRequest(broker, input);
   const msg = { ...header, topic, request };
-  return { part: serviceOf(topic), type: topic, payload: { ...payload, msg } };
+  return { part: getService(topic), type: topic, payload: { ...payload, msg } };
 }
 
-export function goesOn(broker: Broker, input: Taken): boolean {
-  const way = wayOf(broker, input);
-  return 'to' in way && way.to !== 'here';
+export function isForwarded(broker: Broker, input: IncomingRequest): boolean {
+  const hop = findNextHop(broker, input);
+  return 'to' in hop && hop.to !== 'here';
 }
 
-export function onward(broker: Broker, input: Taken): Outgoing[] {
-  const way = wayOf(broker, input);
-  return 'to' in way ? [messageTo(way.to, requestOf(broker, input))] : [];
+export function forwardRequest(broker: Broker, input: IncomingRequest): Outgoing[] {
+  const hop = findNextHop(broker, input);
+  return 'to' in hop ? [createMessage(hop.to, parseRequest(broker, input))] : [];
 }
 
-function messageTo(
+function createMessage(
   neighbour: NodeId,
   { topic, header, payload, request }: BrokerRequest,
 ): Outgoing {
-  return { to: partOf(neighbour), type: topic, payload: { ...payload, msg: header }, request };
+  return { to: getAddress(neighbour), type: topic, payload: { ...payload, msg: header }, request };
 }
 
 // Responses follow the route that the request recorded.
 
 /** A response in normalised form. */
-export interface Returning {
+export interface BrokerResponse {
   readonly topic: string;
   readonly header: Header;
   readonly errnum: number;
@@ -227,66 +230,66 @@ export interface Returning {
 }
 
 /** An incoming response from another process or from a local module. */
-export type Answered = Wire | ModuleAnswer;
+export type IncomingResponse = WireMessage | ModuleResponse;
 
-export function isResponse(_broker: Broker, { type }: Wire): boolean {
-  return answeredBy(type) !== null;
+export function isResponse(_broker: Broker, { type }: WireMessage): boolean {
+  return getRequestTopic(type) !== null;
 }
 
 /** Forwards a response to another process, unless it is for a local module. */
-export function passBack(broker: Broker, input: Answered): ReplyEffect[] {
-  return back(broker, returningOf(input));
+export function forwardResponse(broker: Broker, input: IncomingResponse): ReplyEffect[] {
+  return sendResponse(broker, parseResponse(input));
 }
 
 /** Delivers a response to the local module that sent the request, if any. */
-export function passBackHere(broker: Broker, input: Answered): PartCall[] {
-  return backHere(broker, returningOf(input));
+export function forwardLocalResponse(broker: Broker, input: IncomingResponse): PartCall[] {
+  return deliverLocalResponse(broker, parseResponse(input));
 }
 
-export function returningOf(input: Answered): Returning {
-  if (isModuleAnswer(input)) {
+export function parseResponse(input: IncomingResponse): BrokerResponse {
+  if (isModuleResponse(input)) {
     const { topic, request, ...header } = input.msg;
     return { topic, header, errnum: input.errnum, payload: input.payload, request };
   }
   const { type, msg = NO_HEADER, request = '' } = input;
   const { errnum = 0, ...header } = msg;
-  const topic = answeredBy(type) ?? type;
-  return { topic, header, errnum, payload: payloadOf(input), request };
+  const topic = getRequestTopic(type) ?? type;
+  return { topic, header, errnum, payload: getPayload(input), request };
 }
 
-function isModuleAnswer(input: Answered): input is ModuleAnswer {
+function isModuleResponse(input: IncomingResponse): input is ModuleResponse {
   return input.type === 'respond';
 }
 
 /** Responses from the broker itself. */
-export function answer(broker: Broker, input: Taken): ReplyEffect[] {
-  return back(broker, ownAnswer(broker, input));
+export function respondAsBroker(broker: Broker, input: IncomingRequest): ReplyEffect[] {
+  return sendResponse(broker, createOwnResponse(broker, input));
 }
 
-export function answerHere(broker: Broker, input: Taken): PartCall[] {
-  return backHere(broker, ownAnswer(broker, input));
+export function respondLocally(broker: Broker, input: IncomingRequest): PartCall[] {
+  return deliverLocalResponse(broker, createOwnResponse(broker, input));
 }
 
 /**
  * Responds for a built-in service, or reports that the service is unknown or unreachable. Only rank
  * 0 publishes.
  */
-function ownAnswer(broker: Broker, input: Taken): Returning {
-  const asked = requestOf(broker, input);
-  const way = wayOf(broker, input);
-  if ('errnum' in way) return answerTo(asked, way.errnum);
-  switch (asked.topic) {
+function createOwnResponse(broker: Broker, input: IncomingRequest): BrokerResponse {
+  const request = parseRequest(broker, input);
+  const hop = findNextHop(broker, input);
+  if ('errnum' in hop) return createResponse(request, hop.errnum);
+  switch (request.topic) {
     case 'event.publish':
       return broker.rank === 0
-        ? answerTo(asked, 0, { seq: broker.seq })
-        : answerTo(asked, ERRNO.EPROTO);
+        ? createResponse(request, 0, { seq: broker.seq })
+        : createResponse(request, ERRNO.EPROTO);
     case 'event.subscribe':
     case READY:
-      return answerTo(asked, 0);
+      return createResponse(request, 0);
     case 'service.add':
-      return answerTo(asked, isRegistered(broker, asked) ? 0 : ERRNO.EEXIST);
+      return createResponse(request, isRegistered(broker, request) ? 0 : ERRNO.EEXIST);
     default:
-      return answerTo(asked, ERRNO.ENOSYS);
+      return createResponse(request, ERRNO.ENOSYS);
   }
 }
 
@@ -295,33 +298,33 @@ function isRegistered({ registered }: Broker, { header, payload }: BrokerRequest
   return registered[String(payload['service'])] === header.route.at(-1);
 }
 
-export function answerTo(
+export function createResponse(
   { topic, header, request }: Omit<BrokerRequest, 'payload'>,
   errnum: number,
   payload: Payload = {},
-): Returning {
+): BrokerResponse {
   return { topic, header, errnum, payload, request };
 }
 
-export function back({ self }: Broker, returning: Returning): ReplyEffect[] {
-  const { topic, header, errnum, payload, request } = returning;
-  const next = wanted(header);
+export function sendResponse({ self }: Broker, response: BrokerResponse): ReplyEffect[] {
+  const { topic, header, errnum, payload, request } = response;
+  const next = getReturnHop(header);
   if (next === null || isModuleOf(self, next)) return [];
   const msg: Header = {
     matchtag: header.matchtag,
-    ...(has('streaming', header) ? { flags: ['streaming'] } : {}),
+    ...(hasFlag('streaming', header) ? { flags: ['streaming'] } : {}),
     ...(errnum === 0 ? {} : { errnum }),
     route: header.route.slice(0, -1),
   };
-  const to = partOf(next);
+  const to = getAddress(next);
   return [{ to, type: responseType(topic), payload: { ...payload, msg }, request }];
 }
 
-export function backHere(
+export function deliverLocalResponse(
   { self }: Broker,
-  { topic, header, errnum, payload }: Returning,
+  { topic, header, errnum, payload }: BrokerResponse,
 ): PartCall[] {
-  const next = wanted(header);
+  const next = getReturnHop(header);
   if (next === null || !isModuleOf(self, next)) return [];
   const part = next.slice(self.length + 1);
   const { matchtag } = header;
@@ -329,8 +332,8 @@ export function backHere(
 }
 
 /** Returns the next hop of a response, or null if the request wants no response. */
-function wanted(header: Header): Hop | null {
-  return has('noresponse', header) ? null : (header.route.at(-1) ?? null);
+function getReturnHop(header: Header): Hop | null {
+  return hasFlag('noresponse', header) ? null : (header.route.at(-1) ?? null);
 }
 
 function isModuleOf(self: NodeId, hop: Hop): boolean {
@@ -338,7 +341,7 @@ function isModuleOf(self: NodeId, hop: Hop): boolean {
 }
 
 /** Returns the address of a hop. Only brokers have names like `rank1`. */
-export function partOf(hop: Hop): Address {
+export function getAddress(hop: Hop): Address {
   return address(hop, isBroker(hop) ? 'broker' : 'flux');
 }
 

@@ -4,28 +4,35 @@ import { ms, seconds } from '../../base/time.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import { at, type ScriptedFault } from '../../kernel/script.ts';
 import { crash, restart } from '../../network/faults.ts';
-import { watch } from '../../testing/tiny.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { programPart } from '../program/index.ts';
-import { answer, fluxClient, fluxInstance, invoke, serve, type ModuleRequest } from './index.ts';
+import {
+  respondToRequest,
+  fluxClient,
+  fluxInstance,
+  invoke,
+  serve,
+  type ModuleRequest,
+} from './index.ts';
 import { echoService } from './testing/echo.ts';
 import { timedProgram } from '../../testing/timed.ts';
 
 it('routes requests to a client once it has registered the service', () => {
-  expect(answersTo([0, 20])).toEqual(['ENOSYS', 'second 1']);
+  expect(callAt([0, 20])).toEqual(['ENOSYS', 'second 1']);
 });
 
 it('returns an error if that client crashes before or after the request', () => {
   const script = [at(ms(21) + 500, crash('server')), at(ms(40), restart('server'))];
-  expect(answersTo([19, 30, 60], script)).toEqual(['EHOSTUNREACH', 'ENOSYS', 'third 1']);
+  expect(callAt([19, 30, 60], script)).toEqual(['EHOSTUNREACH', 'ENOSYS', 'third 1']);
 });
 
 it('gives a restarted client no response from before its restart', () => {
   const script = [at(ms(10), crash('A')), at(ms(11), restart('A'))];
-  expect(answersTo([7], script)).toEqual(['crashed', 'first 2']);
+  expect(callAt([7], script)).toEqual(['crashed', 'first 2']);
 });
 
 it('notifies no other rank when a client of a local service crashes', () => {
-  const { events } = watch({
+  const { events } = runTiny({
     nodes: [
       ...fluxInstance({ size: 1, modules: () => [echoService()] }),
       fluxClient('A', { rank: 0, program: timedProgram([{ at: ms(1), call: say('alone') }]) }),
@@ -39,13 +46,13 @@ it('notifies no other rank when a client of a local service crashes', () => {
   expect(sent).toEqual(['A>rank0', 'rank0>A']);
 });
 
-interface Echoed {
+interface EchoMemory {
   readonly echoed: number;
 }
 
 /** An echo client that takes time to start and to respond. Its responses are numbered from 1. */
 const echo = {
-  ...programPart<Echoed, ModuleRequest<'echo.say', { readonly words: string }>>({
+  ...programPart<EchoMemory, ModuleRequest<'echo.say', { readonly words: string }>>({
     memory: { echoed: 0 },
     begins: 'starting',
     timers: { start: { low: ms(5), high: ms(5) } },
@@ -57,7 +64,7 @@ const echo = {
           'echo.say': {
             learns: ({ echoed }) => ({ echoed: echoed + 1 }),
             asks: ({ echoed }, { msg, words }) =>
-              answer(msg, { payload: { words: `${words} ${echoed}` } }),
+              respondToRequest(msg, { payload: { words: `${words} ${echoed}` } }),
           },
         },
       },
@@ -80,12 +87,12 @@ function say(words: string): PartCall {
 const WORDS = ['first', 'second', 'third'];
 
 /** Returns A's results when it calls from another rank at these times, in ms since it started. */
-function answersTo(moments: readonly number[], script: readonly ScriptedFault[] = []): string[] {
-  const asked = moments.map((moment, n) => ({ at: ms(moment), call: say(WORDS[n] ?? '') }));
-  const { events } = watch({
+function callAt(times: readonly number[], script: readonly ScriptedFault[] = []): string[] {
+  const requests = times.map((moment, n) => ({ at: ms(moment), call: say(WORDS[n] ?? '') }));
+  const { events } = runTiny({
     nodes: [
       ...fluxInstance({ size: 2, modules: () => [] }),
-      fluxClient('A', { rank: 1, program: timedProgram(asked) }),
+      fluxClient('A', { rank: 1, program: timedProgram(requests) }),
       fluxClient('server', { rank: 0, program: echo }),
     ],
     network: {

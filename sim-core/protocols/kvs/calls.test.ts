@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { textIn } from './calls.ts';
+import { getText } from './calls.ts';
 
 it('reads a value, and returns EINVAL for references and directories', () => {
-  const read = (val: object | null) => textIn({ payload: { val: val as null } });
+  const read = (val: object | null) => getText({ payload: { val: val as null } });
   expect(read({ type: 'val', data: 'a\n' })).toBe('a');
   // `WATCH_APPEND` with `WATCH_FULL` or `WATCH_UNIQ` sends this after its first response.
   expect(read({ type: 'valref', data: ['hash-1', 'hash-2'] })).toBe('EINVAL');
@@ -10,6 +10,6 @@ it('reads a value, and returns EINVAL for references and directories', () => {
 });
 
 it('returns an empty string for a sentinel or an error response', () => {
-  expect(textIn({ payload: { val: null } })).toBe('');
-  expect(textIn({ payload: {} })).toBe('');
+  expect(getText({ payload: { val: null } })).toBe('');
+  expect(getText({ payload: {} })).toBe('');
 });

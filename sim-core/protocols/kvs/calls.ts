@@ -55,7 +55,10 @@ function commitRpc(ops: readonly Op[], flags: readonly CommitFlag[]): Rpc {
 
 /** @param at a snapshot; defaults to this rank's current version */
 export function lookup(key: string, at?: Version): PartCall {
-  return invoke({ ...lookupRpc(key, at), ...lookingUp(key, at ? { rootseq: at.rootseq } : {}) });
+  return invoke({
+    ...lookupRpc(key, at),
+    ...lookupOperation(key, at ? { rootseq: at.rootseq } : {}),
+  });
 }
 
 /** Does not wait. The program receives the response under the future's name. */
@@ -74,11 +77,11 @@ export function lookupWaitcreate(key: string): PartCall {
   return invoke({
     topic: 'kvs-watch.lookup',
     payload: { key, flags: ['WAITCREATE'], namespace: PRIMARY },
-    ...lookingUp(key, { waitcreate: true }),
+    ...lookupOperation(key, { waitcreate: true }),
   });
 }
 
-function lookingUp(key: string, args: Payload) {
+function lookupOperation(key: string, args: Payload) {
   return { operation: 'lookup', key, args: { key, ...args }, returns: 'val.data' };
 }
 
@@ -135,7 +138,7 @@ function setrootPause(operation: 'pause' | 'unpause'): PartCall {
  * Returns the value in a lookup or watch response (`flux_kvs_lookup_get`) without its trailing
  * newline, or '' if there is none. References and directories are not text, and yield `EINVAL`.
  */
-export function textIn({ payload }: Pick<Response, 'payload'>): string {
+export function getText({ payload }: Pick<Response, 'payload'>): string {
   const found = payload['val'] as TreeObj | null | undefined;
   if (!found) return '';
   return found.type === 'val' ? found.data.trim() : errorName(ERRNO.EINVAL);

@@ -3,17 +3,17 @@
  * whose version never decreases, and a client can wait for a known version.
  */
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { gatherHistory } from '../../checkers/history.ts';
-import { asData, byKey } from '../../checkers/kept.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { Requests, type RequestRecord } from '../../checkers/requests.ts';
-import { sessionGuarantee } from '../../checkers/sessions/guaranteed.ts';
-import { shownOnly } from '../../checkers/shown-only.ts';
-import { inOrder, stated, type Stated } from '../../checkers/stated.ts';
-import { watchGuarantee } from '../../checkers/watches/faithful.ts';
+import { createHistoryRecorder } from '../../checkers/history.ts';
+import { serializeState, projectMap } from '../../checkers/monitor-state.ts';
+import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { RequestLedger, type RequestRecord } from '../../checkers/requests.ts';
+import { sessionGuarantee } from '../../checkers/sessions/claims.ts';
+import { withEventFilter } from '../../checkers/event-filter.ts';
+import { toWitness, readFact, type FactFields } from '../../checkers/stated.ts';
+import { watchGuarantee } from '../../checkers/watches/claims.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   APPEND_STREAM_IS_A_PREFIX,
@@ -36,23 +36,24 @@ export function contract(): readonly Claim[] {
     waitVersionNeverEarly(),
     watchGuarantee(WATCH_IN_COMMIT_ORDER, 'ordered'),
     appendStreamIsAPrefix(),
-  ].map(ofPrimary);
+  ].map(restrictToPrimary);
 }
 
 /**
  * Restricts a claim to the primary namespace. Versions are per namespace, and any other namespace
  * starts counting again if it is recreated. A read at an explicit root belongs to no namespace.
  */
-function ofPrimary(claim: Claim): Claim {
-  return shownOnly(claim, (event) => storeOf(event) === PRIMARY);
+function restrictToPrimary(claim: Claim): Claim {
+  return withEventFilter(claim, (event) => getStore(event) === PRIMARY);
 }
 
 /** An event without a store applies to all stores. */
-function storeOf(event: TraceEvent): string | undefined {
-  const read = stated(event, 'read');
+function getStore(event: TraceEvent): string | undefined {
+  const read = readFact(event, 'read');
   if (read) return read.store;
-  const said = stated(event, 'committed') ?? stated(event, 'adopted') ?? stated(event, 'watches');
-  return said?.store ?? PRIMARY;
+  const fact =
+    readFact(event, 'committed') ?? readFact(event, 'adopted') ?? readFact(event, 'watches');
+  return fact?.store ?? PRIMARY;
 }
 
 function rootSeqNeverDecreases(): Claim {
@@ -60,11 +61,11 @@ function rootSeqNeverDecreases(): Claim {
     const roots = new Map<NodeId, { version: number; event: number }>();
     return {
       eventKinds: ['adopted', 'crash'],
-      state: () => byKey(roots, ({ version }) => version),
+      state: () => projectMap(roots, ({ version }) => version),
       see(event) {
         // A restarted rank recovers the last version on disk.
         if (event.kind === 'crash') roots.delete(event.node);
-        const adopted = stated(event, 'adopted');
+        const adopted = readFact(event, 'adopted');
         if (!adopted) return null;
         const { version } = adopted;
         const before = roots.get(event.node);
@@ -80,20 +81,20 @@ function rootSeqNeverDecreases(): Claim {
 /** The `read` fact has the rank's version at the time of the response. */
 function waitVersionNeverEarly(): Claim {
   return firstBreach(WAIT_VERSION_NEVER_EARLY, 'A client waited for a version and got it', () => {
-    const history = gatherHistory();
+    const history = createHistoryRecorder();
     const versions = new Map<string, number>();
     return {
       eventKinds: ['begin', 'end', 'read'],
       state: () => [history, versions],
       see(event) {
-        const read = stated(event, 'read');
+        const read = readFact(event, 'read');
         if (read) versions.set(event.request, read.version);
         const ended = history.see(event);
         if (ended?.name !== 'wait_version' || ended.outcome !== 'ok') return null;
-        const [wanted, had] = [Number(ended.args['rootseq']), versions.get(ended.request)];
-        if (had === undefined) return null;
-        if (wanted <= had) return 'fine';
-        const sentence = `${ended.node} waited for version ${wanted}, but resumed at ${had}.`;
+        const [wanted, actual] = [Number(ended.args['rootseq']), versions.get(ended.request)];
+        if (actual === undefined) return null;
+        if (wanted <= actual) return 'fine';
+        const sentence = `${ended.node} waited for version ${wanted}, but resumed at ${actual}.`;
         return violated(sentence, [ended.begun, ended.ended]);
       },
     };
@@ -103,22 +104,22 @@ function waitVersionNeverEarly(): Claim {
 /** Compares a watcher's responses so far with the key's value in that version. */
 function appendStreamIsAPrefix(): Claim {
   return firstBreach(APPEND_STREAM_IS_A_PREFIX, 'A watcher received appended data', () => {
-    const commits: (Stated<'committed'> & { readonly event: number })[] = [];
-    const told = new Map<string, string>();
+    const commits: (FactFields<'committed'> & { readonly event: number })[] = [];
+    const received = new Map<string, string>();
     return {
       eventKinds: ['committed', 'watches', 'observed'],
-      state: () => [commits.map(({ key, version, value }) => [key, version, value]), told],
+      state: () => [commits.map(({ key, version, value }) => [key, version, value]), received],
       see(event) {
-        const committed = stated(event, 'committed');
+        const committed = readFact(event, 'committed');
         if (committed) commits.push({ ...committed, event: event.index });
-        const watches = stated(event, 'watches');
-        if (watches?.pieces) told.set(watches.watcher, '');
-        const observed = stated(event, 'observed');
-        const before = observed && told.get(observed.watcher);
+        const watches = readFact(event, 'watches');
+        if (watches?.pieces) received.set(watches.watcher, '');
+        const observed = readFact(event, 'observed');
+        const before = observed && received.get(observed.watcher);
         if (!observed || before === undefined || before === null) return null;
         const { watcher, key, version, value } = observed;
         const all = `${before}${String(value)}`;
-        told.set(watcher, all);
+        received.set(watcher, all);
         const last = commits.findLast(
           (one) => one.version <= version && `${key}.`.startsWith(`${one.key}.`),
         );
@@ -136,39 +137,45 @@ function eachCommitAnsweredOnce(): Claim {
     ...EACH_COMMIT_ANSWERED_ONCE,
     memory: { eventKinds: ['begin', 'send', 'duplicate', 'committed', 'crash', 'linkDown'] },
     monitor() {
-      const requests = new Requests();
-      const made = new Set<string>();
+      const requests = new RequestLedger();
+      const committedRequests = new Set<string>();
       const cutOff = new Map<NodeId, number>();
       // An asynchronous commit has no operation, so its `committed` fact identifies it.
       const isCommit = ({ request, operation, copies }: RequestRecord) =>
-        copies.length > 0 && (operation ? COMMITS.includes(operation.name) : made.has(request));
+        copies.length > 0 &&
+        (operation ? COMMITS.includes(operation.name) : committedRequests.has(request));
       // A client that has since crashed or lost its broker cannot get a response.
       const isWaiting = ({ client, asked }: RequestRecord) => (cutOff.get(client) ?? -1) < asked;
       return {
         see(event) {
           requests.see(event);
           const { kind, node, index, request } = event;
-          if (stated(event, 'committed')) made.add(request);
+          if (readFact(event, 'committed')) committedRequests.add(request);
           if (kind === 'crash' || kind === 'linkDown') cutOff.set(node, index);
         },
         state: () => {
           const kept = requests.all.map((record) => {
             const { request, client, operation, copies } = record;
-            const answers = Math.min(answersTo(record).length, 2);
+            const responses = Math.min(findResponses(record).length, 2);
             return [
               request,
-              [client, operation?.name, copies.length > 0, answers, isWaiting(record)],
+              [client, operation?.name, copies.length > 0, responses, isWaiting(record)],
             ] as const;
           });
-          return asData([new Map(kept), made]);
+          return serializeState([new Map(kept), committedRequests]);
         },
         verdict(run) {
           const commits = requests.all.filter(isCommit);
           const premises = commits.length;
-          const again = commits.find((commit) => answersTo(commit).length > 1);
-          if (again) return violated(answeredWords(again), witnessOf(again), premises);
-          const left = commits.find((one) => answersTo(one).length === 0 && isWaiting(one));
-          if (left) return notYet(answeredWords(left), run, { witness: witnessOf(left), premises });
+          const duplicated = commits.find((commit) => findResponses(commit).length > 1);
+          if (duplicated)
+            return violated(describeResponses(duplicated), getWitness(duplicated), premises);
+          const pending = commits.find((one) => findResponses(one).length === 0 && isWaiting(one));
+          if (pending)
+            return judgeMissing(describeResponses(pending), run, {
+              witness: getWitness(pending),
+              premises,
+            });
           const all = `${count(premises, 'commit')}, each with exactly one response.`;
           return holds(premises === 0 ? 'There was no commit.' : all, premises);
         },
@@ -179,18 +186,18 @@ function eachCommitAnsweredOnce(): Claim {
 
 const COMMITS: readonly string[] = ['commit', 'fence'];
 
-function answersTo({ copies }: RequestRecord): readonly number[] {
+function findResponses({ copies }: RequestRecord): readonly number[] {
   return copies.filter(({ direction }) => direction === 'back').map(({ event }) => event);
 }
 
-function witnessOf(commit: RequestRecord): number[] {
+function getWitness(commit: RequestRecord): number[] {
   const done = commit.executed.map(({ event }) => event);
-  return inOrder([commit.asked, ...done, ...answersTo(commit)]);
+  return toWitness([commit.asked, ...done, ...findResponses(commit)]);
 }
 
-function answeredWords(commit: RequestRecord): string {
+function describeResponses(commit: RequestRecord): string {
   const { client, operation } = commit;
   const what = operation ? `${operation.name} of ${operation.key}` : 'commit';
-  const times = answersTo(commit).length;
+  const times = findResponses(commit).length;
   return `${client}'s ${what} got ${times === 0 ? 'no response' : `${times} responses`}.`;
 }

@@ -2,36 +2,36 @@
  * Claims about lagging ranks. `read your writes` covers only a client's own commits. These claims
  * cover all clients' commits, as a user with several terminals would expect.
  */
-import { count } from '../../base/numbers-in-words.ts';
-import { holds, violated, type Claim, type ClaimWords } from '../../checkers/claim.ts';
+import { count } from '../../base/format.ts';
+import { holds, violated, type Claim, type ClaimInfo } from '../../checkers/claim.ts';
 import type { Judgement } from '../../checkers/claim.ts';
-import { asData, type Keepable } from '../../checkers/kept.ts';
+import { serializeState, type MonitorState } from '../../checkers/monitor-state.ts';
 import {
-  gatherSessions,
+  createSessionRecorder,
   SESSION_EVENTS,
   type SessionOperation,
 } from '../../checkers/sessions/record.ts';
-import { inOrder } from '../../checkers/stated.ts';
+import { toWitness } from '../../checkers/stated.ts';
 import { ACTED_BEFORE_THE_DATA, READ_OLDER_THAN_ACKNOWLEDGED } from './follower-claim-words.ts';
 
 export function readOlderThanAcknowledged(): Claim {
-  return neverOlder(READ_OLDER_THAN_ACKNOWLEDGED);
+  return noStaleReads(READ_OLDER_THAN_ACKNOWLEDGED);
 }
 
 /** Clients are notified after a commit is acknowledged, so their lookups start later. */
 export function actedBeforeTheData(): Claim {
-  return neverOlder(ACTED_BEFORE_THE_DATA);
+  return noStaleReads(ACTED_BEFORE_THE_DATA);
 }
 
-function neverOlder(words: ClaimWords): Claim {
+function noStaleReads(info: ClaimInfo): Claim {
   return {
-    ...words,
+    ...info,
     memory: { eventKinds: SESSION_EVENTS },
     monitor() {
-      const { operations, see, state } = gatherSessions();
+      const { operations, see, state } = createSessionRecorder();
       return {
         see,
-        state: () => asData([state(), answeredBefore(operations)]),
+        state: () => serializeState([state(), findPredecessors(operations)]),
         verdict: () => judge(operations),
       };
     },
@@ -39,9 +39,9 @@ function neverOlder(words: ClaimWords): Claim {
 }
 
 /** Maps each request to the requests that had succeeded before it started. */
-function answeredBefore(operations: readonly SessionOperation[]): Keepable {
+function findPredecessors(operations: readonly SessionOperation[]): MonitorState {
   const before = operations.map((later) => {
-    const earlier = operations.filter((one) => isAnsweredBefore(one, later));
+    const earlier = operations.filter((one) => isAcknowledgedBefore(one, later));
     return [
       later.operation.request,
       new Set(earlier.map(({ operation }) => operation.request)),
@@ -52,28 +52,28 @@ function answeredBefore(operations: readonly SessionOperation[]): Keepable {
 
 function judge(operations: readonly SessionOperation[]): Judgement {
   const pairs = operations.flatMap((later) =>
-    operations.filter((earlier) => isAnsweredBefore(earlier, later)).flatMap(pairedWith(later)),
+    operations.filter((earlier) => isAcknowledgedBefore(earlier, later)).flatMap(pairWith(later)),
   );
   const premises = pairs.length;
-  const broken = pairs.find(({ read, wrote }) => read.version < wrote.version);
-  if (!broken) return holds(`${count(premises, 'lookup')} after a commit, none stale.`, premises);
-  const { earlier, later, read, wrote, key } = broken;
+  const stale = pairs.find(({ read, wrote }) => read.version < wrote.version);
+  if (!stale) return holds(`${count(premises, 'lookup')} after a commit, none stale.`, premises);
+  const { earlier, later, read, wrote, key } = stale;
   const [reader, writer] = [later.operation.node, earlier.operation.node];
   const sentence =
     `${reader} read ${key} at version ${read.version}, after ${writer}’s commit of version ` +
     `${wrote.version} had been acknowledged.`;
   const { ended } = earlier.operation;
-  const witness = inOrder([wrote.event, ended, later.operation.begun, read.event]);
+  const witness = toWitness([wrote.event, ended, later.operation.begun, read.event]);
   return violated(sentence, witness, premises);
 }
 
-function isAnsweredBefore(earlier: SessionOperation, later: SessionOperation): boolean {
+function isAcknowledgedBefore(earlier: SessionOperation, later: SessionOperation): boolean {
   const { outcome, ended } = earlier.operation;
   return outcome === 'ok' && ended < later.operation.begun;
 }
 
 /** Pairs the later operation's reads with the earlier operation's writes of the same keys. */
-function pairedWith(later: SessionOperation) {
+function pairWith(later: SessionOperation) {
   return (earlier: SessionOperation) =>
     [...earlier.wrote].flatMap(([key, { low: wrote }]) => {
       const read = later.read.get(key)?.high;

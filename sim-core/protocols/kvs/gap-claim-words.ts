@@ -1,14 +1,14 @@
 /** Descriptions of the claims about a missed setroot, which `gap-claims.ts` checks. */
-import type { ClaimWords } from '../../checkers/claim.ts';
+import type { ClaimInfo } from '../../checkers/claim.ts';
 
-export const WATCHER_NEVER_TOLD: ClaimWords = {
+export const WATCHER_NEVER_TOLD: ClaimInfo = {
   name: 'watcher-never-told',
   kind: 'never',
   sentence: 'A key changes, but a client that watches it keeps the old value.',
   source: 'flux-core, kvs-watch.c: a watcher reads its key only if a setroot names it',
 };
 
-export const RANKS_CATCH_UP: ClaimWords = {
+export const RANKS_CATCH_UP: ClaimInfo = {
   name: 'ranks-catch-up',
   kind: 'eventually',
   sentence: 'Every rank eventually has the latest version.',

@@ -7,11 +7,11 @@ import type { Range } from '../../base/integers.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { definePart, type Part } from '../../kernel/part.ts';
 import { put } from './calls.ts';
-import { followerChart, leaderChart, type KvsPlace } from './kvs.machine.ts';
+import { createFollowerMachine, createLeaderMachine, type KvsInit } from './kvs.machine.ts';
 import { PRIMARY } from './messages.ts';
 import { applyOps, unroll } from './transaction.ts';
-import { EMPTY, type Cache } from './treeobj.ts';
-import { kvsWatchChart, watcherChart } from './watch.machine.ts';
+import { EMPTY_DIR, type Cache } from './treeobj.ts';
+import { createKvsWatchMachine, createWatcherMachine } from './watch.machine.ts';
 
 export * as kvs from './calls.ts';
 export { diary } from './programs/diary.ts';
@@ -56,7 +56,7 @@ export function kvsModules(rank: number, options: KvsOptions = {}): readonly Par
   const { merges = true, fallsBack = true, answersFirst = true, warm = true } = options;
   const { busy, watchesOwnRoot = false, watchBehind } = options;
   const namespaces = [PRIMARY, ...(options.namespaces ?? [])];
-  const { rootref, cache } = filledWith(options.contents ?? {});
+  const { rootref, cache } = createInitialTree(options.contents ?? {});
   const storesSlowly = rank === 0 && busy !== undefined;
   const settings = {
     namespaces,
@@ -67,9 +67,9 @@ export function kvsModules(rank: number, options: KvsOptions = {}): readonly Par
   };
   const machine =
     rank === 0
-      ? shared('leader', settings, leaderChart)
-      : shared('follower', settings, followerChart);
-  const place: KvsPlace = {
+      ? memoizeMachine('leader', settings, createLeaderMachine)
+      : memoizeMachine('follower', settings, createFollowerMachine);
+  const init: KvsInit = {
     rank,
     primary: { rootseq: 0, rootref },
     cache: rank === 0 || warm ? cache : {},
@@ -77,23 +77,23 @@ export function kvsModules(rank: number, options: KvsOptions = {}): readonly Par
   const kvs = definePart({
     name: 'kvs',
     machine,
-    options: place,
+    options: init,
     timers:
       rank === 0
         ? { check: { low: 0, high: 0 }, store: busy ?? { low: 0, high: 0 } }
-        : { subscribed: SUBSCRIBING },
+        : { subscribed: SUBSCRIBE_DELAY },
     durable: rank === 0 ? ['namespaces', 'cache'] : [],
   });
   const watchSettings = { namespaces, isBehind: watchBehind !== undefined };
   const watch = definePart({
     name: 'kvs-watch',
-    machine: shared('watch', watchSettings, kvsWatchChart),
+    machine: memoizeMachine('watch', watchSettings, createKvsWatchMachine),
     timers: { behind: watchBehind ?? { low: 0, high: 0 } },
     durable: [],
   });
   const watcher = definePart({
     name: 'watcher',
-    machine: shared('watcher', watchesOwnRoot, watcherChart),
+    machine: memoizeMachine('watcher', watchesOwnRoot, createWatcherMachine),
     instances: true,
     timers: {},
     durable: [],
@@ -102,28 +102,28 @@ export function kvsModules(rank: number, options: KvsOptions = {}): readonly Par
 }
 
 /** Time that a module takes to subscribe at its broker, the same as a local message. */
-const SUBSCRIBING: Range = { low: 100, high: 300 };
+const SUBSCRIBE_DELAY: Range = { low: 100, high: 300 };
 
-const charts = new Map<string, AnyStateMachine>();
+const machines = new Map<string, AnyStateMachine>();
 
 /**
  * Memoizes a state machine by its settings. Creating one costs more than many steps, and a scenario
  * rebuilds its nodes for every run.
  */
-function shared<Settings extends Json>(
+function memoizeMachine<Settings extends Json>(
   name: string,
   settings: Settings,
   make: (settings: Settings) => AnyStateMachine,
 ): AnyStateMachine {
   const key = `${name} ${canonical(settings)}`;
-  const known = charts.get(key) ?? make(settings);
-  charts.set(key, known);
-  return known;
+  const machine = machines.get(key) ?? make(settings);
+  machines.set(key, machine);
+  return machine;
 }
 
-function filledWith(contents: Readonly<Record<string, string>>) {
+function createInitialTree(contents: Readonly<Record<string, string>>) {
   const ops = Object.entries(contents).map(([key, value]) => put(key, value));
-  const applied = applyOps({}, EMPTY, ops);
-  const { newroot, stored } = unroll('rootcpy' in applied ? applied.rootcpy : EMPTY, []);
+  const applied = applyOps({}, EMPTY_DIR, ops);
+  const { newroot, stored } = unroll('rootcpy' in applied ? applied.rootcpy : EMPTY_DIR, []);
   return { rootref: newroot, cache: stored satisfies Cache };
 }

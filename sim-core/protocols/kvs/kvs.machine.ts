@@ -15,9 +15,17 @@
  * The names in capitals are flux-core's transaction states (`KVSTXN_STATE_…`). Rank 0 has every
  * object in memory, so no transaction waits for an object.
  */
-import { call, chartOf, fact, persist, setTimer, update, when } from '../../kernel/chart.ts';
+import {
+  call,
+  defineMachine,
+  fact,
+  persist,
+  setTimer,
+  update,
+  when,
+} from '../../kernel/machine.ts';
 import type { PartInput } from '../../kernel/part.ts';
-import * as leading from './leading.ts';
+import * as leading from './leader.ts';
 import { PRIMARY, type KvsInput, type Setroot, type Version } from './messages.ts';
 import * as objects from './objects.ts';
 import * as rules from './rules.ts';
@@ -26,7 +34,7 @@ import type { Kvs } from './rules.ts';
 import type { Cache } from './treeobj.ts';
 
 /** Startup input of a rank. */
-export type KvsPlace = {
+export type KvsInit = {
   readonly rank: number;
   /** Initial version of the primary namespace. `cache` has this rank's objects of it. */
   readonly primary: Version;
@@ -47,72 +55,75 @@ export type KvsSettings = {
   readonly storesSlowly?: boolean;
 };
 
-const kvs = chartOf<Kvs, KvsInput>()('check', 'store');
+const kvs = defineMachine<Kvs, KvsInput>()('check', 'store');
 
-const noSymlinks = { guard: when(rules.hasSymlink), actions: call(rules.refuseSymlink) };
+const noSymlinks = { guard: when(rules.hasSymlink), actions: call(rules.rejectSymlink) };
 
-export function followerChart(settings: KvsSettings) {
+export function createFollowerMachine(settings: KvsSettings) {
   const unknown = {
     guard: when(rules.isUnknown),
-    actions: [call(rules.askForRoot), update(rules.awaitRoot)],
+    actions: [call(rules.requestRoot), update(rules.awaitRoot)],
   };
   const missing = {
     guard: when(objects.lacksObjects),
     actions: [call(objects.load), update(objects.awaitObjects)],
   };
-  const passOn = [unknown, noSymlinks, { actions: [call(rules.relay), update(rules.park)] }];
+  const relayCommit = [unknown, noSymlinks, { actions: [call(rules.relay), update(rules.park)] }];
   return kvs.createMachine({
     id: 'kvs',
     context: ({ input }) => initialKvs(input),
-    entry: call(rules.listenToAll),
+    entry: call(rules.subscribeToNamespaces),
     initial: 'following',
     states: { following: {} },
     on: {
-      ...requests(unknown, missing),
-      ...events(settings),
-      'kvs.commit': passOn,
-      'kvs.fence': passOn,
+      ...createRequestHandlers(unknown, missing),
+      ...createEventHandlers(settings),
+      'kvs.commit': relayCommit,
+      'kvs.fence': relayCommit,
       response: [
-        { guard: when(rules.isError), actions: [call(rules.fail), update(rules.forget)] },
+        {
+          guard: when(rules.isError),
+          actions: [call(rules.failStalled), update(rules.clearStalled)],
+        },
         {
           guard: when(objects.isObject),
-          actions: [update(objects.keep), call(rules.resume), update(rules.forget)],
+          actions: [update(objects.cacheObject), call(rules.resume), update(rules.clearStalled)],
         },
         {
           // Requests waiting for the root resume once the rank has subscribed
           // (`getroot_completion`).
           guard: when(rules.isRoot),
-          actions: [update(rules.keepRoot), setTimer(rules.subscribing)],
+          actions: [update(rules.saveRoot), setTimer(rules.startSubscribing)],
         },
       ],
       subscribed: {
         actions: [
-          call(rules.listen),
-          update(rules.learnRoot),
+          call(rules.subscribeToNamespace),
+          update(rules.installRoot),
           call(rules.resume),
-          update(rules.forget),
+          update(rules.clearStalled),
         ],
       },
     },
   });
 }
 
-export function leaderChart(settings: KvsSettings) {
-  const unknown = { guard: when(rules.isUnknown), actions: call(rules.refuseUnknown) };
-  const missing = { guard: when(objects.lacksObjects), actions: call(objects.refuseAbsent) };
-  const takeIn = [
+export function createLeaderMachine(settings: KvsSettings) {
+  const unknown = { guard: when(rules.isUnknown), actions: call(rules.rejectUnknown) };
+  const missing = { guard: when(objects.lacksObjects), actions: call(objects.rejectMissing) };
+  const acceptCommit = [
     noSymlinks,
-    { guard: when(leading.isFaulty), actions: call(leading.refuseOwn) },
-    { actions: [update(leading.queueOwn), update(rules.park)] },
+    { guard: when(leading.isInvalid), actions: call(leading.rejectLocal) },
+    { actions: [update(leading.queueLocal), update(rules.park)] },
   ];
   const relayed = [
-    { guard: when(leading.isFaulty), actions: call(leading.refuseRelayed) },
+    { guard: when(leading.isInvalid), actions: call(leading.rejectRelayed) },
     { actions: update(leading.queue) },
   ];
   return kvs.createMachine({
     id: 'kvs',
     context: ({ input }) => initialKvs(input),
-    entry: call(rules.listenToAll),
+    entry: call(rules.subscribeToNamespaces),
     initial: 'prepare',
     states: {
       prepare: { always: { guard: when(leading.hasWork), target: 'check' } },
@@ -122,33 +133,39 @@ export function leaderChart(settings: KvsSettings) {
           check: [{ guard: when(leading.hasWork), target: 'INIT' }, { target: 'prepare' }],
         },
       },
-      ...applying(settings),
-      ...done,
-      ERROR: kvs.createStateConfig({ always: settings.fallsBack ? [parting, failing] : failing }),
+      ...createApplyStates(settings),
+      ...finishStates,
+      ERROR: kvs.createStateConfig({
+        always: settings.fallsBack ? [splitBatch, failBatch] : failBatch,
+      }),
     },
     on: {
-      ...requests(unknown, missing),
-      ...events(settings),
-      'kvs.commit': takeIn,
-      'kvs.fence': takeIn,
+      ...createRequestHandlers(unknown, missing),
+      ...createEventHandlers(settings),
+      'kvs.commit': acceptCommit,
+      'kvs.fence': acceptCommit,
       'kvs.relaycommit': relayed,
       'kvs.relayfence': relayed,
-      ...(settings.namespaces.length > 1 ? ofNamespaces : {}),
+      ...(settings.namespaces.length > 1 ? namespaceHandlers : {}),
     },
   });
 }
 
 /** Creates the states from dequeuing transactions to storing the new root. */
-function applying({ merges, storesSlowly = false }: KvsSettings) {
+function createApplyStates({ merges, storesSlowly = false }: KvsSettings) {
   const stored = [
     { guard: when(leading.isDropped), target: 'prepare' },
     { target: 'GENERATE_KEYS' },
   ] as const;
   return {
     INIT: kvs.createStateConfig({
-      entry: update(merges ? leading.takeUpMerged : leading.takeUp),
+      entry: update(merges ? leading.startMerged : leading.startOne),
       always: [
-        { guard: when(leading.isRefused), target: 'ERROR', actions: update(leading.refuse) },
+        {
+          guard: when(leading.isInvalidSync),
+          target: 'ERROR',
+          actions: update(leading.rejectSync),
+        },
         'LOAD_ROOT',
       ],
     }),
@@ -169,7 +186,7 @@ function applying({ merges, storesSlowly = false }: KvsSettings) {
 }
 
 /** States from the stored root to its announcement. */
-const done = {
+const finishStates = {
   GENERATE_KEYS: kvs.createStateConfig({
     always: [{ guard: when(leading.wantsCheckpoint), target: 'SYNC_CHECKPOINT' }, 'FINISHED'],
   }),
@@ -177,37 +194,37 @@ const done = {
   SYNC_CHECKPOINT: kvs.createStateConfig({ entry: persist(), always: 'FINISHED' }),
   FINISHED: kvs.createStateConfig({
     entry: [
-      fact(leading.commits),
-      fact(leading.adopts),
+      fact(leading.reportCommits),
+      fact(leading.reportAdopted),
       update(leading.adopt),
       call(leading.announce),
       call(leading.wake),
-      update(leading.forgetWoken),
+      update(leading.removeWoken),
       update(leading.finish),
     ],
     always: 'prepare',
   }),
 };
 
-const parting = {
+const splitBatch = {
   guard: when(leading.isMerged),
   target: 'prepare',
-  actions: update(leading.part),
+  actions: update(leading.splitBatch),
 };
 
 /** No version is created, and each client in the batch gets the error. */
-const failing = {
+const failBatch = {
   target: 'prepare',
   actions: [call(leading.announceError), update(leading.finish)],
 };
 
-const ofNamespaces = {
+const namespaceHandlers = {
   'kvs.namespace-create': [
-    { guard: when(leading.exists), actions: call(leading.refuseDuplicate) },
+    { guard: when(leading.exists), actions: call(leading.rejectDuplicate) },
     { actions: [update(leading.create), call(leading.announceCreated), call(rules.acknowledge)] },
   ],
   'kvs.namespace-remove': [
-    { guard: when(leading.isPrimary), actions: call(leading.refusePrimary) },
+    { guard: when(leading.isPrimary), actions: call(leading.rejectPrimary) },
     { actions: [call(leading.announceRemoved), call(rules.acknowledge)] },
   ],
 };
@@ -215,25 +232,25 @@ const ofNamespaces = {
 /**
  * Request handlers of every rank. Leader and followers differ if a namespace or object is missing.
  */
-function requests<Unknown, Missing>(unknown: Unknown, missing: Missing) {
-  const reads = { actions: [fact(objects.reads), call(objects.answerLookup)] };
+function createRequestHandlers<Unknown, Missing>(unknown: Unknown, missing: Missing) {
+  const reads = { actions: [fact(objects.reportRead), call(objects.respondToLookup)] };
   return {
     'kvs.lookup': [unknown, missing, reads],
-    'kvs.lookup-plus': [unknown, missing, { actions: call(objects.answerLookupPlus) }],
-    'kvs.getroot': [unknown, { actions: [fact(waiting.readsVersion), call(rules.getroot)] }],
+    'kvs.lookup-plus': [unknown, missing, { actions: call(objects.respondToLookupPlus) }],
+    'kvs.getroot': [unknown, { actions: [fact(waiting.reportVersionRead), call(rules.getroot)] }],
     'kvs.wait-version': [
       unknown,
       {
         guard: when(waiting.hasVersion),
-        actions: [fact(waiting.readsVersion), call(waiting.answerVersion)],
+        actions: [fact(waiting.reportVersionRead), call(waiting.respondWithVersion)],
       },
       { actions: update(waiting.awaitVersion) },
     ],
-    'kvs.load': [missing, { actions: call(objects.answerLoad) }],
+    'kvs.load': [missing, { actions: call(objects.respondToLoad) }],
     'kvs.setroot-pause': [unknown, { actions: [update(rules.pause), call(rules.acknowledge)] }],
     'kvs.setroot-unpause': [
       unknown,
-      { actions: [call(rules.takeHeldBack), update(rules.unpause), call(rules.acknowledge)] },
+      { actions: [call(rules.replaySetroots), update(rules.unpause), call(rules.acknowledge)] },
     ],
     'kvs.namespace-list': { actions: call(rules.list) },
     'kvs.dropcache': { actions: [update(objects.dropCache), call(rules.acknowledge)] },
@@ -241,22 +258,22 @@ function requests<Unknown, Missing>(unknown: Unknown, missing: Missing) {
 }
 
 /** Handlers for namespace events, on every rank. */
-function events({ namespaces, answersFirst }: KvsSettings) {
-  const answer = call(rules.answerCommits);
-  const adopt = [fact(rules.adopts), update(rules.adopt)];
+function createEventHandlers({ namespaces, answersFirst }: KvsSettings) {
+  const respondToCommits = call(rules.acknowledgeCommits);
+  const adopt = [fact(rules.reportAdopted), update(rules.adopt)];
   const setroot = [
-    { guard: when(rules.isHeldBack), actions: update(rules.holdBack) },
+    { guard: when(rules.isPaused), actions: update(rules.queueSetroot) },
     {
       actions: [
-        ...(answersFirst ? [answer, ...adopt] : [...adopt, answer]),
-        update(rules.forgetCommits),
+        ...(answersFirst ? [respondToCommits, ...adopt] : [...adopt, respondToCommits]),
+        update(rules.removeCommits),
         call(waiting.wake),
-        update<Kvs, Setroot>(waiting.forgetWoken),
+        update<Kvs, Setroot>(waiting.removeWoken),
       ],
     },
   ];
-  const error = { actions: [call(rules.refuseCommits), update(rules.forgetCommits)] };
-  const removed = { actions: [call(rules.refuseWaiting), update(rules.removeRoot)] };
+  const error = { actions: [call(rules.rejectCommits), update(rules.removeCommits)] };
+  const removed = { actions: [call(rules.rejectWaiting), update(rules.removeRoot)] };
   return Object.fromEntries(
     namespaces.flatMap((name) => [
       [`kvs.namespace-${name}-setroot`, setroot],
@@ -271,14 +288,14 @@ function events({ namespaces, answersFirst }: KvsSettings) {
  * fetches the root from its parent when a client needs it.
  */
 function initialKvs({ restored, opened, lives = 0 }: PartInput): Kvs {
-  const { rank, primary, cache } = opened as KvsPlace;
+  const { rank, primary, cache } = opened as KvsInit;
   const disk = (restored ?? {}) as Partial<Pick<Kvs, 'namespaces' | 'cache'>>;
   const { rootseq, rootref } = disk.namespaces?.[PRIMARY] ?? primary;
-  const isForgetful = rank > 0 && restored !== null;
+  const isRestartedFollower = rank > 0 && restored !== null;
   return {
     rank,
-    namespaces: isForgetful ? {} : { [PRIMARY]: rules.newRoot({ rootseq, rootref }) },
-    cache: isForgetful ? {} : (disk.cache ?? cache),
+    namespaces: isRestartedFollower ? {} : { [PRIMARY]: rules.newRoot({ rootseq, rootref }) },
+    cache: isRestartedFollower ? {} : (disk.cache ?? cache),
     // The offset keeps responses from before the restart from matching new requests.
     seq: 1000 * lives,
     matchtag: 1000 * lives,

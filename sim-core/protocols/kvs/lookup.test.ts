@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { ERRNO } from '../flux/index.ts';
 import { lookup } from './lookup.ts';
-import { blobrefOf, val, type Cache, type Dir } from './treeobj.ts';
+import { computeBlobref, val, type Cache, type Dir } from './treeobj.ts';
 
 const piece = val('piece');
 const job: Dir = {
   type: 'dir',
-  data: { state: val('running'), log: { type: 'valref', data: [blobrefOf(piece)] } },
+  data: { state: val('running'), log: { type: 'valref', data: [computeBlobref(piece)] } },
 };
-const root: Dir = { type: 'dir', data: { job: { type: 'dirref', data: [blobrefOf(job)] } } };
-const rootref = blobrefOf(root);
-const all: Cache = Object.fromEntries([root, job, piece].map((one) => [blobrefOf(one), one]));
+const root: Dir = { type: 'dir', data: { job: { type: 'dirref', data: [computeBlobref(job)] } } };
+const rootref = computeBlobref(root);
+const all: Cache = Object.fromEntries([root, job, piece].map((one) => [computeBlobref(one), one]));
 
 describe('a lookup', () => {
   it.each([
@@ -37,8 +37,8 @@ describe('a lookup', () => {
 
   it.each([
     ['the root', {}, rootref],
-    ['a directory on the path', { [rootref]: root }, blobrefOf(job)],
-    ['a chunk', { [rootref]: root, [blobrefOf(job)]: job }, blobrefOf(piece)],
+    ['a directory on the path', { [rootref]: root }, computeBlobref(job)],
+    ['a chunk', { [rootref]: root, [computeBlobref(job)]: job }, computeBlobref(piece)],
   ])('reports %s as missing', (_, cache, ref) => {
     expect(lookup(cache, { key: 'job.log', flags: [], rootref })).toEqual({
       is: 'missing',

@@ -6,11 +6,11 @@
 import { unreachable } from '../../base/assert.ts';
 import { ERRNO } from '../flux/index.ts';
 import {
-  cached,
-  cachedDir,
-  entryOf,
-  pathOf,
-  refOf,
+  getCached,
+  getCachedDir,
+  findEntry,
+  splitKey,
+  getRef,
   val,
   type Blobref,
   type Cache,
@@ -24,7 +24,7 @@ export type LookupResult =
   /** `LOOKUP_PROCESS_LOAD_MISSING_REFS`: these objects are not in the cache. */
   | { readonly is: 'missing'; readonly refs: readonly Blobref[] };
 
-export interface Sought {
+export interface LookupQuery {
   readonly key: string;
   /** Flags of `flux_kvs_lookup` that select the result: `READDIR`, `READLINK`, `TREEOBJ`. */
   readonly flags: readonly string[];
@@ -32,30 +32,30 @@ export interface Sought {
   readonly rootref: Blobref;
 }
 
-export function lookup(cache: Cache, { key, flags, rootref }: Sought): LookupResult {
-  const walked = walk(cache, rootref, pathOf(key));
+export function lookup(cache: Cache, { key, flags, rootref }: LookupQuery): LookupResult {
+  const walked = walk(cache, rootref, splitKey(key));
   if (walked.is !== 'found' || walked.val === null) return walked;
-  return flags.includes('TREEOBJ') ? walked : valueOf(cache, walked.val, flags);
+  return flags.includes('TREEOBJ') ? walked : resolveValue(cache, walked.val, flags);
 }
 
 /** WALK: follows the path one directory at a time. */
 function walk(cache: Cache, rootref: Blobref, path: readonly string[]): LookupResult {
   let entry: TreeObj | undefined = { type: 'dirref', data: [rootref] };
   for (const name of path) {
-    if (entry.type !== 'dirref') return NOT_THERE; // A value has no children.
-    const ref = refOf(entry);
-    const dir = cachedDir(cache, ref);
+    if (entry.type !== 'dirref') return NOT_FOUND; // A value has no children.
+    const ref = getRef(entry);
+    const dir = getCachedDir(cache, ref);
     if (!dir) return { is: 'missing', refs: [ref] };
-    entry = entryOf(dir, name);
-    if (!entry) return NOT_THERE;
+    entry = findEntry(dir, name);
+    if (!entry) return NOT_FOUND;
   }
   return { is: 'found', val: entry };
 }
 
-const NOT_THERE: LookupResult = { is: 'found', val: null };
+const NOT_FOUND: LookupResult = { is: 'found', val: null };
 
 /** VALUE: resolves an entry's references. */
-export function valueOf(cache: Cache, entry: TreeObj, flags: readonly string[]): LookupResult {
+export function resolveValue(cache: Cache, entry: TreeObj, flags: readonly string[]): LookupResult {
   // Symlinks are not supported.
   if (flags.includes('READLINK')) return { is: 'error', errnum: ERRNO.EINVAL };
   const wantsDir = flags.includes('READDIR');
@@ -64,28 +64,28 @@ export function valueOf(cache: Cache, entry: TreeObj, flags: readonly string[]):
       return wantsDir ? { is: 'found', val: entry } : { is: 'error', errnum: ERRNO.EISDIR };
     case 'dirref': {
       if (!wantsDir) return { is: 'error', errnum: ERRNO.EISDIR };
-      const dir = cachedDir(cache, refOf(entry));
+      const dir = getCachedDir(cache, getRef(entry));
       return dir ? { is: 'found', val: dir } : { is: 'missing', refs: entry.data };
     }
     case 'val':
       return wantsDir ? { is: 'error', errnum: ERRNO.ENOTDIR } : { is: 'found', val: entry };
     case 'valref':
       if (wantsDir) return { is: 'error', errnum: ERRNO.ENOTDIR };
-      return joined(cache, entry.data);
+      return joinChunks(cache, entry.data);
     default:
       return unreachable(entry);
   }
 }
 
 /** Concatenates the chunks of a `valref`. */
-function joined(cache: Cache, refs: readonly Blobref[]): LookupResult {
-  const missing = refs.filter((ref) => !cached(cache, ref));
+function joinChunks(cache: Cache, refs: readonly Blobref[]): LookupResult {
+  const missing = refs.filter((ref) => !getCached(cache, ref));
   if (missing.length > 0) return { is: 'missing', refs: [...new Set(missing)] };
-  return { is: 'found', val: val(refs.map((ref) => contentOf(cache, ref)).join('')) };
+  return { is: 'found', val: val(refs.map((ref) => getChunkText(cache, ref)).join('')) };
 }
 
 /** Returns a chunk's text, or '' if the object is missing or is not a value. */
-function contentOf(cache: Cache, ref: Blobref): string {
-  const piece = cached(cache, ref);
-  return piece?.type === 'val' ? piece.data : '';
+function getChunkText(cache: Cache, ref: Blobref): string {
+  const chunk = getCached(cache, ref);
+  return chunk?.type === 'val' ? chunk.data : '';
 }

@@ -1,31 +1,31 @@
 /** Claims about a key's latest value, on hand-written runs in which rank 0 crashes. */
 import { describe, expect, it } from 'vitest';
 import type { Claim } from '../../checkers/claim.ts';
-import { crashes, states } from '../../testing/posted.ts';
-import { judged } from '../../testing/told.ts';
+import { crashes, reports } from '../../testing/request-events.ts';
+import { judgeEvents } from '../../testing/event-builder.ts';
 import { watcherNeverTold } from './gap-claims.ts';
 import { learnsTheLast } from './order-claims.ts';
 import { latestKnown } from './stream-claims.ts';
 import { knowsInTheEnd } from './trigger-claims.ts';
-import { UNHEARD } from './unheard-claim-words.ts';
-import { unheard, valueChanges } from './unheard-claims.ts';
+import { MISSED_BY_FLAG } from './unheard-claim-words.ts';
+import { changeMissed, valueChanges } from './unheard-claims.ts';
 
 const LIMIT = 'queue.limit';
 
 const believes = (node: string, value: string) =>
-  states(node, { fact: 'believes', about: LIMIT, value });
+  reports(node, { fact: 'believes', about: LIMIT, value });
 const commits = (key: string) =>
-  states('rank0', { fact: 'committed', store: 'primary', key, version: 1, value: '20' });
+  reports('rank0', { fact: 'committed', store: 'primary', key, version: 1, value: '20' });
 
 const written = [commits(LIMIT), believes('A', '20')];
 const readsOld = believes('W', '10');
 
-const [words] = UNHEARD;
+const [words] = MISSED_BY_FLAG;
 const changing = { key: LIMIT, value: '20', writer: 'A' };
 const trigger = { writer: 'A', follower: 'W', points: [LIMIT], about: LIMIT, first: '10' };
 
 const CLAIMS: readonly Claim[] = [
-  unheard(words!, 'W', changing),
+  changeMissed(words!, 'W', changing),
   watcherNeverTold('W', LIMIT),
   learnsTheLast({ key: LIMIT, looker: 'W', values: ['10', '20'] }),
   latestKnown({ key: LIMIT, watcher: 'W' }),
@@ -35,20 +35,20 @@ const CLAIMS: readonly Claim[] = [
 describe.each(CLAIMS.map((claim) => ({ name: claim.name, claim })))('$name', ({ claim }) => {
   it('does not require a value that rank 0 has lost', () => {
     const lost = [...written, crashes('rank0'), readsOld];
-    expect(judged(claim, lost)).toMatchObject({ outcome: 'holds', premises: 0 });
+    expect(judgeEvents(claim, lost)).toMatchObject({ outcome: 'holds', premises: 0 });
     const another = [...written, crashes('rank1'), readsOld];
-    expect(judged(claim, another).outcome).toBe('violated');
+    expect(judgeEvents(claim, another).outcome).toBe('violated');
   });
 
   it('requires a value that was rewritten, even through its directory', () => {
     const again = [...written, crashes('rank0'), readsOld, commits('queue'), believes('A', '20')];
-    expect(judged(claim, again).outcome).toBe('violated');
+    expect(judgeEvents(claim, again).outcome).toBe('violated');
   });
 });
 
 it('does not count a value that rank 0 has lost as stored', () => {
-  expect(judged(valueChanges(changing), written).outcome).toBe('holds');
-  const lost = judged(valueChanges(changing), [...written, crashes('rank0')]);
+  expect(judgeEvents(valueChanges(changing), written).outcome).toBe('holds');
+  const lost = judgeEvents(valueChanges(changing), [...written, crashes('rank0')]);
   expect(lost).toMatchObject({ outcome: 'violated' });
   expect(lost.sentence).toBe('Rank 0 crashed and lost the write to queue.limit.');
 });

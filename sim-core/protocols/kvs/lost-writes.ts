@@ -1,11 +1,11 @@
 /** Tracking of commits lost in a crash of rank 0, for claims about a key's latest value. */
 import type { Json } from '../../base/json.ts';
-import { asData } from '../../checkers/kept.ts';
-import { stated } from '../../checkers/stated.ts';
+import { serializeState } from '../../checkers/monitor-state.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
 /** Events that the tracker observes. */
-export const WRITES = ['committed', 'crash'] as const;
+export const WRITE_EVENTS = ['committed', 'crash'] as const;
 
 export interface LostWrites {
   readonly see: (event: TraceEvent) => void;
@@ -18,12 +18,12 @@ export interface LostWrites {
  * Tracks lost writes. A crash of rank 0 loses everything since the last checkpoint. No lesson
  * commits with `SYNC`, so that means all commits.
  */
-export function gatherLostWrites(keys: readonly string[]): LostWrites {
+export function trackLostWrites(keys: readonly string[]): LostWrites {
   const written = new Set<string>();
   const lost = new Set<string>();
   return {
     see(event) {
-      const committed = stated(event, 'committed');
+      const committed = readFact(event, 'committed');
       if (committed) {
         for (const key of keys.filter((one) => isWithin(one, committed.key))) {
           written.add(key);
@@ -34,7 +34,7 @@ export function gatherLostWrites(keys: readonly string[]): LostWrites {
       for (const key of written) lost.add(key);
       written.clear();
     },
-    state: () => asData([written, lost]),
+    state: () => serializeState([written, lost]),
     key: () => keys.find((key) => lost.has(key)) ?? null,
   };
 }
@@ -44,6 +44,6 @@ function isWithin(key: string, committed: string): boolean {
   return `${key}.`.startsWith(`${committed}.`);
 }
 
-export function lostWords(key: string): string {
+export function describeLostWrite(key: string): string {
   return `Rank 0 crashed and lost the write to ${key}.`;
 }

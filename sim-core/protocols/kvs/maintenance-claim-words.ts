@@ -1,51 +1,51 @@
 /** Descriptions of the claims about an announcement, which `maintenance-claims.ts` checks. */
-import type { ClaimWords } from '../../checkers/claim.ts';
-import type { MeasureWords } from '../../checkers/measure.ts';
+import type { ClaimInfo } from '../../checkers/claim.ts';
+import type { MeasureInfo } from '../../checkers/measure.ts';
 
 const GUIDELINE = 'Flux RFC 9, General Guidelines';
 
-export const TOLD_THAT_AND_NOT_WHAT: ClaimWords = {
+export const NOTIFIED_WITHOUT_VALUE: ClaimInfo = {
   name: 'told-that-and-not-what',
   kind: 'never',
   sentence: 'A worker is notified of a change, but has to fetch the new value.',
   source: `${GUIDELINE}, L65: for global notifications, prefer events`,
 };
 
-export const LATE_JOINER_NEVER_KNOWS: ClaimWords = {
+export const LATE_JOINER_NEVER_KNOWS: ClaimInfo = {
   name: 'late-joiner-never-knows',
   kind: 'never',
   sentence: 'A worker that joins after an announcement never learns of it.',
   source: `${GUIDELINE}, L67–68: for data which should be persisted, prefer to write to the KVS`,
 };
 
-export const EARLY_BIRD_NEVER_KNOWS: ClaimWords = {
+export const EARLY_BIRD_NEVER_KNOWS: ClaimInfo = {
   name: 'early-bird-never-knows',
   kind: 'never',
   sentence: 'A worker that joined before an announcement never learns of it.',
   source: 'flux_kvs_lookup(3): a watch on a key that does not exist ends with ENOENT',
 };
 
-export const EVERYBODY_KNOWS: ClaimWords = {
+export const EVERYBODY_KNOWS: ClaimInfo = {
   name: 'everybody-knows',
   kind: 'eventually',
   sentence: 'Every recipient learns of the announcement.',
   source: `${GUIDELINE}, L65: for global notifications, prefer events`,
 };
 
-export const IT_IS_ANNOUNCED: ClaimWords = {
+export const IT_IS_ANNOUNCED: ClaimInfo = {
   name: 'it-is-announced',
   kind: 'eventually',
   sentence: 'The announcement is made and acknowledged.',
   source: 'guards against the other claims holding vacuously',
 };
 
-export const MESSAGES: MeasureWords = {
+export const MESSAGES: MeasureInfo = {
   name: 'messages',
   title: 'Messages',
   unit: 'message',
 };
 
-export const UNTIL_THE_LAST_KNEW: MeasureWords = {
+export const PROPAGATION_TIME: MeasureInfo = {
   name: 'until-the-last-knew',
   title: 'Time until the last rank knew',
   unit: 'µs',

@@ -1,7 +1,7 @@
 /** Descriptions of the claims about merged commits, which `merge-claims.ts` checks. */
-import type { ClaimWords } from '../../checkers/claim.ts';
+import type { ClaimInfo } from '../../checkers/claim.ts';
 
-export const NUMBER_GIVEN_TWICE: ClaimWords = {
+export const NUMBER_GIVEN_TWICE: ClaimInfo = {
   name: 'number-given-twice',
   kind: 'never',
   sentence: 'Two clients get the same version for different commits.',
@@ -10,14 +10,14 @@ export const NUMBER_GIVEN_TWICE: ClaimWords = {
   conflict: { is: 'silent', when: 'violated' },
 };
 
-export const REFUSED_FOR_ANOTHER: ClaimWords = {
+export const VALID_COMMIT_REJECTED: ClaimInfo = {
   name: 'refused-for-another',
   kind: 'never',
   sentence: 'A valid commit is rejected.',
   source: 'flux-core, kvstxn.c: transactions that cannot be merged are applied one by one',
 };
 
-export const BAD_COMMIT_REFUSED: ClaimWords = {
+export const BAD_COMMIT_REJECTED: ClaimInfo = {
   name: 'bad-commit-refused',
   kind: 'eventually',
   sentence: 'A client that sends an invalid commit gets an error.',

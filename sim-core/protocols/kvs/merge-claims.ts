@@ -1,21 +1,21 @@
 /** Claims about the responses that clients get for merged commits. */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
 } from '../../checkers/claim.ts';
-import { gatherHistory, type HistoryOperation } from '../../checkers/history.ts';
-import { asData, inAnyOrder } from '../../checkers/kept.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../checkers/history.ts';
+import { serializeState, countValues } from '../../checkers/monitor-state.ts';
 import { eventually, onOperationEnd } from '../../checkers/progress/eventually.ts';
 import {
-  BAD_COMMIT_REFUSED,
+  BAD_COMMIT_REJECTED,
   NUMBER_GIVEN_TWICE,
-  REFUSED_FOR_ANOTHER,
+  VALID_COMMIT_REJECTED,
 } from './merge-claim-words.ts';
 
 export function numberGivenTwice(): Claim {
@@ -35,21 +35,21 @@ export function numberGivenTwice(): Claim {
 }
 
 /** @param bad the client whose commit is invalid */
-export function refusedForAnother(bad: NodeId): Claim {
-  return onCommits(REFUSED_FOR_ANOTHER, (commits) => {
+export function validCommitRejected(bad: NodeId): Claim {
+  return onCommits(VALID_COMMIT_REJECTED, (commits) => {
     const good = commits.filter(({ node }) => node !== bad);
-    const refused = good.find(({ outcome }) => outcome === 'fail');
-    if (!refused)
+    const rejected = good.find(({ outcome }) => outcome === 'fail');
+    if (!rejected)
       return holds(`${count(good.length, 'valid commit')}, none rejected.`, good.length);
-    const { node, error, begun, ended } = refused;
+    const { node, error, begun, ended } = rejected;
     const sentence = `${node} got ${error} for a valid commit.`;
     return violated(sentence, [begun, ended], good.length);
   });
 }
 
-export function badCommitRefused(bad: NodeId): Claim {
+export function badCommitRejected(bad: NodeId): Claim {
   return eventually(
-    BAD_COMMIT_REFUSED,
+    BAD_COMMIT_REJECTED,
     onOperationEnd(({ node, outcome, error, ended }) =>
       node === bad && outcome === 'fail' ? holds(`${bad} got ${error}.`, 1, [ended]) : null,
     ),
@@ -59,14 +59,14 @@ export function badCommitRefused(bad: NodeId): Claim {
 
 /** Creates a claim over all commits, in the order in which they ended. */
 function onCommits(
-  words: ClaimWords,
+  info: ClaimInfo,
   verdict: (commits: readonly HistoryOperation[]) => Judgement,
 ): Claim {
   return {
-    ...words,
+    ...info,
     memory: { eventKinds: ['begin', 'end'] },
     monitor() {
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       const commits: HistoryOperation[] = [];
       return {
         see(event) {
@@ -74,9 +74,9 @@ function onCommits(
           if (ended?.name === 'commit') commits.push(ended);
         },
         state: () =>
-          asData([
+          serializeState([
             history,
-            inAnyOrder(commits.map(({ node, outcome, value }) => [node, outcome, value])),
+            countValues(commits.map(({ node, outcome, value }) => [node, outcome, value])),
           ]),
         verdict: () => verdict(commits),
       };

@@ -2,7 +2,7 @@
  * Messages of the `kvs` module, with the names and fields of `kvs.c`. A key is a full path. A
  * version is a root's sequence number and hash.
  */
-import type { ModuleRequest, Published, Response } from '../flux/index.ts';
+import type { ModuleRequest, PublishedEvent, Response } from '../flux/index.ts';
 import type { CommitFlag, Op } from './transaction.ts';
 import type { Blobref, Dir, Dirref, TreeObj, Val } from './treeobj.ts';
 
@@ -15,8 +15,8 @@ export const PRIMARY = 'primary';
 export type Version = { readonly rootseq: number; readonly rootref: Blobref };
 
 /** A client's commit, sent to its own rank's module. The response is a `Version`. */
-export type Commit = ModuleRequest<'kvs.commit' | 'kvs.fence', InNamespace & Committing>;
-type Committing = {
+export type Commit = ModuleRequest<'kvs.commit' | 'kvs.fence', InNamespace & CommitFields>;
+type CommitFields = {
   readonly ops: readonly Op[];
   readonly flags: readonly CommitFlag[];
   /** Only in `kvs.fence`. */
@@ -35,7 +35,7 @@ export type Fence = { readonly name: string; readonly nprocs: number };
  */
 export type Relaycommit = ModuleRequest<
   'kvs.relaycommit' | 'kvs.relayfence',
-  InNamespace & Committing & { readonly name: string }
+  InNamespace & CommitFields & { readonly name: string }
 >;
 
 /**
@@ -55,7 +55,7 @@ export type LookupFields = {
 /** A lookup that also returns the version read. ENOENT is then part of a normal response. */
 export type LookupPlus = ModuleRequest<'kvs.lookup-plus', LookupFields>;
 
-export type LookedUp =
+export type LookupPlusResponse =
   | (Version & { readonly val: TreeObj })
   | (Version & { readonly errno: number });
 
@@ -72,7 +72,7 @@ export type WaitVersion = ModuleRequest<
  * `content.load`, in a module with its own cache.
  */
 export type Load = ModuleRequest<'kvs.load', { readonly ref: Blobref }>;
-export type Loaded = { readonly object: Dir | Val };
+export type LoadResponse = { readonly object: Dir | Val };
 
 /** flux-core's test hook. The rank adopts no new root until it is unpaused. */
 export type SetrootPause = ModuleRequest<'kvs.setroot-pause' | 'kvs.setroot-unpause', InNamespace>;
@@ -84,19 +84,22 @@ export type NamespaceRemove = ModuleRequest<'kvs.namespace-remove', InNamespace>
 export type NamespaceList = ModuleRequest<'kvs.namespace-list'>;
 
 /** Announces a new version to all ranks, with the names of its commits and the keys they wrote. */
-export type Setroot = Published<
+export type Setroot = PublishedEvent<
   `kvs.namespace-${string}-setroot`,
   InNamespace & Version & { readonly names: readonly string[]; readonly keys: readonly string[] }
 >;
 
 /** Announces that commits failed, and why. */
-export type CommitError = Published<
+export type CommitError = PublishedEvent<
   `kvs.namespace-${string}-error`,
   InNamespace & { readonly names: readonly string[]; readonly errnum: number }
 >;
 
-export type Created = Published<`kvs.namespace-${string}-created`, InNamespace & Version>;
-export type Removed = Published<`kvs.namespace-${string}-removed`, InNamespace>;
+export type NamespaceCreated = PublishedEvent<
+  `kvs.namespace-${string}-created`,
+  InNamespace & Version
+>;
+export type NamespaceRemoved = PublishedEvent<`kvs.namespace-${string}-removed`, InNamespace>;
 
 export type KvsRequest =
   | Commit
@@ -117,7 +120,7 @@ export type KvsInput =
   | LeaderRequest
   | Setroot
   | CommitError
-  | Removed
+  | NamespaceRemoved
   | Response
   | Subscribed
   | { readonly type: 'check' };

@@ -4,12 +4,12 @@
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { holds, violated, type Claim, type ClaimWords } from '../../checkers/claim.ts';
+import { holds, violated, type Claim, type ClaimInfo } from '../../checkers/claim.ts';
 import type { Judgement, RunEnd } from '../../checkers/claim.ts';
-import { asData } from '../../checkers/kept.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { stated } from '../../checkers/stated.ts';
-import { gatherLostWrites, lostWords, WRITES } from './lost-writes.ts';
+import { serializeState } from '../../checkers/monitor-state.ts';
+import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { readFact } from '../../checkers/stated.ts';
+import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { IS_ANSWERED, LEARNS_THE_LAST, OLDER_AFTER_NEWER } from './order-claim-words.ts';
 
 export interface PolledKey {
@@ -19,17 +19,17 @@ export interface PolledKey {
   readonly values: readonly string[];
 }
 
-interface Seen {
+interface Observation {
   readonly value: Json;
   readonly event: number;
 }
 
-export function olderAfterNewer(looking: PolledKey): Claim {
-  const { key, looker, values } = looking;
-  const ageOf = ({ value }: Seen) => values.indexOf(String(value));
-  return onSeen(OLDER_AFTER_NEWER, looking, (seen) => {
-    const place = seen.findIndex((one, n) => n > 0 && ageOf(one) < ageOf(seen[n - 1] ?? one));
-    const [newer, older] = [seen[place - 1], seen[place]];
+export function olderAfterNewer(polledKey: PolledKey): Claim {
+  const { key, looker, values } = polledKey;
+  const getAge = ({ value }: Observation) => values.indexOf(String(value));
+  return onObservations(OLDER_AFTER_NEWER, polledKey, (seen) => {
+    const index = seen.findIndex((one, n) => n > 0 && getAge(one) < getAge(seen[n - 1] ?? one));
+    const [newer, older] = [seen[index - 1], seen[index]];
     if (!newer || !older) return holds(`${looker} never went back to an older value.`, seen.length);
     const [now, before] = [String(older.value), String(newer.value)];
     const sentence = `${looker} believes that ${key} is ${now} after seeing the newer ${before}.`;
@@ -38,46 +38,49 @@ export function olderAfterNewer(looking: PolledKey): Claim {
 }
 
 /** @param words description to use if a lesson checks this under another name */
-export function learnsTheLast(looking: PolledKey, words: ClaimWords = LEARNS_THE_LAST): Claim {
-  const { key, looker, values } = looking;
-  return onSeen(words, looking, (seen, run, isLost) => {
+export function learnsTheLast(polledKey: PolledKey, words: ClaimInfo = LEARNS_THE_LAST): Claim {
+  const { key, looker, values } = polledKey;
+  return onObservations(words, polledKey, (seen, run, isLost) => {
     const last = seen.at(-1);
     const value = values.at(-1) ?? '';
-    if (isLost) return holds(lostWords(key), 0);
+    if (isLost) return holds(describeLostWrite(key), 0);
     if (last?.value === value) return holds(`${looker} knows that ${key} is ${value}.`, 1);
-    return notYet(`${looker} never learned that ${key} is ${value}.`, run, { premises: 1 });
+    return judgeMissing(`${looker} never learned that ${key} is ${value}.`, run, { premises: 1 });
   });
 }
 
-export function isAnswered(looking: PolledKey, words: ClaimWords = IS_ANSWERED): Claim {
-  return onSeen(words, looking, (seen, run) => {
+export function readsAValue(polledKey: PolledKey, words: ClaimInfo = IS_ANSWERED): Claim {
+  return onObservations(words, polledKey, (seen, run) => {
     const [first] = seen;
-    if (first) return holds(`${looking.looker} read a value.`, seen.length, [first.event]);
-    return notYet(`${looking.looker} never read a value.`, run);
+    if (first) return holds(`${polledKey.looker} read a value.`, seen.length, [first.event]);
+    return judgeMissing(`${polledKey.looker} never read a value.`, run);
   });
 }
 
-function onSeen(
-  words: ClaimWords,
+function onObservations(
+  words: ClaimInfo,
   { key, looker }: PolledKey,
-  verdict: (seen: readonly Seen[], run: RunEnd, isLost: boolean) => Judgement,
+  verdict: (seen: readonly Observation[], run: RunEnd, isLost: boolean) => Judgement,
 ): Claim {
   return {
     ...words,
-    memory: { eventKinds: [...WRITES, 'believes'] },
+    memory: { eventKinds: [...WRITE_EVENTS, 'believes'] },
     monitor() {
-      const seen: Seen[] = [];
-      const lost = gatherLostWrites([key]);
+      const seen: Observation[] = [];
+      const lost = trackLostWrites([key]);
       return {
         see(event) {
           lost.see(event);
-          const belief = event.node === looker ? stated(event, 'believes') : null;
+          const belief = event.node === looker ? readFact(event, 'believes') : null;
           if (belief?.about === key) seen.push({ value: belief.value, event: event.index });
         },
         state: () => {
           // Repeated values add no information.
           const values = seen.map(({ value }) => value);
-          return asData([values.filter((value, place) => value !== values[place - 1]), lost]);
+          return serializeState([
+            values.filter((value, index) => value !== values[index - 1]),
+            lost,
+          ]);
         },
         verdict: (run) => verdict(seen, run, lost.key() !== null),
       };

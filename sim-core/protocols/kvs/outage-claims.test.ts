@@ -1,28 +1,28 @@
 /** Claims about broker crashes and announcements, on hand-written runs. */
 import { describe, expect, it } from 'vitest';
-import { caused, crashes, sends, states } from '../../testing/posted.ts';
-import { event, judged, type Said } from '../../testing/told.ts';
+import { caused, crashes, sends, reports } from '../../testing/request-events.ts';
+import { event, judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
 import {
   earlyBirdNeverKnows,
   everybodyKnows,
   itIsAnnounced,
   lateJoinerNeverKnows,
-  toldThatAndNotWhat,
+  notifiedWithoutValue,
 } from './maintenance-claims.ts';
-import { allIsWritten, doneAndNotTold, othersAreCutOff } from './outage-claims.ts';
+import { allIsWritten, committedWithoutAck, othersAreCutOff } from './outage-claims.ts';
 
-function commits(node: string, value: string): Said {
+function commits(node: string, value: string): EventBuilder {
   const data = { process: 0, key: node, args: { value } };
   return event('begin', { node, type: 'commit', request: `${node}#1`, data });
 }
 
-function ends(node: string, error = ''): Said {
+function ends(node: string, error = ''): EventBuilder {
   const how =
     error === '' ? { why: 'ok', data: { value: null } } : { why: 'info', data: { error } };
   return event('end', { node, request: `${node}#1`, ...how });
 }
 
-function committed(key: string, value: string): Said {
+function committed(key: string, value: string): EventBuilder {
   const data = { store: 'primary', key, version: 1, value };
   return event('fact', { node: 'rank0', type: 'committed', request: `${key}#1`, data });
 }
@@ -45,10 +45,10 @@ describe('a broker crash', () => {
 
   it('cuts off the clients in its subtree, and no others', () => {
     const below = [crashes('rank1'), exits('rank3'), loses('A', 'rank3', 1)];
-    const verdict = judged(cutOff('rank1'), below);
+    const verdict = judgeEvents(cutOff('rank1'), below);
     expect(verdict).toMatchObject({ outcome: 'violated', witness: [0, 2] });
-    expect(judged(cutOff('rank2'), [crashes('rank2'), ...below]).outcome).toBe('holds');
-    expect(judged(cutOff('rank1', 'B'), below).outcome).toBe('holds');
+    expect(judgeEvents(cutOff('rank2'), [crashes('rank2'), ...below]).outcome).toBe('holds');
+    expect(judgeEvents(cutOff('rank1', 'B'), below).outcome).toBe('holds');
   });
 
   it('is not blamed for a broken connection or another broker’s crash', () => {
@@ -57,56 +57,64 @@ describe('a broker crash', () => {
     const byItself = [crashes('rank1'), crashes('rank3'), loses('A', 'rank3', 1)];
     // Descendants exit first.
     const above = [crashes('rank0'), exits('rank3'), loses('A', 'rank3', 1), exits('rank1')];
-    for (const told of [own, between, byItself, above]) {
-      expect(judged(cutOff('rank1'), told).outcome).toBe('holds');
+    for (const events of [own, between, byItself, above]) {
+      expect(judgeEvents(cutOff('rank1'), events).outcome).toBe('holds');
     }
-    expect(judged(cutOff('rank0'), above).outcome).toBe('violated');
+    expect(judgeEvents(cutOff('rank0'), above).outcome).toBe('violated');
   });
 
   it('counts the other clients’ calls that complete afterwards', () => {
-    const went = [crashes('rank2'), commits('A', 'x'), ends('A')];
-    expect(judged(cutOff('rank2'), went)).toMatchObject({ outcome: 'holds', premises: 1 });
-    expect(judged(cutOff('rank2'), [crashes('rank2'), ...lost.slice(1)]).premises).toBe(0);
-    expect(judged(cutOff('rank2'), went.slice(1)).premises).toBe(0);
+    const completed = [crashes('rank2'), commits('A', 'x'), ends('A')];
+    expect(judgeEvents(cutOff('rank2'), completed)).toMatchObject({
+      outcome: 'holds',
+      premises: 1,
+    });
+    expect(judgeEvents(cutOff('rank2'), [crashes('rank2'), ...lost.slice(1)]).premises).toBe(0);
+    expect(judgeEvents(cutOff('rank2'), completed.slice(1)).premises).toBe(0);
   });
 
   it('misleads a client whose write was committed anyway', () => {
     const done = [commits('A', 'x'), committed('A', 'x'), ends('A', 'EHOSTUNREACH')];
-    expect(judged(doneAndNotTold(), done)).toMatchObject({ outcome: 'violated', witness: [0, 1] });
-    expect(judged(doneAndNotTold(), lost).outcome).toBe('holds');
-    expect(judged(doneAndNotTold(), [...done.slice(0, 2), ends('A')]).outcome).toBe('holds');
+    expect(judgeEvents(committedWithoutAck(), done)).toMatchObject({
+      outcome: 'violated',
+      witness: [0, 1],
+    });
+    expect(judgeEvents(committedWithoutAck(), lost).outcome).toBe('holds');
+    expect(judgeEvents(committedWithoutAck(), [...done.slice(0, 2), ends('A')]).outcome).toBe(
+      'holds',
+    );
   });
 
   it('must not prevent the final writes', () => {
-    expect(judged(allIsWritten({ A: 'x' }), [committed('A', 'x')]).outcome).toBe('holds');
-    expect(judged(allIsWritten({ A: 'y' }), [committed('A', 'x')]).outcome).toBe('violated');
+    expect(judgeEvents(allIsWritten({ A: 'x' }), [committed('A', 'x')]).outcome).toBe('holds');
+    expect(judgeEvents(allIsWritten({ A: 'y' }), [committed('A', 'x')]).outcome).toBe('violated');
   });
 });
 
 describe('an announcement', () => {
-  const knows = (node: string) => states(node, { fact: 'believes', about: 'it', value: 'x' });
-  const adopts = states('rank1', { fact: 'adopted', store: 'primary', version: 1 });
-  const made = [commits('operator', 'x'), ends('operator')];
+  const knows = (node: string) => reports(node, { fact: 'believes', about: 'it', value: 'x' });
+  const adopts = reports('rank1', { fact: 'adopted', store: 'primary', version: 1 });
+  const announced = [commits('operator', 'x'), ends('operator')];
 
   it('must be acknowledged and reach every recipient', () => {
-    expect(judged(itIsAnnounced(), made).outcome).toBe('holds');
-    expect(judged(itIsAnnounced(), made.slice(0, 1)).outcome).toBe('violated');
-    expect(judged(everybodyKnows(['A', 'B']), [knows('A'), knows('B')]).outcome).toBe('holds');
-    expect(judged(everybodyKnows(['A', 'B']), [knows('A')]).sentence).toContain('B never');
+    expect(judgeEvents(itIsAnnounced(), announced).outcome).toBe('holds');
+    expect(judgeEvents(itIsAnnounced(), announced.slice(0, 1)).outcome).toBe('violated');
+    expect(judgeEvents(everybodyKnows(['A', 'B']), [knows('A'), knows('B')]).outcome).toBe('holds');
+    expect(judgeEvents(everybodyKnows(['A', 'B']), [knows('A')]).sentence).toContain('B never');
   });
 
   it('is flagged if its value has to be fetched', () => {
-    expect(judged(toldThatAndNotWhat(), [adopts, knows('rank1')]).outcome).toBe('violated');
-    expect(judged(toldThatAndNotWhat(), [knows('rank1')]).outcome).toBe('holds');
+    expect(judgeEvents(notifiedWithoutValue(), [adopts, knows('rank1')]).outcome).toBe('violated');
+    expect(judgeEvents(notifiedWithoutValue(), [knows('rank1')]).outcome).toBe('holds');
   });
 
   it('distinguishes late and early clients that miss it', () => {
     const asks = sends('A', 'rank1', 'A#1');
     const [late, early] = [lateJoinerNeverKnows(['A']), earlyBirdNeverKnows(['A'])];
-    expect(judged(late, [...made, asks]).outcome).toBe('violated');
-    expect(judged(early, [...made, asks]).outcome).toBe('holds');
-    expect(judged(late, [asks, ...made]).outcome).toBe('holds');
-    expect(judged(early, [asks, ...made]).outcome).toBe('violated');
-    expect(judged(late, [...made, asks, knows('A')]).outcome).toBe('holds');
+    expect(judgeEvents(late, [...announced, asks]).outcome).toBe('violated');
+    expect(judgeEvents(early, [...announced, asks]).outcome).toBe('holds');
+    expect(judgeEvents(late, [asks, ...announced]).outcome).toBe('holds');
+    expect(judgeEvents(early, [asks, ...announced]).outcome).toBe('violated');
+    expect(judgeEvents(late, [...announced, asks, knows('A')]).outcome).toBe('holds');
   });
 });

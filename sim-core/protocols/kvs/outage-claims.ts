@@ -1,17 +1,17 @@
 /** Claims about broker crashes: which clients are cut off, and which errors they get. */
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import { holds, violated, type Claim, type Judgement, type Monitor } from '../../checkers/claim.ts';
-import { gatherHistory } from '../../checkers/history.ts';
-import { asData, keptUntil, keysOf } from '../../checkers/kept.ts';
-import type { Look } from '../../checkers/look.ts';
+import { createHistoryRecorder } from '../../checkers/history.ts';
+import { serializeState, stateUntilDecided, toKeySet } from '../../checkers/monitor-state.ts';
+import type { Observer } from '../../checkers/observer.ts';
 import { eventually } from '../../checkers/progress/eventually.ts';
-import { shown } from '../../checkers/models/shown.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
-import { gatherFailures, type Failures, type Tree } from '../flux/index.ts';
-import { ALL_IS_WRITTEN, DONE_AND_NOT_TOLD, OTHERS_ARE_CUT_OFF } from './outage-claim-words.ts';
+import { formatValue } from '../../checkers/models/format-value.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
+import { trackFailures, type FailureTracker, type Tree } from '../flux/index.ts';
+import { ALL_IS_WRITTEN, COMMITTED_WITHOUT_ACK, OTHERS_ARE_CUT_OFF } from './outage-claim-words.ts';
 
-const BROKEN: readonly string[] = ['ECONNRESET', 'EHOSTUNREACH'];
+const CONNECTION_ERRORS: readonly string[] = ['ECONNRESET', 'EHOSTUNREACH'];
 
 export interface Outage {
   /** The broker that crashes first, which may force others to restart. */
@@ -29,17 +29,17 @@ export function othersAreCutOff(outage: Outage): Claim {
     ...OTHERS_ARE_CUT_OFF,
     memory: {
       eventKinds: ['crash', 'restart', 'linkDown'],
-      monitor: () => cutOffMonitor(outage, gatherFailures(outage.tree, 'who is down')),
+      monitor: () => cutOffMonitor(outage, trackFailures(outage.tree, 'who is down')),
     },
-    monitor: () => cutOffMonitor(outage, gatherFailures(outage.tree)),
+    monitor: () => cutOffMonitor(outage, trackFailures(outage.tree)),
   };
 }
 
-function cutOffMonitor({ failed, clients }: Outage, failures: Failures): Monitor {
-  const history = gatherHistory();
+function cutOffMonitor({ failed, clients }: Outage, failures: FailureTracker): Monitor {
+  const history = createHistoryRecorder();
   let hasFailed = false;
   let calls = 0;
-  let broken: Judgement | null = null;
+  let violation: Judgement | null = null;
   return {
     see(event) {
       failures.see(event);
@@ -49,48 +49,53 @@ function cutOffMonitor({ failed, clients }: Outage, failures: Failures): Monitor
       if (event.kind === 'linkDown' && clients.includes(event.node)) {
         const failure = failures.findCause(event);
         const sentence = `${failed} failed, and ${event.node} lost its broker.`;
-        if (failure?.node === failed) broken ??= violated(sentence, [failure.event, event.index]);
+        if (failure?.node === failed)
+          violation ??= violated(sentence, [failure.event, event.index]);
       }
       if (!ended || !clients.includes(ended.node) || !hasFailed) return;
-      if (!BROKEN.includes(ended.error)) calls++;
+      if (!CONNECTION_ERRORS.includes(ended.error)) calls++;
     },
-    state: () => keptUntil(broken, failures),
+    state: () => stateUntilDecided(violation, failures),
     verdict: () =>
-      broken ?? holds(`${count(calls, 'call')} of other clients completed normally.`, calls),
+      violation ?? holds(`${count(calls, 'call')} of other clients completed normally.`, calls),
   };
 }
 
-export function doneAndNotTold(): Claim {
+export function committedWithoutAck(): Claim {
   return {
-    ...DONE_AND_NOT_TOLD,
+    ...COMMITTED_WITHOUT_ACK,
     memory: { eventKinds: ['begin', 'end', 'committed'] },
     monitor() {
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       const committed = new Map<string, number>();
       return {
         see(event) {
           history.see(event);
-          if (stated(event, 'committed')) committed.set(event.request, event.index);
+          if (readFact(event, 'committed')) committed.set(event.request, event.index);
         },
         state: () => {
-          const told = history.operations.filter(
-            ({ name, error }) => name === 'commit' && BROKEN.includes(error),
+          const interrupted = history.operations.filter(
+            ({ name, error }) => name === 'commit' && CONNECTION_ERRORS.includes(error),
           );
-          return asData([history, keysOf(committed), new Set(told.map(({ request }) => request))]);
+          return serializeState([
+            history,
+            toKeySet(committed),
+            new Set(interrupted.map(({ request }) => request)),
+          ]);
         },
         verdict() {
           const commits = history.operations.filter(({ name }) => name === 'commit');
-          const wronged = commits.find(
-            ({ error, request }) => BROKEN.includes(error) && committed.has(request),
+          const unacknowledged = commits.find(
+            ({ error, request }) => CONNECTION_ERRORS.includes(error) && committed.has(request),
           );
-          if (!wronged)
+          if (!unacknowledged)
             return holds('No commit that returned an error took effect.', commits.length);
-          const { node, key, args, error, begun, request } = wronged;
-          const what = `${node}'s write of ${shown(args['value'] ?? null)} to ${key}`;
+          const { node, key, args, error, begun, request } = unacknowledged;
+          const what = `${node}'s write of ${formatValue(args['value'] ?? null)} to ${key}`;
           const sentence = `${what} was committed, but ${node} got ${error}.`;
           return violated(
             sentence,
-            inOrder([begun, committed.get(request) ?? begun]),
+            toWitness([begun, committed.get(request) ?? begun]),
             commits.length,
           );
         },
@@ -102,13 +107,13 @@ export function doneAndNotTold(): Claim {
 /** @param last final value that must be committed, by key */
 export function allIsWritten(last: Readonly<Record<string, string>>): Claim {
   const keys = Object.keys(last);
-  const shown = (): Look<Judgement | null> => {
+  const shown = (): Observer<Judgement | null> => {
     const done = new Map<string, number>();
     return {
       eventKinds: ['committed'],
-      state: () => keysOf(done),
+      state: () => toKeySet(done),
       see(event) {
-        const committed = stated(event, 'committed');
+        const committed = readFact(event, 'committed');
         if (committed && last[committed.key] === committed.value)
           done.set(committed.key, event.index);
         const all = keys.every((key) => done.has(key));

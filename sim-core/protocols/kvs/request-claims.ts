@@ -3,14 +3,14 @@
  * is committed, because the clerk may crash afterwards and only the store has a record.
  */
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { holds, violated, type Claim, type ClaimWords } from '../../checkers/claim.ts';
+import { count } from '../../base/format.ts';
+import { holds, violated, type Claim, type ClaimInfo } from '../../checkers/claim.ts';
 import type { Judgement, RunEnd } from '../../checkers/claim.ts';
-import { gatherHistory, POINT_FACTS } from '../../checkers/history.ts';
-import { asData } from '../../checkers/kept.ts';
-import { aboutTheEnd } from '../../checkers/memory.ts';
-import { eachEventually, notYet } from '../../checkers/progress/eventually.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
+import { createHistoryRecorder, POINT_FACTS } from '../../checkers/history.ts';
+import { serializeState } from '../../checkers/monitor-state.ts';
+import { checkedAtEnd } from '../../checkers/memory.ts';
+import { eachEventually, judgeMissing } from '../../checkers/progress/eventually.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
 import { EACH_REQUEST_WRITTEN, REQUEST_FORGOTTEN, SERVED_TWICE } from './request-claim-words.ts';
 
 export interface WrittenRequest {
@@ -29,14 +29,14 @@ export function eachRequestWritten(requests: readonly WrittenRequest[]): Claim {
 }
 
 export function requestForgotten(requests: readonly WrittenRequest[]): Claim {
-  return aboutTheEnd(
+  return checkedAtEnd(
     onRequests(REQUEST_FORGOTTEN, requests, (all, run) => {
       const written = all.filter(({ writtenAt }) => writtenAt >= 0);
-      const left = written.filter(({ servedAt }) => servedAt.length === 0);
-      if (left.length === 0) return holds('Every request was served.', written.length);
-      const who = left.map(({ client }) => client).join(' and ');
-      const witness = inOrder(left.map(({ writtenAt }) => writtenAt));
-      return notYet(`${who} never got a response.`, run, { witness, premises: 1 });
+      const unserved = written.filter(({ servedAt }) => servedAt.length === 0);
+      if (unserved.length === 0) return holds('Every request was served.', written.length);
+      const who = unserved.map(({ client }) => client).join(' and ');
+      const witness = toWitness(unserved.map(({ writtenAt }) => writtenAt));
+      return judgeMissing(`${who} never got a response.`, run, { witness, premises: 1 });
     }),
   );
 }
@@ -44,16 +44,16 @@ export function requestForgotten(requests: readonly WrittenRequest[]): Claim {
 export function servedTwice(requests: readonly WrittenRequest[]): Claim {
   return onRequests(SERVED_TWICE, requests, (all) => {
     const served = all.filter(({ servedAt }) => servedAt.length > 0).length;
-    const again = all.find(({ servedAt }) => servedAt.length > 1);
-    if (!again) return holds(`${count(served, 'request')} served, none twice.`, served);
-    const { client, servedAt } = again;
+    const duplicated = all.find(({ servedAt }) => servedAt.length > 1);
+    if (!duplicated) return holds(`${count(served, 'request')} served, none twice.`, served);
+    const { client, servedAt } = duplicated;
     const times = count(servedAt.length, 'time');
     return violated(`${client}’s request was served ${times}.`, servedAt);
   });
 }
 
 /** State of a request according to the KVS, which its client may not know. */
-interface Account {
+interface RequestStatus {
   readonly client: NodeId;
   /** Index of the event that committed the request, or -1 if there is none. */
   readonly writtenAt: number;
@@ -62,17 +62,17 @@ interface Account {
 }
 
 function onRequests(
-  words: ClaimWords,
+  info: ClaimInfo,
   requests: readonly WrittenRequest[],
-  verdict: (all: readonly Account[], run: RunEnd) => Judgement,
+  verdict: (all: readonly RequestStatus[], run: RunEnd) => Judgement,
 ): Claim {
   return {
-    ...words,
+    ...info,
     memory: { eventKinds: ['begin', ...POINT_FACTS] },
     monitor() {
-      const { operations, see } = gatherHistory();
+      const { operations, see } = createHistoryRecorder();
       const responses = new Map<string, readonly number[]>();
-      const accountOf = ({ client, response }: WrittenRequest): Account => ({
+      const getStatus = ({ client, response }: WrittenRequest): RequestStatus => ({
         client,
         writtenAt: operations.find(({ node }) => node === client)?.point ?? -1,
         servedAt: responses.get(response) ?? [],
@@ -80,7 +80,7 @@ function onRequests(
       return {
         see(event) {
           see(event);
-          const key = stated(event, 'committed')?.key;
+          const key = readFact(event, 'committed')?.key;
           if (key !== undefined) responses.set(key, [...(responses.get(key) ?? []), event.index]);
         },
         state: () => {
@@ -88,12 +88,12 @@ function onRequests(
             operations.find(({ node }) => node === client),
           );
           const written = firsts.map((first) => first && (first.point >= 0 || first.request));
-          return asData([
+          return serializeState([
             written,
-            requests.map((one) => Math.min(accountOf(one).servedAt.length, 2)),
+            requests.map((one) => Math.min(getStatus(one).servedAt.length, 2)),
           ]);
         },
-        verdict: (run) => verdict(requests.map(accountOf), run),
+        verdict: (run) => verdict(requests.map(getStatus), run),
       };
     },
   };

@@ -2,7 +2,7 @@
  * Rules of the `kvs` module on every rank, in the order of `kvs.c`. Rank 0 is the leader, and the
  * other ranks are caches whose roots are updated by events. A request that needs missing data is
  * parked unchanged and replayed when the data arrives. See `objects.ts` for objects,
- * `wait-version.ts` for version waits and `leading.ts` for the rules of rank 0.
+ * `wait-version.ts` for version waits and `leader.ts` for the rules of rank 0.
  */
 import { assert } from '../../base/assert.ts';
 import type { KeyedTimer, PartCall, Payload } from '../../kernel/effects.ts';
@@ -16,13 +16,13 @@ import type {
   InNamespace,
   KvsRequest,
   NamespaceList,
-  Removed,
+  NamespaceRemoved,
   Setroot,
   SetrootPause,
   Subscribed,
   Version,
 } from './messages.ts';
-import type { Changed, Transaction } from './transaction.ts';
+import type { AppliedOps, Transaction } from './transaction.ts';
 import type { Blobref, Cache, Dir, TreeObj } from './treeobj.ts';
 
 export type Kvs = {
@@ -40,7 +40,7 @@ export type Kvs = {
   /** Rank 0: the batch in progress. */
   readonly txn: CommitsInProgress | null;
   /** Roots received in getroot responses, by matchtag. Default: none. */
-  readonly roots?: { readonly [matchtag: string]: FoundRoot };
+  readonly roots?: { readonly [matchtag: string]: FetchedRoot };
   /** The namespace served last when several had work. */
   readonly turn?: string;
 };
@@ -51,24 +51,24 @@ export type Root = Version & {
   readonly transaction_requests: { readonly [name: string]: Msg };
   readonly wait_version_list: readonly VersionWait[];
   /** Setroots queued during a pause, or null if not paused. */
-  readonly setroot_queue: readonly Again[] | null;
+  readonly setroot_queue: readonly SavedInput[] | null;
   /** Rank 0: queued transactions, in order. */
   readonly ready: readonly Transaction[];
   /** Rank 0: incomplete fences. */
-  readonly fences?: readonly Gathering[];
+  readonly fences?: readonly PendingFence[];
 };
 
 /** A fence with the requests that have arrived so far. */
-type Gathering = Fence & Transaction;
+type PendingFence = Fence & Transaction;
 
 /** A request that waits for an object, or for a namespace's root. */
-type ObjectWait = { readonly until: string; readonly again: Again };
+type ObjectWait = { readonly until: string; readonly again: SavedInput };
 
 /** A request that waits for a version. */
-type VersionWait = { readonly rootseq: number; readonly again: Again };
+type VersionWait = { readonly rootseq: number; readonly again: SavedInput };
 
 /** An input saved for replay. */
-export type Again = { readonly type: string; readonly payload: Payload };
+export type SavedInput = { readonly type: string; readonly payload: Payload };
 
 /** The batch of transactions that the leader's state machine is processing. */
 export type CommitsInProgress = {
@@ -79,11 +79,11 @@ export type CommitsInProgress = {
   /** Working copy of the root, until it is stored. */
   readonly rootcpy: Dir | null;
   readonly newroot: Blobref;
-} & Pick<Changed, 'blobs' | 'entries'>;
+} & Pick<AppliedOps, 'blobs' | 'entries'>;
 
 // Roots.
 
-export function rootOf({ namespaces }: Kvs, namespace: string): Root | undefined {
+export function findRoot({ namespaces }: Kvs, namespace: string): Root | undefined {
   return Object.hasOwn(namespaces, namespace) ? namespaces[namespace] : undefined;
 }
 
@@ -93,7 +93,7 @@ export function newRoot(version: Version): Root {
 }
 
 export function withRoot(kvs: Kvs, namespace: string, change: Partial<Root>): Partial<Kvs> {
-  const root = rootOf(kvs, namespace);
+  const root = findRoot(kvs, namespace);
   if (!root) return {};
   return { namespaces: { ...kvs.namespaces, [namespace]: { ...root, ...change } } };
 }
@@ -101,30 +101,30 @@ export function withRoot(kvs: Kvs, namespace: string, change: Partial<Root>): Pa
 /** True if the request's namespace is unknown. A lookup at an explicit root needs no namespace. */
 export function isUnknown(kvs: Kvs, request: Partial<InNamespace>): boolean {
   const isPinned = 'rootdir' in request;
-  return !isPinned && rootOf(kvs, request.namespace ?? '') === undefined;
+  return !isPinned && findRoot(kvs, request.namespace ?? '') === undefined;
 }
 
 /** Rank 0 knows every namespace, so an unknown one does not exist. */
-export function refuseUnknown(_kvs: Kvs, { msg }: KvsRequest): PartCall {
+export function rejectUnknown(_kvs: Kvs, { msg }: KvsRequest): PartCall {
   return respond(msg, { errnum: ERRNO.EOPNOTSUPP });
 }
 
-export function askForRoot(kvs: Kvs, { namespace = '' }: Partial<InNamespace>): PartCall[] {
-  return ask(kvs, [namespace], () => ({ topic: 'kvs.getroot', payload: { namespace } }));
+export function requestRoot(kvs: Kvs, { namespace = '' }: Partial<InNamespace>): PartCall[] {
+  return fetchUpstream(kvs, [namespace], () => ({ topic: 'kvs.getroot', payload: { namespace } }));
 }
 
 export function awaitRoot(kvs: Kvs, request: KvsRequest & Partial<InNamespace>): Partial<Kvs> {
-  return stall(kvs, [request.namespace ?? ''], again(request));
+  return stall(kvs, [request.namespace ?? ''], saveInput(request));
 }
 
 /** Subscribes at startup: rank 0 to all namespaces, other ranks to those that they know. */
-export function listenToAll({ rank, namespaces }: Kvs): PartCall[] {
+export function subscribeToNamespaces({ rank, namespaces }: Kvs): PartCall[] {
   const names = rank === 0 ? [''] : Object.keys(namespaces);
   return names.map((name) => subscribe(`kvs.namespace-${name}`));
 }
 
 export function getroot(kvs: Kvs, { msg, namespace }: Getroot): PartCall {
-  return respond(msg, { payload: { namespace, ...versionOf(kvs, namespace) } });
+  return respond(msg, { payload: { namespace, ...getRootVersion(kvs, namespace) } });
 }
 
 /** Lists the namespaces that this rank knows. */
@@ -132,12 +132,12 @@ export function list({ namespaces }: Kvs, { msg }: NamespaceList): PartCall {
   return respond(msg, { payload: { namespaces: Object.keys(namespaces).sort() } });
 }
 
-export function versionOf(kvs: Kvs, namespace: string): Version {
-  const { rootseq, rootref } = rootOf(kvs, namespace) ?? NOWHERE;
+export function getRootVersion(kvs: Kvs, namespace: string): Version {
+  const { rootseq, rootref } = findRoot(kvs, namespace) ?? NO_VERSION;
   return { rootseq, rootref };
 }
 
-const NOWHERE: Version = { rootseq: -1, rootref: '' };
+const NO_VERSION: Version = { rootseq: -1, rootref: '' };
 
 export function isError(_kvs: Kvs, { errnum }: Response): boolean {
   return errnum !== 0;
@@ -148,102 +148,105 @@ export function isRoot(_kvs: Kvs, { topic }: Response): boolean {
 }
 
 /** A `kvs.getroot` response, kept until this rank has subscribed to the namespace's events. */
-type FoundRoot = InNamespace & Version;
+type FetchedRoot = InNamespace & Version;
 
-export function keepRoot({ roots }: Kvs, { matchtag, payload }: Response): Partial<Kvs> {
-  return { roots: { ...roots, [matchtag]: payload as unknown as FoundRoot } };
+export function saveRoot({ roots }: Kvs, { matchtag, payload }: Response): Partial<Kvs> {
+  return { roots: { ...roots, [matchtag]: payload as unknown as FetchedRoot } };
 }
 
 /**
  * Subscribing takes time. A version published meanwhile is missed, and this rank stays one version
  * behind until the next.
  */
-export function subscribing(_kvs: Kvs, { matchtag }: Response): KeyedTimer {
+export function startSubscribing(_kvs: Kvs, { matchtag }: Response): KeyedTimer {
   return { name: 'subscribed', key: String(matchtag) };
 }
 
-function foundRoot({ roots = {} }: Kvs, { key }: Subscribed): FoundRoot {
+function getFetchedRoot({ roots = {} }: Kvs, { key }: Subscribed): FetchedRoot {
   const found = roots[key];
   assert(found !== undefined, 'a subscription follows a getroot response');
   return found;
 }
 
 /** Subscribes to the namespace's events. */
-export function listen(kvs: Kvs, subscribed: Subscribed): PartCall {
-  return subscribe(`kvs.namespace-${foundRoot(kvs, subscribed).namespace}`);
+export function subscribeToNamespace(kvs: Kvs, subscribed: Subscribed): PartCall {
+  return subscribe(`kvs.namespace-${getFetchedRoot(kvs, subscribed).namespace}`);
 }
 
-export function learnRoot(kvs: Kvs, subscribed: Subscribed): Partial<Kvs> {
-  const { namespace, ...version } = foundRoot(kvs, subscribed);
+export function installRoot(kvs: Kvs, subscribed: Subscribed): Partial<Kvs> {
+  const { namespace, ...version } = getFetchedRoot(kvs, subscribed);
   return { namespaces: { ...kvs.namespaces, [namespace]: newRoot(version) } };
 }
 
 // Stalling. A rank fetches missing data from its parent once, however many requests wait for it.
 
-interface Question {
+interface UpstreamRequest {
   readonly topic: string;
   readonly payload: Payload;
 }
 
-export function ask(
+export function fetchUpstream(
   kvs: Kvs,
-  what: readonly string[],
-  question: (one: string) => Question,
+  items: readonly string[],
+  createRequest: (one: string) => UpstreamRequest,
 ): PartCall[] {
-  return notYetAsked(kvs, what).map((one, index) =>
-    rpc({ ...question(one), nodeid: 'upstream', matchtag: kvs.matchtag + index + 1 }),
+  return findUnrequested(kvs, items).map((one, index) =>
+    rpc({ ...createRequest(one), nodeid: 'upstream', matchtag: kvs.matchtag + index + 1 }),
   );
 }
 
 /** @param request the input to replay once the last item has arrived */
-export function stall(kvs: Kvs, what: readonly string[], request: Again): Partial<Kvs> {
-  const tags = notYetAsked(kvs, what).map((one, index) => [kvs.matchtag + index + 1, one]);
+export function stall(kvs: Kvs, items: readonly string[], request: SavedInput): Partial<Kvs> {
+  const tags = findUnrequested(kvs, items).map((one, index) => [kvs.matchtag + index + 1, one]);
   return {
     matchtag: kvs.matchtag + tags.length,
     asked: { ...kvs.asked, ...(Object.fromEntries(tags) as Kvs['asked']) },
-    stalled: [...kvs.stalled, { until: what.at(-1) ?? '', again: request }],
+    stalled: [...kvs.stalled, { until: items.at(-1) ?? '', again: request }],
   };
 }
 
-function notYetAsked({ asked }: Kvs, what: readonly string[]): readonly string[] {
+function findUnrequested({ asked }: Kvs, items: readonly string[]): readonly string[] {
   const known = Object.values(asked);
-  return what.filter((one) => !known.includes(one));
+  return items.filter((one) => !known.includes(one));
 }
 
 /** Replays all requests that waited for this response, ahead of any newer inputs. */
-export function resume({ asked, stalled }: Kvs, answer: Response | Subscribed): PartCall[] {
-  const what = asked[tagOf(answer)];
-  return stalled.filter(({ until }) => until === what).map((one) => anew(one.again));
+export function resume({ asked, stalled }: Kvs, response: Response | Subscribed): PartCall[] {
+  const items = asked[getMatchtag(response)];
+  return stalled.filter(({ until }) => until === items).map((one) => replayInput(one.again));
 }
 
 /**
  * Fails the stalled requests, because the namespace does not exist or no upstream rank is
  * reachable.
  */
-export function fail({ asked, stalled }: Kvs, { matchtag, errnum }: Response): PartCall[] {
+export function failStalled({ asked, stalled }: Kvs, { matchtag, errnum }: Response): PartCall[] {
   const waiting = stalled.filter(({ until }) => until === asked[matchtag]);
-  return waiting.map((one) => respond(msgOf(one.again), { errnum }));
+  return waiting.map((one) => respond(getMsg(one.again), { errnum }));
 }
 
-function tagOf(answer: Response | Subscribed): string {
-  return answer.type === 'subscribed' ? answer.key : String(answer.matchtag);
+function getMatchtag(response: Response | Subscribed): string {
+  return response.type === 'subscribed' ? response.key : String(response.matchtag);
 }
 
-export function forget({ asked, stalled }: Kvs, answer: Response | Subscribed): Partial<Kvs> {
-  const { [tagOf(answer)]: what, ...others } = asked;
-  return { asked: others, stalled: stalled.filter(({ until }) => until !== what) };
+export function clearStalled(
+  { asked, stalled }: Kvs,
+  response: Response | Subscribed,
+): Partial<Kvs> {
+  const { [getMatchtag(response)]: items, ...others } = asked;
+  return { asked: others, stalled: stalled.filter(({ until }) => until !== items) };
 }
 
-export function again(input: { readonly type: string }): Again {
+export function saveInput(input: { readonly type: string }): SavedInput {
   const { type, from: _from, ...payload } = input as { type: string; from?: string } & Payload;
   return { type, payload };
 }
 
-export function anew({ type, payload }: Again): PartCall {
+export function replayInput({ type, payload }: SavedInput): PartCall {
   return { part: 'kvs', type, payload };
 }
 
-function msgOf({ payload }: Again): Msg {
+function getMsg({ payload }: SavedInput): Msg {
   return payload['msg'] as Msg;
 }
 
@@ -251,68 +254,68 @@ function msgOf({ payload }: Again): Msg {
 
 /** RFC 11 specifies symlinks, but they are not supported here. */
 export function hasSymlink(_kvs: Kvs, { ops }: Commit): boolean {
-  return ops.some(({ dirent }) => dirent !== null && leadsElsewhere(dirent));
+  return ops.some(({ dirent }) => dirent !== null && containsSymlink(dirent));
 }
 
-function leadsElsewhere(object: TreeObj): boolean {
-  if (object.type === 'dir') return Object.values(object.data).some(leadsElsewhere);
+function containsSymlink(object: TreeObj): boolean {
+  if (object.type === 'dir') return Object.values(object.data).some(containsSymlink);
   return (object.type as string) === 'symlink';
 }
 
-export function refuseSymlink(_kvs: Kvs, { msg }: Commit): PartCall {
+export function rejectSymlink(_kvs: Kvs, { msg }: Commit): PartCall {
   return respond(msg, { errnum: ERRNO.EOPNOTSUPP });
 }
 
 /** Returns the name that identifies the next commit until its setroot triggers the response. */
-export function nameOf({ rank, seq }: Kvs): string {
+export function getCommitName({ rank, seq }: Kvs): string {
   return `transaction_req.${rank}.${seq}`;
 }
 
 export function park(kvs: Kvs, { namespace, msg }: Commit): Partial<Kvs> {
-  const requests = rootOf(kvs, namespace)?.transaction_requests;
-  const transaction_requests = { ...requests, [nameOf(kvs)]: msg };
+  const requests = findRoot(kvs, namespace)?.transaction_requests;
+  const transaction_requests = { ...requests, [getCommitName(kvs)]: msg };
   return { seq: kvs.seq + 1, ...withRoot(kvs, namespace, { transaction_requests }) };
 }
 
 /** @returns a request without a response, since the setroot acknowledges it */
 export function relay(kvs: Kvs, { namespace, ops, flags, fence, msg }: Commit): PartCall {
-  const payload = { namespace, name: nameOf(kvs), ops, flags, ...(fence ? { fence } : {}) };
+  const payload = { namespace, name: getCommitName(kvs), ops, flags, ...(fence ? { fence } : {}) };
   const topic = fence ? 'kvs.relayfence' : 'kvs.relaycommit';
-  const unanswered = { matchtag: 0, flags: ['noresponse'] } as const;
-  return rpc({ topic, nodeid: 0, payload, ...unanswered, about: msg.request });
+  const oneWay = { matchtag: 0, flags: ['noresponse'] } as const;
+  return rpc({ topic, nodeid: 0, payload, ...oneWay, about: msg.request });
 }
 
 // The setroot and error events.
 
-export function isHeldBack(kvs: Kvs, { namespace }: Setroot): boolean {
-  return (rootOf(kvs, namespace)?.setroot_queue ?? null) !== null;
+export function isPaused(kvs: Kvs, { namespace }: Setroot): boolean {
+  return (findRoot(kvs, namespace)?.setroot_queue ?? null) !== null;
 }
 
-export function holdBack(kvs: Kvs, setroot: Setroot): Partial<Kvs> {
-  const queue = rootOf(kvs, setroot.namespace)?.setroot_queue ?? [];
-  return withRoot(kvs, setroot.namespace, { setroot_queue: [...queue, again(setroot)] });
+export function queueSetroot(kvs: Kvs, setroot: Setroot): Partial<Kvs> {
+  const queue = findRoot(kvs, setroot.namespace)?.setroot_queue ?? [];
+  return withRoot(kvs, setroot.namespace, { setroot_queue: [...queue, saveInput(setroot)] });
 }
 
 /**
  * Responds to the local commits in this version. The response contains this rank's current root
  * (`finalize_transaction_bynames`).
  */
-export function answerCommits(kvs: Kvs, { namespace, names }: Setroot): PartCall[] {
-  const version = versionOf(kvs, namespace);
-  return parkedOf(kvs, namespace, names).map((msg) => respond(msg, { payload: version }));
+export function acknowledgeCommits(kvs: Kvs, { namespace, names }: Setroot): PartCall[] {
+  const version = getRootVersion(kvs, namespace);
+  return findParked(kvs, namespace, names).map((msg) => respond(msg, { payload: version }));
 }
 
-export function refuseCommits(kvs: Kvs, { namespace, names, errnum }: CommitError): PartCall[] {
-  return parkedOf(kvs, namespace, names).map((msg) => respond(msg, { errnum }));
+export function rejectCommits(kvs: Kvs, { namespace, names, errnum }: CommitError): PartCall[] {
+  return findParked(kvs, namespace, names).map((msg) => respond(msg, { errnum }));
 }
 
-function parkedOf(kvs: Kvs, namespace: string, names: readonly string[]): Msg[] {
-  const requests = rootOf(kvs, namespace)?.transaction_requests ?? {};
+function findParked(kvs: Kvs, namespace: string, names: readonly string[]): Msg[] {
+  const requests = findRoot(kvs, namespace)?.transaction_requests ?? {};
   return names.flatMap((name) => requests[name] ?? []);
 }
 
-export function forgetCommits(kvs: Kvs, { namespace, names }: Setroot | CommitError): Partial<Kvs> {
-  const requests = Object.entries(rootOf(kvs, namespace)?.transaction_requests ?? {});
+export function removeCommits(kvs: Kvs, { namespace, names }: Setroot | CommitError): Partial<Kvs> {
+  const requests = Object.entries(findRoot(kvs, namespace)?.transaction_requests ?? {});
   const others = requests.filter(([name]) => !names.includes(name));
   if (others.length === requests.length) return {};
   return withRoot(kvs, namespace, { transaction_requests: Object.fromEntries(others) });
@@ -323,11 +326,11 @@ export function forgetCommits(kvs: Kvs, { namespace, names }: Setroot | CommitEr
  * one.
  */
 function isNewer(kvs: Kvs, { namespace, rootseq }: Setroot): boolean {
-  return versionOf(kvs, namespace).rootseq < rootseq;
+  return getRootVersion(kvs, namespace).rootseq < rootseq;
 }
 
 /** Must run before the root is adopted. */
-export function adopts(kvs: Kvs, setroot: Setroot): Fact[] {
+export function reportAdopted(kvs: Kvs, setroot: Setroot): Fact[] {
   if (!isNewer(kvs, setroot)) return [];
   return [{ fact: 'adopted', store: setroot.namespace, version: setroot.rootseq }];
 }
@@ -341,7 +344,7 @@ export function adopt(kvs: Kvs, setroot: Setroot): Partial<Kvs> {
 
 /** Keeps any setroots that are already queued. */
 export function pause(kvs: Kvs, { namespace }: SetrootPause): Partial<Kvs> {
-  const setroot_queue = rootOf(kvs, namespace)?.setroot_queue ?? [];
+  const setroot_queue = findRoot(kvs, namespace)?.setroot_queue ?? [];
   return withRoot(kvs, namespace, { setroot_queue });
 }
 
@@ -350,8 +353,8 @@ export function unpause(kvs: Kvs, { namespace }: SetrootPause): Partial<Kvs> {
 }
 
 /** Replays the queued setroots in arrival order. */
-export function takeHeldBack(kvs: Kvs, { namespace }: SetrootPause): PartCall[] {
-  return (rootOf(kvs, namespace)?.setroot_queue ?? []).map(anew);
+export function replaySetroots(kvs: Kvs, { namespace }: SetrootPause): PartCall[] {
+  return (findRoot(kvs, namespace)?.setroot_queue ?? []).map(replayInput);
 }
 
 export function acknowledge(_kvs: Kvs, { msg }: { readonly msg: Msg }): PartCall {
@@ -361,11 +364,11 @@ export function acknowledge(_kvs: Kvs, { msg }: { readonly msg: Msg }): PartCall
 // The removed event.
 
 /** Rejects requests that are waiting on the removed namespace. */
-export function refuseWaiting(kvs: Kvs, { namespace }: Removed): PartCall[] {
-  const root = rootOf(kvs, namespace);
+export function rejectWaiting(kvs: Kvs, { namespace }: NamespaceRemoved): PartCall[] {
+  const root = findRoot(kvs, namespace);
   if (!root) return [];
   const commits = Object.values(root.transaction_requests);
-  const others = root.wait_version_list.map((one) => msgOf(one.again));
+  const others = root.wait_version_list.map((one) => getMsg(one.again));
   return [...commits, ...others].map((msg) => respond(msg, { errnum: ERRNO.EOPNOTSUPP }));
 }
 
@@ -373,7 +376,10 @@ export function refuseWaiting(kvs: Kvs, { namespace }: Removed): PartCall[] {
  * Also drops the namespace's batch in progress, because the namespace may be recreated before that
  * is stored.
  */
-export function removeRoot({ namespaces, txn }: Kvs, { namespace }: Removed): Partial<Kvs> {
+export function removeRoot(
+  { namespaces, txn }: Kvs,
+  { namespace }: NamespaceRemoved,
+): Partial<Kvs> {
   const { [namespace]: _removed, ...others } = namespaces;
   return { namespaces: others, ...(txn?.namespace === namespace ? { txn: null } : {}) };
 }

@@ -2,18 +2,18 @@
  * Claims about a key used as a stream of values. A writer reports a `believes` fact when its value
  * is acknowledged, and the watcher reports one for each notification.
  */
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import {
   holds,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type RunEnd,
 } from '../../checkers/claim.ts';
-import { asData, inAnyOrder } from '../../checkers/kept.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
-import { gatherLostWrites, lostWords, WRITES } from './lost-writes.ts';
+import { serializeState, countValues } from '../../checkers/monitor-state.ts';
+import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
+import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { HISTORY_INFERRED, LATEST_KNOWN, VALUE_NEVER_SEEN } from './stream-claim-words.ts';
 
 export interface Stream {
@@ -21,16 +21,16 @@ export interface Stream {
   readonly watcher: string;
 }
 
-interface Told {
+interface ValueReport {
   readonly value: string;
   readonly event: number;
 }
 
 interface Values {
-  readonly written: readonly Told[];
-  readonly seen: readonly Told[];
+  readonly written: readonly ValueReport[];
+  readonly seen: readonly ValueReport[];
   /** Last line of the key's committed value. */
-  readonly latest: Told | null;
+  readonly latest: ValueReport | null;
   /** True if rank 0 has lost the value. */
   readonly isLost: boolean;
 }
@@ -38,105 +38,109 @@ interface Values {
 /** Two equal values are two events and need two notifications. */
 export function valueNeverSeen(stream: Stream): Claim {
   return onMissing(VALUE_NEVER_SEEN, stream, {
-    sentence: (left, values) => missedWords(stream.watcher, left, values),
+    sentence: (left, values) => describeMissed(stream.watcher, left, values),
     missing({ written, seen }) {
       const left = seen.map(({ value }) => value);
       return written.filter(({ value }) => {
-        const place = left.indexOf(value);
-        if (place >= 0) left.splice(place, 1);
-        return place < 0;
+        const index = left.indexOf(value);
+        if (index >= 0) left.splice(index, 1);
+        return index < 0;
       });
     },
   });
 }
 
 /** Describes the missed values. The watcher may have seen a repeated value only once. */
-function missedWords(watcher: string, left: readonly Told[], { written, seen }: Values): string {
-  const isHeard = ({ value }: Told) => seen.some((one) => one.value === value);
-  const never = left.filter((one) => !isHeard(one));
+function describeMissed(
+  watcher: string,
+  left: readonly ValueReport[],
+  { written, seen }: Values,
+): string {
+  const isSeen = ({ value }: ValueReport) => seen.some((one) => one.value === value);
+  const never = left.filter((one) => !isSeen(one));
   const [first] = left;
-  if (never.length > 0 || !first) return `${watcher} never saw ${namesOf(never)}.`;
-  const times = (all: readonly Told[]) =>
+  if (never.length > 0 || !first) return `${watcher} never saw ${listValues(never)}.`;
+  const times = (all: readonly ValueReport[]) =>
     count(all.filter(({ value }) => value === first.value).length, 'time');
   return `${first.value} was written ${times(written)}, but ${watcher} saw it ${times(seen)}.`;
 }
 
-function namesOf(values: readonly Told[]): string {
+function listValues(values: readonly ValueReport[]): string {
   return values.map(({ value }) => value).join(' or ');
 }
 
-/** @param goesByOne true if the watcher can infer a 4 between 3 and 5 */
-export function historyInferred(stream: Stream, goesByOne: boolean): Claim {
+/** @param incrementsByOne true if the watcher can infer a 4 between 3 and 5 */
+export function historyInferred(stream: Stream, incrementsByOne: boolean): Claim {
   return onMissing(HISTORY_INFERRED, stream, {
     sentence: (left) =>
-      `${stream.watcher} cannot infer whether the value was ever ${namesOf(left)}.`,
+      `${stream.watcher} cannot infer whether the value was ever ${listValues(left)}.`,
     missing({ written, seen }) {
-      const most = seen.reduce((highest, { value }) => Math.max(highest, Number(value)), 0);
+      const max = seen.reduce((highest, { value }) => Math.max(highest, Number(value)), 0);
       return written.filter(
         ({ value }) =>
-          !seen.some((one) => one.value === value) && !(goesByOne && Number(value) <= most),
+          !seen.some((one) => one.value === value) && !(incrementsByOne && Number(value) <= max),
       );
     },
   });
 }
 
-interface Missing {
-  missing(values: Values): readonly Told[];
-  sentence(left: readonly Told[], values: Values): string;
+interface MissingCheck {
+  missing(values: Values): readonly ValueReport[];
+  sentence(left: readonly ValueReport[], values: Values): string;
 }
 
-function onMissing(words: ClaimWords, stream: Stream, { missing, sentence }: Missing): Claim {
-  return onStream(words, stream, (values, run) => {
+function onMissing(info: ClaimInfo, stream: Stream, { missing, sentence }: MissingCheck): Claim {
+  return onStream(info, stream, (values, run) => {
     const premises = values.written.length;
     const left = missing(values);
     if (left.length === 0) {
       return holds(`${count(premises, 'value')}, none missed.`, premises);
     }
-    const witness = inOrder(left.map(({ event }) => event));
-    return notYet(sentence(left, values), run, { witness, premises });
+    const witness = toWitness(left.map(({ event }) => event));
+    return judgeMissing(sentence(left, values), run, { witness, premises });
   });
 }
 
 export function latestKnown(stream: Stream): Claim {
   return onStream(LATEST_KNOWN, stream, ({ seen, latest, isLost }, run) => {
-    if (isLost) return holds(lostWords(stream.key), 0);
+    if (isLost) return holds(describeLostWrite(stream.key), 0);
     const last = seen.at(-1);
     if (latest && last?.value === latest.value) {
-      const witness = inOrder([latest.event, last.event]);
+      const witness = toWitness([latest.event, last.event]);
       return holds(`${stream.watcher} knows that the latest value is ${latest.value}.`, 1, witness);
     }
-    return notYet(`${stream.watcher} does not know the latest value.`, run, { premises: 1 });
+    return judgeMissing(`${stream.watcher} does not know the latest value.`, run, { premises: 1 });
   });
 }
 
 function onStream(
-  words: ClaimWords,
+  info: ClaimInfo,
   { key, watcher }: Stream,
   verdict: (values: Values, run: RunEnd) => Judgement,
 ): Claim {
   return {
-    ...words,
-    memory: { eventKinds: [...WRITES, 'believes'], isAboutTheEnd: true },
+    ...info,
+    memory: { eventKinds: [...WRITE_EVENTS, 'believes'], isAboutTheEnd: true },
     monitor() {
-      const [written, heard]: [Told[], Told[]] = [[], []];
-      let latest: Told | null = null;
-      const lost = gatherLostWrites([key]);
+      const [written, heard]: [ValueReport[], ValueReport[]] = [[], []];
+      let latest: ValueReport | null = null;
+      const lost = trackLostWrites([key]);
       return {
         see(event) {
           lost.see(event);
-          const committed = stated(event, 'committed');
+          const committed = readFact(event, 'committed');
           if (committed?.key === key) {
             const lines = String(committed.value).trim().split('\n');
             latest = { value: lines.at(-1) ?? '', event: event.index };
           }
-          const belief = stated(event, 'believes');
+          const belief = readFact(event, 'believes');
           if (belief?.about !== key) return;
-          const told = { value: String(belief.value), event: event.index };
-          (event.node === watcher ? heard : written).push(told);
+          const report = { value: String(belief.value), event: event.index };
+          (event.node === watcher ? heard : written).push(report);
         },
         state: () => {
-          const values = [written, heard].map((all) => inAnyOrder(all.map(({ value }) => value)));
-          return asData([values, heard.at(-1)?.value, latest?.value, lost]);
+          const values = [written, heard].map((all) => countValues(all.map(({ value }) => value)));
+          return serializeState([values, heard.at(-1)?.value, latest?.value, lost]);
         },
         verdict: (run) =>
           verdict({ written, seen: heard, latest, isLost: lost.key() !== null }, run),

@@ -4,7 +4,7 @@ import { ms, type Micros } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
 import { crash, restart } from '../../network/faults.ts';
 import { timedProgram } from '../../testing/timed.ts';
-import { watch } from '../../testing/tiny.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { fluxClient, fluxInstance } from '../flux/index.ts';
 import * as kvs from './calls.ts';
 import { kvsModules } from './index.ts';
@@ -12,14 +12,14 @@ import type { Setroot } from './messages.ts';
 import { adopt, newRoot, type Kvs } from './rules.ts';
 
 /** Returns the versions that a client of rank 1 reads if another client commits at these times. */
-function versions(...commits: readonly Micros[]): unknown[] {
-  const asked = [ms(20), ms(30), ms(50)].map((at) => ({ at, call: kvs.getVersion() }));
-  const done = commits.map((at) => ({ at, call: kvs.commit([kvs.put('k', `${at}`)]) }));
-  const { events } = watch({
+function readVersions(...commits: readonly Micros[]): unknown[] {
+  const reads = [ms(20), ms(30), ms(50)].map((at) => ({ at, call: kvs.getVersion() }));
+  const writes = commits.map((at) => ({ at, call: kvs.commit([kvs.put('k', `${at}`)]) }));
+  const { events } = runTiny({
     nodes: [
       ...fluxInstance({ size: 2, modules: (rank) => kvsModules(rank) }),
-      fluxClient('A', { rank: 0, program: timedProgram(done) }),
-      fluxClient('B', { rank: 1, program: timedProgram(asked) }),
+      fluxClient('A', { rank: 0, program: timedProgram(writes) }),
+      fluxClient('B', { rank: 1, program: timedProgram(reads) }),
     ],
     network: { links: 'ordered', rules: [] },
     script: [at(ms(1), crash('rank1')), at(ms(2), restart('rank1'))],
@@ -29,13 +29,13 @@ function versions(...commits: readonly Micros[]): unknown[] {
 }
 
 it('receives the versions published after it subscribes', () => {
-  expect(versions(ms(25), ms(40))).toEqual([0, 1, 2]);
+  expect(readVersions(ms(25), ms(40))).toEqual([0, 1, 2]);
 });
 
 it('misses a version published between the getroot response and the subscription', () => {
   const between = ms(20) + 50;
-  expect(versions(between)).toEqual([0, 0, 0]);
-  expect(versions(between, ms(40))).toEqual([0, 0, 2]);
+  expect(readVersions(between)).toEqual([0, 0, 0]);
+  expect(readVersions(between, ms(40))).toEqual([0, 0, 2]);
 });
 
 it('never goes back to an older version', () => {

@@ -2,8 +2,15 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ERRNO } from '../flux/index.ts';
 import { lookup } from './lookup.ts';
-import { applyOps, keysOf, mergeable, unroll, type CommitFlag, type Op } from './transaction.ts';
-import { blobrefOf, EMPTY, val } from './treeobj.ts';
+import {
+  applyOps,
+  listKeys,
+  countMergeable,
+  unroll,
+  type CommitFlag,
+  type Op,
+} from './transaction.ts';
+import { computeBlobref, EMPTY_DIR, val } from './treeobj.ts';
 import type { Blobref, Cache, Dir, TreeObj } from './treeobj.ts';
 
 interface Store {
@@ -11,7 +18,10 @@ interface Store {
   readonly rootref: Blobref;
 }
 
-const NEW: Store = { cache: { [blobrefOf(EMPTY)]: EMPTY }, rootref: blobrefOf(EMPTY) };
+const NEW: Store = {
+  cache: { [computeBlobref(EMPTY_DIR)]: EMPTY_DIR },
+  rootref: computeBlobref(EMPTY_DIR),
+};
 
 describe('a transaction', () => {
   it('creates the directories on its path and a new root', () => {
@@ -44,29 +54,29 @@ describe('a transaction', () => {
     ['a directory by appending', [put('d.x', '1'), append('d', '2')], ERRNO.EISDIR],
     [
       'a missing key by appending a directory',
-      [{ key: 'a', flags: ['APPEND'], dirent: EMPTY }],
+      [{ key: 'a', flags: ['APPEND'], dirent: EMPTY_DIR }],
       ERRNO.EPROTO,
     ],
     [
       'a value by appending a directory',
-      [put('a', '1'), { key: 'a', flags: ['APPEND'], dirent: EMPTY }],
+      [put('a', '1'), { key: 'a', flags: ['APPEND'], dirent: EMPTY_DIR }],
       ERRNO.EPROTO,
     ],
   ])('does not change %s', (_, ops, errnum) => {
-    expect(applyOps({}, EMPTY, ops)).toEqual({ errnum });
+    expect(applyOps({}, EMPTY_DIR, ops)).toEqual({ errnum });
   });
 
   it('reports each key’s entry after each operation', () => {
     const one = commit(NEW, put('a.b', 'old'));
     const ops = [append('a.b', 'er'), unlink('a'), append('a.b', 'new')];
-    const pieces = ['old', 'er'].map((text) => blobrefOf(val(text)));
-    expect(applyOps(one.cache, rootOf(one), ops)).toMatchObject({
+    const pieces = ['old', 'er'].map((text) => computeBlobref(val(text)));
+    expect(applyOps(one.cache, getRoot(one), ops)).toMatchObject({
       entries: [{ type: 'valref', data: pieces }, null, val('new')],
     });
   });
 
   it('lists each normalised key once', () => {
-    expect(keysOf([put('a..b', '1'), put('.a.b.', '2'), unlink('c')])).toEqual(['a.b', 'c']);
+    expect(listKeys([put('a..b', '1'), put('.a.b.', '2'), unlink('c')])).toEqual(['a.b', 'c']);
   });
 });
 
@@ -76,7 +86,7 @@ describe('an append', () => {
     const two = commit(commit(one, append('log', 'b')), append('log', 'c'));
     expect(read(one, 'log')).toBe('a');
     expect(read(two, 'log')).toBe('abc');
-    const refs = ['a', 'b', 'c'].map((text) => blobrefOf(val(text)));
+    const refs = ['a', 'b', 'c'].map((text) => computeBlobref(val(text)));
     expect(find(two, 'log', 'TREEOBJ')).toEqual({ type: 'valref', data: refs });
   });
 });
@@ -85,7 +95,10 @@ describe('a long value', () => {
   it('is stored as its own object', () => {
     const text = 'x'.repeat(55);
     const store = commit(NEW, put('a', text));
-    expect(find(store, 'a', 'TREEOBJ')).toEqual({ type: 'valref', data: [blobrefOf(val(text))] });
+    expect(find(store, 'a', 'TREEOBJ')).toEqual({
+      type: 'valref',
+      data: [computeBlobref(val(text))],
+    });
     expect(read(store, 'a')).toBe(text);
   });
 });
@@ -99,12 +112,12 @@ describe('merging takes', () => {
     ['a SYNC transaction alone', [['SYNC'], []], 1],
   ])('%s', (_, queue, merged) => {
     const ready = queue.map((flags) => ({ requests: [], flags }));
-    expect(mergeable(ready)).toBe(merged);
+    expect(countMergeable(ready)).toBe(merged);
   });
 });
 
 /** Model of the tree without hashes: values by full key, and no empty directories. */
-function carryOut(values: ReadonlyMap<string, string>, { key, flags, dirent }: Op) {
+function applyToModel(values: ReadonlyMap<string, string>, { key, flags, dirent }: Op) {
   const rest = [...values].filter(([other]) => {
     const isBelow = other.startsWith(`${key}.`);
     const isAbove = key.startsWith(`${other}.`);
@@ -127,7 +140,7 @@ describe('the tree', () => {
     fc.assert(
       fc.property(fc.array(fc.array(op, { minLength: 1, maxLength: 4 })), (transactions) => {
         const store = transactions.reduce((before, ops) => commit(before, ...ops), NEW);
-        const model = transactions.flat().reduce(carryOut, new Map<string, string>());
+        const model = transactions.flat().reduce(applyToModel, new Map<string, string>());
         for (const each of ['a', 'b', 'a.a', 'a.b', 'b.a', 'a.b.a', 'a.b.b']) {
           expect(read(store, each)).toBe(model.get(each) ?? null);
         }
@@ -139,7 +152,7 @@ describe('the tree', () => {
     fc.assert(
       fc.property(fc.array(op, { minLength: 1 }), (ops) => {
         const { cache } = ops.reduce((before, each) => commit(before, each), NEW);
-        for (const [ref, object] of Object.entries(cache)) expect(blobrefOf(object)).toBe(ref);
+        for (const [ref, object] of Object.entries(cache)) expect(computeBlobref(object)).toBe(ref);
       }),
     );
   });
@@ -157,7 +170,7 @@ function unlink(key: string): Op {
   return { key, flags: [], dirent: null };
 }
 
-function rootOf({ cache, rootref }: Store): Dir {
+function getRoot({ cache, rootref }: Store): Dir {
   const root = cache[rootref];
   if (root?.type !== 'dir') throw new Error('a root is a directory');
   return root;
@@ -165,7 +178,7 @@ function rootOf({ cache, rootref }: Store): Dir {
 
 function commit(store: Store, ...ops: readonly Op[]): Store {
   const { cache } = store;
-  const applied = applyOps(cache, rootOf(store), ops);
+  const applied = applyOps(cache, getRoot(store), ops);
   if ('errnum' in applied) throw new Error(`errno ${applied.errnum}`);
   const { newroot, stored } = unroll(applied.rootcpy, applied.blobs);
   return { cache: { ...cache, ...stored }, rootref: newroot };

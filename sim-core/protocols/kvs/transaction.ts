@@ -5,13 +5,13 @@
  */
 import { ERRNO } from '../flux/index.ts';
 import {
-  blobrefOf,
-  cachedDir,
-  EMPTY,
-  entryOf,
-  normalized,
-  pathOf,
-  refOf,
+  computeBlobref,
+  getCachedDir,
+  EMPTY_DIR,
+  findEntry,
+  normalizeKey,
+  splitKey,
+  getRef,
   type Blobref,
   type Cache,
   type Dir,
@@ -50,7 +50,7 @@ export type Transaction = {
  * must be adjacent, have the same flags and allow merging. Merging the first and third around the
  * second would apply the second's value after theirs.
  */
-export function mergeable([first, ...others]: readonly Transaction[]): number {
+export function countMergeable([first, ...others]: readonly Transaction[]): number {
   if (!first) return 0;
   if (wantsNoMerge(first)) return 1;
   const end = others.findIndex((other) => wantsNoMerge(other));
@@ -62,9 +62,9 @@ function wantsNoMerge({ flags }: Transaction): boolean {
   return flags.length > 0;
 }
 
-export type Applied = { readonly errnum: number } | Changed;
+export type ApplyResult = { readonly errnum: number } | AppliedOps;
 
-export type Changed = {
+export type AppliedOps = {
   readonly rootcpy: Dir;
   /** Value chunks to store with the root. */
   readonly blobs: readonly Val[];
@@ -76,12 +76,12 @@ export type Changed = {
  * APPLY_OPS: applies all operations in order, or none. Directories on their paths stay inline in
  * the copy until it is stored.
  */
-export function applyOps(cache: Cache, root: Dir, ops: readonly Op[]): Applied {
+export function applyOps(cache: Cache, root: Dir, ops: readonly Op[]): ApplyResult {
   const blobs: Val[] = [];
   const entries: (TreeObj | null)[] = [];
   let rootcpy = root;
   for (const op of ops) {
-    const path = pathOf(op.key);
+    const path = splitKey(op.key);
     const linked = link(cache, rootcpy, { op, path, blobs });
     if (typeof linked === 'number') return { errnum: linked };
     rootcpy = linked;
@@ -92,12 +92,12 @@ export function applyOps(cache: Cache, root: Dir, ops: readonly Op[]): Applied {
 
 /** Every directory on the path to a changed key is inline in the copy. */
 function entryAt(dir: Dir, [name = '', ...rest]: readonly string[]): TreeObj | null {
-  const entry = entryOf(dir, name) ?? null;
+  const entry = findEntry(dir, name) ?? null;
   if (rest.length === 0) return entry;
   return entry?.type === 'dir' ? entryAt(entry, rest) : null;
 }
 
-interface Linking {
+interface LinkArgs {
   readonly op: Op;
   /** Remaining components of the key. */
   readonly path: readonly string[];
@@ -106,14 +106,14 @@ interface Linking {
 }
 
 /** Returns the directory with the operation applied, or an error number (`kvstxn_link_dirent`). */
-function link(cache: Cache, dir: Dir, { op, path, blobs }: Linking): Dir | number {
+function link(cache: Cache, dir: Dir, { op, path, blobs }: LinkArgs): Dir | number {
   const [name, ...rest] = path;
   if (name === undefined) return ERRNO.EINVAL; // The root itself cannot be replaced.
-  const entry = entryOf(dir, name);
+  const entry = findEntry(dir, name);
   if (rest.length === 0) return change(dir, name, { op, entry, blobs });
   const subdir = asDir(cache, entry);
   if (subdir === null && op.dirent === null) return dir; // Nothing to remove.
-  const linked = link(cache, subdir ?? EMPTY, { op, path: rest, blobs });
+  const linked = link(cache, subdir ?? EMPTY_DIR, { op, path: rest, blobs });
   return typeof linked === 'number' ? linked : insert(dir, name, linked);
 }
 
@@ -124,18 +124,18 @@ function link(cache: Cache, dir: Dir, { op, path, blobs }: Linking): Dir | numbe
 function asDir(cache: Cache, entry: TreeObj | undefined): Dir | null {
   if (entry?.type === 'dir') return entry;
   if (entry?.type !== 'dirref') return null;
-  const found = cachedDir(cache, refOf(entry));
+  const found = getCachedDir(cache, getRef(entry));
   assert(found !== undefined, 'rank 0 has every object');
   return found;
 }
 
-interface Changing {
+interface ChangeArgs {
   readonly op: Op;
   readonly entry: TreeObj | undefined;
   readonly blobs: Val[];
 }
 
-function change(dir: Dir, name: string, { op, entry, blobs }: Changing): Dir | number {
+function change(dir: Dir, name: string, { op, entry, blobs }: ChangeArgs): Dir | number {
   const { dirent, flags } = op;
   if (dirent === null) return remove(dir, name);
   if (!flags.includes('APPEND')) return insert(dir, name, dirent);
@@ -154,10 +154,10 @@ function append(entry: TreeObj | undefined, dirent: TreeObj, blobs: Val[]): Tree
       return dirent;
     case 'val':
       blobs.push(entry, dirent);
-      return { type: 'valref', data: [blobrefOf(entry), blobrefOf(dirent)] };
+      return { type: 'valref', data: [computeBlobref(entry), computeBlobref(dirent)] };
     case 'valref':
       blobs.push(dirent);
-      return { type: 'valref', data: [...entry.data, blobrefOf(dirent)] };
+      return { type: 'valref', data: [...entry.data, computeBlobref(dirent)] };
     case 'dir':
     case 'dirref':
       return ERRNO.EISDIR;
@@ -176,7 +176,7 @@ function remove({ data }: Dir, name: string): Dir {
 }
 
 /** Maximum length of an inline value. In base64 it is as long as a reference. */
-const LONGEST_INLINE = 54;
+const MAX_INLINE_LENGTH = 54;
 
 /**
  * STORE: turns every directory and long value into its own object, deepest first (`kvstxn_unroll`).
@@ -185,27 +185,27 @@ const LONGEST_INLINE = 54;
 export function unroll(rootcpy: Dir, blobs: readonly Val[]): { newroot: Blobref; stored: Cache } {
   const stored: Record<Blobref, Dir | Val> = {};
   const store = (object: Dir | Val): Blobref => {
-    const ref = blobrefOf(object);
+    const ref = computeBlobref(object);
     stored[ref] = object;
     return ref;
   };
-  const flat = (dir: Dir): Dir => {
-    const entries = Object.entries(dir.data).map(([name, entry]) => [name, alone(entry)]);
+  const flatten = (dir: Dir): Dir => {
+    const entries = Object.entries(dir.data).map(([name, entry]) => [name, storeEntry(entry)]);
     return { type: 'dir', data: Object.fromEntries(entries) as Dir['data'] };
   };
-  const alone = (entry: TreeObj): TreeObj => {
-    if (entry.type === 'dir') return { type: 'dirref', data: [store(flat(entry))] };
-    const isLong = entry.type === 'val' && entry.data.length > LONGEST_INLINE;
+  const storeEntry = (entry: TreeObj): TreeObj => {
+    if (entry.type === 'dir') return { type: 'dirref', data: [store(flatten(entry))] };
+    const isLong = entry.type === 'val' && entry.data.length > MAX_INLINE_LENGTH;
     return isLong ? { type: 'valref', data: [store(entry)] } : entry;
   };
   blobs.forEach(store);
-  return { newroot: store(flat(rootcpy)), stored };
+  return { newroot: store(flatten(rootcpy)), stored };
 }
 
 /**
  * GENERATE_KEYS: returns the normalised keys that the operations named. Keys that changed
  * indirectly, such as the entries of a replaced directory, are not included.
  */
-export function keysOf(ops: readonly Op[]): readonly string[] {
-  return [...new Set(ops.map(({ key }) => normalized(key)))];
+export function listKeys(ops: readonly Op[]): readonly string[] {
+  return [...new Set(ops.map(({ key }) => normalizeKey(key)))];
 }

@@ -31,36 +31,36 @@ export type Dirref = { readonly type: 'dirref'; readonly data: readonly Blobref[
 /** Directories and value chunks, by hash. */
 export type Cache = { readonly [ref: Blobref]: Dir | Val };
 
-export const EMPTY: Dir = { type: 'dir', data: {} };
+export const EMPTY_DIR: Dir = { type: 'dir', data: {} };
 
 export function val(data: string): Val {
   return { type: 'val', data };
 }
 
-export function blobrefOf(object: Dir | Val): Blobref {
+export function computeBlobref(object: Dir | Val): Blobref {
   const hash = new Hash64();
   hash.text(canonical(object));
   return `hash64-${hash.digest()}`;
 }
 
 /** Returns the object if it is cached. */
-export function cached(cache: Cache, ref: Blobref): Dir | Val | undefined {
+export function getCached(cache: Cache, ref: Blobref): Dir | Val | undefined {
   return Object.hasOwn(cache, ref) ? cache[ref] : undefined;
 }
 
 /** Returns the directory with this hash if it is cached. */
-export function cachedDir(cache: Cache, ref: Blobref): Dir | undefined {
-  const found = cached(cache, ref);
+export function getCachedDir(cache: Cache, ref: Blobref): Dir | undefined {
+  const found = getCached(cache, ref);
   assert(found?.type !== 'val', 'a directory reference resolves to a directory');
   return found;
 }
 
-export function entryOf({ data }: Dir, name: string): TreeObj | undefined {
+export function findEntry({ data }: Dir, name: string): TreeObj | undefined {
   return Object.hasOwn(data, name) ? data[name] : undefined;
 }
 
 /** Returns the only reference of a `dirref`. */
-export function refOf({ data }: Dirref): Blobref {
+export function getRef({ data }: Dirref): Blobref {
   const [ref] = data;
   assert(ref !== undefined && data.length === 1, 'a dirref has one reference');
   return ref;
@@ -70,10 +70,10 @@ export function refOf({ data }: Dirref): Blobref {
  * Splits a key into components, so `a..b.` is `a.b` (`kvs_util_normalize_key`). The root, `.`, has
  * none.
  */
-export function pathOf(key: string): readonly string[] {
+export function splitKey(key: string): readonly string[] {
   return key.split('.').filter((name) => name !== '');
 }
 
-export function normalized(key: string): string {
-  return pathOf(key).join('.') || '.';
+export function normalizeKey(key: string): string {
+  return splitKey(key).join('.') || '.';
 }

@@ -4,20 +4,25 @@
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type RunEnd,
 } from '../../checkers/claim.ts';
-import { asData, byKey, inAnyOrder, type Keepable } from '../../checkers/kept.ts';
-import { aboutTheEnd } from '../../checkers/memory.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { stated } from '../../checkers/stated.ts';
-import { gatherLostWrites, lostWords, WRITES } from './lost-writes.ts';
+import {
+  serializeState,
+  projectMap,
+  countValues,
+  type MonitorState,
+} from '../../checkers/monitor-state.ts';
+import { checkedAtEnd } from '../../checkers/memory.ts';
+import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { readFact } from '../../checkers/stated.ts';
+import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { KNOWS_IN_THE_END, STALE_PAIR, TRANSITION_MISSED } from './trigger-claim-words.ts';
 
 export interface Trigger {
@@ -45,7 +50,7 @@ interface Beliefs {
 
 export function stalePair(trigger: Trigger): Claim {
   const { about, first, follower } = trigger;
-  return aboutTheEnd(
+  return checkedAtEnd(
     onBeliefs(STALE_PAIR, trigger, ({ written, seen }) => {
       const real = [
         first,
@@ -55,8 +60,8 @@ export function stalePair(trigger: Trigger): Claim {
       const stale = acted.find(({ value }) => !real.includes(value));
       if (!stale) return holds(`${follower} acted ${count(acted.length, 'time')}.`, acted.length);
       const last = seen.findLast(({ event }) => event < stale.event);
-      const taken = `${follower} believed that ${about} was ${String(stale.value)}`;
-      const sentence = `${taken}, which it never was.`;
+      const believed = `${follower} believed that ${about} was ${String(stale.value)}`;
+      const sentence = `${believed}, which it never was.`;
       return violated(sentence, [...(last ? [last.event] : []), stale.event], acted.length);
     }),
   );
@@ -64,18 +69,18 @@ export function stalePair(trigger: Trigger): Claim {
 
 export function transitionMissed(trigger: Trigger): Claim {
   const { points, follower } = trigger;
-  return aboutTheEnd(
+  return checkedAtEnd(
     onBeliefs(TRANSITION_MISSED, trigger, ({ written, seen }, run) => {
       const changes = written.filter((one) => points.includes(one.about));
-      const isHeard = (change: Belief) =>
+      const isSeen = (change: Belief) =>
         seen.some(({ about, value }) => about === change.about && value === change.value);
-      const missed = changes.filter((change) => !isHeard(change));
+      const missed = changes.filter((change) => !isSeen(change));
       const [first] = missed;
       if (!first) {
         return holds(`${follower} saw ${count(changes.length, 'change')}.`, changes.length);
       }
       const sentence = `${follower} never saw that ${first.about} was ${String(first.value)}.`;
-      return notYet(sentence, run, { witness: [first.event], premises: changes.length });
+      return judgeMissing(sentence, run, { witness: [first.event], premises: changes.length });
     }),
   );
 }
@@ -83,43 +88,49 @@ export function transitionMissed(trigger: Trigger): Claim {
 export function knowsInTheEnd(trigger: Trigger): Claim {
   const { about, follower } = trigger;
   return onBeliefs(KNOWS_IN_THE_END, trigger, ({ written, seen, lost }, run) => {
-    if (lost !== null) return holds(lostWords(lost), 0);
-    const [is, taken] = [written, seen].map((all) => all.findLast((one) => one.about === about));
-    if (is && taken && is.value === taken.value) {
-      return holds(`${follower} knows that ${about} is ${String(is.value)}.`, 1, [taken.event]);
+    if (lost !== null) return holds(describeLostWrite(lost), 0);
+    const [actual, believed] = [written, seen].map((all) =>
+      all.findLast((one) => one.about === about),
+    );
+    if (actual && believed && actual.value === believed.value) {
+      return holds(`${follower} knows that ${about} is ${String(actual.value)}.`, 1, [
+        believed.event,
+      ]);
     }
-    return notYet(`${follower} does not know the current value of ${about}.`, run, { premises: 1 });
+    return judgeMissing(`${follower} does not know the current value of ${about}.`, run, {
+      premises: 1,
+    });
   });
 }
 
 /** Returns all values and the latest one, by subject. */
-function valuesOf(beliefs: readonly Belief[]): Keepable {
+function summarize(beliefs: readonly Belief[]): MonitorState {
   const values = new Map<string, readonly Json[]>();
   for (const { about, value } of beliefs) values.set(about, [...(values.get(about) ?? []), value]);
-  return byKey(values, (all) => [inAnyOrder(new Set(all)), all.at(-1)]);
+  return projectMap(values, (all) => [countValues(new Set(all)), all.at(-1)]);
 }
 
 function onBeliefs(
-  words: ClaimWords,
+  info: ClaimInfo,
   { writer, follower, points }: Trigger,
   verdict: (beliefs: Beliefs, run: RunEnd) => Judgement,
 ): Claim {
   return {
-    ...words,
-    memory: { eventKinds: [...WRITES, 'believes'] },
+    ...info,
+    memory: { eventKinds: [...WRITE_EVENTS, 'believes'] },
     monitor() {
       const [written, heard]: [Belief[], Belief[]] = [[], []];
-      const lost = gatherLostWrites(points);
+      const lost = trackLostWrites(points);
       return {
         see(event) {
           lost.see(event);
-          const belief = stated(event, 'believes');
+          const belief = readFact(event, 'believes');
           if (!belief) return;
           const { about, value } = belief;
           if (event.node === writer) written.push({ about, value, event: event.index });
           if (event.node === follower) heard.push({ about, value, event: event.index });
         },
-        state: () => asData([valuesOf(written), valuesOf(heard), lost]),
+        state: () => serializeState([summarize(written), summarize(heard), lost]),
         verdict: (run) => verdict({ written, seen: heard, lost: lost.key() }, run),
       };
     },

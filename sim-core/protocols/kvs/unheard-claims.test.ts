@@ -4,20 +4,20 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Claim } from '../../checkers/claim.ts';
-import { begins, ends, sends, states } from '../../testing/posted.ts';
-import { judged, type Said } from '../../testing/told.ts';
+import { begins, ends, sends, reports } from '../../testing/request-events.ts';
+import { judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
 import { watcherNeverTold } from './gap-claims.ts';
 import { earlyBirdNeverKnows, lateJoinerNeverKnows } from './maintenance-claims.ts';
-import { everyStateInOrder, statesMissed } from './news-claims.ts';
+import { everyStateInOrder, statesMissed } from './notification-claims.ts';
 import { historyInferred, valueNeverSeen } from './stream-claims.ts';
 import { transitionMissed } from './trigger-claims.ts';
-import { UNHEARD } from './unheard-claim-words.ts';
-import { unheard } from './unheard-claims.ts';
+import { MISSED_BY_FLAG } from './unheard-claim-words.ts';
+import { changeMissed } from './unheard-claims.ts';
 
 const believes = (node: string, value: string) =>
-  states(node, { fact: 'believes', about: 'limit', value });
+  reports(node, { fact: 'believes', about: 'limit', value });
 
-const committed = states('rank0', {
+const committed = reports('rank0', {
   fact: 'committed',
   store: 'primary',
   key: 'limit',
@@ -25,17 +25,17 @@ const committed = states('rank0', {
   value: '20',
 });
 
-const [words] = UNHEARD;
+const [words] = MISSED_BY_FLAG;
 const job = { about: 'limit', maker: 'A', follower: 'W', states: ['10', '20'] };
 const stream = { key: 'limit', watcher: 'W' };
 const trigger = { writer: 'A', follower: 'W', points: ['limit'], about: 'all', first: '' };
 const announced = [begins('A', 'A#1', 'commit'), ends('A', 'A#1')];
 
 /** Each claim with a run in which W has not been notified yet. */
-const CASES: readonly (readonly [Claim, readonly Said[]])[] = [
+const CASES: readonly (readonly [Claim, readonly EventBuilder[]])[] = [
   [watcherNeverTold('W', 'limit'), [believes('W', '10'), committed]],
   [
-    unheard(words!, 'W', { key: 'limit', value: '20', writer: 'A' }),
+    changeMissed(words!, 'W', { key: 'limit', value: '20', writer: 'A' }),
     [believes('W', '10'), believes('A', '20')],
   ],
   [statesMissed(job), [believes('A', '20')]],
@@ -47,21 +47,21 @@ const CASES: readonly (readonly [Claim, readonly Said[]])[] = [
   [earlyBirdNeverKnows(['W']), [sends('W', 'rank0', 'W#1'), ...announced]],
 ];
 
-describe.each(CASES.map(([claim, told]) => ({ name: claim.name, claim, told })))(
+describe.each(CASES.map(([claim, events]) => ({ name: claim.name, claim, told: events })))(
   '$name',
-  ({ claim, told }) => {
+  ({ claim, told: events }) => {
     it('is violated in a complete run, and unknown in a run cut short', () => {
-      expect(judged(claim, told)).toMatchObject({ outcome: 'violated', premises: 1 });
-      expect(judged(claim, told, true).outcome).toBe('unknown');
+      expect(judgeEvents(claim, events)).toMatchObject({ outcome: 'violated', premises: 1 });
+      expect(judgeEvents(claim, events, true).outcome).toBe('unknown');
     });
 
     it('holds once the notification arrives', () => {
-      expect(judged(claim, [...told, believes('W', '20')]).outcome).toBe('holds');
+      expect(judgeEvents(claim, [...events, believes('W', '20')]).outcome).toBe('holds');
     });
   },
 );
 
 it('reports an out-of-order state even in a run cut short', () => {
-  const told = [believes('A', '10'), believes('A', '20'), believes('W', '20')];
-  expect(judged(everyStateInOrder(job), told, true).outcome).toBe('violated');
+  const events = [believes('A', '10'), believes('A', '20'), believes('W', '20')];
+  expect(judgeEvents(everyStateInOrder(job), events, true).outcome).toBe('violated');
 });

@@ -1,14 +1,14 @@
 /** Claims about a value that changes while its watchers keep the old one permanently. */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { holds, type Claim, type ClaimWords } from '../../checkers/claim.ts';
-import { asData } from '../../checkers/kept.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
-import { gatherLostWrites, lostWords, WRITES } from './lost-writes.ts';
+import { holds, type Claim, type ClaimInfo } from '../../checkers/claim.ts';
+import { serializeState } from '../../checkers/monitor-state.ts';
+import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
+import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { VALUE_CHANGES } from './unheard-claim-words.ts';
 
-export interface Changing {
+export interface KeyChange {
   readonly key: string;
   /** The final value. `writer` is the node that writes it. */
   readonly value: string;
@@ -19,32 +19,32 @@ export interface Changing {
  * A watcher whose watch ends with an error knows that it may have missed a change, so it does not
  * count.
  */
-export function unheard(words: ClaimWords, watcher: NodeId, changing: Changing): Claim {
-  const { key, value, writer } = changing;
+export function changeMissed(info: ClaimInfo, watcher: NodeId, change: KeyChange): Claim {
+  const { key, value, writer } = change;
   return {
-    ...words,
-    memory: { eventKinds: [...WRITES, 'believes', 'noticed'], isAboutTheEnd: true },
+    ...info,
+    memory: { eventKinds: [...WRITE_EVENTS, 'believes', 'noticed'], isAboutTheEnd: true },
     monitor() {
       let last: { readonly value: Json; readonly event: number } | null = null;
       let written = -1;
-      const lost = gatherLostWrites([key]);
+      const lost = trackLostWrites([key]);
       return {
         see(event) {
           lost.see(event);
-          const belief = stated(event, 'believes') ?? stated(event, 'noticed');
+          const belief = readFact(event, 'believes') ?? readFact(event, 'noticed');
           if (belief === null) return;
           if (event.node === watcher) last = { value: belief.value, event: event.index };
           if (event.node === writer && belief.value === value) written = event.index;
         },
-        state: () => asData([last && [last.value], written >= 0, lost]),
+        state: () => serializeState([last && [last.value], written >= 0, lost]),
         verdict(run) {
           if (last === null || written < 0) return holds(`${watcher} had no change to observe.`, 0);
-          if (lost.key() !== null) return holds(lostWords(key), 0);
-          const { value: heard, event } = last;
-          if (!isOld(heard, value))
-            return holds(`${watcher} received ${String(heard)}.`, 1, [event]);
-          const sentence = `${watcher} believes ${key} is ${String(heard)}, but it is ${value}.`;
-          return notYet(sentence, run, { witness: inOrder([event, written]), premises: 1 });
+          if (lost.key() !== null) return holds(describeLostWrite(key), 0);
+          const { value: received, event } = last;
+          if (!isOld(received, value))
+            return holds(`${watcher} received ${String(received)}.`, 1, [event]);
+          const sentence = `${watcher} believes ${key} is ${String(received)}, but it is ${value}.`;
+          return judgeMissing(sentence, run, { witness: toWitness([event, written]), premises: 1 });
         },
       };
     },
@@ -52,27 +52,27 @@ export function unheard(words: ClaimWords, watcher: NodeId, changing: Changing):
 }
 
 /** An error is neither the old value nor the new one. */
-function isOld(heard: Json, value: string): boolean {
-  return heard !== value && /^\d+$/.test(String(heard));
+function isOld(received: Json, value: string): boolean {
+  return received !== value && /^\d+$/.test(String(received));
 }
 
-export function valueChanges({ key, value, writer }: Changing): Claim {
+export function valueChanges({ key, value, writer }: KeyChange): Claim {
   return {
     ...VALUE_CHANGES,
-    memory: { eventKinds: [...WRITES, 'believes'] },
+    memory: { eventKinds: [...WRITE_EVENTS, 'believes'] },
     monitor() {
       let written = -1;
-      const lost = gatherLostWrites([key]);
+      const lost = trackLostWrites([key]);
       return {
         see(event) {
           lost.see(event);
-          const belief = event.node === writer ? stated(event, 'believes') : null;
+          const belief = event.node === writer ? readFact(event, 'believes') : null;
           if (written < 0 && belief?.value === value) written = event.index;
         },
-        state: () => asData([written >= 0, lost]),
+        state: () => serializeState([written >= 0, lost]),
         verdict(run) {
-          if (lost.key() !== null) return notYet(lostWords(key), run);
-          if (written < 0) return notYet(`${key} never became ${value}.`, run);
+          if (lost.key() !== null) return judgeMissing(describeLostWrite(key), run);
+          if (written < 0) return judgeMissing(`${key} never became ${value}.`, run);
           return holds(`${key} is ${value}.`, 1, [written]);
         },
       };

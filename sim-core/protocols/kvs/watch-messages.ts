@@ -2,8 +2,14 @@
  * Messages of the `kvs-watch` module, with the names of `kvs-watch.c`. Long-lived lookups go to
  * this module, and all others go to `kvs`.
  */
-import { senderOf, type ModuleRequest, type Msg, type Response } from '../flux/index.ts';
-import type { Created, InNamespace, Removed, Setroot, Version } from './messages.ts';
+import { getSender, type ModuleRequest, type Msg, type Response } from '../flux/index.ts';
+import type {
+  NamespaceCreated,
+  InNamespace,
+  NamespaceRemoved,
+  Setroot,
+  Version,
+} from './messages.ts';
 
 /** Flags of `flux_kvs_lookup`. Their numbers are in `docs/flux.md`. */
 export type WatchFlag =
@@ -39,14 +45,14 @@ export type MonitorInput =
   | Cancel
   | Disconnect
   | Setroot
-  | Late
-  | Created
-  | Removed
+  | DelayedSetroot
+  | NamespaceCreated
+  | NamespaceRemoved
   | Response
   | WatcherEnded;
 
 /** A setroot that reaches the module late. */
-type Late = Omit<Setroot, 'type'> & { readonly type: 'setroot' };
+type DelayedSetroot = Omit<Setroot, 'type'> & { readonly type: 'setroot' };
 
 /** Inputs that `kvs-watch` sends to its watchers. */
 export type WatcherInput =
@@ -62,6 +68,6 @@ export type WatcherInput =
 export type WatcherEnded = { readonly type: 'ended'; readonly watcher: string };
 
 /** Returns a watcher's name, made of its client and the request's matchtag. */
-export function watcherOf(msg: Msg): string {
-  return `${senderOf(msg)}.${msg.matchtag}`;
+export function getWatcherName(msg: Msg): string {
+  return `${getSender(msg)}.${msg.matchtag}`;
 }

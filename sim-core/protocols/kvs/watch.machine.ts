@@ -10,7 +10,7 @@
  *      |
  *      +--> over: failed, cancelled or complete. Waits for its pending RPCs.
  */
-import { call, chartOf, close, fact, open, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, close, fact, open, update, when } from '../../kernel/machine.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import type { MonitorInput, WatcherInput, WatchLookup } from './watch-messages.ts';
 import * as watcher from './watcher.ts';
@@ -18,7 +18,7 @@ import type { Watcher } from './watcher.ts';
 import * as watching from './watching.ts';
 import type { KvsWatch } from './watching.ts';
 
-const kvsWatch = chartOf<KvsWatch, MonitorInput>()('behind');
+const kvsWatch = defineMachine<KvsWatch, MonitorInput>()('behind');
 
 export interface KvsWatchSettings {
   /** All namespaces that may ever exist. */
@@ -27,17 +27,17 @@ export interface KvsWatchSettings {
   readonly isBehind: boolean;
 }
 
-export function kvsWatchChart({ namespaces, isBehind }: KvsWatchSettings) {
+export function createKvsWatchMachine({ namespaces, isBehind }: KvsWatchSettings) {
   const setroot = {
-    guard: when(watching.isNews),
-    actions: [call(watching.tellSetroot), update(watching.noteVersion)],
+    guard: when(watching.isNewVersion),
+    actions: [call(watching.broadcastSetroot), update(watching.noteVersion)],
   };
-  const late = { target: '.behind', actions: update(watching.fallBehind) };
+  const late = { target: '.behind', actions: update(watching.queueSetroot) };
   const created = {
-    guard: when(watching.isNews),
-    actions: [call(watching.tellCreated), update(watching.noteVersion)],
+    guard: when(watching.isNewVersion),
+    actions: [call(watching.broadcastCreated), update(watching.noteVersion)],
   };
-  const removed = { actions: [call(watching.tellRemoved), update(watching.forgetAll)] };
+  const removed = { actions: [call(watching.broadcastRemoved), update(watching.removeNamespace)] };
   const events = namespaces.flatMap((name) => [
     [`kvs.namespace-${name}-setroot`, isBehind ? late : setroot],
     [`kvs.namespace-${name}-created`, created],
@@ -53,7 +53,7 @@ export function kvsWatchChart({ namespaces, isBehind }: KvsWatchSettings) {
         after: {
           behind: {
             target: 'monitoring',
-            actions: [call(watching.catchUp), update(watching.hasCaughtUp)],
+            actions: [call(watching.catchUp), update(watching.clearQueue)],
           },
         },
       },
@@ -62,9 +62,13 @@ export function kvsWatchChart({ namespaces, isBehind }: KvsWatchSettings) {
       ...Object.fromEntries(events),
       setroot,
       'kvs-watch.lookup': [
-        { guard: when(watching.isMisused), actions: call(watching.refuse) },
+        { guard: when(watching.isInvalid), actions: call(watching.reject) },
         {
-          actions: [open(watching.openWatcher), call(watching.begin), update(watching.addWatcher)],
+          actions: [
+            open(watching.openWatcher),
+            call(watching.startWatcher),
+            update(watching.addWatcher),
+          ],
         },
       ],
       'kvs-watch.cancel': { actions: call(watching.cancel) },
@@ -72,11 +76,11 @@ export function kvsWatchChart({ namespaces, isBehind }: KvsWatchSettings) {
       response: [
         {
           guard: when(watching.isError),
-          actions: [call(watching.passOnError), update(watching.removeRefused)],
+          actions: [call(watching.forwardError), update(watching.removeRejected)],
         },
         {
           guard: when(watching.isFirstVersion),
-          actions: [call(watching.tellRoot), update(watching.learnRoot)],
+          actions: [call(watching.broadcastRoot), update(watching.saveRoot)],
         },
       ],
       ended: { actions: [close(watching.closeWatcher), update(watching.removeWatcher)] },
@@ -84,63 +88,67 @@ export function kvsWatchChart({ namespaces, isBehind }: KvsWatchSettings) {
   });
 }
 
-const one = chartOf<Watcher, WatcherInput>()();
+const watcherSetup = defineMachine<Watcher, WatcherInput>()();
 
 /** @param hasOwnRoot true if the first lookup uses the module's own root, as it did until 2018 */
-export function watcherChart(hasOwnRoot: boolean) {
-  const answers = {
+export function createWatcherMachine(hasOwnRoot: boolean) {
+  const onResponse = {
     response: [
-      { guard: when(watcher.isPiece), actions: update(watcher.takePiece) },
-      { actions: update(watcher.takeAnswer) },
+      { guard: when(watcher.isChunk), actions: update(watcher.saveChunk) },
+      { actions: update(watcher.saveLookupResult) },
     ],
   };
-  return one.createMachine({
+  return watcherSetup.createMachine({
     id: 'watcher',
-    context: ({ input }) => bornFor(input),
+    context: ({ input }) => createWatcher(input),
     initial: 'watching',
     states: {
       watching: {
         always: [
           {
-            guard: when(watcher.owesSentinel),
-            actions: [call(watcher.respondSentinel), update(watcher.sentSentinel)],
+            guard: when(watcher.isSentinelDue),
+            actions: [call(watcher.respondSentinel), update(watcher.markSentinelSent)],
           },
           {
-            guard: when(watcher.bringsEnd),
+            guard: when(watcher.isEndUpdate),
             target: 'over',
-            actions: [fact(watcher.readsNothing), call(watcher.respondEnd)],
+            actions: [fact(watcher.reportMissingKey), call(watcher.respondEnd)],
           },
           {
-            guard: when(watcher.bringsValue),
+            guard: when(watcher.isValueUpdate),
             actions: [
-              fact(watcher.tellsValue),
+              fact(watcher.reportValue),
               call(watcher.respondValue),
-              update(watcher.sentValue),
+              update(watcher.markValueSent),
             ],
           },
           {
-            guard: when(watcher.bringsPieces),
-            actions: [call(watcher.loadPieces), update(watcher.loading)],
+            guard: when(watcher.isChunksUpdate),
+            actions: [call(watcher.loadChunks), update(watcher.addLoads)],
           },
-          { guard: when(watcher.bringsNothing), actions: update(watcher.passes) },
+          { guard: when(watcher.isEmptyUpdate), actions: update(watcher.popLookup) },
           {
-            guard: when(watcher.hasPiece),
+            guard: when(watcher.hasChunk),
             actions: [
-              fact(watcher.tellsPiece),
-              call(watcher.respondPiece),
-              update(watcher.sentPiece),
+              fact(watcher.reportChunk),
+              call(watcher.respondChunk),
+              update(watcher.markChunkSent),
             ],
           },
-          { guard: when(watcher.isStreamed), target: 'over', actions: call(watcher.respondEnd) },
-          { guard: when(watcher.hasWaited), target: 'over' },
+          {
+            guard: when(watcher.isStreamComplete),
+            target: 'over',
+            actions: call(watcher.respondEnd),
+          },
+          { guard: when(watcher.isWaitComplete), target: 'over' },
         ],
         on: {
-          ...answers,
+          ...onResponse,
           commit: {
-            guard: when(watcher.isConcerned),
+            guard: when(watcher.isAffected),
             actions: [
-              call(hasOwnRoot ? watcher.lookAtOwnRoot : watcher.look),
-              update(watcher.looking),
+              call(hasOwnRoot ? watcher.startLookupAtOwnRoot : watcher.startLookup),
+              update(watcher.addLookup),
             ],
           },
           end: { target: 'over', actions: call(watcher.respondError) },
@@ -148,15 +156,15 @@ export function watcherChart(hasOwnRoot: boolean) {
         },
       },
       over: {
-        always: { guard: when(watcher.waitsForNothing), target: 'gone' },
-        on: answers,
+        always: { guard: when(watcher.isIdle), target: 'gone' },
+        on: onResponse,
       },
-      gone: { entry: call(watcher.reportsEnd) },
+      gone: { entry: call(watcher.reportEnd) },
     },
   });
 }
 
-function bornFor({ key: id, opened }: PartInput): Watcher {
+function createWatcher({ key: id, opened }: PartInput): Watcher {
   const { msg, key, flags, namespace } = opened as unknown as WatchLookup;
   return {
     id,

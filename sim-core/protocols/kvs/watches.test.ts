@@ -7,13 +7,13 @@ import { ms } from '../../base/time.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import type { TraceEvent } from '../../kernel/event.ts';
 import { when, type ScriptedFault } from '../../kernel/script.ts';
-import { watch } from '../../testing/tiny.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { errorName, fluxClient, fluxInstance, invoke, start } from '../flux/index.ts';
 import * as kvs from './calls.ts';
 import { kvsModules, type KvsOptions } from './index.ts';
 import { timedProgram, type TimedCall } from '../../testing/timed.ts';
 import type { Op } from './transaction.ts';
-import { EMPTY, val, type TreeObj } from './treeobj.ts';
+import { EMPTY_DIR, val, type TreeObj } from './treeobj.ts';
 import type { WatchFlag } from './watch-messages.ts';
 
 describe('a watch in a namespace', () => {
@@ -21,27 +21,35 @@ describe('a watch in a namespace', () => {
   const second = commit('x', kvs.put('k', 'second'));
 
   it('is rejected every time if the namespace does not exist', () => {
-    const asked = [after(0, watches('one', 'x')), after(5, watches('other', 'x'))];
-    expect(told(asked)).toEqual(['one EOPNOTSUPP', 'other EOPNOTSUPP']);
+    const watchCalls = [after(0, watches('one', 'x')), after(5, watches('other', 'x'))];
+    expect(listResponses(watchCalls)).toEqual(['one EOPNOTSUPP', 'other EOPNOTSUPP']);
   });
 
   it('waits for the namespace too, if it has WAITCREATE', () => {
     const [hasty, waiting] = [watches('hasty', 'x'), watches('waiting', 'x', 'WAITCREATE')];
-    const done = [after(5, namespace('create')), after(6, first)];
+    const writeCalls = [after(5, namespace('create')), after(6, first)];
     const before = [after(0, hasty), after(1, waiting)];
-    expect(told(before, done)).toEqual(['hasty EOPNOTSUPP', 'waiting first']);
+    expect(listResponses(before, writeCalls)).toEqual(['hasty EOPNOTSUPP', 'waiting first']);
     // As in flux-core, the module has already asked, and learns of the namespace once it is
     // created.
     const meanwhile = [after(0, waiting), after(1, hasty)];
-    expect(told(meanwhile, done)).toEqual(['hasty ENOENT', 'waiting first']);
+    expect(listResponses(meanwhile, writeCalls)).toEqual(['hasty ENOENT', 'waiting first']);
   });
 
   it('ends with the namespace, and does not see a recreated one', () => {
-    const made = [after(0, namespace('create')), after(1, first), after(2, second)];
-    const asked = [after(5, watches('old', 'x')), after(25, watches('new', 'x', 'WAITCREATE'))];
+    const setup = [after(0, namespace('create')), after(1, first), after(2, second)];
+    const watchCalls = [
+      after(5, watches('old', 'x')),
+      after(25, watches('new', 'x', 'WAITCREATE')),
+    ];
     const again = [after(20, namespace('remove')), after(30, namespace('create'))];
-    const done = [...made, ...again, after(31, first), after(32, second)];
-    expect(told(asked, done)).toEqual(['old second', 'old EOPNOTSUPP', 'new first', 'new second']);
+    const writeCalls = [...setup, ...again, after(31, first), after(32, second)];
+    expect(listResponses(watchCalls, writeCalls)).toEqual([
+      'old second',
+      'old EOPNOTSUPP',
+      'new first',
+      'new second',
+    ]);
   });
 });
 
@@ -50,54 +58,58 @@ describe('a watched key', () => {
   const becomes = (dirent: TreeObj) => after(9, commit('primary', { key: 'k', flags: [], dirent }));
 
   it('may be a directory with READDIR', () => {
-    const made = [after(0, commit('primary', kvs.put('k.a', '1'))), becomes(EMPTY)];
-    const asked = [
+    const setup = [after(0, commit('primary', kvs.put('k.a', '1'))), becomes(EMPTY_DIR)];
+    const watchCalls = [
       after(5, watches('value', 'primary')),
       after(5, watches('directory', 'primary', 'READDIR')),
     ];
-    expect(told(asked, made)).toEqual(['value EISDIR', 'directory dir a', 'directory dir ']);
+    expect(listResponses(watchCalls, setup)).toEqual([
+      'value EISDIR',
+      'directory dir a',
+      'directory dir ',
+    ]);
   });
 
   it('ends an append watch with EINVAL when it is overwritten', () => {
-    const asked = [after(5, watches('log', 'primary', 'WATCH_APPEND'))];
-    for (const dirent of [EMPTY, val('ab')]) {
-      expect(told(asked, [...log, becomes(dirent)])).toEqual(['log a', 'log EINVAL']);
+    const watchCalls = [after(5, watches('log', 'primary', 'WATCH_APPEND'))];
+    for (const dirent of [EMPTY_DIR, val('ab')]) {
+      expect(listResponses(watchCalls, [...log, becomes(dirent)])).toEqual(['log a', 'log EINVAL']);
     }
   });
 
   it('is sent as unreadable references with WATCH_APPEND and another flag', () => {
     const more = after(9, commit('primary', kvs.append('k', 'b')));
     for (const flag of ['WATCH_FULL', 'WATCH_UNIQ'] as const) {
-      const asked = [after(5, watches('log', 'primary', 'WATCH_APPEND', flag))];
-      expect(told(asked, [...log, more])).toEqual(['log a', 'log valref 0 1']);
+      const watchCalls = [after(5, watches('log', 'primary', 'WATCH_APPEND', flag))];
+      expect(listResponses(watchCalls, [...log, more])).toEqual(['log a', 'log valref 0 1']);
     }
   });
 
   it('ends the watch if the connection breaks while a chunk is fetched', () => {
-    const asked = [after(5, watches('log', 'primary', 'WATCH_APPEND'))];
+    const watchCalls = [after(5, watches('log', 'primary', 'WATCH_APPEND'))];
     const pieces = [...log, after(1, commit('primary', kvs.append('k', 'b')))];
     const loads = { kind: 'send', type: 'kvs.load', nth: 2 } as const;
     const breaks = when(loads, { type: 'reset', between: ['rank0', 'rank1'] });
-    expect(told(asked, pieces, { script: [breaks] })).toEqual(['log ECONNRESET']);
+    expect(listResponses(watchCalls, pieces, { script: [breaks] })).toEqual(['log ECONNRESET']);
   });
 });
 
 describe('a watch that starts while its module lags behind', () => {
   const ten = { low: ms(10), high: ms(10) };
   const more = { options: { contents: { k: 'old' }, watchBehind: ten } };
-  const asked = [after(0, watches('early', 'primary')), after(25, watches('late', 'primary'))];
+  const watchCalls = [after(0, watches('early', 'primary')), after(25, watches('late', 'primary'))];
   const changes = (op: Op) => [
     after(20, commit('primary', op)),
     after(21, commit('primary', kvs.put('k', 'new'))),
   ];
 
   it('starts with the latest version and skips the older ones', () => {
-    const all = told(asked, changes(kvs.put('k', 'newer')), more);
+    const all = listResponses(watchCalls, changes(kvs.put('k', 'newer')), more);
     expect(all).toEqual(['early old', 'late new', 'early newer', 'early new']);
   });
 
   it('still ends, as in flux-core, if the key was missing in a skipped version', () => {
-    const all = told(asked, changes(kvs.unlink('k')), more);
+    const all = listResponses(watchCalls, changes(kvs.unlink('k')), more);
     expect(all).toEqual(['early old', 'late new', 'early ENOENT', 'late ENOENT']);
   });
 });
@@ -128,23 +140,23 @@ function namespace(operation: 'create' | 'remove'): PartCall {
   return invoke({ topic: `kvs.namespace-${operation}`, payload, operation, key: 'x' });
 }
 
-interface More {
+interface ExtraOptions {
   readonly script?: readonly ScriptedFault[];
   readonly options?: KvsOptions;
 }
 
 /** W watches at rank 1, and O makes changes at rank 0. */
 function run(
-  asked: readonly TimedCall[],
-  done: readonly TimedCall[],
-  { script = [], options }: More = {},
+  watchCalls: readonly TimedCall[],
+  writeCalls: readonly TimedCall[],
+  { script = [], options }: ExtraOptions = {},
 ) {
   const modules = (rank: number) => kvsModules(rank, { namespaces: ['x'], ...options });
-  return watch({
+  return runTiny({
     nodes: [
       ...fluxInstance({ size: 2, modules }),
-      fluxClient('W', { rank: 1, program: timedProgram(asked) }),
-      fluxClient('O', { rank: 0, program: timedProgram(done) }),
+      fluxClient('W', { rank: 1, program: timedProgram(watchCalls) }),
+      fluxClient('O', { rank: 0, program: timedProgram(writeCalls) }),
     ],
     network: { links: 'ordered', rules: [] },
     script,
@@ -152,21 +164,25 @@ function run(
 }
 
 /** Returns W's watch responses, each with the name of its watch. */
-function told(asked: readonly TimedCall[], done: readonly TimedCall[] = [], more?: More) {
-  return run(asked, done, more).events.flatMap((event) => wordsOf(event));
+function listResponses(
+  watchCalls: readonly TimedCall[],
+  writeCalls: readonly TimedCall[] = [],
+  more?: ExtraOptions,
+) {
+  return run(watchCalls, writeCalls, more).events.flatMap((event) => describeResponse(event));
 }
 
-function wordsOf({ kind, node, peerPart, type, data }: TraceEvent): string[] {
+function describeResponse({ kind, node, peerPart, type, data }: TraceEvent): string[] {
   if (kind !== 'call' || node !== 'W' || peerPart !== 'program' || type !== 'response') return [];
   const { future, errnum, payload } = data as unknown as {
     readonly future: string;
     readonly errnum: number;
     readonly payload: { readonly val?: TreeObj };
   };
-  return [`${future} ${errnum === 0 ? shown(payload.val) : errorName(errnum)}`];
+  return [`${future} ${errnum === 0 ? formatValue(payload.val) : errorName(errnum)}`];
 }
 
-function shown(found: TreeObj | undefined): string {
+function formatValue(found: TreeObj | undefined): string {
   if (found?.type === 'val') return found.data;
   return `${found?.type} ${Object.keys(found?.data ?? {}).join(' ')}`;
 }

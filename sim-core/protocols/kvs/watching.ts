@@ -3,12 +3,18 @@
  * namespaces and passes them to each watcher. Each watcher is a separate instance.
  */
 import type { Close, Open, PartCall } from '../../kernel/effects.ts';
-import { ERRNO, respond, rpc, senderOf, subscribe, type Response } from '../flux/index.ts';
-import type { Created, InNamespace, Removed, Setroot, Version } from './messages.ts';
-import { again, type Again } from './rules.ts';
-import { normalized } from './treeobj.ts';
+import { ERRNO, respond, rpc, getSender, subscribe, type Response } from '../flux/index.ts';
+import type {
+  NamespaceCreated,
+  InNamespace,
+  NamespaceRemoved,
+  Setroot,
+  Version,
+} from './messages.ts';
+import { saveInput, type SavedInput } from './rules.ts';
+import { normalizeKey } from './treeobj.ts';
 import {
-  watcherOf,
+  getWatcherName,
   type Cancel,
   type Disconnect,
   type WatcherEnded,
@@ -22,7 +28,7 @@ export type KvsWatch = {
   /** Number of RPCs so far. */
   readonly matchtag: number;
   /** Setroots not yet processed, if the module lags behind `kvs`. */
-  readonly ahead?: readonly Again[];
+  readonly ahead?: readonly SavedInput[];
 };
 
 /** A watched namespace (`struct ns_monitor`). */
@@ -31,10 +37,10 @@ type NamespaceMonitor = {
   readonly getroot: number;
   /** The latest version that this module knows, or null before the first. */
   readonly commit: Version | null;
-  readonly watchers: readonly Watching[];
+  readonly watchers: readonly WatcherEntry[];
 };
 
-type Watching = {
+type WatcherEntry = {
   /** Key of the instance. `name` identifies the client's request. */
   readonly key: string;
   readonly name: string;
@@ -42,14 +48,14 @@ type Watching = {
   readonly waits: boolean;
 };
 
-function monitorOf({ namespaces }: KvsWatch, namespace: string): NamespaceMonitor | undefined {
+function findMonitor({ namespaces }: KvsWatch, namespace: string): NamespaceMonitor | undefined {
   return Object.hasOwn(namespaces, namespace) ? namespaces[namespace] : undefined;
 }
 
 // kvs-watch.lookup
 
 /** Returns the error number for an invalid request, or 0. */
-function misuse({ msg, flags }: WatchLookup): number {
+function validateRequest({ msg, flags }: WatchLookup): number {
   const isStreaming = msg.flags?.includes('streaming') ?? false;
   const [watches, streams] = [flags.includes('WATCH'), flags.includes('STREAM')];
   if ((watches || streams) && !isStreaming) return ERRNO.EPROTO;
@@ -59,16 +65,16 @@ function misuse({ msg, flags }: WatchLookup): number {
   return isWrong ? ERRNO.EINVAL : 0;
 }
 
-export function isMisused(_watch: KvsWatch, request: WatchLookup): boolean {
-  return misuse(request) !== 0;
+export function isInvalid(_watch: KvsWatch, request: WatchLookup): boolean {
+  return validateRequest(request) !== 0;
 }
 
-export function refuse(_watch: KvsWatch, request: WatchLookup): PartCall {
-  return respond(request.msg, { errnum: misuse(request) });
+export function reject(_watch: KvsWatch, request: WatchLookup): PartCall {
+  return respond(request.msg, { errnum: validateRequest(request) });
 }
 
 export function openWatcher(watch: KvsWatch, { msg, key, flags, namespace }: WatchLookup): Open {
-  const payload = { msg, key: normalized(key), flags, namespace };
+  const payload = { msg, key: normalizeKey(key), flags, namespace };
   return { part: 'watcher', key: nextKey(watch), payload };
 }
 
@@ -78,9 +84,9 @@ function nextKey({ opened }: KvsWatch): string {
 }
 
 /** Sends the current version to a new watcher, or requests it if it is not known yet. */
-export function begin(watch: KvsWatch, { namespace }: WatchLookup): PartCall[] {
-  const monitor = monitorOf(watch, namespace);
-  if (monitor?.commit) return [tell(nextKey(watch), monitor.commit, [])];
+export function startWatcher(watch: KvsWatch, { namespace }: WatchLookup): PartCall[] {
+  const monitor = findMonitor(watch, namespace);
+  if (monitor?.commit) return [sendVersion(nextKey(watch), monitor.commit, [])];
   if (monitor) return [];
   const getroot = { topic: 'kvs.getroot', payload: { namespace }, matchtag: watch.matchtag + 1 };
   return [rpc(getroot), subscribe(`kvs.namespace-${namespace}`)];
@@ -89,10 +95,10 @@ export function begin(watch: KvsWatch, { namespace }: WatchLookup): PartCall[] {
 export function addWatcher(watch: KvsWatch, request: WatchLookup): Partial<KvsWatch> {
   const { msg, flags, namespace } = request;
   const matchtag = watch.matchtag + 1;
-  const known = monitorOf(watch, namespace);
+  const known = findMonitor(watch, namespace);
   const monitor = known ?? { getroot: matchtag, commit: null, watchers: [] };
   const waits = flags.includes('WAITCREATE');
-  const watchers = [...monitor.watchers, { key: nextKey(watch), name: watcherOf(msg), waits }];
+  const watchers = [...monitor.watchers, { key: nextKey(watch), name: getWatcherName(msg), waits }];
   return {
     namespaces: { ...watch.namespaces, [namespace]: { ...monitor, watchers } },
     opened: watch.opened + 1,
@@ -100,7 +106,11 @@ export function addWatcher(watch: KvsWatch, request: WatchLookup): Partial<KvsWa
   };
 }
 
-function tell(key: string, { rootseq, rootref }: Version, keys: readonly string[]): PartCall {
+function sendVersion(
+  key: string,
+  { rootseq, rootref }: Version,
+  keys: readonly string[],
+): PartCall {
   return toWatcher(key, 'commit', { rootseq, rootref, keys });
 }
 
@@ -112,7 +122,7 @@ function toWatcher(key: string, type: string, payload: PartCall['payload'] = {})
 
 export function isFirstVersion(watch: KvsWatch, { payload }: Response): boolean {
   const { namespace } = payload as unknown as InNamespace;
-  return monitorOf(watch, namespace)?.commit === null;
+  return findMonitor(watch, namespace)?.commit === null;
 }
 
 export function isError(_watch: KvsWatch, { errnum }: Response): boolean {
@@ -123,45 +133,48 @@ export function isError(_watch: KvsWatch, { errnum }: Response): boolean {
  * Returns the watchers that a failed getroot ends. If the namespace does not exist yet, watchers
  * with `WAITCREATE` keep waiting.
  */
-function refusedWatchers({ namespaces }: KvsWatch, { matchtag, errnum }: Response) {
+function findRejectedWatchers({ namespaces }: KvsWatch, { matchtag, errnum }: Response) {
   const monitor = Object.values(namespaces).find(({ getroot }) => getroot === matchtag);
   if (!monitor || monitor.commit) return [];
   return monitor.watchers.filter(({ waits }) => !waits || errnum !== ERRNO.EOPNOTSUPP);
 }
 
-export function passOnError(watch: KvsWatch, response: Response): PartCall[] {
-  return endAll(refusedWatchers(watch, response), response.errnum);
+export function forwardError(watch: KvsWatch, response: Response): PartCall[] {
+  return endAll(findRejectedWatchers(watch, response), response.errnum);
 }
 
-export function removeRefused(watch: KvsWatch, response: Response): Partial<KvsWatch> {
-  return without(watch, refusedWatchers(watch, response));
+export function removeRejected(watch: KvsWatch, response: Response): Partial<KvsWatch> {
+  return removeWatchers(watch, findRejectedWatchers(watch, response));
 }
 
-function endAll(watchers: readonly Watching[], errnum: number): PartCall[] {
+function endAll(watchers: readonly WatcherEntry[], errnum: number): PartCall[] {
   return watchers.map(({ key }) => toWatcher(key, 'end', { errnum }));
 }
 
-export function tellRoot(watch: KvsWatch, { payload }: Response): PartCall[] {
-  return tellAll(watch, payload as unknown as InNamespace & Version, []);
+export function broadcastRoot(watch: KvsWatch, { payload }: Response): PartCall[] {
+  return broadcastVersion(watch, payload as unknown as InNamespace & Version, []);
 }
 
-export function learnRoot(watch: KvsWatch, { payload }: Response): Partial<KvsWatch> {
-  return learn(watch, payload as unknown as InNamespace & Version);
+export function saveRoot(watch: KvsWatch, { payload }: Response): Partial<KvsWatch> {
+  return saveVersion(watch, payload as unknown as InNamespace & Version);
 }
 
-export function isNews(watch: KvsWatch, { namespace, rootseq }: Setroot | Created): boolean {
-  const monitor = monitorOf(watch, namespace);
+export function isNewVersion(
+  watch: KvsWatch,
+  { namespace, rootseq }: Setroot | NamespaceCreated,
+): boolean {
+  const monitor = findMonitor(watch, namespace);
   return monitor !== undefined && rootseq > (monitor.commit?.rootseq ?? -1);
 }
 
-export function tellSetroot(watch: KvsWatch, setroot: Setroot): PartCall[] {
-  return tellAll(watch, setroot, setroot.keys);
+export function broadcastSetroot(watch: KvsWatch, setroot: Setroot): PartCall[] {
+  return broadcastVersion(watch, setroot, setroot.keys);
 }
 
 // Lagging behind `kvs`.
 
-export function fallBehind({ ahead = [] }: KvsWatch, setroot: Setroot): Partial<KvsWatch> {
-  return { ahead: [...ahead, again(setroot)] };
+export function queueSetroot({ ahead = [] }: KvsWatch, setroot: Setroot): Partial<KvsWatch> {
+  return { ahead: [...ahead, saveInput(setroot)] };
 }
 
 /** Replays the queued setroots in arrival order. */
@@ -169,65 +182,68 @@ export function catchUp({ ahead = [] }: KvsWatch): PartCall[] {
   return ahead.map(({ payload }) => ({ part: 'kvs-watch', type: 'setroot', payload }));
 }
 
-export function hasCaughtUp(): Partial<KvsWatch> {
+export function clearQueue(): Partial<KvsWatch> {
   return { ahead: [] };
 }
 
-export function tellCreated(watch: KvsWatch, created: Created): PartCall[] {
-  return tellAll(watch, created, []);
+export function broadcastCreated(watch: KvsWatch, created: NamespaceCreated): PartCall[] {
+  return broadcastVersion(watch, created, []);
 }
 
-export function noteVersion(watch: KvsWatch, event: Setroot | Created): Partial<KvsWatch> {
-  return learn(watch, event);
+export function noteVersion(watch: KvsWatch, event: Setroot | NamespaceCreated): Partial<KvsWatch> {
+  return saveVersion(watch, event);
 }
 
-function tellAll(
+function broadcastVersion(
   watch: KvsWatch,
   { namespace, ...version }: InNamespace & Version,
   keys: readonly string[],
 ): PartCall[] {
-  return watchersIn(watch, namespace).map(({ key }) => tell(key, version, keys));
+  return getWatchers(watch, namespace).map(({ key }) => sendVersion(key, version, keys));
 }
 
-function watchersIn(watch: KvsWatch, namespace: string): readonly Watching[] {
-  return monitorOf(watch, namespace)?.watchers ?? [];
+function getWatchers(watch: KvsWatch, namespace: string): readonly WatcherEntry[] {
+  return findMonitor(watch, namespace)?.watchers ?? [];
 }
 
-function learn(
+function saveVersion(
   watch: KvsWatch,
   { namespace, rootseq, rootref }: InNamespace & Version,
 ): Partial<KvsWatch> {
-  const monitor = monitorOf(watch, namespace);
+  const monitor = findMonitor(watch, namespace);
   if (!monitor) return {};
   const commit = { rootseq, rootref };
   return { namespaces: { ...watch.namespaces, [namespace]: { ...monitor, commit } } };
 }
 
-export function tellRemoved(watch: KvsWatch, { namespace }: Removed): PartCall[] {
-  return endAll(watchersIn(watch, namespace), ERRNO.EOPNOTSUPP);
+export function broadcastRemoved(watch: KvsWatch, { namespace }: NamespaceRemoved): PartCall[] {
+  return endAll(getWatchers(watch, namespace), ERRNO.EOPNOTSUPP);
 }
 
 /** A recreated namespace starts with new versions and new watchers. */
-export function forgetAll(watch: KvsWatch, { namespace }: Removed): Partial<KvsWatch> {
-  return without(watch, watchersIn(watch, namespace));
+export function removeNamespace(
+  watch: KvsWatch,
+  { namespace }: NamespaceRemoved,
+): Partial<KvsWatch> {
+  return removeWatchers(watch, getWatchers(watch, namespace));
 }
 
 // kvs-watch.cancel and client disconnects.
 
 export function cancel(watch: KvsWatch, { msg, matchtag }: Cancel): PartCall[] {
-  const cancelled = watcherOf({ ...msg, matchtag });
-  const found = everyWatcher(watch).filter(({ name }) => name === cancelled);
+  const cancelled = getWatcherName({ ...msg, matchtag });
+  const found = listWatchers(watch).filter(({ name }) => name === cancelled);
   return endAll(found, ERRNO.ENODATA);
 }
 
 export function mute(watch: KvsWatch, { msg }: Disconnect): PartCall[] {
-  const client = senderOf(msg);
-  return everyWatcher(watch)
+  const client = getSender(msg);
+  return listWatchers(watch)
     .filter(({ name }) => name.slice(0, name.lastIndexOf('.')) === client)
     .map(({ key }) => toWatcher(key, 'mute'));
 }
 
-function everyWatcher({ namespaces }: KvsWatch): readonly Watching[] {
+function listWatchers({ namespaces }: KvsWatch): readonly WatcherEntry[] {
   return Object.values(namespaces).flatMap(({ watchers }) => watchers);
 }
 
@@ -238,9 +254,9 @@ export function closeWatcher(_watch: KvsWatch, { watcher }: WatcherEnded): Close
 }
 
 export function removeWatcher(watch: KvsWatch, { watcher }: WatcherEnded): Partial<KvsWatch> {
-  return without(
+  return removeWatchers(
     watch,
-    everyWatcher(watch).filter(({ key }) => key === watcher),
+    listWatchers(watch).filter(({ key }) => key === watcher),
   );
 }
 
@@ -248,7 +264,10 @@ export function removeWatcher(watch: KvsWatch, { watcher }: WatcherEnded): Parti
  * Removes watchers. A namespace without watchers is dropped, and the next watcher requests it
  * again.
  */
-function without({ namespaces }: KvsWatch, gone: readonly Watching[]): Partial<KvsWatch> {
+function removeWatchers(
+  { namespaces }: KvsWatch,
+  gone: readonly WatcherEntry[],
+): Partial<KvsWatch> {
   const left = Object.entries(namespaces).flatMap(([name, monitor]) => {
     const watchers = monitor.watchers.filter((one) => !gone.includes(one));
     return watchers.length === 0 ? [] : [[name, { ...monitor, watchers }] as const];

@@ -1,13 +1,13 @@
 /** Lease claims on hand-written traces. The order of Redis's grants determines the later owner. */
 import { describe, expect, it } from 'vitest';
-import { states } from '../../testing/posted.ts';
-import { event, judged } from '../../testing/told.ts';
+import { reports } from '../../testing/request-events.ts';
+import { event, judgeEvents } from '../../testing/event-builder.ts';
 import { olderTokenAfterNewer, tokenGrows } from './claims.ts';
 
 const gives = (process) =>
-  states('Redis', { fact: 'committed', store: 'Redis', key: 'lock', value: process, version: 1 });
-const learns = (by) => states(by, { fact: 'holds', resource: 'lock', mode: 'exclusive', by });
-const has = (process, value) => states(process, { fact: 'believes', about: 'number', value });
+  reports('Redis', { fact: 'committed', store: 'Redis', key: 'lock', value: process, version: 1 });
+const learns = (by) => reports(by, { fact: 'holds', resource: 'lock', mode: 'exclusive', by });
+const has = (process, value) => reports(process, { fact: 'believes', about: 'number', value });
 const writes = (process) =>
   event('fact', {
     node: 'file',
@@ -20,8 +20,8 @@ describe('a lock owner’s fencing token', () => {
   it('must be lower than that of a later owner', () => {
     const given = [gives('A'), learns('A'), gives('B'), learns('B')];
     const right = [...given, has('A', 1), has('B', 2)];
-    expect(judged(tokenGrows(), right)).toMatchObject({ outcome: 'holds', premises: 1 });
-    expect(judged(tokenGrows(), [...given, has('B', 1), has('A', 2)])).toMatchObject({
+    expect(judgeEvents(tokenGrows(), right)).toMatchObject({ outcome: 'holds', premises: 1 });
+    expect(judgeEvents(tokenGrows(), [...given, has('B', 1), has('A', 2)])).toMatchObject({
       outcome: 'violated',
       sentence: 'B got the lock after A, but has the lower token.',
     });
@@ -35,13 +35,13 @@ describe('a lock owner’s fencing token', () => {
       ['B', 'A'],
     ]) {
       const equal = [...given, ...order.map((owner) => has(owner, 1))];
-      expect(judged(tokenGrows(), equal)).toMatchObject({ outcome: 'violated', sentence });
+      expect(judgeEvents(tokenGrows(), equal)).toMatchObject({ outcome: 'violated', sentence });
     }
   });
 
   it('is valid if its paused owner learns of it after the next owner', () => {
     const late = [gives('A'), gives('B'), learns('B'), has('B', 2), learns('A'), has('A', 1)];
-    expect(judged(tokenGrows(), late)).toMatchObject({ outcome: 'holds', premises: 1 });
+    expect(judgeEvents(tokenGrows(), late)).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 });
 
@@ -49,8 +49,8 @@ describe('a write', () => {
   it('is stale after a later owner’s write, by the order of Redis’s grants', () => {
     const both = [gives('A'), gives('B'), learns('B'), learns('A')];
     const claim = olderTokenAfterNewer();
-    expect(judged(claim, [...both, writes('A'), writes('B')]).outcome).toBe('holds');
-    expect(judged(claim, [...both, writes('B'), writes('A')])).toMatchObject({
+    expect(judgeEvents(claim, [...both, writes('A'), writes('B')]).outcome).toBe('holds');
+    expect(judgeEvents(claim, [...both, writes('B'), writes('A')])).toMatchObject({
       outcome: 'violated',
       sentence: 'A wrote after B, which got the lock later.',
     });

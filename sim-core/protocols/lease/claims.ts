@@ -1,11 +1,11 @@
 /** Lease claims. They read the facts that the lock holders and the storage report. */
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { byKey, type Keepable } from '../../checkers/kept.ts';
-import { atEach } from '../../checkers/look.ts';
+import { projectMap, type MonitorState } from '../../checkers/monitor-state.ts';
+import { statelessObserver } from '../../checkers/observer.ts';
 import { lostUpdate } from '../../checkers/lost-update.ts';
 import { eventually } from '../../checkers/progress/eventually.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
 import { leftWaiting } from '../../checkers/waiting/left-waiting.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
@@ -34,22 +34,22 @@ class Grants {
   private readonly acquired = new Map<string, TraceEvent>();
 
   see(event: TraceEvent): void {
-    const written = stated(event, 'committed');
+    const written = readFact(event, 'committed');
     if (written?.store === 'Redis' && typeof written.value === 'string') {
       this.granted.set(written.value, event);
     }
-    if (stated(event, 'holds'))
+    if (readFact(event, 'holds'))
       this.acquired.set(event.node, this.granted.get(event.node) ?? event);
   }
 
   /** Returns only the relative order of the grants and the given events. */
-  getOrder(events: readonly number[]): Keepable {
+  getOrder(events: readonly number[]): MonitorState {
     const grants = [...this.granted.values(), ...this.acquired.values()].map(({ index }) => index);
-    const all = inOrder([-1, ...grants, ...events]);
-    const placeOf = ({ index }: TraceEvent) => all.indexOf(index);
+    const all = toWitness([-1, ...grants, ...events]);
+    const getRank = ({ index }: TraceEvent) => all.indexOf(index);
     return [
-      byKey(this.granted, placeOf),
-      byKey(this.acquired, placeOf),
+      projectMap(this.granted, getRank),
+      projectMap(this.acquired, getRank),
       events.map((index) => all.indexOf(index)),
     ];
   }
@@ -60,7 +60,7 @@ class Grants {
 }
 
 /** Returns the process that requested a write. */
-function writerOf({ request }: TraceEvent): string {
+function getWriter({ request }: TraceEvent): string {
   return request.slice(0, request.lastIndexOf('#'));
 }
 
@@ -77,8 +77,8 @@ export function olderTokenAfterNewer(): Claim {
       state: () => grants.getOrder(newest ? [newest.acquired] : []),
       see(event) {
         grants.see(event);
-        if (!stated(event, 'committed')) return null;
-        const writer = writerOf(event);
+        if (!readFact(event, 'committed')) return null;
+        const writer = getWriter(event);
         const own = grants.of(writer);
         if (!own) return null;
         if (newest && own.index < newest.acquired) {
@@ -95,32 +95,32 @@ export function olderTokenAfterNewer(): Claim {
 export function tokenGrows(): Claim {
   return firstBreach(TOKEN_GROWS, 'An owner had a higher token than its predecessor', () => {
     const grants = new Grants();
-    const numbers: { readonly who: string; readonly acquired: number; readonly number: number }[] =
+    const tokens: { readonly who: string; readonly acquired: number; readonly number: number }[] =
       [];
     return {
       eventKinds: ['committed', 'holds', 'believes'],
       state: () => [
-        grants.getOrder(numbers.map(({ acquired }) => acquired)),
-        numbers.map(({ number }) => number),
+        grants.getOrder(tokens.map(({ acquired }) => acquired)),
+        tokens.map(({ number }) => number),
       ],
       see(event) {
         grants.see(event);
-        const believes = stated(event, 'believes');
+        const believes = readFact(event, 'believes');
         if (believes?.about !== 'number') return null;
         const mine = { who: event.node, acquired: grants.of(event.node)?.index ?? -1 };
         const number = Number(believes.value);
-        const wrong = numbers.find((one) => {
+        const conflict = tokens.find((one) => {
           return one.number === number || one.acquired > mine.acquired === one.number < number;
         });
-        numbers.push({ ...mine, number });
-        if (!wrong) return numbers.length > 1 ? 'fine' : null;
+        tokens.push({ ...mine, number });
+        if (!conflict) return tokens.length > 1 ? 'fine' : null;
         const [earlier, later] =
-          wrong.acquired < mine.acquired ? [wrong.who, mine.who] : [mine.who, wrong.who];
-        const which = wrong.number === number ? 'same' : 'lower';
+          conflict.acquired < mine.acquired ? [conflict.who, mine.who] : [mine.who, conflict.who];
+        const which = conflict.number === number ? 'same' : 'lower';
         const sentence = `${later} got the lock after ${earlier}, but has the ${which} token.`;
         return violated(
           sentence,
-          [mine.acquired, wrong.acquired, event.index].toSorted((a, b) => a - b),
+          [mine.acquired, conflict.acquired, event.index].toSorted((a, b) => a - b),
         );
       },
     };
@@ -128,10 +128,10 @@ export function tokenGrows(): Claim {
 }
 
 export function anUpdateIsWritten(): Claim {
-  const shown = atEach(['committed'], (event) => {
+  const observer = statelessObserver(['committed'], (event) => {
     // Ignore writes to the lock key in Redis.
-    if (stated(event, 'committed')?.store !== 'storage') return null;
-    return holds(`${writerOf(event)}’s update was written.`, 1, [event.index]);
+    if (readFact(event, 'committed')?.store !== 'storage') return null;
+    return holds(`${getWriter(event)}’s update was written.`, 1, [event.index]);
   });
-  return eventually(AN_UPDATE_IS_WRITTEN, shown, 'No update was written.');
+  return eventually(AN_UPDATE_IS_WRITTEN, observer, 'No update was written.');
 }

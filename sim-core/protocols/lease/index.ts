@@ -7,14 +7,14 @@ import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../base/names.ts';
 import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
 import { redisClient } from '../redis/index.ts';
-import { holder, type Holding, type HoldingPace } from './programs/holder.ts';
-import { storageClientChart } from './storage-client.machine.ts';
-import { storageChart, type Checks } from './storage.machine.ts';
+import { holder, type HolderConfig, type HolderTimings } from './programs/holder.ts';
+import { storageClientMachine } from './storage-client.machine.ts';
+import { storageMachine, type TokenChecks } from './storage.machine.ts';
 
-export type { Holding, HoldingPace } from './programs/holder.ts';
-export type { Checks } from './storage.machine.ts';
+export type { HolderConfig, HolderTimings } from './programs/holder.ts';
+export type { TokenChecks } from './storage.machine.ts';
 
-export interface HolderOptions extends Holding {
+export interface HolderOptions extends HolderConfig {
   readonly redis: NodeId;
   readonly storage: NodeId;
 }
@@ -23,24 +23,24 @@ export interface HolderOptions extends Holding {
 export function leaseHolder(
   name: NodeId,
   { redis, storage, ...holding }: HolderOptions,
-  pace: HoldingPace,
+  timings: HolderTimings,
 ): NodeSpec {
   const { lease } = holding;
   assert(lease === null || lease > 0, `the lease of ${name} has a positive duration`);
-  const machine = storageClientChart;
+  const machine = storageClientMachine;
   return defineNode(name, 'clients', [
-    holder(name, holding, pace),
+    holder(name, holding, timings),
     redisClient(redis),
     definePart({ name: 'storage', machine, timers: {}, durable: [], options: { storage } }),
   ]);
 }
 
 /** @param checks the operations for which the storage checks the fencing token */
-export function storageServer(name: NodeId, checks: Checks): NodeSpec {
+export function storageServer(name: NodeId, checks: TokenChecks): NodeSpec {
   return defineNode(name, 'storage', [
     definePart({
       name: 'storage',
-      machine: storageChart,
+      machine: storageMachine,
       timers: {},
       durable: [],
       options: { checks },

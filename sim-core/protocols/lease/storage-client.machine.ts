@@ -1,7 +1,7 @@
 /** Storage client. Sends a process's request and passes the reply back to its program. */
 import type { Json } from '../../base/json.ts';
 import { address, type NodeId } from '../../base/names.ts';
-import { call, chartOf, send } from '../../kernel/chart.ts';
+import { call, defineMachine, send } from '../../kernel/machine.ts';
 import type { Outgoing, PartCall } from '../../kernel/effects.ts';
 
 interface AskCall {
@@ -21,9 +21,9 @@ interface Reply {
 
 type Client = { readonly storage: NodeId };
 
-const { createMachine } = chartOf<Client, AskCall | Reply>()();
+const { createMachine } = defineMachine<Client, AskCall | Reply>()();
 
-export const storageClientChart = createMachine({
+export const storageClientMachine = createMachine({
   id: 'storage client',
   context: ({ input: { opened } }) => opened as Client,
   on: { ask: { actions: send(request) }, reply: { actions: call(result) } },

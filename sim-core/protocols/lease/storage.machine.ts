@@ -4,34 +4,34 @@
  */
 import type { Json } from '../../base/json.ts';
 import type { Address } from '../../base/names.ts';
-import { chartOf, fact, reply, update, when } from '../../kernel/chart.ts';
+import { defineMachine, fact, reply, update, when } from '../../kernel/machine.ts';
 import type { ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 
-export type Checks = 'nothing' | 'writes' | 'reads and writes';
+export type TokenChecks = 'nothing' | 'writes' | 'reads and writes';
 
 export type Storage = {
   readonly value: Json;
   readonly version: number;
   /** The highest token seen in the operations that are checked. */
   readonly highest: number;
-  readonly checks: Checks;
+  readonly checks: TokenChecks;
 };
 
-interface Asked {
+interface FencedRequest {
   /** The sender's fencing token, if it has one. */
   readonly lock?: number;
   readonly replyTo: Address;
 }
 
-export type ReadRequest = Asked & { readonly type: 'read' };
-export type WriteRequest = Asked & { readonly type: 'write'; readonly value: Json };
+export type ReadRequest = FencedRequest & { readonly type: 'read' };
+export type WriteRequest = FencedRequest & { readonly type: 'write'; readonly value: Json };
 
 const FILE = 'file';
 
-const { createMachine } = chartOf<Storage, ReadRequest | WriteRequest>()();
+const { createMachine } = defineMachine<Storage, ReadRequest | WriteRequest>()();
 
-export const storageChart = createMachine({
+export const storageMachine = createMachine({
   id: 'storage',
   context: ({ input: { opened } }) => {
     const { checks } = opened as Pick<Storage, 'checks'>;
@@ -39,26 +39,29 @@ export const storageChart = createMachine({
   },
   on: {
     read: [
-      { guard: when(isOldRead), actions: reply(refuse) },
-      { actions: [update(noteRead), fact(hasRead), reply(tell)] },
+      { guard: when(isStaleRead), actions: reply(rejectStaleToken) },
+      { actions: [update(recordReadToken), fact(readFact), reply(replyWithValue)] },
     ],
     write: [
-      { guard: when(isOldWrite), actions: reply(refuse) },
-      { actions: [update(write), fact(committed), reply(tell)] },
+      { guard: when(isStaleWrite), actions: reply(rejectStaleToken) },
+      { actions: [update(write), fact(commitFact), reply(replyWithValue)] },
     ],
   },
 });
 
-function isOldRead({ checks, highest }: Storage, { lock = 0 }: ReadRequest): boolean {
+function isStaleRead({ checks, highest }: Storage, { lock = 0 }: ReadRequest): boolean {
   return checks === 'reads and writes' && lock < highest;
 }
 
-function isOldWrite({ checks, highest }: Storage, { lock = 0 }: WriteRequest): boolean {
+function isStaleWrite({ checks, highest }: Storage, { lock = 0 }: WriteRequest): boolean {
   return checks !== 'nothing' && lock < highest;
 }
 
 /** If only writes are checked, a newer reader does not fence off an older writer. */
-function noteRead({ checks, highest }: Storage, { lock = 0 }: ReadRequest): Partial<Storage> {
+function recordReadToken(
+  { checks, highest }: Storage,
+  { lock = 0 }: ReadRequest,
+): Partial<Storage> {
   return checks === 'reads and writes' ? { highest: Math.max(highest, lock) } : {};
 }
 
@@ -66,18 +69,18 @@ function write({ version, highest }: Storage, { lock = 0, value }: WriteRequest)
   return { value, version: version + 1, highest: Math.max(highest, lock) };
 }
 
-function hasRead({ version }: Storage): Fact {
+function readFact({ version }: Storage): Fact {
   return { fact: 'read', key: FILE, version };
 }
 
-function committed({ value, version }: Storage): Fact {
+function commitFact({ value, version }: Storage): Fact {
   return { fact: 'committed', store: 'storage', key: FILE, version, value };
 }
 
-function tell({ value, version }: Storage): ReplyEffect {
+function replyWithValue({ value, version }: Storage): ReplyEffect {
   return { type: 'reply', payload: { value, version } };
 }
 
-function refuse(): ReplyEffect {
+function rejectStaleToken(): ReplyEffect {
   return { type: 'reply', payload: { error: 'number too low' } };
 }

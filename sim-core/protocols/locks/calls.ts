@@ -6,9 +6,9 @@ import type { AcquireCall, ReleaseCall } from './messages.ts';
 export function acquire(
   name: string,
   type: AcquireCall['type'] = 'acquire',
-  how: Pick<AcquireCall, 'blocking' | 'timeout'> = {},
+  options: Pick<AcquireCall, 'blocking' | 'timeout'> = {},
 ): PartCall {
-  return { part: name, type, payload: { ...how } };
+  return { part: name, type, payload: { ...options } };
 }
 
 export function release(name: string, type: ReleaseCall['type'] = 'release'): PartCall {

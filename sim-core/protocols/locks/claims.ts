@@ -1,13 +1,13 @@
 /** Thread and lock claims. They read only facts and operations. */
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { gatherHistory } from '../../checkers/history.ts';
-import { asData, keysOf } from '../../checkers/kept.ts';
-import { atEach } from '../../checkers/look.ts';
+import { createHistoryRecorder } from '../../checkers/history.ts';
+import { serializeState, toKeySet } from '../../checkers/monitor-state.ts';
+import { statelessObserver } from '../../checkers/observer.ts';
 import { lostUpdate } from '../../checkers/lost-update.ts';
-import { eventually, notYet } from '../../checkers/progress/eventually.ts';
-import { stated } from '../../checkers/stated.ts';
+import { eventually, judgeMissing } from '../../checkers/progress/eventually.ts';
+import { readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import { leftWaiting } from '../../checkers/waiting/left-waiting.ts';
 import { mutualExclusion } from '../../checkers/waiting/mutual-exclusion.ts';
@@ -16,8 +16,8 @@ import {
   DEADLOCK,
   EVERY_THREAD_ENDS,
   GETS_THE_LOCK,
-  HALF_A_FILE,
-  OTHERS_WAIT_FOR_EVER,
+  TORN_READ,
+  OTHERS_WAIT_FOREVER,
   READER_STARVES,
   UPDATE_LOST,
   WAITS_FOR_ITSELF,
@@ -29,8 +29,8 @@ export function waitsForItself(): Claim {
   return deadlockFree(WAITS_FOR_ITSELF);
 }
 
-export function othersWaitForEver(): Claim {
-  return leftWaiting(OTHERS_WAIT_FOR_EVER);
+export function othersWaitForever(): Claim {
+  return leftWaiting(OTHERS_WAIT_FOREVER);
 }
 
 export function deadlock(): Claim {
@@ -46,22 +46,22 @@ export function updateLost(): Claim {
 }
 
 /** Default limit on how many times a request may be overtaken. */
-const MOST = 2;
+const MAX_OVERTAKES = 2;
 
-export function writerStarves(most = MOST): Claim {
-  return starvationFree(WRITER_STARVES, most, { of: 'exclusive' });
+export function writerStarves(max = MAX_OVERTAKES): Claim {
+  return starvationFree(WRITER_STARVES, max, { of: 'exclusive' });
 }
 
-export function readerStarves(most = MOST): Claim {
-  return starvationFree(READER_STARVES, most, { of: 'shared' });
+export function readerStarves(max = MAX_OVERTAKES): Claim {
+  return starvationFree(READER_STARVES, max, { of: 'shared' });
 }
 
 export function getsTheLock(): Claim {
-  const shown = atEach(['holds'], (event) => {
-    const held = stated(event, 'holds');
+  const observer = statelessObserver(['holds'], (event) => {
+    const held = readFact(event, 'holds');
     return held && holds(`${held.by ?? event.node} got ${held.resource}.`, 1, [event.index]);
   });
-  return eventually(GETS_THE_LOCK, shown, 'No thread got a lock.');
+  return eventually(GETS_THE_LOCK, observer, 'No thread got a lock.');
 }
 
 export function everyThreadEnds(): Claim {
@@ -71,28 +71,28 @@ export function everyThreadEnds(): Claim {
     monitor() {
       const open = new Map<string, number>();
       /** Index of the crash event, by process. A crash ends all threads of the process. */
-      const deaths = new Map<string, number>();
+      const crashes = new Map<string, number>();
       let done = 0;
       return {
         see({ kind, node, part, index, why }) {
-          if (kind === 'crash') deaths.set(node, index);
-          if (kind === 'restart') deaths.delete(node);
+          if (kind === 'crash') crashes.set(node, index);
+          if (kind === 'restart') crashes.delete(node);
           if (kind === 'begin') open.set(`${node}/${part}`, index);
           if (kind !== 'end' || why !== 'ok') return;
           open.delete(`${node}/${part}`);
           done++;
         },
-        state: () => asData(keysOf(open)),
+        state: () => serializeState(toKeySet(open)),
         verdict(run) {
           const [[thread = '', begun = -1] = []] = open;
           if (done + open.size === 0) return holds('No thread started.', 0);
           if (open.size === 0) return holds(`${count(done, 'turn')}, all finished.`, done);
           const [node = '', name = thread] = thread.split('/');
-          const death = deaths.get(node);
-          const witness = [begun, ...(death === undefined ? [] : [death])];
-          const why = death === undefined ? '' : ': its process crashed';
+          const crash = crashes.get(node);
+          const witness = [begun, ...(crash === undefined ? [] : [crash])];
+          const why = crash === undefined ? '' : ': its process crashed';
           const premises = done + open.size;
-          return notYet(`${name} never finished its turn${why}.`, run, { witness, premises });
+          return judgeMissing(`${name} never finished its turn${why}.`, run, { witness, premises });
         },
       };
     },
@@ -102,9 +102,9 @@ export function everyThreadEnds(): Claim {
 /**
  * Detects torn reads. Writers write the same value to both lines, so a reader's lines must match.
  */
-export function halfAFile(): Claim {
-  return firstBreach(HALF_A_FILE, 'A reader got both lines from one writer', () => {
-    const history = gatherHistory();
+export function tornRead(): Claim {
+  return firstBreach(TORN_READ, 'A reader got both lines from one writer', () => {
+    const history = createHistoryRecorder();
     return {
       eventKinds: ['begin', 'end'],
       state: () => history,

@@ -6,17 +6,17 @@ import type { Range } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
 import type { Lock, LockRules } from './lock.ts';
-import { lockChart } from './lock.machine.ts';
-import { memoryChart } from './memory.machine.ts';
+import { createLockMachine } from './lock.machine.ts';
+import { createMemoryMachine } from './memory.machine.ts';
 import { LOCK, RLOCK } from './python.ts';
 import { FAIR, ONE_UPGRADER, READERS_FIRST, REENTRANT_READS, RWLOCK } from './rwlock.ts';
 
 export { acquire, release } from './calls.ts';
-export type { Result } from './messages.ts';
-export { both, type Both } from './programs/both.ts';
-export { nested } from './programs/nested.ts';
+export type { LockResult } from './messages.ts';
+export { transferThread, type TransferConfig } from './programs/transfer.ts';
+export { nestedThread } from './programs/nested.ts';
 export { reader, writer } from './programs/readers.ts';
-export { upgrade, type Upgrading } from './programs/upgrade.ts';
+export { upgradeThread, type UpgradeConfig } from './programs/upgrade.ts';
 
 const KINDS = {
   Lock: LOCK,
@@ -31,7 +31,7 @@ const KINDS = {
 export type LockKind = keyof typeof KINDS;
 
 /** Delay until a notified thread runs, in microseconds. */
-const WAKES: Range = { low: 5, high: 50 };
+const WAKE_DELAY: Range = { low: 5, high: 50 };
 
 /** Creates a lock of the given kind as a part of a node. */
 export function lock(name: string, kind: LockKind): Part {
@@ -39,22 +39,22 @@ export function lock(name: string, kind: LockKind): Part {
   const rules = KINDS[kind] as unknown as LockRules;
   return definePart({
     name,
-    machine: lockChart(rules, name),
-    timers: { wakes: WAKES, timeout: (context) => patienceIn(context as unknown as Lock) },
+    machine: createLockMachine(rules, name),
+    timers: { wakes: WAKE_DELAY, timeout: (context) => getTimeout(context as unknown as Lock) },
     durable: [],
     thread: name,
   });
 }
 
 /** Returns the timeout of the thread that has just started to wait. */
-function patienceIn({ waiting }: Lock): Range {
+function getTimeout({ waiting }: Lock): Range {
   const timeout = waiting.at(-1)?.timeout ?? 0;
   return { low: timeout, high: timeout };
 }
 
 /** Creates shared memory with the given initial value for each location. */
-export function memory(name: string, first: Readonly<Record<string, Json>>): Part {
-  const machine = memoryChart(first);
+export function memory(name: string, initial: Readonly<Record<string, Json>>): Part {
+  const machine = createMemoryMachine(initial);
   return definePart({ name, machine, timers: {}, durable: [], thread: name });
 }
 

@@ -5,16 +5,16 @@
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { acquire, release } from './index.ts';
-import { PYTHON_ANSWERS, RWLOCK_ANSWERS, sequencesIn } from './testing/known-answers.ts';
-import { reachedBy } from './testing/threads.ts';
+import { PYTHON_ANSWERS, RWLOCK_ANSWERS, parseSequences } from './testing/known-answers.ts';
+import { runSteps } from './testing/threads.ts';
 
 describe('RWLock', () => {
-  it.each(sequencesIn(RWLOCK_ANSWERS))('$name', ({ steps }) => {
-    const reached = reachedBy(
+  it.each(parseSequences(RWLOCK_ANSWERS))('$name', ({ steps }) => {
+    const snapshots = runSteps(
       'RWLock',
-      steps.map(([said]) => stepIn(said)),
+      steps.map(([text]) => parseStep(text)),
     );
-    expect(reached.map(rwlockWords)).toEqual(steps.map(([, ...answer]) => answer.join('  ')));
+    expect(snapshots.map(formatRwlock)).toEqual(steps.map(([, ...answer]) => answer.join('  ')));
   });
 
   const CALLS = {
@@ -25,13 +25,13 @@ describe('RWLock', () => {
     release: release('it'),
   };
 
-  function stepIn(said) {
-    const [thread, call] = said.split(' ');
+  function parseStep(text) {
+    const [thread, call] = text.split(' ');
     return { thread, call: CALLS[call] };
   }
 
-  function rwlockWords({ lock: { fields, holders, waiting }, waits }) {
-    const having = (wanted) =>
+  function formatRwlock({ lock: { fields, holders, waiting }, waits }) {
+    const listHolders = (wanted) =>
       holders
         .filter(({ mode }) => mode === wanted)
         .map(({ thread, times }) => (times > 1 ? `${thread} ${times} times` : thread))
@@ -41,37 +41,37 @@ describe('RWLock', () => {
       waiters.length > 0 &&
       (holders.length === 0 || waiters.some((thread) => waits.cycleThrough(thread) !== null));
     const doing = [
-      ['reading', having('shared')],
-      ['writing', having('exclusive')],
+      ['reading', listHolders('shared')],
+      ['writing', listHolders('exclusive')],
       ['waiting', waiters],
     ].flatMap(([what, threads]) => (threads.length > 0 ? [`${what} ${threads.join(', ')}`] : []));
-    const words = [...doing, ...(isStuck ? ['stuck'] : [])].join('; ');
-    return `${fields.rwlock} ${fields.writers_waiting}${words && `  ${words}`}`;
+    const summary = [...doing, ...(isStuck ? ['stuck'] : [])].join('; ');
+    return `${fields.rwlock} ${fields.writers_waiting}${summary && `  ${summary}`}`;
   }
 });
 
 describe('threading', () => {
-  it.each(sequencesIn(PYTHON_ANSWERS))('$name', ({ name, steps }) => {
+  it.each(parseSequences(PYTHON_ANSWERS))('$name', ({ name, steps }) => {
     const [kind] = name.split(':');
-    const reached = reachedBy(
+    const snapshots = runSteps(
       kind,
-      steps.map(([said]) => stepIn(said)),
+      steps.map(([text]) => parseStep(text)),
     );
-    const answers = steps.map(([said, ...answer]) => [said, ...answer].join('  '));
-    expect(reached.map((at, place) => threadWords(steps[place][0], at))).toEqual(answers);
+    const answers = steps.map(([text, ...answer]) => [text, ...answer].join('  '));
+    expect(snapshots.map((at, index) => formatStep(steps[index][0], at))).toEqual(answers);
   });
 
   /** Parses `A acquire 50ms`, `A try` or `A release`. */
-  function stepIn(said) {
-    const [thread, call, time] = said.split(' ');
+  function parseStep(text) {
+    const [thread, call, time] = text.split(' ');
     if (call === 'release') return { thread, call: release('it') };
     const timeout = time?.endsWith('ms') ? ms(Number.parseInt(time, 10)) : Number(time ?? -1);
-    const how = { blocking: call !== 'try', timeout };
-    return { thread, call: acquire('it', 'acquire', how) };
+    const options = { blocking: call !== 'try', timeout };
+    return { thread, call: acquire('it', 'acquire', options) };
   }
 
-  function threadWords(said, { lock: { fields }, results }) {
-    const [thread, call] = said.split(' ');
+  function formatStep(text, { lock: { fields }, results }) {
+    const [thread, call] = text.split(' ');
     const own = results.find(([who]) => who === thread)?.[1];
     const others = results.flatMap(([who, { acquired }]) =>
       acquired && (call === 'release' ? who !== thread || own === undefined : false) ? [who] : [],
@@ -81,6 +81,6 @@ describe('threading', () => {
     const returned = own === undefined ? 'waits' : own.error || String(own.acquired);
     const result = call === 'release' && returned === 'true' ? 'ok' : returned;
     const then = others.length > 0 ? `, then ${others.join(', ')}` : '';
-    return [said, held ? state : 'free', result + then].join('  ');
+    return [text, held ? state : 'free', result + then].join('  ');
   }
 });

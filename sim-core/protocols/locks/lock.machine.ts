@@ -11,30 +11,47 @@
  * A notified thread runs after a short delay, during which another thread may take the lock.
  */
 import type { AnyStateMachine } from 'xstate';
-import { call, chartOf, clearTimer, fact, setTimer, update, when } from '../../kernel/chart.ts';
+import {
+  call,
+  defineMachine,
+  clearTimer,
+  fact,
+  setTimer,
+  update,
+  when,
+} from '../../kernel/machine.ts';
 import type { KeyedTimer, PartCall } from '../../kernel/effects.ts';
-import { changing, wokenIn } from './changing.ts';
+import { createTransitions, findWokenWaiter } from './transitions.ts';
 import type { Lock, LockRules } from './lock.ts';
-import { FOR_EVER, result, type AcquireCall, type ReleaseCall, type TimeOut } from './messages.ts';
-import { stating } from './stating.ts';
+import {
+  FOREVER,
+  result,
+  type AcquireCall,
+  type ReleaseCall,
+  type TimeoutEvent,
+} from './messages.ts';
+import { createLockFacts } from './facts.ts';
 
-const { createMachine } = chartOf<Lock, AcquireCall | ReleaseCall | TimeOut>()('wakes');
+const { createMachine } = defineMachine<Lock, AcquireCall | ReleaseCall | TimeoutEvent>()('wakes');
 
 /** @param resource the lock's name in facts */
-export function lockChart(rules: LockRules, resource: string): AnyStateMachine {
-  const after = changing(rules);
-  const says = stating(rules, resource);
+export function createLockMachine(rules: LockRules, resource: string): AnyStateMachine {
+  const after = createTransitions(rules);
+  const facts = createLockFacts(rules, resource);
 
   const acquire = [
-    { guard: when(isWrong), actions: call(raiseValueError) },
-    { guard: when(after.isRefused), actions: call(tellNo) },
+    { guard: when(hasInvalidArguments), actions: call(raiseValueError) },
+    { guard: when(after.isRejected), actions: call(returnFalse) },
     {
-      guard: when(after.mayHave),
-      actions: [fact(says.holds), update(after.acquired), call(tellYes)],
+      guard: when(after.canAcquire),
+      actions: [fact(facts.holds), update(after.acquired), call(returnTrue)],
     },
-    { guard: when(mustNotWait), actions: call(tellNo) },
-    { guard: when(isTimed), actions: [fact(says.wants), update(after.waiting), setTimer(timeOut)] },
-    { actions: [fact(says.wants), update(after.waiting)] },
+    { guard: when(mustNotWait), actions: call(returnFalse) },
+    {
+      guard: when(hasTimeout),
+      actions: [fact(facts.wants), update(after.waiting), setTimer(timeoutTimer)],
+    },
+    { actions: [fact(facts.wants), update(after.waiting)] },
   ];
 
   return createMachine({
@@ -48,12 +65,12 @@ export function lockChart(rules: LockRules, resource: string): AnyStateMachine {
       promote: acquire,
       release: [
         { guard: when(after.isNotHeld), actions: call(after.raiseRuntimeError) },
-        { actions: [fact(says.releases), update(after.released), call(tellYes)] },
+        { actions: [fact(facts.releases), update(after.released), call(returnTrue)] },
       ],
-      demote: { actions: [fact(says.demotes), update(after.demoted), call(tellYes)] },
+      demote: { actions: [fact(facts.demotes), update(after.demoted), call(returnTrue)] },
       timeout: {
-        guard: when(stillWaits),
-        actions: [fact(says.givesUp), call(tellLate), update(after.gaveUp)],
+        guard: when(isStillWaiting),
+        actions: [fact(facts.reportsTimeout), call(returnTimedOut), update(after.removeTimedOut)],
       },
     },
     states: {
@@ -64,12 +81,12 @@ export function lockChart(rules: LockRules, resource: string): AnyStateMachine {
         after: {
           wakes: [
             {
-              guard: when(after.wokenMayHave),
+              guard: when(after.canWokenAcquire),
               target: 'quiet',
               actions: [
-                fact(says.wokenHolds),
-                call(tellWoken),
-                clearTimer(wokenTimeOut),
+                fact(facts.wokenHolds),
+                call(returnToWoken),
+                clearTimer(wokenTimeoutTimer),
                 update(after.wokenAcquired),
               ],
             },
@@ -82,8 +99,11 @@ export function lockChart(rules: LockRules, resource: string): AnyStateMachine {
 }
 
 /** Python's argument validation. */
-function isWrong(_lock: Lock, { blocking = true, timeout = FOR_EVER }: AcquireCall): boolean {
-  return blocking ? timeout < 0 && timeout !== FOR_EVER : timeout !== FOR_EVER;
+function hasInvalidArguments(
+  _lock: Lock,
+  { blocking = true, timeout = FOREVER }: AcquireCall,
+): boolean {
+  return blocking ? timeout < 0 && timeout !== FOREVER : timeout !== FOREVER;
 }
 
 function raiseValueError(_lock: Lock, { from, blocking = true }: AcquireCall): PartCall {
@@ -97,15 +117,15 @@ function mustNotWait(_lock: Lock, { blocking = true, timeout }: AcquireCall): bo
   return !blocking || timeout === 0;
 }
 
-function isTimed(_lock: Lock, { timeout = FOR_EVER }: AcquireCall): boolean {
+function hasTimeout(_lock: Lock, { timeout = FOREVER }: AcquireCall): boolean {
   return timeout > 0;
 }
 
-function timeOut(_lock: Lock, { from }: AcquireCall): KeyedTimer {
+function timeoutTimer(_lock: Lock, { from }: AcquireCall): KeyedTimer {
   return { name: 'timeout', key: from };
 }
 
-function stillWaits({ waiting }: Lock, { key }: TimeOut): boolean {
+function isStillWaiting({ waiting }: Lock, { key }: TimeoutEvent): boolean {
   return waiting.some(({ thread }) => thread === key);
 }
 
@@ -117,8 +137,8 @@ function isNoneWoken(lock: Lock): boolean {
   return !isSomeWoken(lock);
 }
 
-function wokenTimeOut(lock: Lock): KeyedTimer {
-  return { name: 'timeout', key: wokenIn(lock).thread };
+function wokenTimeoutTimer(lock: Lock): KeyedTimer {
+  return { name: 'timeout', key: findWokenWaiter(lock).thread };
 }
 
 /** Another thread took the lock first, so the woken waiter moves to the back of the queue. */
@@ -128,18 +148,18 @@ function waitAgain({ waiting }: Lock): Partial<Lock> {
   return { waiting: [...waiting.filter((one) => one !== woken), { ...woken, woken: false }] };
 }
 
-function tellYes(_lock: Lock, { from }: AcquireCall | ReleaseCall): PartCall {
+function returnTrue(_lock: Lock, { from }: AcquireCall | ReleaseCall): PartCall {
   return result(from, true);
 }
 
-function tellNo(_lock: Lock, { from }: AcquireCall): PartCall {
+function returnFalse(_lock: Lock, { from }: AcquireCall): PartCall {
   return result(from, false);
 }
 
-function tellLate(_lock: Lock, { key }: TimeOut): PartCall {
+function returnTimedOut(_lock: Lock, { key }: TimeoutEvent): PartCall {
   return result(key, false);
 }
 
-function tellWoken(lock: Lock): PartCall {
-  return result(wokenIn(lock).thread, true);
+function returnToWoken(lock: Lock): PartCall {
+  return result(findWokenWaiter(lock).thread, true);
 }

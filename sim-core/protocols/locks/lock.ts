@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
-import { modeOf, type AcquireCall, type Mode } from './messages.ts';
+import { getMode, type AcquireCall, type Mode } from './messages.ts';
 
 export type Lock<Fields = LockFields> = {
   /** Fields of the original Python object: `locked`, or `owner` and `count`. */
@@ -24,14 +24,14 @@ export type Holder = {
   readonly times: number;
 };
 
-export type Asked = {
+export type LockRequest = {
   readonly thread: string;
   readonly call: AcquireCall['type'];
   /** True if the thread is already waiting and is checking the lock again. */
   readonly waits?: boolean;
 };
 
-export type Waiter = Asked & {
+export type Waiter = LockRequest & {
   readonly timeout: Micros;
   /** True if the thread was notified and will retry as soon as it runs. */
   readonly woken: boolean;
@@ -42,12 +42,12 @@ export interface LockRules<Fields = LockFields> {
   /** Fields of a free lock. */
   readonly free: Fields;
   /** True if the thread may acquire the lock now. */
-  canAcquire(lock: Lock<Fields>, asked: Asked): boolean;
+  canAcquire(lock: Lock<Fields>, request: LockRequest): boolean;
   /** Returns the fields after the thread acquires the lock. */
-  acquire(fields: Fields, asked: Asked): Fields;
+  acquire(fields: Fields, request: LockRequest): Fields;
   /** Called when the thread starts and stops waiting, whether or not it got the lock. */
-  readonly wait?: (fields: Fields, asked: Asked) => Fields;
-  readonly wake?: (fields: Fields, asked: Asked) => Fields;
+  readonly wait?: (fields: Fields, request: LockRequest) => Fields;
+  readonly wake?: (fields: Fields, request: LockRequest) => Fields;
   /** Returns the exception text if this thread may not release the lock, or '' if it may. */
   readonly releaseError?: (fields: Fields, thread: string) => string;
   release(fields: Fields): Fields;
@@ -60,23 +60,29 @@ export interface LockRules<Fields = LockFields> {
   readonly yields?: { readonly [mode in Mode]?: 'writers' | 'earlier requests' };
 }
 
-export function holderOf({ holders }: Pick<Lock, 'holders'>, thread: string): Holder | undefined {
+export function findHolder({ holders }: Pick<Lock, 'holders'>, thread: string): Holder | undefined {
   return holders.find((holder) => holder.thread === thread);
 }
 
 /** Returns the holders after an acquisition. An existing holder's count increases. */
-export function held({ holders }: Pick<Lock, 'holders'>, asked: Asked): readonly Holder[] {
-  const { thread, call } = asked;
-  const before = holderOf({ holders }, thread);
+export function addHolder(
+  { holders }: Pick<Lock, 'holders'>,
+  request: LockRequest,
+): readonly Holder[] {
+  const { thread, call } = request;
+  const before = findHolder({ holders }, thread);
   const others = holders.filter((holder) => holder !== before);
-  const mode = before?.mode === 'exclusive' ? 'exclusive' : modeOf(call);
+  const mode = before?.mode === 'exclusive' ? 'exclusive' : getMode(call);
   // A promoted reader holds one lock, not two.
   const times = call === 'promote' ? 1 : (before?.times ?? 0) + 1;
   return [...others, { thread, mode, times }];
 }
 
 /** Returns the holders after one release. A release by a non-holder changes nothing. */
-export function given({ holders }: Pick<Lock, 'holders'>, thread: string): readonly Holder[] {
+export function removeHolder(
+  { holders }: Pick<Lock, 'holders'>,
+  thread: string,
+): readonly Holder[] {
   return holders.flatMap((holder) => {
     if (holder.thread !== thread) return [holder];
     return holder.times > 1 ? [{ ...holder, times: holder.times - 1 }] : [];

@@ -3,14 +3,14 @@
  * Accessing several locations takes several calls, which other threads can interleave with.
  */
 import type { Json } from '../../base/json.ts';
-import { call, chartOf, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, update, when } from '../../kernel/machine.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 
 type Memory = {
-  readonly places: { readonly [place: string]: Held };
+  readonly places: { readonly [place: string]: Cell };
 };
 
-type Held = { readonly value: Json; readonly version: number };
+type Cell = { readonly value: Json; readonly version: number };
 
 interface ReadCall {
   readonly type: 'read';
@@ -24,25 +24,25 @@ interface WriteCall extends Omit<ReadCall, 'type'> {
 }
 
 /** Contents of a location after the call. */
-export interface Loaded {
+export interface MemoryResult {
   readonly type: 'result';
   readonly value: Json;
   readonly version: number;
 }
 
-const { createMachine } = chartOf<Memory, ReadCall | WriteCall>()();
+const { createMachine } = defineMachine<Memory, ReadCall | WriteCall>()();
 
-export function memoryChart(first: Readonly<Record<string, Json>>) {
+export function createMemoryMachine(initial: Readonly<Record<string, Json>>) {
   const places = Object.fromEntries(
-    Object.entries(first).map(([place, value]) => [place, { value, version: 1 }]),
+    Object.entries(initial).map(([place, value]) => [place, { value, version: 1 }]),
   );
   return createMachine({
     id: 'memory',
     context: { places },
     initial: 'whole',
     on: {
-      read: { actions: call(tell) },
-      write: { actions: [update(write), call(tell)] },
+      read: { actions: call(returnValue) },
+      write: { actions: [update(write), call(returnValue)] },
     },
     states: {
       whole: { always: { guard: when(isMixed), target: 'mixed' } },
@@ -67,7 +67,7 @@ function write({ places }: Memory, { place, value }: WriteCall): Partial<Memory>
   return { places: { ...places, [place]: { value, version } } };
 }
 
-function tell({ places }: Memory, { from, place }: ReadCall | WriteCall): PartCall {
+function returnValue({ places }: Memory, { from, place }: ReadCall | WriteCall): PartCall {
   const { value, version } = places[place] ?? { value: null, version: 0 };
   return { part: from, type: 'result', payload: { value, version } };
 }

@@ -23,7 +23,7 @@ export interface ReleaseCall {
 }
 
 /** The return value or exception of a call. */
-export interface Result {
+export interface LockResult {
   readonly type: 'result';
   /** True if the call succeeded. */
   readonly acquired: boolean;
@@ -32,13 +32,13 @@ export interface Result {
 }
 
 /** A thread's timeout has expired. `key` is the thread's name. */
-export interface TimeOut {
+export interface TimeoutEvent {
   readonly type: 'timeout';
   readonly key: string;
 }
 
 /** The `timeout` value that waits forever. */
-export const FOR_EVER = -1;
+export const FOREVER = -1;
 
 export function result(thread: string, acquired: boolean, error = ''): PartCall {
   return { part: thread, type: 'result', payload: { acquired, error } };
@@ -47,6 +47,6 @@ export function result(thread: string, acquired: boolean, error = ''): PartCall 
 /** Several threads may share a lock that is acquired for reading. */
 export type Mode = 'shared' | 'exclusive';
 
-export function modeOf(call: AcquireCall['type']): Mode {
+export function getMode(call: AcquireCall['type']): Mode {
   return call === 'acquire_read' ? 'shared' : 'exclusive';
 }

@@ -5,25 +5,27 @@
  * The class was published in 2004 on majid.info and appears in many projects. The other locks in
  * this file differ from it only in priority.
  */
-import { holderOf, type Asked, type Lock, type LockRules, type Waiter } from './lock.ts';
-import { modeOf } from './messages.ts';
+import { findHolder, type LockRequest, type Lock, type LockRules, type Waiter } from './lock.ts';
+import { getMode } from './messages.ts';
 
 export type RWLock = { readonly rwlock: number; readonly writers_waiting: number };
 
 export const RWLOCK: LockRules<RWLock> = {
   free: { rwlock: 0, writers_waiting: 0 },
-  canAcquire: ({ fields: { rwlock, writers_waiting } }, asked) =>
-    isRead(asked) ? rwlock >= 0 && writers_waiting === 0 : rwlock - givenUp(asked) === 0,
-  acquire: ({ rwlock, writers_waiting }, asked) => {
-    return { rwlock: isRead(asked) ? rwlock + 1 : -1, writers_waiting };
+  canAcquire: ({ fields: { rwlock, writers_waiting } }, request) =>
+    isRead(request)
+      ? rwlock >= 0 && writers_waiting === 0
+      : rwlock - countReleasedReads(request) === 0,
+  acquire: ({ rwlock, writers_waiting }, request) => {
+    return { rwlock: isRead(request) ? rwlock + 1 : -1, writers_waiting };
   },
   // `promote` releases its read lock first and then waits like any writer.
-  wait: ({ rwlock, writers_waiting }, asked) =>
-    isRead(asked)
+  wait: ({ rwlock, writers_waiting }, request) =>
+    isRead(request)
       ? { rwlock, writers_waiting }
-      : { rwlock: rwlock - givenUp(asked), writers_waiting: writers_waiting + 1 },
-  wake: ({ rwlock, writers_waiting }, asked) => {
-    return { rwlock, writers_waiting: isRead(asked) ? writers_waiting : writers_waiting - 1 };
+      : { rwlock: rwlock - countReleasedReads(request), writers_waiting: writers_waiting + 1 },
+  wake: ({ rwlock, writers_waiting }, request) => {
+    return { rwlock, writers_waiting: isRead(request) ? writers_waiting : writers_waiting - 1 };
   },
   release: ({ rwlock, writers_waiting }) => {
     return { rwlock: rwlock < 0 ? 0 : rwlock - 1, writers_waiting };
@@ -39,8 +41,8 @@ export const RWLOCK: LockRules<RWLock> = {
 /** A writer waits until there are no readers. This is problem 1 of Courtois et al. */
 export const READERS_FIRST: LockRules<RWLock> = {
   ...RWLOCK,
-  canAcquire: (lock, asked) =>
-    isRead(asked) ? lock.fields.rwlock >= 0 : RWLOCK.canAcquire(lock, asked),
+  canAcquire: (lock, request) =>
+    isRead(request) ? lock.fields.rwlock >= 0 : RWLOCK.canAcquire(lock, request),
   selectWaiters: ({ fields: { rwlock }, waiting }) => {
     const readers = waiting.filter(isRead);
     if (readers.length > 0) return readers;
@@ -52,7 +54,8 @@ export const READERS_FIRST: LockRules<RWLock> = {
 /** One FIFO queue. Consecutive readers at its head enter together. */
 export const FAIR: LockRules<RWLock> = {
   ...RWLOCK,
-  canAcquire: (lock, asked) => isNext(lock, asked) && RWLOCK.canAcquire(alone(lock), asked),
+  canAcquire: (lock, request) =>
+    isNext(lock, request) && RWLOCK.canAcquire(withoutWaitingWriters(lock), request),
   selectWaiters: (lock) => {
     const { fields, waiting } = lock;
     const writer = waiting.findIndex(isWriter);
@@ -65,9 +68,9 @@ export const FAIR: LockRules<RWLock> = {
 /** Allows nested reads: a thread that is already reading overtakes a waiting writer. */
 export const REENTRANT_READS: LockRules<RWLock> = {
   ...RWLOCK,
-  canAcquire: (lock, asked) =>
-    (isRead(asked) && holderOf(lock, asked.thread)?.mode === 'shared') ||
-    RWLOCK.canAcquire(lock, asked),
+  canAcquire: (lock, request) =>
+    (isRead(request) && findHolder(lock, request.thread)?.mode === 'shared') ||
+    RWLOCK.canAcquire(lock, request),
 };
 
 /**
@@ -76,51 +79,53 @@ export const REENTRANT_READS: LockRules<RWLock> = {
  */
 export const ONE_UPGRADER: LockRules<RWLock> = {
   ...RWLOCK,
-  canAcquire: (lock, asked) => {
-    if (isPromoted(asked)) return lock.fields.rwlock === 1;
-    return !lock.waiting.some(isPromoted) && RWLOCK.canAcquire(lock, asked);
+  canAcquire: (lock, request) => {
+    if (isPromotion(request)) return lock.fields.rwlock === 1;
+    return !lock.waiting.some(isPromotion) && RWLOCK.canAcquire(lock, request);
   },
-  wait: (fields, asked) => (isPromoted(asked) ? fields : changed(RWLOCK.wait, fields, asked)),
-  wake: (fields, asked) => (isPromoted(asked) ? fields : changed(RWLOCK.wake, fields, asked)),
+  wait: (fields, request) =>
+    isPromotion(request) ? fields : applyRule(RWLOCK.wait, fields, request),
+  wake: (fields, request) =>
+    isPromotion(request) ? fields : applyRule(RWLOCK.wake, fields, request),
   selectWaiters: (lock) => {
-    const upgraders = lock.waiting.filter(isPromoted);
+    const upgraders = lock.waiting.filter(isPromotion);
     if (upgraders.length === 0) return RWLOCK.selectWaiters(lock);
     return lock.fields.rwlock === 1 ? upgraders : [];
   },
   promotesOne: true,
 };
 
-function changed(rule: LockRules<RWLock>['wait'], fields: RWLock, asked: Asked): RWLock {
-  return rule ? rule(fields, asked) : fields;
+function applyRule(rule: LockRules<RWLock>['wait'], fields: RWLock, request: LockRequest): RWLock {
+  return rule ? rule(fields, request) : fields;
 }
 
-function isPromoted({ call }: Asked): boolean {
+function isPromotion({ call }: LockRequest): boolean {
   return call === 'promote';
 }
 
-function isRead({ call }: Asked): boolean {
-  return modeOf(call) === 'shared';
+function isRead({ call }: LockRequest): boolean {
+  return getMode(call) === 'shared';
 }
 
-function isWriter(asked: Waiter): boolean {
-  return !isRead(asked);
+function isWriter(request: Waiter): boolean {
+  return !isRead(request);
 }
 
 /** Returns the number of read locks that a promotion still has to release: 0 once it is waiting. */
-function givenUp({ call, waits }: Asked): number {
+function countReleasedReads({ call, waits }: LockRequest): number {
   return call === 'promote' && !waits ? 1 : 0;
 }
 
 /** True if no earlier request blocks this one. */
-function isNext({ waiting }: Lock<RWLock>, asked: Asked): boolean {
-  const place = waiting.findIndex(({ thread }) => thread === asked.thread);
-  const earlier = place < 0 ? waiting : waiting.slice(0, place);
-  return isRead(asked) ? !earlier.some(isWriter) : earlier.length === 0;
+function isNext({ waiting }: Lock<RWLock>, request: LockRequest): boolean {
+  const index = waiting.findIndex(({ thread }) => thread === request.thread);
+  const earlier = index < 0 ? waiting : waiting.slice(0, index);
+  return isRead(request) ? !earlier.some(isWriter) : earlier.length === 0;
 }
 
 /**
  * Returns the lock without waiting writers, for a request whose queue position was already checked.
  */
-function alone(lock: Lock<RWLock>): Lock<RWLock> {
+function withoutWaitingWriters(lock: Lock<RWLock>): Lock<RWLock> {
   return { ...lock, fields: { ...lock.fields, writers_waiting: 0 } };
 }

@@ -1,28 +1,30 @@
 /** Batch claims on hand-written traces. M has a handler for updates from W1, W2 and W3. */
 import { describe, expect, it } from 'vitest';
-import { event, judged } from '../../testing/told.ts';
+import { event, judgeEvents } from '../../testing/event-builder.ts';
 import * as claims from './batch-claims.ts';
 import { TABLE_ERROR } from './errors.ts';
 
 const WORKERS = ['W1', 'W2', 'W3'];
 
 const batch = (senders, { payloads = [], type = 'on_update' } = {}) => {
-  const messages = senders.map((source, place) => {
-    return { source, tag: 'update', id: `${source}-${place}`, payload: payloads[place] ?? null };
+  const messages = senders.map((source, index) => {
+    return { source, tag: 'update', id: `${source}-${index}`, payload: payloads[index] ?? null };
   });
   return event('begin', { node: 'M', type, data: { key: '', args: { messages } } });
 };
 
-const outcome = (claim, ...told) => judged(claim, told).outcome;
+const outcome = (claim, ...result) => judgeEvents(claim, result).outcome;
 
 describe('fired-without-everyone', () => {
   const claim = claims.firedWithoutEveryone(WORKERS);
 
   it('is violated if one sender repeats and another is missing', () => {
-    const told = judged(claim, [batch(WORKERS), batch(['W2', 'W1', 'W1'])]);
-    expect(told).toMatchObject({ outcome: 'violated', witness: [1] });
-    expect(told.sentence).toBe('The batch is from W2, W1 and W1: W3 is missing.');
-    expect(judged(claim, [batch(['W1', 'W1', 'W1'])]).sentence).toMatch(/W2 and W3 are missing/);
+    const result = judgeEvents(claim, [batch(WORKERS), batch(['W2', 'W1', 'W1'])]);
+    expect(result).toMatchObject({ outcome: 'violated', witness: [1] });
+    expect(result.sentence).toBe('The batch is from W2, W1 and W1: W3 is missing.');
+    expect(judgeEvents(claim, [batch(['W1', 'W1', 'W1'])]).sentence).toMatch(
+      /W2 and W3 are missing/,
+    );
   });
 
   it('ignores other calls, and is violated by a batch of one', () => {
@@ -36,7 +38,7 @@ it('batch-mixes-rounds compares rounds within a batch, not across batches', () =
   const claim = claims.batchMixesRounds();
   const first = batch(['W1', 'W2'], { payloads: [1, 1] });
   expect(outcome(claim, first, batch(['W3', 'W1'], { payloads: [2, 2] }))).toBe('holds');
-  expect(judged(claim, [first, batch(['W3', 'W1'], { payloads: [1, 2] })])).toMatchObject({
+  expect(judgeEvents(claim, [first, batch(['W3', 'W1'], { payloads: [1, 2] })])).toMatchObject({
     outcome: 'violated',
     witness: [1],
     sentence: 'The batch has W3’s reply from round 1 and W1’s reply from round 2.',
@@ -51,7 +53,7 @@ it('fires-too-early is violated by fewer messages than required', () => {
 it('stranger-counted checks only the workers’ handler', () => {
   const claim = claims.strangerCounted('on_update', WORKERS);
   expect(outcome(claim, batch(['old_W1'], { type: 'on_other' }))).toBe('holds');
-  expect(judged(claim, [batch(['W1', 'old_W1'])]).sentence).toBe(
+  expect(judgeEvents(claim, [batch(['W1', 'old_W1'])]).sentence).toBe(
     'on_update got messages from W1 and old_W1, but old_W1 is not a worker.',
   );
 });
@@ -64,7 +66,7 @@ describe('never-fires', () => {
   ];
 
   it('is violated if all workers have replied and no handler was called', () => {
-    expect(judged(claim, [...works('W1'), ...works('W2')])).toMatchObject({
+    expect(judgeEvents(claim, [...works('W1'), ...works('W2')])).toMatchObject({
       outcome: 'violated',
       witness: [1, 3],
     });
@@ -84,7 +86,7 @@ describe('a table error', () => {
   it('counts only after the first message', () => {
     const claim = claims.everyMessageFails();
     expect(outcome(claim, fails, push, batch(['W1']))).toBe('holds');
-    expect(judged(claim, [push, fails, push, fails])).toMatchObject({
+    expect(judgeEvents(claim, [push, fails, push, fails])).toMatchObject({
       outcome: 'violated',
       witness: [1],
       sentence: '2 messages failed with a KeyError.',
@@ -92,9 +94,9 @@ describe('a table error', () => {
   });
 
   it('explains why no handler was called', () => {
-    const called = judged(claims.handlerIsCalled(), [fails]);
+    const called = judgeEvents(claims.handlerIsCalled(), [fails]);
     expect(called.sentence).toBe('No handler was called: the table raised KeyError.');
-    expect(judged(claims.neverFires(['W1']), [fails])).toMatchObject({
+    expect(judgeEvents(claims.neverFires(['W1']), [fails])).toMatchObject({
       outcome: 'violated',
       witness: [0],
     });

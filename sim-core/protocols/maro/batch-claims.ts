@@ -1,24 +1,24 @@
 /** Claims about the batches that handlers receive. They are checked on the handlers' operations. */
 import type { NodeId } from '../../base/names.ts';
-import { allOf, count, timesWords } from '../../base/numbers-in-words.ts';
+import { formatList, count, formatTimes } from '../../base/format.ts';
 import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
 } from '../../checkers/claim.ts';
-import { asData, keptUntil } from '../../checkers/kept.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
+import { serializeState, stateUntilDecided } from '../../checkers/monitor-state.ts';
+import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import * as words from './batch-claim-words.ts';
-import { CallsMade, workOf } from './calls-made.ts';
+import { CallLog, listWork } from './call-log.ts';
 import { TABLE_ERROR } from './errors.ts';
-import { handlerCallAt, sendersOf, type HandlerCall } from './batches.ts';
+import { getHandlerCall, formatSenders, type HandlerCall } from './batches.ts';
 
 /** Creates a claim that checks every handler call. The first bad call violates it. */
-function ofEachCall(words: ClaimWords, wrongWith: (call: HandlerCall) => string | null): Claim {
+function checkEachCall(words: ClaimInfo, findProblem: (call: HandlerCall) => string | null): Claim {
   return {
     ...words,
     memory: { eventKinds: ['begin'] },
@@ -27,13 +27,13 @@ function ofEachCall(words: ClaimWords, wrongWith: (call: HandlerCall) => string 
       let broken: Judgement | null = null;
       return {
         see(event) {
-          const call = handlerCallAt(event);
+          const call = getHandlerCall(event);
           if (!call) return;
           calls++;
-          const wrong = broken ? null : wrongWith(call);
-          if (wrong !== null) broken = violated(wrong, [call.event]);
+          const problem = broken ? null : findProblem(call);
+          if (problem !== null) broken = violated(problem, [call.event]);
         },
-        state: () => keptUntil(broken, null),
+        state: () => stateUntilDecided(broken, null),
         verdict() {
           if (broken) return { ...broken, premises: calls };
           const times =
@@ -47,11 +47,11 @@ function ofEachCall(words: ClaimWords, wrongWith: (call: HandlerCall) => string 
 }
 
 export function firedWithoutEveryone(workers: readonly NodeId[]): Claim {
-  return ofEachCall(words.FIRED_WITHOUT_EVERYONE, ({ messages }) => {
+  return checkEachCall(words.FIRED_WITHOUT_EVERYONE, ({ messages }) => {
     const missing = workers.filter((name) => !messages.some(({ source }) => source === name));
     if (missing.length === 0) return null;
     const are = missing.length === 1 ? 'is' : 'are';
-    return `The batch is from ${sendersOf(messages)}: ${allOf(missing)} ${are} missing.`;
+    return `The batch is from ${formatSenders(messages)}: ${formatList(missing)} ${are} missing.`;
   });
 }
 
@@ -60,31 +60,31 @@ export function handlerIsCalled(): Claim {
     ...words.HANDLER_IS_CALLED,
     memory: { eventKinds: ['begin'] },
     monitor() {
-      const error = new TableError();
+      const error = new TableErrorTracker();
       let called: Judgement | null = null;
       return {
         see(event) {
           error.see(event);
-          const call = called ? null : handlerCallAt(event);
+          const call = called ? null : getHandlerCall(event);
           if (!call) return;
           const got = count(call.messages.length, 'message');
           called = holds(`${call.handler} was called with ${got}.`, 1, [call.event]);
         },
-        state: () => keptUntil(called, null),
-        verdict: (run) => called ?? notYet(error.why('No handler was called'), run, error),
+        state: () => stateUntilDecided(called, null),
+        verdict: (run) => called ?? judgeMissing(error.why('No handler was called'), run, error),
       };
     },
   };
 }
 
 /** Records the first exception that a table raises, to explain why no handler was called. */
-class TableError {
+class TableErrorTracker {
   /** Index of the event at which the program noticed the exception. */
   witness: readonly number[] = [];
   private name = '';
 
   see(event: TraceEvent): void {
-    const noticed = stated(event, 'noticed');
+    const noticed = readFact(event, 'noticed');
     if (noticed?.about !== TABLE_ERROR || this.name !== '') return;
     this.name = String(noticed.value);
     this.witness = [event.index];
@@ -97,7 +97,7 @@ class TableError {
 
 /** A reply's payload is its round number. */
 export function batchMixesRounds(): Claim {
-  return ofEachCall(words.BATCH_MIXES_ROUNDS, ({ messages }) => {
+  return checkEachCall(words.BATCH_MIXES_ROUNDS, ({ messages }) => {
     const [first, ...others] = messages;
     const other = others.find(({ payload }) => payload !== first?.payload);
     if (!first || !other) return null;
@@ -108,21 +108,21 @@ export function batchMixesRounds(): Claim {
   });
 }
 
-/** @param asked the number of messages that the condition requires, taken literally */
-export function firesTooEarly(asked: number): Claim {
-  return ofEachCall(words.FIRES_TOO_EARLY, ({ messages }) => {
-    if (messages.length >= asked) return null;
-    return `The handler got ${count(messages.length, 'message')} instead of ${asked}.`;
+/** @param required the number of messages that the condition requires, taken literally */
+export function firesTooEarly(required: number): Claim {
+  return checkEachCall(words.FIRES_TOO_EARLY, ({ messages }) => {
+    if (messages.length >= required) return null;
+    return `The handler got ${count(messages.length, 'message')} instead of ${required}.`;
   });
 }
 
 /** @param handler the handler for the workers' messages */
 export function strangerCounted(handler: string, workers: readonly NodeId[]): Claim {
-  return ofEachCall(words.STRANGER_COUNTED, ({ handler: called, messages }) => {
-    const stranger = messages.find(({ source }) => !workers.includes(source));
-    if (called !== handler || !stranger) return null;
-    const senders = sendersOf(messages);
-    return `${handler} got messages from ${senders}, but ${stranger.source} is not a worker.`;
+  return checkEachCall(words.STRANGER_COUNTED, ({ handler: called, messages }) => {
+    const nonWorker = messages.find(({ source }) => !workers.includes(source));
+    if (called !== handler || !nonWorker) return null;
+    const senders = formatSenders(messages);
+    return `${handler} got messages from ${senders}, but ${nonWorker.source} is not a worker.`;
   });
 }
 
@@ -130,13 +130,13 @@ export function strangerCounted(handler: string, workers: readonly NodeId[]): Cl
  * Creates a claim that is checked at the end of the run. A worker counts as having replied once its
  * work is done.
  */
-function neverCalled(claim: ClaimWords, workers: readonly NodeId[], why: string): Claim {
+function neverCalled(claim: ClaimInfo, workers: readonly NodeId[], why: string): Claim {
   return {
     ...claim,
     memory: { eventKinds: ['begin', 'end', 'crash', 'restart', 'noticed'], isAboutTheEnd: true },
     monitor() {
-      const made = new CallsMade();
-      const error = new TableError();
+      const callLog = new CallLog();
+      const error = new TableErrorTracker();
       /** Crashed processes other than workers. One of them has the handlers. */
       const dead = new Set<NodeId>();
       let calls = 0;
@@ -144,21 +144,22 @@ function neverCalled(claim: ClaimWords, workers: readonly NodeId[], why: string)
         see(event) {
           if (event.kind === 'crash' && !workers.includes(event.node)) dead.add(event.node);
           if (event.kind === 'restart') dead.delete(event.node);
-          made.see(event);
+          callLog.see(event);
           error.see(event);
-          if (handlerCallAt(event)) calls++;
+          if (getHandlerCall(event)) calls++;
         },
-        state: () => (calls > 0 ? 'holds' : asData([made, error.witness.length > 0, dead])),
+        state: () =>
+          calls > 0 ? 'holds' : serializeState([callLog, error.witness.length > 0, dead]),
         verdict(run) {
-          if (calls > 0) return holds(`A handler was called ${timesWords(calls)}.`, 1);
-          const done = workers.flatMap((name) => workOf(made, name).slice(0, 1));
+          if (calls > 0) return holds(`A handler was called ${formatTimes(calls)}.`, 1);
+          const done = workers.flatMap((name) => listWork(callLog, name).slice(0, 1));
           const answered = done.filter(({ ended }) => ended >= 0);
           if (error.witness.length > 0)
-            return notYet(error.why('No handler was called'), run, error);
-          if (dead.size > 0) return holds(`${allOf([...dead])} crashed.`, 0);
+            return judgeMissing(error.why('No handler was called'), run, error);
+          if (dead.size > 0) return holds(`${formatList([...dead])} crashed.`, 0);
           if (answered.length < workers.length) return holds('Not all workers have replied.', 0);
-          return notYet(why, run, {
-            witness: inOrder(answered.map(({ ended }) => ended)),
+          return judgeMissing(why, run, {
+            witness: toWitness(answered.map(({ ended }) => ended)),
             premises: 1,
           });
         },
@@ -192,7 +193,7 @@ export function everyMessageFails(): Claim {
         see(event) {
           if (event.kind === 'call' && event.type === 'push') pushes++;
           // An error before the first message means that a rule was rejected.
-          const isError = stated(event, 'noticed')?.about === TABLE_ERROR;
+          const isError = readFact(event, 'noticed')?.about === TABLE_ERROR;
           if (isError && pushes > 0) failures.push(event);
         },
         state: () => [pushes > 0, failures.length > 0],
@@ -202,7 +203,7 @@ export function everyMessageFails(): Claim {
             const sentence = 'The table accepted every message.';
             return holds(pushes === 0 ? 'There was no message.' : sentence, pushes);
           }
-          const error = String(stated(first, 'noticed')?.value);
+          const error = String(readFact(first, 'noticed')?.value);
           const sentence = `${count(failures.length, 'message')} failed with a ${error}.`;
           return violated(sentence, [first.index], failures.length);
         },

@@ -1,5 +1,5 @@
 /** Handler batches, extracted from the handlers' operations in a trace. */
-import { allOf } from '../../base/numbers-in-words.ts';
+import { formatList } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -8,10 +8,10 @@ export interface HandlerCall {
   readonly node: NodeId;
   readonly handler: string;
   readonly event: number;
-  readonly messages: readonly Taken[];
+  readonly messages: readonly BatchMessage[];
 }
 
-export interface Taken {
+export interface BatchMessage {
   readonly source: string;
   readonly tag: string;
   readonly id: string;
@@ -19,13 +19,15 @@ export interface Taken {
 }
 
 /** Returns the handler call that begins at this event, or null. */
-export function handlerCallAt({ kind, node, type, index, data }: TraceEvent): HandlerCall | null {
+export function getHandlerCall({ kind, node, type, index, data }: TraceEvent): HandlerCall | null {
   if (kind !== 'begin') return null;
-  const { args } = data as unknown as { readonly args: { readonly messages?: readonly Taken[] } };
+  const { args } = data as unknown as {
+    readonly args: { readonly messages?: readonly BatchMessage[] };
+  };
   return args.messages ? { node, handler: type, event: index, messages: args.messages } : null;
 }
 
 /** Example: "worker_1, worker_1 and worker_2". */
-export function sendersOf(messages: readonly Taken[]): string {
-  return messages.length === 0 ? 'none' : allOf(messages.map(({ source }) => source));
+export function formatSenders(messages: readonly BatchMessage[]): string {
+  return messages.length === 0 ? 'none' : formatList(messages.map(({ source }) => source));
 }

@@ -1,6 +1,6 @@
 /** Call claims on hand-written traces. M sends requests to W1 and W2. */
 import { describe, expect, it } from 'vitest';
-import { event, judged } from '../../testing/told.ts';
+import { event, judgeEvents } from '../../testing/event-builder.ts';
 import * as claims from './call-claims.ts';
 
 const begins = (node, type, key, request) =>
@@ -11,23 +11,23 @@ const awaits = (of, request) =>
   event('fact', { node: 'M', type: 'awaits', request, data: { of, request } });
 const resumes = (request) =>
   event('fact', { node: 'M', type: 'resumes', request, data: { request } });
-const dies = (node) => event('crash', { node });
+const crashes = (node) => event('crash', { node });
 const sends = [begins('M', 'send', 'W1', 'M#1'), awaits('W1', 'M#1')];
 
-const outcome = (claim, ...told) => judged(claim, told).outcome;
+const outcome = (claim, ...result) => judgeEvents(claim, result).outcome;
 
 describe('a call that waits forever', () => {
-  const claim = claims.waitsForEver();
+  const claim = claims.waitsForever();
 
   it('is reported if it has not returned by the end of the run', () => {
-    const told = judged(claim, [...sends, begins('W1', 'work', '', 'M#1')]);
-    expect(told).toMatchObject({ outcome: 'violated', witness: [0] });
-    expect(told.sentence).toBe('M’s send to W1 has waited since 0 ms.');
+    const result = judgeEvents(claim, [...sends, begins('W1', 'work', '', 'M#1')]);
+    expect(result).toMatchObject({ outcome: 'violated', witness: [0] });
+    expect(result.sentence).toBe('M’s send to W1 has waited since 0 ms.');
     expect(outcome(claim, ...sends, ends('M', 'send', 'M#1'))).toBe('holds');
   });
 
   it('gives an unknown verdict if the run was cut off', () => {
-    expect(judged(claim, sends, true).outcome).toBe('unknown');
+    expect(judgeEvents(claim, sends, true).outcome).toBe('unknown');
   });
 
   it('excludes work and non-blocking calls', () => {
@@ -40,13 +40,13 @@ describe('a call that waits for a dead process', () => {
   const claim = claims.waitsForTheDead();
 
   it('is reported only if the awaited peer has crashed', () => {
-    expect(judged(claim, [...sends, dies('W1')])).toMatchObject({
+    expect(judgeEvents(claim, [...sends, crashes('W1')])).toMatchObject({
       outcome: 'violated',
       witness: [0, 2],
       sentence: 'M’s send to W1 waits for a reply from W1, which is dead.',
     });
-    expect(outcome(claim, ...sends, dies('W2'))).toBe('holds');
-    expect(outcome(claim, ...sends, dies('W1'), event('restart', { node: 'W1' }))).toBe('holds');
+    expect(outcome(claim, ...sends, crashes('W2'))).toBe('holds');
+    expect(outcome(claim, ...sends, crashes('W1'), event('restart', { node: 'W1' }))).toBe('holds');
   });
 
   it('is not reported if the peer replied before crashing', () => {
@@ -55,12 +55,14 @@ describe('a call that waits for a dead process', () => {
       awaits('W1', 'M#1'),
       awaits('W2', 'M#2'),
     ];
-    expect(outcome(claim, ...scatters, resumes('M#1'), dies('W1'))).toBe('holds');
-    expect(outcome(claim, ...scatters, resumes('M#1'), dies('W2'))).toBe('violated');
+    expect(outcome(claim, ...scatters, resumes('M#1'), crashes('W1'))).toBe('holds');
+    expect(outcome(claim, ...scatters, resumes('M#1'), crashes('W2'))).toBe('violated');
   });
 
   it('is reported for any crashed peer after a broadcast', () => {
-    expect(outcome(claim, begins('M', 'broadcast', 'worker', 'M#1'), dies('W2'))).toBe('violated');
+    expect(outcome(claim, begins('M', 'broadcast', 'worker', 'M#1'), crashes('W2'))).toBe(
+      'violated',
+    );
   });
 });
 
@@ -71,7 +73,7 @@ describe('an acknowledgement that is mistaken for the result', () => {
   const returns = ends('M', 'send', 'M#1');
 
   it('is reported if a call returns before or during its work', () => {
-    expect(judged(claim, [...sends, works, returns])).toMatchObject({
+    expect(judgeEvents(claim, [...sends, works, returns])).toMatchObject({
       outcome: 'violated',
       witness: [2, 3],
       sentence: 'M’s send to W1 has returned, but the work is still in progress.',
@@ -85,7 +87,7 @@ it('reports a message left in the cache, but not one dropped for another reason'
   const drops = (why) =>
     event('fact', { node: 'M', type: 'dropped', request: 'W2#1', data: { to: 'receive', why } });
   const claim = claims.arrivedAndNeverHandled();
-  expect(judged(claim, [drops('no call')]).sentence).toBe(
+  expect(judgeEvents(claim, [drops('no call')]).sentence).toBe(
     'M put W2#1 into its cache, and no call retrieves it.',
   );
   expect(outcome(claim, drops('no peer'))).toBe('holds');
@@ -94,9 +96,9 @@ it('reports a message left in the cache, but not one dropped for another reason'
 it('names the worker that had to wait for another', () => {
   const claim = claims.waitsForItsTurn('M');
   const next = begins('M', 'send', 'W2', 'M#2');
-  const told = judged(claim, [...sends, ends('M', 'send', 'M#1'), next]);
-  expect(told).toMatchObject({ outcome: 'violated', witness: [2, 3] });
-  expect(told.sentence).toBe('W2 got its task only after W1 had replied.');
+  const result = judgeEvents(claim, [...sends, ends('M', 'send', 'M#1'), next]);
+  expect(result).toMatchObject({ outcome: 'violated', witness: [2, 3] });
+  expect(result.sentence).toBe('W2 got its task only after W1 had replied.');
   expect(outcome(claim, begins('M', 'scatter', 'W1 W2', 'M#1'))).toBe('holds');
 });
 
@@ -105,17 +107,17 @@ it('goes-on-at-once holds if the master works before its message is read', () =>
   const own = begins('M', 'work', 'own', 'M#9');
   const read = begins('W1', 'work', '', 'M#1');
   expect(outcome(claim, own, read)).toBe('holds');
-  expect(judged(claim, [read, own])).toMatchObject({ outcome: 'violated', witness: [0, 1] });
-  expect(judged(claim, [...sends, read]).sentence).toBe('M never starts its own work.');
+  expect(judgeEvents(claim, [read, own])).toMatchObject({ outcome: 'violated', witness: [0, 1] });
+  expect(judgeEvents(claim, [...sends, read]).sentence).toBe('M never starts its own work.');
 });
 
 it('requires work only from live workers', () => {
   const claim = claims.workIsDone(['W1', 'W2']);
   const done = (node) => [begins(node, 'work', '', `${node}#1`), ends(node, 'work', `${node}#1`)];
   expect(outcome(claim, ...done('W1'), ...done('W2'))).toBe('holds');
-  expect(outcome(claim, ...done('W1'), dies('W2'))).toBe('holds');
-  expect(judged(claim, done('W1')).sentence).toContain('W2 finished no work');
-  expect(outcome(claim, dies('W1'), dies('W2'))).not.toBe('holds');
+  expect(outcome(claim, ...done('W1'), crashes('W2'))).toBe('holds');
+  expect(judgeEvents(claim, done('W1')).sentence).toContain('W2 finished no work');
+  expect(outcome(claim, crashes('W1'), crashes('W2'))).not.toBe('holds');
 });
 
 it('reports work on a task that was sent after the stop message', () => {

@@ -1,28 +1,34 @@
 /** Claims about blocking calls and message handling. They are checked on operations and facts. */
 import type { NodeId } from '../../base/names.ts';
-import { allOf, count } from '../../base/numbers-in-words.ts';
-import { timeWords } from '../../base/time.ts';
+import { formatList, count } from '../../base/format.ts';
+import { formatTime } from '../../base/time.ts';
 import {
   holds,
   unknown,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type RunEnd,
 } from '../../checkers/claim.ts';
-import { asData, keysOf, type Keepable } from '../../checkers/kept.ts';
-import { atEach, beginLook, memoryOf, type Look, type Looking } from '../../checkers/look.ts';
-import { aboutTheEnd } from '../../checkers/memory.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
+import { serializeState, toKeySet, type MonitorState } from '../../checkers/monitor-state.ts';
+import {
+  statelessObserver,
+  startObserver,
+  getObserverMemory,
+  type Observer,
+  type ObserverFactory,
+} from '../../checkers/observer.ts';
+import { checkedAtEnd } from '../../checkers/memory.ts';
+import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import * as words from './call-claim-words.ts';
-import { CallsMade, WAITING, workOf, type Made } from './calls-made.ts';
+import { CallLog, BLOCKING_CALLS, listWork, type CallRecord } from './call-log.ts';
 
 /** The state of a run's calls at the end of the run. */
-export interface Outcome {
-  readonly calls: CallsMade;
+export interface FinalCalls {
+  readonly calls: CallLog;
   readonly run: RunEnd;
   /** Processes that crashed and were not restarted, with the index of the crash event. */
   readonly dead: ReadonlyMap<NodeId, number>;
@@ -31,16 +37,16 @@ export interface Outcome {
 }
 
 /** @param more extra state that `judge` depends on: values, or an order between nodes */
-export function ofCalls(
-  claim: ClaimWords,
-  judge: (outcome: Outcome) => Judgement,
-  more: (calls: CallsMade) => Keepable = () => null,
+export function checkCalls(
+  claim: ClaimInfo,
+  judge: (outcome: FinalCalls) => Judgement,
+  more: (calls: CallLog) => MonitorState = () => null,
 ): Claim {
   return {
     ...claim,
     memory: { eventKinds: ['begin', 'end', 'crash', 'restart', 'awaits', 'resumes'] },
     monitor() {
-      const calls = new CallsMade();
+      const calls = new CallLog();
       const dead = new Map<NodeId, number>();
       const awaited = new Map<string, { readonly by: NodeId; readonly of: NodeId }>();
       return {
@@ -49,31 +55,31 @@ export function ofCalls(
           const { kind, node, index } = event;
           if (kind === 'crash') dead.set(node, index);
           if (kind === 'restart') dead.delete(node);
-          const awaits = stated(event, 'awaits');
+          const awaits = readFact(event, 'awaits');
           if (awaits) awaited.set(awaits.request, { by: node, of: awaits.of });
-          const resumes = stated(event, 'resumes');
+          const resumes = readFact(event, 'resumes');
           if (resumes) awaited.delete(resumes.request);
         },
-        state: () => asData([calls, keysOf(dead), awaited, more(calls)]),
+        state: () => serializeState([calls, toKeySet(dead), awaited, more(calls)]),
         verdict: (run) => judge({ calls, run, dead, awaited }),
       };
     },
   };
 }
 
-export function waitsForEver(claim: ClaimWords = words.WAITS_FOR_EVER): Claim {
-  return aboutTheEnd(
-    ofCalls(claim, ({ calls, run }) => {
-      const { length } = calls.all.filter(({ name }) => WAITING.has(name));
+export function waitsForever(claim: ClaimInfo = words.WAITS_FOREVER): Claim {
+  return checkedAtEnd(
+    checkCalls(claim, ({ calls, run }) => {
+      const { length } = calls.all.filter(({ name }) => BLOCKING_CALLS.has(name));
       const [first] = calls.waiting;
-      if (!first) return holds(returnedWords(length), length);
-      const sentence = `${callWords(first)} has waited since ${timeWords(first.at)}.`;
+      if (!first) return holds(describeReturned(length), length);
+      const sentence = `${describeCall(first)} has waited since ${formatTime(first.at)}.`;
       return run.cut ? unknown(sentence, [first.begun]) : violated(sentence, [first.begun], length);
     }),
   );
 }
 
-function returnedWords(waited: number): string {
+function describeReturned(waited: number): string {
   if (waited === 0) return 'No call had to wait for a reply.';
   return waited === 1
     ? 'One call waited, and it returned.'
@@ -82,17 +88,17 @@ function returnedWords(waited: number): string {
 
 /** A call that waits for specific peers names them. A broadcast names none and waits for all. */
 export function waitsForTheDead(): Claim {
-  return aboutTheEnd(
-    ofCalls(words.WAITS_FOR_THE_DEAD, ({ calls, run, dead, awaited }) => {
-      const { length } = calls.all.filter(({ name }) => WAITING.has(name));
+  return checkedAtEnd(
+    checkCalls(words.WAITS_FOR_THE_DEAD, ({ calls, run, dead, awaited }) => {
+      const { length } = calls.all.filter(({ name }) => BLOCKING_CALLS.has(name));
       for (const call of calls.waiting) {
         const named = [...awaited.values()].filter(({ by }) => by === call.node);
         const lost = [...dead].find(([name]) => {
           return named.length === 0 ? name !== call.node : named.some(({ of }) => of === name);
         });
         if (!lost) continue;
-        const sentence = `${callWords(call)} waits for a reply from ${lost[0]}, which is dead.`;
-        const witness = inOrder([call.begun, lost[1]]);
+        const sentence = `${describeCall(call)} waits for a reply from ${lost[0]}, which is dead.`;
+        const witness = toWitness([call.begun, lost[1]]);
         return run.cut ? unknown(sentence, witness) : violated(sentence, witness, length);
       }
       return holds('No call waits for a dead process.', length);
@@ -101,7 +107,7 @@ export function waitsForTheDead(): Claim {
 }
 
 /** Example: "master’s send to worker_1". */
-function callWords({ node, name, key }: Made): string {
+function describeCall({ node, name, key }: CallRecord): string {
   return `${node}’s ${name}${key === '' ? '' : ` to ${key.replaceAll(' ', ', ')}`}`;
 }
 
@@ -110,8 +116,12 @@ export function deadlock(): Claim {
 }
 
 /** Creates a claim that is checked as the run proceeds. The first bad event violates it. */
-export function atOnce(claim: ClaimWords, looking: Looking<Judgement | null>, fine: string): Claim {
-  const { memory } = memoryOf(looking);
+export function checkEachEvent(
+  claim: ClaimInfo,
+  createObserver: ObserverFactory<Judgement | null>,
+  holdsText: string,
+): Claim {
+  const { memory } = getObserverMemory(createObserver);
   return {
     ...claim,
     // Every call is a premise, so the model checker must pass each `begin` to the claim.
@@ -121,58 +131,68 @@ export function atOnce(claim: ClaimWords, looking: Looking<Judgement | null>, fi
     monitor() {
       let begun = 0;
       let found: Judgement | null = null;
-      const look = beginLook(looking, () => found);
+      const observer = startObserver(createObserver, () => found);
       return {
-        ...look,
+        ...observer,
         see(event) {
           if (event.kind === 'begin') begun++;
-          found ??= look.see(event);
+          found ??= observer.see(event);
         },
-        verdict: () => (found ? { ...found, premises: Math.max(1, begun) } : holds(fine, begun)),
+        verdict: () =>
+          found ? { ...found, premises: Math.max(1, begun) } : holds(holdsText, begun),
       };
     },
   };
 }
 
 export function arrivedAndNeverHandled(): Claim {
-  const look = atEach(['dropped'], (event) => {
-    const dropped = stated(event, 'dropped');
+  const observer = statelessObserver(['dropped'], (event) => {
+    const dropped = readFact(event, 'dropped');
     if (dropped?.why !== 'no call') return null;
     const sentence = `${event.node} put ${event.request} into its cache, and no call retrieves it.`;
     return violated(sentence, [event.index]);
   });
-  return atOnce(words.ARRIVED_AND_NEVER_HANDLED, look, 'Every message that arrived was handled.');
+  return checkEachEvent(
+    words.ARRIVED_AND_NEVER_HANDLED,
+    observer,
+    'Every message that arrived was handled.',
+  );
 }
 
 /** A call and the work that it requested share a session. */
 export function ackTakenForTheResult(): Claim {
-  const look = (): Look<Judgement | null> => {
-    const calls = new CallsMade();
+  const observer = (): Observer<Judgement | null> => {
+    const calls = new CallLog();
     return {
       eventKinds: ['begin', 'end'],
       state: () => calls,
       see(event) {
-        const made = calls.see(event);
-        if (event.kind !== 'end' || !made || !WAITING.has(made.name) || made.outcome !== 'ok') {
+        const call = calls.see(event);
+        if (
+          event.kind !== 'end' ||
+          !call ||
+          !BLOCKING_CALLS.has(call.name) ||
+          call.outcome !== 'ok'
+        ) {
           return null;
         }
         const work = calls.all.find(
-          ({ name, request }) => name === 'work' && request === made.request,
+          ({ name, request }) => name === 'work' && request === call.request,
         );
-        if (made.request === '' || (work && work.ended >= 0)) return null;
+        if (call.request === '' || (work && work.ended >= 0)) return null;
         const what = work ? 'the work is still in progress' : 'no work has started';
-        const sentence = `${callWords(made)} has returned, but ${what}.`;
+        const sentence = `${describeCall(call)} has returned, but ${what}.`;
         return violated(sentence, [...(work ? [work.begun] : []), event.index]);
       },
     };
   };
-  const fine = 'No send returned before its work was done.';
-  return atOnce(words.ACK_TAKEN_FOR_THE_RESULT, look, fine);
+  const holdsText = 'No send returned before its work was done.';
+  return checkEachEvent(words.ACK_TAKEN_FOR_THE_RESULT, observer, holdsText);
 }
 
 /** Violated if the master waits for one worker before it sends the next task. */
 export function waitsForItsTurn(master: NodeId): Claim {
-  return ofCalls(words.WAITS_FOR_ITS_TURN, ({ calls: { all } }) => {
+  return checkCalls(words.WAITS_FOR_ITS_TURN, ({ calls: { all } }) => {
     const sends = all.filter(({ node, name }) => node === master && name === 'send');
     const [first, next] = sends;
     if (!first || !next) {
@@ -187,10 +207,9 @@ export function waitsForItsTurn(master: NodeId): Claim {
 
 /** @param master the node whose own work is the operation `work` */
 export function goesOnAtOnce(master: NodeId): Claim {
-  const worksFirst = ({ all }: CallsMade) =>
-    all.find(({ name }) => name === 'work')?.node === master;
-  const judge = ({ calls, run, dead }: Outcome) => {
-    const [own] = workOf(calls, master);
+  const worksFirst = ({ all }: CallLog) => all.find(({ name }) => name === 'work')?.node === master;
+  const judge = ({ calls, run, dead }: FinalCalls) => {
+    const [own] = listWork(calls, master);
     const [read] = calls.all.filter(({ name, node }) => name === 'work' && node !== master);
     if (!own) {
       if (dead.has(master)) return holds(`${master} crashed before starting its own work.`, 0);
@@ -206,46 +225,47 @@ export function goesOnAtOnce(master: NodeId): Claim {
     }
     return holds(`${master} started its own work while its message was in flight.`, 1, [own.begun]);
   };
-  return aboutTheEnd(ofCalls(words.GOES_ON_AT_ONCE, judge, worksFirst));
+  return checkedAtEnd(checkCalls(words.GOES_ON_AT_ONCE, judge, worksFirst));
 }
 
 /** Holds if every worker that is running at the end has finished some work. */
 export function workIsDone(workers: readonly NodeId[]): Claim {
-  return ofCalls(words.WORK_IS_DONE, ({ calls, run, dead }) => {
-    const done = (name: NodeId) => workOf(calls, name).find(({ outcome }) => outcome === 'ok');
+  return checkCalls(words.WORK_IS_DONE, ({ calls, run, dead }) => {
+    const done = (name: NodeId) => listWork(calls, name).find(({ outcome }) => outcome === 'ok');
     const living = workers.filter((name) => !dead.has(name) || done(name));
     const idle = living.filter((name) => !done(name));
-    const witness = inOrder(living.flatMap((name) => done(name)?.ended ?? []));
+    const witness = toWitness(living.flatMap((name) => done(name)?.ended ?? []));
     if (idle.length > 0 || living.length === 0) {
       const names = living.length === 0 ? workers : idle;
       const seen = { witness: [...witness, run.events - 1], premises: 1 };
-      return notYet(`${allOf(names)} finished no work.`, run, seen);
+      return judgeMissing(`${formatList(names)} finished no work.`, run, seen);
     }
     return holds(`${count(living.length, 'worker')} finished some work.`, living.length, witness);
   });
 }
 
 export function allAsk(nodes: readonly NodeId[]): Claim {
-  return ofCalls(words.ALL_ASK, ({ calls, run }) => {
-    const asked = (name: NodeId) =>
-      calls.all.find((one) => one.node === name && WAITING.has(one.name));
-    const silent = nodes.filter((name) => !asked(name));
-    const witness = inOrder(nodes.flatMap((name) => asked(name)?.begun ?? []));
-    if (silent.length === 0) return holds(`${allOf(nodes)} sent a request.`, nodes.length, witness);
-    return notYet(`${allOf(silent)} sent no request.`, run, { witness });
+  return checkCalls(words.ALL_ASK, ({ calls, run }) => {
+    const findRequest = (name: NodeId) =>
+      calls.all.find((one) => one.node === name && BLOCKING_CALLS.has(one.name));
+    const silent = nodes.filter((name) => !findRequest(name));
+    const witness = toWitness(nodes.flatMap((name) => findRequest(name)?.begun ?? []));
+    if (silent.length === 0)
+      return holds(`${formatList(nodes)} sent a request.`, nodes.length, witness);
+    return judgeMissing(`${formatList(silent)} sent no request.`, run, { witness });
   });
 }
 
 /** @param late the task that is sent after the stop message */
 export function worksAfterStop(late: string): Claim {
-  const look = atEach(['begin'], ({ kind, node, type, index, data }) => {
+  const observer = statelessObserver(['begin'], ({ kind, node, type, index, data }) => {
     const isWork = kind === 'begin' && type === 'work';
     if (!isWork || (data as { readonly key?: string }).key !== late) return null;
     return violated(`${node} started ${late}, which was sent after the stop message.`, [index]);
   });
-  return atOnce(
+  return checkEachEvent(
     words.WORKS_AFTER_STOP,
-    look,
+    observer,
     'No worker started a task that was sent after the stop message.',
   );
 }

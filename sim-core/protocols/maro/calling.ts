@@ -13,16 +13,16 @@ import type { Begin, PartCall } from '../../kernel/effects.ts';
 import { sendTo } from '../zeromq/index.ts';
 import {
   afterReply,
-  forwarded,
+  forwardMessage,
   replyTo,
   type Forward,
   type Message,
   type Reply,
   type SessionType,
 } from './messages.ts';
-import { isListed, peersOf, senderTo, type Call, type Proxy } from './proxy.ts';
+import { isListed, getPeers, senderTo, type Call, type Proxy } from './proxy.ts';
 
-interface From {
+interface CallSource {
   readonly from: string;
 }
 
@@ -35,13 +35,13 @@ export type Draft = {
 };
 
 /** Timeouts are in microseconds here, and in milliseconds in MARO. */
-export interface Sending extends From {
+export interface SendCall extends CallSource {
   readonly type: 'send' | 'isend';
   readonly message: Draft;
   readonly timeout?: Micros;
 }
 
-export interface Scattering extends From {
+export interface ScatterCall extends CallSource {
   readonly type: 'scatter' | 'iscatter';
   readonly tag: string;
   readonly session_type?: SessionType;
@@ -49,7 +49,7 @@ export interface Scattering extends From {
   readonly timeout?: Micros;
 }
 
-export interface Broadcasting extends From {
+export interface BroadcastCall extends CallSource {
   readonly type: 'broadcast' | 'ibroadcast';
   /** Ignored in v0.1, which broadcasts to all peers. */
   readonly component_type: string;
@@ -59,12 +59,12 @@ export interface Broadcasting extends From {
   readonly timeout?: Micros;
 }
 
-export interface Replying extends From, Reply {
+export interface ReplyCall extends CallSource, Reply {
   readonly type: 'reply';
   readonly message: Message;
 }
 
-export interface Forwarding extends From, Forward {
+export interface ForwardCall extends CallSource, Forward {
   readonly type: 'forward';
   readonly message: Message;
 }
@@ -89,17 +89,17 @@ export function newCall(name: string, from: string, rest: Partial<Call>): Call {
 }
 
 /** @returns the messages, each in a new session, and the updated counters */
-function made(proxy: Proxy, drafts: readonly Draft[]) {
+function createMessages(proxy: Proxy, drafts: readonly Draft[]) {
   const { self } = proxy;
-  const outbox = drafts.map((draft, place): Message => {
+  const outbox = drafts.map((draft, index): Message => {
     const { tag, destination, payload = {}, session_type = 'task' } = draft;
     return {
       tag,
       source: self,
       destination,
       payload,
-      session_id: `${self}#${proxy.sessions + place + 1}.${destination}`,
-      message_id: `${self}-${proxy.messages + place + 1}`,
+      session_id: `${self}#${proxy.sessions + index + 1}.${destination}`,
+      message_id: `${self}-${proxy.messages + index + 1}`,
       session_type,
       session_stage: `${session_type}_request`,
     };
@@ -108,31 +108,31 @@ function made(proxy: Proxy, drafts: readonly Draft[]) {
   return { outbox, sessions: proxy.sessions + length, messages: proxy.messages + length };
 }
 
-export function beginSend(proxy: Proxy, { type, from, message, timeout = 0 }: Sending) {
-  const { outbox, ...counts } = made(proxy, [message]);
+export function beginSend(proxy: Proxy, { type, from, message, timeout = 0 }: SendCall) {
+  const { outbox, ...counts } = createMessages(proxy, [message]);
   return { ...counts, call: newCall(type, from, { outbox, waits: type === 'send', timeout }) };
 }
 
-export function beginScatter(proxy: Proxy, asked: Scattering): Partial<Proxy> {
-  const { type, from, tag, session_type = 'task', destination_payload_list, timeout = 0 } = asked;
+export function beginScatter(proxy: Proxy, request: ScatterCall): Partial<Proxy> {
+  const { type, from, tag, session_type = 'task', destination_payload_list, timeout = 0 } = request;
   const drafts = destination_payload_list.map(([destination, payload]) => {
     return { tag, session_type, destination, payload };
   });
-  const { outbox, ...counts } = made(proxy, drafts);
+  const { outbox, ...counts } = createMessages(proxy, drafts);
   return { ...counts, call: newCall(type, from, { outbox, waits: type === 'scatter', timeout }) };
 }
 
-export function beginBroadcast(proxy: Proxy, asked: Broadcasting): Partial<Proxy> {
-  const { type, from, component_type, timeout = 0, ...draft } = asked;
+export function beginBroadcast(proxy: Proxy, request: BroadcastCall): Partial<Proxy> {
+  const { type, from, component_type, timeout = 0, ...draft } = request;
   const isOld = proxy.options.version === 'v0.1';
   const destination = isOld ? '*' : component_type;
-  const { outbox, ...counts } = made(proxy, [{ ...draft, destination }]);
+  const { outbox, ...counts } = createMessages(proxy, [{ ...draft, destination }]);
   const call = { outbox, topic: isOld ? '' : component_type, waits: type === 'broadcast', timeout };
   return { ...counts, call: newCall(type, from, call) };
 }
 
 /** True if the proxy lists no peers of this type, which is an error since v0.2. */
-export function isNoType(proxy: Proxy, { component_type }: Broadcasting): boolean {
+export function isUnknownType(proxy: Proxy, { component_type }: BroadcastCall): boolean {
   return proxy.options.version !== 'v0.1' && !Object.hasOwn(proxy.peers, component_type);
 }
 
@@ -142,22 +142,25 @@ function signature(proxy: Proxy) {
   return { version: options.version, self, message_id: `${self}-${messages + 1}` };
 }
 
-export function beginReply(proxy: Proxy, { from, message, ...how }: Replying): Partial<Proxy> {
-  const sent = replyTo(message, how, signature(proxy));
+export function beginReply(proxy: Proxy, { from, message, ...options }: ReplyCall): Partial<Proxy> {
+  const sent = replyTo(message, options, signature(proxy));
   const after = afterReply(message, sent, proxy.options.version);
   const call = newCall('reply', from, { outbox: [sent], message: after });
   return { messages: proxy.messages + 1, call };
 }
 
-export function beginForward(proxy: Proxy, { from, message, ...how }: Forwarding): Partial<Proxy> {
-  const sent = forwarded(message, how, signature(proxy));
+export function beginForward(
+  proxy: Proxy,
+  { from, message, ...options }: ForwardCall,
+): Partial<Proxy> {
+  const sent = forwardMessage(message, options, signature(proxy));
   const after = afterReply(message, sent, proxy.options.version);
   const call = newCall('forward', from, { outbox: [sent], message: after });
   return { messages: proxy.messages + 1, call };
 }
 
 /** v0.1 reads the session type of every message, and fails on a plain `Message`. */
-export function hasNoSession({ options }: Proxy, { message }: Replying | Forwarding): boolean {
+export function hasNoSession({ options }: Proxy, { message }: ReplyCall | ForwardCall): boolean {
   return options.version === 'v0.1' && message.session_type === undefined;
 }
 
@@ -168,20 +171,20 @@ export function isOwn({ self }: Proxy, session: string): boolean {
 
 // Returns the next message in the outbox. Messages are sent one at a time.
 
-export function firstOut({ call }: Proxy): Message | null {
+export function nextOutgoing({ call }: Proxy): Message | null {
   return call?.outbox[call.sent] ?? null;
 }
 
 export function hasSentAll(proxy: Proxy): boolean {
-  return firstOut(proxy) === null;
+  return nextOutgoing(proxy) === null;
 }
 
 /** True if all messages are sent and the call waits for replies. */
-export function isToWait(proxy: Proxy): boolean {
+export function shouldWait(proxy: Proxy): boolean {
   return hasSentAll(proxy) && proxy.call?.waits === true;
 }
 
-export function isForAll({ call }: Proxy): boolean {
+export function isBroadcast({ call }: Proxy): boolean {
   return (call?.topic ?? null) !== null;
 }
 
@@ -189,23 +192,23 @@ export function isForAll({ call }: Proxy): boolean {
  * True if there is no socket for the destination. Either the name is wrong, or the peer lists this
  * proxy but is not listed by it.
  */
-export function isStranger(proxy: Proxy): boolean {
-  const to = firstOut(proxy)?.destination ?? '';
+export function isUnknownPeer(proxy: Proxy): boolean {
+  const to = nextOutgoing(proxy)?.destination ?? '';
   return !isListed(proxy, to);
 }
 
 /** v0.1 raises an exception where later versions exit. */
-export function raisesForStranger(proxy: Proxy): boolean {
-  return proxy.options.version === 'v0.1' && isStranger(proxy);
+export function raisesForUnknownPeer(proxy: Proxy): boolean {
+  return proxy.options.version === 'v0.1' && isUnknownPeer(proxy);
 }
 
-export function handOver(proxy: Proxy): PartCall {
-  const message = firstOut(proxy);
-  const part = isForAll(proxy) ? 'broadcast_sender' : senderTo(message?.destination ?? '');
+export function sendToSocket(proxy: Proxy): PartCall {
+  const message = nextOutgoing(proxy);
+  const part = isBroadcast(proxy) ? 'broadcast_sender' : senderTo(message?.destination ?? '');
   return sendTo(part, {
     as: message?.tag ?? '',
     body: message,
-    envelope: isForAll(proxy) ? [proxy.call?.topic ?? ''] : [],
+    envelope: isBroadcast(proxy) ? [proxy.call?.topic ?? ''] : [],
     about: message?.session_id ?? '',
   });
 }
@@ -215,18 +218,18 @@ export function countSent({ call }: Proxy): Partial<Proxy> {
 }
 
 /** Returns the session IDs of the sent messages. A broadcast's ID appears once per listed peer. */
-export function idsOf(proxy: Proxy): readonly string[] {
+export function getSessionIds(proxy: Proxy): readonly string[] {
   const { call, peers } = proxy;
   if (!call || call.name === 'receive_by_id') return call?.ids ?? [];
   const sent = call.outbox.slice(0, call.sent).map(({ session_id }) => session_id);
   if (call.topic === null) return sent;
-  const { length } = call.topic === '' ? peersOf(proxy) : (peers[call.topic] ?? []);
+  const { length } = call.topic === '' ? getPeers(proxy) : (peers[call.topic] ?? []);
   return Array.from({ length }, () => sent[0] ?? '');
 }
 
 // Describes a blocking call as an operation.
 
-export function operationOf(proxy: Proxy): Begin {
+export function toOperation(proxy: Proxy): Begin {
   const { name = '', outbox = [], topic = null, ids = [] } = proxy.call ?? {};
   if (name === 'Proxy') {
     return { operation: name, key: '', args: {} };

@@ -2,77 +2,77 @@
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
 import type { PartCall, Payload } from '../../kernel/effects.ts';
-import type { Broadcasting, Draft, Scattering } from './calling.ts';
+import type { BroadcastCall, Draft, ScatterCall } from './calling.ts';
 import type { Message, Reply } from './messages.ts';
 
-export type { Result } from './answering.ts';
+export type { Result } from './results.ts';
 export type { Draft } from './calling.ts';
 export type { Message, Reply } from './messages.ts';
 
-function ask(type: string, payload: object = {}): PartCall {
+function callProxy(type: string, payload: object = {}): PartCall {
   return { part: 'proxy', type, payload: payload as Payload };
 }
 
 /** `Proxy(...)`. Returns when the proxy is online. */
 export function makeProxy(): PartCall {
-  return ask('Proxy');
+  return callProxy('Proxy');
 }
 
 /** @param timeout longest wait for a message, in microseconds; 0 means none, in all calls */
 export function send(message: Draft, timeout: Micros = 0): PartCall {
-  return ask('send', { message, timeout });
+  return callProxy('send', { message, timeout });
 }
 
 export function isend(message: Draft): PartCall {
-  return ask('isend', { message });
+  return callProxy('isend', { message });
 }
 
-type Rest<Call> = Omit<Call, 'type' | 'from'>;
+type CallArgs<Call> = Omit<Call, 'type' | 'from'>;
 
-export function scatter(what: Rest<Scattering>): PartCall {
-  return ask('scatter', what);
+export function scatter(args: CallArgs<ScatterCall>): PartCall {
+  return callProxy('scatter', args);
 }
 
-export function iscatter(what: Rest<Scattering>): PartCall {
-  return ask('iscatter', what);
+export function iscatter(args: CallArgs<ScatterCall>): PartCall {
+  return callProxy('iscatter', args);
 }
 
-export function broadcast(what: Rest<Broadcasting>): PartCall {
-  return ask('broadcast', what);
+export function broadcast(args: CallArgs<BroadcastCall>): PartCall {
+  return callProxy('broadcast', args);
 }
 
-export function ibroadcast(what: Rest<Broadcasting>): PartCall {
-  return ask('ibroadcast', what);
+export function ibroadcast(args: CallArgs<BroadcastCall>): PartCall {
+  return callProxy('ibroadcast', args);
 }
 
 export function receive(timeout: Micros = 0): PartCall {
-  return ask('receive', { timeout });
+  return callProxy('receive', { timeout });
 }
 
 export function receiveById(targets: Json, timeout: Micros = 0): PartCall {
-  return ask('receive_by_id', { targets, timeout });
+  return callProxy('receive_by_id', { targets, timeout });
 }
 
-export function reply(message: Message, how: Reply = {}): PartCall {
-  return ask('reply', { message, ...how });
+export function reply(message: Message, options: Reply = {}): PartCall {
+  return callProxy('reply', { message, ...options });
 }
 
-/** @param how may have another tag and payload @public */
-export function forward(message: Message, destination: string, how: Reply = {}): PartCall {
-  return ask('forward', { message, destination, ...how });
+/** @param options may have another tag and payload @public */
+export function forward(message: Message, destination: string, options: Reply = {}): PartCall {
+  return callProxy('forward', { message, destination, ...options });
 }
 
 export function closeProxy(): PartCall {
-  return ask('close');
+  return callProxy('close');
 }
 
 export function exitWith(code: number): PartCall {
-  return ask('exit', { code });
+  return callProxy('exit', { code });
 }
 
 /** SIGTERM from the cluster. The process removes its Redis entry before it exits. */
 export function terminate(): PartCall {
-  return ask('SIGTERM');
+  return callProxy('SIGTERM');
 }
 
 /** Registers all handlers of a table. Fails at the first event that is rejected. */

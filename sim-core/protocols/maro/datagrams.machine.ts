@@ -6,12 +6,12 @@
 import type { AnyStateMachine } from 'xstate';
 import type { Json } from '../../base/json.ts';
 import type { Address } from '../../base/names.ts';
-import { call, chartOf, send, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, send, update, when } from '../../kernel/machine.ts';
 import type { Outgoing, PartCall } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import type { Received } from '../zeromq/index.ts';
 
-type End = {
+type Endpoint = {
   readonly self: string;
   readonly peers: readonly Address[];
   readonly inbox: readonly Datagram[];
@@ -21,76 +21,79 @@ type End = {
 
 type Datagram = { readonly as: string; readonly body: Json; readonly about: string };
 
-interface Sending extends Datagram {
+interface SendCall extends Datagram {
   readonly type: 'send';
   readonly from: string;
   /** For a broadcast: the prefix of the recipients' names. */
   readonly envelope?: readonly string[];
 }
 
-interface Other {
+interface SocketCall {
   readonly type: 'recv' | 'close' | 'term';
   readonly from: string;
 }
 
-interface Connecting {
+interface ConnectCall {
   readonly type: 'connect' | 'disconnect';
   readonly to: Address;
 }
 
 /** An incoming datagram. Its event type is the name that the sending program gave it. */
-interface Arriving {
+interface IncomingDatagram {
   readonly type: '*';
   readonly body: Json;
   readonly request: string;
 }
 
-const { createMachine } = chartOf<End, Sending | Other | Connecting>()();
+const { createMachine } = defineMachine<Endpoint, SendCall | SocketCall | ConnectCall>()();
 
-export const datagramChart = (createMachine as unknown as (chart: object) => AnyStateMachine)({
+export const datagramMachine = (createMachine as unknown as (config: object) => AnyStateMachine)({
   id: 'datagrams',
-  context: ({ input }: { readonly input: PartInput }) => newEnd(input),
-  always: { guard: when(mayRead), actions: [call(received), update(afterRead)] },
+  context: ({ input }: { readonly input: PartInput }) => createEndpoint(input),
+  always: { guard: when(canRead), actions: [call(deliverToReader), update(dequeue)] },
   on: {
-    send: { actions: [send(thrown), call(sent)] },
+    send: { actions: [send(toDatagrams), call(confirmSent)] },
     recv: { actions: update(read) },
     connect: { actions: update(connect) },
     disconnect: { actions: update(disconnect) },
     // There are no queued messages to flush.
     close: {},
-    term: { actions: call(terminated) },
-    '*': { actions: update(arrive) },
+    term: { actions: call(confirmTerminated) },
+    '*': { actions: update(enqueue) },
   },
 });
 
-function newEnd({ self, opened }: PartInput): End {
+function createEndpoint({ self, opened }: PartInput): Endpoint {
   const { connects = [] } = opened as { readonly connects?: readonly Address[] };
   return { self: self.part, peers: connects, inbox: [], reader: '' };
 }
 
-function thrown({ peers }: End, { as, body, about, envelope }: Sending): readonly Outgoing[] {
+function toDatagrams(
+  { peers }: Endpoint,
+  { as, body, about, envelope }: SendCall,
+): readonly Outgoing[] {
   const [type = ''] = envelope ?? [];
-  const meant = peers.filter((to) => to.startsWith(type));
-  return meant.map((to) => ({ to, type: as, payload: { body }, request: about }));
+  const recipients = peers.filter((to) => to.startsWith(type));
+  return recipients.map((to) => ({ to, type: as, payload: { body }, request: about }));
 }
 
-function terminated(_end: End, { from }: Other): PartCall {
+function confirmTerminated(_end: Endpoint, { from }: SocketCall): PartCall {
   return { part: from, type: 'terminated' };
 }
 
-function sent({ self }: End, { from }: Sending): PartCall {
+function confirmSent({ self }: Endpoint, { from }: SendCall): PartCall {
   return { part: from, type: 'sent', payload: { socket: self, error: '' } };
 }
 
-function read(_end: End, { from }: Other): Partial<End> {
+function read(_end: Endpoint, { from }: SocketCall): Partial<Endpoint> {
   return { reader: from };
 }
 
-function mayRead({ reader, inbox }: End): boolean {
+function canRead({ reader, inbox }: Endpoint): boolean {
   return reader !== '' && inbox.length > 0;
 }
 
-function received({ self, reader, inbox: [first] }: End): PartCall {
+function deliverToReader({ self, reader, inbox: [first] }: Endpoint): PartCall {
   const { as = '', body = null, about = '' } = first ?? {};
   const payload: Omit<Received, 'type'> = {
     socket: self,
@@ -103,18 +106,21 @@ function received({ self, reader, inbox: [first] }: End): PartCall {
   return { part: reader, type: 'received', payload: { ...payload } };
 }
 
-function afterRead({ inbox }: End): Partial<End> {
+function dequeue({ inbox }: Endpoint): Partial<Endpoint> {
   return { inbox: inbox.slice(1), reader: '' };
 }
 
-function connect({ peers }: End, { to }: Connecting): Partial<End> {
+function connect({ peers }: Endpoint, { to }: ConnectCall): Partial<Endpoint> {
   return { peers: [...peers, to] };
 }
 
-function disconnect({ peers }: End, { to }: Connecting): Partial<End> {
+function disconnect({ peers }: Endpoint, { to }: ConnectCall): Partial<Endpoint> {
   return { peers: peers.filter((peer) => peer !== to) };
 }
 
-function arrive({ inbox }: End, { type: as, body, request: about }: Arriving): Partial<End> {
+function enqueue(
+  { inbox }: Endpoint,
+  { type: as, body, request: about }: IncomingDatagram,
+): Partial<Endpoint> {
   return { inbox: [...inbox, { as, body, about }] };
 }

@@ -30,8 +30,8 @@ export const UNCAUGHT = 1;
 export const TABLE_ERROR = 'the table’s error';
 
 /** An exception, by name. Those of the Redis client and of Python itself have no code. */
-export type Raised = { readonly error: string; readonly code?: number };
+export type PythonException = { readonly error: string; readonly code?: number };
 
-export function raised(error: keyof typeof CODES): Raised {
+export function maroException(error: keyof typeof CODES): PythonException {
   return { error, code: CODES[error] };
 }

@@ -8,12 +8,12 @@ import type { Payload } from '../../kernel/effects.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
 import { redisClient } from '../redis/index.ts';
 import { simplifiedSocket } from '../zeromq/index.ts';
-import { datagramChart } from './datagrams.machine.ts';
-import { pauseBeforeTry, sleepsFor } from './joining.ts';
-import { proxyChart } from './proxy.machine.ts';
-import { USUAL, type ProxyOptions } from './proxy.ts';
+import { datagramMachine } from './datagrams.machine.ts';
+import { getRetryDelay, getJoinDelay } from './joining.ts';
+import { proxyMachine } from './proxy.machine.ts';
+import { DEFAULT_OPTIONS, type ProxyOptions } from './proxy.ts';
 import { renewing } from './programs/renewing.ts';
-import { patience } from './reading.ts';
+import { getTimeout } from './reading.ts';
 
 export { iscatter } from './calls.ts';
 export { dispatching } from './programs/dispatching.ts';
@@ -34,20 +34,20 @@ export interface ComponentOptions extends Partial<ProxyOptions> {
 }
 
 /** Creates a process with a proxy. */
-export function component(name: NodeId, made: ComponentOptions): NodeSpec {
-  const { runs, group = `${made.component_type}s`, redis = 'redis', driver, ...options } = made;
+export function component(name: NodeId, config: ComponentOptions): NodeSpec {
+  const { runs, group = `${config.component_type}s`, redis = 'redis', driver, ...options } = config;
   const isDatagrams = driver === 'datagrams';
   return defineNode(name, group, [
     ...runs,
     definePart({
       name: 'proxy',
-      machine: proxyChart,
+      machine: proxyMachine,
       timers: {
-        pause: (context) => pauseBeforeTry(context as never),
-        sleep: (context) => sleepsFor(context as never),
-        silence: (context) => patience(context as never),
-        look: (context) => lifetimeOf(context as never),
-        lifetime: (context) => lifetimeOf(context as never),
+        pause: (context) => getRetryDelay(context as never),
+        sleep: (context) => getJoinDelay(context as never),
+        silence: (context) => getTimeout(context as never),
+        look: (context) => getPeerListLifetime(context as never),
+        lifetime: (context) => getPeerListLifetime(context as never),
       },
       durable: [],
       options: options as unknown as Payload,
@@ -59,12 +59,12 @@ export function component(name: NodeId, made: ComponentOptions): NodeSpec {
       instances: true,
     })),
     ...(options.knows ? [] : [redisClient(redis)]),
-    ...(options.entry_lifetime ? [renewing(name, { ...USUAL, ...options })] : []),
+    ...(options.entry_lifetime ? [renewing(name, { ...DEFAULT_OPTIONS, ...options })] : []),
   ]);
 }
 
 function datagrams(name: string): Part {
-  return definePart({ name, machine: datagramChart, timers: {}, durable: [] });
+  return definePart({ name, machine: datagramMachine, timers: {}, durable: [] });
 }
 
 const TYPES = {
@@ -73,7 +73,7 @@ const TYPES = {
   broadcast_receiver: 'SUB',
 } as const;
 
-function lifetimeOf({ options }: { readonly options: ProxyOptions }) {
+function getPeerListLifetime({ options }: { readonly options: ProxyOptions }) {
   const { peers_catch_lifetime: lifetime } = options;
   return { low: lifetime, high: lifetime };
 }

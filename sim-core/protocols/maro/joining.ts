@@ -11,40 +11,40 @@ import type { Range } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import { redis } from '../redis/index.ts';
-import { typesOf, type Peer, type Proxy } from './proxy.ts';
-import { askForPeers, hashOf } from './redis-entries.ts';
+import { getPeerTypes, type Peer, type Proxy } from './proxy.ts';
+import { queryPeers, getHashKey } from './redis-entries.ts';
 
 /** A reply from Redis. */
-export interface Answer {
+export interface RedisReply {
   readonly type: 'result';
   readonly value: Json;
   readonly error: string;
 }
 
 /** True if Redis is unreachable and the version does not retry. Only v0.3 retries. */
-export function failsAtOnce(proxy: Proxy, answer: Answer): boolean {
-  return isError(proxy, answer) && proxy.options.version !== 'v0.3';
+export function failsWithoutRetry(proxy: Proxy, reply: RedisReply): boolean {
+  return isError(proxy, reply) && proxy.options.version !== 'v0.3';
 }
 
-export function isError(_proxy: Proxy, { error }: Answer): boolean {
+export function isError(_proxy: Proxy, { error }: RedisReply): boolean {
   return error !== '';
 }
 
-function typeNow(proxy: Proxy): string {
-  return typesOf(proxy)[proxy.typeIndex] ?? '';
+function currentType(proxy: Proxy): string {
+  return getPeerTypes(proxy)[proxy.typeIndex] ?? '';
 }
 
 export function expectsNone(proxy: Proxy): boolean {
-  return typesOf(proxy).length === 0;
+  return getPeerTypes(proxy).length === 0;
 }
 
 export function countPeers(proxy: Proxy): PartCall {
-  return askForPeers(proxy, typeNow(proxy), 'HLEN');
+  return queryPeers(proxy, currentType(proxy), 'HLEN');
 }
 
-export function areEnough(proxy: Proxy, { value }: Answer): boolean {
+export function hasEnoughPeers(proxy: Proxy, { value }: RedisReply): boolean {
   const count = Array.isArray(value) ? value.length : Number(value);
-  return count >= (proxy.options.expected_peers[typeNow(proxy)] ?? 0);
+  return count >= (proxy.options.expected_peers[currentType(proxy)] ?? 0);
 }
 
 export function countTry({ tries }: Proxy): Partial<Proxy> {
@@ -56,56 +56,56 @@ export function hasNoTryLeft({ tries, options }: Proxy): boolean {
   return tries >= options.max_retries;
 }
 
-export function pauseBeforeTry({ options, tries }: Pick<Proxy, 'options' | 'tries'>): Range {
+export function getRetryDelay({ options, tries }: Pick<Proxy, 'options' | 'tries'>): Range {
   let pause = options.retry_interval_base_value;
   for (let n = 1; n < tries; n++) pause *= 2;
   return { low: pause, high: pause };
 }
 
-export function nameThem(proxy: Proxy): PartCall {
-  return askForPeers(proxy, typeNow(proxy), 'HKEYS');
+export function requestNames(proxy: Proxy): PartCall {
+  return queryPeers(proxy, currentType(proxy), 'HKEYS');
 }
 
 /**
  * True if all peers have left since they were counted, or if zero were expected, which is invalid.
  */
-export function areNone(proxy: Proxy, { value }: Answer): boolean {
-  const expected = proxy.options.expected_peers[typeNow(proxy)] ?? 0;
+export function hasNoNames(proxy: Proxy, { value }: RedisReply): boolean {
+  const expected = proxy.options.expected_peers[currentType(proxy)] ?? 0;
   return !Array.isArray(value) || value.slice(0, expected).length === 0;
 }
 
 /** Lists only the expected number of peers. A surplus peer still assumes that it is a member. */
-export function listThem(proxy: Proxy, { value }: Answer): Partial<Proxy> {
-  const type = typeNow(proxy);
+export function listPeers(proxy: Proxy, { value }: RedisReply): Partial<Proxy> {
+  const type = currentType(proxy);
   const names = (value as readonly string[]).slice(0, proxy.options.expected_peers[type]);
   const listed = names.map((name) => ({ name, address: '' }));
   return { peers: { ...proxy.peers, [type]: listed }, typeIndex: proxy.typeIndex + 1, tries: 0 };
 }
 
 export function hasAllTypes(proxy: Proxy): boolean {
-  return proxy.typeIndex >= typesOf(proxy).length;
+  return proxy.typeIndex >= getPeerTypes(proxy).length;
 }
 
-export function firstType(): Partial<Proxy> {
+export function resetTypeIndex(): Partial<Proxy> {
   return { typeIndex: 0, tries: 0 };
 }
 
-export function askWhere(proxy: Proxy): PartCall {
-  const type = typeNow(proxy);
+export function requestAddresses(proxy: Proxy): PartCall {
+  const type = currentType(proxy);
   const fields = (proxy.peers[type] ?? []).map(({ name }) => name);
-  return redis({ type: 'HMGET', key: hashOf(proxy, type), fields });
+  return redis({ type: 'HMGET', key: getHashKey(proxy, type), fields });
 }
 
 /** True if a peer has left since its name was read. */
-export function isGone(_proxy: Proxy, { value }: Answer): boolean {
+export function hasPeerLeft(_proxy: Proxy, { value }: RedisReply): boolean {
   return !Array.isArray(value) || value.includes(null);
 }
 
-export function noteWhere(proxy: Proxy, { value }: Answer): Partial<Proxy> {
-  const type = typeNow(proxy);
+export function storeAddresses(proxy: Proxy, { value }: RedisReply): Partial<Proxy> {
+  const type = currentType(proxy);
   const addresses = value as readonly string[];
-  const listed = (proxy.peers[type] ?? []).map(({ name }, place) => {
-    return { name, address: addresses[place] ?? '' };
+  const listed = (proxy.peers[type] ?? []).map(({ name }, index) => {
+    return { name, address: addresses[index] ?? '' };
   });
   return {
     peers: { ...proxy.peers, [type]: listed },
@@ -115,8 +115,8 @@ export function noteWhere(proxy: Proxy, { value }: Answer): Partial<Proxy> {
 }
 
 /** Skips discovery. Lists the configured peers at their initial addresses. */
-export function knowAll(proxy: Proxy): Partial<Proxy> {
-  const peers = typesOf(proxy).map((type): [string, readonly Peer[]] => {
+export function listKnownPeers(proxy: Proxy): Partial<Proxy> {
+  const peers = getPeerTypes(proxy).map((type): [string, readonly Peer[]] => {
     const names = proxy.options.knows?.[type] ?? [];
     return [type, names.map((name) => ({ name, address: `${name}:5001` }))];
   });
@@ -127,7 +127,7 @@ export function knowAll(proxy: Proxy): Partial<Proxy> {
 }
 
 export function isLastType(proxy: Proxy): boolean {
-  return proxy.typeIndex + 1 >= typesOf(proxy).length;
+  return proxy.typeIndex + 1 >= getPeerTypes(proxy).length;
 }
 
 /** True until the constructor returns. */
@@ -135,11 +135,11 @@ export function isStarting({ call }: Proxy): boolean {
   return call?.name === 'Proxy';
 }
 
-export function sleepsFor({ options }: Pick<Proxy, 'options'>): Range {
+export function getJoinDelay({ options }: Pick<Proxy, 'options'>): Range {
   const delay = options.knows === null ? options.delay_for_slow_joiner : 0;
   return { low: delay, high: delay };
 }
 
-export function isKnown({ options }: Proxy): boolean {
+export function hasKnownPeers({ options }: Proxy): boolean {
   return options.knows !== null;
 }

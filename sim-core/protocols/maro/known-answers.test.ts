@@ -7,7 +7,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { answersTo } from './testing/case.ts';
+import { runCase } from './testing/case.ts';
 
 const CASES = readFileSync(join(import.meta.dirname, 'testdata/calls.jsonl'), 'utf8')
   .trim()
@@ -15,11 +15,11 @@ const CASES = readFileSync(join(import.meta.dirname, 'testdata/calls.jsonl'), 'u
   .map((line) => JSON.parse(line));
 
 test.each(CASES)('v0.3: $case', ({ steps, built }) => {
-  expect(answersTo(steps, 'v0.3')).toEqual(built);
+  expect(runCase(steps, 'v0.3')).toEqual(built);
 });
 
 test.each(CASES)('v0.1: $case', ({ steps, built, v01 }) => {
-  expect(answersTo(steps, 'v0.1')).toEqual(v01 ?? built);
+  expect(runCase(steps, 'v0.1')).toEqual(v01 ?? built);
 });
 
 test('there are 33 cases', () => {

@@ -1,12 +1,12 @@
 /** Measures of the cost of distributing work. */
 import type { NodeId } from '../../base/names.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { handlerCallAt } from './batches.ts';
+import { getHandlerCall } from './batches.ts';
 import { PACKINGS, UNTIL_IT_IS_HANDLED, UNTIL_THE_LAST_REPLY } from './measure-words.ts';
-import { howLong, howMany, type Measure } from '../../checkers/measure.ts';
+import { timeBetween, eventCount, type Measure } from '../../checkers/measure.ts';
 
 /** Matches a socket `send` with this tag. The message is then serialized once for all copies. */
-function packs(sender: NodeId, tag: string): (event: TraceEvent) => boolean {
+function matchSerialization(sender: NodeId, tag: string): (event: TraceEvent) => boolean {
   return ({ kind, node, type, data }) => {
     const isSent = kind === 'call' && node === sender && type === 'send';
     return isSent && (data as { readonly as?: string }).as === tag;
@@ -14,15 +14,15 @@ function packs(sender: NodeId, tag: string): (event: TraceEvent) => boolean {
 }
 
 export function packings(sender: NodeId, tag: string): Measure {
-  return howMany(PACKINGS, packs(sender, tag));
+  return eventCount(PACKINGS, matchSerialization(sender, tag));
 }
 
 /** Time from the first sending call until the last call has all its replies. */
 export function untilTheLastReply(sender: NodeId, tag: string): Measure {
   const { unit: _, ...words } = UNTIL_THE_LAST_REPLY;
-  const isAnswer = ({ kind, node, type, why }: TraceEvent) =>
+  const isReturn = ({ kind, node, type, why }: TraceEvent) =>
     kind === 'end' && node === sender && type !== 'work' && why === 'ok';
-  return howLong(words, packs(sender, tag), isAnswer);
+  return timeBetween(words, matchSerialization(sender, tag), isReturn);
 }
 
 /**
@@ -39,7 +39,7 @@ export function untilItIsHandled(node: NodeId, tag: string): Measure {
         see(event) {
           if (event.node !== node) return;
           if (event.kind === 'deliver' && event.type === tag) arrived.push(event.at);
-          if (handlerCallAt(event) === null) return;
+          if (getHandlerCall(event) === null) return;
           longest = Math.max(longest, event.at - (arrived[handled] ?? event.at));
           handled++;
         },

@@ -52,10 +52,10 @@ export interface Forward extends Reply {
 export function replyTo(
   message: Message,
   { tag, payload, ack_reply = false }: Reply,
-  how: { readonly version: Version; readonly self: NodeId; readonly message_id: string },
+  sender: { readonly version: Version; readonly self: NodeId; readonly message_id: string },
 ): Message {
   const { session_type } = message;
-  const { version, self, message_id } = how;
+  const { version, self, message_id } = sender;
   const isOld = version === 'v0.1';
   return {
     tag: tag || message.tag,
@@ -66,29 +66,29 @@ export function replyTo(
     message_id,
     // v0.1 labels the reply to a notification as part of a task session.
     ...(session_type && { session_type: isOld ? 'task' : session_type }),
-    ...(session_type && { session_stage: stageOf(session_type, ack_reply) }),
+    ...(session_type && { session_stage: getReplyStage(session_type, ack_reply) }),
   };
 }
 
-function stageOf(session_type: SessionType, isAck: boolean): SessionStage {
+function getReplyStage(session_type: SessionType, isAck: boolean): SessionStage {
   if (session_type === 'notification') return 'notification_receive';
   return isAck ? 'task_receive' : 'task_complete';
 }
 
 /** Creates a forwarded message. The final reply goes to the forwarder, not the original sender. */
-export function forwarded(
+export function forwardMessage(
   message: Message,
   { destination, tag, payload }: Forward,
-  how: { readonly version: Version; readonly self: NodeId; readonly message_id: string },
+  sender: { readonly version: Version; readonly self: NodeId; readonly message_id: string },
 ): Message {
-  const isOld = how.version === 'v0.1';
+  const isOld = sender.version === 'v0.1';
   return {
     ...message,
     tag: tag || message.tag,
-    source: isOld ? how.self : message.destination,
+    source: isOld ? sender.self : message.destination,
     destination,
     payload: isOld && isFalsy(payload) ? message.payload : (payload ?? null),
-    message_id: how.message_id,
+    message_id: sender.message_id,
     ...(message.session_type && isOld ? { session_type: 'task' } : {}),
   };
 }

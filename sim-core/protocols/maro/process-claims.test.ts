@@ -1,6 +1,6 @@
 /** Process and task claims on hand-written traces. */
 import { describe, expect, it } from 'vitest';
-import { event, judged } from '../../testing/told.ts';
+import { event, judgeEvents } from '../../testing/event-builder.ts';
 import * as claims from './process-claims.ts';
 
 const ends = (node, exit) => event('crash', { node, data: exit === undefined ? null : { exit } });
@@ -13,11 +13,11 @@ const works = (node, key) =>
 const did = (node, key) =>
   event('end', { node, type: 'work', request: `${node} ${key}`, why: 'ok', data: {} });
 
-const outcome = (claim, ...told) => judged(claim, told).outcome;
+const outcome = (claim, ...events) => judgeEvents(claim, events).outcome;
 
 it('distinguishes a process that exits from one that is killed', () => {
   expect(outcome(claims.masterExits('M'), ends('M'))).toBe('holds');
-  expect(judged(claims.masterExits('M'), [ends('M', 64)]).sentence).toBe(
+  expect(judgeEvents(claims.masterExits('M'), [ends('M', 64)]).sentence).toBe(
     'M’s process exited with code 64.',
   );
   expect(outcome(claims.masterExits('M'), ends('W1', 64), ends('M', 0))).toBe('holds');
@@ -32,7 +32,7 @@ it('reports the exception with which a process gave up', () => {
     why: 'fail',
     data: { error: 'PeersMissError 1002' },
   });
-  expect(judged(claims.givesUp(), [joins('M'), fails]).sentence).toBe(
+  expect(judgeEvents(claims.givesUp(), [joins('M'), fails]).sentence).toBe(
     'M did not find its peers and gave up: PeersMissError 1002.',
   );
   expect(outcome(claims.givesUp(), joins('M'), joined('M', ['W1']))).toBe('holds');
@@ -42,7 +42,7 @@ describe('the master’s peer list', () => {
   it('is reported if it has fewer workers than expected', () => {
     const claim = claims.startsWithFewer('M', 2);
     expect(outcome(claim, joins('M'), joined('M', ['W1', 'W2']))).toBe('holds');
-    expect(judged(claim, [joins('M'), joined('M', ['W1'])]).sentence).toBe(
+    expect(judgeEvents(claim, [joins('M'), joined('M', ['W1'])]).sentence).toBe(
       'M needs 2 workers, but started with W1 only.',
     );
   });
@@ -50,7 +50,7 @@ describe('the master’s peer list', () => {
   it('is reported only if a worker was already dead when it was listed', () => {
     const claim = claims.listsTheDead('M');
     const lists = [joins('M'), joined('M', ['W1', 'W2'])];
-    expect(judged(claim, [ends('W2'), ...lists])).toMatchObject({
+    expect(judgeEvents(claim, [ends('W2'), ...lists])).toMatchObject({
       outcome: 'violated',
       witness: [0, 2],
       sentence: 'M lists W2, which is dead.',
@@ -73,17 +73,17 @@ describe('tasks', () => {
       }),
     );
     const claim = claims.taskLost(tasks);
-    expect(judged(claim, [...sent, works('W1', 'one'), works('W2', 'two')])).toMatchObject({
+    expect(judgeEvents(claim, [...sent, works('W1', 'one'), works('W2', 'two')])).toMatchObject({
       outcome: 'holds',
       premises: 2,
       sentence: '2 tasks, each started.',
     });
-    expect(judged(claim, [...sent, works('W1', 'one')])).toMatchObject({
+    expect(judgeEvents(claim, [...sent, works('W1', 'one')])).toMatchObject({
       outcome: 'violated',
       premises: 2,
       sentence: 'Two was never started.',
     });
-    expect(judged(claim, [])).toMatchObject({ outcome: 'holds', premises: 0 });
+    expect(judgeEvents(claim, [])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 
   it('are executed twice if two workers finish them, or one does so twice', () => {
@@ -91,14 +91,14 @@ describe('tasks', () => {
     const once = [works('W1', 'one'), did('W1', 'one')];
     const byOther = [works('W2', 'one'), did('W2', 'one')];
     expect(outcome(claim, ...once, works('W2', 'one'))).toBe('holds');
-    expect(judged(claim, [...once, ...byOther]).sentence).toBe('one was done by W1 and W2.');
-    expect(judged(claim, [...once, ...once]).sentence).toBe('one was done by W1, twice.');
+    expect(judgeEvents(claim, [...once, ...byOther]).sentence).toBe('one was done by W1 and W2.');
+    expect(judgeEvents(claim, [...once, ...once]).sentence).toBe('one was done by W1, twice.');
   });
 
   it('are out of order if they start out of order', () => {
     const claim = claims.outOfOrder(tasks);
     expect(outcome(claim, works('W1', 'one'), works('W2', 'two'))).toBe('holds');
-    expect(judged(claim, [works('W2', 'two'), works('W1', 'one')])).toMatchObject({
+    expect(judgeEvents(claim, [works('W2', 'two'), works('W1', 'one')])).toMatchObject({
       outcome: 'violated',
       witness: [0, 1],
     });
@@ -109,7 +109,7 @@ it('names the workers that missed a broadcast', () => {
   const claim = claims.broadcastIsMissed(['W1', 'W2'], 'round 1');
   const says = event('begin', { node: 'M', type: 'broadcast', data: { key: 'worker', args: {} } });
   expect(outcome(claim, says, works('W1', 'round 1'), works('W2', 'round 1'))).toBe('holds');
-  expect(judged(claim, [says, works('W1', 'round 1')]).sentence).toBe(
+  expect(judgeEvents(claim, [says, works('W1', 'round 1')]).sentence).toBe(
     'W2 did not get the broadcast.',
   );
 });
@@ -123,5 +123,5 @@ it('counts every process that was ever registered in Redis', () => {
       data: { key: 'group:worker', value: names.map((name) => [name, `${name}:5001`]), version: 1 },
     });
   expect(outcome(claim, holds('W1'), holds('W2'))).toBe('holds');
-  expect(judged(claim, [holds('W1')]).sentence).toContain('W2 never registered in Redis');
+  expect(judgeEvents(claim, [holds('W1')]).sentence).toContain('W2 never registered in Redis');
 });

@@ -2,48 +2,48 @@
  * Claims about process startup, exit and rejoining. They are checked on operations, facts and
  * crashes.
  */
-import { allOf, count, eachOf } from '../../base/numbers-in-words.ts';
+import { formatList, count, formatEach } from '../../base/format.ts';
 import type { NodeId } from '../../base/names.ts';
 import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
 } from '../../checkers/claim.ts';
-import { asData, keysOf } from '../../checkers/kept.ts';
-import { atEach, type Look } from '../../checkers/look.ts';
-import { aboutTheEnd } from '../../checkers/memory.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
+import { serializeState, toKeySet } from '../../checkers/monitor-state.ts';
+import { statelessObserver, type Observer } from '../../checkers/observer.ts';
+import { checkedAtEnd } from '../../checkers/memory.ts';
+import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { NON_RESTART_EXIT_CODE } from './errors.ts';
-import { atOnce, ofCalls, type Outcome } from './call-claims.ts';
-import { CallsMade, workOf, type Made } from './calls-made.ts';
+import { checkEachEvent, checkCalls, type FinalCalls } from './call-claims.ts';
+import { CallLog, listWork, type CallRecord } from './call-log.ts';
 import * as words from './process-claim-words.ts';
 
 /** Returns the exit code if the event is a process exiting by itself, or null. */
-function exitAt({ kind, data }: TraceEvent): number | null {
+function getExitCode({ kind, data }: TraceEvent): number | null {
   const { exit = null } = (data ?? {}) as { readonly exit?: number };
   return kind === 'crash' ? exit : null;
 }
 
 function exits(
-  claim: ClaimWords,
-  isMeant: (node: NodeId, code: number) => boolean,
-  fine = 'No process exited by itself.',
+  claim: ClaimInfo,
+  matches: (node: NodeId, code: number) => boolean,
+  holdsText = 'No process exited by itself.',
 ): Claim {
-  const look = atEach(['crash'], (event) => {
-    const code = exitAt(event);
-    if (code === null || !isMeant(event.node, code)) return null;
+  const observer = statelessObserver(['crash'], (event) => {
+    const code = getExitCode(event);
+    if (code === null || !matches(event.node, code)) return null;
     return violated(`${event.node}’s process exited with code ${code}.`, [event.index]);
   });
-  return atOnce(claim, look, fine);
+  return checkEachEvent(claim, observer, holdsText);
 }
 
 export function masterExits(master: NodeId): Claim {
-  const isMeant = (node: NodeId, code: number) => node === master && code === NON_RESTART_EXIT_CODE;
-  return exits(words.MASTER_EXITS, isMeant, `No worker’s message made ${master} exit.`);
+  const matches = (node: NodeId, code: number) => node === master && code === NON_RESTART_EXIT_CODE;
+  return exits(words.MASTER_EXITS, matches, `No worker’s message made ${master} exit.`);
 }
 
 export function workerExits(master: NodeId): Claim {
@@ -59,30 +59,30 @@ export function loopEnds(): Claim {
 }
 
 export function givesUp(): Claim {
-  const look = atEach(['end'], (event) => {
+  const observer = statelessObserver(['end'], (event) => {
     const { error = '' } = (event.data ?? {}) as { readonly error?: string };
     if (event.kind !== 'end' || event.type !== 'Proxy' || event.why !== 'fail') return null;
     return violated(`${event.node} did not find its peers and gave up: ${error}.`, [event.index]);
   });
-  return atOnce(words.GIVES_UP, look, 'No process gave up looking for its peers.');
+  return checkEachEvent(words.GIVES_UP, observer, 'No process gave up looking for its peers.');
 }
 
 /** @param expected the number of workers that the master needs */
 export function startsWithFewer(master: NodeId, expected: number): Claim {
-  const startIn = ({ all }: CallsMade) =>
+  const findStart = ({ all }: CallLog) =>
     all.find(({ name, node, outcome }) => name === 'Proxy' && node === master && outcome === 'ok');
-  const listedIn = (calls: CallsMade) => (startIn(calls)?.value ?? []) as readonly NodeId[];
-  const judge = ({ calls }: Outcome) => {
-    const [start, listed] = [startIn(calls), listedIn(calls)];
+  const getListedPeers = (calls: CallLog) => (findStart(calls)?.value ?? []) as readonly NodeId[];
+  const judge = ({ calls }: FinalCalls) => {
+    const [start, listed] = [findStart(calls), getListedPeers(calls)];
     if (!start) return holds(`${master} never started.`, 0);
     if (listed.length >= expected) {
       return holds(`${master} started with ${count(listed.length, 'worker')}.`, 1);
     }
-    const found = listed.length === 0 ? 'none' : `${allOf(listed)} only`;
+    const found = listed.length === 0 ? 'none' : `${formatList(listed)} only`;
     const sentence = `${master} needs ${count(expected, 'worker')}, but started with ${found}.`;
     return violated(sentence, [start.ended], 1);
   };
-  return ofCalls(words.STARTS_WITH_FEWER, judge, (calls) => listedIn(calls).length);
+  return checkCalls(words.STARTS_WITH_FEWER, judge, (calls) => getListedPeers(calls).length);
 }
 
 export function allAreRegistered(nodes: readonly NodeId[]): Claim {
@@ -93,20 +93,20 @@ export function allAreRegistered(nodes: readonly NodeId[]): Claim {
       const seen = new Map<NodeId, number>();
       return {
         see(event) {
-          const written = stated(event, 'committed')?.value;
+          const written = readFact(event, 'committed')?.value;
           if (!Array.isArray(written)) return;
           // The value is a Redis hash of names and addresses.
           for (const [name] of written as readonly (readonly [NodeId, string])[]) {
             if (!seen.has(name)) seen.set(name, event.index);
           }
         },
-        state: () => asData(keysOf(seen)),
+        state: () => serializeState(toKeySet(seen)),
         verdict(run) {
           const missing = nodes.filter((name) => !seen.has(name));
-          const witness = inOrder(nodes.flatMap((name) => seen.get(name) ?? []));
+          const witness = toWitness(nodes.flatMap((name) => seen.get(name) ?? []));
           if (missing.length === 0)
             return holds('All processes are registered in Redis.', nodes.length, witness);
-          return notYet(`${allOf(missing)} never registered in Redis.`, run, {
+          return judgeMissing(`${formatList(missing)} never registered in Redis.`, run, {
             witness,
           });
         },
@@ -117,19 +117,19 @@ export function allAreRegistered(nodes: readonly NodeId[]): Claim {
 
 // Returns the work operations for a task. An operation's key names its task.
 
-function doneBy({ all }: CallsMade, task: string): readonly Made[] {
+function findWork({ all }: CallLog, task: string): readonly CallRecord[] {
   return all.filter(({ name, key }) => name === 'work' && key === task);
 }
 
 /** Example: "Task 1 and task 2 were never started." */
-function neverBegun(tasks: readonly string[]): string {
-  const names = allOf(tasks);
+function describeUnstarted(tasks: readonly string[]): string {
+  const names = formatList(tasks);
   const were = tasks.length === 1 ? 'was' : 'were';
   return `${names.slice(0, 1).toUpperCase()}${names.slice(1)} ${were} never started.`;
 }
 
 /** Returns the payload that a program passes to its proxy to send. */
-function sentBy({ kind, peerPart, data }: TraceEvent): string {
+function getSentPayload({ kind, peerPart, data }: TraceEvent): string {
   if (kind !== 'call' || peerPart !== 'proxy') return '';
   const { message } = (data ?? {}) as { readonly message?: { readonly payload?: unknown } };
   return String(message?.payload ?? '');
@@ -141,20 +141,21 @@ export function taskLost(tasks: readonly string[]): Claim {
     ...words.TASK_LOST,
     memory: { eventKinds: ['begin', 'call'], isAboutTheEnd: true },
     monitor() {
-      const calls = new CallsMade();
+      const calls = new CallLog();
       const sent = new Set<string>();
       return {
         see(event) {
           calls.see(event);
-          sent.add(sentBy(event));
+          sent.add(getSentPayload(event));
         },
-        state: () => tasks.map((task) => [sent.has(task), doneBy(calls, task).length > 0]),
+        state: () => tasks.map((task) => [sent.has(task), findWork(calls, task).length > 0]),
         verdict(run) {
-          const meant = tasks.filter((task) => sent.has(task));
-          const lost = meant.filter((task) => doneBy(calls, task).length === 0);
-          if (lost.length > 0) return notYet(neverBegun(lost), run, { premises: meant.length });
-          const sentence = `${eachOf(meant.length, 'task', 'started')}.`;
-          return holds(meant.length === 0 ? 'No task was sent.' : sentence, meant.length);
+          const sentTasks = tasks.filter((task) => sent.has(task));
+          const lost = sentTasks.filter((task) => findWork(calls, task).length === 0);
+          if (lost.length > 0)
+            return judgeMissing(describeUnstarted(lost), run, { premises: sentTasks.length });
+          const sentence = `${formatEach(sentTasks.length, 'task', 'started')}.`;
+          return holds(sentTasks.length === 0 ? 'No task was sent.' : sentence, sentTasks.length);
         },
       };
     },
@@ -162,80 +163,80 @@ export function taskLost(tasks: readonly string[]): Claim {
 }
 
 export function executedTwice(tasks: readonly string[]): Claim {
-  return ofCalls(words.EXECUTED_TWICE, ({ calls }) => {
+  return checkCalls(words.EXECUTED_TWICE, ({ calls }) => {
     for (const task of tasks) {
-      const [first, second] = doneBy(calls, task).filter(({ outcome }) => outcome === 'ok');
+      const [first, second] = findWork(calls, task).filter(({ outcome }) => outcome === 'ok');
       if (!first || !second) continue;
       const by =
         first.node === second.node ? `${first.node}, twice` : `${first.node} and ${second.node}`;
       return violated(`${task} was done by ${by}.`, [first.ended, second.ended], tasks.length);
     }
-    const done = tasks.filter((task) => doneBy(calls, task).length > 0).length;
+    const done = tasks.filter((task) => findWork(calls, task).length > 0).length;
     return holds(done === 0 ? 'No task was done.' : 'No task was done twice.', done);
   });
 }
 
 /** @param tasks in the order of sending */
 export function outOfOrder(tasks: readonly string[]): Claim {
-  const asBegun = ({ all }: CallsMade) =>
+  const getStartOrder = ({ all }: CallLog) =>
     all.flatMap(({ name, key }) => (name === 'work' ? [key] : []));
-  const judge = ({ calls }: Outcome) => {
-    const begun = tasks.flatMap((task) => doneBy(calls, task).slice(0, 1));
-    for (const [place, next] of begun.entries()) {
-      const before = begun.slice(0, place).find((one) => one.begun > next.begun);
+  const judge = ({ calls }: FinalCalls) => {
+    const begun = tasks.flatMap((task) => findWork(calls, task).slice(0, 1));
+    for (const [index, next] of begun.entries()) {
+      const before = begun.slice(0, index).find((one) => one.begun > next.begun);
       if (!before) continue;
       const sentence = `The worker started ${next.key} before the earlier ${before.key}.`;
       return violated(sentence, [next.begun, before.begun], begun.length);
     }
-    const fine = 'The tasks started in the order they were sent.';
-    return holds(begun.length === 0 ? 'No task was started.' : fine, begun.length);
+    const holdsText = 'The tasks started in the order they were sent.';
+    return holds(begun.length === 0 ? 'No task was started.' : holdsText, begun.length);
   };
-  return ofCalls(words.OUT_OF_ORDER, judge, asBegun);
+  return checkCalls(words.OUT_OF_ORDER, judge, getStartOrder);
 }
 
 export function workerIsOnline(workers: readonly NodeId[]): Claim {
-  return ofCalls(words.WORKER_IS_ONLINE, ({ calls, run }) => {
-    const done = workers.flatMap((name) => workOf(calls, name)).find(({ ended }) => ended >= 0);
+  return checkCalls(words.WORKER_IS_ONLINE, ({ calls, run }) => {
+    const done = workers.flatMap((name) => listWork(calls, name)).find(({ ended }) => ended >= 0);
     if (done) return holds(`${done.node} has done ${done.key}.`, 1, [done.ended]);
-    return notYet('No worker did anything.', run);
+    return judgeMissing('No worker did anything.', run);
   });
 }
 
 /** @param task the broadcast's payload */
 export function broadcastIsMissed(workers: readonly NodeId[], task: string): Claim {
-  return aboutTheEnd(
-    ofCalls(words.BROADCAST_IS_MISSED, ({ calls, dead }) => {
-      const told = calls.all.find(({ name }) => name === 'broadcast');
-      if (!told) return holds('Nothing was broadcast.', 0);
-      const heard = doneBy(calls, task).map(({ node }) => node);
-      const living = workers.filter((name) => heard.includes(name) || !dead.has(name));
-      const missing = living.filter((name) => !heard.includes(name));
+  return checkedAtEnd(
+    checkCalls(words.BROADCAST_IS_MISSED, ({ calls, dead }) => {
+      const broadcast = calls.all.find(({ name }) => name === 'broadcast');
+      if (!broadcast) return holds('Nothing was broadcast.', 0);
+      const recipients = findWork(calls, task).map(({ node }) => node);
+      const living = workers.filter((name) => recipients.includes(name) || !dead.has(name));
+      const missing = living.filter((name) => !recipients.includes(name));
       if (missing.length === 0) {
-        return holds('All workers got the broadcast.', living.length, [told.begun]);
+        return holds('All workers got the broadcast.', living.length, [broadcast.begun]);
       }
-      const sentence = `${allOf(missing)} did not get the broadcast.`;
-      return violated(sentence, [told.begun], workers.length);
+      const sentence = `${formatList(missing)} did not get the broadcast.`;
+      return violated(sentence, [broadcast.begun], workers.length);
     }),
   );
 }
 
 export function listsTheDead(master: NodeId): Claim {
-  const look = (): Look<Judgement | null> => {
+  const observer = (): Observer<Judgement | null> => {
     const dead = new Map<NodeId, number>();
     return {
       eventKinds: ['crash', 'restart', 'end'],
-      state: () => keysOf(dead),
+      state: () => toKeySet(dead),
       see({ kind, node, type, why, index, data }) {
         if (kind === 'crash') dead.set(node, index);
         if (kind === 'restart') dead.delete(node);
         if (kind !== 'end' || type !== 'Proxy' || node !== master || why !== 'ok') return null;
         const { value } = data as { readonly value: readonly NodeId[] };
         const name = value.find((one) => dead.has(one));
-        const death = dead.get(name ?? '');
-        if (death === undefined) return null;
-        return violated(`${master} lists ${name ?? ''}, which is dead.`, [death, index]);
+        const crashIndex = dead.get(name ?? '');
+        if (crashIndex === undefined) return null;
+        return violated(`${master} lists ${name ?? ''}, which is dead.`, [crashIndex, index]);
       },
     };
   };
-  return atOnce(words.LISTS_THE_DEAD, look, 'All listed workers are alive.');
+  return checkEachEvent(words.LISTS_THE_DEAD, observer, 'All listed workers are alive.');
 }

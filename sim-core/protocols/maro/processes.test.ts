@@ -29,7 +29,7 @@ const worker = (name, options = {}, runs = []) =>
   });
 
 /** Returns the master's exit code and exit time, in tenths of a second. Messages take 1 ms. */
-function endOf(nodes, { script = [], lasts = 400 } = {}) {
+function runUntilExit(nodes, { script = [], lasts = 400 } = {}) {
   const events = playNodes([...nodes, redis], script, lasts * 1000);
   const end = events.find(({ kind, node }) => kind === 'crash' && node === 'master');
   const joined = events.find(({ kind, node }) => kind === 'end' && node === 'master');
@@ -48,21 +48,21 @@ describe('startup', () => {
   });
 
   it('checks five times in v0.1 and ten times in later versions', () => {
-    expect(endOf([master([], { version: 'v0.1' })])).toEqual(gaveUp(31));
-    expect(endOf([master([])])).toEqual(gaveUp(1023));
+    expect(runUntilExit([master([], { version: 'v0.1' })])).toEqual(gaveUp(31));
+    expect(runUntilExit([master([])])).toEqual(gaveUp(1023));
   });
 
   it('fails if it expects zero peers of a type, or no types', () => {
     const none = { expected_peers: { worker: 0 } };
-    expect(endOf([master([], none), worker('worker_1')])).toEqual(gaveUp(0));
-    expect(endOf([master([], { expected_peers: {} })])).toMatchObject({
+    expect(runUntilExit([master([], none), worker('worker_1')])).toEqual(gaveUp(0));
+    expect(runUntilExit([master([], { expected_peers: {} })])).toMatchObject({
       error: 'PeersMissError 1002',
     });
   });
 
   it('fails immediately without Redis, except in v0.3, which retries for 102.3 s', () => {
     const script = [at(1, crash('redis'))];
-    const without = (version) => endOf([master([], { version })], { script });
+    const without = (version) => runUntilExit([master([], { version })], { script });
     for (const version of ['v0.1', 'v0.2']) {
       expect(without(version)).toMatchObject({ code: 1, error: 'ConnectionError' });
     }
@@ -77,13 +77,15 @@ describe('with rejoin', () => {
 
   it('stops the whole job after 300 s with too few peers', () => {
     const nodes = [master([sendsAt(20, 'worker_1')], on), worker('worker_1', on, leaves)];
-    expect(endOf(nodes)).toMatchObject({ code: 65, at: 3201 });
+    expect(runUntilExit(nodes)).toMatchObject({ code: 65, at: 3201 });
   });
 
   it('fails if Redis is down when it refreshes the peer list', () => {
     const nodes = [master([sendsAt(20, 'worker_1')], on), worker('worker_1', on)];
-    expect(endOf(nodes, { script: [at(seconds(10), crash('redis'))] })).toMatchObject({ code: 1 });
-    expect(endOf(nodes)).toBe(null);
+    expect(runUntilExit(nodes, { script: [at(seconds(10), crash('redis'))] })).toMatchObject({
+      code: 1,
+    });
+    expect(runUntilExit(nodes)).toBe(null);
   });
 
   it('does not mistake a worker_eval for a worker', () => {
@@ -93,14 +95,14 @@ describe('with rejoin', () => {
       worker('worker_1', on, leaves),
       worker('worker_eval_1', on),
     ];
-    expect(endOf(nodes)).toBe(null);
+    expect(runUntilExit(nodes)).toBe(null);
   });
 
   it('distinguishes a peer that has left from a name that was never listed', () => {
     const two = { ...on, expected_peers: { worker: 2 } };
     const end = (to) => {
       const workers = [worker('worker_1', on, leaves), worker('worker_2', on)];
-      return endOf([master([sendsAt(20, to)], two), ...workers], { lasts: 40 });
+      return runUntilExit([master([sendsAt(20, to)], two), ...workers], { lasts: 40 });
     };
     expect(end('worker_1')).toBe(null);
     expect(end('worker_3')).toMatchObject({ code: 64, at: 200 });
@@ -110,7 +112,7 @@ describe('with rejoin', () => {
   it('v0.3 exits on the first send to a name that MARO generated', () => {
     const late = { enable_rejoin: true };
     const nodes = [master([sendsAt(5, 'worker_1')], late), worker('worker_1', late)];
-    expect(endOf(nodes, { lasts: 20 })).toMatchObject({ code: 64, at: 50 });
+    expect(runUntilExit(nodes, { lasts: 20 })).toMatchObject({ code: 64, at: 50 });
   });
 });
 

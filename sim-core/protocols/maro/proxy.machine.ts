@@ -17,18 +17,18 @@ import type { AnyStateMachine } from 'xstate';
 import {
   begin,
   call,
-  chartOf,
+  defineMachine,
   end,
   exit,
   fact,
   setTimer,
   update,
   when,
-} from '../../kernel/chart.ts';
+} from '../../kernel/machine.ts';
 import type { Received } from '../zeromq/index.ts';
-import * as answering from './answering.ts';
+import * as answering from './results.ts';
 import * as calling from './calling.ts';
-import { raised } from './errors.ts';
+import { maroException } from './errors.ts';
 import * as joining from './joining.ts';
 import { initialProxy, type Proxy } from './proxy.ts';
 import * as reading from './reading.ts';
@@ -37,28 +37,28 @@ import { leaveRedis } from './redis-entries.ts';
 import * as sockets from './sockets.ts';
 import { connecting, endWith, interrupts, raise, starting } from './starting.ts';
 
-interface Plain {
+interface SimpleInput {
   readonly type: 'Proxy' | 'SIGTERM' | 'sent' | 'terminated' | 'lifetime';
   readonly from: string;
 }
 
 type Input =
-  | Plain
-  | answering.Exiting
-  | sockets.Closing
+  | SimpleInput
+  | answering.ExitCall
+  | sockets.CloseCall
   | Received
-  | joining.Answer
-  | calling.Sending
-  | calling.Scattering
-  | calling.Broadcasting
-  | calling.Replying
-  | calling.Forwarding
-  | reading.Receiving
-  | reading.ReceivingById;
+  | joining.RedisReply
+  | calling.SendCall
+  | calling.ScatterCall
+  | calling.BroadcastCall
+  | calling.ReplyCall
+  | calling.ForwardCall
+  | reading.ReceiveCall
+  | reading.ReceiveByIdCall;
 
-const { createMachine } = chartOf<Proxy, Input>()('pause', 'sleep', 'silence', 'look');
+const { createMachine } = defineMachine<Proxy, Input>()('pause', 'sleep', 'silence', 'look');
 
-const closes = [update(sockets.beginClose), begin(calling.operationOf)];
+const closes = [update(sockets.beginClose), begin(calling.toOperation)];
 
 const idle = {
   on: {
@@ -67,11 +67,11 @@ const idle = {
     scatter: { target: 'beginning', actions: update(calling.beginScatter) },
     iscatter: { target: 'beginning', actions: update(calling.beginScatter) },
     broadcast: [
-      { guard: when(calling.isNoType), ...endWith(answering.dontRestart) },
+      { guard: when(calling.isUnknownType), ...endWith(answering.exitWithoutRestart) },
       { target: 'beginning', actions: update(calling.beginBroadcast) },
     ],
     ibroadcast: [
-      { guard: when(calling.isNoType), ...endWith(answering.dontRestart) },
+      { guard: when(calling.isUnknownType), ...endWith(answering.exitWithoutRestart) },
       { target: 'beginning', actions: update(calling.beginBroadcast) },
     ],
     reply: [
@@ -80,7 +80,7 @@ const idle = {
         target: 'raising',
         actions: [
           update(calling.beginReply),
-          update(answering.raises({ error: 'AttributeError' })),
+          update(answering.setException({ error: 'AttributeError' })),
         ],
       },
       { target: 'beginning', actions: update(calling.beginReply) },
@@ -91,7 +91,7 @@ const idle = {
         target: 'raising',
         actions: [
           update(calling.beginForward),
-          update(answering.raises({ error: 'AttributeError' })),
+          update(answering.setException({ error: 'AttributeError' })),
         ],
       },
       { target: 'beginning', actions: update(calling.beginForward) },
@@ -99,17 +99,20 @@ const idle = {
     receive: { target: 'reading', actions: update(reading.beginReceive) },
     receive_by_id: [
       {
-        guard: when(reading.refusesNone),
+        guard: when(reading.rejectsNone),
         target: 'raising',
-        actions: [update(reading.beginById), update(answering.raises({ error: 'TypeError' }))],
+        actions: [
+          update(reading.beginById),
+          update(answering.setException({ error: 'TypeError' })),
+        ],
       },
       { target: 'beginning', actions: update(reading.beginById) },
     ],
     close: [
-      { guard: when(joining.isKnown), target: 'closing', actions: closes },
+      { guard: when(joining.hasKnownPeers), target: 'closing', actions: closes },
       { target: 'signingOff', actions: closes },
     ],
-    exit: { target: 'leaving', actions: update(answering.endsAsAsked) },
+    exit: { target: 'leaving', actions: update(answering.exitWithCode) },
   },
 };
 
@@ -119,35 +122,39 @@ const sending = {
       {
         guard: when(answering.isOperation),
         target: 'next',
-        actions: begin(calling.operationOf),
+        actions: begin(calling.toOperation),
       },
       { target: 'next' },
     ],
   },
   next: {
     always: [
-      { guard: when(calling.isToWait), target: 'recalling' },
+      { guard: when(calling.shouldWait), target: 'recalling' },
       { guard: when(calling.hasSentAll), target: 'answering' },
-      { guard: when(rejoining.isOfNoType), ...endWith(answering.dontRestart) },
-      { guard: when(rejoining.isToLook), target: 'looking', actions: update(rejoining.isFresh) },
-      { guard: when(rejoining.areTooFew), target: 'short' },
-      { guard: when(calling.isForAll), target: 'sending' },
+      { guard: when(rejoining.hasUnknownType), ...endWith(answering.exitWithoutRestart) },
       {
-        guard: when(rejoining.isToKeep),
-        actions: [fact(rejoining.keeping), update(rejoining.keep)],
+        guard: when(rejoining.shouldRefresh),
+        target: 'looking',
+        actions: update(rejoining.beginRefresh),
       },
-      { guard: when(calling.raisesForStranger), ...raise(raised('DriverSendError')) },
-      { guard: when(calling.isStranger), ...endWith(answering.dontRestart) },
-      { guard: when(rejoining.hasKept), actions: update(rejoining.sendKept) },
+      { guard: when(rejoining.hasTooFewPeers), target: 'short' },
+      { guard: when(calling.isBroadcast), target: 'sending' },
+      {
+        guard: when(rejoining.isPeerAway),
+        actions: [fact(rejoining.reportUnsent), update(rejoining.cacheOrDrop)],
+      },
+      { guard: when(calling.raisesForUnknownPeer), ...raise(maroException('DriverSendError')) },
+      { guard: when(calling.isUnknownPeer), ...endWith(answering.exitWithoutRestart) },
+      { guard: when(rejoining.hasCached), actions: update(rejoining.sendCached) },
       { target: 'sending' },
     ],
   },
   sending: {
-    entry: call(calling.handOver),
+    entry: call(calling.sendToSocket),
     on: { sent: { target: 'next', actions: update(calling.countSent) } },
   },
   looking: {
-    entry: call(rejoining.askWho),
+    entry: call(rejoining.requestPeers),
     on: {
       ...interrupts,
       result: [
@@ -155,17 +162,17 @@ const sending = {
         {
           guard: when(joining.isLastType),
           target: 'connecting',
-          actions: [update(rejoining.compare), setTimer(rejoining.lifetime)],
+          actions: [update(rejoining.updatePeers), setTimer(rejoining.lifetime)],
         },
-        { target: 'looking', reenter: true, actions: update(rejoining.compare) },
+        { target: 'looking', reenter: true, actions: update(rejoining.updatePeers) },
       ],
     },
   },
   short: {
     after: {
       look: [
-        { guard: when(rejoining.isOverdue), ...endWith(answering.stopTheJob) },
-        { target: 'looking', actions: update(rejoining.lookAgain) },
+        { guard: when(rejoining.isOverdue), ...endWith(answering.exitAndStopJob) },
+        { target: 'looking', actions: update(rejoining.retryRefresh) },
       ],
     },
   },
@@ -177,9 +184,12 @@ const receiving = {
       {
         guard: when(reading.hasTooMany),
         target: 'raising',
-        actions: [update(reading.loseTaken), update(answering.raises({ error: 'ValueError' }))],
+        actions: [
+          update(reading.discardTaken),
+          update(answering.setException({ error: 'ValueError' })),
+        ],
       },
-      { target: 'waiting', actions: update(reading.recall) },
+      { target: 'waiting', actions: update(reading.takeFromCache) },
     ],
   },
   waiting: { entry: fact(reading.awaits), always: 'reading' },
@@ -187,36 +197,40 @@ const receiving = {
     always: [
       { guard: when(reading.hasAll), target: 'answering' },
       {
-        guard: when(reading.listensNot),
-        actions: [call(reading.listen), update(reading.isListening)],
+        guard: when(reading.isNotListening),
+        actions: [call(reading.listen), update(reading.markListening)],
       },
       {
-        guard: when(reading.isTextWanted),
+        guard: when(reading.failsOnStringId),
         target: 'raising',
         actions: [
-          call(reading.readOn),
+          call(reading.readNext),
           update(reading.take),
-          update(answering.raises({ error: 'AttributeError' })),
+          update(answering.setException({ error: 'AttributeError' })),
         ],
       },
       {
         guard: when(reading.hasNext),
         actions: [
           fact(reading.resumes),
-          fact(reading.swallowed),
-          call(reading.readOn),
+          fact(reading.reportSwallowed),
+          call(reading.readNext),
           update(reading.take),
         ],
       },
-      { guard: when(reading.isTimed), target: 'listening' },
+      { guard: when(reading.hasTimeout), target: 'listening' },
     ],
   },
   /** Like `reading`, but with a timeout for each message. */
   listening: {
-    on: { received: { target: 'reading', actions: update(reading.hold) } },
+    on: { received: { target: 'reading', actions: update(reading.bufferMessage) } },
     after: {
       silence: [
-        { guard: when(reading.isDeafened), target: 'reading', actions: update(reading.deafen) },
+        {
+          guard: when(reading.blocksOnTimeout),
+          target: 'reading',
+          actions: update(reading.ignoreUnicast),
+        },
         { target: 'answering', actions: fact(reading.resumesAll) },
       ],
     },
@@ -229,23 +243,27 @@ const ending = {
       {
         guard: when(answering.isOperation),
         target: 'idle',
-        actions: [end(answering.returned), call(answering.answer), update(answering.forgetCall)],
+        actions: [
+          end(answering.okOutcome),
+          call(answering.returnResult),
+          update(answering.forgetCall),
+        ],
       },
-      { target: 'idle', actions: [call(answering.answer), update(answering.forgetCall)] },
+      { target: 'idle', actions: [call(answering.returnResult), update(answering.forgetCall)] },
     ],
   },
   raising: {
     always: [
       {
         guard: when(answering.isOperation),
-        actions: [end(answering.failed), update(answering.isNoOperation)],
+        actions: [end(answering.failOutcome), update(answering.endOperation)],
       },
       {
-        guard: when(answering.catches),
+        guard: when(answering.catchesExceptions),
         target: 'idle',
-        actions: [call(answering.exception), update(answering.forgetCall)],
+        actions: [call(answering.returnException), update(answering.forgetCall)],
       },
-      endWith(answering.uncaught),
+      endWith(answering.exitOnException),
     ],
   },
   signingOff: { entry: call(leaveRedis), on: { result: 'closing' } },
@@ -260,28 +278,28 @@ const ending = {
   },
   interrupted: { on: { result: 'leaving' } },
   leaving: {
-    always: [{ guard: when(joining.isKnown), target: 'over' }, { target: 'unlisting' }],
+    always: [{ guard: when(joining.hasKnownPeers), target: 'over' }, { target: 'unlisting' }],
   },
   unlisting: {
     entry: call(leaveRedis),
     on: { result: 'over' },
   },
-  over: { entry: exit(answering.codeOf) },
+  over: { entry: exit(answering.getExitCode) },
 };
 
 /**
  * The cast is needed because a state machine's type is inferred from one literal, and this one has
  * several.
  */
-export const proxyChart = (createMachine as unknown as (chart: object) => AnyStateMachine)({
+export const proxyMachine = (createMachine as unknown as (config: object) => AnyStateMachine)({
   id: 'proxy',
   context: ({ input }: { readonly input: Parameters<typeof initialProxy>[0] }) =>
     initialProxy(input),
   initial: 'made',
   on: {
-    received: { actions: update(reading.hold) },
-    lifetime: { actions: update(rejoining.growOld) },
-    SIGTERM: { target: '.leaving', actions: update(answering.terminated) },
+    received: { actions: update(reading.bufferMessage) },
+    lifetime: { actions: update(rejoining.markStale) },
+    SIGTERM: { target: '.leaving', actions: update(answering.exitOnSignal) },
   },
   states: { ...starting, connecting, idle, ...sending, ...receiving, ...ending },
 });

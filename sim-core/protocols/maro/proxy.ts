@@ -5,7 +5,7 @@
 import { compareNames, type Address, type NodeId } from '../../base/names.ts';
 import { ms, seconds, type Micros } from '../../base/time.ts';
 import type { PartInput } from '../../kernel/part.ts';
-import type { Raised } from './errors.ts';
+import type { PythonException } from './errors.ts';
 import type { Message, Version } from './messages.ts';
 
 /** Options, under their original names. Omitted ones default to those of the version. */
@@ -36,7 +36,7 @@ export type ProxyOptions = {
   readonly knows: { readonly [type: string]: readonly NodeId[] } | null;
 };
 
-export const USUAL: Omit<ProxyOptions, 'component_type' | 'expected_peers'> = {
+export const DEFAULT_OPTIONS: Omit<ProxyOptions, 'component_type' | 'expected_peers'> = {
   group_name: 'group',
   version: 'v0.3',
   max_retries: 10,
@@ -93,7 +93,7 @@ export type Proxy = {
   readonly toOpen: readonly NodeId[];
   readonly toClose: readonly Peer[];
   /** The pending exception, and the exit code of the process. */
-  readonly raises: Raised;
+  readonly raises: PythonException;
   readonly code: number;
 };
 
@@ -127,17 +127,17 @@ export type Call = {
 };
 
 /** Upper bound on the sessions that a process opens in one incarnation. */
-const LIVES = 100_000;
+const MAX_SESSIONS = 100_000;
 
 export function initialProxy({ self, opened, lives = 0 }: PartInput): Proxy {
   const given = opened as unknown as Pick<ProxyOptions, 'component_type' | 'expected_peers'>;
-  const options: ProxyOptions = { ...USUAL, ...given };
+  const options: ProxyOptions = { ...DEFAULT_OPTIONS, ...given };
   return {
     self: self.node,
     options: options.version === 'v0.1' ? { ...options, max_retries: 5, ...given } : options,
     life: lives + 1,
-    sessions: lives * LIVES,
-    messages: lives * LIVES,
+    sessions: lives * MAX_SESSIONS,
+    messages: lives * MAX_SESSIONS,
     peers: {},
     typeIndex: 0,
     tries: 0,
@@ -158,11 +158,11 @@ export function initialProxy({ self, opened, lives = 0 }: PartInput): Proxy {
 }
 
 /** Returns the part name of a receiving socket, which is bound to this incarnation's port. */
-export function receiverOf({ life }: Proxy, kind: 'unicast' | 'broadcast'): string {
+export function getReceiver({ life }: Proxy, kind: 'unicast' | 'broadcast'): string {
   return `${kind}_receiver#${5000 + life}`;
 }
 
-export function portOf({ life }: Proxy): string {
+export function getPort({ life }: Proxy): string {
   return String(5000 + life);
 }
 
@@ -172,7 +172,7 @@ export function senderTo(peer: NodeId): string {
 }
 
 /** Returns the address as stored in Redis. In this model both sockets share one port. */
-export function addressOf({ self }: Proxy, port: string): Address {
+export function formatAddress({ self }: Proxy, port: string): Address {
   return `${self}:${port}`;
 }
 
@@ -188,13 +188,13 @@ export function isListed({ peers }: Proxy, to: NodeId): boolean {
 }
 
 /** Returns all listed peers. */
-export function peersOf({ peers }: Pick<Proxy, 'peers'>): readonly Peer[] {
+export function getPeers({ peers }: Pick<Proxy, 'peers'>): readonly Peer[] {
   return Object.keys(peers)
     .sort(compareNames)
     .flatMap((type) => peers[type] ?? []);
 }
 
 /** Returns the expected types sorted by name, regardless of the order in the options. */
-export function typesOf({ options }: Proxy): readonly string[] {
+export function getPeerTypes({ options }: Proxy): readonly string[] {
   return Object.keys(options.expected_peers).sort(compareNames);
 }

@@ -14,28 +14,28 @@ import type { PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { Micros } from '../../base/time.ts';
 import { recvFrom, type Received } from '../zeromq/index.ts';
-import { idsOf, isOwn, newCall } from './calling.ts';
+import { getSessionIds, isOwn, newCall } from './calling.ts';
 import type { Message } from './messages.ts';
-import { isListed, receiverOf, type Call, type Proxy } from './proxy.ts';
+import { isListed, getReceiver, type Call, type Proxy } from './proxy.ts';
 
-export interface Receiving {
+export interface ReceiveCall {
   readonly type: 'receive';
   readonly from: string;
   readonly timeout?: Micros;
 }
 
-export interface ReceivingById {
+export interface ReceiveByIdCall {
   readonly type: 'receive_by_id';
   readonly from: string;
   readonly targets: string | readonly string[] | null;
   readonly timeout?: Micros;
 }
 
-export function beginReceive(_proxy: Proxy, { from, timeout = 0 }: Receiving): Partial<Proxy> {
+export function beginReceive(_proxy: Proxy, { from, timeout = 0 }: ReceiveCall): Partial<Proxy> {
   return { call: newCall('receive', from, { waits: true, pending: ['*'], timeout }) };
 }
 
-export function beginById(_proxy: Proxy, { from, targets, timeout = 0 }: ReceivingById) {
+export function beginById(_proxy: Proxy, { from, targets, timeout = 0 }: ReceiveByIdCall) {
   const isText = typeof targets === 'string';
   const ids = isText ? [targets] : (targets ?? []);
   const waits = targets !== null;
@@ -46,17 +46,17 @@ export function beginById(_proxy: Proxy, { from, targets, timeout = 0 }: Receivi
  * v0.1 copies the list first, so it fails on None. Later versions return None, since a peer may
  * have left.
  */
-export function refusesNone({ options }: Proxy, { targets }: ReceivingById): boolean {
+export function rejectsNone({ options }: Proxy, { targets }: ReceiveByIdCall): boolean {
   return options.version === 'v0.1' && targets === null;
 }
 
 /** Takes earlier replies from the cache. Each mention of a session takes its oldest reply. */
-export function recall(proxy: Proxy): Partial<Proxy> {
+export function takeFromCache(proxy: Proxy): Partial<Proxy> {
   const { call, cache, options } = proxy;
-  if (!call || isOpen(call)) return {};
+  if (!call || isReceive(call)) return {};
   // v0.1 iterates over the characters of a string, so it finds nothing.
   if (options.version === 'v0.1' && call.isText) return { call: { ...call, pending: call.ids } };
-  const ids = idsOf(proxy);
+  const ids = getSessionIds(proxy);
   const pending = [...ids];
   const replies: Message[] = [];
   const left = new Map(Object.entries(cache));
@@ -74,28 +74,28 @@ export function recall(proxy: Proxy): Partial<Proxy> {
   return { call: { ...call, pending, replies }, cache: Object.fromEntries(left) };
 }
 
-function isOpen({ name }: Call): boolean {
+function isReceive({ name }: Call): boolean {
   return name === 'receive';
 }
 
 /** True in v0.1 if the cache holds more replies than were requested. */
 export function hasTooMany(proxy: Proxy): boolean {
   const { call, options } = proxy;
-  if (options.version !== 'v0.1' || !call || isOpen(call) || call.isText) return false;
-  return idsOf(proxy).some((id) => isTooMuch(proxy, id));
+  if (options.version !== 'v0.1' || !call || isReceive(call) || call.isText) return false;
+  return getSessionIds(proxy).some((id) => hasSurplus(proxy, id));
 }
 
-function isTooMuch(proxy: Proxy, id: string): boolean {
-  const mentions = idsOf(proxy).filter((one) => one === id).length;
+function hasSurplus(proxy: Proxy, id: string): boolean {
+  const mentions = getSessionIds(proxy).filter((one) => one === id).length;
   return (proxy.cache[id] ?? []).length > mentions;
 }
 
 /** Discards the replies taken before the error. The surplus replies stay in the cache. */
-export function loseTaken(proxy: Proxy): Partial<Proxy> {
-  const ids = idsOf(proxy);
+export function discardTaken(proxy: Proxy): Partial<Proxy> {
+  const ids = getSessionIds(proxy);
   const taken = ids.slice(
     0,
-    ids.findIndex((id) => isTooMuch(proxy, id)),
+    ids.findIndex((id) => hasSurplus(proxy, id)),
   );
   const left = Object.entries(proxy.cache).filter(([id]) => !taken.includes(id));
   return { cache: Object.fromEntries(left) };
@@ -103,19 +103,19 @@ export function loseTaken(proxy: Proxy): Partial<Proxy> {
 
 // Reading from the sockets.
 
-export function listensNot({ reads }: Proxy): boolean {
+export function isNotListening({ reads }: Proxy): boolean {
   return !reads;
 }
 
 export function listen(proxy: Proxy): readonly PartCall[] {
-  return (['unicast', 'broadcast'] as const).map((kind) => recvFrom(receiverOf(proxy, kind)));
+  return (['unicast', 'broadcast'] as const).map((kind) => recvFrom(getReceiver(proxy, kind)));
 }
 
-export function isListening(): Partial<Proxy> {
+export function markListening(): Partial<Proxy> {
   return { reads: true };
 }
 
-export function hold(_proxy: Proxy, { socket, body }: Received): Partial<Proxy> {
+export function bufferMessage(_proxy: Proxy, { socket, body }: Received): Partial<Proxy> {
   const message = body as Message;
   return socket.startsWith('unicast') ? { unicast: message } : { broadcast: message };
 }
@@ -131,14 +131,14 @@ export function hasNext(proxy: Proxy): boolean {
   return nextKind(proxy) !== null;
 }
 
-function nextOf(proxy: Proxy): Message | null {
+function peekMessage(proxy: Proxy): Message | null {
   const kind = nextKind(proxy);
   return kind && proxy[kind];
 }
 
-export function readOn(proxy: Proxy): readonly PartCall[] {
+export function readNext(proxy: Proxy): readonly PartCall[] {
   const kind = nextKind(proxy);
-  return kind ? [recvFrom(receiverOf(proxy, kind))] : [];
+  return kind ? [recvFrom(getReceiver(proxy, kind))] : [];
 }
 
 function isWanted({ name, pending }: Call, { session_id }: Message): boolean {
@@ -146,9 +146,9 @@ function isWanted({ name, pending }: Call, { session_id }: Message): boolean {
 }
 
 /** True if v0.1 fails on this message because a string has no `remove` method. */
-export function isTextWanted(proxy: Proxy): boolean {
+export function failsOnStringId(proxy: Proxy): boolean {
   const { call, options } = proxy;
-  const message = nextOf(proxy);
+  const message = peekMessage(proxy);
   return options.version === 'v0.1' && !!call?.isText && !!message && isWanted(call, message);
 }
 
@@ -156,9 +156,9 @@ export function isTextWanted(proxy: Proxy): boolean {
  * Reports a message that is cached and never read. No call of this program knows a session that a
  * peer opened, so nothing will take it out again.
  */
-export function swallowed(proxy: Proxy): readonly Fact[] {
+export function reportSwallowed(proxy: Proxy): readonly Fact[] {
   const { call } = proxy;
-  const message = nextOf(proxy);
+  const message = peekMessage(proxy);
   if (!call || !message || isWanted(call, message)) return [];
   const { session_id } = message;
   if (isOwn(proxy, session_id)) return [];
@@ -169,7 +169,7 @@ export function swallowed(proxy: Proxy): readonly Fact[] {
 export function take(proxy: Proxy): Partial<Proxy> {
   const { call, cache } = proxy;
   const kind = nextKind(proxy);
-  const message = nextOf(proxy);
+  const message = peekMessage(proxy);
   if (!call || !kind || !message) return {};
   const { session_id } = message;
   const read = { [kind]: null, ...(kind === 'broadcast' ? { deaf: false } : {}) };
@@ -177,8 +177,8 @@ export function take(proxy: Proxy): Partial<Proxy> {
     const kept = [...(cache[session_id] ?? []), message];
     return { ...read, cache: { ...cache, [session_id]: kept } };
   }
-  const place = isOpen(call) ? 0 : call.pending.indexOf(session_id);
-  const pending = call.pending.toSpliced(place, 1);
+  const index = isReceive(call) ? 0 : call.pending.indexOf(session_id);
+  const pending = call.pending.toSpliced(index, 1);
   return { ...read, call: { ...call, pending, replies: [...call.replies, message] } };
 }
 
@@ -186,44 +186,45 @@ export function hasAll({ call }: Proxy): boolean {
   return call?.pending.length === 0;
 }
 
-export function isTimed({ call, options }: Proxy): boolean {
+export function hasTimeout({ call, options }: Proxy): boolean {
   return (call?.timeout ?? 0) > 0 || options.receive_timeout > 0;
 }
 
 /** The timeout applies to each wait for a message, not to the whole call. */
-export function patience({ call, options }: Pick<Proxy, 'call' | 'options'>) {
+export function getTimeout({ call, options }: Pick<Proxy, 'call' | 'options'>) {
   const silence = call?.timeout || options.receive_timeout;
   return { low: silence, high: silence };
 }
 
 /** The v0.1 driver mistakes a timeout for an incoming broadcast, and blocks waiting for it. */
-export function isDeafened({ options }: Proxy): boolean {
+export function blocksOnTimeout({ options }: Proxy): boolean {
   return options.version === 'v0.1';
 }
 
-export function deafen(): Partial<Proxy> {
+export function ignoreUnicast(): Partial<Proxy> {
   return { deaf: true };
 }
 
 // Facts for the wait-for graph.
 
 /** Returns the peer that a session was opened with, or null for a broadcast or a peer's session. */
-function owes(proxy: Proxy, session: string): string | null {
+function getAwaitedPeer(proxy: Proxy, session: string): string | null {
   const to = session.slice(session.indexOf('.') + 1);
   return isOwn(proxy, session) && isListed(proxy, to) ? to : null;
 }
 
 export function awaits(proxy: Proxy): readonly Fact[] {
   return [...new Set(proxy.call?.pending ?? [])].flatMap((request) => {
-    const of = owes(proxy, request);
+    const of = getAwaitedPeer(proxy, request);
     return of === null ? [] : [{ fact: 'awaits', request, of }];
   });
 }
 
 export function resumes(proxy: Proxy): readonly Fact[] {
-  const message = nextOf(proxy);
+  const message = peekMessage(proxy);
   const request = message?.session_id ?? '';
-  const isAwaited = proxy.call?.pending.includes(request) && owes(proxy, request) !== null;
+  const isAwaited =
+    proxy.call?.pending.includes(request) && getAwaitedPeer(proxy, request) !== null;
   return isAwaited ? [{ fact: 'resumes', request }] : [];
 }
 

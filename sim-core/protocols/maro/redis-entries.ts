@@ -3,17 +3,17 @@
  * stays until it is removed, unless entries expire (`scripts.ts`).
  */
 import { redis } from '../redis/index.ts';
-import { addressOf, portOf, type Proxy } from './proxy.ts';
+import { formatAddress, getPort, type Proxy } from './proxy.ts';
 
 /** Returns the key of the hash that holds all peers of a type. */
-export function hashOf({ options }: Proxy, type: string): string {
+export function getHashKey({ options }: Proxy, type: string): string {
   return `${options.group_name}:${type}`;
 }
 
-export function enterRedis(proxy: Proxy) {
+export function registerInRedis(proxy: Proxy) {
   const { self, options } = proxy;
-  const key = hashOf(proxy, options.component_type);
-  const address = addressOf(proxy, portOf(proxy));
+  const key = getHashKey(proxy, options.component_type);
+  const address = formatAddress(proxy, getPort(proxy));
   if (options.entry_lifetime === 0) {
     return redis({ type: 'HSET', key, field: self, value: address });
   }
@@ -23,13 +23,13 @@ export function enterRedis(proxy: Proxy) {
 }
 
 export function leaveRedis(proxy: Proxy) {
-  const key = hashOf(proxy, proxy.options.component_type);
+  const key = getHashKey(proxy, proxy.options.component_type);
   return redis({ type: 'HDEL', key, field: proxy.self });
 }
 
 /** Requests the number of peers of a type, or their names. */
-export function askForPeers(proxy: Proxy, type: string, command: 'HLEN' | 'HKEYS') {
-  const key = hashOf(proxy, type);
+export function queryPeers(proxy: Proxy, type: string, command: 'HLEN' | 'HKEYS') {
+  const key = getHashKey(proxy, type);
   if (proxy.options.entry_lifetime === 0) return redis({ type: command, key });
   return redis({ type: 'EVAL', script: 'living peers', keys: [key], args: [] });
 }

@@ -12,10 +12,10 @@ import type { NodeId } from '../../base/names.ts';
 import type { KeyedTimer, PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { redis } from '../redis/index.ts';
-import { firstOut, isStranger } from './calling.ts';
-import { hasAllTypes, type Answer } from './joining.ts';
-import { typesOf, type Peer, type Proxy } from './proxy.ts';
-import { hashOf } from './redis-entries.ts';
+import { nextOutgoing, isUnknownPeer } from './calling.ts';
+import { hasAllTypes, type RedisReply } from './joining.ts';
+import { getPeerTypes, type Peer, type Proxy } from './proxy.ts';
+import { getHashKey } from './redis-entries.ts';
 
 /** Timer after which the cached peer list expires. */
 export function lifetime(): KeyedTimer {
@@ -23,27 +23,30 @@ export function lifetime(): KeyedTimer {
 }
 
 /** True if the peer list is complete and will need refreshing. */
-export function isToAge(proxy: Proxy): boolean {
+export function shouldExpireList(proxy: Proxy): boolean {
   return proxy.options.enable_rejoin && hasAllTypes(proxy);
 }
 
-export function growOld(): Partial<Proxy> {
+export function markStale(): Partial<Proxy> {
   return { isOld: true };
 }
 
-export function isToLook({ options, isOld }: Proxy): boolean {
+export function shouldRefresh({ options, isOld }: Proxy): boolean {
   return options.enable_rejoin && isOld;
 }
 
-export function askWho(proxy: Proxy): PartCall {
-  return redis({ type: 'HGETALL', key: hashOf(proxy, typesOf(proxy)[proxy.typeIndex] ?? '') });
+export function requestPeers(proxy: Proxy): PartCall {
+  return redis({
+    type: 'HGETALL',
+    key: getHashKey(proxy, getPeerTypes(proxy)[proxy.typeIndex] ?? ''),
+  });
 }
 
 /** Updates the list to all peers in Redis. The number expected at startup no longer matters. */
-export function compare(proxy: Proxy, { value }: Answer): Partial<Proxy> {
-  const type = typesOf(proxy)[proxy.typeIndex] ?? '';
+export function updatePeers(proxy: Proxy, { value }: RedisReply): Partial<Proxy> {
+  const type = getPeerTypes(proxy)[proxy.typeIndex] ?? '';
   const before = proxy.peers[type] ?? [];
-  const now = pairsIn(value);
+  const now = parsePeers(value);
   const isIn = (list: readonly Peer[], { name, address }: Peer) =>
     list.some((one) => one.name === name && one.address === address);
   const toOpen = now.filter((peer) => !isIn(before, peer));
@@ -59,13 +62,13 @@ export function compare(proxy: Proxy, { value }: Answer): Partial<Proxy> {
 }
 
 /** Parses a flat list of alternating names and addresses. */
-function pairsIn(value: Json): readonly Peer[] {
+function parsePeers(value: Json): readonly Peer[] {
   const flat = value as readonly string[];
-  const names = flat.filter((_, place) => place % 2 === 0);
-  return names.map((name, place) => ({ name, address: flat[place * 2 + 1] ?? '' }));
+  const names = flat.filter((_, index) => index % 2 === 0);
+  return names.map((name, index) => ({ name, address: flat[index * 2 + 1] ?? '' }));
 }
 
-export function isFresh(): Partial<Proxy> {
+export function beginRefresh(): Partial<Proxy> {
   return { isOld: false, typeIndex: 0 };
 }
 
@@ -73,32 +76,32 @@ export function isFresh(): Partial<Proxy> {
  * True if the destination's type cannot be extracted from its name. The names that v0.3 generates
  * lack the separator, so the first send terminates the process.
  */
-export function isOfNoType(proxy: Proxy): boolean {
+export function hasUnknownType(proxy: Proxy): boolean {
   const { options, call } = proxy;
   if (!options.enable_rejoin || call?.topic !== null) return false;
-  const { destination = '' } = firstOut(proxy) ?? {};
-  const isCut = options.version !== 'v0.3' || destination.includes('_proxy_');
-  return !isCut || !typesOf(proxy).includes(typeIn(destination));
+  const { destination = '' } = nextOutgoing(proxy) ?? {};
+  const hasSeparator = options.version !== 'v0.3' || destination.includes('_proxy_');
+  return !hasSeparator || !getPeerTypes(proxy).includes(parseType(destination));
 }
 
 /**
  * Returns `worker` for `worker_1` and `worker_eval` for `worker_eval_1`. A name without a number is
  * a type.
  */
-function typeIn(name: NodeId): string {
+function parseType(name: NodeId): string {
   return name.replace(/(?:_proxy)?_\d+$/, '');
 }
 
 /** True if there are too few peers of the next message's type. */
-export function areTooFew(proxy: Proxy): boolean {
+export function hasTooFewPeers(proxy: Proxy): boolean {
   const { options, peers, call } = proxy;
   if (!options.enable_rejoin) return false;
-  const type = call?.topic ?? typeIn(firstOut(proxy)?.destination ?? '');
+  const type = call?.topic ?? parseType(nextOutgoing(proxy)?.destination ?? '');
   return (peers[type] ?? []).length < Math.max(1, options.minimal_peers);
 }
 
-export function lookAgain({ call }: Proxy): Partial<Proxy> {
-  return { ...isFresh(), call: call && { ...call, looks: call.looks + 1 } };
+export function retryRefresh({ call }: Proxy): Partial<Proxy> {
+  return { ...beginRefresh(), call: call && { ...call, looks: call.looks + 1 } };
 }
 
 export function isOverdue({ call, options }: Proxy): boolean {
@@ -108,12 +111,12 @@ export function isOverdue({ call, options }: Proxy): boolean {
 
 // The message cache for peers that have left.
 
-export function isToKeep(proxy: Proxy): boolean {
-  return proxy.away.includes(firstOut(proxy)?.destination ?? '') && isStranger(proxy);
+export function isPeerAway(proxy: Proxy): boolean {
+  return proxy.away.includes(nextOutgoing(proxy)?.destination ?? '') && isUnknownPeer(proxy);
 }
 
-export function keeping(proxy: Proxy): readonly Fact[] {
-  const { destination = '', tag = '', session_id = '' } = firstOut(proxy) ?? {};
+export function reportUnsent(proxy: Proxy): readonly Fact[] {
+  const { destination = '', tag = '', session_id = '' } = nextOutgoing(proxy) ?? {};
   return proxy.options.enable_message_cache_for_rejoin
     ? [{ fact: 'noticed', about: `${tag} for ${destination}`, value: 'kept until it is back' }]
     : [{ fact: 'dropped', to: destination, why: 'no peer', for: session_id }];
@@ -123,7 +126,7 @@ export function keeping(proxy: Proxy): readonly Fact[] {
  * Caches a message for a peer that has left, or drops it if there is no cache. The call does not
  * return its session.
  */
-export function keep({ call, kept, options }: Proxy): Partial<Proxy> {
+export function cacheOrDrop({ call, kept, options }: Proxy): Partial<Proxy> {
   const message = call?.outbox[call.sent];
   if (!call || !message) return {};
   const rest = { call: { ...call, outbox: call.outbox.toSpliced(call.sent, 1) } };
@@ -138,12 +141,12 @@ export function keep({ call, kept, options }: Proxy): Partial<Proxy> {
  * True if messages are cached for a rejoined peer. They are sent first, and the call also returns
  * their sessions.
  */
-export function hasKept(proxy: Proxy): boolean {
-  const destination = firstOut(proxy)?.destination ?? '';
+export function hasCached(proxy: Proxy): boolean {
+  const destination = nextOutgoing(proxy)?.destination ?? '';
   return (proxy.kept[destination] ?? []).length > 0;
 }
 
-export function sendKept({ call, kept }: Proxy): Partial<Proxy> {
+export function sendCached({ call, kept }: Proxy): Partial<Proxy> {
   if (!call) return {};
   const { outbox, sent } = call;
   const destination = outbox[sent]?.destination ?? '';

@@ -6,17 +6,17 @@
 import type { Call, Scripts } from '../redis/index.ts';
 
 export const PEER_SCRIPTS: Scripts = {
-  'enter for a while': enter,
-  'living peers': living,
+  'enter for a while': registerWithExpiry,
+  'living peers': listLivePeers,
 };
 
-function enter(call: Call, [hash = '']: readonly string[], args: readonly string[]) {
+function registerWithExpiry(call: Call, [hash = '']: readonly string[], args: readonly string[]) {
   const [name = '', address = '', PX = '0'] = args;
   call({ type: 'HSET', key: hash, field: name, value: address });
   return call({ type: 'SET', key: `${hash}:${name}`, value: address, PX: Number(PX) });
 }
 
-function living(call: Call, [hash = '']: readonly string[]) {
+function listLivePeers(call: Call, [hash = '']: readonly string[]) {
   const names = call({ type: 'HKEYS', key: hash }) as readonly string[];
   const isAlive = (name: string) => call({ type: 'EXISTS', key: `${hash}:${name}` }) === 1;
   for (const name of names) {

@@ -6,44 +6,44 @@
 import type { Close, Open, PartCall } from '../../kernel/effects.ts';
 import { callSocket, connectTo } from '../zeromq/index.ts';
 import { newCall } from './calling.ts';
-import { peersOf, portOf, receiverAt, senderTo, type Proxy } from './proxy.ts';
+import { getPeers, getPort, receiverAt, senderTo, type Proxy } from './proxy.ts';
 
 export function bindUnicast(proxy: Proxy): Open {
-  return { part: 'unicast_receiver', key: portOf(proxy), payload: { type: 'PULL' } };
+  return { part: 'unicast_receiver', key: getPort(proxy), payload: { type: 'PULL' } };
 }
 
 /** v0.1 subscribes to everything. Later versions subscribe to their own type, as a plain prefix. */
 export function bindBroadcast(proxy: Proxy): Open {
   const { version, component_type } = proxy.options;
   const topics = [version === 'v0.1' ? '' : component_type];
-  return { part: 'broadcast_receiver', key: portOf(proxy), payload: { type: 'SUB', topics } };
+  return { part: 'broadcast_receiver', key: getPort(proxy), payload: { type: 'SUB', topics } };
 }
 
-function addressOfPeer(proxy: Proxy, to: string): string {
-  return peersOf(proxy).find(({ name }) => name === to)?.address ?? '';
+function findPeerAddress(proxy: Proxy, to: string): string {
+  return getPeers(proxy).find(({ name }) => name === to)?.address ?? '';
 }
 
-export function hasToOpen({ toOpen }: Proxy): boolean {
+export function hasPeerToOpen({ toOpen }: Proxy): boolean {
   return toOpen.length > 0;
 }
 
 export function openNext(proxy: Proxy): Open {
   const [name = ''] = proxy.toOpen;
-  const connects = [receiverAt(addressOfPeer(proxy, name), 'unicast')];
+  const connects = [receiverAt(findPeerAddress(proxy, name), 'unicast')];
   return { part: 'unicast_sender', key: name, payload: { type: 'PUSH', connects } };
 }
 
 export function publishToNext(proxy: Proxy): PartCall {
   const [name = ''] = proxy.toOpen;
-  const address = receiverAt(addressOfPeer(proxy, name), 'broadcast');
+  const address = receiverAt(findPeerAddress(proxy, name), 'broadcast');
   return connectTo('broadcast_sender', 'connect', address);
 }
 
-export function opened({ toOpen }: Proxy): Partial<Proxy> {
+export function markOpened({ toOpen }: Proxy): Partial<Proxy> {
   return { toOpen: toOpen.slice(1) };
 }
 
-export function hasToClose({ toClose }: Proxy): boolean {
+export function hasPeerToClose({ toClose }: Proxy): boolean {
   return toClose.length > 0;
 }
 
@@ -52,21 +52,21 @@ export function closeNext({ toClose: [left] }: Proxy): Close {
   return { part: 'unicast_sender', key: left?.name ?? '' };
 }
 
-export function publishNoMore({ toClose: [left] }: Proxy): PartCall {
+export function stopPublishing({ toClose: [left] }: Proxy): PartCall {
   const address = receiverAt(left?.address ?? '', 'broadcast');
   return connectTo('broadcast_sender', 'disconnect', address);
 }
 
-export function closed({ toClose }: Proxy): Partial<Proxy> {
+export function markClosed({ toClose }: Proxy): Partial<Proxy> {
   return { toClose: toClose.slice(1) };
 }
 
-export interface Closing {
+export interface CloseCall {
   readonly type: 'close';
   readonly from: string;
 }
 
-export function beginClose(_proxy: Proxy, { from }: Closing): Partial<Proxy> {
+export function beginClose(_proxy: Proxy, { from }: CloseCall): Partial<Proxy> {
   return { call: newCall('close', from, { waits: true }) };
 }
 
@@ -74,7 +74,7 @@ export function beginClose(_proxy: Proxy, { from }: Closing): Partial<Proxy> {
  * `close()`. Returns once all queued messages have been sent, which never happens for a dead peer.
  */
 export function closeSenders(proxy: Proxy): readonly PartCall[] {
-  return peersOf(proxy).flatMap(({ name }) => [
+  return getPeers(proxy).flatMap(({ name }) => [
     callSocket(senderTo(name), 'close'),
     callSocket(senderTo(name), 'term'),
   ]);
@@ -85,5 +85,5 @@ export function countClosed({ call }: Proxy): Partial<Proxy> {
 }
 
 export function areAllClosed(proxy: Proxy): boolean {
-  return (proxy.call?.closed ?? 0) + 1 >= peersOf(proxy).length;
+  return (proxy.call?.closed ?? 0) + 1 >= getPeers(proxy).length;
 }

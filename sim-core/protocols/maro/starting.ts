@@ -2,54 +2,61 @@
  * Startup states of a proxy, up to `sleeping`, and the exit transitions that all states share. See
  * the diagram in `proxy.machine.ts`.
  */
-import { begin, call, close, open, setTimer, update, when } from '../../kernel/chart.ts';
-import * as answering from './answering.ts';
-import { newCall, operationOf } from './calling.ts';
-import { raised, type Raised } from './errors.ts';
+import { begin, call, close, open, setTimer, update, when } from '../../kernel/machine.ts';
+import * as answering from './results.ts';
+import { newCall, toOperation } from './calling.ts';
+import { maroException, type PythonException } from './errors.ts';
 import * as joining from './joining.ts';
 import type { Proxy } from './proxy.ts';
-import { enterRedis } from './redis-entries.ts';
+import { registerInRedis } from './redis-entries.ts';
 import * as rejoining from './rejoining.ts';
 import * as sockets from './sockets.ts';
 
-export const raise = (what: Raised) => ({
+export const raise = (exception: PythonException) => ({
   target: 'raising',
-  actions: update(answering.raises(what)),
+  actions: update(answering.setException(exception)),
 });
-export const endWith = (how: () => Partial<Proxy>) => ({ target: 'leaving', actions: update(how) });
+export const endWith = (setExitCode: () => Partial<Proxy>) => ({
+  target: 'leaving',
+  actions: update(setExitCode),
+});
 
-interface Constructing {
+interface ConstructorCall {
   readonly type: 'Proxy';
   readonly from: string;
 }
 
-const constructed = (proxy: Proxy, { from }: Constructing): Partial<Proxy> => ({
-  call: newCall('Proxy', from, { waits: !joining.isKnown(proxy) }),
+const beginConstructor = (proxy: Proxy, { from }: ConstructorCall): Partial<Proxy> => ({
+  call: newCall('Proxy', from, { waits: !joining.hasKnownPeers(proxy) }),
 });
 
 /** SIGTERM while a Redis reply is outstanding. The entry is removed once that reply arrives. */
 export const interrupts = {
-  SIGTERM: { target: 'interrupted', actions: update(answering.terminated) },
+  SIGTERM: { target: 'interrupted', actions: update(answering.exitOnSignal) },
 };
 
 export const starting = {
-  made: { on: { Proxy: { target: 'binding', actions: update(constructed) } } },
+  made: { on: { Proxy: { target: 'binding', actions: update(beginConstructor) } } },
   binding: {
     entry: [open(sockets.bindUnicast), open(sockets.bindBroadcast)],
     always: [
-      { guard: when(joining.isKnown), target: 'connecting', actions: update(joining.knowAll) },
-      { target: 'registering', actions: begin(operationOf) },
+      {
+        guard: when(joining.hasKnownPeers),
+        target: 'connecting',
+        actions: update(joining.listKnownPeers),
+      },
+      { target: 'registering', actions: begin(toOperation) },
     ],
   },
   registering: {
-    entry: call(enterRedis),
+    entry: call(registerInRedis),
     on: {
       ...interrupts,
       result: [
-        { guard: when(joining.failsAtOnce), ...raise({ error: 'ConnectionError' }) },
+        { guard: when(joining.failsWithoutRetry), ...raise({ error: 'ConnectionError' }) },
         { guard: when(joining.isError), target: 'retrying', actions: update(joining.countTry) },
-        { guard: when(joining.expectsNone), ...raise(raised('PeersMissError')) },
-        { target: 'counting', actions: update(joining.firstType) },
+        { guard: when(joining.expectsNone), ...raise(maroException('PeersMissError')) },
+        { target: 'counting', actions: update(joining.resetTypeIndex) },
       ],
     },
   },
@@ -57,7 +64,7 @@ export const starting = {
   retrying: {
     after: {
       pause: [
-        { guard: when(joining.hasNoTryLeft), ...endWith(answering.dontRestart) },
+        { guard: when(joining.hasNoTryLeft), ...endWith(answering.exitWithoutRestart) },
         { target: 'registering' },
       ],
     },
@@ -67,7 +74,7 @@ export const starting = {
     on: {
       ...interrupts,
       result: [
-        { guard: when(joining.areEnough), target: 'naming' },
+        { guard: when(joining.hasEnoughPeers), target: 'naming' },
         { target: 'resting', actions: update(joining.countTry) },
       ],
     },
@@ -77,49 +84,52 @@ export const starting = {
       pause: [
         {
           guard: when(joining.hasNoTryLeft),
-          ...raise(raised('InformationUncompletedError')),
+          ...raise(maroException('InformationUncompletedError')),
         },
         { target: 'counting' },
       ],
     },
   },
   naming: {
-    entry: call(joining.nameThem),
+    entry: call(joining.requestNames),
     on: {
       ...interrupts,
       result: [
-        { guard: when(joining.areNone), ...raise(raised('InformationUncompletedError')) },
-        { target: 'listing', actions: update(joining.listThem) },
+        { guard: when(joining.hasNoNames), ...raise(maroException('InformationUncompletedError')) },
+        { target: 'listing', actions: update(joining.listPeers) },
       ],
     },
   },
   listing: {
     always: [
       {
-        guard: when(rejoining.isToAge),
+        guard: when(rejoining.shouldExpireList),
         target: 'locating',
-        actions: [update(joining.firstType), setTimer(rejoining.lifetime)],
+        actions: [update(joining.resetTypeIndex), setTimer(rejoining.lifetime)],
       },
       {
         guard: when(joining.hasAllTypes),
         target: 'locating',
-        actions: update(joining.firstType),
+        actions: update(joining.resetTypeIndex),
       },
       { target: 'counting' },
     ],
   },
   locating: {
-    entry: call(joining.askWhere),
+    entry: call(joining.requestAddresses),
     on: {
       ...interrupts,
       result: [
-        { guard: when(joining.isGone), ...raise(raised('InformationUncompletedError')) },
+        {
+          guard: when(joining.hasPeerLeft),
+          ...raise(maroException('InformationUncompletedError')),
+        },
         {
           guard: when(joining.isLastType),
           target: 'connecting',
-          actions: update(joining.noteWhere),
+          actions: update(joining.storeAddresses),
         },
-        { target: 'locating', reenter: true, actions: update(joining.noteWhere) },
+        { target: 'locating', reenter: true, actions: update(joining.storeAddresses) },
       ],
     },
   },
@@ -130,12 +140,12 @@ export const starting = {
 export const connecting = {
   always: [
     {
-      guard: when(sockets.hasToClose),
-      actions: [close(sockets.closeNext), call(sockets.publishNoMore), update(sockets.closed)],
+      guard: when(sockets.hasPeerToClose),
+      actions: [close(sockets.closeNext), call(sockets.stopPublishing), update(sockets.markClosed)],
     },
     {
-      guard: when(sockets.hasToOpen),
-      actions: [open(sockets.openNext), call(sockets.publishToNext), update(sockets.opened)],
+      guard: when(sockets.hasPeerToOpen),
+      actions: [open(sockets.openNext), call(sockets.publishToNext), update(sockets.markOpened)],
     },
     { guard: when(joining.isStarting), target: 'sleeping' },
     { target: 'next' },

@@ -2,17 +2,17 @@
  * Register table state machine. It polls the table after every pushed message. A message that no
  * condition matches is reported as dropped, whereas the original ignores it silently.
  */
-import type { EventWritten, TableError } from '../../conditions/condition.ts';
+import type { EventExpression, TableError } from '../../conditions/condition.ts';
 import * as tables from '../../conditions/register-table.ts';
-import { call, chartOf, fact, update } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, update } from '../../kernel/machine.ts';
 import type { PartCall, Payload } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { definePart, type Part, type PartInput } from '../../kernel/part.ts';
 import type { Message } from './messages.ts';
 
-export interface Handlers {
+export interface TableOptions {
   /** Conditions, by handler name. */
-  readonly events: { readonly [handler: string]: EventWritten };
+  readonly events: { readonly [handler: string]: EventExpression };
   /**
    * A snapshot of `peers_name` from when the table is created. It does not track peers that leave.
    */
@@ -21,50 +21,50 @@ export interface Handlers {
 }
 
 /** A handler's name and its condition. */
-type Named = readonly [name: string, event: EventWritten];
+type NamedEvent = readonly [name: string, event: EventExpression];
 
 type Table = tables.Table<Message> & {
   /** Handlers that are still to be registered. */
-  readonly handlers: readonly Named[];
+  readonly handlers: readonly NamedEvent[];
   /** Result of the last poll. */
   readonly batches: readonly tables.Batch<Message>[];
   readonly failure: TableError | null;
 };
 
-interface Pushed {
+interface PushCall {
   readonly type: 'push';
   readonly from: string;
   readonly message: Message;
 }
 
-interface Plain {
+interface SimpleCall {
   readonly type: 'register_event_handler' | 'clear';
   readonly from: string;
 }
 
-const { createMachine } = chartOf<Table, Pushed | Plain>()();
+const { createMachine } = defineMachine<Table, PushCall | SimpleCall>()();
 
-const tableChart = createMachine({
+const tableMachine = createMachine({
   id: 'register table',
   context: ({ input }) => newTable(input),
   on: {
-    register_event_handler: { actions: [update(registerEach), call(answer)] },
-    push: { actions: [fact(untaken), update(pushAndGet), call(answer)] },
-    clear: { actions: [update(clearAll), call(answer)] },
+    register_event_handler: { actions: [update(registerEach), call(returnResult)] },
+    push: { actions: [fact(reportUnmatched), update(pushAndGet), call(returnResult)] },
+    clear: { actions: [update(clearAll), call(returnResult)] },
   },
 });
 
 /** Creates the `table` part of a process. */
-export function registerTable({ events, peers, rules }: Handlers): Part {
+export function registerTable({ events, peers, rules }: TableOptions): Part {
   // Events are passed as a list because registration order matters.
   const options = {
     events: Object.entries(events),
     peers,
-    rules: { ...tables.USUAL_RULES, ...rules },
+    rules: { ...tables.DEFAULT_RULES, ...rules },
   };
   return definePart({
     name: 'table',
-    machine: tableChart,
+    machine: tableMachine,
     timers: {},
     durable: [],
     options: options as unknown as Payload,
@@ -73,7 +73,7 @@ export function registerTable({ events, peers, rules }: Handlers): Part {
 
 function newTable({ opened }: PartInput): Table {
   const { events, peers, rules } = opened as unknown as Pick<Table, 'peers' | 'rules'> & {
-    readonly events: readonly Named[];
+    readonly events: readonly NamedEvent[];
   };
   return { peers, rules, events: [], handlers: events, batches: [], failure: null };
 }
@@ -88,8 +88,8 @@ function registerEach(table: Table): Partial<Table> {
   return { events: now.events };
 }
 
-function pushAndGet(table: Table, { message }: Pushed): Partial<Table> {
-  const { table: next, batches, error } = tables.ask(tables.push(table, message));
+function pushAndGet(table: Table, { message }: PushCall): Partial<Table> {
+  const { table: next, batches, error } = tables.poll(tables.push(table, message));
   return { events: next.events, batches, failure: error };
 }
 
@@ -97,12 +97,12 @@ function clearAll(table: Table): Partial<Table> {
   return { events: tables.clear(table).events, batches: [] };
 }
 
-function untaken(table: Table, { message }: Pushed): readonly Fact[] {
+function reportUnmatched(table: Table, { message }: PushCall): readonly Fact[] {
   if (tables.isWanted(table, message)) return [];
   return [{ fact: 'dropped', to: 'table', why: 'no condition', for: message.session_id }];
 }
 
-function answer({ batches, failure }: Table, { from }: Pushed | Plain): PartCall {
+function returnResult({ batches, failure }: Table, { from }: PushCall | SimpleCall): PartCall {
   const value = batches as unknown as Payload[string];
   const { error = '', code = 0 } = failure ?? {};
   return { part: from, type: 'result', payload: { value, error, code, message: null } };

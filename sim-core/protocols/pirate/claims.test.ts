@@ -1,43 +1,45 @@
 /** Tests of the job claims on hand-written traces, in which Q gives jobs to W1 and W2. */
 import { describe, expect, it } from 'vitest';
-import { event, judged } from '../../testing/told.ts';
-import { jobGivenToABusyWorker, jobGivenToAGhost, workersWaitForEver } from './claims.ts';
+import { event, judgeEvents } from '../../testing/event-builder.ts';
+import { jobGivenToABusyWorker, jobGivenToADeadWorker, workersWaitForever } from './claims.ts';
 
 const POOL = { queue: 'Q', workers: ['W1', 'W2'] };
 
 const gives = (worker, request) => event('send', { node: 'Q', peer: worker, request });
-const does = (worker, request) =>
+const executes = (worker, request) =>
   event('fact', { node: worker, type: 'executed', data: { request } });
 const drops = (part, request) =>
   event('fact', { node: 'Q', part, type: 'dropped', request, data: { to: 'W1', why: 'no peer' } });
 
-const outcome = (claim, ...told) => judged(claim, told).outcome;
+const outcome = (claim, ...events) => judgeEvents(claim, events).outcome;
 
 describe('a job given to a busy worker', () => {
   const claim = jobGivenToABusyWorker(POOL);
 
   it('is detected if a second job is sent before the first is executed', () => {
-    const told = [gives('W1', 'A#1'), gives('W2', 'B#1'), gives('W1', 'C#1')];
-    const { outcome: judgement, witness, sentence } = judged(claim, told);
+    const events = [gives('W1', 'A#1'), gives('W2', 'B#1'), gives('W1', 'C#1')];
+    const { outcome: judgement, witness, sentence } = judgeEvents(claim, events);
     expect(judgement).toBe('violated');
     expect(witness).toEqual([0, 2]);
     expect(sentence).toBe('W1 was given C#1 while it still had A#1.');
   });
 
   it('is not detected once the first job is executed or the worker has crashed', () => {
-    expect(outcome(claim, gives('W1', 'A#1'), does('W1', 'A#1'), gives('W1', 'B#1'))).toBe('holds');
+    expect(outcome(claim, gives('W1', 'A#1'), executes('W1', 'A#1'), gives('W1', 'B#1'))).toBe(
+      'holds',
+    );
     const crashed = event('crash', { node: 'W1' });
     expect(outcome(claim, gives('W1', 'A#1'), crashed, gives('W1', 'B#1'))).toBe('holds');
   });
 
   it('is not confused with a heartbeat or a reply', () => {
-    const told = [gives('W1', 'A#1'), gives('W1', ''), gives('A', 'A#1')];
-    expect(outcome(claim, ...told)).toBe('holds');
+    const events = [gives('W1', 'A#1'), gives('W1', ''), gives('A', 'A#1')];
+    expect(outcome(claim, ...events)).toBe('holds');
   });
 });
 
 describe('a job given to a dead worker', () => {
-  const claim = jobGivenToAGhost(POOL);
+  const claim = jobGivenToADeadWorker(POOL);
 
   it('is detected for a dropped job, but not for a dropped reply', () => {
     expect(outcome(claim, drops('backend', 'A#1'))).toBe('violated');
@@ -46,8 +48,8 @@ describe('a job given to a dead worker', () => {
   });
 
   it('is the first of two copies if only one was executed', () => {
-    const told = [gives('W1', 'A#1'), gives('W1', 'A#1'), does('W1', 'A#1')];
-    expect(judged(claim, told)).toMatchObject({ outcome: 'violated', witness: [0] });
+    const events = [gives('W1', 'A#1'), gives('W1', 'A#1'), executes('W1', 'A#1')];
+    expect(judgeEvents(claim, events)).toMatchObject({ outcome: 'violated', witness: [0] });
   });
 
   it('is not detected if the job was lost with its connection', () => {
@@ -57,27 +59,27 @@ describe('a job given to a dead worker', () => {
 });
 
 describe('workers that wait forever', () => {
-  const claim = workersWaitForEver(POOL);
+  const claim = workersWaitForever(POOL);
   const restarts = event('restart', { node: 'Q' });
-  const asks = event('deliver', { node: 'Q', peer: 'A', request: 'A#1' });
-  const answers = event('deliver', { node: 'Q', peer: 'W1', request: 'A#1' });
+  const request = event('deliver', { node: 'Q', peer: 'A', request: 'A#1' });
+  const reply = event('deliver', { node: 'Q', peer: 'W1', request: 'A#1' });
 
   it('are detected if the restarted queue gets a request and assigns no job', () => {
-    expect(outcome(claim, gives('W1', 'A#1'), restarts, asks)).toBe('violated');
-    expect(outcome(claim, restarts, asks, gives('W1', 'A#1'))).toBe('holds');
+    expect(outcome(claim, gives('W1', 'A#1'), restarts, request)).toBe('violated');
+    expect(outcome(claim, restarts, request, gives('W1', 'A#1'))).toBe('holds');
   });
 
   it('do not include crashed workers', () => {
-    const die = POOL.workers.map((node) => event('crash', { node }));
-    expect(judged(claim, [restarts, asks, ...die])).toMatchObject({
+    const crashes = POOL.workers.map((node) => event('crash', { node }));
+    expect(judgeEvents(claim, [restarts, request, ...crashes])).toMatchObject({
       outcome: 'holds',
       premises: 0,
     });
-    expect(outcome(claim, restarts, asks, ...die.slice(1))).toBe('violated');
+    expect(outcome(claim, restarts, request, ...crashes.slice(1))).toBe('violated');
   });
 
   it('are not detected if the queue gets no request after a restart', () => {
-    expect(judged(claim, [restarts, answers])).toMatchObject({ outcome: 'holds', premises: 0 });
-    expect(outcome(claim, asks)).toBe('holds');
+    expect(judgeEvents(claim, [restarts, reply])).toMatchObject({ outcome: 'holds', premises: 0 });
+    expect(outcome(claim, request)).toBe('holds');
   });
 });

@@ -4,18 +4,18 @@
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { count, eachOf } from '../../base/numbers-in-words.ts';
-import { timeWords } from '../../base/time.ts';
+import { count, formatEach } from '../../base/format.ts';
+import { formatTime } from '../../base/time.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { executedAtMostOnce } from '../../checkers/exactly-once.ts';
-import { asData, byKey, keptUntil } from '../../checkers/kept.ts';
-import { stated } from '../../checkers/stated.ts';
+import { serializeState, projectMap, stateUntilDecided } from '../../checkers/monitor-state.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   EXECUTED_TWICE,
   JOB_GIVEN_TO_A_BUSY_WORKER,
-  JOB_GIVEN_TO_A_GHOST,
-  WORKERS_WAIT_FOR_EVER,
+  JOB_GIVEN_TO_A_DEAD_WORKER,
+  WORKERS_WAIT_FOREVER,
 } from './claim-words.ts';
 
 /** A queue and its workers. */
@@ -51,16 +51,16 @@ class Jobs {
     const sent = kind === 'lose' || kind === 'deliver' ? this.arrive(event) : -1;
     // A job that is lost with its connection was still given to a live worker.
     if (kind === 'lose') this.settle(node, ({ index }) => index === sent);
-    const done = stated(event, 'executed');
+    const done = readFact(event, 'executed');
     if (done) this.settle(node, ({ request }) => request === done.request);
   }
 
   state(): Json {
-    const jobs = byKey(this.underway, (underway, worker) => [
-      underway.map(({ request }) => request),
-      this.of(worker).map((given) => [given.request, underway.indexOf(given)]),
+    const jobs = projectMap(this.underway, (inFlight, worker) => [
+      inFlight.map(({ request }) => request),
+      this.of(worker).map((given) => [given.request, inFlight.indexOf(given)]),
     ]);
-    return asData(jobs);
+    return serializeState(jobs);
   }
 
   /**
@@ -68,19 +68,19 @@ class Jobs {
    * matching send, because connections are FIFO.
    */
   private arrive({ node, peer, request, cause }: TraceEvent): number {
-    const underway = peer === this.pool.queue ? (this.underway.get(node) ?? []) : [];
-    const place = underway.findIndex((given) => given.request === request);
-    const [oldest] = place < 0 ? [] : underway.splice(place, 1);
+    const inFlight = peer === this.pool.queue ? (this.underway.get(node) ?? []) : [];
+    const index = inFlight.findIndex((given) => given.request === request);
+    const [oldest] = index < 0 ? [] : inFlight.splice(index, 1);
     return cause >= 0 ? cause : (oldest?.index ?? -1);
   }
 
   /**
    * Removes the last matching job. If only one of two copies was executed, the first copy was lost.
    */
-  private settle(worker: NodeId, isMeant: (given: TraceEvent) => boolean): void {
+  private settle(worker: NodeId, matches: (given: TraceEvent) => boolean): void {
     const left = this.of(worker);
-    const place = left.findLastIndex(isMeant);
-    if (place >= 0) this.left.set(worker, left.toSpliced(place, 1));
+    const index = left.findLastIndex(matches);
+    if (index >= 0) this.left.set(worker, left.toSpliced(index, 1));
   }
 }
 
@@ -91,8 +91,8 @@ function isGiven({ kind, node, peer, request }: TraceEvent, { queue, workers }: 
 const NO_JOB = 'No worker was given a job.';
 
 /** "3 jobs, each given to an idle worker." */
-function jobsWords(given: number, to: string): string {
-  return `${eachOf(given, 'job', `given to ${to}`)}.`;
+function describeJobs(given: number, to: string): string {
+  return `${formatEach(given, 'job', `given to ${to}`)}.`;
 }
 
 export function jobGivenToABusyWorker(pool: Pool): Claim {
@@ -101,21 +101,21 @@ export function jobGivenToABusyWorker(pool: Pool): Claim {
     memory: { eventKinds: JOB_EVENTS },
     monitor() {
       const jobs = new Jobs(pool);
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const [earlier] = isGiven(event, pool) ? jobs.of(event.peer) : [];
           if (earlier) {
             const { peer, request, index } = event;
             const sentence = `${peer} was given ${request} while it still had ${earlier.request}.`;
-            broken ??= violated(sentence, [earlier.index, index]);
+            violation ??= violated(sentence, [earlier.index, index]);
           }
           jobs.see(event);
         },
-        state: () => keptUntil(broken, jobs),
+        state: () => stateUntilDecided(violation, jobs),
         verdict() {
-          if (broken) return { ...broken, premises: jobs.given };
-          const sentence = jobsWords(jobs.given, 'an idle worker');
+          if (violation) return { ...violation, premises: jobs.given };
+          const sentence = describeJobs(jobs.given, 'an idle worker');
           return holds(jobs.given === 0 ? NO_JOB : sentence, jobs.given);
         },
       };
@@ -128,9 +128,9 @@ export function jobGivenToABusyWorker(pool: Pool): Claim {
  * is never read. A live worker executes every job that it reads, so the jobs left at the end are
  * the unread ones.
  */
-export function jobGivenToAGhost(pool: Pool): Claim {
+export function jobGivenToADeadWorker(pool: Pool): Claim {
   return {
-    ...JOB_GIVEN_TO_A_GHOST,
+    ...JOB_GIVEN_TO_A_DEAD_WORKER,
     memory: { eventKinds: [...JOB_EVENTS, 'dropped'], isAboutTheEnd: true },
     monitor() {
       const jobs = new Jobs(pool);
@@ -139,7 +139,7 @@ export function jobGivenToAGhost(pool: Pool): Claim {
         see(event) {
           jobs.see(event);
           const isJob = event.part === 'backend' && event.request !== '';
-          if (isJob && stated(event, 'dropped')) dropped ??= event;
+          if (isJob && readFact(event, 'dropped')) dropped ??= event;
         },
         state: () => (dropped ? 'violated' : jobs.state()),
         verdict() {
@@ -148,7 +148,7 @@ export function jobGivenToAGhost(pool: Pool): Claim {
             (a, b) => a.index - b.index,
           );
           if (!first) {
-            const sentence = jobsWords(jobs.given, 'a live worker');
+            const sentence = describeJobs(jobs.given, 'a live worker');
             return holds(jobs.given === 0 ? NO_JOB : sentence, jobs.given);
           }
           const { request, peer, index } = first;
@@ -167,13 +167,13 @@ export function executedTwice(): Claim {
 }
 
 /** Considers only the time after the queue's last restart, and only if a worker is alive. */
-export function workersWaitForEver(pool: Pool): Claim {
+export function workersWaitForever(pool: Pool): Claim {
   return {
-    ...WORKERS_WAIT_FOR_EVER,
+    ...WORKERS_WAIT_FOREVER,
     memory: { eventKinds: ['send', 'deliver', 'crash', 'restart'], isAboutTheEnd: true },
     monitor() {
-      let back: TraceEvent | null = null;
-      let asked: TraceEvent[] = [];
+      let restart: TraceEvent | null = null;
+      let received: TraceEvent[] = [];
       let given = 0;
       const dead = new Set<NodeId>();
       return {
@@ -181,23 +181,24 @@ export function workersWaitForEver(pool: Pool): Claim {
           const { kind, node, peer, request } = event;
           if (kind === 'crash') dead.add(node);
           if (kind === 'restart') dead.delete(node);
-          if (kind === 'restart' && node === pool.queue) [back, asked, given] = [event, [], 0];
+          if (kind === 'restart' && node === pool.queue)
+            [restart, received, given] = [event, [], 0];
           if (isGiven(event, pool)) given++;
-          const isAsked = kind === 'deliver' && node === pool.queue && request !== '';
-          if (isAsked && !pool.workers.includes(peer)) asked.push(event);
+          const isRequest = kind === 'deliver' && node === pool.queue && request !== '';
+          if (isRequest && !pool.workers.includes(peer)) received.push(event);
         },
-        state: () => asData([dead, back && [asked.length > 0, given > 0]]),
+        state: () => serializeState([dead, restart && [received.length > 0, given > 0]]),
         verdict() {
-          const [first] = asked;
-          if (!back || !first) return holds('The queue received no request after a restart.', 0);
+          const [first] = received;
+          if (!restart || !first) return holds('The queue received no request after a restart.', 0);
           if (pool.workers.every((worker) => dead.has(worker)))
             return holds('No worker is alive.', 0);
-          const since = `${pool.queue} restarted at ${timeWords(back.at)}`;
+          const since = `${pool.queue} restarted at ${formatTime(restart.at)}`;
           const jobs = `${count(given, 'job')} to its workers`;
-          if (given > 0) return holds(`${since} and has given ${jobs}.`, asked.length);
-          const requests = count(asked.length, 'request');
+          if (given > 0) return holds(`${since} and has given ${jobs}.`, received.length);
+          const requests = count(received.length, 'request');
           const sentence = `${since}. It then received ${requests}, but knows of no worker.`;
-          return violated(sentence, [back.index, first.index], asked.length);
+          return violated(sentence, [restart.index, first.index], received.length);
         },
       };
     },

@@ -10,10 +10,15 @@ import type { Work } from '../rpc/index.ts';
 import { simplifiedSocket } from '../zeromq/index.ts';
 import { HEARTBEAT_INTERVAL } from './defaults.ts';
 import type { Pattern } from './messages.ts';
-import { queueChart } from './queue.machine.ts';
+import { getQueueMachine } from './queue.machine.ts';
 import type { QueueSettings } from './queue.ts';
-import { workerChart } from './worker.machine.ts';
-import { takes, type AfterSilence, type Worker, type WorkerSettings } from './working.ts';
+import { getWorkerMachine } from './worker.machine.ts';
+import {
+  getJobDuration,
+  type AfterSilence,
+  type Worker,
+  type WorkerSettings,
+} from './worker-rules.ts';
 
 /** Omitted options default to the guide's behaviour. */
 export type QueueOptions = Partial<QueueSettings> & {
@@ -26,20 +31,20 @@ export type QueueOptions = Partial<QueueSettings> & {
 
 /** Parts: `queue`, and its sockets `frontend` for clients and `backend` for workers. */
 export function pirateQueue(name: NodeId, options: QueueOptions = {}): NodeSpec {
-  const { handover = false, ...set } = options;
-  const usual = {
+  const { handover = false, ...overrides } = options;
+  const defaults = {
     pattern: 'paranoid',
     heartbeatsList: true,
     mandatory: false,
     keys: false,
   } as const;
-  const settings: QueueSettings = { ...usual, ...set };
+  const settings: QueueSettings = { ...defaults, ...overrides };
   const { pattern, mandatory } = settings;
   const isParanoid = pattern === 'paranoid';
   return defineNode(name, 'queues', [
     definePart({
       name: 'queue',
-      machine: queueChart(pattern),
+      machine: getQueueMachine(pattern),
       timers: { poll: exactly(HEARTBEAT_INTERVAL) },
       durable: [],
       options: settings,
@@ -73,9 +78,9 @@ export function pirateWorker(name: NodeId, options: WorkerOptions): NodeSpec {
   return defineNode(name, 'workers', [
     definePart({
       name: 'worker',
-      machine: workerChart(pattern),
+      machine: getWorkerMachine(pattern),
       timers: {
-        work: (worker) => takes(asWorker(worker), work),
+        work: (worker) => getJobDuration(asWorker(worker), work),
         sleep: (worker) => exactly(asWorker(worker).interval),
       },
       durable: [],

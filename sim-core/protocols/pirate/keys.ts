@@ -12,56 +12,59 @@ import type { Fact } from '../../kernel/facts.ts';
 import { requestId, type Request } from '../rpc/index.ts';
 import { sendTo, type Received } from '../zeromq/index.ts';
 import type { Job } from './messages.ts';
-import type { Known, Queue } from './queue.ts';
+import type { KnownRequest, Queue } from './queue.ts';
 
 /** A request and its reply have the same key. A signal has a key that no request has. */
-function keyOf({ body }: Pick<Job, 'body'>): string {
+function getKey({ body }: Pick<Job, 'body'>): string {
   const { client = '', number = 0 } = (body ?? {}) as Partial<Request>;
   return requestId({ client, number });
 }
 
-function knownOf({ known }: Queue, about: Pick<Job, 'body'>): Known | undefined {
-  const key = keyOf(about);
+function findKnownRequest({ known }: Queue, about: Pick<Job, 'body'>): KnownRequest | undefined {
+  const key = getKey(about);
   return Object.hasOwn(known, key) ? known[key] : undefined;
 }
 
-export function isAnswered(queue: Queue, received: Received): boolean {
-  return (knownOf(queue, received)?.answer ?? null) !== null;
+export function hasReply(queue: Queue, received: Received): boolean {
+  return (findKnownRequest(queue, received)?.answer ?? null) !== null;
 }
 
-export function isUnderway(queue: Queue, received: Received): boolean {
-  return knownOf(queue, received) !== undefined;
+export function isInProgress(queue: Queue, received: Received): boolean {
+  return findKnownRequest(queue, received) !== undefined;
 }
 
-export function answerAgain(queue: Queue, received: Received): PartCall {
+export function resendReply(queue: Queue, received: Received): PartCall {
   const { envelope, about } = received;
   return sendTo('frontend', {
     as: 'reply',
     envelope,
     about,
-    body: knownOf(queue, received)?.answer ?? null,
+    body: findKnownRequest(queue, received)?.answer ?? null,
   });
 }
 
-export function recalled(_queue: Queue, received: Received): Fact {
-  return { fact: 'recalled', request: keyOf(received) };
+export function cachedReplyFact(_queue: Queue, received: Received): Fact {
+  return { fact: 'recalled', request: getKey(received) };
 }
 
 /** Records a new request, or the new return address of a retried one. */
-export function noteRequest({ settings, known }: Queue, received: Received): Partial<Queue> {
+export function recordRequest({ settings, known }: Queue, received: Received): Partial<Queue> {
   if (!settings.keys) return {};
   const { envelope } = received;
-  return { known: { ...known, [keyOf(received)]: { envelope, answer: null } } };
+  return { known: { ...known, [getKey(received)]: { envelope, answer: null } } };
 }
 
-export function noteAnswer(queue: Queue, { body }: Received): Partial<Queue> {
-  const request = knownOf(queue, { body });
+export function recordReply(queue: Queue, { body }: Received): Partial<Queue> {
+  const request = findKnownRequest(queue, { body });
   return request
-    ? { known: { ...queue.known, [keyOf({ body })]: { ...request, answer: body } } }
+    ? { known: { ...queue.known, [getKey({ body })]: { ...request, answer: body } } }
     : {};
 }
 
 /** Returns the envelope of the socket on which the client is now waiting. */
-export function addressee(known: Queue['known'], { body, envelope }: Job): readonly string[] {
-  return known[keyOf({ body })]?.envelope ?? envelope;
+export function getReturnAddress(
+  known: Queue['known'],
+  { body, envelope }: Job,
+): readonly string[] {
+  return known[getKey({ body })]?.envelope ?? envelope;
 }

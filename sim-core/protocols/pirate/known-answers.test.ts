@@ -4,7 +4,7 @@
  * take a millisecond here.
  */
 import { describe, expect, it } from 'vitest';
-import { keyedLuck } from '../../base/luck.ts';
+import { keyedRng } from '../../base/rng.ts';
 import { ms, seconds } from '../../base/time.ts';
 import { runWorld } from '../../kernel/run-world.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
@@ -17,13 +17,13 @@ import { HEARTBEAT, READY } from './messages.ts';
 const WORK = { takes: [{ low: ms(10), high: ms(10) }] };
 
 const signals = { READY, HEARTBEAT };
-const says = (as, more = {}) => sendTo('it', { as, body: signals[as], ...more });
+const signal = (as, more = {}) => sendTo('it', { as, body: signals[as], ...more });
 
 /** A queue that sends W heartbeats at these times, and is otherwise silent. */
-const heard = (...times) => heardAs('W', ...times);
+const heartbeatingQueue = (...times) => heartbeatingQueueFor('W', ...times);
 
 /** @param identity the identity with which the worker connected */
-const heardAs = (identity, ...times) =>
+const heartbeatingQueueFor = (identity, ...times) =>
   puppet(
     'Q',
     [socket('backend', 'ROUTER')],
@@ -37,33 +37,33 @@ const worker = pirateWorker('W', { queue: 'Q', work: WORK });
 
 describe('the Paranoid Pirate’s worker', () => {
   const gaveUp = (at, sleep) => [at, 'gives up on the queue', sleep];
-  const anew = (at) => [at, 'new socket, READY'];
+  const reconnected = (at) => [at, 'new socket, READY'];
 
   it('sleeps and reconnects after three missed heartbeats', () => {
-    expectCourse(courseOf(heard(0.5, 1.5), 17.6), [
+    expectTimeline(recordTimeline(heartbeatingQueue(0.5, 1.5), 17.6), [
       [0, 3, 1],
       [0.5, 3, 1],
       [1.5, 3, 1],
       [2.5, 2, 1],
       [3.5, 1, 1],
       gaveUp(4.5, 1),
-      anew(5.5),
+      reconnected(5.5),
       [5.5, 3, 2],
       [6.5, 2, 2],
       [7.5, 1, 2],
       gaveUp(8.5, 2),
-      anew(10.5),
+      reconnected(10.5),
       [10.5, 3, 4],
       [11.5, 2, 4],
       [12.5, 1, 4],
       gaveUp(13.5, 4),
-      anew(17.5),
+      reconnected(17.5),
       [17.5, 3, 8],
     ]);
   });
 
   it('resets its liveness on a heartbeat just before the third miss', () => {
-    expectCourse(courseOf(heard(2.5), 6.6), [
+    expectTimeline(recordTimeline(heartbeatingQueue(2.5), 6.6), [
       [0, 3, 1],
       [1, 2, 1],
       [2, 1, 1],
@@ -71,13 +71,15 @@ describe('the Paranoid Pirate’s worker', () => {
       [3.5, 2, 1],
       [4.5, 1, 1],
       gaveUp(5.5, 1),
-      anew(6.5),
+      reconnected(6.5),
       [6.5, 3, 2],
     ]);
   });
 
   it('doubles its sleep each time, up to 32 s', () => {
-    const sleeps = courseOf(heard(), 300).filter(([, what]) => what === 'gives up on the queue');
+    const sleeps = recordTimeline(heartbeatingQueue(), 300).filter(
+      ([, what]) => what === 'gives up on the queue',
+    );
     expect(sleeps.map(([, , sleep]) => sleep).slice(0, 10)).toEqual([
       1, 2, 4, 8, 16, 32, 32, 32, 32, 32,
     ]);
@@ -85,38 +87,43 @@ describe('the Paranoid Pirate’s worker', () => {
 
   // The next two expectations come from reading `ppworker.py`, not from running it.
   it('resets its sleep to one second after it hears from the queue', () => {
-    expectCourse(courseOf(heardAs('W-2', 4.5), 8.6), [
+    expectTimeline(recordTimeline(heartbeatingQueueFor('W-2', 4.5), 8.6), [
       [0, 3, 1],
       [1, 2, 1],
       [2, 1, 1],
       gaveUp(3, 1),
-      anew(4),
+      reconnected(4),
       [4, 3, 2],
       [4.5, 3, 1],
       [5.5, 2, 1],
       [6.5, 1, 1],
       gaveUp(7.5, 1),
-      anew(8.5),
+      reconnected(8.5),
       [8.5, 3, 2],
     ]);
   });
 
   it('sends a heartbeat when one is due, however many messages it receives', () => {
     const beats = [];
-    play([heard(0.3, 0.6, 0.9, 1.2, 1.5, 1.8, 2.1, 2.4), worker], 'W/worker', 3, (step) => {
-      if (step.says.length > 0) beats.push(step.at);
-    });
+    play(
+      [heartbeatingQueue(0.3, 0.6, 0.9, 1.2, 1.5, 1.8, 2.1, 2.4), worker],
+      'W/worker',
+      3,
+      (step) => {
+        if (step.says.length > 0) beats.push(step.at);
+      },
+    );
     expect(beats.map((at) => Math.round(at * 10) / 10)).toEqual([0, 1.2, 2.4]);
   });
 
   /** Records the liveness and the next sleep after each poll, and each give-up and reconnect. */
-  function courseOf(queue, ends) {
+  function recordTimeline(queue, ends) {
     const rows = [];
     let sockets = 1;
     play([queue, worker], 'W/worker', ends, ({ at, value, context }) => {
       const next = context.interval / 1e6;
       if (value === 'asleep') return void rows.push(gaveUp(at, next));
-      if (context.sockets > sockets) rows.push(anew(at));
+      if (context.sockets > sockets) rows.push(reconnected(at));
       sockets = context.sockets;
       rows.push([at, context.liveness, next]);
     });
@@ -137,17 +144,17 @@ describe('the Paranoid Pirate’s queue', () => {
       [socket('it', 'REQ', { identity: name, connects: ['Q/frontend'] })],
       [[at * 1000, sendTo('it', { as: job, body: job })]],
     );
-  const answers = (job, client) => sendTo('it', { as: job, body: job, envelope: [client, ''] });
-  const played = [
-    pool('W1', [0.1, says('READY')], [0.5, says('HEARTBEAT')], [0.9, answers('j1', 'c1')]),
-    pool('W2', [0.2, says('READY')], [1.2, says('HEARTBEAT')], [9, answers('j2', 'c2')]),
+  const reply = (job, client) => sendTo('it', { as: job, body: job, envelope: [client, ''] });
+  const puppets = [
+    pool('W1', [0.1, signal('READY')], [0.5, signal('HEARTBEAT')], [0.9, reply('j1', 'c1')]),
+    pool('W2', [0.2, signal('READY')], [1.2, signal('HEARTBEAT')], [9, reply('j2', 'c2')]),
     client('c1', 'j1', 0.3),
     client('c2', 'j2', 0.6),
     client('c3', 'j3', 0.7),
   ];
 
   it('relists a busy worker on its heartbeat, and gives it the third job', () => {
-    expectCourse(courseOf(pirateQueue('Q')), [
+    expectTimeline(recordTimeline(pirateQueue('Q')), [
       [0, '', [], []],
       [0.1, 'READY', [], ['W1']],
       [0.2, 'READY', [], ['W1', 'W2']],
@@ -167,10 +174,10 @@ describe('the Paranoid Pirate’s queue', () => {
    * Records the queue's input, output and worker list whenever it receives a message or its list
    * changes.
    */
-  function courseOf(queue) {
+  function recordTimeline(queue) {
     const rows = [];
     let before = null;
-    play([queue, ...played], 'Q/queue', 10, ({ at, context, hears, says: said }) => {
+    play([queue, ...puppets], 'Q/queue', 10, ({ at, context, hears, says: said }) => {
       const names = context.listed.map(({ worker: name }) => name);
       if (hears || String(names) !== String(before)) rows.push([at, hears, said, names]);
       before = names;
@@ -180,16 +187,16 @@ describe('the Paranoid Pirate’s queue', () => {
 });
 
 /** Compares times approximately and everything else exactly. */
-function expectCourse(course, expected) {
-  expect(course.map(([, ...row]) => row)).toEqual(expected.map(([, ...row]) => row));
-  course.forEach(([at], place) => expect(Math.abs(at - expected[place][0])).toBeLessThan(0.2));
+function expectTimeline(timeline, expected) {
+  expect(timeline.map(([, ...row]) => row)).toEqual(expected.map(([, ...row]) => row));
+  timeline.forEach(([at], index) => expect(Math.abs(at - expected[index][0])).toBeLessThan(0.2));
 }
 
 /**
  * Calls `see` for each step of a part, with its state, the message it received and the messages it
  * sent.
  */
-function play(nodes, address, ends, see) {
+function play(nodes, address, ends, onStep) {
   const events = [];
   const [name, part] = address.split('/');
   const said = ({ data: { as, envelope = [] } }) => `${as} to ${envelope[0]}`;
@@ -203,19 +210,19 @@ function play(nodes, address, ends, see) {
     interventions: [],
     bounds: BOUNDS,
     ends: seconds(ends),
-    choices: keyedLuck(1),
+    choices: keyedRng(1),
     stepper: standardStepper(),
     recorder: {
       event: (event) => void events.push(event),
-      settled(place, node) {
-        const step = events[place];
+      settled(index, node) {
+        const step = events[index];
         if (node.name !== name || step.part !== part || step.type === 'sent') return;
         const { value, context } = node.parts.find((one) => one.name === part);
         const calls = events
-          .slice(place)
+          .slice(index)
           .filter(({ kind, type }) => kind === 'call' && type === 'send');
         const hears = events[step.cause]?.data?.as ?? '';
-        see({ at: step.at / 1e6, value, context, hears, says: calls.map(said) });
+        onStep({ at: step.at / 1e6, value, context, hears, says: calls.map(said) });
       },
     },
   });

@@ -24,11 +24,11 @@ export type Pattern = 'simple' | 'paranoid';
 export type Job = Pick<Received, 'as' | 'envelope' | 'body' | 'about'>;
 
 /** Input of a queue or a worker: a socket event or a poll timeout. */
-export type Heard = (Sent | Received | { readonly type: 'poll' }) & Clocked;
+export type PirateInput = (Sent | Received | { readonly type: 'poll' }) & TimedInput;
 
 /** Any input, with the node's local clock. */
-export type Clocked = { readonly type: string; readonly clock: Micros };
+export type TimedInput = { readonly type: string; readonly clock: Micros };
 
-export function jobIn({ as, envelope, body, about }: Received): Job {
+export function toJob({ as, envelope, body, about }: Received): Job {
   return { as, envelope, body, about };
 }

@@ -24,18 +24,18 @@ const worker = (name, ...acts) => {
 /** A client that uses a new socket for each attempt. */
 const client = (name, ...times) => {
   const body = { client: name, number: 1 };
-  const ask = sendTo('it', { as: 'request', body, about: `${name}#1` });
-  const anew = (when) => [
+  const request = sendTo('it', { as: 'request', body, about: `${name}#1` });
+  const reopen = (when) => [
     [when, callSocket('it', 'close')],
     [when, callSocket('it', 'open')],
   ];
-  const acts = times.flatMap((when, n) => [...(n > 0 ? anew(when) : []), [when, ask]]);
+  const acts = times.flatMap((when, n) => [...(n > 0 ? reopen(when) : []), [when, request]]);
   const options = { connects: ['Q/frontend'], linger: 0 };
   return puppet(name, [socket('it', 'REQ', options)], [...acts, [times.at(-1), recvFrom('it')]]);
 };
 
 /** Lists which worker was sent which request, in order. */
-function given({ events }) {
+function listAssignments({ events }) {
   return events
     .filter(({ kind, node, peer }) => kind === 'send' && node === 'Q' && peer.startsWith('W'))
     .filter(({ request }) => request !== '')
@@ -49,7 +49,7 @@ describe('a heartbeat from a busy worker', () => {
     ['relists the worker', {}, ['A#1 to W', 'B#1 to W']],
     ['does not relist it if heartbeats only renew', { heartbeatsList: false }, ['A#1 to W']],
   ])('%s', (_name, options, expected) => {
-    expect(given(play([pirateQueue('Q', options), ...nodes], [], 100))).toEqual(expected);
+    expect(listAssignments(play([pirateQueue('Q', options), ...nodes], [], 100))).toEqual(expected);
   });
 
   it('still keeps an idle worker listed if heartbeats only renew', () => {
@@ -63,17 +63,21 @@ describe('a heartbeat from a busy worker', () => {
       [],
       5000,
     );
-    expect(given(played)).toEqual(['A#1 to W']);
+    expect(listAssignments(played)).toEqual(['A#1 to W']);
   });
 });
 
 it('a request waits in its socket until a worker is ready', () => {
-  const works = worker('W', [10, ready], [60, heartbeat]);
-  const { events } = play([pirateQueue('Q'), works, client('A', 20), client('B', 30)], [], 100);
-  const heard = events.filter(
+  const workerNode = worker('W', [10, ready], [60, heartbeat]);
+  const { events } = play(
+    [pirateQueue('Q'), workerNode, client('A', 20), client('B', 30)],
+    [],
+    100,
+  );
+  const received = events.filter(
     ({ node, type, peerPart }) => node === 'Q' && type === 'received' && peerPart === 'queue',
   );
-  expect(heard.map(({ data }) => data.as)).toEqual(['READY', 'request', 'HEARTBEAT', 'request']);
+  expect(received.map(({ data }) => data.as)).toEqual(['READY', 'request', 'HEARTBEAT', 'request']);
 });
 
 describe('a job for a worker that has closed its socket', () => {
@@ -82,19 +86,19 @@ describe('a job for a worker that has closed its socket', () => {
 
   it('is dropped', () => {
     const played = play([pirateQueue('Q'), ...nodes], [], 100);
-    expect(given(played)).toEqual([]);
+    expect(listAssignments(played)).toEqual([]);
     expect(played.events.filter(({ type }) => type === 'dropped')).toHaveLength(1);
   });
 
   it('goes to the next worker with ROUTER_MANDATORY', () => {
     const queue = pirateQueue('Q', { mandatory: true });
-    expect(given(play([queue, ...nodes], [], 100))).toEqual(['A#1 to W2']);
+    expect(listAssignments(play([queue, ...nodes], [], 100))).toEqual(['A#1 to W2']);
   });
 
   it('waits with ROUTER_MANDATORY until there is a worker', () => {
     const queue = pirateQueue('Q', { mandatory: true });
     const late = [leaves, worker('W2', [50, ready]), client('A', 30)];
-    expect(given(play([queue, ...late], [], 100))).toEqual(['A#1 to W2']);
+    expect(listAssignments(play([queue, ...late], [], 100))).toEqual(['A#1 to W2']);
   });
 
   it('avoids that worker once ROUTER_MANDATORY has reported a failed heartbeat', () => {
@@ -107,38 +111,38 @@ describe('a job for a worker that has closed its socket', () => {
 });
 
 describe('a retried request', () => {
-  const answer = (when) => {
+  const reply = (when) => {
     const body = { client: 'A', number: 1, result: 'done' };
     return [when, sendTo('it', { as: 'reply', body, about: 'A#1', envelope: ['A/it 1', ''] })];
   };
-  const slow = worker('W1', [10, ready], answer(60));
+  const slow = worker('W1', [10, ready], reply(60));
   const nodes = [slow, worker('W2', [15, ready])];
-  const isAnswered = ({ told }) => told.some(({ node, body }) => node === 'A' && body !== null);
+  const hasReply = ({ told }) => told.some(({ node, body }) => node === 'A' && body !== null);
 
   it('is given to another worker, and the first reply is dropped', () => {
     const played = play([pirateQueue('Q'), ...nodes, client('A', 30, 40)], [], 100);
-    expect(given(played)).toEqual(['A#1 to W1', 'A#1 to W2']);
-    expect(isAnswered(played)).toBe(false);
+    expect(listAssignments(played)).toEqual(['A#1 to W1', 'A#1 to W2']);
+    expect(hasReply(played)).toBe(false);
   });
 
   it.each([
     ['while the first worker is busy', 40],
     ['after the first worker has finished', 80],
-  ])('is recognised by its key %s', (_when, again) => {
+  ])('is recognised by its key %s', (_when, retryAt) => {
     const played = play(
-      [pirateQueue('Q', { keys: true }), ...nodes, client('A', 30, again)],
+      [pirateQueue('Q', { keys: true }), ...nodes, client('A', 30, retryAt)],
       [],
       150,
     );
-    expect(given(played)).toEqual(['A#1 to W1']);
-    expect(isAnswered(played)).toBe(true);
+    expect(listAssignments(played)).toEqual(['A#1 to W1']);
+    expect(hasReply(played)).toBe(true);
   });
 
   it('is not confused with the same client’s next request', () => {
-    const asks = rpcClient('A', { servers: ['Q/frontend'], requests: 2, think: exactly(ms(20)) });
-    const works = pirateWorker('W', { queue: 'Q', work: { takes: [exactly(ms(5))] } });
-    const played = play([pirateQueue('Q', { keys: true }), works, asks], [], 100);
-    expect(given(played)).toEqual(['A#1 to W', 'A#2 to W']);
+    const caller = rpcClient('A', { servers: ['Q/frontend'], requests: 2, think: exactly(ms(20)) });
+    const workerNode = pirateWorker('W', { queue: 'Q', work: { takes: [exactly(ms(5))] } });
+    const played = play([pirateQueue('Q', { keys: true }), workerNode, caller], [], 100);
+    expect(listAssignments(played)).toEqual(['A#1 to W', 'A#2 to W']);
   });
 });
 
@@ -157,10 +161,10 @@ describe('a worker', () => {
   ])('%s', (_name, options, isLast) => {
     const told = events(options, [], 200);
     const done = told.findIndex(({ type }) => type === 'executed');
-    const answers = told.findIndex(
+    const replied = told.findIndex(
       ({ kind, node, type }) => kind === 'send' && node === 'W' && type === 'reply',
     );
-    expect(done < answers).toBe(isLast);
+    expect(done < replied).toBe(isLast);
   });
 
   it.each([
@@ -168,8 +172,8 @@ describe('a worker', () => {
     ['same identity', ['W', 'W']],
     ['same socket', ['W']],
   ])('continues with the %s after giving up on the queue', (afterSilence, identities) => {
-    const away = [at(ms(100), crash('Q')), at(seconds(5), restart('Q'))];
-    const calls = events({ afterSilence }, away, 4900).filter(
+    const outage = [at(ms(100), crash('Q')), at(seconds(5), restart('Q'))];
+    const calls = events({ afterSilence }, outage, 4900).filter(
       ({ kind, node }) => kind === 'call' && node === 'W',
     );
     const opened = calls.filter(({ type }) => type === 'open');
@@ -180,7 +184,11 @@ describe('a worker', () => {
 
 it('the Simple Pirate forwards a request and its reply', () => {
   const simple = { pattern: 'simple' };
-  const works = pirateWorker('W', { queue: 'Q', work: { takes: [exactly(ms(5))] }, ...simple });
-  const { told } = play([pirateQueue('Q', simple), works, client('A', 20)], [], 100);
+  const workerNode = pirateWorker('W', {
+    queue: 'Q',
+    work: { takes: [exactly(ms(5))] },
+    ...simple,
+  });
+  const { told } = play([pirateQueue('Q', simple), workerNode, client('A', 20)], [], 100);
   expect(told.at(-1)).toMatchObject({ node: 'A', body: { client: 'A', result: 'W' } });
 });

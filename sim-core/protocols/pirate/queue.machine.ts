@@ -11,30 +11,34 @@
  * The job of a crashed worker is not reassigned. Only the client's retry recovers it.
  */
 import type { AnyStateMachine } from 'xstate';
-import { call, chartOf, fact, setTimer, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, setTimer, update, when } from '../../kernel/machine.ts';
 import * as keys from './keys.ts';
-import type { Heard, Pattern } from './messages.ts';
+import type { PirateInput, Pattern } from './messages.ts';
 import { newQueue, type Queue } from './queue.ts';
-import * as queueing from './queueing.ts';
+import * as queueing from './queue-rules.ts';
 
-const queue = chartOf<Queue, Heard>()();
+const queue = defineMachine<Queue, PirateInput>()();
 
-const giveAndListen = [
-  call(queueing.give),
-  update(queueing.unlist),
+const dispatchAndListen = [
+  call(queueing.dispatchJobs),
+  update(queueing.unlistWorkers),
   call(queueing.listenToClients),
-  update(queueing.noteReading),
+  update(queueing.markReading),
 ];
 
-const hearWorker = [update(queueing.list), call(queueing.passOn), update(keys.noteAnswer)];
+const handleWorker = [
+  update(queueing.listWorker),
+  call(queueing.forwardReply),
+  update(keys.recordReply),
+];
 
 /** Only the Paranoid Pirate sends heartbeats and expires workers. */
-const heartbeats = [call(queueing.heartbeats), update(queueing.countHeartbeats)];
+const heartbeats = [call(queueing.sendHeartbeats), update(queueing.scheduleHeartbeats)];
 const endPoll = [update(queueing.purge), setTimer(() => ({ name: 'poll', key: '' }))];
 
-function queueOf(pattern: Pattern): AnyStateMachine {
+function createQueueMachine(pattern: Pattern): AnyStateMachine {
   const [beat, end] = pattern === 'paranoid' ? [heartbeats, endPoll] : [[], []];
-  const listenOn = [...giveAndListen, ...end];
+  const keepListening = [...dispatchAndListen, ...end];
   return queue.createMachine({
     id: 'queue',
     context: ({ input }) => newQueue(input),
@@ -46,26 +50,26 @@ function queueOf(pattern: Pattern): AnyStateMachine {
           received: [
             {
               guard: when(queueing.isFromWorker),
-              actions: [...hearWorker, ...beat, ...listenOn, call(queueing.listenToWorkers)],
+              actions: [...handleWorker, ...beat, ...keepListening, call(queueing.listenToWorkers)],
             },
             {
-              guard: when(keys.isAnswered),
+              guard: when(keys.hasReply),
               actions: [
-                fact(keys.recalled),
-                call(keys.answerAgain),
+                fact(keys.cachedReplyFact),
+                call(keys.resendReply),
                 update(queueing.stopReading),
-                ...listenOn,
+                ...keepListening,
               ],
             },
             {
-              guard: when(keys.isUnderway),
-              actions: [update(keys.noteRequest), update(queueing.stopReading), ...listenOn],
+              guard: when(keys.isInProgress),
+              actions: [update(keys.recordRequest), update(queueing.stopReading), ...keepListening],
             },
-            { actions: [update(keys.noteRequest), update(queueing.take), ...listenOn] },
+            { actions: [update(keys.recordRequest), update(queueing.acceptJob), ...keepListening] },
           ],
           sent: {
             guard: when(queueing.isUnreachable),
-            actions: [update(queueing.takeBack), ...giveAndListen],
+            actions: [update(queueing.requeueJobs), ...dispatchAndListen],
           },
           poll: { actions: end },
         },
@@ -74,9 +78,9 @@ function queueOf(pattern: Pattern): AnyStateMachine {
   });
 }
 
-const CHARTS = { simple: queueOf('simple'), paranoid: queueOf('paranoid') };
+const MACHINES = { simple: createQueueMachine('simple'), paranoid: createQueueMachine('paranoid') };
 
 /** All queues of a pattern share one state machine, and get their settings as input. */
-export function queueChart(pattern: Pattern): AnyStateMachine {
-  return CHARTS[pattern];
+export function getQueueMachine(pattern: Pattern): AnyStateMachine {
+  return MACHINES[pattern];
 }

@@ -21,7 +21,7 @@ export type QueueSettings = {
 export type Queue = {
   readonly settings: QueueSettings;
   /** Workers believed to be ready, longest idle first. */
-  readonly listed: readonly Listed[];
+  readonly listed: readonly ListedWorker[];
   /** Time of the next heartbeats, on the local clock. */
   readonly heartbeatAt: Micros;
   /** True while a receive on the frontend socket is pending. */
@@ -31,10 +31,10 @@ export type Queue = {
   /** `ROUTER_MANDATORY`: the latest assignments, whose workers may turn out to be unreachable. */
   readonly given: readonly Assignment[];
   /** Known requests by key, if deduplication is on. */
-  readonly known: { readonly [request: string]: Known };
+  readonly known: { readonly [request: string]: KnownRequest };
 };
 
-export type Listed = {
+export type ListedWorker = {
   readonly worker: string;
   /** On the queue's clock. Simple Pirate workers never expire. */
   readonly expiry?: Micros;
@@ -42,7 +42,7 @@ export type Listed = {
 
 export type Assignment = { readonly worker: string; readonly job: Job };
 
-export type Known = {
+export type KnownRequest = {
   /** Return address: the socket of the client's latest attempt. */
   readonly envelope: readonly string[];
   /** Null while a worker has the job. */

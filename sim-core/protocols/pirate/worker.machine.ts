@@ -11,15 +11,18 @@
  * The worker has one thread. While it works or sleeps, it receives nothing and sends no heartbeats.
  */
 import type { AnyStateMachine } from 'xstate';
-import { call, chartOf, fact, update, when } from '../../kernel/chart.ts';
-import type { Heard, Pattern } from './messages.ts';
-import * as working from './working.ts';
+import { call, defineMachine, fact, update, when } from '../../kernel/machine.ts';
+import type { PirateInput, Pattern } from './messages.ts';
+import * as working from './worker-rules.ts';
 
-const worker = chartOf<working.Worker, Heard & { readonly random: number }>()('work', 'sleep');
+const worker = defineMachine<working.Worker, PirateInput & { readonly random: number }>()(
+  'work',
+  'sleep',
+);
 
-function workerOf(pattern: Pattern): AnyStateMachine {
+function createWorkerMachine(pattern: Pattern): AnyStateMachine {
   const endPoll = [
-    ...(pattern === 'paranoid' ? [call(working.heartbeat), update(working.countHeartbeat)] : []),
+    ...(pattern === 'paranoid' ? [call(working.heartbeat), update(working.scheduleHeartbeat)] : []),
     call(working.listen),
   ];
   return worker.createMachine({
@@ -31,25 +34,25 @@ function workerOf(pattern: Pattern): AnyStateMachine {
       ready: {
         on: {
           received: [
-            { guard: when(working.isJob), target: 'busy', actions: update(working.take) },
+            { guard: when(working.isJob), target: 'busy', actions: update(working.startJob) },
             { guard: when(working.isLastSilence), target: 'asleep' },
             {
               guard: when(working.isSilence),
               actions: [update(working.countSilence), ...endPoll],
             },
-            { actions: [update(working.hear), ...endPoll] },
+            { actions: [update(working.resetLiveness), ...endPoll] },
           ],
         },
       },
       busy: {
-        entry: call(working.answerFirst),
+        entry: call(working.replyBeforeWork),
         after: {
           work: {
             target: 'ready',
             actions: [
               fact(working.executed),
-              call(working.answerNow),
-              update(working.putDown),
+              call(working.replyAfterWork),
+              update(working.finishJob),
               ...endPoll,
             ],
           },
@@ -59,7 +62,7 @@ function workerOf(pattern: Pattern): AnyStateMachine {
         after: {
           sleep: {
             target: 'ready',
-            actions: [update(working.startAnew), call(working.register), ...endPoll],
+            actions: [update(working.prepareReconnect), call(working.register), ...endPoll],
           },
         },
       },
@@ -67,9 +70,12 @@ function workerOf(pattern: Pattern): AnyStateMachine {
   });
 }
 
-const CHARTS = { simple: workerOf('simple'), paranoid: workerOf('paranoid') };
+const MACHINES = {
+  simple: createWorkerMachine('simple'),
+  paranoid: createWorkerMachine('paranoid'),
+};
 
 /** All workers of a pattern share one state machine, and get their settings as input. */
-export function workerChart(pattern: Pattern): AnyStateMachine {
-  return CHARTS[pattern];
+export function getWorkerMachine(pattern: Pattern): AnyStateMachine {
+  return MACHINES[pattern];
 }

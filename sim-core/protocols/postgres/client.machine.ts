@@ -4,20 +4,20 @@
  */
 import type { Json } from '../../base/json.ts';
 import { address, type NodeId } from '../../base/names.ts';
-import { call, chartOf, fact, send, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, send, update, when } from '../../kernel/machine.ts';
 import type { Outgoing, PartCall, Payload } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
-import type { LinkChange, Replied, Statement } from './messages.ts';
+import type { LinkChange, StatementReply, Statement } from './messages.ts';
 
-export type Connections = {
+export type ConnectionPool = {
   readonly self: NodeId;
   readonly server: NodeId;
   /** Number of connections in the pool. */
   readonly size: number;
   /** Holders of connections. One part may hold several. */
-  readonly taken: readonly Taken[];
-  readonly waiting: readonly Taken[];
+  readonly taken: readonly ConnectionHolder[];
+  readonly waiting: readonly ConnectionHolder[];
   readonly isDown: boolean;
   /** Number of times the connections were lost. Each loss starts new sessions. */
   readonly losses: number;
@@ -26,7 +26,7 @@ export type Connections = {
   readonly pending: { readonly [request: string]: string };
 };
 
-type Taken = { readonly part: string; readonly by: string };
+type ConnectionHolder = { readonly part: string; readonly by: string };
 
 export interface ConnectCall {
   readonly type: 'connect' | 'disconnect';
@@ -42,42 +42,42 @@ export interface StatementCall extends Omit<ConnectCall, 'type'> {
   readonly second?: true;
 }
 
-const { createMachine } = chartOf<
-  Connections,
-  ConnectCall | StatementCall | Replied | LinkChange
+const { createMachine } = defineMachine<
+  ConnectionPool,
+  ConnectCall | StatementCall | StatementReply | LinkChange
 >()();
 
-export const connectionsChart = createMachine({
+export const connectionsMachine = createMachine({
   id: 'connections',
   context: ({ input }) => initial(input),
   on: {
     connect: [
-      { guard: when(isFree), actions: [fact(holds), update(take), call(told)] },
+      { guard: when(isFree), actions: [fact(holds), update(take), call(grantConnection)] },
       { actions: [fact(wants), update(wait)] },
     ],
     disconnect: {
       actions: [
         fact(releases),
-        update(giveBack),
+        update(release),
         fact(nextHolds),
-        call(tellNext),
+        call(grantToNext),
         update(takeNext),
       ],
     },
     execute: [
-      { guard: when(isDown), actions: call(refused) },
+      { guard: when(isDown), actions: call(failStatement) },
       { actions: [update(count), send(statement)] },
     ],
     reply: { guard: when(isPending), actions: [call(result), update(forget)] },
-    'link.down': { guard: when(isServer), actions: [call(failAll), update(lose)] },
-    'link.up': { guard: when(isServer), actions: update(regain) },
+    'link.down': { guard: when(isServer), actions: [call(failAll), update(loseConnections)] },
+    'link.up': { guard: when(isServer), actions: update(reconnect) },
   },
 });
 
-const LIVES = 100_000;
+const IDS_PER_LIFE = 100_000;
 
-function initial({ self, opened, lives = 0 }: PartInput): Connections {
-  const { server, size } = opened as Pick<Connections, 'server' | 'size'>;
+function initial({ self, opened, lives = 0 }: PartInput): ConnectionPool {
+  const { server, size } = opened as Pick<ConnectionPool, 'server' | 'size'>;
   return {
     self: self.node,
     server,
@@ -86,108 +86,108 @@ function initial({ self, opened, lives = 0 }: PartInput): Connections {
     waiting: [],
     isDown: false,
     losses: lives,
-    sent: lives * LIVES,
+    sent: lives * IDS_PER_LIFE,
     pending: {},
   };
 }
 
-function isFree({ taken, size }: Connections): boolean {
+function isFree({ taken, size }: ConnectionPool): boolean {
   return taken.length < size;
 }
 
-function share({ self }: Connections, by: string) {
+function connectionResource({ self }: ConnectionPool, by: string) {
   return { resource: `a connection of ${self}`, mode: 'exclusive', by } as const;
 }
 
-function has({ taken }: Connections, by: string): boolean {
+function holdsConnection({ taken }: ConnectionPool, by: string): boolean {
   return taken.some((one) => one.by === by);
 }
 
 /** Emits `holds` only for a job's first connection. */
-function holds(pool: Connections, { by }: ConnectCall): readonly Fact[] {
-  return has(pool, by) ? [] : [{ fact: 'holds', ...share(pool, by) }];
+function holds(pool: ConnectionPool, { by }: ConnectCall): readonly Fact[] {
+  return holdsConnection(pool, by) ? [] : [{ fact: 'holds', ...connectionResource(pool, by) }];
 }
 
-function wants(pool: Connections, { by }: ConnectCall): Fact {
-  const again = has(pool, by) ? { again: true as const } : {};
-  return { fact: 'wants', pool: true, ...again, ...share(pool, by) };
+function wants(pool: ConnectionPool, { by }: ConnectCall): Fact {
+  const again = holdsConnection(pool, by) ? { again: true as const } : {};
+  return { fact: 'wants', pool: true, ...again, ...connectionResource(pool, by) };
 }
 
-function take({ taken }: Connections, { from, by }: ConnectCall): Partial<Connections> {
+function take({ taken }: ConnectionPool, { from, by }: ConnectCall): Partial<ConnectionPool> {
   return { taken: [...taken, { part: from, by }] };
 }
 
-function wait({ waiting }: Connections, { from, by }: ConnectCall): Partial<Connections> {
+function wait({ waiting }: ConnectionPool, { from, by }: ConnectCall): Partial<ConnectionPool> {
   return { waiting: [...waiting, { part: from, by }] };
 }
 
-function told(_pool: Connections, { from }: ConnectCall): PartCall {
+function grantConnection(_pool: ConnectionPool, { from }: ConnectCall): PartCall {
   return resultFor(from);
 }
 
-function placeOf({ taken }: Connections, { from, by }: ConnectCall): number {
+function findConnection({ taken }: ConnectionPool, { from, by }: ConnectCall): number {
   return taken.findLastIndex((one) => one.part === from && one.by === by);
 }
 
-function releases(pool: Connections, call: ConnectCall): readonly Fact[] {
+function releases(pool: ConnectionPool, call: ConnectCall): readonly Fact[] {
   const isLast = pool.taken.filter(({ by }) => by === call.by).length === 1;
-  return isLast ? [{ fact: 'releases', ...share(pool, call.by) }] : [];
+  return isLast ? [{ fact: 'releases', ...connectionResource(pool, call.by) }] : [];
 }
 
-function giveBack(pool: Connections, call: ConnectCall): Partial<Connections> {
-  const place = placeOf(pool, call);
-  return { taken: pool.taken.filter((_, at) => at !== place) };
+function release(pool: ConnectionPool, call: ConnectCall): Partial<ConnectionPool> {
+  const index = findConnection(pool, call);
+  return { taken: pool.taken.filter((_, at) => at !== index) };
 }
 
-function nextIn({ taken, waiting, size }: Connections): Taken | undefined {
+function nextWaiter({ taken, waiting, size }: ConnectionPool): ConnectionHolder | undefined {
   return taken.length < size ? waiting[0] : undefined;
 }
 
-function nextHolds(pool: Connections): readonly Fact[] {
-  const next = nextIn(pool);
-  return next ? [{ fact: 'holds', ...share(pool, next.by) }] : [];
+function nextHolds(pool: ConnectionPool): readonly Fact[] {
+  const next = nextWaiter(pool);
+  return next ? [{ fact: 'holds', ...connectionResource(pool, next.by) }] : [];
 }
 
-function tellNext(pool: Connections): readonly PartCall[] {
-  const next = nextIn(pool);
+function grantToNext(pool: ConnectionPool): readonly PartCall[] {
+  const next = nextWaiter(pool);
   return next ? [resultFor(next.part)] : [];
 }
 
-function takeNext(pool: Connections): Partial<Connections> {
-  const next = nextIn(pool);
+function takeNext(pool: ConnectionPool): Partial<ConnectionPool> {
+  const next = nextWaiter(pool);
   return next ? { taken: [...pool.taken, next], waiting: pool.waiting.slice(1) } : {};
 }
 
 // Statement execution.
 
-function requestOf({ self, sent }: Connections): string {
+function requestId({ self, sent }: ConnectionPool): string {
   return `${self}.${sent}`;
 }
 
-function count(pool: Connections, { from }: StatementCall): Partial<Connections> {
+function count(pool: ConnectionPool, { from }: StatementCall): Partial<ConnectionPool> {
   const next = { ...pool, sent: pool.sent + 1 };
-  return { sent: next.sent, pending: { ...pool.pending, [requestOf(next)]: from } };
+  return { sent: next.sent, pending: { ...pool.pending, [requestId(next)]: from } };
 }
 
-function statement(pool: Connections, asking: StatementCall): Outgoing {
-  const { from, by, statement: asked, second } = asking;
-  const { type, ...rest } = asked;
+function statement(pool: ConnectionPool, statementCall: StatementCall): Outgoing {
+  const { from, by, statement: sql, second } = statementCall;
+  const { type, ...rest } = sql;
   const { self, losses } = pool;
   const which = `${losses > 0 ? `.${losses + 1}` : ''}${second ? '.again' : ''}`;
   const session = `${self}.${from.replace('#', '.')}${which}`;
   const payload = { ...rest, by, session } as Payload;
-  return { to: address(pool.server, 'postgres'), type, payload, request: requestOf(pool) };
+  return { to: address(pool.server, 'postgres'), type, payload, request: requestId(pool) };
 }
 
-function isPending({ pending }: Connections, { request }: Replied): boolean {
+function isPending({ pending }: ConnectionPool, { request }: StatementReply): boolean {
   return Object.hasOwn(pending, request);
 }
 
-function result({ pending }: Connections, { request, value, error }: Replied): PartCall {
+function result({ pending }: ConnectionPool, { request, value, error }: StatementReply): PartCall {
   return resultFor(pending[request] ?? '', value, error);
 }
 
-function forget({ pending }: Connections, { request }: Replied): Partial<Connections> {
+function forget({ pending }: ConnectionPool, { request }: StatementReply): Partial<ConnectionPool> {
   const { [request]: _done, ...rest } = pending;
   return { pending: rest };
 }
@@ -198,26 +198,26 @@ function resultFor(part: string, value: Json = null, error = ''): PartCall {
 
 const LOST = 'OperationalError: server closed the connection unexpectedly';
 
-function isDown(pool: Connections): boolean {
+function isDown(pool: ConnectionPool): boolean {
   return pool.isDown;
 }
 
-function refused(_pool: Connections, { from }: StatementCall): PartCall {
+function failStatement(_pool: ConnectionPool, { from }: StatementCall): PartCall {
   return resultFor(from, null, LOST);
 }
 
-function isServer({ server }: Connections, { peer }: LinkChange): boolean {
+function isServer({ server }: ConnectionPool, { peer }: LinkChange): boolean {
   return peer === server;
 }
 
-function failAll({ pending }: Connections): readonly PartCall[] {
+function failAll({ pending }: ConnectionPool): readonly PartCall[] {
   return Object.values(pending).map((part) => resultFor(part, null, LOST));
 }
 
-function lose({ losses }: Connections): Partial<Connections> {
+function loseConnections({ losses }: ConnectionPool): Partial<ConnectionPool> {
   return { isDown: true, losses: losses + 1, pending: {} };
 }
 
-function regain(): Partial<Connections> {
+function reconnect(): Partial<ConnectionPool> {
   return { isDown: false };
 }

@@ -8,10 +8,10 @@
 import type { NodeId } from '../../base/names.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
 import type { PartCall } from '../../kernel/effects.ts';
-import { connectionsChart } from './client.machine.ts';
+import { connectionsMachine } from './client.machine.ts';
 import type { Statement } from './messages.ts';
-import { postgresChart } from './postgres.machine.ts';
-import { queriesChart, queryChart, type Query } from './queries.machine.ts';
+import { postgresMachine } from './postgres.machine.ts';
+import { queriesMachine, queryMachine, type Query } from './queries.machine.ts';
 
 export type { Statement } from './messages.ts';
 
@@ -19,11 +19,11 @@ const plain = { timers: {}, durable: [] };
 
 export function postgres(name: NodeId): NodeSpec {
   return defineNode(name, 'databases', [
-    definePart({ name: 'postgres', machine: postgresChart, ...plain }),
-    definePart({ name: 'queries', machine: queriesChart, ...plain }),
+    definePart({ name: 'postgres', machine: postgresMachine, ...plain }),
+    definePart({ name: 'queries', machine: queriesMachine, ...plain }),
     definePart({
       name: 'query',
-      machine: queryChart,
+      machine: queryMachine,
       durable: [],
       instances: true,
       timers: { runs: (context) => (context as unknown as Query).takes },
@@ -35,7 +35,7 @@ export function postgres(name: NodeId): NodeSpec {
 export function connections(server: NodeId, size: number): Part {
   return definePart({
     name: 'database',
-    machine: connectionsChart,
+    machine: connectionsMachine,
     options: { server, size },
     ...plain,
   });

@@ -5,30 +5,30 @@
 import type { NodeId } from '../../base/names.ts';
 import type { PartCall, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import type { Asked, LinkChange, Ran } from './messages.ts';
+import type { StatementRequest, LinkChange, QueryFinished } from './messages.ts';
 
 export type Postgres = {
   /**
    * The uncommitted session that created each table or row, by name. '' means that it is committed
    * and visible to all.
    */
-  readonly tables: Made;
-  readonly rows: Made;
+  readonly tables: Creators;
+  readonly rows: Creators;
   /** Tables that open transactions are reading. */
   readonly reading: readonly { readonly table: string; readonly session: string }[];
   /** Running and waiting statements, in order of arrival. */
-  readonly asked: readonly Pending[];
+  readonly asked: readonly PendingStatement[];
   /** Sessions whose client has disconnected. Each ends when its running statement ends. */
   readonly gone: readonly string[];
   /** The job or user of each session, and its node. */
-  readonly sessions: { readonly [session: string]: Party };
+  readonly sessions: { readonly [session: string]: SessionOwner };
   /** The number of each client's last statement. */
   readonly heard: { readonly [client: string]: number };
 };
 
-type Made = { readonly [name: string]: string };
-type Party = { readonly by: string; readonly from: NodeId };
-type Pending = Asked & { readonly runs: boolean };
+type Creators = { readonly [name: string]: string };
+type SessionOwner = { readonly by: string; readonly from: NodeId };
+type PendingStatement = StatementRequest & { readonly runs: boolean };
 
 export const EMPTY: Postgres = {
   tables: {},
@@ -41,21 +41,23 @@ export const EMPTY: Postgres = {
 };
 
 /** Returns the table or row that a statement needs exclusively, if any. */
-function wantedBy(asked: Asked): { readonly of: 'tables' | 'rows'; readonly name: string } | null {
-  switch (asked.type) {
+function getExclusiveResource(
+  statement: StatementRequest,
+): { readonly of: 'tables' | 'rows'; readonly name: string } | null {
+  switch (statement.type) {
     case 'CREATE TABLE':
-      return { of: 'tables', name: asked.query };
+      return { of: 'tables', name: statement.query };
     case 'DROP TABLE':
-      return { of: 'tables', name: asked.table };
+      return { of: 'tables', name: statement.table };
     case 'INSERT':
-      return { of: 'rows', name: asked.row };
+      return { of: 'rows', name: statement.row };
     default:
       return null;
   }
 }
 
-function resourceOf(asked: Asked): string {
-  const wanted = wantedBy(asked);
+function getResourceName(statement: StatementRequest): string {
+  const wanted = getExclusiveResource(statement);
   return wanted ? `${wanted.of === 'tables' ? 'table' : 'row'} ${wanted.name}` : '';
 }
 
@@ -63,61 +65,66 @@ function resourceOf(asked: Asked): string {
  * True if another open transaction holds the statement's resource. The outcome of that transaction
  * determines the statement's result.
  */
-function mustWait({ tables, rows, reading }: Postgres, asked: Asked): boolean {
-  const wanted = wantedBy(asked);
+function mustWait({ tables, rows, reading }: Postgres, statement: StatementRequest): boolean {
+  const wanted = getExclusiveResource(statement);
   if (!wanted) return false;
-  const maker = (wanted.of === 'tables' ? tables : rows)[wanted.name] ?? '';
-  const isMade = maker !== '' && maker !== asked.session;
+  const creator = (wanted.of === 'tables' ? tables : rows)[wanted.name] ?? '';
+  const isUncommitted = creator !== '' && creator !== statement.session;
   const isRead =
-    asked.type === 'DROP TABLE' &&
-    reading.some(({ table, session }) => table === wanted.name && session !== asked.session);
-  return isMade || isRead;
+    statement.type === 'DROP TABLE' &&
+    reading.some(({ table, session }) => table === wanted.name && session !== statement.session);
+  return isUncommitted || isRead;
 }
 
 /** Returns the immediate reply to a statement, or null if the statement has to run first. */
-function answerTo({ tables, rows }: Postgres, asked: Asked): ReplyEffect | null {
-  const { replyTo: to, request } = asked;
-  const says = (payload: ReplyEffect['payload']): ReplyEffect => {
+function getImmediateReply(
+  { tables, rows }: Postgres,
+  statement: StatementRequest,
+): ReplyEffect | null {
+  const { replyTo: to, request } = statement;
+  const replyWith = (payload: ReplyEffect['payload']): ReplyEffect => {
     return { type: 'reply', to, request, ...(payload ? { payload } : {}) };
   };
-  switch (asked.type) {
+  switch (statement.type) {
     case 'SELECT':
       return null;
     case 'CREATE TABLE': {
-      if (!Object.hasOwn(tables, asked.query)) return null;
-      return says(
-        asked.ifNotExists ? { value: true } : { error: `relation "${asked.query}" already exists` },
+      if (!Object.hasOwn(tables, statement.query)) return null;
+      return replyWith(
+        statement.ifNotExists
+          ? { value: true }
+          : { error: `relation "${statement.query}" already exists` },
       );
     }
     case 'SELECT EXISTS':
-      return says({ value: tables[asked.table] === '' });
+      return replyWith({ value: tables[statement.table] === '' });
     case 'INSERT': {
-      const isThere = rows[asked.row] === '';
-      return says(isThere ? { error: 'duplicate key value violates unique constraint' } : {});
+      const isThere = rows[statement.row] === '';
+      return replyWith(isThere ? { error: 'duplicate key value violates unique constraint' } : {});
     }
     default:
-      return says({});
+      return replyWith({});
   }
 }
 
 /** Returns the state after an instantaneous statement, or after a query has been computed. */
-function after(postgres: Postgres, asked: Asked): Postgres {
-  const { session } = asked;
-  switch (asked.type) {
+function applyStatement(postgres: Postgres, statement: StatementRequest): Postgres {
+  const { session } = statement;
+  switch (statement.type) {
     case 'INSERT':
-      if (postgres.rows[asked.row] === '') return postgres;
-      return { ...postgres, rows: { ...postgres.rows, [asked.row]: session } };
+      if (postgres.rows[statement.row] === '') return postgres;
+      return { ...postgres, rows: { ...postgres.rows, [statement.row]: session } };
     case 'DELETE': {
-      const { [asked.row]: _gone, ...rows } = postgres.rows;
+      const { [statement.row]: _gone, ...rows } = postgres.rows;
       return { ...postgres, rows };
     }
     case 'DROP TABLE': {
-      const { [asked.table]: _gone, ...tables } = postgres.tables;
+      const { [statement.table]: _gone, ...tables } = postgres.tables;
       return { ...postgres, tables };
     }
     case 'COMMIT':
     case 'ROLLBACK':
-      return ended(postgres, session, asked.type === 'COMMIT');
+      return endTransaction(postgres, session, statement.type === 'COMMIT');
     default:
       return postgres;
   }
@@ -127,11 +134,11 @@ function after(postgres: Postgres, asked: Asked): Postgres {
  * Ends a transaction. Its tables and rows become visible to all on commit, and are discarded
  * otherwise.
  */
-function ended(postgres: Postgres, session: string, isCommitted: boolean): Postgres {
-  const settled = (made: Made): Made =>
+function endTransaction(postgres: Postgres, session: string, isCommitted: boolean): Postgres {
+  const settled = (creators: Creators): Creators =>
     Object.fromEntries(
-      Object.entries(made).flatMap(([name, maker]): [string, string][] => {
-        if (maker !== session) return [[name, maker]];
+      Object.entries(creators).flatMap(([name, creator]): [string, string][] => {
+        if (creator !== session) return [[name, creator]];
         return isCommitted ? [[name, '']] : [];
       }),
     );
@@ -147,22 +154,27 @@ function ended(postgres: Postgres, session: string, isCommitted: boolean): Postg
 }
 
 /** Returns `releases` facts for everything that a transaction holds. */
-function letGo({ tables, rows, reading, sessions }: Postgres, session: string): readonly Fact[] {
+function releaseLocks(
+  { tables, rows, reading, sessions }: Postgres,
+  session: string,
+): readonly Fact[] {
   const by = sessions[session]?.by ?? session;
-  const own = (made: Made, what: string) =>
-    Object.entries(made).flatMap(([name, maker]) => (maker === session ? [`${what} ${name}`] : []));
+  const own = (creators: Creators, what: string) =>
+    Object.entries(creators).flatMap(([name, creator]) =>
+      creator === session ? [`${what} ${name}`] : [],
+    );
   const read = reading
     .filter((one) => one.session === session)
     .map(({ table }) => `table ${table}`);
-  const share = { by, in: 'PostgreSQL' };
+  const holder = { by, in: 'PostgreSQL' };
   return [
     ...[...own(tables, 'table'), ...own(rows, 'row')].map((resource): Fact => ({
       fact: 'releases',
       resource,
       mode: 'exclusive',
-      ...share,
+      ...holder,
     })),
-    ...read.map((resource): Fact => ({ fact: 'releases', resource, mode: 'shared', ...share })),
+    ...read.map((resource): Fact => ({ fact: 'releases', resource, mode: 'shared', ...holder })),
   ];
 }
 
@@ -172,79 +184,87 @@ function letGo({ tables, rows, reading, sessions }: Postgres, session: string): 
  * True for a duplicate. A real connection never delivers twice, so a message that the user
  * duplicates is dropped.
  */
-export function isRepeated({ heard }: Postgres, asked: Asked): boolean {
-  return numberOf(asked) <= (heard[asked.from] ?? 0);
+export function isDuplicate({ heard }: Postgres, statement: StatementRequest): boolean {
+  return statementNumber(statement) <= (heard[statement.from] ?? 0);
 }
 
 /** `A.12` is A's twelfth statement. */
-function numberOf({ request }: Asked): number {
+function statementNumber({ request }: StatementRequest): number {
   return Number(request.slice(request.lastIndexOf('.') + 1));
 }
 
-export function take(postgres: Postgres, asked: Asked): Partial<Postgres> {
-  const { session, by, from } = asked;
+export function enqueue(postgres: Postgres, statement: StatementRequest): Partial<Postgres> {
+  const { session, by, from } = statement;
   return {
-    heard: { ...postgres.heard, [from]: numberOf(asked) },
-    asked: [...postgres.asked, { ...asked, runs: false }],
+    heard: { ...postgres.heard, [from]: statementNumber(statement) },
+    asked: [...postgres.asked, { ...statement, runs: false }],
     sessions: { ...postgres.sessions, [session]: { by, from } },
   };
 }
 
-export function wants(postgres: Postgres, asked: Asked): readonly Fact[] {
-  if (!mustWait(postgres, asked)) return [];
-  const { by } = asked;
-  return [{ fact: 'wants', resource: resourceOf(asked), mode: 'exclusive', by, in: 'PostgreSQL' }];
+export function wants(postgres: Postgres, statement: StatementRequest): readonly Fact[] {
+  if (!mustWait(postgres, statement)) return [];
+  const { by } = statement;
+  return [
+    {
+      fact: 'wants',
+      resource: getResourceName(statement),
+      mode: 'exclusive',
+      by,
+      in: 'PostgreSQL',
+    },
+  ];
 }
 
 /** Returns the first pending statement that is not blocked. */
-function nextIn(postgres: Postgres): Pending | undefined {
+function nextRunnable(postgres: Postgres): PendingStatement | undefined {
   return postgres.asked.find((one) => !one.runs && !mustWait(postgres, one));
 }
 
 export function hasNext(postgres: Postgres): boolean {
-  return nextIn(postgres) !== undefined;
+  return nextRunnable(postgres) !== undefined;
 }
 
 export function isLong(postgres: Postgres): boolean {
-  const next = nextIn(postgres);
-  return next !== undefined && answerTo(postgres, next) === null;
+  const next = nextRunnable(postgres);
+  return next !== undefined && getImmediateReply(postgres, next) === null;
 }
 
 /** Returns facts for the locks that the next statement acquires or releases. */
-export function gets(postgres: Postgres): readonly Fact[] {
-  const next = nextIn(postgres);
+export function acquiresLocks(postgres: Postgres): readonly Fact[] {
+  const next = nextRunnable(postgres);
   if (!next) return [];
   const { by, type } = next;
-  const share = { by, in: 'PostgreSQL' };
-  const ends = type === 'COMMIT' || type === 'ROLLBACK' ? letGo(postgres, next.session) : [];
-  const resource = resourceOf(next);
+  const holder = { by, in: 'PostgreSQL' };
+  const ends = type === 'COMMIT' || type === 'ROLLBACK' ? releaseLocks(postgres, next.session) : [];
+  const resource = getResourceName(next);
   const isNew = type === 'CREATE TABLE' || type === 'INSERT';
-  const answer = answerTo(postgres, next);
-  const isRefused = answer?.payload !== undefined && 'error' in answer.payload;
+  const replyAtOnce = getImmediateReply(postgres, next);
+  const isRejected = replyAtOnce?.payload !== undefined && 'error' in replyAtOnce.payload;
   const reads = 'reads' in next ? (next.reads ?? []) : [];
   return [
     ...ends,
-    ...(isNew && !isRefused
-      ? [{ fact: 'holds', resource, mode: 'exclusive', ...share } as const]
+    ...(isNew && !isRejected
+      ? [{ fact: 'holds', resource, mode: 'exclusive', ...holder } as const]
       : resource === ''
         ? []
-        : [{ fact: 'releases', resource, mode: 'exclusive', ...share } as const]),
+        : [{ fact: 'releases', resource, mode: 'exclusive', ...holder } as const]),
     ...reads.map((table): Fact => {
-      return { fact: 'holds', resource: `table ${table}`, mode: 'shared', ...share };
+      return { fact: 'holds', resource: `table ${table}`, mode: 'shared', ...holder };
     }),
   ];
 }
 
 /** Starts a backend process for the next statement. */
-export function run(postgres: Postgres): PartCall | readonly PartCall[] {
-  const next = nextIn(postgres);
+export function startQuery(postgres: Postgres): PartCall | readonly PartCall[] {
+  const next = nextRunnable(postgres);
   if (!next || !('takes' in next)) return [];
   const { session, type, query, takes } = next;
   return { part: 'queries', type: 'run', payload: { session, what: type, query, takes } };
 }
 
-export function running(postgres: Postgres): Partial<Postgres> {
-  const next = nextIn(postgres);
+export function markRunning(postgres: Postgres): Partial<Postgres> {
+  const next = nextRunnable(postgres);
   if (!next || !('takes' in next)) return {};
   const { session, type, query, reads = [] } = next;
   return {
@@ -254,72 +274,81 @@ export function running(postgres: Postgres): Partial<Postgres> {
   };
 }
 
-export function answer(postgres: Postgres): readonly ReplyEffect[] {
-  const next = nextIn(postgres);
-  const said = next ? answerTo(postgres, next) : null;
-  return said ? [said] : [];
+export function replyAtOnce(postgres: Postgres): readonly ReplyEffect[] {
+  const next = nextRunnable(postgres);
+  const response = next ? getImmediateReply(postgres, next) : null;
+  return response ? [response] : [];
 }
 
-export function answered(postgres: Postgres): Partial<Postgres> {
-  const next = nextIn(postgres);
+export function completeStatement(postgres: Postgres): Partial<Postgres> {
+  const next = nextRunnable(postgres);
   if (!next) return {};
   const rest = { ...postgres, asked: postgres.asked.filter((one) => one !== next) };
-  return after(rest, next);
+  return applyStatement(rest, next);
 }
 
 // Finds the statement whose query has finished.
 
-function ranIn({ asked }: Postgres, { session }: Ran): Pending | undefined {
-  return asked.find((one) => one.runs && one.session === session);
+function findFinished(
+  { asked: statement }: Postgres,
+  { session }: QueryFinished,
+): PendingStatement | undefined {
+  return statement.find((one) => one.runs && one.session === session);
 }
 
-export function isGone({ gone }: Postgres, { session }: Ran): boolean {
+export function isClientGone({ gone }: Postgres, { session }: QueryFinished): boolean {
   return gone.includes(session);
 }
 
-export function executed(postgres: Postgres, ran: Ran): readonly Fact[] {
-  const asked = ranIn(postgres, ran);
-  if (!asked || !('query' in asked)) return [];
-  if (asked.type === 'CREATE TABLE' && asked.isWorkedOut) return [];
-  const includes = asked.type === 'CREATE TABLE' ? (asked.includes ?? []) : [];
-  return [...includes, asked.query].map((request) => ({ fact: 'executed', request }));
+export function executed(postgres: Postgres, ran: QueryFinished): readonly Fact[] {
+  const statement = findFinished(postgres, ran);
+  if (!statement || !('query' in statement)) return [];
+  if (statement.type === 'CREATE TABLE' && statement.isWorkedOut) return [];
+  const includes = statement.type === 'CREATE TABLE' ? (statement.includes ?? []) : [];
+  return [...includes, statement.query].map((request) => ({ fact: 'executed', request }));
 }
 
-export function tellRan(postgres: Postgres, ran: Ran): readonly ReplyEffect[] {
-  const asked = ranIn(postgres, ran);
-  return asked ? [{ type: 'reply', to: asked.replyTo, request: asked.request }] : [];
+export function replyWhenDone(postgres: Postgres, ran: QueryFinished): readonly ReplyEffect[] {
+  const statement = findFinished(postgres, ran);
+  return statement ? [{ type: 'reply', to: statement.replyTo, request: statement.request }] : [];
 }
 
-export function forget(postgres: Postgres, ran: Ran): Partial<Postgres> {
-  const asked = ranIn(postgres, ran);
-  return { asked: postgres.asked.filter((one) => one !== asked) };
+export function forget(postgres: Postgres, ran: QueryFinished): Partial<Postgres> {
+  const statement = findFinished(postgres, ran);
+  return { asked: postgres.asked.filter((one) => one !== statement) };
 }
 
-export function rollBackRan(postgres: Postgres, ran: Ran): Partial<Postgres> {
-  return ended({ ...postgres, ...forget(postgres, ran) }, ran.session, false);
+export function rollBackFinished(postgres: Postgres, ran: QueryFinished): Partial<Postgres> {
+  return endTransaction({ ...postgres, ...forget(postgres, ran) }, ran.session, false);
 }
 
-export function letGoRan(postgres: Postgres, { session }: Ran): readonly Fact[] {
-  return letGo(postgres, session);
+export function releaseFinishedLocks(
+  postgres: Postgres,
+  { session }: QueryFinished,
+): readonly Fact[] {
+  return releaseLocks(postgres, session);
 }
 
 // Splits a disconnected client's sessions into running and idle ones. Running statements continue,
 // and idle sessions are rolled back.
 
-function lostWith({ sessions, asked }: Postgres, { peer }: LinkChange) {
+function sessionsLostWith({ sessions, asked: statement }: Postgres, { peer }: LinkChange) {
   const own = Object.keys(sessions).filter((session) => sessions[session]?.from === peer);
-  const isRunning = (session: string) => asked.some((one) => one.runs && one.session === session);
+  const isRunning = (session: string) =>
+    statement.some((one) => one.runs && one.session === session);
   return { running: own.filter(isRunning), idle: own.filter((one) => !isRunning(one)) };
 }
 
-export function lose(postgres: Postgres, change: LinkChange): Partial<Postgres> {
-  const { running: left, idle } = lostWith(postgres, change);
+export function dropSessions(postgres: Postgres, change: LinkChange): Partial<Postgres> {
+  const { running: left, idle } = sessionsLostWith(postgres, change);
   const waiting = postgres.asked.filter(({ session }) => !idle.includes(session));
   let state: Postgres = { ...postgres, asked: waiting, gone: [...postgres.gone, ...left] };
-  for (const session of idle) state = ended(state, session, false);
+  for (const session of idle) state = endTransaction(state, session, false);
   return state;
 }
 
-export function letGoLost(postgres: Postgres, change: LinkChange): readonly Fact[] {
-  return lostWith(postgres, change).idle.flatMap((session) => letGo(postgres, session));
+export function releaseLostLocks(postgres: Postgres, change: LinkChange): readonly Fact[] {
+  return sessionsLostWith(postgres, change).idle.flatMap((session) =>
+    releaseLocks(postgres, session),
+  );
 }

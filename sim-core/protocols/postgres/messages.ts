@@ -3,7 +3,7 @@ import type { Json } from '../../base/json.ts';
 import type { Address, NodeId } from '../../base/names.ts';
 
 /** Minimum and maximum duration, in microseconds. */
-export type Takes = { readonly low: number; readonly high: number };
+export type DurationRange = { readonly low: number; readonly high: number };
 
 export type Statement =
   | {
@@ -14,7 +14,7 @@ export type Statement =
       readonly query: string;
       readonly reads?: readonly string[];
       /** Running time, in microseconds. */
-      readonly takes: Takes;
+      readonly takes: DurationRange;
     }
   | {
       /** `CREATE TABLE … AS`. Others see the table once the transaction commits. */
@@ -27,7 +27,7 @@ export type Statement =
       readonly ifNotExists?: true;
       /** Other queries that are computed as part of this one. */
       readonly includes?: readonly string[];
-      readonly takes: Takes;
+      readonly takes: DurationRange;
     }
   | { readonly type: 'SELECT EXISTS' | 'DROP TABLE'; readonly table: string }
   /** A row with a unique key. */
@@ -42,7 +42,7 @@ export const STATEMENTS: readonly StatementName[] = [
 ];
 
 /** A statement as the server receives it. */
-export type Asked = Statement & {
+export type StatementRequest = Statement & {
   readonly session: string;
   /** The job or user that is reported as holding or waiting for locks. */
   readonly by: string;
@@ -52,7 +52,7 @@ export type Asked = Statement & {
 };
 
 /** Call from a session's backend process when its query has finished. */
-export interface Ran {
+export interface QueryFinished {
   readonly type: 'ran';
   readonly session: string;
 }
@@ -62,7 +62,7 @@ export interface LinkChange {
   readonly peer: NodeId;
 }
 
-export interface Replied {
+export interface StatementReply {
   readonly type: 'reply';
   readonly request: string;
   readonly value?: Json;

@@ -6,20 +6,28 @@
  *   serving ------------------------------------> serving
  *      each unblocked statement gets a reply at once, or runs in its own process
  */
-import { call, chartOf, fact, reply, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, reply, update, when } from '../../kernel/machine.ts';
 import type { AnyStateMachine } from 'xstate';
 import * as rules from './locking.ts';
-import { STATEMENTS, type Asked, type LinkChange, type Ran } from './messages.ts';
+import {
+  STATEMENTS,
+  type StatementRequest,
+  type LinkChange,
+  type QueryFinished,
+} from './messages.ts';
 
-const { createMachine } = chartOf<rules.Postgres, Asked | Ran | LinkChange>()();
+const { createMachine } = defineMachine<
+  rules.Postgres,
+  StatementRequest | QueryFinished | LinkChange
+>()();
 
 const statement = [
-  { guard: when(rules.isRepeated) },
-  { actions: [fact(rules.wants), update(rules.take)] },
+  { guard: when(rules.isDuplicate) },
+  { actions: [fact(rules.wants), update(rules.enqueue)] },
 ];
 
 // XState infers a machine's type from its literal, but these transitions are generated from a list.
-export const postgresChart = (createMachine as unknown as (chart: object) => AnyStateMachine)({
+export const postgresMachine = (createMachine as unknown as (config: object) => AnyStateMachine)({
   id: 'postgres',
   context: rules.EMPTY,
   initial: 'serving',
@@ -27,25 +35,29 @@ export const postgresChart = (createMachine as unknown as (chart: object) => Any
     ...Object.fromEntries(STATEMENTS.map((type) => [type, statement])),
     ran: [
       {
-        guard: when(rules.isGone),
-        actions: [fact(rules.letGoRan), update(rules.rollBackRan)],
+        guard: when(rules.isClientGone),
+        actions: [fact(rules.releaseFinishedLocks), update(rules.rollBackFinished)],
       },
       {
-        actions: [fact(rules.executed), reply(rules.tellRan), update(rules.forget)],
+        actions: [fact(rules.executed), reply(rules.replyWhenDone), update(rules.forget)],
       },
     ],
-    'link.down': { actions: [fact(rules.letGoLost), update(rules.lose)] },
+    'link.down': { actions: [fact(rules.releaseLostLocks), update(rules.dropSessions)] },
   },
   states: {
     serving: {
       always: [
         {
           guard: when(rules.isLong),
-          actions: [fact(rules.gets), call(rules.run), update(rules.running)],
+          actions: [fact(rules.acquiresLocks), call(rules.startQuery), update(rules.markRunning)],
         },
         {
           guard: when(rules.hasNext),
-          actions: [fact(rules.gets), reply(rules.answer), update(rules.answered)],
+          actions: [
+            fact(rules.acquiresLocks),
+            reply(rules.replyAtOnce),
+            update(rules.completeStatement),
+          ],
         },
       ],
     },

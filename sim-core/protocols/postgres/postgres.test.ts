@@ -13,12 +13,12 @@ const insert = (row) => ({ type: 'INSERT', row });
 const COMMIT = { type: 'COMMIT' };
 
 /** @returns one line per reply: its time in ms, the client and the result */
-function answersTo(clients, script = []) {
+function collectReplies(clients, script = []) {
   const nodes = Object.entries(clients).map(([who, acts]) =>
     puppet(
       who,
       [connections('DB', 6)],
-      acts.map(([time, asked]) => [time, execute(who, asked)]),
+      acts.map(([time, statement]) => [time, execute(who, statement)]),
     ),
   );
   return playNodes([...nodes, postgres('DB')], script, 1000)
@@ -30,7 +30,7 @@ function answersTo(clients, script = []) {
 
 describe('a table', () => {
   it('becomes visible to others at the commit', () => {
-    const answers = answersTo({
+    const replies = collectReplies({
       A: [
         [0, create('Q')],
         [60, COMMIT],
@@ -41,7 +41,7 @@ describe('a table', () => {
         [70, exists('Q')],
       ],
     });
-    expect(answers.filter((one) => one.includes('B'))).toEqual([
+    expect(replies.filter((one) => one.includes('B'))).toEqual([
       '22 B false',
       '57 B false',
       '72 B true',
@@ -50,7 +50,7 @@ describe('a table', () => {
 
   it('is created once: a second attempt waits for the first, then fails', () => {
     expect(
-      answersTo({
+      collectReplies({
         A: [
           [0, create('Q')],
           [80, COMMIT],
@@ -61,7 +61,7 @@ describe('a table', () => {
   });
 
   it('is dropped only when no open transaction is reading it', () => {
-    const answers = answersTo({
+    const replies = collectReplies({
       A: [
         [0, create('Q')],
         [55, COMMIT],
@@ -72,14 +72,14 @@ describe('a table', () => {
       ],
       C: [[70, { type: 'DROP TABLE', table: 'Q' }]],
     });
-    expect(answers.slice(2)).toEqual(['112 B null', '152 B null', '152 C null']);
+    expect(replies.slice(2)).toEqual(['112 B null', '152 B null', '152 C null']);
   });
 });
 
 describe('a row with a unique key', () => {
   it('blocks a second insert, and rejects it once the first commits', () => {
     expect(
-      answersTo({
+      collectReplies({
         A: [
           [0, insert('Q')],
           [50, COMMIT],
@@ -90,11 +90,11 @@ describe('a row with a unique key', () => {
   });
 
   it('is rolled back when its transaction’s connection breaks', () => {
-    const answers = answersTo({ A: [[0, insert('Q')]], B: [[10, insert('Q')]] }, [
+    const replies = collectReplies({ A: [[0, insert('Q')]], B: [[10, insert('Q')]] }, [
       at(ms(40), crash('A')),
     ]);
-    expect(answers[0]).toBe('2 A null');
-    expect(answers[1]).toMatch(/^4\d\.?\d* B null$/);
+    expect(replies[0]).toBe('2 A null');
+    expect(replies[1]).toMatch(/^4\d\.?\d* B null$/);
   });
 });
 

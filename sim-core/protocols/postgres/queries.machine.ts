@@ -1,45 +1,47 @@
 /** Backend processes. Each running query has its own process, which this part starts. */
-import { begin, call, chartOf, close, end, open, update } from '../../kernel/chart.ts';
+import { begin, call, defineMachine, close, end, open, update } from '../../kernel/machine.ts';
 import type { Begin, Close, End, Open, PartCall } from '../../kernel/effects.ts';
-import type { Takes } from './messages.ts';
+import type { DurationRange } from './messages.ts';
 
-type Run = {
+type QueryRun = {
   readonly session: string;
   readonly what: string;
   readonly query: string;
-  readonly takes: Takes;
+  readonly takes: DurationRange;
 };
 
-type Started = { readonly started: number };
+type StarterState = { readonly started: number };
 
-const starter = chartOf<Started, Run & { readonly type: 'run' }>()();
+const starter = defineMachine<StarterState, QueryRun & { readonly type: 'run' }>()();
 
-export const queriesChart = starter.createMachine({
+export const queriesMachine = starter.createMachine({
   id: 'queries',
   context: { started: 0 },
   on: { run: { actions: [open(start), update(count)] } },
 });
 
-function start(_context: Started, { session, what, query, takes }: Run): Open {
+function start(_context: StarterState, { session, what, query, takes }: QueryRun): Open {
   return { part: 'query', key: session, payload: { session, what, query, takes } };
 }
 
-function count({ started }: Started): Started {
+function count({ started }: StarterState): StarterState {
   return { started: started + 1 };
 }
 
-export type Query = Run;
+export type Query = QueryRun;
 
-const query = chartOf<Query, { readonly type: 'runs' }>()('runs');
+const query = defineMachine<Query, { readonly type: 'runs' }>()('runs');
 
-export const queryChart = query.createMachine({
+export const queryMachine = query.createMachine({
   id: 'query',
   context: ({ input: { opened } }) => opened as unknown as Query,
   initial: 'running',
   states: {
     running: {
       entry: begin(operation),
-      after: { runs: { target: 'over', actions: [end(done), call(ran), close(itself)] } },
+      after: {
+        runs: { target: 'over', actions: [end(done), call(reportFinished), close(closeSelf)] },
+      },
     },
     over: {},
   },
@@ -53,10 +55,10 @@ function done(): End {
   return { outcome: 'ok' };
 }
 
-function ran({ session }: Query): PartCall {
+function reportFinished({ session }: Query): PartCall {
   return { part: 'postgres', type: 'ran', payload: { session } };
 }
 
-function itself({ session }: Query): Close {
+function closeSelf({ session }: Query): Close {
   return { part: 'query', key: session };
 }

@@ -13,12 +13,21 @@
  * directly.
  */
 import type { AnyStateMachine } from 'xstate';
-import { begin, call, chartOf, end, fact, setTimer, update, when } from '../../kernel/chart.ts';
+import {
+  begin,
+  call,
+  defineMachine,
+  end,
+  fact,
+  setTimer,
+  update,
+  when,
+} from '../../kernel/machine.ts';
 import type { Begin, End, PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { definePart, type Part, type PartInput, type TimerRange } from '../../kernel/part.ts';
 
-export { tell, word } from './word.ts';
+export { notify, notifier } from './notifier.ts';
 
 interface Typed {
   readonly type: string;
@@ -42,7 +51,7 @@ export interface Program<Memory extends object, Input extends Typed> {
 
 export interface ProgramState<Memory, Input extends Typed> {
   /** Calls to other parts of the node, made in this order on entry. */
-  readonly asks?: Asking<Memory> | readonly Asking<Memory>[];
+  readonly asks?: CallFactory<Memory> | readonly CallFactory<Memory>[];
   /** Transitions to take when a timer fires, by timer name. */
   readonly waits?: Readonly<Record<string, Targets<Memory, Typed>>>;
   readonly on?: On<Memory, Input>;
@@ -50,7 +59,7 @@ export interface ProgramState<Memory, Input extends Typed> {
   readonly blocks?: true;
 }
 
-export type Asking<Memory> = (memory: Memory) => PartCall;
+export type CallFactory<Memory> = (memory: Memory) => PartCall;
 
 /** Transitions by input type. */
 type On<Memory, Input extends Typed> = {
@@ -86,15 +95,15 @@ export function programPart<Memory extends object, Input extends Typed>({
   runs = [],
   always = {},
 }: Program<Memory, Input>): Part {
-  const { createMachine } = chartOf<Record<string, unknown>, Input>()(...Object.keys(timers));
+  const { createMachine } = defineMachine<Record<string, unknown>, Input>()(...Object.keys(timers));
   // XState infers a machine's type from its literal, and a compiled table has no literal.
   const machine = (createMachine as unknown as (chart: object) => AnyStateMachine)({
     id: 'program',
     context: ({ input }: { readonly input: PartInput }) => ({ ...memory, ...input.opened }),
     initial: begins,
     entry: runs.map((name) => setTimer(() => ({ name, key: '' }))),
-    on: byType(always, fromAnywhere),
-    states: byName(states, stateOf),
+    on: mapByType(always, compileGlobal),
+    states: mapValues(states, compileState),
   });
   return definePart({ name: 'program', machine, timers, durable: [] });
 }
@@ -106,55 +115,61 @@ export function waits(timer: string, go: string) {
 
 /** A state that makes a call and continues with the result. */
 export function asks<Memory, Result>(
-  asking: Asking<Memory>,
-  ...ways: readonly Target<Memory, Result>[]
+  createCall: CallFactory<Memory>,
+  ...targets: readonly Target<Memory, Result>[]
 ) {
-  return { asks: asking, on: { result: ways } };
+  return { asks: createCall, on: { result: targets } };
 }
 
-function stateOf<Memory, Input extends Typed>(state: ProgramState<Memory, Input>) {
-  const asked = state.asks ?? [];
+function compileState<Memory, Input extends Typed>(state: ProgramState<Memory, Input>) {
+  const calls = state.asks ?? [];
   return {
-    entry: (typeof asked === 'function' ? [asked] : asked).map((asking) =>
-      call(byItsName(asking, 'asks')),
+    entry: (typeof calls === 'function' ? [calls] : calls).map((createCall) =>
+      call(stripInlineName(createCall, 'asks')),
     ),
-    after: byName(state.waits ?? {}, comesIn),
-    on: byType(state.on ?? {}, comesIn),
-    ...(state.blocks ? { tags: 'blocking', meta: { awaits: isIn(state.on ?? {}) } } : {}),
+    after: mapValues(state.waits ?? {}, compileReentering),
+    on: mapByType(state.on ?? {}, compileReentering),
+    ...(state.blocks ? { tags: 'blocking', meta: { awaits: handles(state.on ?? {}) } } : {}),
   };
 }
 
-function isIn(on: object) {
+function handles(on: object) {
   return (_memory: unknown, { type }: Typed) => Object.hasOwn(on, type);
 }
 
 /** A self-transition re-enters the state, so its calls and timers start again. */
-function comesIn<Memory, Input>(ways: Targets<Memory, Input>) {
-  return pathsOf(ways).map((path) => ('target' in path ? { ...path, reenter: true } : path));
+function compileReentering<Memory, Input>(targets: Targets<Memory, Input>) {
+  return compileTargets(targets).map((path) =>
+    'target' in path ? { ...path, reenter: true } : path,
+  );
 }
 
 /** XState requires a leading dot when a root transition targets a child state. */
-function fromAnywhere<Memory, Input>(ways: Targets<Memory, Input>) {
-  return pathsOf(ways).map((path) =>
+function compileGlobal<Memory, Input>(targets: Targets<Memory, Input>) {
+  return compileTargets(targets).map((path) =>
     'target' in path ? { ...path, target: `.${path.target}` } : path,
   );
 }
 
-function pathsOf<Memory, Input>(ways: Targets<Memory, Input>) {
-  return listOf(ways).map((way) => (typeof way === 'string' ? { target: way } : taken(way)));
+function compileTargets<Memory, Input>(targets: Targets<Memory, Input>) {
+  return toList(targets).map((target) =>
+    typeof target === 'string' ? { target } : compilePath(target),
+  );
 }
 
-function taken<Memory, Input>(path: Path<Memory, Input>) {
-  const { if: may, states, learns, ends, begins, asks, go } = path;
+function compilePath<Memory, Input>(path: Path<Memory, Input>) {
+  const { if: guard, states, learns, ends, begins, asks, go } = path;
   return {
-    ...(may ? { guard: when(byItsName(may, 'if')) } : {}),
+    ...(guard ? { guard: when(stripInlineName(guard, 'if')) } : {}),
     ...(go === undefined ? {} : { target: go }),
     actions: [
-      ...(states ? [fact(byItsName(states, 'states'))] : []),
-      ...(learns ? [update(byItsName(learns, 'learns') as () => Partial<Memory & object>)] : []),
-      ...(ends ? [end(byItsName(ends, 'ends'))] : []),
-      ...(begins ? [begin(byItsName(begins, 'begins'))] : []),
-      ...(asks ? [call(byItsName(asks, 'asks'))] : []),
+      ...(states ? [fact(stripInlineName(states, 'states'))] : []),
+      ...(learns
+        ? [update(stripInlineName(learns, 'learns') as () => Partial<Memory & object>)]
+        : []),
+      ...(ends ? [end(stripInlineName(ends, 'ends'))] : []),
+      ...(begins ? [begin(stripInlineName(begins, 'begins'))] : []),
+      ...(asks ? [call(stripInlineName(asks, 'asks'))] : []),
     ],
   };
 }
@@ -163,25 +178,25 @@ function taken<Memory, Input>(path: Path<Memory, Input>) {
  * Removes the name of an inline function. JavaScript names it after its property in the table, and
  * a reader could not find the function by that name.
  */
-function byItsName<Memory, Input, Out>(
+function stripInlineName<Memory, Input, Out>(
   rule: (memory: Memory, input: Input) => Out,
-  place: string,
+  property: string,
 ): (memory: Memory, input: Input) => Out {
-  return rule.name === place ? (memory, input) => rule(memory, input) : rule;
+  return rule.name === property ? (memory, input) => rule(memory, input) : rule;
 }
 
-function listOf<Memory, Input>(ways: Targets<Memory, Input>): readonly Target<Memory, Input>[] {
-  return Array.isArray(ways) ? ways : [ways as Target<Memory, Input>];
+function toList<Memory, Input>(targets: Targets<Memory, Input>): readonly Target<Memory, Input>[] {
+  return Array.isArray(targets) ? targets : [targets as Target<Memory, Input>];
 }
 
-function byName<T, Made>(table: Readonly<Record<string, T>>, make: (one: T) => Made) {
+function mapValues<T, Out>(table: Readonly<Record<string, T>>, make: (one: T) => Out) {
   return Object.fromEntries(Object.entries(table).map(([name, one]) => [name, make(one)]));
 }
 
 /** Maps transitions by input type. The cast is safe because only the matching type's are run. */
-function byType<Memory, Input extends Typed, Made>(
+function mapByType<Memory, Input extends Typed, Out>(
   on: On<Memory, Input>,
-  make: (ways: Targets<Memory, Input>) => Made,
+  make: (targets: Targets<Memory, Input>) => Out,
 ) {
-  return byName(on as Readonly<Record<string, Targets<Memory, Input>>>, make);
+  return mapValues(on as Readonly<Record<string, Targets<Memory, Input>>>, make);
 }

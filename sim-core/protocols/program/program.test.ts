@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { PartCall } from '../../kernel/effects.ts';
 import {
-  awaits,
+  isAwaitedInput,
   isBlocking,
   readState,
   standardStepper,
-  type ChartState,
+  type MachineState,
 } from '../../kernel/stepper.ts';
 import { asks, programPart, waits, type Program } from './index.ts';
 
@@ -56,12 +56,12 @@ describe('a program', () => {
     expect(read(started.state)).toEqual(['thinking', { most: 0 }]);
     const timer = started.effects.find(({ type }) => type === 'setTimer');
     expect(timer).toMatchObject({ params: { name: 'think' } });
-    const asked = stepper.step(machine, started.state, over(timer));
+    const asked = stepper.step(machine, started.state, fired(timer));
     expect(asked.effects.at(-1)).toMatchObject({ type: 'call', params: ask({ most: 0 }) });
   });
 
   it('takes the first enabled transition and calls again with the updated context', () => {
-    const { state, effects } = stepper.step(machine, asking(), { type: 'result', found: 7 });
+    const { state, effects } = stepper.step(machine, askingState(), { type: 'result', found: 7 });
     expect(read(state)).toEqual(['asking', { most: 7 }]);
     expect(effects).toMatchObject([
       { type: 'fact', params: [{ fact: 'noticed', about: '0', value: 7 }] },
@@ -72,7 +72,7 @@ describe('a program', () => {
   });
 
   it('takes its `always` transitions in any state', () => {
-    const { state } = stepper.step(machine, asking(), { type: 'stop' });
+    const { state } = stepper.step(machine, askingState(), { type: 'stop' });
     expect(read(state)[0]).toBe('content');
   });
 
@@ -96,7 +96,10 @@ describe('a program', () => {
     });
     const { state } = stepper.start(blocking.machine, partInput);
     expect(isBlocking(state)).toBe(true);
-    expect(['result', 'stop'].map((type) => awaits(state, { type }))).toEqual([true, false]);
+    expect(['result', 'stop'].map((type) => isAwaitedInput(state, { type }))).toEqual([
+      true,
+      false,
+    ]);
     const { state: after } = stepper.step(blocking.machine, state, { type: 'result', found: 7 });
     expect(isBlocking(after)).toBe(false);
   });
@@ -107,16 +110,16 @@ describe('a program', () => {
   });
 });
 
-function asking(): ChartState {
+function askingState(): MachineState {
   const { state, effects } = stepper.start(machine, partInput);
-  return stepper.step(machine, state, over(effects[0])).state;
+  return stepper.step(machine, state, fired(effects[0])).state;
 }
 
-function over(timer: unknown) {
+function fired(timer: unknown) {
   return { type: (timer as { readonly params: { readonly fires: string } }).params.fires };
 }
 
-function read(state: ChartState) {
+function read(state: MachineState) {
   const { value, context } = readState(state);
   return [value, context];
 }

@@ -1,7 +1,7 @@
 /** Tests of a subscriber that also has other work, for each place in which it can block. */
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
-import { judge } from '../../checkers/claim.ts';
+import { createMonitors } from '../../checkers/claim.ts';
 import { playNodes } from '../zeromq/testing/puppet.ts';
 import { heartbeatNotSent, shutdownHangs } from './health-claims.ts';
 import { listener, monitor, publisher } from './index.ts';
@@ -29,11 +29,11 @@ it.each([
     { ...FINE, lastBeat: 1 },
   ],
 ])('%s', (_name, listening, expected) => {
-  expect(healthOf(listening)).toEqual(expected);
+  expect(checkHealth(listening)).toEqual(expected);
 });
 
 /** P publishes only three numbers. M asks B to stop after one second. */
-function healthOf(listening) {
+function checkHealth(listening) {
   const handshake = { by: 'subscriptions' };
   const events = playNodes(
     [
@@ -44,9 +44,9 @@ function healthOf(listening) {
     [],
     2000,
   );
-  const judged = judge([heartbeatNotSent('B'), shutdownHangs('B')]);
-  for (const event of events) judged.see(event);
-  const [dead, hangs] = judged.verdicts({ events: events.length, cut: false });
+  const monitors = createMonitors([heartbeatNotSent('B'), shutdownHangs('B')]);
+  for (const event of events) monitors.see(event);
+  const [dead, hangs] = monitors.verdicts({ events: events.length, cut: false });
   const beats = events.filter(({ kind, type }) => kind === 'send' && type === 'heartbeat');
   return {
     isTakenForDead: dead.outcome === 'violated',

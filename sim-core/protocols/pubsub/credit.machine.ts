@@ -7,7 +7,7 @@
  *        --received `more` / add to the credit, send what is due, recv--> open
  */
 import type { Json } from '../../base/json.ts';
-import { begin, call, chartOf, end, update } from '../../kernel/chart.ts';
+import { begin, call, defineMachine, end, update } from '../../kernel/machine.ts';
 import type { End, PartCall } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { callSocket, recvFrom, sendTo, type Received } from '../zeromq/index.ts';
@@ -15,14 +15,14 @@ import { resultFor } from './calls.ts';
 import type { OpenCall, PublishCall } from './messages.ts';
 import { operation } from './publisher.machine.ts';
 
-type Lender = {
+type CreditPublisher = {
   readonly socket: string;
   /** Every message published so far. */
-  readonly log: readonly News[];
+  readonly log: readonly LoggedMessage[];
   readonly readers: readonly Reader[];
 };
 
-type News = { readonly topic: string; readonly value: Json };
+type LoggedMessage = { readonly topic: string; readonly value: Json };
 
 type Reader = {
   /** The subscriber's identity at the ROUTER. */
@@ -34,9 +34,9 @@ type Reader = {
 
 type Input = OpenCall | PublishCall | Received;
 
-const sendDue = [call(due), update(countDue)];
+const sendDue = [call(sendDueMessages), update(markSent)];
 
-export const creditChart = chartOf<Lender, Input>()().createMachine({
+export const creditMachine = defineMachine<CreditPublisher, Input>()().createMachine({
   id: 'publisher',
   context: ({ input: { opened } }: { readonly input: PartInput }) => ({
     socket: (opened['sockets'] as readonly [string])[0],
@@ -47,38 +47,50 @@ export const creditChart = chartOf<Lender, Input>()().createMachine({
   states: {
     ready: {
       on: {
-        open: { actions: [call(open), call(listen), call(tellDone)] },
+        open: { actions: [call(open), call(listen), call(returnResult)] },
         publish: {
-          actions: [begin(operation), update(keep), ...sendDue, end(isKept), call(tellDone)],
+          actions: [
+            begin(operation),
+            update(appendToLog),
+            ...sendDue,
+            end(succeed),
+            call(returnResult),
+          ],
         },
-        received: { actions: [update(lend), ...sendDue, call(listen)] },
+        received: { actions: [update(addCredit), ...sendDue, call(listen)] },
       },
     },
   },
 });
 
-function open({ socket }: Lender): PartCall {
+function open({ socket }: CreditPublisher): PartCall {
   return callSocket(socket, 'open');
 }
 
-function listen({ socket }: Lender): PartCall {
+function listen({ socket }: CreditPublisher): PartCall {
   return recvFrom(socket);
 }
 
-function tellDone(_lender: Lender, { from }: OpenCall | PublishCall): PartCall {
+function returnResult(_publisher: CreditPublisher, { from }: OpenCall | PublishCall): PartCall {
   return resultFor(from);
 }
 
-function keep({ log }: Lender, { topic, value }: PublishCall): Partial<Lender> {
+function appendToLog(
+  { log }: CreditPublisher,
+  { topic, value }: PublishCall,
+): Partial<CreditPublisher> {
   return { log: [...log, { topic, value }] };
 }
 
-function isKept(): End {
+function succeed(): End {
   return { outcome: 'ok' };
 }
 
 /** Adds credit for a new or known subscriber. */
-function lend({ readers }: Lender, { envelope: [name = ''], body }: Received): Partial<Lender> {
+function addCredit(
+  { readers }: CreditPublisher,
+  { envelope: [name = ''], body }: Received,
+): Partial<CreditPublisher> {
   const more = Number(body);
   if (!readers.some((one) => one.name === name)) {
     return { readers: [...readers, { name, asked: more, sent: 0 }] };
@@ -88,7 +100,7 @@ function lend({ readers }: Lender, { envelope: [name = ''], body }: Received): P
   };
 }
 
-function due({ socket, log, readers }: Lender): readonly PartCall[] {
+function sendDueMessages({ socket, log, readers }: CreditPublisher): readonly PartCall[] {
   return readers.flatMap(({ name, asked, sent }) =>
     log.slice(sent, asked).map(({ topic, value }) => {
       return sendTo(socket, { as: topic, envelope: [name, topic], body: value });
@@ -96,7 +108,7 @@ function due({ socket, log, readers }: Lender): readonly PartCall[] {
   );
 }
 
-function countDue({ log, readers }: Lender): Partial<Lender> {
+function markSent({ log, readers }: CreditPublisher): Partial<CreditPublisher> {
   return {
     readers: readers.map((one) => ({ ...one, sent: Math.min(one.asked, log.length) })),
   };

@@ -9,7 +9,7 @@ import { recvFrom, sendTo, socket } from '../zeromq/index.ts';
 import { play, puppet } from '../zeromq/testing/puppet.ts';
 import { openSubscriber, receive } from './calls.ts';
 import { publisher } from './index.ts';
-import { subscriberChart } from './subscriber.machine.ts';
+import { subscriberMachine } from './subscriber.machine.ts';
 
 const more = (when, body) => [when, sendTo('it', { as: 'more', body })];
 
@@ -17,13 +17,13 @@ it.each([
   ['at once', [more(5, 4)]],
   ['two by two', [more(5, 2), more(80, 2)]],
   ['partly before the earlier credit is used up', [more(5, 2), more(6, 2)]],
-])('four numbers arrive if they are requested %s', (_how, asks) => {
+])('four numbers arrive if they are requested %s', (_how, requests) => {
   const handshake = { by: 'sleep', sleep: 0 };
   const reads = Array.from({ length: 6 }, () => [100, recvFrom('it', { timeout: 0 })]);
   const { told } = play(
     [
       publisher('P', { handshake, subscribers: 1, start: 0, news: 6, gap: ms(10), onCredit: true }),
-      puppet('A', [socket('it', 'DEALER', { connects: ['P/news'] })], [...asks, ...reads]),
+      puppet('A', [socket('it', 'DEALER', { connects: ['P/news'] })], [...requests, ...reads]),
     ],
     [],
     200,
@@ -36,7 +36,13 @@ it('a subscriber grants no extra credit after a receive times out', () => {
   const handshake = { by: 'sleep', sleep: ms(50) };
   const options = { sockets: ['news'], topic: 'news', credit: 2 };
   const parts = [
-    definePart({ name: 'subscriber', machine: subscriberChart, options, timers: {}, durable: [] }),
+    definePart({
+      name: 'subscriber',
+      machine: subscriberMachine,
+      options,
+      timers: {},
+      durable: [],
+    }),
     socket('news', 'DEALER', { connects: ['P/news'], opens: false }),
   ];
   const waits = [10, 20, 30].map((when) => [when, receive(ms(1))]);

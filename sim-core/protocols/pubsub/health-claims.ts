@@ -1,10 +1,10 @@
 /** Claims about the externally visible behaviour of a blocked process. */
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { timeWords } from '../../base/time.ts';
+import { count } from '../../base/format.ts';
+import { formatTime } from '../../base/time.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
-import { stated } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { HEARTBEAT_NOT_SENT, SHUTDOWN_HANGS } from './health-claim-words.ts';
 
@@ -22,8 +22,8 @@ export function heartbeatNotSent(node: NodeId): Claim {
       let isDown = false;
       let heartbeats = 0;
       /** Index of the send event of the last heartbeat, or null once it has arrived. */
-      let underway: number | null = null;
-      let broken: Judgement | null = null;
+      let inFlight: number | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           if (event.node === node) {
@@ -34,19 +34,19 @@ export function heartbeatNotSent(node: NodeId): Claim {
           }
           if (event.type === 'heartbeat' && event.kind === 'send' && event.node === node) {
             heartbeats++;
-            underway = event.index;
+            inFlight = event.index;
           }
-          if (event.kind === 'deliver' && event.cause === underway) underway = null;
-          const believed = stated(event, 'believes');
+          if (event.kind === 'deliver' && event.cause === inFlight) inFlight = null;
+          const believed = readFact(event, 'believes');
           if (believed?.about !== node || believed.value !== 'dead') return;
-          if (isDown || underway !== null) return;
-          broken ??= violated(deadWords(event, node, call), [
+          if (isDown || inFlight !== null) return;
+          violation ??= violated(describeFalseAlarm(event, node, call), [
             ...(call ? [call.index] : []),
             event.index,
           ]);
         },
         verdict() {
-          if (broken) return { ...broken, premises: Math.max(1, heartbeats) };
+          if (violation) return { ...violation, premises: Math.max(1, heartbeats) };
           const sentence = `${node} sent ${count(heartbeats, 'heartbeat')} while it was alive.`;
           return holds(heartbeats === 0 ? `${node} sent no heartbeat.` : sentence, heartbeats);
         },
@@ -55,8 +55,12 @@ export function heartbeatNotSent(node: NodeId): Claim {
   };
 }
 
-function deadWords({ node: by }: TraceEvent, node: NodeId, call: TraceEvent | null): string {
-  const since = call ? ` and blocked in ${call.type} since ${timeWords(call.at)}` : '';
+function describeFalseAlarm(
+  { node: by }: TraceEvent,
+  node: NodeId,
+  call: TraceEvent | null,
+): string {
+  const since = call ? ` and blocked in ${call.type} since ${formatTime(call.at)}` : '';
   return `${by} declared ${node} dead, but it was alive${since}.`;
 }
 
@@ -70,22 +74,22 @@ export function shutdownHangs(node: NodeId): Claim {
     ...SHUTDOWN_HANGS,
     memory: { eventKinds: ['deliver', 'send', 'crash'], isAboutTheEnd: true },
     monitor() {
-      let told: number | null = null;
-      let isOver = false;
+      let stopRequest: number | null = null;
+      let hasStopped = false;
       /** Index of the event in which the monitor gave up waiting. */
       let givenUp: number[] = [];
       return {
         see({ kind, type, node: where, index, why }) {
-          if (kind === 'deliver' && type === 'stop' && where === node) told ??= index;
-          if (kind === 'send' && type === 'stopped' && where === node) isOver = true;
-          if (kind === 'crash' && where === node) isOver = true;
+          if (kind === 'deliver' && type === 'stop' && where === node) stopRequest ??= index;
+          if (kind === 'send' && type === 'stopped' && where === node) hasStopped = true;
+          if (kind === 'crash' && where === node) hasStopped = true;
           if (kind === 'end' && type === 'stop' && why === 'fail') givenUp = [index];
         },
-        state: () => [told !== null, isOver],
+        state: () => [stopRequest !== null, hasStopped],
         verdict() {
-          if (told === null) return holds(`${node} was never asked to stop.`, 0);
-          if (isOver) return holds(`${node} was asked to stop, and did.`, 1);
-          return violated(`${node} was asked to stop, but did not.`, [told, ...givenUp]);
+          if (stopRequest === null) return holds(`${node} was never asked to stop.`, 0);
+          if (hasStopped) return holds(`${node} was asked to stop, and did.`, 1);
+          return violated(`${node} was asked to stop, but did not.`, [stopRequest, ...givenUp]);
         },
       };
     },

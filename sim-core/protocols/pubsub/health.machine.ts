@@ -4,7 +4,7 @@
  *
  *   beating --period--> beating          beating --ended / send `stopped`--> over
  */
-import { chartOf, send } from '../../kernel/chart.ts';
+import { defineMachine, send } from '../../kernel/machine.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
 
@@ -14,11 +14,11 @@ type Health = {
 };
 
 /** The program's last call, when it exits. */
-interface Ended {
+interface EndedCall {
   readonly type: 'ended';
 }
 
-export const healthChart = chartOf<Health, Ended>()('period').createMachine({
+export const healthMachine = defineMachine<Health, EndedCall>()('period').createMachine({
   id: 'health',
   context: ({ input: { opened } }: { readonly input: PartInput }) => ({
     monitor: String(opened['monitor']),

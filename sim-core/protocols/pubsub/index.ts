@@ -7,14 +7,14 @@ import { address, type NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
 import { simplifiedSocket, type SocketOptions } from '../zeromq/index.ts';
-import { creditChart } from './credit.machine.ts';
-import { healthChart } from './health.machine.ts';
-import { monitorChart } from './monitor.machine.ts';
+import { creditMachine } from './credit.machine.ts';
+import { healthMachine } from './health.machine.ts';
+import { monitorMachine } from './monitor.machine.ts';
 import { loop, main } from './programs/listening.ts';
-import { publisherChart } from './publisher.machine.ts';
+import { publisherMachine } from './publisher.machine.ts';
 import { NEWS, publishing, READY, type Publishing } from './programs/publishing.ts';
 import { subscribing, type Subscribing } from './programs/subscribing.ts';
-import { blockingSubscriberChart, subscriberChart } from './subscriber.machine.ts';
+import { blockingSubscriberMachine, subscriberMachine } from './subscriber.machine.ts';
 export type { Handshake } from './programs/publishing.ts';
 
 export interface PublisherOptions extends Publishing {
@@ -30,22 +30,22 @@ export interface PublisherOptions extends Publishing {
 /** Creates a publisher node. */
 export function publisher(
   name: NodeId,
-  { socket: set, onCredit = false, ...program }: PublisherOptions,
+  { socket: socketOptions, onCredit = false, ...program }: PublisherOptions,
 ): NodeSpec {
   const { by } = program.handshake;
   const type = onCredit ? 'ROUTER' : by === 'subscriptions' ? 'XPUB' : 'PUB';
-  const isAsked = by === 'requests' || by === 'hello';
-  const options = { sockets: isAsked ? [NEWS, READY] : [NEWS] };
-  const machine = onCredit ? creditChart : publisherChart;
+  const acceptsRequests = by === 'requests' || by === 'hello';
+  const options = { sockets: acceptsRequests ? [NEWS, READY] : [NEWS] };
+  const machine = onCredit ? creditMachine : publisherMachine;
   return defineNode(name, 'publishers', [
     publishing(program),
-    definePart({ name: 'publisher', machine, options, ...plain }),
+    definePart({ name: 'publisher', machine, options, ...NO_TIMERS_OR_DISK }),
     simplifiedSocket(NEWS, type, {
       opens: false,
       ...(type === 'XPUB' ? { verbose: true } : {}),
-      ...set,
+      ...socketOptions,
     }),
-    ...(isAsked ? [simplifiedSocket(READY, 'REP', { opens: false })] : []),
+    ...(acceptsRequests ? [simplifiedSocket(READY, 'REP', { opens: false })] : []),
   ]);
 }
 
@@ -61,23 +61,23 @@ export interface SubscriberOptions extends Subscribing {
 /** Creates a node that subscribes to all messages. */
 export function subscriber(
   name: NodeId,
-  { publisher: from, credit = 0, socket: set, ...program }: SubscriberOptions,
+  { publisher: from, credit = 0, socket: socketOptions, ...program }: SubscriberOptions,
 ): NodeSpec {
   const reports = program.reports !== 'never';
   const to = (service: string) => ({ opens: false, connects: [address(from, service)] });
   const options = { sockets: reports ? [NEWS, READY] : [NEWS], topic: NEWS, credit };
   return defineNode(name, 'subscribers', [
     subscribing(program),
-    definePart({ name: 'subscriber', machine: subscriberChart, options, ...plain }),
+    definePart({ name: 'subscriber', machine: subscriberMachine, options, ...NO_TIMERS_OR_DISK }),
     credit === 0
-      ? simplifiedSocket(NEWS, 'SUB', { ...to(NEWS), topics: [''], ...set })
-      : simplifiedSocket(NEWS, 'DEALER', { ...to(NEWS), ...set }),
+      ? simplifiedSocket(NEWS, 'SUB', { ...to(NEWS), topics: [''], ...socketOptions })
+      : simplifiedSocket(NEWS, 'DEALER', { ...to(NEWS), ...socketOptions }),
     ...(reports ? [simplifiedSocket(READY, 'REQ', to(READY))] : []),
   ]);
 }
 
 /** No timers and no durable state. */
-const plain = { timers: {}, durable: [] };
+const NO_TIMERS_OR_DISK = { timers: {}, durable: [] };
 
 export type Listening =
   /** A single thread receives, and does all other work between messages. */
@@ -99,12 +99,15 @@ export interface ListenerOptions {
  */
 export function listener(name: NodeId, options: ListenerOptions): NodeSpec {
   const { publisher: from, monitor: by, listening, period } = options;
-  const isAlone = listening.in === 'the main loop';
-  const thread = isAlone ? 'main' : 'loop';
-  const timeout = isAlone ? listening.timeout : null;
-  const receiving = { ...loop({ timeout, notifies: isAlone ? 'health' : 'program' }), thread };
+  const isSingleThreaded = listening.in === 'the main loop';
+  const thread = isSingleThreaded ? 'main' : 'loop';
+  const timeout = isSingleThreaded ? listening.timeout : null;
+  const receiving = {
+    ...loop({ timeout, notifies: isSingleThreaded ? 'health' : 'program' }),
+    thread,
+  };
   return defineNode(name, 'subscribers', [
-    ...(isAlone
+    ...(isSingleThreaded
       ? [receiving]
       : [
           { ...receiving, name: 'loop' },
@@ -112,16 +115,16 @@ export function listener(name: NodeId, options: ListenerOptions): NodeSpec {
         ]),
     definePart({
       name: 'subscriber',
-      machine: blockingSubscriberChart,
+      machine: blockingSubscriberMachine,
       thread,
-      ...plain,
+      ...NO_TIMERS_OR_DISK,
       options: { sockets: [NEWS], topic: NEWS, credit: 0 },
     }),
     definePart({
       name: 'health',
-      machine: healthChart,
+      machine: healthMachine,
       thread: 'main',
-      ...plain,
+      ...NO_TIMERS_OR_DISK,
       timers: { period: { low: period, high: period } },
       options: { monitor: address(by, 'monitor') },
     }),
@@ -150,6 +153,6 @@ export function monitor(name: NodeId, { of, ...times }: MonitorOptions): NodeSpe
   );
   const options = { of };
   return defineNode(name, 'monitors', [
-    definePart({ name: 'monitor', machine: monitorChart, timers, durable: [], options }),
+    definePart({ name: 'monitor', machine: monitorMachine, timers, durable: [], options }),
   ]);
 }

@@ -14,10 +14,10 @@ const PUBLISHER = { connects: ['P/it'] };
 
 /** Sends one message per millisecond, starting at 1 ms. Each body is its send time. */
 function everyMillisecond(count, start = 1) {
-  return Array.from({ length: count }, (_, n) => [start + n, says('news', start + n)]);
+  return Array.from({ length: count }, (_, n) => [start + n, publishOn('news', start + n)]);
 }
 
-function says(topic, body) {
+function publishOn(topic, body) {
   return sendTo('it', { as: 'news', envelope: [topic], body, timeout: 0 });
 }
 
@@ -26,7 +26,7 @@ function readsAll(count, start = 900) {
   return Array.from({ length: count }, (_, n) => [start + n, recvFrom('it', { timeout: 0 })]);
 }
 
-function heardBy(node, { told }) {
+function receivedBy(node, { told }) {
   return told.filter((one) => one.node === node && one.error === '').map(({ body }) => body);
 }
 
@@ -46,10 +46,10 @@ describe('a subscription', () => {
     const publishes = puppet(
       'P',
       [socket('it', 'PUB')],
-      topics.map((one, n) => [20 + n, says(one, one)]),
+      topics.map((one, n) => [20 + n, publishOn(one, one)]),
     );
     const played = play([publishes, subscribes('A', topic === null ? [] : [topic])], [], 1000);
-    expect(heardBy('A', played)).toEqual(expected);
+    expect(receivedBy('A', played)).toEqual(expected);
   });
 
   it.each([
@@ -58,7 +58,7 @@ describe('a subscription', () => {
   ])('to one topic by three nodes reaches an XPUB (VERBOSE %s) %i times', (verbose, times) => {
     const publishes = puppet('P', [socket('it', 'XPUB', { verbose })], readsAll(3));
     const played = play([publishes, ...['A', 'B', 'C'].map((name) => subscribes(name, ['ring']))]);
-    expect(heardBy('P', played)).toEqual(
+    expect(receivedBy('P', played)).toEqual(
       Array.from({ length: times }, () => ({ subscribes: 'ring' })),
     );
   });
@@ -67,7 +67,7 @@ describe('a subscription', () => {
 describe('a slow joiner', () => {
   it('misses what is published before its subscription arrives', () => {
     const publishes = puppet('P', [socket('it', 'PUB')], everyMillisecond(20));
-    const [first] = heardBy('A', play([publishes, subscribes('A', [''])], [], 1000));
+    const [first] = receivedBy('A', play([publishes, subscribes('A', [''])], [], 1000));
     // Connect, handshake reply and subscription take three milliseconds.
     expect(first).toBe(3);
   });
@@ -79,11 +79,11 @@ describe('a slow joiner', () => {
       everyMillisecond(20),
     );
     const binds = (reads) => puppet('A', [socket('it', 'SUB', { topics: [''] })], reads);
-    const [first] = heardBy('A', play([publishes, binds(readsAll(60, 0))], [], 1000));
+    const [first] = receivedBy('A', play([publishes, binds(readsAll(60, 0))], [], 1000));
     // The greeting and the subscription take two milliseconds.
     expect(first).toBe(2);
     // A bound socket sends its subscription only when its program next calls it.
-    const [late] = heardBy('A', play([publishes, binds(readsAll(60, 10))], [], 1000));
+    const [late] = receivedBy('A', play([publishes, binds(readsAll(60, 10))], [], 1000));
     expect(late).toBe(11);
   });
 
@@ -92,12 +92,12 @@ describe('a slow joiner', () => {
     const script = [at(ms(50), crash('P')), at(ms(51), restart('P'))];
     const reads = readsAll(400, 500);
     const subscriber = puppet('A', [socket('it', 'SUB', { ...PUBLISHER, topics: [''] })], reads);
-    const heard = heardBy('A', play([publishes, subscriber], script, 1000));
-    const gap = heard.findIndex((one, place) => one !== (heard[place - 1] ?? one - 1) + 1);
+    const received = receivedBy('A', play([publishes, subscriber], script, 1000));
+    const gap = received.findIndex((one, index) => one !== (received[index - 1] ?? one - 1) + 1);
     // After its restart, the publisher starts at 1 again.
-    expect(heard[gap - 1]).toBe(48);
-    expect(heard[gap]).toBeGreaterThan(100);
-    expect(heard[gap]).toBeLessThan(205);
-    expect(heard.at(-1)).toBe(300);
+    expect(received[gap - 1]).toBe(48);
+    expect(received[gap]).toBeGreaterThan(100);
+    expect(received[gap]).toBeLessThan(205);
+    expect(received.at(-1)).toBe(300);
   });
 });

@@ -7,7 +7,7 @@
  *        ^ |heartbeat           |     / begin,    --grace / end (fail)--> over
  *        +-+--------------------+       send `stop`
  */
-import { begin, chartOf, end, fact, send } from '../../kernel/chart.ts';
+import { begin, defineMachine, end, fact, send } from '../../kernel/machine.ts';
 import type { Begin, End, Outgoing } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
@@ -17,11 +17,15 @@ type Monitor = {
   readonly of: string;
 };
 
-interface Sign {
+interface HealthMessage {
   readonly type: 'heartbeat' | 'stopped';
 }
 
-export const monitorChart = chartOf<Monitor, Sign>()('patience', 'shift', 'grace').createMachine({
+export const monitorMachine = defineMachine<Monitor, HealthMessage>()(
+  'patience',
+  'shift',
+  'grace',
+).createMachine({
   id: 'monitor',
   context: ({ input: { opened } }: { readonly input: PartInput }) => ({
     of: String(opened['of']),
@@ -37,25 +41,25 @@ export const monitorChart = chartOf<Monitor, Sign>()('patience', 'shift', 'grace
           on: { heartbeat: { target: 'hearing', reenter: true } },
         },
         missing: {
-          entry: fact(takesForDead),
-          on: { heartbeat: { target: 'hearing', actions: fact(findsAlive) } },
+          entry: fact(declareDead),
+          on: { heartbeat: { target: 'hearing', actions: fact(declareAlive) } },
         },
       },
     },
     stopping: {
       entry: [begin(operation), send(stop)],
-      after: { grace: { target: 'over', actions: end(unheard) } },
-      on: { stopped: { target: 'over', actions: end(obeyed) } },
+      after: { grace: { target: 'over', actions: end(stopTimedOut) } },
+      on: { stopped: { target: 'over', actions: end(stopSucceeded) } },
     },
     over: {},
   },
 });
 
-function takesForDead({ of }: Monitor): Fact {
+function declareDead({ of }: Monitor): Fact {
   return { fact: 'believes', about: of, value: 'dead' };
 }
 
-function findsAlive({ of }: Monitor): Fact {
+function declareAlive({ of }: Monitor): Fact {
   return { fact: 'noticed', about: of, value: 'alive' };
 }
 
@@ -67,10 +71,10 @@ function stop({ of }: Monitor): Outgoing {
   return { to: `${of}/program`, type: 'stop' };
 }
 
-function obeyed(): End {
+function stopSucceeded(): End {
   return { outcome: 'ok' };
 }
 
-function unheard(): End {
+function stopTimedOut(): End {
   return { outcome: 'fail', error: 'still running' };
 }

@@ -7,7 +7,7 @@
  * A send on a PUB socket completes immediately. An XPUB may stay in `sending` until all subscribers
  * have room (`XPUB_NODROP`). An XPUB can also read subscriptions, with the `subscription` call.
  */
-import { begin, call, chartOf, end, update } from '../../kernel/chart.ts';
+import { begin, call, defineMachine, end, update } from '../../kernel/machine.ts';
 import type { Begin, End, PartCall } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { callSocket, recvFrom, sendTo, type Received, type Sent } from '../zeromq/index.ts';
@@ -23,7 +23,7 @@ type Publisher = {
 
 type Input = OpenCall | PublishCall | SubscriptionCall | Sent | Received;
 
-export const publisherChart = chartOf<Publisher, Input>()().createMachine({
+export const publisherMachine = defineMachine<Publisher, Input>()().createMachine({
   id: 'publisher',
   context: ({ input: { opened } }: { readonly input: PartInput }) => ({
     sockets: opened['sockets'] as readonly string[],
@@ -33,19 +33,19 @@ export const publisherChart = chartOf<Publisher, Input>()().createMachine({
   states: {
     ready: {
       on: {
-        open: { actions: [call(openAll), call(opensFor)] },
+        open: { actions: [call(openAll), call(returnFromOpen)] },
         publish: {
           target: 'sending',
-          actions: [update(keepCaller), begin(operation), call(send)],
+          actions: [update(saveCaller), begin(operation), call(send)],
         },
-        subscription: { target: 'listening', actions: [update(keepCaller), call(listen)] },
+        subscription: { target: 'listening', actions: [update(saveCaller), call(listen)] },
       },
     },
     sending: {
-      on: { sent: { target: 'ready', actions: [end(isSent), call(tellSent)] } },
+      on: { sent: { target: 'ready', actions: [end(succeed), call(returnFromPublish)] } },
     },
     listening: {
-      on: { received: { target: 'ready', actions: call(tellSubscribed) } },
+      on: { received: { target: 'ready', actions: call(returnSubscription) } },
     },
   },
 });
@@ -54,11 +54,11 @@ function openAll({ sockets }: Publisher): readonly PartCall[] {
   return sockets.map((socket) => callSocket(socket, 'open'));
 }
 
-function opensFor(_publisher: Publisher, { from }: OpenCall): PartCall {
+function returnFromOpen(_publisher: Publisher, { from }: OpenCall): PartCall {
   return resultFor(from);
 }
 
-function keepCaller(_publisher: Publisher, { from }: PublishCall | SubscriptionCall) {
+function saveCaller(_publisher: Publisher, { from }: PublishCall | SubscriptionCall) {
   return { caller: from };
 }
 
@@ -73,11 +73,11 @@ function send({ sockets: [own = ''] }: Publisher, { topic, value }: PublishCall)
   return sendTo(own, { as: topic, envelope: [topic], body: value });
 }
 
-function isSent(): End {
+function succeed(): End {
   return { outcome: 'ok' };
 }
 
-function tellSent({ caller }: Publisher): PartCall {
+function returnFromPublish({ caller }: Publisher): PartCall {
   return resultFor(caller);
 }
 
@@ -85,7 +85,7 @@ function listen({ sockets: [own = ''] }: Publisher): PartCall {
   return recvFrom(own);
 }
 
-function tellSubscribed({ caller }: Publisher, { body }: Received): PartCall {
+function returnSubscription({ caller }: Publisher, { body }: Received): PartCall {
   const { subscribes = '' } = body as { readonly subscribes?: string };
   return resultFor(caller, { topic: subscribes });
 }

@@ -9,7 +9,7 @@
  * on the thread, and the socket can then share the thread.
  */
 import type { AnyStateMachine } from 'xstate';
-import { begin, call, chartOf, end, update } from '../../kernel/chart.ts';
+import { begin, call, defineMachine, end, update } from '../../kernel/machine.ts';
 import type { Begin, End, PartCall } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { callSocket, recvFrom, sendTo, type Received } from '../zeromq/index.ts';
@@ -28,12 +28,12 @@ type Subscriber = {
 
 type Input = OpenCall | ReceiveCall | Received;
 
-const { createMachine } = chartOf<Subscriber, Input>()();
+const { createMachine } = defineMachine<Subscriber, Input>()();
 
 /** @param receiving extra state config that says whether a receive blocks the thread */
-function chart(receiving: object): AnyStateMachine {
+function createSubscriberMachine(receiving: object): AnyStateMachine {
   // XState infers a machine's type from its literal, but part of this literal is a parameter.
-  return (createMachine as unknown as (chart: object) => AnyStateMachine)({
+  return (createMachine as unknown as (createSubscriberMachine: object) => AnyStateMachine)({
     id: 'subscriber',
     context: ({ input: { opened } }: { readonly input: PartInput }) => ({
       ...opened,
@@ -43,18 +43,21 @@ function chart(receiving: object): AnyStateMachine {
     states: {
       ready: {
         on: {
-          open: { actions: [call(openAll), call(askForFirst), call(tellDone)] },
-          close: { actions: [call(closeAll), call(tellDone)] },
+          open: { actions: [call(openAll), call(grantInitialCredit), call(returnResult)] },
+          close: { actions: [call(closeAll), call(returnResult)] },
           receive: {
             target: 'receiving',
-            actions: [update(keepCaller), begin(operation), call(listen)],
+            actions: [update(saveCaller), begin(operation), call(listen)],
           },
         },
       },
       receiving: {
         ...receiving,
         on: {
-          received: { target: 'ready', actions: [end(outcome), call(askForMore), call(tell)] },
+          received: {
+            target: 'ready',
+            actions: [end(outcome), call(grantCredit), call(returnMessage)],
+          },
         },
       },
     },
@@ -62,9 +65,12 @@ function chart(receiving: object): AnyStateMachine {
 }
 
 /** For a thread that runs nothing else. */
-export const subscriberChart = chart({});
+export const subscriberMachine = createSubscriberMachine({});
 
-export const blockingSubscriberChart = chart({ tags: 'blocking', meta: { awaits: isReceived } });
+export const blockingSubscriberMachine = createSubscriberMachine({
+  tags: 'blocking',
+  meta: { awaits: isReceived },
+});
 
 function isReceived(_subscriber: unknown, { type }: { readonly type: string }): boolean {
   return type === 'received';
@@ -74,12 +80,12 @@ function openAll({ sockets }: Subscriber): readonly PartCall[] {
   return sockets.map((socket) => callSocket(socket, 'open'));
 }
 
-function askForFirst({ sockets: [own = ''], credit }: Subscriber): readonly PartCall[] {
+function grantInitialCredit({ sockets: [own = ''], credit }: Subscriber): readonly PartCall[] {
   return credit === 0 ? [] : [sendTo(own, { as: 'more', body: credit })];
 }
 
 /** Requests one more message for each one that was read. */
-function askForMore({ sockets: [own = ''], credit }: Subscriber, { error }: Received) {
+function grantCredit({ sockets: [own = ''], credit }: Subscriber, { error }: Received) {
   return credit === 0 || error !== '' ? [] : [sendTo(own, { as: 'more', body: 1 })];
 }
 
@@ -87,11 +93,11 @@ function closeAll({ sockets }: Subscriber): readonly PartCall[] {
   return sockets.map((socket) => callSocket(socket, 'close'));
 }
 
-function tellDone(_subscriber: Subscriber, { from }: OpenCall): PartCall {
+function returnResult(_subscriber: Subscriber, { from }: OpenCall): PartCall {
   return resultFor(from);
 }
 
-function keepCaller(_subscriber: Subscriber, { from }: ReceiveCall): Partial<Subscriber> {
+function saveCaller(_subscriber: Subscriber, { from }: ReceiveCall): Partial<Subscriber> {
   return { caller: from };
 }
 
@@ -109,6 +115,6 @@ function outcome(_subscriber: Subscriber, { error, as, body }: Received): End {
   return { outcome: 'ok', value: body === '' ? as : body };
 }
 
-function tell({ caller }: Subscriber, { error, as, body }: Received): PartCall {
+function returnMessage({ caller }: Subscriber, { error, as, body }: Received): PartCall {
   return resultFor(caller, { topic: as, value: body, error });
 }

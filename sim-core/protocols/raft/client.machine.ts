@@ -26,7 +26,7 @@ import type { Json } from '../../base/json.ts';
 import { address, type NodeId } from '../../base/names.ts';
 import {
   begin,
-  chartOf,
+  defineMachine,
   end,
   fact,
   persist,
@@ -34,7 +34,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../kernel/chart.ts';
+} from '../../kernel/machine.ts';
 import type { Begin, End, Outgoing, Payload } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
@@ -79,26 +79,29 @@ export type Client = {
 type Input = Delivered<ClientReply>;
 type Timer = { readonly type: 'keepAlive' };
 
-const client = chartOf<Client, Input | Timer>()('think', 'patience');
+const client = defineMachine<Client, Input | Timer>()('think', 'patience');
 
 const awaitKeepAlive = setTimer(() => ({ name: 'keepAlive', key: '' }));
 
-export function clientChart(program: ClientProgram) {
-  const rules = rulesOf(program);
-  const ask = [update(count), send(rules.request)];
+export function clientMachine(program: ClientProgram) {
+  const rules = createRules(program);
+  const submit = [update(countAttempt), send(rules.request)];
   const { registers, keepsAlive } = program;
   const first = registers ? 'registering' : 'thinking';
-  const isOver = { guard: when(rules.isRejected), target: first, actions: end(refused) };
+  const isOver = { guard: when(rules.isRejected), target: first, actions: end(rejected) };
   const keepAlive = [
-    { guard: when(hasSession), actions: [awaitKeepAlive, update(countAside), send(staysAlive)] },
+    {
+      guard: when(hasSession),
+      actions: [awaitKeepAlive, update(countSessionRequest), send(keepAliveRequest)],
+    },
     { actions: awaitKeepAlive },
   ];
-  const elsewhere = { guard: when(isLost), actions: update(rules.tryOtherServer) };
+  const redirected = { guard: when(isKeepAliveRedirected), actions: update(rules.tryOtherServer) };
   return client.createMachine({
     id: 'client',
     context: ({ input }) => initialClient(program, input),
     initial: { target: first, actions: keepsAlive ? [awaitKeepAlive] : [] },
-    ...(keepsAlive ? { on: { keepAlive, ClientReply: elsewhere } } : {}),
+    ...(keepsAlive ? { on: { keepAlive, ClientReply: redirected } } : {}),
     states: {
       ...(registers ? { registering: registering(rules) } : {}),
       thinking: {
@@ -106,7 +109,7 @@ export function clientChart(program: ClientProgram) {
         after: {
           think: {
             target: 'waiting',
-            actions: [update(takeUp), persist(), begin(rules.operation), ...ask],
+            actions: [update(startNextCommand), persist(), begin(rules.operation), ...submit],
           },
         },
       },
@@ -114,20 +117,20 @@ export function clientChart(program: ClientProgram) {
         after: {
           patience: [
             { guard: when(rules.isOutOfAttempts), target: 'thinking', actions: end(gaveUp) },
-            { target: 'waiting', reenter: true, actions: [update(rules.next), ...ask] },
+            { target: 'waiting', reenter: true, actions: [update(rules.next), ...submit] },
           ],
         },
         on: {
           ClientReply: [
-            { guard: when(rules.isOk), target: 'thinking', actions: end(answered) },
-            ...(mayBeRefused(program) ? [isOver] : []),
+            { guard: when(rules.isOk), target: 'thinking', actions: end(succeeded) },
+            ...(canBeRejected(program) ? [isOver] : []),
             {
               guard: when(rules.isHint),
               target: 'waiting',
               reenter: true,
-              actions: [fact(told), update(follow), ...ask],
+              actions: [fact(noticedLeader), update(followHint), ...submit],
             },
-            { guard: when(rules.isAwaited), actions: fact(told) },
+            { guard: when(rules.isAwaited), actions: fact(noticedLeader) },
           ],
         },
       },
@@ -137,46 +140,49 @@ export function clientChart(program: ClientProgram) {
 }
 
 /** State in which the client has no session and keeps requesting one. */
-function registering({ next }: ReturnType<typeof rulesOf>) {
-  const ask = [update(beginSession), persist(), send(register)];
+function registering({ next }: ReturnType<typeof createRules>) {
+  const submit = [update(beginSession), persist(), send(register)];
   return client.createStateConfig({
-    entry: ask,
+    entry: submit,
     after: { patience: { target: 'registering', reenter: true, actions: update(next) } },
     on: {
       ClientReply: [
-        { guard: when(isRegistered), target: 'thinking', actions: update(takeSession) },
-        { guard: when(isSentOn), actions: [fact(told), update(follow), ...ask] },
+        { guard: when(isRegistered), target: 'thinking', actions: update(storeSession) },
+        {
+          guard: when(isRedirected),
+          actions: [fact(noticedLeader), update(followHint), ...submit],
+        },
       ],
     },
   });
 }
 
 /** Returns the rules that depend on the client's program. */
-function rulesOf(program: ClientProgram) {
+function createRules(program: ClientProgram) {
   const { servers, commands, repeat, attempts, key, queries } = program;
 
-  function inHand({ self, sequenceNum, session = null }: Client): Command {
+  function currentCommand({ self, sequenceNum, session = null }: Client): Command {
     const command = commands[(sequenceNum - 1) % commands.length] ?? null;
     const asked = { clientId: self, sequenceNum, command };
     return session === null ? asked : { ...asked, session };
   }
 
   function request(context: Client): Outgoing {
-    const command = inHand(context);
-    const { op } = fieldsOf(command.command);
+    const command = currentCommand(context);
+    const { op } = getFields(command.command);
     const isQuery = queries && op === 'read';
-    const isForOperators = OPERATORS.includes(String(op));
+    const isOperatorRequest = OPERATOR_REQUESTS.includes(String(op));
     return {
       to: address(context.server, 'raft'),
-      type: isQuery ? 'ClientQuery' : isForOperators ? String(op) : 'ClientRequest',
+      type: isQuery ? 'ClientQuery' : isOperatorRequest ? String(op) : 'ClientRequest',
       payload: isQuery ? { query: command.command } : command,
       request: requestId(command),
     };
   }
 
   function operation(context: Client): Begin {
-    const command = inHand(context);
-    const { op, ...args } = fieldsOf(command.command);
+    const command = currentCommand(context);
+    const { op, ...args } = getFields(command.command);
     return { operation: String(op), key, args, request: requestId(command) };
   }
 
@@ -185,7 +191,7 @@ function rulesOf(program: ClientProgram) {
   }
 
   function isAwaited(context: Client, reply: Input): boolean {
-    return reply.request === requestId(inHand(context));
+    return reply.request === requestId(currentCommand(context));
   }
 
   return {
@@ -199,14 +205,14 @@ function rulesOf(program: ClientProgram) {
     isOutOfAttempts: ({ asked }: Client) => attempts <= asked,
     isOk: (context: Client, reply: Input) => isAwaited(context, reply) && reply.status === 'OK',
     isRejected: (context: Client, reply: Input) =>
-      isAwaited(context, reply) && REFUSALS.includes(reply.status),
+      isAwaited(context, reply) && REJECTIONS.includes(reply.status),
     isHint: (context: Client, reply: Input) =>
       isAwaited(context, reply) && reply.status === 'NOT_LEADER' && reply.leaderHint !== null,
   };
 }
 
 /** Requests that an operator sends to a leader. See `messages.ts`. */
-const OPERATORS = [
+const OPERATOR_REQUESTS = [
   'AddServer',
   'AddLearner',
   'RemoveServer',
@@ -214,33 +220,36 @@ const OPERATORS = [
   'TransferLeadership',
 ];
 
-function mayBeRefused({ commands, registers }: ClientProgram): boolean {
-  return registers || commands.some((command) => OPERATORS.includes(String(fieldsOf(command).op)));
+function canBeRejected({ commands, registers }: ClientProgram): boolean {
+  return (
+    registers ||
+    commands.some((command) => OPERATOR_REQUESTS.includes(String(getFields(command).op)))
+  );
 }
 
-const REFUSALS = ['SESSION_EXPIRED', 'TIMEOUT', 'REFUSED'];
+const REJECTIONS = ['SESSION_EXPIRED', 'TIMEOUT', 'REFUSED'];
 
-function fieldsOf(command: Json): Payload {
+function getFields(command: Json): Payload {
   return command as Payload; // A command is an object: `{ op, ... }`.
 }
 
-function takeUp({ sequenceNum }: Client): Partial<Client> {
+function startNextCommand({ sequenceNum }: Client): Partial<Client> {
   return { sequenceNum: sequenceNum + 1, asked: 0 };
 }
 
-function count({ asked }: Client): Partial<Client> {
+function countAttempt({ asked }: Client): Partial<Client> {
   return { asked: asked + 1 };
 }
 
-function follow({ server }: Client, { leaderHint }: ClientReply): Partial<Client> {
+function followHint({ server }: Client, { leaderHint }: ClientReply): Partial<Client> {
   return { server: leaderHint ?? server };
 }
 
-function told(_client: Client, { leaderHint }: ClientReply): Fact {
+function noticedLeader(_client: Client, { leaderHint }: ClientReply): Fact {
   return { fact: 'noticed', about: 'leader', value: leaderHint };
 }
 
-function answered(_client: Client, { response }: ClientReply): End {
+function succeeded(_client: Client, { response }: ClientReply): End {
   return { outcome: 'ok', value: response };
 }
 
@@ -249,7 +258,7 @@ function gaveUp(): End {
 }
 
 /** Only an invalid change has definitely failed. The outcome of other rejections is unknown. */
-function refused(_client: Client, { status, response }: ClientReply): End {
+function rejected(_client: Client, { status, response }: ClientReply): End {
   if (status === 'REFUSED') return { outcome: 'fail', error: String(response) };
   return { outcome: 'info', error: status };
 }
@@ -262,37 +271,37 @@ function hasSession({ session = null }: Client): boolean {
 
 /** Drops the previous session, if any. */
 function beginSession(context: Client): Partial<Client> {
-  return { ...countAside(context), session: null };
+  return { ...countSessionRequest(context), session: null };
 }
 
-function countAside({ asides = 0 }: Client): Partial<Client> {
+function countSessionRequest({ asides = 0 }: Client): Partial<Client> {
   return { asides: asides + 1 };
 }
 
-function aside({ self, asides = 0 }: Client, op: string): Command {
+function sessionRequest({ self, asides = 0 }: Client, op: string): Command {
   return { clientId: self, sequenceNum: -asides, command: { op } };
 }
 
 function register(context: Client): Outgoing {
-  const command = aside(context, 'RegisterClient');
+  const command = sessionRequest(context, 'RegisterClient');
   const to = address(context.server, 'raft');
   return { to, type: 'RegisterClient', payload: command, request: requestId(command) };
 }
 
-function staysAlive(context: Client): Outgoing {
+function keepAliveRequest(context: Client): Outgoing {
   const { session, server } = context;
-  const command = { ...aside(context, 'KeepAlive'), session: Number(session) };
+  const command = { ...sessionRequest(context, 'KeepAlive'), session: Number(session) };
   const to = address(server, 'raft');
   return { to, type: 'KeepAlive', payload: command, request: requestId(command) };
 }
 
 /** True if the last keep-alive reached a server that is not the leader. */
-function isLost(context: Client, reply: Input): boolean {
-  return reply.status === 'NOT_LEADER' && isOfRegistration(context, reply);
+function isKeepAliveRedirected(context: Client, reply: Input): boolean {
+  return reply.status === 'NOT_LEADER' && isSessionReply(context, reply);
 }
 
-function isOfRegistration(context: Client, { request }: Input): boolean {
-  return request === requestId(aside(context, ''));
+function isSessionReply(context: Client, { request }: Input): boolean {
+  return request === requestId(sessionRequest(context, ''));
 }
 
 /**
@@ -303,11 +312,11 @@ function isRegistered({ self }: Client, { status, response, request }: Input): b
   return status === 'OK' && response !== null && request.startsWith(`${self}#-`);
 }
 
-function isSentOn(context: Client, reply: Input): boolean {
-  return isOfRegistration(context, reply) && reply.leaderHint !== null;
+function isRedirected(context: Client, reply: Input): boolean {
+  return isSessionReply(context, reply) && reply.leaderHint !== null;
 }
 
-function takeSession(_client: Client, { response }: ClientReply): Partial<Client> {
+function storeSession(_client: Client, { response }: ClientReply): Partial<Client> {
   return { session: Number(response) };
 }
 

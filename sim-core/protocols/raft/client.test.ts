@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
 import { crash, restart } from '../../network/faults.ts';
-import { watch } from '../../testing/tiny.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { counter, raftClient, raftServer } from './index.ts';
 
 const SERVERS = ['S1', 'S2', 'S3'];
@@ -12,45 +12,45 @@ const EXPIRED = 'SESSION_EXPIRED';
 
 describe('a client that is idle for longer than the session timeout', () => {
   it('loses its session if another client is busy, and registers again', () => {
-    expect(told({})).toEqual([EXPIRED, EXPIRED, EXPIRED]);
+    expect(getOutcomes({})).toEqual([EXPIRED, EXPIRED, EXPIRED]);
   });
 
   it('keeps its session by sending keep-alives', () => {
-    expect(told({ keepAlive: ms(100) })).toEqual(['ok', 'ok', 'ok']);
+    expect(getOutcomes({ keepAlive: ms(100) })).toEqual(['ok', 'ok', 'ok']);
   });
 
   it('keeps its session if the leader crashes while it is idle', () => {
     const script = [at(ms(700), crash('S1'))];
     const slow = { thinks: 900, ends: 4000, keepAlive: ms(100), script };
-    expect(told(slow)).toEqual(['ok', 'ok', 'ok']);
+    expect(getOutcomes(slow)).toEqual(['ok', 'ok', 'ok']);
   });
 
   it('gets a new session after a restart and ignores an earlier reply', () => {
     // A KeepAlive is in flight with the id that the next RegisterClient will have.
     const script = [at(ms(301), crash('A')), at(ms(302), restart('A'))];
-    expect(told({ keepAlive: ms(100), script })).toEqual(['ok', 'ok', 'ok']);
+    expect(getOutcomes({ keepAlive: ms(100), script })).toEqual(['ok', 'ok', 'ok']);
   });
 });
 
 it('registers although it sends frequent keep-alives', () => {
-  expect(told({ keepAlive: ms(3), thinks: 20, ends: 300 })).toContain('ok');
+  expect(getOutcomes({ keepAlive: ms(3), thinks: 20, ends: 300 })).toContain('ok');
 });
 
 it('registers although every reply takes longer than its timeout', () => {
-  expect(told({ patience: ms(3), thinks: 20, ends: 300 })).toContain('ok');
+  expect(getOutcomes({ patience: ms(3), thinks: 20, ends: 300 })).toContain('ok');
 });
 
 /** Returns the outcomes of A's three commands. Sessions last 300 ms. */
-function told({ keepAlive, script = [], thinks = 500, ends = 2200, patience = ms(100) }) {
+function getOutcomes({ keepAlive, script = [], thinks = 500, ends = 2200, patience = ms(100) }) {
   const options = { servers: SERVERS, heartbeat: ms(50), machine: counter() };
   const add = { op: 'add', by: 1 };
   const client = { servers: SERVERS, patience: ms(100), registers: true };
   const a = { ...client, patience, think: exactly(thinks), commands: [add, add, add] };
   const b = { ...client, think: exactly(100), commands: [{ op: 'read' }], repeat: true };
-  const { events } = watch({
+  const { events } = runTiny({
     nodes: [
-      ...SERVERS.map((name, place) => {
-        const electionTimeout = exactly(150 + 200 * place);
+      ...SERVERS.map((name, index) => {
+        const electionTimeout = exactly(150 + 200 * index);
         return raftServer(name, { ...options, electionTimeout, sessionTimeout: ms(300) });
       }),
       raftClient('A', keepAlive === undefined ? a : { ...a, keepAlive }),

@@ -10,7 +10,7 @@
  * Learners receive entries but count towards no majority. The changes follow etcd's `confchange`
  * package.
  */
-import { majorityOf } from '../../base/integers.ts';
+import { majoritySize } from '../../base/integers.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
 
@@ -26,12 +26,12 @@ export type Configuration = {
   readonly learnersNext: readonly NodeId[];
 };
 
-export function configurationOf(voters: readonly NodeId[]): Configuration {
+export function createConfiguration(voters: readonly NodeId[]): Configuration {
   return { voters, outgoing: [], learners: [], learnersNext: [] };
 }
 
 /** Configuration of a server that has not received one yet. */
-export const NO_CONFIGURATION: Configuration = configurationOf([]);
+export const NO_CONFIGURATION: Configuration = createConfiguration([]);
 
 // Majorities.
 
@@ -39,19 +39,22 @@ export const NO_CONFIGURATION: Configuration = configurationOf([]);
  * Returns the highest index that a majority of the voters has reached. During a joint change, a
  * majority of the outgoing voters must have reached it too. Other servers do not count.
  *
- * @param placeOf returns the index that a server has reached, or 0 if it has not started
+ * @param getProgress returns the index that a server has reached, or 0 if it has not started
  */
 export function quorumIndex(
   { voters, outgoing }: Configuration,
-  placeOf: (server: NodeId) => number,
+  getProgress: (server: NodeId) => number,
 ): number {
-  const reached = majorityPlace(voters, placeOf);
-  return outgoing.length === 0 ? reached : Math.min(reached, majorityPlace(outgoing, placeOf));
+  const reached = majorityIndex(voters, getProgress);
+  return outgoing.length === 0 ? reached : Math.min(reached, majorityIndex(outgoing, getProgress));
 }
 
-function majorityPlace(servers: readonly NodeId[], placeOf: (server: NodeId) => number): number {
-  const places = servers.map(placeOf).sort((a, b) => b - a);
-  return places[majorityOf(servers.length) - 1] ?? 0;
+function majorityIndex(
+  servers: readonly NodeId[],
+  getProgress: (server: NodeId) => number,
+): number {
+  const indexes = servers.map(getProgress).sort((a, b) => b - a);
+  return indexes[majoritySize(servers.length) - 1] ?? 0;
 }
 
 /** True if these servers form a quorum. */
@@ -70,52 +73,54 @@ export function isJoint({ outgoing }: Configuration): boolean {
 }
 
 /** Returns all servers that a candidate asks for votes. */
-export function votersOf({ voters, outgoing }: Configuration): readonly NodeId[] {
+export function getVoters({ voters, outgoing }: Configuration): readonly NodeId[] {
   return outgoing.length === 0 ? voters : union(voters, outgoing);
 }
 
 /** Returns all servers that receive entries. */
-export function membersOf(configuration: Configuration): readonly NodeId[] {
+export function getMembers(configuration: Configuration): readonly NodeId[] {
   const { learners } = configuration;
-  return learners.length === 0 ? votersOf(configuration) : union(votersOf(configuration), learners);
+  return learners.length === 0
+    ? getVoters(configuration)
+    : union(getVoters(configuration), learners);
 }
 
 // Changes.
 
 export type Change = { readonly do: 'voter' | 'learner' | 'remove'; readonly server: NodeId };
 
-export type Refusal = 'already-joint' | 'more-than-one-voter' | 'no-voters' | 'not-joint';
+export type ChangeError = 'already-joint' | 'more-than-one-voter' | 'no-voters' | 'not-joint';
 
 /** Adds or removes at most one voter, so that any old majority overlaps any new one. */
 export function changeOne(
   before: Configuration,
   changes: readonly Change[],
-): Result<Configuration, Refusal> {
-  if (isJoint(before)) return refused('already-joint');
-  const after = changes.reduce(changed, before);
-  if (after.voters.length === 0) return refused('no-voters');
+): Result<Configuration, ChangeError> {
+  if (isJoint(before)) return reject('already-joint');
+  const after = changes.reduce(applyChange, before);
+  if (after.voters.length === 0) return reject('no-voters');
   const differing = union(
     without(after.voters, before.voters),
     without(before.voters, after.voters),
   );
-  return differing.length > 1 ? refused('more-than-one-voter') : ok(after);
+  return differing.length > 1 ? reject('more-than-one-voter') : ok(after);
 }
 
 /** Starts a joint change of any size. Both majorities are needed until it is left. */
 export function enterJoint(
   before: Configuration,
   changes: readonly Change[],
-): Result<Configuration, Refusal> {
-  if (isJoint(before)) return refused('already-joint');
-  if (before.voters.length === 0) return refused('no-voters');
-  const after = changes.reduce(changed, { ...before, outgoing: before.voters });
-  return after.voters.length === 0 ? refused('no-voters') : ok(after);
+): Result<Configuration, ChangeError> {
+  if (isJoint(before)) return reject('already-joint');
+  if (before.voters.length === 0) return reject('no-voters');
+  const after = changes.reduce(applyChange, { ...before, outgoing: before.voters });
+  return after.voters.length === 0 ? reject('no-voters') : ok(after);
 }
 
-export function leaveJoint(before: Configuration): Result<Configuration, Refusal> {
-  if (!isJoint(before)) return refused('not-joint');
+export function leaveJoint(before: Configuration): Result<Configuration, ChangeError> {
+  if (!isJoint(before)) return reject('not-joint');
   const { voters, learners, learnersNext } = before;
-  return ok({ ...configurationOf(voters), learners: union(learners, learnersNext) });
+  return ok({ ...createConfiguration(voters), learners: union(learners, learnersNext) });
 }
 
 export function isSameConfiguration(a: Configuration, b: Configuration): boolean {
@@ -124,13 +129,13 @@ export function isSameConfiguration(a: Configuration, b: Configuration): boolean
   });
 }
 
-function refused(error: Refusal): Result<Configuration, Refusal> {
+function reject(error: ChangeError): Result<Configuration, ChangeError> {
   return { ok: false, error };
 }
 
 const FIELDS = ['voters', 'outgoing', 'learners', 'learnersNext'] as const;
 
-function changed(before: Configuration, { do: what, server }: Change): Configuration {
+function applyChange(before: Configuration, { do: what, server }: Change): Configuration {
   const { outgoing, learners, learnersNext } = before;
   if (what === 'learner' && learners.includes(server)) return before;
   const others: Configuration = {

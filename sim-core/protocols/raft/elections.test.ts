@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { configurationOf } from './configuration.ts';
+import { createConfiguration } from './configuration.ts';
 import * as elections from './elections.ts';
 import type { RequestVote, RequestVoteReply } from './messages.ts';
 import { log, server } from './testing/servers.ts';
@@ -22,14 +22,14 @@ describe('a vote', () => {
     [false, 'is denied for a shorter log with the same last term', null, { lastLogIndex: 2 }],
     [true, 'is granted for a longer log with the same last term', null, { lastLogIndex: 4 }],
     [false, 'is denied in a newer term for an older log', 'S3', { term: 4, lastLogTerm: 1 }],
-  ])('%s: it %s', (given, _, votedFor, fields) => {
+  ])('%s: it %s', (isGranted, _, votedFor, fields) => {
     const voter = server({ currentTerm: 3, votedFor, log: log('1 1 2') });
-    expect(elections.mayVoteFor(voter, { ...asked, ...fields })).toBe(given);
+    expect(elections.canVoteFor(voter, { ...request, ...fields })).toBe(isGranted);
   });
 
   it('in a newer term adopts the term and forgets the old leader', () => {
     const voter = server({ currentTerm: 3, votedFor: 'S3', leaderId: 'S3' });
-    expect(elections.vote(voter, { ...asked, term: 5 })).toEqual({
+    expect(elections.vote(voter, { ...request, term: 5 })).toEqual({
       currentTerm: 5,
       votedFor: 'S2',
       leaderId: null,
@@ -62,21 +62,21 @@ describe('a majority', () => {
     const names = Array.from({ length: servers }, (_, i) => `S${i + 1}`);
     const with_ = (count: number) =>
       elections.hasMajority(
-        server({ configuration: configurationOf(names), votesGranted: names.slice(0, count) }),
+        server({ configuration: createConfiguration(names), votesGranted: names.slice(0, count) }),
       );
     expect([with_(votes - 1), with_(votes)]).toEqual([false, true]);
   });
 
   it('does not count learners', () => {
-    const configuration = { ...configurationOf(['S1', 'S2']), learners: ['S3', 'S4'] };
+    const configuration = { ...createConfiguration(['S1', 'S2']), learners: ['S3', 'S4'] };
     const votesGranted = ['S1', 'S3', 'S4'];
     expect(elections.hasMajority(server({ configuration, votesGranted }))).toBe(false);
   });
 });
 
 describe('a server may campaign', () => {
-  const three = configurationOf(['S1', 'S2', 'S3']);
-  const without = configurationOf(['S2', 'S3']);
+  const three = createConfiguration(['S1', 'S2', 'S3']);
+  const without = createConfiguration(['S2', 'S3']);
   const demoted = { ...without, learners: ['S1'] };
   const change = { term: 1, command: null, configuration: without };
 
@@ -88,7 +88,7 @@ describe('a server may campaign', () => {
       'not while it is about to be a learner, and never voted',
       { configuration: demoted, first: without, log: [change] },
     ],
-    [false, 'not if it knows no members', { configuration: configurationOf([]) }],
+    [false, 'not if it knows no members', { configuration: createConfiguration([]) }],
     [true, 'while committing its removal may need it', { configuration: without, log: [change] }],
     [true, 'while it is about to be a learner', { configuration: demoted, log: [change] }],
     [
@@ -97,25 +97,25 @@ describe('a server may campaign', () => {
       { configuration: without, log: [change], commitIndex: 1 },
     ],
   ])('%s: %s', (may, _, fields) => {
-    expect(elections.mayStand(server({ first: three, ...fields }))).toBe(may);
+    expect(elections.canCampaign(server({ first: three, ...fields }))).toBe(may);
   });
 
   it('on TimeoutNow from its leader, but not from an older leader', () => {
     const follower = server({ currentTerm: 3 });
-    const word = { type: 'TimeoutNow', leaderId: 'S2' } as const;
-    expect(elections.isTimeoutOfNow(follower, { ...word, term: 3 })).toBe(true);
-    expect(elections.isTimeoutOfNow(follower, { ...word, term: 2 })).toBe(false);
+    const timeoutNow = { type: 'TimeoutNow', leaderId: 'S2' } as const;
+    expect(elections.acceptsTimeoutNow(follower, { ...timeoutNow, term: 3 })).toBe(true);
+    expect(elections.acceptsTimeoutNow(follower, { ...timeoutNow, term: 2 })).toBe(false);
   });
 
   it('after pre-votes for exactly the next term', () => {
-    const asking = server({ currentTerm: 3 });
+    const preCandidate = server({ currentTerm: 3 });
     const yes = { type: 'PreVoteReply', term: 3, voteGranted: true } as const;
-    expect(elections.isPreVote(asking, { ...yes, nextTerm: 4 })).toBe(true);
-    expect(elections.isPreVote(asking, { ...yes, nextTerm: 3 })).toBe(false);
+    expect(elections.isPreVote(preCandidate, { ...yes, nextTerm: 4 })).toBe(true);
+    expect(elections.isPreVote(preCandidate, { ...yes, nextTerm: 3 })).toBe(false);
   });
 });
 
-const asked: RequestVote = {
+const request: RequestVote = {
   type: 'RequestVote',
   term: 3,
   candidateId: 'S2',

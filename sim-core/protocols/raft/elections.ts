@@ -6,7 +6,7 @@
 import { address } from '../../base/names.ts';
 import type { Broadcast } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import { isQuorum, isVoter, votersOf } from './configuration.ts';
+import { isQuorum, isVoter, getVoters } from './configuration.ts';
 import { configurationAt, configurationIndex, lastIndex, termAt } from './log.ts';
 import { isRemoved } from './membership.ts';
 import type {
@@ -27,7 +27,7 @@ import type { Server } from './server.ts';
  * A removed voter still may until its removal is committed, because the commit may need it (thesis,
  * section 4.2.2).
  */
-export function mayStand(server: Server): boolean {
+export function canCampaign(server: Server): boolean {
   const { configuration, self } = server;
   if (isVoter(configuration, self)) return true;
   const before = configurationAt(server, configurationIndex(server) - 1);
@@ -39,7 +39,7 @@ export function startElection({ currentTerm, self }: Server): Partial<Server> {
   return { currentTerm: currentTerm + 1, votedFor: self, votesGranted, leaderId: null };
 }
 
-export function stands({ currentTerm }: Server): Fact {
+export function becameCandidate({ currentTerm }: Server): Fact {
   return { fact: 'stands', term: currentTerm };
 }
 
@@ -48,14 +48,14 @@ export function requestVotes(server: Server): Broadcast {
   const payload: Omit<RequestVote, 'type'> = {
     term: currentTerm,
     candidateId: self,
-    ...lastEntryOf(server),
+    ...getLastEntry(server),
     ...(transferTerm === currentTerm ? { leadershipTransfer: true } : {}),
   };
-  return { to: othersAsked(server), type: 'RequestVote', payload };
+  return { to: otherVoters(server), type: 'RequestVote', payload };
 }
 
-function othersAsked({ configuration, self }: Server): readonly string[] {
-  const others = votersOf(configuration).filter((server) => server !== self);
+function otherVoters({ configuration, self }: Server): readonly string[] {
+  const others = getVoters(configuration).filter((server) => server !== self);
   return others.map((server) => address(server, 'raft'));
 }
 
@@ -85,7 +85,7 @@ export function hasMajority({ votesGranted, configuration }: Server): boolean {
  * One vote per term, first come first served, and only for a log at least as up to date as the
  * voter's.
  */
-export function mayVoteFor(server: Server, request: RequestVote): boolean {
+export function canVoteFor(server: Server, request: RequestVote): boolean {
   if (isStale(server, request)) return false;
   const { votedFor } = asOfTerm(server, request);
   const isFree = votedFor === null || votedFor === request.candidateId;
@@ -98,14 +98,14 @@ interface LastEntry {
   readonly lastLogTerm: number;
 }
 
-function lastEntryOf(server: Server): LastEntry {
+function getLastEntry(server: Server): LastEntry {
   const lastLogIndex = lastIndex(server);
   return { lastLogIndex, lastLogTerm: termAt(server, lastLogIndex) };
 }
 
 /** A higher last term wins. With equal terms, the longer log wins (section 5.4.1). */
 function isUpToDate(server: Server, candidate: LastEntry): boolean {
-  const { lastLogIndex, lastLogTerm } = lastEntryOf(server);
+  const { lastLogIndex, lastLogTerm } = getLastEntry(server);
   if (candidate.lastLogTerm !== lastLogTerm) return lastLogTerm < candidate.lastLogTerm;
   return lastLogIndex <= candidate.lastLogIndex;
 }
@@ -114,23 +114,23 @@ export function vote(server: Server, request: RequestVote): Partial<Server> {
   return { ...asOfTerm(server, request), votedFor: request.candidateId };
 }
 
-interface VoteAnswer {
+interface VoteReplyEffect {
   readonly type: 'RequestVoteReply';
   readonly payload: Omit<RequestVoteReply, 'type'>;
 }
 
-export function grantVote({ currentTerm }: Server): VoteAnswer {
+export function grantVote({ currentTerm }: Server): VoteReplyEffect {
   return { type: 'RequestVoteReply', payload: { term: currentTerm, voteGranted: true } };
 }
 
-export function refuseVote({ currentTerm }: Server): VoteAnswer {
+export function denyVote({ currentTerm }: Server): VoteReplyEffect {
   return { type: 'RequestVoteReply', payload: { term: currentTerm, voteGranted: false } };
 }
 
 // Denying votes while there is a recent leader (thesis, 4.2.3).
 
 /** Records a message from the current leader. The flag lasts for the minimum election timeout. */
-export function hearLeader({ led }: Server): Partial<Server> {
+export function recordLeaderContact({ led }: Server): Partial<Server> {
   return led ? {} : { led: true };
 }
 
@@ -139,7 +139,7 @@ export function forgetLeader(): Partial<Server> {
 }
 
 /** True if the server has heard from a leader recently, or is the leader itself. */
-function isLed({ led, leaderId, self }: Server): boolean {
+function hasRecentLeader({ led, leaderId, self }: Server): boolean {
   return led === true || leaderId === self;
 }
 
@@ -148,7 +148,7 @@ function isLed({ led, leaderId, self }: Server): boolean {
  * leadership transfer.
  */
 export function ignoresVote(server: Server, { leadershipTransfer }: RequestVote): boolean {
-  return isLed(server) && leadershipTransfer !== true;
+  return hasRecentLeader(server) && leadershipTransfer !== true;
 }
 
 // PreVote (thesis, 9.6).
@@ -163,12 +163,12 @@ export function preVotes(server: Server): Broadcast {
   const payload: Omit<PreVote, 'type'> = {
     nextTerm: currentTerm + 1,
     candidateId: self,
-    ...lastEntryOf(server),
+    ...getLastEntry(server),
   };
-  return { to: othersAsked(server), type: 'PreVote', payload };
+  return { to: otherVoters(server), type: 'PreVote', payload };
 }
 
-interface PreVoteAnswer {
+interface PreVoteReplyEffect {
   readonly type: 'PreVoteReply';
   readonly payload: Omit<PreVoteReply, 'type'>;
 }
@@ -177,25 +177,25 @@ interface PreVoteAnswer {
  * A pre-vote is not a vote: several candidates may get one, and it does not reset the election
  * timer.
  */
-export function answerPreVote(server: Server, request: PreVote): PreVoteAnswer {
-  const voteGranted = !isLed(server) && wouldVoteFor(server, request);
-  return preVoteAnswer(server, request, voteGranted);
+export function replyToPreVote(server: Server, request: PreVote): PreVoteReplyEffect {
+  const voteGranted = !hasRecentLeader(server) && wouldVoteFor(server, request);
+  return preVoteReply(server, request, voteGranted);
 }
 
 /** Compares only the logs and ignores a recent leader, as in chapter 4 of the thesis. */
-export function answerPreVoteByLogs(server: Server, request: PreVote): PreVoteAnswer {
-  return preVoteAnswer(server, request, wouldVoteFor(server, request));
+export function replyToPreVoteByLogs(server: Server, request: PreVote): PreVoteReplyEffect {
+  return preVoteReply(server, request, wouldVoteFor(server, request));
 }
 
 function wouldVoteFor(server: Server, request: PreVote): boolean {
   return server.currentTerm < request.nextTerm && isUpToDate(server, request);
 }
 
-function preVoteAnswer(
+function preVoteReply(
   { currentTerm }: Server,
   { nextTerm }: PreVote,
   voteGranted: boolean,
-): PreVoteAnswer {
+): PreVoteReplyEffect {
   return { type: 'PreVoteReply', payload: { term: currentTerm, nextTerm, voteGranted } };
 }
 
@@ -206,11 +206,11 @@ export function isPreVote({ currentTerm }: Server, reply: PreVoteReply): boolean
 // Leadership transfer (thesis, 3.10).
 
 /** Marks the next election as a transfer, so that servers with a recent leader still vote. */
-export function standForTransfer({ currentTerm }: Server): Partial<Server> {
+export function campaignForTransfer({ currentTerm }: Server): Partial<Server> {
   return { transferTerm: currentTerm + 1 };
 }
 
 /** The target may have stopped being a voter since the leader sent TimeoutNow. */
-export function isTimeoutOfNow(server: Server, { term }: TimeoutNow): boolean {
-  return term === server.currentTerm && mayStand(server);
+export function acceptsTimeoutNow(server: Server, { term }: TimeoutNow): boolean {
+  return term === server.currentTerm && canCampaign(server);
 }

@@ -8,14 +8,14 @@ import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
-import { applying } from './applying.ts';
-import { clientChart } from './client.machine.ts';
-import { configurationOf, NO_CONFIGURATION } from './configuration.ts';
-import { libraryChart } from './library.machine.ts';
+import { createApplier } from './applying.ts';
+import { clientMachine } from './client.machine.ts';
+import { createConfiguration, NO_CONFIGURATION } from './configuration.ts';
+import { libraryMachine } from './library.machine.ts';
 import type { ChangeRule } from './membership.ts';
 import type { Mistake } from './mistakes.ts';
-import { serverChart } from './server.machine.ts';
-import { STAMPED, type Settings } from './settings.ts';
+import { serverMachine } from './server.machine.ts';
+import { TIMESTAMPED_INPUTS, type Settings } from './settings.ts';
 import type { StateMachine } from './state-machine.ts';
 
 export { jobs } from './jobs/jobs.ts';
@@ -125,13 +125,13 @@ export interface ClientOptions {
 export function raftServer(name: NodeId, options: RaftOptions): NodeSpec {
   const { servers, members = servers, snapshotAfter, sessionTimeout } = options;
   assert(servers.includes(name), 'a server must be listed in servers');
-  refuseSenseless(options);
-  const settings = settingsOf(options);
+  validateOptions(options);
+  const settings = resolveSettings(options);
   const first = members.includes(name) ? settings.first : NO_CONFIGURATION;
   const part: Part = {
     name: 'raft',
-    machine: serverChart({ ...settings, first }),
-    timers: timersOf(options),
+    machine: serverMachine({ ...settings, first }),
+    timers: getTimers(options),
     durable: ['currentTerm', 'votedFor', 'log'],
     sets: ['votesGranted', 'heard', 'voters'],
   };
@@ -144,12 +144,12 @@ export function raftServer(name: NodeId, options: RaftOptions): NodeSpec {
 }
 
 /** Throws if the options contradict each other. */
-function refuseSenseless(options: RaftOptions): void {
+function validateOptions(options: RaftOptions): void {
   const { reads, followersRead, lease, electionTimeout, snapshotAfter = 1 } = options;
   const { members, servers, changes, sessions, sessionTimeout, refusesVotesWhileLed } = options;
-  const asks = reads === 'readIndex' || reads === 'lease';
+  const checksQuorum = reads === 'readIndex' || reads === 'lease';
   const isLeased = reads === 'lease';
-  assert(!followersRead || asks, 'follower reads need readIndex or lease reads');
+  assert(!followersRead || checksQuorum, 'follower reads need readIndex or lease reads');
   assert(
     !isLeased || refusesVotesWhileLed !== false,
     'a lease needs servers that deny votes while they have a leader',
@@ -180,9 +180,9 @@ const WITH_SNAPSHOT = {
  * Every input that may append an entry reads the monotonic clock, with which leaders timestamp
  * entries.
  */
-const STEADY = Object.fromEntries(STAMPED.map((type) => [type, ['steady'] as const]));
+const STEADY = Object.fromEntries(TIMESTAMPED_INPUTS.map((type) => [type, ['steady'] as const]));
 
-function timersOf(options: RaftOptions) {
+function getTimers(options: RaftOptions) {
   const { electionTimeout, heartbeat } = options;
   const { low } = electionTimeout;
   const lease = options.lease ?? Math.floor((low * 9) / 10);
@@ -203,7 +203,7 @@ export function raftClient(name: NodeId, options: ClientOptions): NodeSpec {
   const { servers, commands, queries = false, registers = false, keepAlive } = options;
   const keepsAlive = keepAlive !== undefined;
   const program = { servers, commands, repeat, attempts, key, queries, registers, keepsAlive };
-  const machine = clientChart(program);
+  const machine = clientMachine(program);
   const every = keepAlive ?? 0;
   const timers = {
     think,
@@ -236,20 +236,20 @@ export function raftLibrary({
   part = 'raft',
   key,
 }: LibraryOptions): Part {
-  const machine = libraryChart({ servers, attempts, part, key: key ?? null });
+  const machine = libraryMachine({ servers, attempts, part, key: key ?? null });
   const timers = { patience: { low: patience, high: patience } };
   return definePart({ name: 'client', machine, timers, durable: ['sequenceNum'] });
 }
 
 /** Resolves options into settings. All defaults are defined here. */
-export function settingsOf(options: RaftOptions): Settings {
+export function resolveSettings(options: RaftOptions): Settings {
   const { servers, members = servers, machine, sessions = true, sessionTimeout } = options;
   const { snapshotAfter, mistake = null } = options;
   const isReplicaAtRisk = sessionTimeout !== undefined || snapshotAfter !== undefined;
   return {
-    first: configurationOf(members),
+    first: createConfiguration(members),
     initial: machine.initial,
-    applying: applying(machine, {
+    applying: createApplier(machine, {
       isEnabled: sessions,
       timeout: sessionTimeout ?? null,
       mistake,

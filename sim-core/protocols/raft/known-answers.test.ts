@@ -7,14 +7,14 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
   changeOne,
-  configurationOf,
+  createConfiguration,
   enterJoint,
   isQuorum,
   leaveJoint,
   quorumIndex,
 } from './configuration.ts';
 import { entriesFrom } from './log.ts';
-import { mayChange } from './membership.ts';
+import { canChange } from './membership.ts';
 import * as reads from './reads.ts';
 import { sentBy, startServer } from './testing/one-server.ts';
 import { entry, server } from './testing/servers.ts';
@@ -33,15 +33,15 @@ function rows(about, count) {
 }
 
 function configuration({ voters, outgoing = [], learners = [] }) {
-  return { ...configurationOf(voters), outgoing, learners };
+  return { ...createConfiguration(voters), outgoing, learners };
 }
 
 describe('known answers', () => {
   it.each(rows('elections', 36))('%s', (_, { votes, result, ...row }) => {
-    const those = (said) => Object.keys(votes).filter((name) => votes[name] === said);
+    const votersWho = (vote) => Object.keys(votes).filter((name) => votes[name] === vote);
     const all = [...row.voters, ...row.outgoing];
-    const notAgainst = all.filter((name) => !those(false).includes(name));
-    const isWon = isQuorum(configuration(row), those(true));
+    const notAgainst = all.filter((name) => !votersWho(false).includes(name));
+    const isWon = isQuorum(configuration(row), votersWho(true));
     const isLost = !isQuorum(configuration(row), notAgainst);
     expect(isWon ? 'won' : isLost ? 'lost' : 'pending').toBe(result);
   });
@@ -70,11 +70,13 @@ describe('known answers', () => {
   it.each(rows('mayChange', 18))('%s', (_, { terms, configurationAt, ...row }) => {
     const log = terms.map((term, i) => {
       const isChange = i + 1 === configurationAt;
-      return isChange ? { ...entry(term), configuration: configurationOf(['S1']) } : entry(term);
+      return isChange
+        ? { ...entry(term), configuration: createConfiguration(['S1']) }
+        : entry(term);
     });
     const leader = server({ ...row, log });
-    expect(mayChange(leader, 'published')).toBe(row.asPublished);
-    expect(mayChange(leader, 'repaired')).toBe(row.repaired);
+    expect(canChange(leader, 'published')).toBe(row.asPublished);
+    expect(canChange(leader, 'repaired')).toBe(row.repaired);
   });
 });
 
@@ -103,16 +105,16 @@ describe('known answers about snapshots', () => {
       leaderId: 'S2',
       from: 'S2',
       ...snapshot,
-      lastConfig: configurationOf(['S1', 'S2', 'S3']),
-      data: NOTHING,
+      lastConfig: createConfiguration(['S1', 'S2', 'S3']),
+      data: EMPTY_SNAPSHOT_DATA,
     });
     const facts = effects.flatMap(({ type, params }) => (type === 'fact' ? params : []));
     expect(facts.some(({ fact }) => fact === 'installed')).toBe(then.stateReplaced);
     const after = entriesFrom(driven.server, snapshot.lastIndex + 1).map(({ term }) => term);
     expect(after).toEqual(then.termsAfterIt);
     expect(driven.server.commitIndex).toBe(then.commitIndex);
-    const [answer] = sentBy(effects);
-    expect(answer.payload).toEqual({ term: 9, matchIndex: then.matchIndexReplied });
+    const [reply] = sentBy(effects);
+    expect(reply.payload).toEqual({ term: 9, matchIndex: then.matchIndexReplied });
   });
 
   it.each(rows('progress', 20))('%s', (_, { leader, follower, then, matchIndex, next }) => {
@@ -150,13 +152,13 @@ it.each(rows('reads', 30))('a known answer about reads: %s', (_, { leader, steps
   for (const step of steps) {
     if ('read' in step) {
       change({ commitIndex: step.commitIndex });
-      change(reads.takeRead(now, { from: 'A', request: step.read, query: null }));
+      change(reads.queueRead(now, { from: 'A', request: step.read, query: null }));
       change(reads.startRound(now));
-      change(reads.placeReads(now));
+      change(reads.assignReadIndex(now));
       continue;
     }
     change(reads.acknowledge(now, { from: step.ack, term: 1, round: step.round }));
-    const released = reads.readableOf(now).map(({ request: read, readIndex }) => {
+    const released = reads.getReadable(now).map(({ request: read, readIndex }) => {
       return { read, readIndex };
     });
     expect(released).toEqual(step.released);
@@ -183,26 +185,31 @@ it.each(rows('votes', 40))('a known answer about votes: %s', (_, row) => {
       entries: [],
       leaderCommit: 0,
     });
-    const isOver = LEAST_ELECTION_TIMEOUT <= voter.heardMsAgo;
+    const isOver = MIN_ELECTION_TIMEOUT <= voter.heardMsAgo;
     if (isOver) driven.take({ type: 'leaderTimeout', key: '' });
   }
-  const { term, ...asked } = request;
-  const input = request.type === 'PreVote' ? { ...asked, nextTerm: term } : request;
-  const [answer] = sentBy(driven.take({ ...input, from: request.candidateId }));
-  expect(answer.payload.voteGranted).toBe(granted);
+  const { term, ...fields } = request;
+  const input = request.type === 'PreVote' ? { ...fields, nextTerm: term } : request;
+  const [reply] = sentBy(driven.take({ ...input, from: request.candidateId }));
+  expect(reply.payload.voteGranted).toBe(granted);
   const { server: now } = driven;
   expect({ currentTerm: now.currentTerm, votedFor: now.votedFor }).toEqual(after);
 });
 
-const LEAST_ELECTION_TIMEOUT = 150;
+const MIN_ELECTION_TIMEOUT = 150;
 
-const NOTHING = { state: null, sessions: {}, clock: 0 };
+const EMPTY_SNAPSHOT_DATA = { state: null, sessions: {}, clock: 0 };
 
 /**
  * Returns a disk with a snapshot up to an index (none for 0), followed by entries of these terms.
  */
 function diskWith(lastIndex, lastTerm, terms) {
-  const snapshot = { lastIndex, lastTerm, configuration: configurationOf(VOTERS), ...NOTHING };
+  const snapshot = {
+    lastIndex,
+    lastTerm,
+    configuration: createConfiguration(VOTERS),
+    ...EMPTY_SNAPSHOT_DATA,
+  };
   return {
     currentTerm: Math.max(1, ...terms),
     votedFor: null,

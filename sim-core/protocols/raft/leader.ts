@@ -12,12 +12,12 @@ import {
   setTimer,
   update,
   when,
-} from '../../kernel/chart.ts';
-import { noteWaiting, recalling, remembered } from './applying.ts';
+} from '../../kernel/machine.ts';
+import { recordWaitingClient, recalledFact, cachedReply } from './applying.ts';
 import * as membership from './membership.ts';
 import type { Delivered, ClientQuery } from './messages.ts';
 import * as reads from './reads.ts';
-import { adoptNewerTerm, appendEntries, installSnapshot, requestVote } from './remote-calls.ts';
+import { adoptNewerTerm, appendEntries, installSnapshot, requestVote } from './rpc-handlers.ts';
 import * as replication from './replication.ts';
 import { isNewer } from './rules.ts';
 import type { Server } from './server.ts';
@@ -32,14 +32,14 @@ import {
   type Input,
   type Settings,
 } from './settings.ts';
-import { startClock, tellTime } from './time.ts';
+import { startClock, advanceClock } from './time.ts';
 import * as transfer from './transfer.ts';
 
 const awaitHeartbeat = setTimer(() => HEARTBEAT);
 const awaitQuorum = setTimer(() => QUORUM);
 const awaitRound = setTimer(() => ROUND);
 const awaitTransfer = setTimer(() => TRANSFER);
-const startLease = setTimer(reads.leaseOfRound);
+const startLease = setTimer(reads.leaseTimer);
 
 export function leader(settings: Settings) {
   const { appendsNoOp, stepsDownWithoutQuorum, sessionsExpire } = settings;
@@ -47,33 +47,33 @@ export function leader(settings: Settings) {
   const noOp = [update(replication.appendNoOp), fact(replication.appended), persist()];
   return raft.createStateConfig({
     entry: [
-      fact(replication.leads),
+      fact(replication.becameLeader),
       clearTimer(() => ELECTION),
       awaitHeartbeat,
       ...(stepsDownWithoutQuorum ? [awaitQuorum] : []),
-      update(replication.lead),
+      update(replication.initLeader),
       ...(sessionsExpire ? [update(startClock)] : []),
       ...(appendsNoOp ? noOp : []),
-      ...beat(settings),
+      ...sendHeartbeats(settings),
       ...commit(settings),
     ],
     exit: [
-      fact(replication.resigns),
+      fact(replication.steppedDown),
       clearTimer(() => HEARTBEAT),
       clearTimer(() => QUORUM),
-      ...(settings.mistake === 'answers by index' ? [] : [send(replication.refuseWaiting)]),
-      update(replication.resign),
-      ...endParts(settings),
+      ...(settings.mistake === 'answers by index' ? [] : [send(replication.redirectWaiting)]),
+      update(replication.clearLeaderState),
+      ...abortPending(settings),
     ],
     always: [...changeRules(settings), ...transferRules(settings), ...readRules(settings)],
     on: {
-      heartbeat: { actions: [awaitHeartbeat, ...beat(settings)] },
+      heartbeat: { actions: [awaitHeartbeat, ...sendHeartbeats(settings)] },
       quorumTimeout: [
         {
           guard: when(replication.heardFromMajority),
           actions: [awaitQuorum, update(replication.resetHeard)],
         },
-        { target: 'follower', actions: [awaitElection, update(replication.giveUp)] },
+        { target: 'follower', actions: [awaitElection, update(replication.clearLeader)] },
       ],
       RequestVote: requestVote(settings, [awaitElection]),
       AppendEntries: appendEntries(settings),
@@ -89,8 +89,8 @@ export function leader(settings: Settings) {
 }
 
 /** Sends a round of heartbeats, with the entries that each follower lacks. */
-function beat({ reads: way }: Settings) {
-  const round = way === 'lease' ? [update(reads.startRound), startLease] : [];
+function sendHeartbeats({ reads: readMode }: Settings) {
+  const round = readMode === 'lease' ? [update(reads.startRound), startLease] : [];
   return [...round, send(replication.appendEntries)];
 }
 
@@ -106,72 +106,75 @@ function commit({ applying, commitment }: Settings) {
 
 /** Most replies carry no new information, and cause neither an update nor a fact. */
 function appendEntriesReply(settings: Settings) {
-  const hear = hearFollower(settings);
-  const isHeard = countsRounds(settings) ? replication.isOfThisTerm : replication.isFirstReply;
+  const record = recordReply(settings);
+  const isHeard = countsRounds(settings) ? replication.isCurrentTerm : replication.isFirstReply;
   return [
     {
       guard: when(replication.isProgress),
-      actions: [...hear, update(replication.progress), ...commit(settings)],
+      actions: [...record, update(replication.recordProgress), ...commit(settings)],
     },
     {
-      guard: when(replication.isRefusal),
-      actions: [...hear, update(replication.backUp), send(replication.tryAgain)],
+      guard: when(replication.isConflict),
+      actions: [...record, update(replication.backUp), send(replication.tryAgain)],
     },
-    ...(hear.length === 0 ? [] : [{ guard: when(isHeard), actions: hear }]),
+    ...(record.length === 0 ? [] : [{ guard: when(isHeard), actions: record }]),
   ];
 }
 
 /** Any reply shows that its sender is up and follows no later leader. */
-function hearFollower(settings: Settings) {
+function recordReply(settings: Settings) {
   return [
     ...(settings.stepsDownWithoutQuorum ? [update(replication.noteReply)] : []),
     ...(countsRounds(settings) ? [update(reads.acknowledge)] : []),
   ];
 }
 
-function countsRounds({ reads: way }: Settings): boolean {
-  return way === 'readIndex' || way === 'lease';
+function countsRounds({ reads: readMode }: Settings): boolean {
+  return readMode === 'readIndex' || readMode === 'lease';
 }
 
 function clientRequest(settings: Settings) {
   const { applying, mistake } = settings;
   return [
-    ...whileHandingOver(settings),
+    ...redirectDuringTransfer(settings),
     {
       guard: when(applying.hasCachedReply),
-      actions: [fact(recalling), reply(remembered)],
+      actions: [fact(recalledFact), reply(cachedReply)],
     },
     {
       actions: [
         ...stamp(settings),
         update(replication.appendCommand),
-        ...(mistake === 'answers by index' ? [update(noteWaiting)] : []),
-        ...spread(settings),
+        ...(mistake === 'answers by index' ? [update(recordWaitingClient)] : []),
+        ...replicate(settings),
       ],
     },
   ];
 }
 
 /** Redirects requests during a transfer, so that the log stops growing. */
-function whileHandingOver({ transfers }: Settings) {
-  const elsewhere = { guard: when(transfer.isTransferring), actions: reply(transfer.sendToTarget) };
-  return transfers ? [elsewhere] : [];
+function redirectDuringTransfer({ transfers }: Settings) {
+  const redirect = {
+    guard: when(transfer.isTransferring),
+    actions: reply(transfer.redirectToTarget),
+  };
+  return transfers ? [redirect] : [];
 }
 
 /** Each retry starts its own session. Unused sessions expire. */
 function sessionCalls(settings: Settings) {
-  const append = [...stamp(settings), update(replication.appendCommand), ...spread(settings)];
-  const taken = [...whileHandingOver(settings), { actions: append }];
+  const append = [...stamp(settings), update(replication.appendCommand), ...replicate(settings)];
+  const taken = [...redirectDuringTransfer(settings), { actions: append }];
   return { RegisterClient: taken, KeepAlive: taken };
 }
 
 /** Advances the cluster time, if entries carry timestamps. */
 function stamp({ sessionsExpire }: Settings) {
-  return sessionsExpire ? [update(tellTime)] : [];
+  return sessionsExpire ? [update(advanceClock)] : [];
 }
 
 /** Persists the entry that was just appended and replicates it. */
-function spread(settings: Settings) {
+function replicate(settings: Settings) {
   return [
     fact(replication.appended),
     persist(),
@@ -185,16 +188,16 @@ function spread(settings: Settings) {
 function snapshotCalls(settings: Settings) {
   if (settings.snapshotAfter === null) return {};
   const newerTerm = adoptNewerTerm(settings, [awaitElection]);
-  const heard = hearFollower(settings);
+  const heard = recordReply(settings);
   return {
     InstallSnapshot: installSnapshot(settings),
     InstallSnapshotReply: [
       newerTerm,
       {
-        guard: when(replication.saysMore),
-        actions: [...heard, update(replication.progress), ...commit(settings)],
+        guard: when(replication.advancesMatch),
+        actions: [...heard, update(replication.recordProgress), ...commit(settings)],
       },
-      ...(heard.length === 0 ? [] : [{ guard: when(replication.isOfThisTerm), actions: heard }]),
+      ...(heard.length === 0 ? [] : [{ guard: when(replication.isCurrentTerm), actions: heard }]),
     ],
   };
 }
@@ -203,7 +206,7 @@ function snapshotCalls(settings: Settings) {
 
 function operatorCalls(settings: Settings) {
   const known = { guard: when(membership.isKnownChange), actions: [] };
-  const change = [known, { actions: update(membership.askChange) }];
+  const change = [known, { actions: update(membership.queueChange) }];
   const changes = {
     AddServer: change,
     AddLearner: change,
@@ -219,9 +222,9 @@ function operatorCalls(settings: Settings) {
   };
   const transfers = {
     TransferLeadership: [
-      { guard: when(transfer.isUnderWay), actions: update(transfer.noteAsker) },
+      { guard: when(transfer.isInProgress), actions: update(transfer.recordOperator) },
       {
-        guard: when(transfer.mayTransfer),
+        guard: when(transfer.canTransfer),
         actions: [
           send(transferFailed),
           update(transfer.startTransfer),
@@ -229,7 +232,7 @@ function operatorCalls(settings: Settings) {
           send(transfer.bringUpToDate),
         ],
       },
-      { actions: reply(transfer.refuseTransfer) },
+      { actions: reply(transfer.rejectTransfer) },
     ],
     transferTimeout: { actions: [send(transferFailed), update(transfer.endTransfer)] },
   };
@@ -244,19 +247,19 @@ function changeRules(settings: Settings) {
   if (changes === null) return [];
   const isChangeDue = (server: Server) =>
     !server.transfer && membership.isChangeDue(server, changes);
-  const mayLeaveJoint = (server: Server) => !server.transfer && membership.mayLeaveJoint(server);
+  const mayLeaveJoint = (server: Server) => !server.transfer && membership.canLeaveJoint(server);
   const changeVerdict = (server: Server) => membership.changeVerdict(server, changes);
   const isIdle = (server: Server) => isChangeDue(server) && changeVerdict(server) !== null;
   const appendConfiguration = (server: Server) => membership.appendConfiguration(server, changes);
-  const sayWhy = (server: Server) => {
+  const replyWithReason = (server: Server) => {
     const verdict = changeVerdict(server);
     const status = verdict === 'nothing to do' ? 'OK' : 'REFUSED';
-    return membership.answerChange(server, status, verdict);
+    return membership.replyToChange(server, status, verdict);
   };
   const append = (rule: (server: Server) => Partial<Server>) => [
     ...stamp(settings),
     update(rule),
-    ...spread(settings),
+    ...replicate(settings),
   ];
   const catchUp = {
     guard: when(membership.mustCatchUp),
@@ -266,7 +269,7 @@ function changeRules(settings: Settings) {
     {
       guard: when(membership.isRemoved),
       target: 'follower',
-      actions: [awaitElection, update(replication.giveUp)],
+      actions: [awaitElection, update(replication.clearLeader)],
     },
     { guard: when(mayLeaveJoint), actions: append(membership.appendLeaving) },
     ...(settings.catchesUp ? [catchUp] : []),
@@ -275,7 +278,7 @@ function changeRules(settings: Settings) {
       guard: when(membership.wasTooSlow),
       actions: [send(timedOut), update(membership.dropChange)],
     },
-    { guard: when(isIdle), actions: [send(sayWhy), update(membership.dropChange)] },
+    { guard: when(isIdle), actions: [send(replyWithReason), update(membership.dropChange)] },
     {
       guard: when(isChangeDue),
       actions: [
@@ -287,7 +290,7 @@ function changeRules(settings: Settings) {
 }
 
 function timedOut(server: Server) {
-  return membership.answerChange(server, 'TIMEOUT', null);
+  return membership.replyToChange(server, 'TIMEOUT', null);
 }
 
 // Leadership transfer.
@@ -308,69 +311,73 @@ function transferRules({ transfers }: Settings) {
 }
 
 function transferFailed(server: Server) {
-  return transfer.answerTransfer(server, 'TIMEOUT');
+  return transfer.replyToTransfer(server, 'TIMEOUT');
 }
 
 /**
  * Replies to the operator on stepping down. The transfer succeeded if TimeoutNow was sent and there
  * is a newer term.
  */
-function handedOver(server: Server, input: Input) {
+function transferResult(server: Server, input: Input) {
   const isDone = server.transfer?.isSent && 'term' in input && isNewer(server, input);
-  return transfer.answerTransfer(server, isDone ? 'OK' : 'NOT_LEADER');
+  return transfer.replyToTransfer(server, isDone ? 'OK' : 'NOT_LEADER');
 }
 
 // Reads.
 
 function queryCalls(settings: Settings) {
-  const { reads: way, applying } = settings;
-  const answerLocally = (server: Server, { query }: Delivered<ClientQuery>) =>
-    reads.answerLocally(server, query, applying.answer);
-  if (way === null) return {};
-  if (way === 'local') return { ClientQuery: { actions: reply(answerLocally) } };
+  const { reads: readMode, applying } = settings;
+  const readLocally = (server: Server, { query }: Delivered<ClientQuery>) =>
+    reads.readLocally(server, query, applying.answer);
+  if (readMode === null) return {};
+  if (readMode === 'local') return { ClientQuery: { actions: reply(readLocally) } };
   return {
-    ClientQuery: { actions: update(reads.takeRead) },
-    ReadIndex: { actions: update(reads.takeReadIndex) },
-    ...(way === 'lease' ? { lease: { actions: update(reads.endLease) } } : {}),
+    ClientQuery: { actions: update(reads.queueRead) },
+    ReadIndex: { actions: update(reads.queueReadIndex) },
+    ...(readMode === 'lease' ? { lease: { actions: update(reads.endLease) } } : {}),
   };
 }
 
 function readRules(settings: Settings) {
   if (!countsRounds(settings)) return [];
   const isLease = settings.reads === 'lease';
-  const answersToReads = (server: Server) => reads.answersToReads(server, settings.applying.answer);
-  const byLease = { guard: when(reads.mayReadByLease), actions: update(reads.placeByLease) };
-  const news = {
-    guard: when(reads.isLeaseNews),
-    actions: [fact(reads.tellLease), update(reads.noteLease)],
+  const readReplies = (server: Server) => reads.readReplies(server, settings.applying.answer);
+  const byLease = { guard: when(reads.canReadByLease), actions: update(reads.assignByLease) };
+  const leaseChanged = {
+    guard: when(reads.hasLeaseChanged),
+    actions: [fact(reads.leaseFact), update(reads.noteLease)],
   };
   return [
-    ...(isLease ? [news, byLease] : []),
+    ...(isLease ? [leaseChanged, byLease] : []),
     {
       guard: when(reads.needsRound),
       actions: [
         update(reads.startRound),
         ...(isLease ? [startLease] : []),
-        update(reads.placeReads),
+        update(reads.assignReadIndex),
         send(replication.appendEntries),
       ],
     },
     {
       guard: when(reads.hasReadable),
-      actions: [send(answersToReads), update(reads.forgetReadable)],
+      actions: [send(readReplies), update(reads.forgetReadable)],
     },
   ];
 }
 
 /** Redirects all pending requests when the leader steps down. */
-function endParts(settings: Settings) {
+function abortPending(settings: Settings) {
   const changes = [
     clearTimer(() => ROUND),
-    send(membership.refuseChanges),
+    send(membership.rejectChanges),
     update(membership.forgetChanges),
   ];
-  const transfers = [clearTimer(() => TRANSFER), send(handedOver), update(transfer.endTransfer)];
-  const rounds = [fact(reads.dropLease), send(reads.refuseReads), update(reads.forgetReads)];
+  const transfers = [
+    clearTimer(() => TRANSFER),
+    send(transferResult),
+    update(transfer.endTransfer),
+  ];
+  const rounds = [fact(reads.dropLease), send(reads.rejectReads), update(reads.forgetReads)];
   return [
     ...(settings.changes === null ? [] : changes),
     ...(settings.transfers ? transfers : []),

@@ -16,13 +16,13 @@ import { address, type NodeId } from '../../base/names.ts';
 import {
   begin as beginOperation,
   call,
-  chartOf,
+  defineMachine,
   end,
   persist,
   send,
   update,
   when,
-} from '../../kernel/chart.ts';
+} from '../../kernel/machine.ts';
 import type { Begin, End, Outgoing, PartCall, Payload } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { requestId, type ClientReply, type Command, type Delivered } from './messages.ts';
@@ -40,7 +40,7 @@ export interface LibraryProgram {
 }
 
 /** A command, and the part that waits for its response. */
-type Asked = { readonly part: string; readonly command: Json };
+type QueuedCommand = { readonly part: string; readonly command: Json };
 
 export type Library = {
   readonly self: NodeId;
@@ -50,31 +50,31 @@ export type Library = {
   readonly server: NodeId;
   /** Number of attempts for the command in flight. */
   readonly asked: number;
-  readonly underway: Asked | null;
-  readonly waiting: readonly Asked[];
+  readonly underway: QueuedCommand | null;
+  readonly waiting: readonly QueuedCommand[];
 };
 
-interface Ask {
+interface CommandInput {
   readonly type: 'command';
   readonly from: string;
   readonly command: Json;
 }
 
-type Input = Ask | Delivered<ClientReply>;
+type Input = CommandInput | Delivered<ClientReply>;
 
 type Rule<I, Out> = (library: Library, input: I) => Out;
 
-const library = chartOf<Library, Input>()('patience');
+const library = defineMachine<Library, Input>()('patience');
 
-export function libraryChart({ servers, attempts, part, key }: LibraryProgram) {
+export function libraryMachine({ servers, attempts, part, key }: LibraryProgram) {
   const request = (current: Library) => requestTo(part, current);
-  const ask = [update(count), send(request)];
-  const operation = (current: Library) => operationOn(key ?? '', current);
+  const submit = [update(countAttempt), send(request)];
+  const operation = (current: Library) => createOperation(key ?? '', current);
   const begins = key === null ? [] : [beginOperation(operation)];
-  const begin = [update(takeUp), persist(), ...begins, ...ask];
+  const begin = [update(startNextCommand), persist(), ...begins, ...submit];
   /** Returns the transitions that finish a command and start the next, if one is queued. */
-  function over<I>(isOver: Rule<I, boolean>, tell: Rule<I, PartCall>, ending: Rule<I, End>) {
-    const tells = [...(key === null ? [] : [end(ending)]), call(tell)];
+  function finish<I>(isOver: Rule<I, boolean>, callback: Rule<I, PartCall>, ending: Rule<I, End>) {
+    const notify = [...(key === null ? [] : [end(ending)]), call(callback)];
     const isOverAndMore = (library: Library, input: I) =>
       isOver(library, input) && hasMore(library);
     return [
@@ -82,13 +82,13 @@ export function libraryChart({ servers, attempts, part, key }: LibraryProgram) {
         guard: when(isOverAndMore),
         target: 'waiting',
         reenter: true,
-        actions: [...tells, ...begin],
+        actions: [...notify, ...begin],
       },
-      { guard: when(isOver), target: 'idle', actions: [...tells, update(rest)] },
+      { guard: when(isOver), target: 'idle', actions: [...notify, update(clearCommand)] },
     ] as const;
   }
-  const isTiredOfIt = ({ asked }: Library) => attempts <= asked;
-  const another = (current: Library) => next(servers, current);
+  const isOutOfAttempts = ({ asked }: Library) => attempts <= asked;
+  const tryNextServer = (current: Library) => next(servers, current);
   return library.createMachine({
     id: 'library',
     context: ({ input }: { input: PartInput }) => initialLibrary(servers, input),
@@ -98,19 +98,19 @@ export function libraryChart({ servers, attempts, part, key }: LibraryProgram) {
       waiting: {
         after: {
           patience: [
-            ...over(isTiredOfIt, gaveUp, unknown),
-            { target: 'waiting', reenter: true, actions: [update(another), ...ask] },
+            ...finish(isOutOfAttempts, gaveUp, unknown),
+            { target: 'waiting', reenter: true, actions: [update(tryNextServer), ...submit] },
           ],
         },
         on: {
           command: { actions: update(queue) },
           ClientReply: [
-            ...over(isAnswer, answer, ok),
+            ...finish(isOk, deliverResponse, ok),
             {
               guard: when(isHint),
               target: 'waiting',
               reenter: true,
-              actions: [update(follow), ...ask],
+              actions: [update(followHint), ...submit],
             },
           ],
         },
@@ -121,7 +121,7 @@ export function libraryChart({ servers, attempts, part, key }: LibraryProgram) {
 
 // Commands from other parts.
 
-function queue({ waiting }: Library, { from, command }: Ask): Partial<Library> {
+function queue({ waiting }: Library, { from, command }: CommandInput): Partial<Library> {
   return { waiting: [...waiting, { part: from, command }] };
 }
 
@@ -129,22 +129,22 @@ function hasMore({ waiting }: Library): boolean {
   return waiting.length > 0;
 }
 
-function takeUp({ sequenceNum, waiting }: Library): Partial<Library> {
+function startNextCommand({ sequenceNum, waiting }: Library): Partial<Library> {
   const [underway = null, ...others] = waiting;
   return { sequenceNum: sequenceNum + 1, underway, waiting: others, asked: 0 };
 }
 
-function rest(): Partial<Library> {
+function clearCommand(): Partial<Library> {
   return { underway: null };
 }
 
 // Requests to servers.
 
-function count({ asked }: Library): Partial<Library> {
+function countAttempt({ asked }: Library): Partial<Library> {
   return { asked: asked + 1 };
 }
 
-function operationOn(key: string, { self, sequenceNum, underway }: Library): Begin {
+function createOperation(key: string, { self, sequenceNum, underway }: Library): Begin {
   const { op, ...args } = (underway?.command ?? {}) as Payload;
   const request = requestId({ clientId: self, sequenceNum, command: null });
   return { operation: String(op), key, args, request };
@@ -160,7 +160,7 @@ function next(servers: readonly NodeId[], { server }: Library): Partial<Library>
   return { server: servers[(servers.indexOf(server) + 1) % servers.length] ?? server };
 }
 
-function follow({ server }: Library, { leaderHint }: ClientReply): Partial<Library> {
+function followHint({ server }: Library, { leaderHint }: ClientReply): Partial<Library> {
   return { server: leaderHint ?? server };
 }
 
@@ -170,7 +170,7 @@ function isAwaited({ self, sequenceNum }: Library, { request: about }: { request
   return about === requestId({ clientId: self, sequenceNum, command: null });
 }
 
-function isAnswer(library: Library, reply: Delivered<ClientReply>): boolean {
+function isOk(library: Library, reply: Delivered<ClientReply>): boolean {
   return isAwaited(library, reply) && reply.status === 'OK';
 }
 
@@ -178,7 +178,7 @@ function isHint(library: Library, reply: Delivered<ClientReply>): boolean {
   return isAwaited(library, reply) && reply.status === 'NOT_LEADER' && reply.leaderHint !== null;
 }
 
-function answer({ underway }: Library, { response }: ClientReply): PartCall {
+function deliverResponse({ underway }: Library, { response }: ClientReply): PartCall {
   const command = underway?.command ?? null;
   return { part: underway?.part ?? '', type: 'answered', payload: { command, response } };
 }

@@ -4,13 +4,13 @@ import { ms } from '../../base/time.ts';
 import { defineNode } from '../../kernel/part.ts';
 import { at } from '../../kernel/script.ts';
 import { crash } from '../../network/faults.ts';
-import { watch, type Tiny } from '../../testing/tiny.ts';
+import { runTiny, type TinyWorld } from '../../testing/tiny.ts';
 import { programPart, waits } from '../program/index.ts';
 import { counter, raftLibrary, raftServer, type LibraryOptions } from './index.ts';
 
 const SERVERS = ['S1', 'S2', 'S3'];
 
-interface Answered {
+interface ReplyEvent {
   readonly type: 'answered' | 'unanswered';
   readonly response?: number;
 }
@@ -18,7 +18,7 @@ interface Answered {
 type Memory = { readonly value: number; readonly answers: readonly number[] };
 
 /** Doubles the counter: 1, 2, 4, 8 ... Each command needs the previous response. */
-const doubling = programPart<Memory, Answered>({
+const doubling = programPart<Memory, ReplyEvent>({
   memory: { value: 1, answers: [] },
   begins: 'waiting',
   timers: { pause: { low: ms(400), high: ms(400) } },
@@ -45,7 +45,7 @@ const doubling = programPart<Memory, Answered>({
 
 describe('a program with a Raft client library', () => {
   it('derives each command from the last response', () => {
-    expect(answersIn({})).toEqual([1, 2, 4, 8, 16]);
+    expect(getResponses({})).toEqual([1, 2, 4, 8, 16]);
   });
 
   it('tolerates lost messages and a leader crash', () => {
@@ -57,27 +57,27 @@ describe('a program with a Raft client library', () => {
       ],
     } as const;
     for (let seed = 1; seed <= 4; seed++) {
-      expect(answersIn({ network, seed, script: [at(ms(420), crash('S2'))] })).toEqual([
+      expect(getResponses({ network, seed, script: [at(ms(420), crash('S2'))] })).toEqual([
         1, 2, 4, 8, 16,
       ]);
     }
   });
 
   it('is notified when the library gives up', () => {
-    const dead = SERVERS.map((server) => at(ms(300), crash(server)));
-    expect(stateAfter({ script: dead }, { attempts: 3 })).toMatchObject({ value: 'givenUp' });
+    const crashes = SERVERS.map((server) => at(ms(300), crash(server)));
+    expect(stateAfter({ script: crashes }, { attempts: 3 })).toMatchObject({ value: 'givenUp' });
   });
 });
 
-function learns({ answers }: Memory, { response = 0 }: Answered): Partial<Memory> {
+function learns({ answers }: Memory, { response = 0 }: ReplyEvent): Partial<Memory> {
   return { value: response, answers: [...answers, response] };
 }
 
-function answersIn(tiny: Partial<Tiny>): unknown {
+function getResponses(tiny: Partial<TinyWorld>): unknown {
   return stateAfter(tiny)?.context['answers'];
 }
 
-function stateAfter(tiny: Partial<Tiny>, options: Partial<LibraryOptions> = {}) {
+function stateAfter(tiny: Partial<TinyWorld>, options: Partial<LibraryOptions> = {}) {
   const cluster = {
     servers: SERVERS,
     machine: counter(),
@@ -89,7 +89,7 @@ function stateAfter(tiny: Partial<Tiny>, options: Partial<LibraryOptions> = {}) 
     defineNode('A', 'clients', [doubling, library]),
     ...SERVERS.map((name) => raftServer(name, cluster)),
   ];
-  const { trace } = watch({ nodes, ends: ms(3000), ...tiny });
+  const { trace } = runTiny({ nodes, ends: ms(3000), ...tiny });
   const parts = trace.stateAt(0, trace.length - 1)?.parts ?? [];
   return parts.find(({ name }) => name === 'program');
 }

@@ -10,15 +10,15 @@
 import { expect, it } from 'vitest';
 import { ratio } from '../../base/integers.ts';
 import { ms } from '../../base/time.ts';
-import type { ClaimWords } from '../../checkers/claim.ts';
-import { converges, type Settled } from '../../checkers/progress/converges.ts';
-import { stated } from '../../checkers/stated.ts';
+import type { ClaimInfo } from '../../checkers/claim.ts';
+import { converges, type SettledCondition } from '../../checkers/progress/converges.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { Intervention } from '../../kernel/interventions.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { SWARM_KINDS } from '../../network/swarm.ts';
-import { runBuilt } from '../../run/run.ts';
-import type { Built } from '../../run/scenario.ts';
+import { runCluster } from '../../run/run.ts';
+import type { Cluster } from '../../run/scenario.ts';
 import { safety } from './claims/claims.ts';
 import { counter, raftClient, raftServer, type RaftOptions } from './index.ts';
 
@@ -53,8 +53,8 @@ it('without a healed core, some swarms leave no server able to reply', () => {
 });
 
 it('does not converge if a server that receives nothing deposes every leader', () => {
-  const walled = { ...swarm, kinds: SWARM_KINDS };
-  const runs = seeds(RUNS).map((seed) => runWith(seed, [walled, healed]));
+  const withPartitions = { ...swarm, kinds: SWARM_KINDS };
+  const runs = seeds(RUNS).map((seed) => runWith(seed, [withPartitions, healed]));
   const silent = runs.filter(({ answers }) => answers === 0);
   expect(silent.length).toBeGreaterThan(0);
   expect(silent.length).toBeLessThan(RUNS / 4);
@@ -65,10 +65,10 @@ it('does not converge if a server that receives nothing deposes every leader', (
 });
 
 it('keeps its leader under every partition with PreVote and CheckQuorum', () => {
-  const walled = { ...swarm, kinds: SWARM_KINDS };
-  const deposed = (built: Built) =>
+  const withPartitions = { ...swarm, kinds: SWARM_KINDS };
+  const deposed = (built: Cluster) =>
     seeds(RUNS).filter((seed) => {
-      return runWith(seed, [walled, healed], built).deposed > 0;
+      return runWith(seed, [withPartitions, healed], built).deposed > 0;
     });
   expect(deposed(BUILT).length).toBeGreaterThan(0);
   expect(deposed(cluster({ preVote: 'full', stepsDownWithoutQuorum: true }))).toEqual([]);
@@ -92,11 +92,11 @@ function runWith(seed: number, interventions: readonly Intervention[], built = B
       if (kind === 'fact' && type === 'resigns' && at > HEALED + ms(1000)) deposed++;
     },
   };
-  const { verdicts } = runBuilt(built, spec, { stepper, recorder });
+  const { verdicts } = runCluster(built, spec, { stepper, recorder });
   return { answers, deposed, wrong: verdicts.filter(({ outcome }) => outcome !== 'holds') };
 }
 
-function cluster(more: Partial<RaftOptions> = {}): Built {
+function cluster(more: Partial<RaftOptions> = {}): Cluster {
   const options = {
     servers: SERVERS,
     electionTimeout: { low: ms(150), high: ms(300) },
@@ -118,12 +118,12 @@ function cluster(more: Partial<RaftOptions> = {}): Built {
       rules: [{ type: 'latency', latency: { shape: 'uniform', low: ms(1), high: ms(10) } }],
     },
     script: [],
-    claims: [...safety(), converges(CONVERGES, { within: ms(1000), settled: oneLeads() })],
+    claims: [...safety(), converges(CONVERGES, { within: ms(1000), settled: hasLeader() })],
     ends: CONVERGED,
   };
 }
 
-const CONVERGES: ClaimWords = {
+const CONVERGES: ClaimInfo = {
   name: 'converges',
   kind: 'eventually',
   sentence:
@@ -132,17 +132,17 @@ const CONVERGES: ClaimWords = {
 };
 
 /** Holds if the newest leader is still leader. It may be a working server outside the core. */
-function oneLeads(): Settled {
+function hasLeader(): SettledCondition {
   return {
     otherwise: 'There is no leader in the newest term',
     watch() {
       let newest: { readonly node: string; readonly term: number } | null = null;
       return {
         see(event) {
-          const leads = stated(event, 'leads');
+          const leads = readFact(event, 'leads');
           const isNewer = leads !== null && (newest === null || newest.term < leads.term);
           if (isNewer) newest = { node: event.node, term: leads.term };
-          const isOver = event.kind === 'crash' || stated(event, 'resigns') !== null;
+          const isOver = event.kind === 'crash' || readFact(event, 'resigns') !== null;
           if (isOver && event.node === newest?.node) newest = null;
         },
         holds: () => newest !== null,

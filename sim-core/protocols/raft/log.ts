@@ -33,7 +33,7 @@ const UNKNOWN = -1;
  * True if the leader has committed an entry of its own term, so that its commit index is up to
  * date.
  */
-export function knowsCommitted(server: Server): boolean {
+export function hasCommittedInTerm(server: Server): boolean {
   return termAt(server, server.commitIndex) === server.currentTerm;
 }
 
@@ -61,21 +61,21 @@ export const NO_ENTRIES: readonly LogEntry[] = [];
  */
 export function configurationAt(server: Server, index: number): Configuration {
   const { log, firstIndex, snapshot, first, configuration } = server;
-  for (let place = index - firstIndex; place >= 0; place--) {
-    const found = log[place]?.configuration;
+  for (let offset = index - firstIndex; offset >= 0; offset--) {
+    const found = log[offset]?.configuration;
     if (found) return found;
   }
   return snapshot?.configuration ?? first ?? configuration;
 }
 
 /** Recomputes the configuration after the log has changed. Truncation restores the previous one. */
-export function recallConfiguration(server: Server): Partial<Server> {
+export function refreshConfiguration(server: Server): Partial<Server> {
   const configuration = configurationAt(server, lastIndex(server));
   return configuration === server.configuration ? {} : { configuration };
 }
 
 /** Returns the index of the latest configuration, or 0 if it is not in the log. */
 export function configurationIndex({ log, firstIndex }: Server): number {
-  const place = log.findLastIndex(({ configuration }) => configuration !== undefined);
-  return place < 0 ? 0 : firstIndex + place;
+  const offset = log.findLastIndex(({ configuration }) => configuration !== undefined);
+  return offset < 0 ? 0 : firstIndex + offset;
 }

@@ -1,7 +1,14 @@
 /** Membership changes on one server, input by input. */
 import { describe, expect, it } from 'vitest';
-import { configurationOf } from './configuration.ts';
-import { answer, elect, leading, sentBy, startServer, told } from './testing/one-server.ts';
+import { createConfiguration } from './configuration.ts';
+import {
+  acknowledge,
+  elect,
+  startLeader,
+  sentBy,
+  startServer,
+  clientReplies,
+} from './testing/one-server.ts';
 import { entry } from './testing/servers.ts';
 
 const THREE = ['S1', 'S2', 'S3'];
@@ -17,7 +24,7 @@ function write(driven, sequenceNum) {
 }
 
 /** Delivers the first log entry from S2. */
-function brings(driven, first, leaderCommit = 0) {
+function deliverFirstEntry(driven, first, leaderCommit = 0) {
   const from = { term: first.term, leaderId: 'S2', from: 'S2', leaderCommit };
   driven.take({
     type: 'AppendEntries',
@@ -28,62 +35,62 @@ function brings(driven, first, leaderCommit = 0) {
   });
 }
 
-const statuses = (effects) => told(effects).map(({ payload }) => payload.status);
+const statuses = (effects) => clientReplies(effects).map(({ payload }) => payload.status);
 
 it('truncating a configuration restores the previous one', () => {
   const driven = startServer(FOUR);
-  brings(driven, { ...entry(1), configuration: configurationOf(['S1', 'S2']) });
+  deliverFirstEntry(driven, { ...entry(1), configuration: createConfiguration(['S1', 'S2']) });
   expect(driven.server.configuration.voters).toEqual(['S1', 'S2']);
-  brings(driven, entry(2));
+  deliverFirstEntry(driven, entry(2));
   expect(driven.server.configuration.voters).toEqual(THREE);
 });
 
 it('a smaller majority immediately commits the entries that it has', () => {
-  const driven = leading({ servers: ['S1', 'S2'], changes: 'repaired' });
+  const driven = startLeader({ servers: ['S1', 'S2'], changes: 'repaired' });
   expect(statuses(write(driven, 1))).toEqual([]);
   expect(statuses(operate(driven, { op: 'RemoveServer', oldServer: 'S2' }))).toEqual(['OK', 'OK']);
 });
 
 it('a new leader leaves the joint configuration that another leader began', () => {
   const driven = startServer({ changes: 'joint' });
-  const configuration = { ...configurationOf(['S1', 'S2']), outgoing: THREE };
-  brings(driven, { ...entry(1), configuration });
+  const configuration = { ...createConfiguration(['S1', 'S2']), outgoing: THREE };
+  deliverFirstEntry(driven, { ...entry(1), configuration });
   elect(driven);
-  answer(driven, { term: 2, matchIndex: 2 });
-  expect(driven.server.configuration).toEqual(configurationOf(['S1', 'S2']));
+  acknowledge(driven, { term: 2, matchIndex: 2 });
+  expect(driven.server.configuration).toEqual(createConfiguration(['S1', 'S2']));
 });
 
 describe('a learner', () => {
   it('receives entries', () => {
-    const driven = leading(FOUR);
+    const driven = startLeader(FOUR);
     const sent = sentBy(operate(driven, { op: 'AddLearner', newServer: 'S4' }));
     expect(sent.map(({ to }) => to)).toEqual(['S2/raft', 'S3/raft', 'S4/raft']);
   });
 
   it('ignores a TimeoutNow that was sent while it was a voter', () => {
     const driven = startServer({ ...FOUR, transfers: true });
-    const configuration = { ...configurationOf(['S2', 'S3']), learners: ['S1'] };
-    brings(driven, { ...entry(1), configuration }, 1);
+    const configuration = { ...createConfiguration(['S2', 'S3']), learners: ['S1'] };
+    deliverFirstEntry(driven, { ...entry(1), configuration }, 1);
     driven.take({ type: 'TimeoutNow', term: 1, leaderId: 'S2', from: 'S2' });
     expect(driven.state).toBe('follower');
   });
 
   it('votes on request, because it may be a voter without knowing it', () => {
     const driven = startServer(FOUR);
-    const configuration = { ...configurationOf(['S2', 'S3']), learners: ['S1'] };
-    brings(driven, { ...entry(1), configuration });
-    const asks = { from: 'S3', candidateId: 'S3', term: 2, lastLogIndex: 2, lastLogTerm: 1 };
-    const [vote] = sentBy(driven.take({ type: 'RequestVote', ...asks }));
+    const configuration = { ...createConfiguration(['S2', 'S3']), learners: ['S1'] };
+    deliverFirstEntry(driven, { ...entry(1), configuration });
+    const request = { from: 'S3', candidateId: 'S3', term: 2, lastLogIndex: 2, lastLogTerm: 1 };
+    const [vote] = sentBy(driven.take({ type: 'RequestVote', ...request }));
     expect(vote.payload.voteGranted).toBe(true);
   });
 });
 
 describe('a server that is added', () => {
   const ADD = { op: 'AddServer', newServer: 'S4' };
-  const ROUND_IS_LONG = { type: 'roundTimeout', key: '' };
+  const ROUND_TIMEOUT = { type: 'roundTimeout', key: '' };
 
   it('has until the next quorum check to reply', () => {
-    const driven = leading({ ...FOUR, catchesUp: false, stepsDownWithoutQuorum: true });
+    const driven = startLeader({ ...FOUR, catchesUp: false, stepsDownWithoutQuorum: true });
     operate(driven, ADD);
     driven.take({ type: 'quorumTimeout', key: '' });
     expect(driven.state).toBe('leader');
@@ -92,10 +99,10 @@ describe('a server that is added', () => {
   it.each(['AddServer', 'AddLearner'])(
     'is assumed to have an empty log, even if it was a member: %s',
     (op) => {
-      const driven = leading(FOUR);
-      answer(driven, { from: 'S3', matchIndex: 1 });
+      const driven = startLeader(FOUR);
+      acknowledge(driven, { from: 'S3', matchIndex: 1 });
       operate(driven, { op: 'RemoveServer', oldServer: 'S3' });
-      answer(driven, { matchIndex: 2 });
+      acknowledge(driven, { matchIndex: 2 });
       const sent = sentBy(operate(driven, { op, newServer: 'S3' }, 2));
       expect(sent.find(({ to }) => to === 'S3/raft').payload.prevLogIndex).toBe(0);
       expect(driven.server.matchIndex.S3 ?? 0).toBe(0);
@@ -103,25 +110,25 @@ describe('a server that is added', () => {
   );
 
   it('is abandoned if it makes no progress for an election timeout', () => {
-    const driven = leading(FOUR);
+    const driven = startLeader(FOUR);
     operate(driven, ADD);
-    expect(statuses(driven.take(ROUND_IS_LONG))).toEqual(['TIMEOUT']);
+    expect(statuses(driven.take(ROUND_TIMEOUT))).toEqual(['TIMEOUT']);
     expect(driven.server.configuration.voters).toEqual(THREE);
   });
 
   /** Two commands arrive in each round. S4 gets only the entries from before the round began. */
   function afterTenRounds(slow) {
-    const driven = leading(FOUR);
+    const driven = startLeader(FOUR);
     operate(driven, ADD);
     let effects = [];
     for (let round = 1; round <= 10; round++) {
       const { until } = driven.server.changing.catchUp;
       for (const n of [0, 1]) write(driven, 2 * round + n);
       if (round === slow) {
-        answer(driven, { from: 'S4', matchIndex: until - 1 });
-        expect(statuses(driven.take(ROUND_IS_LONG))).toEqual([]);
+        acknowledge(driven, { from: 'S4', matchIndex: until - 1 });
+        expect(statuses(driven.take(ROUND_TIMEOUT))).toEqual([]);
       }
-      effects = answer(driven, { from: 'S4', matchIndex: until });
+      effects = acknowledge(driven, { from: 'S4', matchIndex: until });
     }
     return { replies: statuses(effects), voters: driven.server.configuration.voters };
   }

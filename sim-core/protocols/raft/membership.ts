@@ -18,28 +18,28 @@ import {
   isSameConfiguration,
   isVoter,
   leaveJoint,
-  membersOf,
+  getMembers,
   type Change,
   type Configuration,
-  type Refusal,
+  type ChangeError,
 } from './configuration.ts';
-import { configurationAt, configurationIndex, knowsCommitted, lastIndex } from './log.ts';
+import { configurationAt, configurationIndex, hasCommittedInTerm, lastIndex } from './log.ts';
 import { requestId, type Command, type ConfigurationRequest, type Status } from './messages.ts';
-import { appendEntriesTo, appendOwn, followersOf, toClient } from './replication.ts';
-import type { Places, Server } from './server.ts';
+import { appendEntriesTo, appendOwn, getFollowers, toClient } from './replication.ts';
+import type { IndexByServer, Server } from './server.ts';
 
 /** `published` is one server at a time without the fix, and `repaired` is with it. */
 export type ChangeRule = 'published' | 'repaired' | 'joint';
 
 /** Changes that the leader has accepted but not yet appended. */
-export type Changing = {
+export type PendingChanges = {
   /** Oldest first. */
-  readonly asked: readonly AskedChange[];
+  readonly asked: readonly RequestedChange[];
   /** Catch-up of the servers that the oldest change makes voters. */
   readonly catchUp: CatchUp | null;
 };
 
-type AskedChange = Command & { readonly changes: readonly Change[] };
+type RequestedChange = Command & { readonly changes: readonly Change[] };
 
 /**
  * Catch-up proceeds in rounds. A round ends when the new servers have every entry that the log had
@@ -55,24 +55,24 @@ type CatchUp = {
   readonly isSlow: boolean;
 };
 
-const NOTHING_ASKED: Changing = { asked: [], catchUp: null };
+const NO_CHANGES: PendingChanges = { asked: [], catchUp: null };
 
 /** Number of catch-up rounds. The last must be shorter than an election timeout. */
 const ROUNDS = 10;
 
 // Change requests.
 
-export function askChange(server: Server, request: ConfigurationRequest): Partial<Server> {
+export function queueChange(server: Server, request: ConfigurationRequest): Partial<Server> {
   const { clientId, sequenceNum, command } = request;
-  const changing = server.changing ?? NOTHING_ASKED;
-  const asked = { clientId, sequenceNum, command, changes: changesOf(request) };
-  return { changing: { ...changing, asked: [...changing.asked, asked] } };
+  const changing = server.changing ?? NO_CHANGES;
+  const requested = { clientId, sequenceNum, command, changes: parseChanges(request) };
+  return { changing: { ...changing, asked: [...changing.asked, requested] } };
 }
 
 /** True for a retry of a pending change. The operator gets a reply when the change completes. */
 export function isKnownChange(server: Server, request: ConfigurationRequest): boolean {
   const id = requestId(request);
-  const { log, firstIndex, commitIndex, changing = NOTHING_ASKED } = server;
+  const { log, firstIndex, commitIndex, changing = NO_CHANGES } = server;
   const open = log.slice(Math.max(0, commitIndex - firstIndex + 1));
   return (
     changing.asked.some((one) => requestId(one) === id) ||
@@ -80,15 +80,15 @@ export function isKnownChange(server: Server, request: ConfigurationRequest): bo
   );
 }
 
-interface Arguments {
+interface ChangeArguments {
   readonly newServer?: NodeId;
   readonly oldServer?: NodeId;
   readonly changes?: readonly Change[];
 }
 
-function changesOf({ type, command }: ConfigurationRequest): readonly Change[] {
+function parseChanges({ type, command }: ConfigurationRequest): readonly Change[] {
   // See `ConfigurationRequest`.
-  const { newServer = '', oldServer = '', changes = [] } = command as Arguments;
+  const { newServer = '', oldServer = '', changes = [] } = command as ChangeArguments;
   switch (type) {
     case 'AddServer':
       return [{ do: 'voter', server: newServer }];
@@ -103,36 +103,37 @@ function changesOf({ type, command }: ConfigurationRequest): readonly Change[] {
 
 // Catch-up of new voters.
 
-function newVotersOf({ configuration, changing }: Server): readonly NodeId[] {
+function getNewVoters({ configuration, changing }: Server): readonly NodeId[] {
   const changes = changing?.asked[0]?.changes ?? [];
   const voters = changes.filter((change) => change.do === 'voter').map(({ server }) => server);
   return voters.filter((server) => !configuration.voters.includes(server));
 }
 
 export function mustCatchUp(server: Server): boolean {
-  return server.changing?.catchUp === null && newVotersOf(server).length > 0;
+  return server.changing?.catchUp === null && getNewVoters(server).length > 0;
 }
 
 export function startCatchUp(server: Server): Partial<Server> {
-  const servers = newVotersOf(server);
-  const places = forgetStrangers(server, servers);
-  const matched = slowestOf(places, servers);
+  const servers = getNewVoters(server);
+  const progress = forgetNonMembers(server, servers);
+  const matched = minMatchIndex(progress, servers);
   const catchUp = { servers, round: 1, until: lastIndex(server), matched, isSlow: false };
-  return { ...places, changing: { ...(server.changing ?? NOTHING_ASKED), catchUp } };
+  return { ...progress, changing: { ...(server.changing ?? NO_CHANGES), catchUp } };
 }
 
 /**
  * Forgets the progress of those given servers that are not members. A former member may have a new
  * disk by now.
  */
-function forgetStrangers(
+function forgetNonMembers(
   server: Server,
   servers: readonly NodeId[],
 ): Pick<Server, 'nextIndex' | 'matchIndex'> {
-  const known = followersOf(server);
+  const known = getFollowers(server);
   const isKept = ([one]: readonly [NodeId, number]) =>
     known.includes(one) || !servers.includes(one);
-  const kept = (places: Places) => Object.fromEntries(Object.entries(places).filter(isKept));
+  const kept = (progress: IndexByServer) =>
+    Object.fromEntries(Object.entries(progress).filter(isKept));
   return { nextIndex: kept(server.nextIndex), matchIndex: kept(server.matchIndex) };
 }
 
@@ -142,22 +143,25 @@ export function sendToNew(server: Server): readonly Outgoing[] {
 }
 
 /** Returns the lowest match index among these servers. */
-function slowestOf({ matchIndex }: Pick<Server, 'matchIndex'>, servers: readonly NodeId[]): number {
+function minMatchIndex(
+  { matchIndex }: Pick<Server, 'matchIndex'>,
+  servers: readonly NodeId[],
+): number {
   return Math.min(...servers.map((server) => matchIndex[server] ?? 0));
 }
 
 export function isRoundOver(server: Server): boolean {
   const catchUp = server.changing?.catchUp;
   if (!catchUp || ROUNDS < catchUp.round) return false;
-  return catchUp.until <= slowestOf(server, catchUp.servers);
+  return catchUp.until <= minMatchIndex(server, catchUp.servers);
 }
 
 /** The last round must be short, or the new voters would stall the cluster. */
 export function nextRound(server: Server): Partial<Server> {
-  return caughtUp(server, ({ round, isSlow, ...catchUp }) => {
+  return updateCatchUp(server, ({ round, isSlow, ...catchUp }) => {
     const isLast = round === ROUNDS;
     const until = lastIndex(server);
-    const matched = slowestOf(server, catchUp.servers);
+    const matched = minMatchIndex(server, catchUp.servers);
     return { ...catchUp, until, matched, round: round + 1, isSlow: isLast && isSlow };
   });
 }
@@ -166,17 +170,17 @@ export function nextRound(server: Server): Partial<Server> {
 export function isStuck(server: Server): boolean {
   const catchUp = server.changing?.catchUp;
   if (!catchUp || ROUNDS < catchUp.round) return false;
-  return slowestOf(server, catchUp.servers) <= catchUp.matched;
+  return minMatchIndex(server, catchUp.servers) <= catchUp.matched;
 }
 
 export function noteSlowRound(server: Server): Partial<Server> {
-  return caughtUp(server, (catchUp) => {
-    return { ...catchUp, matched: slowestOf(server, catchUp.servers), isSlow: true };
+  return updateCatchUp(server, (catchUp) => {
+    return { ...catchUp, matched: minMatchIndex(server, catchUp.servers), isSlow: true };
   });
 }
 
-function caughtUp(
-  { changing = NOTHING_ASKED }: Server,
+function updateCatchUp(
+  { changing = NO_CHANGES }: Server,
   change: (catchUp: CatchUp) => CatchUp,
 ): Partial<Server> {
   const { catchUp } = changing;
@@ -200,28 +204,31 @@ export function isCatchingUp({ changing }: Server): boolean {
 /**
  * True if the latest change is committed and, with the fix, so is an entry of this leader's term.
  */
-export function mayChange(server: Server, rule: ChangeRule): boolean {
+export function canChange(server: Server, rule: ChangeRule): boolean {
   if (server.commitIndex < configurationIndex(server)) return false;
-  return rule !== 'repaired' || knowsCommitted(server);
+  return rule !== 'repaired' || hasCommittedInTerm(server);
 }
 
 /** True if a requested change can now be handled: appended, rejected or found to change nothing. */
 export function isChangeDue(server: Server, rule: ChangeRule): boolean {
-  const { changing = NOTHING_ASKED, configuration } = server;
+  const { changing = NO_CHANGES, configuration } = server;
   if (changing.asked.length === 0 || isJoint(configuration)) return false;
-  return isCaughtUp(server) && mayChange(server, rule);
+  return isCaughtUp(server) && canChange(server, rule);
 }
 
 function nextConfiguration(
   { configuration, changing }: Server,
   rule: ChangeRule,
-): Result<Configuration, Refusal> {
+): Result<Configuration, ChangeError> {
   const changes = changing?.asked[0]?.changes ?? [];
   return (rule === 'joint' ? enterJoint : changeOne)(configuration, changes);
 }
 
 /** Returns why a change is invalid or unnecessary, or null if it should be appended. */
-export function changeVerdict(server: Server, rule: ChangeRule): Refusal | 'nothing to do' | null {
+export function changeVerdict(
+  server: Server,
+  rule: ChangeRule,
+): ChangeError | 'nothing to do' | null {
   const next = nextConfiguration(server, rule);
   if (!next.ok) return next.error;
   const left = leaveJoint(next.value);
@@ -231,20 +238,20 @@ export function changeVerdict(server: Server, rule: ChangeRule): Refusal | 'noth
 
 export function appendConfiguration(server: Server, rule: ChangeRule): Partial<Server> {
   const next = nextConfiguration(server, rule);
-  const [asked] = server.changing?.asked ?? [];
-  if (!next.ok || !asked) return {};
-  const { changes: _, ...command } = asked;
+  const [requested] = server.changing?.asked ?? [];
+  if (!next.ok || !requested) return {};
+  const { changes: _, ...command } = requested;
   // New voters have until the next quorum check to reply.
-  const heard = [...new Set([...server.heard, ...newVotersOf(server)])];
-  const places = forgetStrangers(server, membersOf(next.value));
-  return { ...appendAs(server, next.value, command), ...dropChange(server), ...places, heard };
+  const heard = [...new Set([...server.heard, ...getNewVoters(server)])];
+  const progress = forgetNonMembers(server, getMembers(next.value));
+  return { ...appendAs(server, next.value, command), ...dropChange(server), ...progress, heard };
 }
 
 /**
  * True once both majorities have the joint configuration, so that the new one suffices. Any leader
  * may complete the change.
  */
-export function mayLeaveJoint(server: Server): boolean {
+export function canLeaveJoint(server: Server): boolean {
   return isJoint(server.configuration) && configurationIndex(server) <= server.commitIndex;
 }
 
@@ -262,23 +269,23 @@ function appendAs(
   return { ...appendOwn(server, { command, configuration }), configuration };
 }
 
-export function dropChange({ changing = NOTHING_ASKED }: Server): Partial<Server> {
+export function dropChange({ changing = NO_CHANGES }: Server): Partial<Server> {
   return { changing: { asked: changing.asked.slice(1), catchUp: null } };
 }
 
 /** Sends the change that was just appended to the servers that it removes. */
 export function sendToRemoved(server: Server): readonly Outgoing[] {
   const before = configurationAt(server, configurationIndex(server) - 1);
-  const members = membersOf(server.configuration);
-  const removed = membersOf(before).filter((one) => !members.includes(one));
+  const members = getMembers(server.configuration);
+  const removed = getMembers(before).filter((one) => !members.includes(one));
   return removed.filter((one) => one !== server.self).map((one) => appendEntriesTo(server, one));
 }
 
 /** Replies to the operator of the oldest change. */
-export function answerChange(server: Server, status: Status, response: string | null): Outgoing[] {
-  const [asked] = server.changing?.asked ?? [];
+export function replyToChange(server: Server, status: Status, response: string | null): Outgoing[] {
+  const [requested] = server.changing?.asked ?? [];
   const leaderHint = server.leaderId;
-  return asked ? [toClient(asked, { status, response, leaderHint })] : [];
+  return requested ? [toClient(requested, { status, response, leaderHint })] : [];
 }
 
 /**
@@ -291,11 +298,11 @@ export function isRemoved(server: Server): boolean {
 }
 
 /** Redirects the operators of pending changes when the leader steps down. */
-export function refuseChanges({ changing = NOTHING_ASKED }: Server): readonly Outgoing[] {
+export function rejectChanges({ changing = NO_CHANGES }: Server): readonly Outgoing[] {
   const payload = { status: 'NOT_LEADER', response: null, leaderHint: null } as const;
-  return changing.asked.map((asked) => toClient(asked, payload));
+  return changing.asked.map((requested) => toClient(requested, payload));
 }
 
 export function forgetChanges(): Partial<Server> {
-  return { changing: NOTHING_ASKED };
+  return { changing: NO_CHANGES };
 }

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
-import { watch } from '../../testing/tiny.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { raftClient, raftServer, register } from './index.ts';
 
 it('a server that replies by index replies only to its own clients', () => {
   const servers = ['S1', 'S2', 'S3'];
   const options = { servers, heartbeat: ms(50), machine: register() };
-  const { events } = watch({
+  const { events } = runTiny({
     nodes: [
-      ...servers.map((name, place) => {
-        const wait = ms(150 + 200 * place);
+      ...servers.map((name, index) => {
+        const wait = ms(150 + 200 * index);
         const electionTimeout = { low: wait, high: wait };
         return raftServer(name, { ...options, electionTimeout, mistake: 'answers by index' });
       }),
@@ -22,6 +22,6 @@ it('a server that replies by index replies only to its own clients', () => {
     ],
     ends: ms(400),
   });
-  const answers = events.filter(({ kind, type }) => kind === 'send' && type === 'ClientReply');
-  expect(answers.map(({ node }) => node)).toEqual(['S1']);
+  const replies = events.filter(({ kind, type }) => kind === 'send' && type === 'ClientReply');
+  expect(replies.map(({ node }) => node)).toEqual(['S1']);
 });

@@ -5,7 +5,7 @@ import { at } from '../../kernel/script.ts';
 import { crash, heal, isolate, restart } from '../../network/faults.ts';
 import { playNodes } from '../zeromq/testing/puppet.ts';
 import { raftServer, register } from './index.ts';
-import { leading, sentBy } from './testing/one-server.ts';
+import { startLeader, sentBy } from './testing/one-server.ts';
 
 it.each(['logs', 'full'] as const)(
   'elects a server with PreVote (%s) by the vote of one without',
@@ -35,7 +35,7 @@ it.each([
 ])(
   'replies as it would vote: with refusesVotesWhileLed %s, it grants: %s',
   (refusesVotesWhileLed, voteGranted) => {
-    const leader = leading({ refusesVotesWhileLed });
+    const leader = startLeader({ refusesVotesWhileLed });
     const request = { nextTerm: 2, candidateId: 'S2', lastLogIndex: 1, lastLogTerm: 1 };
     expect(sentBy(leader.take({ type: 'PreVote', from: 'S2', ...request }))).toMatchObject([
       { type: 'PreVoteReply', payload: { term: 1, voteGranted } },

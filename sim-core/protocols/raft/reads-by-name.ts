@@ -10,7 +10,7 @@
 import type { NodeId } from '../../base/names.ts';
 import { isQuorum } from './configuration.ts';
 import type { Round } from './messages.ts';
-import type { Read, Reading } from './reads.ts';
+import type { PendingRead, ReadState } from './reads.ts';
 import type { Server } from './server.ts';
 
 export function isByName({ mistake }: Server): boolean {
@@ -18,19 +18,19 @@ export function isByName({ mistake }: Server): boolean {
 }
 
 /** Returns the round that a heartbeat carries. The newest read represents all pending reads. */
-export function roundOf(server: Server, { round, waiting }: Reading): Round {
+export function getRound(server: Server, { round, waiting }: ReadState): Round {
   if (!isByName(server)) return round;
   return waiting.findLast(({ readIndex }) => readIndex !== null)?.request ?? round;
 }
 
 /** True if the read is already pending. It keeps its position in the queue. */
-export function isAskedAgain(server: Server, { request }: Read): boolean {
+export function isRetry(server: Server, { request }: PendingRead): boolean {
   return (
     isByName(server) && (server.reading?.waiting ?? []).some((read) => read.request === request)
   );
 }
 
-export function acknowledgeByName(reading: Reading, from: NodeId, name: string): Reading {
+export function acknowledgeByName(reading: ReadState, from: NodeId, name: string): ReadState {
   const waiting = reading.waiting.map((read) => {
     const { request, acknowledgedBy = [] } = read;
     return request === name ? { ...read, acknowledgedBy: [...acknowledgedBy, from] } : read;
@@ -41,8 +41,8 @@ export function acknowledgeByName(reading: Reading, from: NodeId, name: string):
 /** Returns the reads up to the newest one that a majority has confirmed. */
 export function readableByName(
   { configuration, self }: Server,
-  { waiting }: Reading,
-): readonly Read[] {
+  { waiting }: ReadState,
+): readonly PendingRead[] {
   const last = waiting.findLastIndex(({ acknowledgedBy = [] }) => {
     return isQuorum(configuration, [self, ...acknowledgedBy]);
   });

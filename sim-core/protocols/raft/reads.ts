@@ -17,7 +17,7 @@ import type { Json } from '../../base/json.ts';
 import type { KeyedTimer, Outgoing } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { quorumIndex } from './configuration.ts';
-import { knowsCommitted } from './log.ts';
+import { hasCommittedInTerm } from './log.ts';
 import type {
   AppendEntriesReply,
   ClientQuery,
@@ -27,16 +27,16 @@ import type {
   ReadIndex,
   ReadIndexReply,
 } from './messages.ts';
-import { acknowledgeByName, isAskedAgain, isByName, readableByName } from './reads-by-name.ts';
-import type { Places, Server } from './server.ts';
+import { acknowledgeByName, isRetry, isByName, readableByName } from './reads-by-name.ts';
+import type { IndexByServer, Server } from './server.ts';
 
 /** A leader's heartbeat rounds and the reads that wait for them. */
-export type Reading = {
+export type ReadState = {
   /** The newest round. */
   readonly round: number;
   /** The newest round that each server has acknowledged. */
-  readonly acknowledged: Places;
-  readonly waiting: readonly Read[];
+  readonly acknowledged: IndexByServer;
+  readonly waiting: readonly PendingRead[];
   /** The newest round whose lease has expired. */
   readonly ended: number;
   /** True if the leader has reported that it holds a lease. */
@@ -48,7 +48,7 @@ export type Reading = {
   readonly handsOver: boolean;
 };
 
-export type Read = {
+export type PendingRead = {
   /** The client, or a follower acting for a client. */
   readonly from: NodeId;
   readonly request: string;
@@ -76,7 +76,7 @@ export type FollowerRead = {
   readonly readIndex: number | null;
 };
 
-export const NO_READS: Reading = {
+export const NO_READS: ReadState = {
   round: 0,
   acknowledged: {},
   waiting: [],
@@ -86,27 +86,27 @@ export const NO_READS: Reading = {
 };
 
 /** Evaluates a read-only query on the state machine. */
-export type AnswerQuery = (state: Json, query: Json) => Json;
+export type QueryFunction = (state: Json, query: Json) => Json;
 
 // Leaders.
 
-export function takeRead(
+export function queueRead(
   server: Server,
   { from, request, query }: Delivered<ClientQuery>,
 ): Partial<Server> {
-  return waitWith(server, { from, request, query, id: null, readIndex: null, round: 0 });
+  return enqueue(server, { from, request, query, id: null, readIndex: null, round: 0 });
 }
 
-export function takeReadIndex(
+export function queueReadIndex(
   server: Server,
   { from, request, id }: Delivered<ReadIndex>,
 ): Partial<Server> {
-  return waitWith(server, { from, request, query: null, id, readIndex: null, round: 0 });
+  return enqueue(server, { from, request, query: null, id, readIndex: null, round: 0 });
 }
 
-function waitWith(server: Server, read: Read): Partial<Server> {
+function enqueue(server: Server, read: PendingRead): Partial<Server> {
   const { reading = NO_READS } = server;
-  if (isAskedAgain(server, read)) return {};
+  if (isRetry(server, read)) return {};
   return { reading: { ...reading, waiting: [...reading.waiting, read] } };
 }
 
@@ -115,7 +115,7 @@ function hasNewReads({ reading = NO_READS }: Server): boolean {
 }
 
 export function needsRound(server: Server): boolean {
-  return hasNewReads(server) && knowsCommitted(server);
+  return hasNewReads(server) && hasCommittedInTerm(server);
 }
 
 /** Starts a round. Heartbeats sent from now on belong to it. */
@@ -127,11 +127,14 @@ export function startRound({ reading = NO_READS }: Server): Partial<Server> {
  * Gives new reads the current commit index. They may be served once the current round confirms the
  * leader.
  */
-export function placeReads(server: Server): Partial<Server> {
-  return placedIn(server, (server.reading ?? NO_READS).round);
+export function assignReadIndex(server: Server): Partial<Server> {
+  return assignToRound(server, (server.reading ?? NO_READS).round);
 }
 
-function placedIn({ reading = NO_READS, commitIndex }: Server, round: number): Partial<Server> {
+function assignToRound(
+  { reading = NO_READS, commitIndex }: Server,
+  round: number,
+): Partial<Server> {
   const waiting = reading.waiting.map((read) => {
     return read.readIndex === null ? { ...read, readIndex: commitIndex, round } : read;
   });
@@ -161,7 +164,7 @@ function quorumRound({ reading = NO_READS, configuration, self }: Server): numbe
  * Returns the reads whose round a majority has acknowledged. A leader has already applied
  * everything that it committed.
  */
-export function readableOf(server: Server): readonly Read[] {
+export function getReadable(server: Server): readonly PendingRead[] {
   const { reading = NO_READS } = server;
   if (reading.waiting.length === 0) return [];
   if (isByName(server)) return readableByName(server, reading);
@@ -170,29 +173,29 @@ export function readableOf(server: Server): readonly Read[] {
 }
 
 export function hasReadable(server: Server): boolean {
-  return readableOf(server).length > 0;
+  return getReadable(server).length > 0;
 }
 
-export function answersToReads(server: Server, answer: AnswerQuery): readonly Outgoing[] {
-  return readableOf(server).map((read) => {
-    if (read.id !== null) return indexFor(read, read.readIndex);
-    const response = answer(server.state, read.query);
+export function readReplies(server: Server, evaluate: QueryFunction): readonly Outgoing[] {
+  return getReadable(server).map((read) => {
+    if (read.id !== null) return readIndexReply(read, read.readIndex);
+    const response = evaluate(server.state, read.query);
     return toReader(read, { status: 'OK', response, leaderHint: server.self });
   });
 }
 
 export function forgetReadable(server: Server): Partial<Server> {
   const { reading = NO_READS } = server;
-  const answered = readableOf(server);
-  const waiting = reading.waiting.filter((read) => !answered.includes(read));
+  const served = getReadable(server);
+  const waiting = reading.waiting.filter((read) => !served.includes(read));
   return { reading: { ...reading, waiting } };
 }
 
 /** Redirects pending reads when the leader steps down. Reads have no effect, so a retry is safe. */
-export function refuseReads({ reading = NO_READS }: Server): readonly Outgoing[] {
+export function rejectReads({ reading = NO_READS }: Server): readonly Outgoing[] {
   const payload = { status: 'NOT_LEADER', response: null, leaderHint: null } as const;
   return reading.waiting.map((read) =>
-    read.id === null ? toReader(read, payload) : indexFor(read, null),
+    read.id === null ? toReader(read, payload) : readIndexReply(read, null),
   );
 }
 
@@ -202,19 +205,19 @@ export function forgetReads(): Partial<Server> {
 }
 
 function toReader(
-  { from, request }: Pick<Read, 'from' | 'request'>,
+  { from, request }: Pick<PendingRead, 'from' | 'request'>,
   payload: Omit<ClientReply, 'type'>,
 ): Outgoing {
   return { to: address(from, 'client'), type: 'ClientReply', payload, request };
 }
 
-function indexFor({ from, request, id }: Read, readIndex: number | null): Outgoing {
+function readIndexReply({ from, request, id }: PendingRead, readIndex: number | null): Outgoing {
   const payload = { id, readIndex };
   return { to: address(from, 'raft'), type: 'ReadIndexReply', payload, request };
 }
 
 /** Replies that this server is not the leader. The follower passes that on to its client. */
-export function refuseReadIndex(_server: Server, { id }: ReadIndex) {
+export function rejectReadIndex(_server: Server, { id }: ReadIndex) {
   return { type: 'ReadIndexReply', payload: { id, readIndex: null } };
 }
 
@@ -226,7 +229,7 @@ const LEASE_TIMERS = 256;
 /**
  * Each round has a timer. The lease expires when the timer of the newest acknowledged round fires.
  */
-export function leaseOfRound({ reading = NO_READS }: Server): KeyedTimer {
+export function leaseTimer({ reading = NO_READS }: Server): KeyedTimer {
   return { name: 'lease', key: String(reading.round % LEASE_TIMERS) };
 }
 
@@ -253,21 +256,21 @@ function hasLease(server: Server): boolean {
   return !handsOver && Math.max(ended, round - LEASE_TIMERS) < quorumRound(server);
 }
 
-export function mayReadByLease(server: Server): boolean {
+export function canReadByLease(server: Server): boolean {
   return needsRound(server) && hasLease(server);
 }
 
 /** Assigns round 0, which always counts as acknowledged. */
-export function placeByLease(server: Server): Partial<Server> {
-  return placedIn(server, 0);
+export function assignByLease(server: Server): Partial<Server> {
+  return assignToRound(server, 0);
 }
 
 /** True if the lease has been gained or lost since it was last reported. */
-export function isLeaseNews(server: Server): boolean {
+export function hasLeaseChanged(server: Server): boolean {
   return hasLease(server) !== (server.reading ?? NO_READS).isLeased;
 }
 
-export function tellLease(server: Server): Fact {
+export function leaseFact(server: Server): Fact {
   const fact = hasLease(server) ? 'holds' : 'releases';
   return { fact, resource: 'lease', mode: 'exclusive' };
 }
@@ -283,8 +286,8 @@ export function dropLease({ reading }: Server): readonly Fact[] {
 
 // Serves a read without any check. This is the bug that the rest of this file prevents.
 
-export function answerLocally(server: Server, query: Json, answer: AnswerQuery) {
-  const response = answer(server.state, query);
+export function readLocally(server: Server, query: Json, evaluate: QueryFunction) {
+  const response = evaluate(server.state, query);
   return { type: 'ClientReply', payload: { status: 'OK', response, leaderHint: server.self } };
 }
 
@@ -293,7 +296,7 @@ export function answerLocally(server: Server, query: Json, answer: AnswerQuery) 
 /**
  * A client has one query in flight. For a retry, the follower requests a read index under a new id.
  */
-export function askReadIndex(
+export function queueFollowerRead(
   { followerReads = [] }: Server,
   { from, request, query }: Delivered<ClientQuery>,
 ): Partial<Server> {
@@ -322,11 +325,11 @@ export function noteReadIndex(
   return { followerReads: known };
 }
 
-export function isIndexRefused(_server: Server, { readIndex }: ReadIndexReply): boolean {
+export function isIndexRejected(_server: Server, { readIndex }: ReadIndexReply): boolean {
   return readIndex === null;
 }
 
-export function refuseFollowerRead(
+export function rejectFollowerRead(
   { followerReads = [] }: Server,
   { id }: ReadIndexReply,
 ): readonly Outgoing[] {
@@ -341,23 +344,23 @@ export function dropFollowerRead(
   return { followerReads: followerReads.filter((read) => read.id !== id) };
 }
 
-function appliedReadsOf({ followerReads = [], lastApplied }: Server): readonly FollowerRead[] {
+function getAppliedReads({ followerReads = [], lastApplied }: Server): readonly FollowerRead[] {
   return followerReads.filter(({ readIndex }) => readIndex !== null && readIndex <= lastApplied);
 }
 
 export function hasAppliedReads(server: Server): boolean {
-  return appliedReadsOf(server).length > 0;
+  return getAppliedReads(server).length > 0;
 }
 
-export function answersToApplied(server: Server, answer: AnswerQuery): readonly Outgoing[] {
-  return appliedReadsOf(server).map((read) => {
-    const response = answer(server.state, read.query);
+export function followerReadReplies(server: Server, evaluate: QueryFunction): readonly Outgoing[] {
+  return getAppliedReads(server).map((read) => {
+    const response = evaluate(server.state, read.query);
     return toReader(read, { status: 'OK', response, leaderHint: server.leaderId });
   });
 }
 
 export function forgetApplied(server: Server): Partial<Server> {
-  const answered = appliedReadsOf(server);
-  const followerReads = (server.followerReads ?? []).filter((read) => !answered.includes(read));
+  const served = getAppliedReads(server);
+  const followerReads = (server.followerReads ?? []).filter((read) => !served.includes(read));
   return { followerReads };
 }

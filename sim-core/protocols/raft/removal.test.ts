@@ -1,26 +1,26 @@
 /** Entries that a removed server receives. */
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
-import { watch } from '../../testing/tiny.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { raftClient, raftServer, register } from './index.ts';
 
 const SERVERS = ['S1', 'S2', 'S3', 'S4'];
 
-function after(time: number) {
+function exactly(time: number) {
   return { low: ms(time), high: ms(time) };
 }
 
 /** Returns the entries that S3 appends when an operator removes it. */
-function learnedBy(tellsRemoved: boolean) {
+function getEntriesOfRemoved(tellsRemoved: boolean) {
   const options = { servers: SERVERS, machine: register(), changes: 'repaired', tellsRemoved };
   const commands = [{ op: 'RemoveServer', oldServer: 'S3' }];
-  const { events } = watch({
+  const { events } = runTiny({
     nodes: [
-      ...SERVERS.map((name, place) => {
-        const electionTimeout = after(150 + 150 * place);
+      ...SERVERS.map((name, index) => {
+        const electionTimeout = exactly(150 + 150 * index);
         return raftServer(name, { ...options, electionTimeout, heartbeat: ms(50) } as const);
       }),
-      raftClient('O', { servers: SERVERS, commands, think: after(300), patience: ms(5000) }),
+      raftClient('O', { servers: SERVERS, commands, think: exactly(300), patience: ms(5000) }),
     ],
     network: {
       links: 'unordered',
@@ -34,11 +34,11 @@ function learnedBy(tellsRemoved: boolean) {
 }
 
 it('does not receive the entry that removes it', () => {
-  expect(learnedBy(false)).toMatchObject([{ index: 1, command: null }]);
+  expect(getEntriesOfRemoved(false)).toMatchObject([{ index: 1, command: null }]);
 });
 
 it('receives it with tellsRemoved, but does not learn that it is committed', () => {
-  expect(learnedBy(true)).toMatchObject([
+  expect(getEntriesOfRemoved(true)).toMatchObject([
     { index: 1, command: null },
     { index: 2, configuration: { voters: ['S1', 'S2', 'S4'] } },
   ]);

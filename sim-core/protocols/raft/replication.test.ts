@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { configurationOf } from './configuration.ts';
+import { createConfiguration } from './configuration.ts';
 import type { Conflict } from './messages.ts';
 import * as replication from './replication.ts';
 import { log, reply, server } from './testing/servers.ts';
@@ -41,7 +41,7 @@ describe('a leader commits', () => {
     ],
   ] as const)('%s', (_, terms, currentTerm, matches, commitment, commitIndex) => {
     const matchIndex = Object.fromEntries(matches.map((match, i) => [FIVE[i + 1], match]));
-    const configuration = configurationOf(FIVE);
+    const configuration = createConfiguration(FIVE);
     const leader = server({ configuration, currentTerm, log: log(terms), matchIndex });
     const changed = { ...leader, ...replication.commit(leader, commitment) };
     expect(changed.commitIndex).toBe(commitIndex);
@@ -60,17 +60,17 @@ describe('a leader whose AppendEntries was rejected', () => {
     ['backs up to the end of a shorter log', '1 1 1 3', 5, at(null, 2), 2],
     ['skips a term that it does not have', '1 1 1 3', 5, at(2, 2), 2],
     ['continues after its own last entry of the term', '1 1 2 3 3', 6, at(2, 2), 4],
-  ])('%s', (_, terms, next, conflict, then) => {
+  ])('%s', (_, terms, next, conflict, expected) => {
     const leader = leading(terms, next, 0);
-    const refused = reply({ success: false, conflict: { prevLogIndex: next - 1, ...conflict } });
-    expect(replication.isRefusal(leader, refused)).toBe(true);
-    expect(replication.backUp(leader, refused).nextIndex).toEqual({ S2: then, S3: 1 });
+    const rejected = reply({ success: false, conflict: { prevLogIndex: next - 1, ...conflict } });
+    expect(replication.isConflict(leader, rejected)).toBe(true);
+    expect(replication.backUp(leader, rejected).nextIndex).toEqual({ S2: expected, S3: 1 });
   });
 
   it('never backs up past the match index', () => {
     const conflict = { prevLogIndex: 4, ...at(null, 1) };
-    const refused = reply({ success: false, conflict });
-    expect(replication.backUp(leading('1 1 1 3', 5, 2), refused).nextIndex).toMatchObject({
+    const rejected = reply({ success: false, conflict });
+    expect(replication.backUp(leading('1 1 1 3', 5, 2), rejected).nextIndex).toMatchObject({
       S2: 3,
     });
   });
@@ -83,7 +83,7 @@ describe('a leader whose AppendEntries was rejected', () => {
     ['from another term', reply({ term: 2, conflict: { prevLogIndex: 4, ...at(null, 1) } })],
     ['that is only about the term', reply({ success: false })],
   ])('ignores a rejection %s', (_, late) => {
-    expect(replication.isRefusal(leading('1 1 1 3', 5, 0), late)).toBe(false);
+    expect(replication.isConflict(leading('1 1 1 3', 5, 0), late)).toBe(false);
   });
 });
 

@@ -5,7 +5,7 @@
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import { isQuorum, membersOf, quorumIndex, votersOf } from './configuration.ts';
+import { isQuorum, getMembers, quorumIndex, getVoters } from './configuration.ts';
 import { appendedAfter, entriesFrom, lastIndex, termAt } from './log.ts';
 import {
   requestId,
@@ -18,13 +18,13 @@ import {
   type InstallSnapshotReply,
   type LogEntry,
 } from './messages.ts';
-import { roundOf } from './reads-by-name.ts';
-import type { Places, Server } from './server.ts';
-import { installSnapshotTo, maySendSnapshot } from './snapshots.ts';
+import { getRound } from './reads-by-name.ts';
+import type { IndexByServer, Server } from './server.ts';
+import { installSnapshotTo, canSendSnapshot } from './snapshots.ts';
 
 // Becoming leader.
 
-export function leads({ currentTerm }: Server): Fact {
+export function becameLeader({ currentTerm }: Server): Fact {
   return { fact: 'leads', term: currentTerm };
 }
 
@@ -32,13 +32,13 @@ export function leads({ currentTerm }: Server): Fact {
  * Assumes that each follower's log equals the leader's until it rejects an entry. No index is known
  * to match yet.
  */
-export function lead(server: Server): Partial<Server> {
-  const places = (index: number): Places =>
-    Object.fromEntries(followersOf(server).map((follower) => [follower, index]));
+export function initLeader(server: Server): Partial<Server> {
+  const forAllFollowers = (index: number): IndexByServer =>
+    Object.fromEntries(getFollowers(server).map((follower) => [follower, index]));
   return {
     leaderId: server.self,
-    nextIndex: places(lastIndex(server) + 1),
-    matchIndex: places(0),
+    nextIndex: forAllFollowers(lastIndex(server) + 1),
+    matchIndex: forAllFollowers(0),
     votesGranted: [],
     heard: [],
   };
@@ -57,8 +57,10 @@ export function appendCommand(
   request: Command & { readonly type: string },
 ): Partial<Server> {
   const { clientId, sequenceNum, command, session } = request;
-  const asked: Command = { clientId, sequenceNum, command };
-  return appendOwn(server, { command: session === undefined ? asked : { ...asked, session } });
+  const accepted: Command = { clientId, sequenceNum, command };
+  return appendOwn(server, {
+    command: session === undefined ? accepted : { ...accepted, session },
+  });
 }
 
 /** Appends an entry of the current term, with the cluster time if sessions expire. */
@@ -79,7 +81,7 @@ export function appended(server: Server): readonly Fact[] {
 
 /** Sends each follower the entries that it lacks, or a heartbeat if it lacks none. */
 export function appendEntries(server: Server): readonly Outgoing[] {
-  return followersOf(server).map((follower) => appendEntriesTo(server, follower));
+  return getFollowers(server).map((follower) => appendEntriesTo(server, follower));
 }
 
 /**
@@ -88,7 +90,7 @@ export function appendEntries(server: Server): readonly Outgoing[] {
  */
 export function appendNew(server: Server): readonly Outgoing[] {
   const { nextIndex, firstIndex } = server;
-  const followers = followersOf(server).filter((one) => firstIndex <= (nextIndex[one] ?? 1));
+  const followers = getFollowers(server).filter((one) => firstIndex <= (nextIndex[one] ?? 1));
   return followers.map((follower) => appendEntriesTo(server, follower));
 }
 
@@ -96,7 +98,7 @@ export function appendNew(server: Server): readonly Outgoing[] {
 export function appendEntriesTo(server: Server, follower: NodeId): Outgoing {
   const { self, currentTerm, firstIndex, commitIndex, nextIndex, reading } = server;
   const wanted = nextIndex[follower] ?? 1;
-  if (wanted < firstIndex && maySendSnapshot(server)) return installSnapshotTo(server, follower);
+  if (wanted < firstIndex && canSendSnapshot(server)) return installSnapshotTo(server, follower);
   const next = Math.max(wanted, firstIndex);
   const payload: Omit<AppendEntries, 'type'> = {
     term: currentTerm,
@@ -109,12 +111,12 @@ export function appendEntriesTo(server: Server, follower: NodeId): Outgoing {
   return {
     to: address(follower, 'raft'),
     type: 'AppendEntries',
-    payload: reading === undefined ? payload : { ...payload, round: roundOf(server, reading) },
+    payload: reading === undefined ? payload : { ...payload, round: getRound(server, reading) },
   };
 }
 
 /** A reply to AppendEntries or InstallSnapshot. */
-type Reply = Delivered<AppendEntriesReply | InstallSnapshotReply>;
+type ReplicationReply = Delivered<AppendEntriesReply | InstallSnapshotReply>;
 type AppendReply = Delivered<AppendEntriesReply>;
 
 /**
@@ -122,14 +124,17 @@ type AppendReply = Delivered<AppendEntriesReply>;
  * do not.
  */
 export function isProgress(server: Server, reply: AppendReply): boolean {
-  return reply.success && saysMore(server, reply);
+  return reply.success && advancesMatch(server, reply);
 }
 
-export function saysMore(server: Server, reply: Reply): boolean {
-  return isOfThisTerm(server, reply) && known(server, reply) < reply.matchIndex;
+export function advancesMatch(server: Server, reply: ReplicationReply): boolean {
+  return isCurrentTerm(server, reply) && getMatchIndex(server, reply) < reply.matchIndex;
 }
 
-export function progress(server: Server, { from, matchIndex }: Reply): Partial<Server> {
+export function recordProgress(
+  server: Server,
+  { from, matchIndex }: ReplicationReply,
+): Partial<Server> {
   const next = Math.max(server.nextIndex[from] ?? 1, matchIndex + 1);
   return {
     matchIndex: { ...server.matchIndex, [from]: matchIndex },
@@ -141,9 +146,9 @@ export function progress(server: Server, { from, matchIndex }: Reply): Partial<S
  * True if the follower reports a conflict at the leader's current `nextIndex`. Other rejections are
  * stale, and the leader has already acted on them.
  */
-export function isRefusal(server: Server, reply: AppendReply): boolean {
+export function isConflict(server: Server, reply: AppendReply): boolean {
   const { conflict, from } = reply;
-  if (conflict === null || !isOfThisTerm(server, reply)) return false;
+  if (conflict === null || !isCurrentTerm(server, reply)) return false;
   const next = server.nextIndex[from] ?? 1;
   return conflict.prevLogIndex === next - 1 && nextAfter(server, conflict, from) < next;
 }
@@ -153,7 +158,7 @@ export function backUp(server: Server, { conflict, from }: AppendReply): Partial
   return { nextIndex: { ...server.nextIndex, [from]: nextAfter(server, conflict, from) } };
 }
 
-export function tryAgain(server: Server, { from }: Reply): Outgoing {
+export function tryAgain(server: Server, { from }: ReplicationReply): Outgoing {
   return appendEntriesTo(server, from);
 }
 
@@ -164,16 +169,17 @@ export function tryAgain(server: Server, { from }: Reply): Outgoing {
 function nextAfter(server: Server, conflict: Conflict, follower: NodeId): number {
   const { prevLogIndex, conflictTerm, conflictIndex } = conflict;
   const { log, firstIndex, matchIndex } = server;
-  const place = conflictTerm === null ? -1 : log.findLastIndex(({ term }) => term === conflictTerm);
-  const next = place < 0 ? conflictIndex : Math.min(firstIndex + place + 1, prevLogIndex);
+  const offset =
+    conflictTerm === null ? -1 : log.findLastIndex(({ term }) => term === conflictTerm);
+  const next = offset < 0 ? conflictIndex : Math.min(firstIndex + offset + 1, prevLogIndex);
   return Math.max(next, (matchIndex[follower] ?? 0) + 1); // Entries that matched still match.
 }
 
-function known({ matchIndex }: Server, { from }: Reply): number {
+function getMatchIndex({ matchIndex }: Server, { from }: ReplicationReply): number {
   return matchIndex[from] ?? 0;
 }
 
-export function isOfThisTerm(
+export function isCurrentTerm(
   { currentTerm }: Server,
   { term }: { readonly term: number },
 ): boolean {
@@ -198,28 +204,29 @@ export interface Commitment {
  */
 export function commit(server: Server, { by, ofAnyTerm }: Commitment): Partial<Server> {
   const enough = COMMITTED[by](server);
-  const mayCommit = ofAnyTerm || termAt(server, enough) === server.currentTerm;
-  return mayCommit && server.commitIndex < enough ? { commitIndex: enough } : {};
+  const canCommit = ofAnyTerm || termAt(server, enough) === server.currentTerm;
+  return canCommit && server.commitIndex < enough ? { commitIndex: enough } : {};
 }
 
 const COMMITTED: Readonly<Record<Commitment['by'], (server: Server) => number>> = {
   one: lastIndex,
-  majority: (server) => quorumIndex(server.configuration, (one) => placeOf(server, one)),
-  all: (server) => Math.min(...votersOf(server.configuration).map((one) => placeOf(server, one))),
+  majority: (server) => quorumIndex(server.configuration, (one) => getProgress(server, one)),
+  all: (server) =>
+    Math.min(...getVoters(server.configuration).map((one) => getProgress(server, one))),
 };
 
 /** Returns the index up to which a server's log is known to match the leader's. */
-function placeOf(server: Server, one: NodeId): number {
+function getProgress(server: Server, one: NodeId): number {
   return one === server.self ? lastIndex(server) : (server.matchIndex[one] ?? 0);
 }
 
 // Stepping down without a quorum (thesis, section 6.2).
 
-export function isFirstReply(server: Server, reply: Reply): boolean {
-  return isOfThisTerm(server, reply) && !server.heard.includes(reply.from);
+export function isFirstReply(server: Server, reply: ReplicationReply): boolean {
+  return isCurrentTerm(server, reply) && !server.heard.includes(reply.from);
 }
 
-export function noteReply(server: Server, reply: Reply): Partial<Server> {
+export function noteReply(server: Server, reply: ReplicationReply): Partial<Server> {
   return isFirstReply(server, reply) ? { heard: [...server.heard, reply.from] } : {};
 }
 
@@ -232,17 +239,17 @@ export function resetHeard(): Partial<Server> {
 }
 
 /** Clears the leader id, because the server knows of no successor. */
-export function giveUp(): Partial<Server> {
+export function clearLeader(): Partial<Server> {
   return { leaderId: null };
 }
 
 // Stepping down.
 
-export function resigns({ currentTerm }: Server): Fact {
+export function steppedDown({ currentTerm }: Server): Fact {
   return { fact: 'resigns', term: currentTerm };
 }
 
-export function resign(): Partial<Server> {
+export function clearLeaderState(): Partial<Server> {
   return { nextIndex: {}, matchIndex: {}, heard: [] };
 }
 
@@ -259,11 +266,11 @@ export function notLeader({ leaderId }: Server): ReplyEffect {
  * know whether the command will commit. A retry with the same sequence number is executed only once
  * (thesis, 6.3), so the client does not need to know either.
  */
-export function refuseWaiting(server: Server): readonly Outgoing[] {
-  const asked = entriesFrom(server, server.lastApplied + 1).flatMap((entry) =>
+export function redirectWaiting(server: Server): readonly Outgoing[] {
+  const accepted = entriesFrom(server, server.lastApplied + 1).flatMap((entry) =>
     ownCommand(server, entry),
   );
-  const waiting = new Map(asked.map((command) => [requestId(command), command]));
+  const waiting = new Map(accepted.map((command) => [requestId(command), command]));
   const payload = { status: 'NOT_LEADER', response: null, leaderHint: null } as const;
   return [...waiting.values()].map((command) => toClient(command, payload));
 }
@@ -290,8 +297,8 @@ export function toClient(
 /**
  * Returns all servers that receive entries: the other members and new voters that are catching up.
  */
-export function followersOf({ configuration, self, changing }: Server): readonly NodeId[] {
-  const members = membersOf(configuration).filter((server) => server !== self);
+export function getFollowers({ configuration, self, changing }: Server): readonly NodeId[] {
+  const members = getMembers(configuration).filter((server) => server !== self);
   const newServers = changing?.catchUp?.servers.filter((server) => !members.includes(server));
   return newServers === undefined ? members : [...members, ...newServers];
 }

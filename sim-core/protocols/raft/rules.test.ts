@@ -10,8 +10,10 @@ describe('the consistency check', () => {
     [false, '1 1 2 2', '1 1 2'],
     [false, '1 1 3', '1 1 2'],
     [false, '1', ''],
-  ])('returns %s for entries after "%s" when the log is "%s"', (says, before, here) => {
-    expect(rules.isConsistent(server({ log: log(here) }), appendEntries(before, ''))).toBe(says);
+  ])('returns %s for entries after "%s" when the log is "%s"', (expected, before, existing) => {
+    expect(rules.isConsistent(server({ log: log(existing) }), appendEntries(before, ''))).toBe(
+      expected,
+    );
   });
 
   it('does not compare entries that a snapshot covers', () => {
@@ -37,14 +39,14 @@ describe('incoming entries', () => {
       '1 2 3 3',
       'truncated 3, appended 3, appended 4',
     ],
-  ] as const)('%s', (_, here, [before, entries], then, stated) => {
-    const follower = server({ currentTerm: 3, log: log(here) });
+  ] as const)('%s', (_, existing, [before, entries], expected, expectedFacts) => {
+    const follower = server({ currentTerm: 3, log: log(existing) });
     const message = appendEntries(before, entries);
-    expect(terms(rules.append(follower, message))).toBe(then);
+    expect(terms(rules.append(follower, message))).toBe(expected);
     const facts = rules
-      .appending(follower, message)
+      .appendFacts(follower, message)
       .map((fact) => `${fact.fact} ${'index' in fact ? fact.index : ''}`);
-    expect(facts.join(', ')).toBe(stated);
+    expect(facts.join(', ')).toBe(expectedFacts);
   });
 
   it('keep the same log object if nothing is new', () => {
@@ -59,10 +61,10 @@ describe('commitIndex', () => {
     ['stays within the entries that were compared', 1, 9, ['1', '1'], 2],
     ['counts what a heartbeat compares', 0, 9, ['1 1', ''], 2],
     ['never decreases', 3, 1, ['1', '1'], 3],
-  ] as const)('%s', (_, commitIndex, leaderCommit, [before, entries], then) => {
+  ] as const)('%s', (_, commitIndex, leaderCommit, [before, entries], expected) => {
     const follower = server({ currentTerm: 3, log: log('1 1 1 1'), commitIndex });
     const message = appendEntries(before, entries, { leaderCommit });
-    expect(rules.append(follower, message).commitIndex).toBe(then);
+    expect(rules.append(follower, message).commitIndex).toBe(expected);
   });
 });
 
@@ -84,7 +86,7 @@ describe('a heartbeat changes nothing', () => {
     [false, 'unless it is from a new leader', appendEntries('1 2', '', { leaderId: 'S3' })],
     [false, 'unless the logs differ', appendEntries('1 3', '')],
   ])('%s: %s', (nothing, _, message) => {
-    expect(rules.bringsNothing(follower, message)).toBe(nothing);
+    expect(rules.isPlainHeartbeat(follower, message)).toBe(nothing);
   });
 });
 
@@ -93,9 +95,9 @@ describe('a rejection', () => {
     ['the end of a log that is too short', '1 1', '1 1 2 2', null, 3],
     ['the first entry of the conflicting term', '1 2 2 2', '1 1 1 3', 2, 2],
     ['the start of an empty log', '', '1 1', null, 1],
-  ] as const)('names %s', (_, here, before, conflictTerm, conflictIndex) => {
-    const follower = server({ currentTerm: 3, log: log(here) });
-    const { conflict } = rules.refuse(follower, appendEntries(before, '3')).payload;
+  ] as const)('names %s', (_, existing, before, conflictTerm, conflictIndex) => {
+    const follower = server({ currentTerm: 3, log: log(existing) });
+    const { conflict } = rules.reject(follower, appendEntries(before, '3')).payload;
     const prevLogIndex = log(before).length;
     expect(conflict).toEqual({ prevLogIndex, conflictTerm, conflictIndex });
   });

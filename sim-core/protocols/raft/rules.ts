@@ -35,10 +35,10 @@ export function isNewer({ currentTerm }: Server, { term }: WithTerm): boolean {
 }
 
 /** The fields that belong to a term. */
-type Term = Pick<Server, 'currentTerm' | 'votedFor' | 'leaderId'>;
+type TermState = Pick<Server, 'currentTerm' | 'votedFor' | 'leaderId'>;
 
 /** The term rule: in a newer term the server has not voted and knows no leader. */
-export function asOfTerm(server: Server, { term }: WithTerm): Term {
+export function asOfTerm(server: Server, { term }: WithTerm): TermState {
   const { currentTerm, votedFor, leaderId } = server;
   if (currentTerm < term) return { currentTerm: term, votedFor: null, leaderId: null };
   return { currentTerm, votedFor, leaderId };
@@ -64,7 +64,7 @@ export function isConsistent(server: Server, request: AppendEntries): boolean {
 }
 
 /** True for an ordinary heartbeat: it comes from the known leader and carries nothing new. */
-export function bringsNothing(server: Server, request: AppendEntries): boolean {
+export function isPlainHeartbeat(server: Server, request: AppendEntries): boolean {
   return (
     request.term === server.currentTerm &&
     request.leaderId === server.leaderId &&
@@ -78,7 +78,7 @@ export function bringsNothing(server: Server, request: AppendEntries): boolean {
  * True if the request must be persisted before the reply, because it has new entries or a newer
  * term.
  */
-export function bringsEntries(server: Server, request: AppendEntries): boolean {
+export function needsPersist(server: Server, request: AppendEntries): boolean {
   if (!isConsistent(server, request)) return false;
   return isNewer(server, request) || newEntries(server, request).length > 0;
 }
@@ -90,18 +90,18 @@ export function bringsEntries(server: Server, request: AppendEntries): boolean {
 function newEntries(server: Server, request: AppendEntries): readonly LogEntry[] {
   const { prevLogIndex, entries } = request;
   if (entries.length === 0) return NO_ENTRIES;
-  const isCareless = server.mistake === 'truncates without a conflict';
+  const alwaysTruncates = server.mistake === 'truncates without a conflict';
   const known = snapshotIndex(server) - prevLogIndex;
   const first = entries.findIndex(({ term }, i) => {
-    return i >= known && (isCareless || termAt(server, prevLogIndex + 1 + i) !== term);
+    return i >= known && (alwaysTruncates || termAt(server, prevLogIndex + 1 + i) !== term);
   });
   return first < 0 ? NO_ENTRIES : first === 0 ? entries : entries.slice(first);
 }
 
 /** Returns the facts that describe `append`. Must be called before it. */
-export function appending(server: Server, request: AppendEntries): readonly Fact[] {
+export function appendFacts(server: Server, request: AppendEntries): readonly Fact[] {
   const added = newEntries(server, request);
-  const kept = lastIndexOf(request) - added.length;
+  const kept = lastSentIndex(request) - added.length;
   const isConflict = added.length > 0 && kept < lastIndex(server);
   const cut: readonly Fact[] = isConflict ? [{ fact: 'truncated', index: kept + 1 }] : [];
   return [...cut, ...appendedAfter(kept, added)];
@@ -113,32 +113,32 @@ export function appending(server: Server, request: AppendEntries): readonly Fact
  */
 export function append(server: Server, request: AppendEntries): Partial<Server> {
   const added = newEntries(server, request);
-  const kept = lastIndexOf(request) - added.length - server.firstIndex + 1;
+  const kept = lastSentIndex(request) - added.length - server.firstIndex + 1;
   const log = added.length === 0 ? server.log : [...server.log.slice(0, kept), ...added];
   const commitIndex = Math.max(server.commitIndex, committedBy(request));
   return { ...follow(server, request), log, commitIndex };
 }
 
 /** A message from the leader of a term. */
-interface OfLeader extends WithTerm {
+interface LeaderMessage extends WithTerm {
   readonly leaderId: string;
 }
 
 /** Records the sender as the leader of its term. */
-export function follow(server: Server, request: OfLeader): Partial<Server> {
+export function follow(server: Server, request: LeaderMessage): Partial<Server> {
   return { ...asOfTerm(server, request), leaderId: request.leaderId };
 }
 
 /** min(leaderCommit, index of last new entry): beyond it the log may differ from the leader's. */
 function committedBy(request: AppendEntries): number {
-  return Math.min(request.leaderCommit, lastIndexOf(request));
+  return Math.min(request.leaderCommit, lastSentIndex(request));
 }
 
-function lastIndexOf({ prevLogIndex, entries }: AppendEntries): number {
+function lastSentIndex({ prevLogIndex, entries }: AppendEntries): number {
   return prevLogIndex + entries.length;
 }
 
-interface AppendAnswer {
+interface AppendReplyEffect {
   readonly type: 'AppendEntriesReply';
   readonly payload: Omit<AppendEntriesReply, 'type'>;
 }
@@ -147,32 +147,32 @@ interface AppendAnswer {
  * If the request ends before the follower's snapshot, the reply reports the follower's commit index
  * instead.
  */
-export function accept(server: Server, request: AppendEntries): AppendAnswer {
-  const last = lastIndexOf(request);
+export function accept(server: Server, request: AppendEntries): AppendReplyEffect {
+  const last = lastSentIndex(request);
   const matchIndex = last < snapshotIndex(server) ? server.commitIndex : last;
-  return answer(server, request, { success: true, matchIndex, conflict: null });
+  return createReply(server, request, { success: true, matchIndex, conflict: null });
 }
 
 /**
  * Rejects a request from an older term. The reply has no round, because the sender may be leader
  * again by now and would mistake it for a round of its new term.
  */
-export function refuseStale(server: Server, _request: AppendEntries): AppendAnswer {
-  return answer(server, {}, { success: false, matchIndex: 0, conflict: null });
+export function rejectStale(server: Server, _request: AppendEntries): AppendReplyEffect {
+  return createReply(server, {}, { success: false, matchIndex: 0, conflict: null });
 }
 
-export function refuse(server: Server, request: AppendEntries): AppendAnswer {
-  const conflict = conflictAt(server, request.prevLogIndex);
-  return answer(server, request, { success: false, matchIndex: 0, conflict });
+export function reject(server: Server, request: AppendEntries): AppendReplyEffect {
+  const conflict = findConflict(server, request.prevLogIndex);
+  return createReply(server, request, { success: false, matchIndex: 0, conflict });
 }
 
-type Said = Pick<AppendEntriesReply, 'success' | 'matchIndex' | 'conflict'>;
+type AppendResult = Pick<AppendEntriesReply, 'success' | 'matchIndex' | 'conflict'>;
 
-function answer(
+function createReply(
   { currentTerm: term }: Server,
   { round }: Pick<AppendEntries, 'round'>,
-  { success, matchIndex, conflict }: Said,
-): AppendAnswer {
+  { success, matchIndex, conflict }: AppendResult,
+): AppendReplyEffect {
   const payload = { term, success, matchIndex, conflict };
   return {
     type: 'AppendEntriesReply',
@@ -180,7 +180,7 @@ function answer(
   };
 }
 
-function conflictAt(server: Server, prevLogIndex: number): Conflict {
+function findConflict(server: Server, prevLogIndex: number): Conflict {
   const last = lastIndex(server);
   if (last < prevLogIndex) return { prevLogIndex, conflictTerm: null, conflictIndex: last + 1 };
   const conflictTerm = termAt(server, prevLogIndex);

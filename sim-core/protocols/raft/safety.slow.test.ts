@@ -4,15 +4,15 @@
  * The others have their own scenarios.
  */
 import { describe, expect, it } from 'vitest';
-import { below, ratio } from '../../base/integers.ts';
-import { keyedLuck } from '../../base/luck.ts';
+import { uniformBelow, ratio } from '../../base/integers.ts';
+import { keyedRng } from '../../base/rng.ts';
 import { ms } from '../../base/time.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { at, type ScriptedFault } from '../../kernel/script.ts';
 import { crash, heal, restart } from '../../network/faults.ts';
 import type { Network } from '../../network/rules.ts';
-import { runBuilt } from '../../run/run.ts';
-import type { Built } from '../../run/scenario.ts';
+import { runCluster } from '../../run/run.ts';
+import type { Cluster } from '../../run/scenario.ts';
 import { safety } from './claims/claims.ts';
 import { appliedTwice } from './claims/client-claims.ts';
 import { aCommandCommits } from './claims/commit-claims.ts';
@@ -23,26 +23,26 @@ const CLIENTS = ['A', 'B'];
 const RUNS = 60;
 
 /** Faults stop at this time, which leaves time to recover. */
-const CALM = 1200;
+const FAULTS_END = 1200;
 const END = 2000;
 
 describe('three servers', () => {
   it.each([
     ['lose, duplicate and reorder', harsh(), crashes],
-    ['are partitioned', harsh(), walls],
+    ['are partitioned', harsh(), partitions],
   ])('satisfy all five properties when they %s', (_, network, script) => {
     const stepper = standardStepper();
     for (let seed = 1; seed <= RUNS; seed++) {
       const built = cluster(network, script(seed));
       const spec = { scenario: '', variant: '', parameters: {}, seed, interventions: [] };
-      const { verdicts } = runBuilt(built, spec, { stepper });
+      const { verdicts } = runCluster(built, spec, { stepper });
       const wrong = verdicts.filter(({ outcome }) => outcome !== 'holds');
       expect(wrong, `seed ${seed}`).toEqual([]);
     }
   });
 });
 
-function cluster(network: Network, script: readonly ScriptedFault[]): Built {
+function cluster(network: Network, script: readonly ScriptedFault[]): Cluster {
   const options = {
     servers: SERVERS,
     electionTimeout: { low: ms(50), high: ms(100) },
@@ -85,37 +85,39 @@ function harsh(): Network {
 /** Every 200 ms a server crashes, and restarts before the next crash. */
 function crashes(seed: number): readonly ScriptedFault[] {
   return moments().flatMap((moment, n) => {
-    const victim = someone(seed, n);
+    const victim = pickServer(seed, n);
     return [
       at(ms(moment), crash(victim)),
-      at(ms(moment + 20 * drawn(seed, n, 8)), restart(victim)),
+      at(ms(moment + 20 * randomInt(seed, n, 8)), restart(victim)),
     ];
   });
 }
 
 /** Every 200 ms a server is isolated for 100 ms. One time in three it also crashes meanwhile. */
-function walls(seed: number): readonly ScriptedFault[] {
+function partitions(seed: number): readonly ScriptedFault[] {
   return moments().flatMap((moment, n) => {
-    const node = someone(seed, n);
+    const node = pickServer(seed, n);
     const alone = { type: 'partition', wall: { type: 'isolate', node } } as const;
-    const dies = drawn(seed, n, 3) === 1;
+    const alsoCrashes = randomInt(seed, n, 3) === 1;
     return [
       at(ms(moment), alone),
-      ...(dies ? [at(ms(moment + 50), crash(node)), at(ms(moment + 120), restart(node))] : []),
+      ...(alsoCrashes
+        ? [at(ms(moment + 50), crash(node)), at(ms(moment + 120), restart(node))]
+        : []),
       at(ms(moment + 100), heal()),
     ];
   });
 }
 
 function moments(): readonly number[] {
-  return Array.from({ length: CALM / 200 }, (_, n) => 200 * n + 100);
+  return Array.from({ length: FAULTS_END / 200 }, (_, n) => 200 * n + 100);
 }
 
-function someone(seed: number, n: number): string {
-  return SERVERS[below(SERVERS.length, keyedLuck(seed).u32('test', 'who', n))] ?? '';
+function pickServer(seed: number, n: number): string {
+  return SERVERS[uniformBelow(SERVERS.length, keyedRng(seed).u32('test', 'who', n))] ?? '';
 }
 
 /** Returns a random integer from 1 to `max`. */
-function drawn(seed: number, n: number, most: number): number {
-  return 1 + below(most, keyedLuck(seed).u32('test', 'how', n));
+function randomInt(seed: number, n: number, max: number): number {
+  return 1 + uniformBelow(max, keyedRng(seed).u32('test', 'how', n));
 }

@@ -13,7 +13,7 @@
  *                                                                            no majority heard
  *
  * Without PreVote there is no preCandidate state, and every election starts in candidate. On
- * TimeoutNow a follower becomes a candidate at once. The RPC handlers are in `remote-calls.ts`, and
+ * TimeoutNow a follower becomes a candidate at once. The RPC handlers are in `rpc-handlers.ts`, and
  * the leader state in `leader.ts`.
  *
  * The timers are keyed rather than tied to a state, so the election timer keeps running when a
@@ -30,7 +30,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../kernel/chart.ts';
+} from '../../kernel/machine.ts';
 import * as elections from './elections.ts';
 import { leader } from './leader.ts';
 import { configurationAt, lastIndex } from './log.ts';
@@ -42,14 +42,14 @@ import {
   persistVote,
   preVote,
   requestVote,
-} from './remote-calls.ts';
+} from './rpc-handlers.ts';
 import * as replication from './replication.ts';
 import * as rules from './rules.ts';
 import type { Server } from './server.ts';
-import { asksForLeader, awaitElection, LEADER, raft, type Settings } from './settings.ts';
-import { cutLog, fromSnapshot, isSnapshotDue, takeSnapshot } from './snapshots.ts';
+import { tracksLeaderContact, awaitElection, LEADER, raft, type Settings } from './settings.ts';
+import { compactLog, fromSnapshot, isSnapshotDue, takeSnapshot } from './snapshots.ts';
 
-export function serverChart(settings: Settings) {
+export function serverMachine(settings: Settings) {
   const isLeased = settings.reads === 'lease';
   return raft.createMachine({
     id: 'raft',
@@ -73,7 +73,7 @@ function follower(settings: Settings) {
   return raft.createStateConfig({
     always: followerReadRules(settings),
     on: {
-      electionTimeout: stand(settings),
+      electionTimeout: campaign(settings),
       RequestVote: requestVote(settings),
       AppendEntries: appendEntries(settings),
       RequestVoteReply: newerTerm,
@@ -115,7 +115,7 @@ function candidate(settings: Settings) {
     entry: [
       update(elections.startElection),
       awaitElection,
-      fact(elections.stands),
+      fact(elections.becameCandidate),
       ...persistVote(settings),
       broadcast(elections.requestVotes),
     ],
@@ -136,18 +136,18 @@ function candidate(settings: Settings) {
 }
 
 /** With membership changes, some servers may not campaign. */
-function stand({ preVote: asks, changes }: Settings) {
-  const target = asks === null ? 'candidate' : 'preCandidate';
+function campaign({ preVote: preVoteMode, changes }: Settings) {
+  const target = preVoteMode === null ? 'candidate' : 'preCandidate';
   if (changes === null) return target;
-  return [{ guard: when(elections.mayStand), target }, { actions: awaitElection }] as const;
+  return [{ guard: when(elections.canCampaign), target }, { actions: awaitElection }] as const;
 }
 
 /** TimeoutNow comes from the leader, so it skips the pre-vote. */
 function timeoutNow() {
   return {
-    guard: when(elections.isTimeoutOfNow),
+    guard: when(elections.acceptsTimeoutNow),
     target: 'candidate',
-    actions: update(elections.standForTransfer),
+    actions: update(elections.campaignForTransfer),
   } as const;
 }
 
@@ -157,13 +157,13 @@ function inAnyState(settings: Settings) {
   const isDue = (server: Server) => isSnapshotDue(server, snapshotAfter ?? Infinity);
   // The snapshot is persisted before the compacted log (`index.ts`), so a crash in between leaves
   // both.
-  const compact = [update(takeSnapshot), persist(), update(cutLog), persist()];
+  const compact = [update(takeSnapshot), persist(), update(compactLog), persist()];
   const forget = { leaderTimeout: { actions: update(elections.forgetLeader) } };
   return {
     ...(snapshotAfter === null ? {} : { always: { guard: when(isDue), actions: compact } }),
     on: {
       PreVote: preVote(settings),
-      ...(asksForLeader(settings) ? forget : {}),
+      ...(tracksLeaderContact(settings) ? forget : {}),
     },
   };
 }
@@ -171,23 +171,23 @@ function inAnyState(settings: Settings) {
 /** Redirects requests that only a leader can handle. */
 function notLeading(settings: Settings) {
   const newerTerm = adoptNewerTerm(settings);
-  const elsewhere = { actions: reply(replication.notLeader) };
-  const { snapshotAfter, changes, transfers, sessionsExpire, reads: way } = settings;
+  const redirect = { actions: reply(replication.notLeader) };
+  const { snapshotAfter, changes, transfers, sessionsExpire, reads: readMode } = settings;
   const snapshots = { InstallSnapshot: installSnapshot(settings), InstallSnapshotReply: newerTerm };
   const members = {
-    AddServer: elsewhere,
-    AddLearner: elsewhere,
-    RemoveServer: elsewhere,
-    ChangeConfiguration: elsewhere,
+    AddServer: redirect,
+    AddLearner: redirect,
+    RemoveServer: redirect,
+    ChangeConfiguration: redirect,
   };
   return {
     ...(settings.preVote === null ? {} : { PreVoteReply: newerTerm }),
     ...(snapshotAfter === null ? {} : snapshots),
     ...(changes === null ? {} : members),
-    ...(transfers ? { TransferLeadership: elsewhere } : {}),
-    ...(sessionsExpire ? { RegisterClient: elsewhere, KeepAlive: elsewhere } : {}),
-    ...(way === null ? {} : { ClientQuery: elsewhere }),
-    ...(way === null ? {} : { ReadIndex: { actions: reply(reads.refuseReadIndex) } }),
+    ...(transfers ? { TransferLeadership: redirect } : {}),
+    ...(sessionsExpire ? { RegisterClient: redirect, KeepAlive: redirect } : {}),
+    ...(readMode === null ? {} : { ClientQuery: redirect }),
+    ...(readMode === null ? {} : { ReadIndex: { actions: reply(reads.rejectReadIndex) } }),
   };
 }
 
@@ -197,14 +197,14 @@ function followerReads({ followersRead }: Settings) {
     ClientQuery: [
       {
         guard: when(reads.knowsLeader),
-        actions: [update(reads.askReadIndex), send(reads.readIndexRequest)],
+        actions: [update(reads.queueFollowerRead), send(reads.readIndexRequest)],
       },
       { actions: reply(replication.notLeader) },
     ],
     ReadIndexReply: [
       {
-        guard: when(reads.isIndexRefused),
-        actions: [send(reads.refuseFollowerRead), update(reads.dropFollowerRead)],
+        guard: when(reads.isIndexRejected),
+        actions: [send(reads.rejectFollowerRead), update(reads.dropFollowerRead)],
       },
       { actions: update(reads.noteReadIndex) },
     ],
@@ -212,10 +212,11 @@ function followerReads({ followersRead }: Settings) {
 }
 
 function followerReadRules({ followersRead, applying }: Settings) {
-  const answersToApplied = (server: Server) => reads.answersToApplied(server, applying.answer);
+  const followerReadReplies = (server: Server) =>
+    reads.followerReadReplies(server, applying.answer);
   const rule = {
     guard: when(reads.hasAppliedReads),
-    actions: [send(answersToApplied), update(reads.forgetApplied)],
+    actions: [send(followerReadReplies), update(reads.forgetApplied)],
   };
   return followersRead ? [rule] : [];
 }
@@ -224,7 +225,7 @@ type Disk = Partial<Pick<Server, 'currentTerm' | 'votedFor' | 'log' | 'firstInde
 
 /** Restores the durable fields from disk and initialises the rest. */
 export function initialServer(
-  { first, initial, changes, mistake, reads: way }: Settings,
+  { first, initial, changes, mistake, reads: readMode }: Settings,
   { self, restored }: PartInput,
 ): Server {
   const disk = (restored ?? {}) as Disk;
@@ -249,7 +250,7 @@ export function initialServer(
     ...(mistake === 'answers by index' ? { waiting: {} } : {}),
     ...(changes === null ? {} : { first }),
     // Just before the crash the server may have heard from a leader whose lease relies on it.
-    ...(way === 'lease' && restored !== null ? { led: true } : {}),
+    ...(readMode === 'lease' && restored !== null ? { led: true } : {}),
   };
   const whole = snapshot === null ? server : { ...server, ...fromSnapshot(server, snapshot) };
   return { ...whole, configuration: configurationAt(whole, lastIndex(whole)) };

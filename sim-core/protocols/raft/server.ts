@@ -6,10 +6,10 @@ import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Configuration } from './configuration.ts';
-import type { Changing } from './membership.ts';
+import type { PendingChanges } from './membership.ts';
 import type { Command, LogEntry, Sessions, SnapshotData } from './messages.ts';
 import type { Mistake } from './mistakes.ts';
-import type { FollowerRead, Reading } from './reads.ts';
+import type { FollowerRead, ReadState } from './reads.ts';
 import type { Transfer } from './transfer.ts';
 
 export type Server = {
@@ -62,16 +62,16 @@ export type Server = {
   readonly transferTerm?: number;
 
   // On leaders: the next index and match index of each server.
-  readonly nextIndex: Places;
-  readonly matchIndex: Places;
+  readonly nextIndex: IndexByServer;
+  readonly matchIndex: IndexByServer;
   /** The servers that replied since the last quorum check (thesis, 6.2). */
   readonly heard: readonly NodeId[];
-  readonly reading?: Reading;
-  readonly changing?: Changing;
+  readonly reading?: ReadState;
+  readonly changing?: PendingChanges;
   readonly transfer?: Transfer | null;
 };
 
-export type Places = { readonly [server: NodeId]: number };
+export type IndexByServer = { readonly [server: NodeId]: number };
 
 type ClusterTime = { readonly time: Micros; readonly at: Micros };
 

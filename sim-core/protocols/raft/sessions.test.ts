@@ -1,24 +1,29 @@
 /** Session expiry (thesis, section 6.3): applying logs whose clients go idle. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
-import { applying } from './applying.ts';
+import { createApplier } from './applying.ts';
 import { counter } from './index.ts';
 import { expire } from './sessions.ts';
 import { server } from './testing/servers.ts';
-import { startClock, tellTime } from './time.ts';
+import { startClock, advanceClock } from './time.ts';
 
 const TIMEOUT = ms(500);
 
 /** Parses a log. `100 A adds 1` is A's first command, timestamped 100 ms, in its session 1. */
-function entriesOf(log) {
+function parseLog(log) {
   return log.map((line) => {
     const [at, clientId, verb, number = '0'] = line.split(' ');
     const clock = ms(Number(at));
-    const aside = { clientId, sequenceNum: -1 };
-    if (verb === 'registers') return { term: 1, clock, command: { ...aside, command: REGISTER } };
+    const sessionRequest = { clientId, sequenceNum: -1 };
+    if (verb === 'registers')
+      return { term: 1, clock, command: { ...sessionRequest, command: REGISTER } };
     const session = clientId === 'A' ? 1 : 2;
     if (verb === 'stays') {
-      return { term: 1, clock, command: { ...aside, session, command: { op: 'KeepAlive' } } };
+      return {
+        term: 1,
+        clock,
+        command: { ...sessionRequest, session, command: { op: 'KeepAlive' } },
+      };
     }
     const command = { op: 'add', by: 1 };
     return { term: 1, clock, command: { clientId, sequenceNum: Number(number), session, command } };
@@ -29,10 +34,10 @@ const REGISTER = { op: 'RegisterClient' };
 const BOTH = ['0 A registers', '0 B registers'];
 
 /** Returns the counter after this log, and the leader's reply to the last entry. */
-function carriedOut(log, { mistake = null, steady = 0, known = 0 } = {}) {
+function applyLog(log, { mistake = null, steady = 0, known = 0 } = {}) {
   const rules = { isEnabled: true, timeout: TIMEOUT, mistake, emitsStates: true };
-  const { apply, answers } = applying(counter(), rules);
-  const entries = entriesOf(log);
+  const { apply, answers } = createApplier(counter(), rules);
+  const entries = parseLog(log);
   const before = server({ currentTerm: 1, log: entries, commitIndex: known, state: 0 });
   const earlier = { ...before, ...apply(before, { type: '', steady: 0 }) };
   const now = { ...earlier, commitIndex: entries.length };
@@ -72,17 +77,17 @@ describe('a command', () => {
       ['10 A adds 1', '300 A stays', '600 B adds 1', '610 A adds 1'],
       '2 OK',
     ],
-  ])('%s', (_, log, then) => {
-    expect(carriedOut([...BOTH, ...log])).toBe(then);
+  ])('%s', (_, log, expected) => {
+    expect(applyLog([...BOTH, ...log])).toBe(expected);
   });
 
   it('is not executed for a client that has not registered', () => {
-    expect(carriedOut(['0 A adds 1'])).toBe('0 SESSION_EXPIRED');
+    expect(applyLog(['0 A adds 1'])).toBe('0 SESSION_EXPIRED');
   });
 
   it('is executed again by servers that treat its client as new', () => {
     const log = [...BOTH, '10 A adds 1', '511 B adds 1', '520 A adds 1'];
-    expect(carriedOut(log, { mistake: 'recreates expired sessions' })).toBe('3 OK');
+    expect(applyLog(log, { mistake: 'recreates expired sessions' })).toBe('3 OK');
   });
 });
 
@@ -91,12 +96,12 @@ describe("a server's own clock", () => {
   const mistake = 'expires sessions by its own clock';
 
   it('gives a paused server a different state after the same log', () => {
-    expect(carriedOut(log, { mistake, known: 3, steady: ms(400) })).toBe('2 OK');
-    expect(carriedOut(log, { mistake, known: 3, steady: ms(600) })).toBe('3 OK');
+    expect(applyLog(log, { mistake, known: 3, steady: ms(400) })).toBe('2 OK');
+    expect(applyLog(log, { mistake, known: 3, steady: ms(600) })).toBe('3 OK');
   });
 
   it('makes no difference if the log has the time', () => {
-    expect(carriedOut(log, { known: 3, steady: ms(600) })).toBe('2 OK');
+    expect(applyLog(log, { known: 3, steady: ms(600) })).toBe('2 OK');
   });
 });
 
@@ -113,7 +118,7 @@ describe('the cluster time', () => {
     const leader = server({ log: [last] });
     const begun = { ...leader, ...startClock(leader, { type: '', steady: 50 }) };
     expect(begun.clock).toEqual({ time: 700, at: 50 });
-    expect(tellTime(begun, { type: '', steady: 80 }).clock).toEqual({ time: 730, at: 80 });
+    expect(advanceClock(begun, { type: '', steady: 80 }).clock).toEqual({ time: 730, at: 80 });
   });
 
   it('continues from the snapshot if no entry follows it', () => {

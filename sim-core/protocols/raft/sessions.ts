@@ -19,26 +19,30 @@ export interface SessionRules {
 }
 
 /** A command's status in the session table before it is executed. */
-export type Known =
+export type CommandStatus =
   | { readonly is: 'new' | 'expired' | 'registers' | 'keeps alive' }
   | { readonly is: 'recalled'; readonly response: Json };
 
-export function sessionOf(sessions: Sessions, command: Command): Session | undefined {
-  const key = keyOf(command);
+export function findSession(sessions: Sessions, command: Command): Session | undefined {
+  const key = getSessionKey(command);
   return Object.hasOwn(sessions, key) ? sessions[key] : undefined;
 }
 
 /** Returns the session id if the client has registered, and otherwise its name. */
-function keyOf({ clientId, session }: Command): string {
+function getSessionKey({ clientId, session }: Command): string {
   return session === undefined ? clientId : String(session);
 }
 
-export function knownOf(sessions: Sessions, command: Command, rules: SessionRules): Known {
+export function getCommandStatus(
+  sessions: Sessions,
+  command: Command,
+  rules: SessionRules,
+): CommandStatus {
   if (!rules.isEnabled) return { is: 'new' };
-  const op = opOf(command);
+  const op = getOp(command);
   if (rules.timeout !== null && op === 'RegisterClient') return { is: 'registers' };
-  const session = sessionOf(sessions, command);
-  if (session === undefined) return { is: mayBegin(rules) ? 'new' : 'expired' };
+  const session = findSession(sessions, command);
+  if (session === undefined) return { is: canStartSession(rules) ? 'new' : 'expired' };
   if (rules.timeout !== null && op === 'KeepAlive') return { is: 'keeps alive' };
   if (session.sequenceNum < command.sequenceNum) return { is: 'new' };
   const isLast = session.sequenceNum === command.sequenceNum || rules.timeout === null;
@@ -47,17 +51,17 @@ export function knownOf(sessions: Sessions, command: Command, rules: SessionRule
 }
 
 /** A command may start its own session if sessions never expire. */
-function mayBegin({ timeout, mistake }: SessionRules): boolean {
-  const isCareless =
+function canStartSession({ timeout, mistake }: SessionRules): boolean {
+  const recreatesSessions =
     mistake === 'recreates expired sessions' || mistake === 'expires sessions by its own clock';
-  return timeout === null || isCareless;
+  return timeout === null || recreatesSessions;
 }
 
-function opOf({ command }: Command): string {
+function getOp({ command }: Command): string {
   return String((command as { readonly op?: string } | null)?.op ?? '');
 }
 
-interface Heard {
+interface LoggedCommand {
   readonly command: Command;
   /** The index of the command's entry, which is also the id of a session that starts there. */
   readonly index: number;
@@ -65,16 +69,17 @@ interface Heard {
 }
 
 /** Returns the table after an executed command, or after one that only refreshes its session. */
-export function remember(
+export function updateSessions(
   sessions: Sessions,
-  { command, index, now }: Heard,
-  { known, response }: { readonly known: Known; readonly response: Json },
+  { command, index, now }: LoggedCommand,
+  { known, response }: { readonly known: CommandStatus; readonly response: Json },
   rules: SessionRules,
 ): Sessions {
   if (!rules.isEnabled) return sessions;
   const { sequenceNum } = command;
-  if (rules.timeout === null) return { ...sessions, [keyOf(command)]: { sequenceNum, response } };
-  const key = known.is === 'registers' ? String(index) : keyOf(command);
+  if (rules.timeout === null)
+    return { ...sessions, [getSessionKey(command)]: { sequenceNum, response } };
+  const key = known.is === 'registers' ? String(index) : getSessionKey(command);
   const before = sessions[key];
   const last = known.is === 'new' || !before ? { sequenceNum, response } : before;
   return { ...sessions, [key]: { ...last, lastActive: now } };

@@ -1,7 +1,7 @@
 /** Settings, input types and timers shared by the states of a Raft server. */
 import type { Json } from '../../base/json.ts';
-import { chartOf, setTimer } from '../../kernel/chart.ts';
-import type { Applying } from './applying.ts';
+import { defineMachine, setTimer } from '../../kernel/machine.ts';
+import type { Applier } from './applying.ts';
 import type { Configuration } from './configuration.ts';
 import type { ChangeRule } from './membership.ts';
 import type {
@@ -33,7 +33,7 @@ export interface Settings {
   readonly first: Configuration;
   /** The state machine's state before any command. */
   readonly initial: Json;
-  readonly applying: Applying;
+  readonly applying: Applier;
   readonly commitment: Commitment;
   readonly persistsVotes: boolean;
   readonly stepsDownWithoutQuorum: boolean;
@@ -84,7 +84,7 @@ type Message =
 
 export type Input = Timers | Delivered<Message>;
 
-export const raft = chartOf<Server, Input>()();
+export const raft = defineMachine<Server, Input>()();
 
 export const ELECTION = { name: 'electionTimeout', key: '' } as const;
 export const HEARTBEAT = { name: 'heartbeat', key: '' } as const;
@@ -96,12 +96,12 @@ export const TRANSFER = { name: 'transferTimeout', key: '' } as const;
 export const awaitElection = setTimer(() => ELECTION);
 
 /** True if the server needs to know when it last heard from a leader. */
-export function asksForLeader({ preVote, refusesVotesWhileLed }: Settings): boolean {
+export function tracksLeaderContact({ preVote, refusesVotesWhileLed }: Settings): boolean {
   return preVote === 'full' || refusesVotesWhileLed;
 }
 
 /** Inputs that may cause an entry to be appended or applied. */
-export const STAMPED = [
+export const TIMESTAMPED_INPUTS = [
   'electionTimeout',
   'RequestVoteReply',
   'AppendEntries',

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
-import { watch } from '../../testing/tiny.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { counter, raftClient, raftServer } from './index.ts';
 
 const SERVERS = ['S1', 'S2', 'S3'];
 
 /** Returns the length of the longest log after a run, and the counter's value. */
-function endOf(seconds: number, snapshotAfter: number) {
+function measureRun(seconds: number, snapshotAfter: number) {
   const options = { servers: SERVERS, machine: counter(), heartbeat: ms(50), snapshotAfter };
   const client = { servers: SERVERS, commands: [{ op: 'add', by: 1 }], repeat: true };
-  const { trace } = watch({
+  const { trace } = runTiny({
     nodes: [
       ...SERVERS.map((name) => {
         return raftServer(name, { ...options, electionTimeout: { low: ms(150), high: ms(300) } });
@@ -33,8 +33,8 @@ function endOf(seconds: number, snapshotAfter: number) {
 }
 
 it('snapshots keep a log from growing with the run', () => {
-  const [short, long] = [endOf(1, 10), endOf(3, 10)];
+  const [short, long] = [measureRun(1, 10), measureRun(3, 10)];
   expect(long.sum).toBeGreaterThan(2 * short.sum);
   expect(long.longest).toBeLessThan(25);
-  expect(endOf(3, 100_000).longest).toBeGreaterThan(long.sum);
+  expect(measureRun(3, 100_000).longest).toBeGreaterThan(long.sum);
 });

@@ -37,7 +37,7 @@ export function takeSnapshot(server: Server): Partial<Server> {
   return { snapshot };
 }
 
-export function cutLog(server: Server): Partial<Server> {
+export function compactLog(server: Server): Partial<Server> {
   const firstIndex = (server.snapshot?.lastIndex ?? 0) + 1;
   return { log: entriesFrom(server, firstIndex), firstIndex };
 }
@@ -50,15 +50,15 @@ export function cutLog(server: Server): Partial<Server> {
 export function fromSnapshot(server: Server, snapshot: Snapshot): Partial<Server> {
   const { lastIndex: last, lastTerm, state, sessions } = snapshot;
   const restored = { snapshot, commitIndex: last, lastApplied: last, state, sessions };
-  const isWhole = server.firstIndex <= last;
-  const isOther = isWhole && termAt(server, last) !== lastTerm;
-  if (isOther) return { ...restored, log: NO_ENTRIES, firstIndex: last + 1 };
-  return { ...restored, ...cutLog({ ...server, snapshot }) };
+  const isUncompacted = server.firstIndex <= last;
+  const conflicts = isUncompacted && termAt(server, last) !== lastTerm;
+  if (conflicts) return { ...restored, log: NO_ENTRIES, firstIndex: last + 1 };
+  return { ...restored, ...compactLog({ ...server, snapshot }) };
 }
 
 // Leaders.
 
-export function maySendSnapshot({ mistake }: Server): boolean {
+export function canSendSnapshot({ mistake }: Server): boolean {
   return mistake !== 'sends no snapshots';
 }
 
@@ -93,7 +93,7 @@ export function commitSnapshot(server: Server, request: InstallSnapshot): Partia
   return { ...follow(server, request), commitIndex };
 }
 
-export function installing(
+export function installedFact(
   _server: Server,
   { lastIndex: index, lastTerm: term }: InstallSnapshot,
 ): Fact {
@@ -115,13 +115,13 @@ export function installSnapshot(server: Server, request: InstallSnapshot): Parti
   };
 }
 
-interface InstallAnswer {
+interface SnapshotReplyEffect {
   readonly type: 'InstallSnapshotReply';
   readonly payload: Omit<InstallSnapshotReply, 'type'>;
 }
 
 /** Up to its commitIndex, the follower's log matches that of every later leader. */
-export function acceptSnapshot(server: Server, { round }: InstallSnapshot): InstallAnswer {
+export function acceptSnapshot(server: Server, { round }: InstallSnapshot): SnapshotReplyEffect {
   const payload = { term: server.currentTerm, matchIndex: server.commitIndex };
   return {
     type: 'InstallSnapshotReply',
@@ -129,6 +129,6 @@ export function acceptSnapshot(server: Server, { round }: InstallSnapshot): Inst
   };
 }
 
-export function refuseSnapshot({ currentTerm }: Server): InstallAnswer {
+export function rejectSnapshot({ currentTerm }: Server): SnapshotReplyEffect {
   return { type: 'InstallSnapshotReply', payload: { term: currentTerm, matchIndex: 0 } };
 }

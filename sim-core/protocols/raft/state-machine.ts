@@ -15,7 +15,7 @@ export function register(): StateMachine {
   return {
     initial: null,
     apply(state, command) {
-      const { op, value = null } = fieldsOf(command);
+      const { op, value = null } = getFields(command);
       const next = op === 'write' ? value : state;
       return [next, next];
     },
@@ -27,7 +27,7 @@ export function counter(): StateMachine {
   return {
     initial: 0,
     apply(state, command) {
-      const { op, by } = fieldsOf(command);
+      const { op, by } = getFields(command);
       const next = op === 'add' ? Number(state) + Number(by) : state;
       return [next, next];
     },
@@ -43,7 +43,7 @@ export function lock(): StateMachine {
   return {
     initial: null,
     apply(state, command) {
-      const { op, owner = null } = fieldsOf(command);
+      const { op, owner = null } = getFields(command);
       const granted = op === 'acquire' ? state === null : state === owner;
       const next = granted ? (op === 'acquire' ? owner : null) : state;
       return [next, { granted, owner: next }];
@@ -51,7 +51,7 @@ export function lock(): StateMachine {
   };
 }
 
-function fieldsOf(command: Json): { readonly [field: string]: Json | undefined } {
+function getFields(command: Json): { readonly [field: string]: Json | undefined } {
   return typeof command === 'object' && command !== null && !isList(command) ? command : {};
 }
 

@@ -7,19 +7,19 @@ import type { Micros } from '../../base/time.ts';
 import type { Server } from './server.ts';
 
 /** Every input that may append an entry carries the server's monotonic clock. */
-export interface Stamped {
+export interface TimestampedInput {
   readonly type: string;
   readonly steady?: Micros;
 }
 
 export function startClock(
   { log, snapshot }: Server,
-  { steady = 0 }: Stamped,
+  { steady = 0 }: TimestampedInput,
 ): Pick<Server, 'clock'> {
   const time = log.at(-1)?.clock ?? snapshot?.clock ?? 0;
   return { clock: { time, at: steady } };
 }
 
-export function tellTime({ clock }: Server, { steady = 0 }: Stamped): Partial<Server> {
+export function advanceClock({ clock }: Server, { steady = 0 }: TimestampedInput): Partial<Server> {
   return clock ? { clock: { time: clock.time + steady - clock.at, at: steady } } : {};
 }

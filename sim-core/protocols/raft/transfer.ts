@@ -17,28 +17,28 @@ export type Transfer = Pick<Command, 'clientId' | 'sequenceNum'> & {
   readonly isSent: boolean;
 };
 
-function targetOf({ command }: TransferLeadership): NodeId {
+function getTarget({ command }: TransferLeadership): NodeId {
   return String((command as { readonly target?: NodeId }).target ?? ''); // See `messages.ts`.
 }
 
 /** Learners cannot become leader. */
-export function mayTransfer(server: Server, request: TransferLeadership): boolean {
-  const target = targetOf(request);
+export function canTransfer(server: Server, request: TransferLeadership): boolean {
+  const target = getTarget(request);
   return target !== server.self && isVoter(server.configuration, target);
 }
 
 /** Replaces any earlier transfer, whose operator is notified. */
 export function startTransfer(_server: Server, request: TransferLeadership): Partial<Server> {
   const { clientId, sequenceNum } = request;
-  return { transfer: { clientId, sequenceNum, to: targetOf(request), isSent: false } };
+  return { transfer: { clientId, sequenceNum, to: getTarget(request), isSent: false } };
 }
 
 /** True for a retry of the transfer in progress. A retry does not extend the timeout. */
-export function isUnderWay({ transfer }: Server, request: TransferLeadership): boolean {
-  return transfer?.to === targetOf(request);
+export function isInProgress({ transfer }: Server, request: TransferLeadership): boolean {
+  return transfer?.to === getTarget(request);
 }
 
-export function noteAsker({ transfer }: Server, request: TransferLeadership): Partial<Server> {
+export function recordOperator({ transfer }: Server, request: TransferLeadership): Partial<Server> {
   const { clientId, sequenceNum } = request;
   return transfer ? { transfer: { ...transfer, clientId, sequenceNum } } : {};
 }
@@ -47,8 +47,8 @@ export function bringUpToDate(server: Server): readonly Outgoing[] {
   return server.transfer ? [appendEntriesTo(server, server.transfer.to)] : [];
 }
 
-export function refuseTransfer({ self }: Server, request: TransferLeadership): ReplyEffect {
-  const response = targetOf(request) === self ? 'it leads already' : 'it is no voter';
+export function rejectTransfer({ self }: Server, request: TransferLeadership): ReplyEffect {
+  const response = getTarget(request) === self ? 'it leads already' : 'it is no voter';
   const payload = { status: 'REFUSED', response, leaderHint: self } as const;
   return { type: 'ClientReply', payload };
 }
@@ -73,7 +73,7 @@ export function noteTimeoutNow({ transfer }: Server): Partial<Server> {
 }
 
 /** Redirects clients to the target, which will be the next leader. */
-export function sendToTarget({ transfer }: Server): ReplyEffect {
+export function redirectToTarget({ transfer }: Server): ReplyEffect {
   const leaderHint = transfer?.to ?? null;
   return {
     type: 'ClientReply',
@@ -82,7 +82,7 @@ export function sendToTarget({ transfer }: Server): ReplyEffect {
 }
 
 /** Reports the outcome to the operator. */
-export function answerTransfer({ transfer }: Server, status: Status): readonly Outgoing[] {
+export function replyToTransfer({ transfer }: Server, status: Status): readonly Outgoing[] {
   if (!transfer) return [];
   return [toClient(transfer, { status, response: null, leaderHint: transfer.to })];
 }

@@ -5,10 +5,10 @@
  */
 import type { Json } from '../../base/json.ts';
 import { address, type NodeId } from '../../base/names.ts';
-import { call, chartOf, send, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, send, update, when } from '../../kernel/machine.ts';
 import type { Outgoing, PartCall, Payload } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
-import type { CommandCall, LinkChange, Replied } from './messages.ts';
+import type { CommandCall, LinkChange, ReplyMessage } from './messages.ts';
 
 export type Client = {
   readonly self: string;
@@ -25,66 +25,66 @@ export type Client = {
   readonly pending: { readonly [request: string]: string };
 };
 
-const { createMachine } = chartOf<Client, CommandCall | Replied | LinkChange>()();
+const { createMachine } = defineMachine<Client, CommandCall | ReplyMessage | LinkChange>()();
 
-export const clientChart = createMachine({
+export const clientMachine = createMachine({
   id: 'redis client',
   context: ({ input }) => initialClient(input),
   on: {
     command: [
-      { guard: when(isDown), actions: [call(failAtOnce), update(tryNext)] },
-      { actions: [update(count), send(command)] },
+      { guard: when(isDown), actions: [call(failImmediately), update(tryNext)] },
+      { actions: [update(registerRequest), send(command)] },
     ],
-    reply: { guard: when(isPending), actions: [call(result), update(forget)] },
+    reply: { guard: when(isPending), actions: [call(result), update(clearPending)] },
     'link.down': {
       guard: when(isServer),
-      actions: [call(failAll), update(lose)],
+      actions: [call(failAll), update(markDown)],
     },
-    'link.up': { guard: when(isServer), actions: update(regain) },
+    'link.up': { guard: when(isServer), actions: update(markUp) },
   },
 });
 
 /** Request ids must not be reused after a restart. */
-const LIVES = 100_000;
+const IDS_PER_INCARNATION = 100_000;
 
 function initialClient({ self, opened, lives = 0 }: PartInput): Client {
   const { servers } = opened as { readonly servers: readonly NodeId[] };
-  const sent = lives * LIVES;
+  const sent = lives * IDS_PER_INCARNATION;
   return { self: self.node, servers, place: 0, down: [], sent, pending: {} };
 }
 
-function serverOf({ servers, place }: Client): NodeId {
+function getServer({ servers, place }: Client): NodeId {
   return servers[place] ?? '';
 }
 
 function isDown(client: Client): boolean {
-  return client.down.includes(serverOf(client));
+  return client.down.includes(getServer(client));
 }
 
-function requestOf({ self, sent }: Client): string {
+function getRequestId({ self, sent }: Client): string {
   return `${self}:${sent}`;
 }
 
-function count(client: Client, { from }: CommandCall): Partial<Client> {
+function registerRequest(client: Client, { from }: CommandCall): Partial<Client> {
   const next = { ...client, sent: client.sent + 1 };
-  return { sent: next.sent, pending: { ...client.pending, [requestOf(next)]: from } };
+  return { sent: next.sent, pending: { ...client.pending, [getRequestId(next)]: from } };
 }
 
-function command(client: Client, { command: asked }: CommandCall): Outgoing {
-  const { type, ...payload } = asked;
-  const to = address(serverOf(client), 'redis');
-  return { to, type, payload: payload as Payload, request: requestOf(client) };
+function command(client: Client, { command: requested }: CommandCall): Outgoing {
+  const { type, ...payload } = requested;
+  const to = address(getServer(client), 'redis');
+  return { to, type, payload: payload as Payload, request: getRequestId(client) };
 }
 
-function isPending({ pending }: Client, { request }: Replied): boolean {
+function isPending({ pending }: Client, { request }: ReplyMessage): boolean {
   return Object.hasOwn(pending, request);
 }
 
-function result({ pending }: Client, { request, value = null, error }: Replied): PartCall {
+function result({ pending }: Client, { request, value = null, error }: ReplyMessage): PartCall {
   return resultFor(pending[request] ?? '', value, error ? `ResponseError: ${error}` : '');
 }
 
-function forget({ pending }: Client, { request }: Replied): Partial<Client> {
+function clearPending({ pending }: Client, { request }: ReplyMessage): Partial<Client> {
   const { [request]: _done, ...rest } = pending;
   return { pending: rest };
 }
@@ -93,7 +93,7 @@ function resultFor(part: string, value: Json, error: string): PartCall {
   return { part, type: 'result', payload: { value, error } };
 }
 
-function failAtOnce(_client: Client, { from }: CommandCall): PartCall {
+function failImmediately(_client: Client, { from }: CommandCall): PartCall {
   return resultFor(from, null, 'ConnectionError: Connection refused.');
 }
 
@@ -107,12 +107,12 @@ function isServer(client: Client, { peer }: LinkChange): boolean {
   return client.servers.includes(peer);
 }
 
-function lose(client: Client, { peer }: LinkChange): Partial<Client> {
-  const isOwn = peer === serverOf(client);
+function markDown(client: Client, { peer }: LinkChange): Partial<Client> {
+  const isOwn = peer === getServer(client);
   return { down: [...client.down, peer], ...(isOwn ? { pending: {}, ...tryNext(client) } : {}) };
 }
 
-function regain({ down }: Client, { peer }: LinkChange): Partial<Client> {
+function markUp({ down }: Client, { peer }: LinkChange): Partial<Client> {
   return { down: down.filter((one) => one !== peer) };
 }
 

@@ -23,7 +23,7 @@ type Script = (call: Call, keys: readonly string[], args: readonly string[]) => 
 export type Call = (command: Command) => Reply;
 export type Scripts = { readonly [name: string]: Script };
 
-export interface Carried {
+export interface CommandResult {
   readonly db: Database;
   readonly reply: Reply;
   /** Keys that the command wrote. Defaults to none. */
@@ -42,11 +42,18 @@ const INT64_MAX = 0x7fff_ffff_ffff_ffffn;
 const INT64_MIN = -INT64_MAX - 1n;
 
 /** @param now the time on the server's clock */
-export function carryOut(db: Database, command: Command, now: Micros, scripts: Scripts): Carried {
-  const keeps = (reply: Reply): Carried => ({ db, reply });
+export function executeCommand(
+  db: Database,
+  command: Command,
+  now: Micros,
+  scripts: Scripts,
+): CommandResult {
+  const unchanged = (reply: Reply): CommandResult => ({ db, reply });
   switch (command.type) {
     case 'EVAL':
-      return evaluate(db, command, scripts, (data, call) => carryOut(data, call, now, scripts));
+      return evaluate(db, command, scripts, (data, call) =>
+        executeCommand(data, call, now, scripts),
+      );
     case 'FLUSHDB':
       return { db: {}, reply: 'OK', keys: Object.keys(db) };
     case 'SETNX':
@@ -54,12 +61,12 @@ export function carryOut(db: Database, command: Command, now: Micros, scripts: S
     case 'SET':
       return set(db, command, now);
     default: {
-      const entry = entryOf(db, command.key);
+      const entry = getEntry(db, command.key);
       const isHash = typeof entry?.value === 'object';
       const wantsHash = command.type.startsWith('H');
-      const takesAll = ['DEL', 'EXISTS', 'PTTL', 'PEXPIRE'].includes(command.type);
-      if (entry && !takesAll && isHash !== wantsHash) return keeps(WRONGTYPE);
-      return onEntry(db, command, now, entry);
+      const acceptsAnyType = ['DEL', 'EXISTS', 'PTTL', 'PEXPIRE'].includes(command.type);
+      if (entry && !acceptsAnyType && isHash !== wantsHash) return unchanged(WRONGTYPE);
+      return executeOnKey(db, command, now, entry);
     }
   }
 }
@@ -77,61 +84,66 @@ export function replyAsReplica(
   const live = Object.entries(db).filter(([, { until }]) => until === 0 || now < until);
   const execute: Execute = (data, call) => {
     if (call.type === 'EVAL') return evaluate(data, call, scripts, execute);
-    return isWrite(call) ? { db: data, reply: READONLY } : carryOut(data, call, now, scripts);
+    return isWrite(call) ? { db: data, reply: READONLY } : executeCommand(data, call, now, scripts);
   };
   return execute(Object.fromEntries(live), command).reply;
 }
 
-type Execute = (db: Database, command: Command) => Carried;
+type Execute = (db: Database, command: Command) => CommandResult;
 
-type OnEntry = Exclude<Command, { type: 'EVAL' | 'FLUSHDB' | 'SETNX' | 'SET' }>;
+type KeyCommand = Exclude<Command, { type: 'EVAL' | 'FLUSHDB' | 'SETNX' | 'SET' }>;
 
-function onEntry(db: Database, command: OnEntry, now: Micros, entry: Entry | undefined): Carried {
+function executeOnKey(
+  db: Database,
+  command: KeyCommand,
+  now: Micros,
+  entry: Entry | undefined,
+): CommandResult {
   const { key } = command;
   const hash = typeof entry?.value === 'object' ? entry.value : [];
   const text = typeof entry?.value === 'string' ? entry.value : null;
-  const keeps = (reply: Reply): Carried => ({ db, reply });
+  const unchanged = (reply: Reply): CommandResult => ({ db, reply });
   switch (command.type) {
     case 'GET':
-      return keeps(text);
+      return unchanged(text);
     case 'EXISTS':
-      return keeps(entry ? 1 : 0);
+      return unchanged(entry ? 1 : 0);
     case 'DEL':
-      return { db: without(db, key), reply: entry ? 1 : 0, keys: entry ? [key] : [] };
+      return { db: withoutKey(db, key), reply: entry ? 1 : 0, keys: entry ? [key] : [] };
     case 'INCR':
       return increment(db, key, entry);
     case 'PTTL':
-      return keeps(entry ? timeToLive(entry, now) : -2);
+      return unchanged(entry ? timeToLive(entry, now) : -2);
     case 'PEXPIRE':
       return expire(db, command, now, entry);
     case 'HGET':
-      return keeps(fieldIn(hash, command.field));
+      return unchanged(getField(hash, command.field));
     case 'HSET': {
       const { field, value } = command;
-      const place = hash.findIndex(([name]) => name === field);
-      const isNew = place < 0;
+      const index = hash.findIndex(([name]) => name === field);
+      const isNew = index < 0;
       const written = [field, value] as const;
-      const set = isNew ? [...hash, written] : hash.with(place, written);
+      const set = isNew ? [...hash, written] : hash.with(index, written);
       const next = { until: 0, ...entry, value: set };
       return { db: { ...db, [key]: next }, reply: isNew ? 1 : 0, keys: [key] };
     }
     case 'HDEL': {
       const rest = hash.filter(([name]) => name !== command.field);
-      if (rest.length === hash.length) return keeps(0);
+      if (rest.length === hash.length) return unchanged(0);
       const isEmpty = rest.length === 0;
       const next = isEmpty
-        ? without(db, key)
+        ? withoutKey(db, key)
         : { ...db, [key]: { until: 0, ...entry, value: rest } };
       return { db: next, reply: 1, keys: [key] };
     }
     case 'HLEN':
-      return keeps(hash.length);
+      return unchanged(hash.length);
     case 'HKEYS':
-      return keeps(hash.map(([field]) => field));
+      return unchanged(hash.map(([field]) => field));
     case 'HGETALL':
-      return keeps(hash.flat());
+      return unchanged(hash.flat());
     case 'HMGET':
-      return keeps(command.fields.map((field) => fieldIn(hash, field)));
+      return unchanged(command.fields.map((field) => getField(hash, field)));
     default:
       return unreachable(command);
   }
@@ -142,27 +154,30 @@ function timeToLive({ until }: Entry, now: Micros): number {
   return until === 0 ? -1 : Math.max(0, Math.ceil((until - now) / 1000));
 }
 
-function fieldIn(hash: Hash, field: string): string | null {
+function getField(hash: Hash, field: string): string | null {
   return hash.find(([name]) => name === field)?.[1] ?? null;
 }
 
-function set(db: Database, command: Extract<Command, { type: 'SET' }>, now: Micros): Carried {
+function set(db: Database, command: Extract<Command, { type: 'SET' }>, now: Micros): CommandResult {
   const { key, value, NX = false, PX } = command;
   if (PX !== undefined && !(PX > 0)) {
     return { db, reply: { error: "ERR invalid expire time in 'set' command" } };
   }
-  if (NX && entryOf(db, key)) return { db, reply: null };
+  if (NX && getEntry(db, key)) return { db, reply: null };
   const until = PX === undefined ? 0 : now + ms(PX);
   return { db: { ...db, [key]: { value, until } }, reply: 'OK', keys: [key] };
 }
 
-function setIfNew(db: Database, { key, value }: Extract<Command, { type: 'SETNX' }>): Carried {
-  if (entryOf(db, key)) return { db, reply: 0 };
+function setIfNew(
+  db: Database,
+  { key, value }: Extract<Command, { type: 'SETNX' }>,
+): CommandResult {
+  if (getEntry(db, key)) return { db, reply: 0 };
   return { db: { ...db, [key]: { value, until: 0 } }, reply: 1, keys: [key] };
 }
 
 /** The reply is a decimal string if a JavaScript number cannot hold it exactly. */
-function increment(db: Database, key: string, entry: Entry | undefined): Carried {
+function increment(db: Database, key: string, entry: Entry | undefined): CommandResult {
   const before = parseInteger(entry?.value ?? '0');
   if (before === null) return { db, reply: NOT_A_NUMBER };
   if (before === INT64_MAX) return { db, reply: OVERFLOW };
@@ -183,9 +198,9 @@ function expire(
   { key, milliseconds }: Extract<Command, { type: 'PEXPIRE' }>,
   now: Micros,
   entry: Entry | undefined,
-): Carried {
+): CommandResult {
   if (!entry) return { db, reply: 0 };
-  if (!(milliseconds > 0)) return { db: without(db, key), reply: 1 };
+  if (!(milliseconds > 0)) return { db: withoutKey(db, key), reply: 1 };
   return { db: { ...db, [key]: { ...entry, until: now + ms(milliseconds) } }, reply: 1 };
 }
 
@@ -198,17 +213,17 @@ function evaluate(
   { script, keys, args }: Extract<Command, { type: 'EVAL' }>,
   scripts: Scripts,
   execute: Execute,
-): Carried {
+): CommandResult {
   const run = Object.hasOwn(scripts, script) ? scripts[script] : undefined;
   if (!run) return { db, reply: { error: 'NOSCRIPT No matching script.' } };
   let written = db;
   const changed = new Set<string>();
   const call: Call = (command) => {
-    const carried = execute(written, command);
-    written = carried.db;
-    for (const key of carried.keys ?? []) changed.add(key);
-    if (isError(carried.reply)) throw new FailedCall(carried.reply.error);
-    return carried.reply;
+    const result = execute(written, command);
+    written = result.db;
+    for (const key of result.keys ?? []) changed.add(key);
+    if (isError(result.reply)) throw new FailedCall(result.reply.error);
+    return result.reply;
   };
   let reply: Reply;
   try {
@@ -220,11 +235,11 @@ function evaluate(
   return { db: written, reply, keys: [...changed] };
 }
 
-function entryOf(db: Database, key: string): Entry | undefined {
+function getEntry(db: Database, key: string): Entry | undefined {
   return Object.hasOwn(db, key) ? db[key] : undefined;
 }
 
-function without(db: Database, key: string): Database {
+function withoutKey(db: Database, key: string): Database {
   const { [key]: _gone, ...rest } = db;
   return rest;
 }
@@ -241,7 +256,10 @@ export function nextExpiry(db: Database): Micros {
 }
 
 /** Removes the keys that expire next. */
-export function expired(db: Database): { readonly db: Database; readonly keys: readonly string[] } {
+export function removeExpired(db: Database): {
+  readonly db: Database;
+  readonly keys: readonly string[];
+} {
   const due = nextExpiry(db);
   const keys = Object.keys(db).filter((key) => due > 0 && db[key]?.until === due);
   return {
@@ -251,7 +269,7 @@ export function expired(db: Database): { readonly db: Database; readonly keys: r
 }
 
 /** Converts a reply to a client result. redis-py raises `ResponseError` for an error. */
-export function told(reply: Reply): { readonly value: Json; readonly error: string } {
+export function toClientResult(reply: Reply): { readonly value: Json; readonly error: string } {
   if (isError(reply)) return { value: null, error: `ResponseError: ${reply.error}` };
   return { value: reply, error: '' };
 }

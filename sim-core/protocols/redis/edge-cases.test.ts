@@ -6,7 +6,7 @@ import { crash, pause, restart, resume } from '../../network/faults.ts';
 import { playNodes, puppet } from '../zeromq/testing/puppet.ts';
 import { redis, redisClient, redisServer } from './index.ts';
 
-const SET = (value, how = {}) => ({ type: 'SET', key: 'k', value, ...how });
+const SET = (value, options = {}) => ({ type: 'SET', key: 'k', value, ...options });
 const ON_KEY = (type) => ({ type, key: 'k' });
 const EVAL = (script, ...args) => ({ type: 'EVAL', script, keys: ['k', 'counter'], args });
 const WAIT = { type: 'WAIT', replicas: 1, timeout: 100 };
@@ -63,9 +63,9 @@ describe('a replica', () => {
       [30, 'C', EVAL('delete if mine', 'A')],
       [40, 'C', ON_KEY('GET')],
     ];
-    const refused = expect.stringContaining('READONLY');
-    expect(collectReplies(calls)).toEqual(['OK', 0, refused, 'A']);
-    expect(collectReplies(calls, [], { shebang: true })).toEqual(['OK', refused, refused, 'A']);
+    const rejected = expect.stringContaining('READONLY');
+    expect(collectReplies(calls)).toEqual(['OK', 0, rejected, 'A']);
+    expect(collectReplies(calls, [], { shebang: true })).toEqual(['OK', rejected, rejected, 'A']);
   });
 
   it('rejects WAIT', () => {

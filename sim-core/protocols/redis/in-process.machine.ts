@@ -2,11 +2,11 @@
  * In-process Redis: the same commands on a local dictionary, with no latency and invisible to other
  * processes. It is a drop-in replacement for the client. It has no clock, so keys never expire.
  */
-import { call, chartOf, fact, update } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, update } from '../../kernel/machine.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { Command } from './commands.ts';
-import { carryOut, told, type Database, type Scripts } from './database.ts';
+import { executeCommand, toClientResult, type Database, type Scripts } from './database.ts';
 import type { CommandCall } from './messages.ts';
 
 type Dictionary = {
@@ -15,27 +15,27 @@ type Dictionary = {
   readonly writes: number;
 };
 
-const { createMachine } = chartOf<Dictionary, CommandCall>()();
+const { createMachine } = defineMachine<Dictionary, CommandCall>()();
 
-export function inProcessChart(scripts: Scripts) {
-  const carried = ({ db }: Dictionary, { command }: CommandCall) =>
-    carryOut(db, command as Command, 0, scripts);
-  const answer = (context: Dictionary, asked: CommandCall): PartCall => {
-    const payload = { ...told(carried(context, asked).reply) };
-    return { part: asked.from, type: 'result', payload };
+export function createInProcessMachine(scripts: Scripts) {
+  const execute = ({ db }: Dictionary, { command }: CommandCall) =>
+    executeCommand(db, command as Command, 0, scripts);
+  const returnResult = (context: Dictionary, request: CommandCall): PartCall => {
+    const payload = { ...toClientResult(execute(context, request).reply) };
+    return { part: request.from, type: 'result', payload };
   };
-  const write = (context: Dictionary, asked: CommandCall): Partial<Dictionary> => {
-    const { db, keys = [] } = carried(context, asked);
+  const write = (context: Dictionary, request: CommandCall): Partial<Dictionary> => {
+    const { db, keys = [] } = execute(context, request);
     return keys.length === 0 ? { db } : { db, writes: context.writes + 1 };
   };
-  const committed = (context: Dictionary, asked: CommandCall): readonly Fact[] => {
-    const { db, keys = [] } = carried(context, asked);
-    const told = { fact: 'committed', store: 'dictionary', version: context.writes + 1 } as const;
-    return keys.map((key) => ({ ...told, key, value: db[key]?.value ?? null }));
+  const committed = (context: Dictionary, request: CommandCall): readonly Fact[] => {
+    const { db, keys = [] } = execute(context, request);
+    const base = { fact: 'committed', store: 'dictionary', version: context.writes + 1 } as const;
+    return keys.map((key) => ({ ...base, key, value: db[key]?.value ?? null }));
   };
   return createMachine({
     id: 'dictionary',
     context: { db: {}, writes: 0 },
-    on: { command: { actions: [call(answer), fact(committed), update(write)] } },
+    on: { command: { actions: [call(returnResult), fact(committed), update(write)] } },
   });
 }

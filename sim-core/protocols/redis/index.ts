@@ -9,13 +9,13 @@ import type { Range } from '../../base/integers.ts';
 import type { NodeId } from '../../base/names.ts';
 import { ms } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
-import { clientChart } from './client.machine.ts';
+import { clientMachine } from './client.machine.ts';
 import { COMMANDS } from './commands.ts';
 import type { Scripts } from './database.ts';
-import { inProcessChart } from './in-process.machine.ts';
+import { createInProcessMachine } from './in-process.machine.ts';
 import { LOCK_SCRIPTS } from './scripts.ts';
-import { patienceOf, untilDue, type ServerOptions } from './server.ts';
-import { serverChart } from './server.machine.ts';
+import { getWaitTimeout, timeUntilExpiry, type ServerOptions } from './server.ts';
+import { createServerMachine } from './server.machine.ts';
 
 export type { Command, Reply } from './commands.ts';
 export type { Call, Scripts } from './database.ts';
@@ -42,11 +42,11 @@ export function redisServer(name: NodeId, options: RedisOptions = {}): NodeSpec 
   return defineNode(name, 'databases', [
     definePart({
       name: 'redis',
-      machine: serverChart({ ...LOCK_SCRIPTS, ...scripts }, keeps, shebang),
+      machine: createServerMachine({ ...LOCK_SCRIPTS, ...scripts }, keeps, shebang),
       timers: {
         failover,
-        expiry: (context) => untilDue(context as never),
-        waited: (context) => patienceOf(context as never),
+        expiry: (context) => timeUntilExpiry(context as never),
+        waited: (context) => getWaitTimeout(context as never),
       },
       durable: keeps ? ['db', 'offset'] : [],
       reads: { ...reads, propagate: ['clock'], start: ['clock'], failover: ['clock'] },
@@ -57,7 +57,7 @@ export function redisServer(name: NodeId, options: RedisOptions = {}): NodeSpec 
 
 /** Creates a drop-in replacement for the client that runs commands on an in-process dictionary. */
 export function inProcess(scripts: Scripts = {}): Part {
-  const machine = inProcessChart({ ...LOCK_SCRIPTS, ...scripts });
+  const machine = createInProcessMachine({ ...LOCK_SCRIPTS, ...scripts });
   return definePart({ name: 'redis', machine, timers: {}, durable: [] });
 }
 
@@ -65,7 +65,7 @@ export function inProcess(scripts: Scripts = {}): Part {
 export function redisClient(...servers: readonly NodeId[]): Part {
   return definePart({
     name: 'redis',
-    machine: clientChart,
+    machine: clientMachine,
     timers: {},
     durable: [],
     options: { servers },

@@ -10,7 +10,7 @@ import { playNodes, puppet } from '../zeromq/testing/puppet.ts';
 import { redis, redisClient, redisServer } from './index.ts';
 
 const GET = (key) => redis({ type: 'GET', key });
-const SET = (key, value, how = {}) => redis({ type: 'SET', key, value, ...how });
+const SET = (key, value, options = {}) => redis({ type: 'SET', key, value, ...options });
 const EVAL = (script, keys, ...args) => redis({ type: 'EVAL', script, keys, args });
 
 /** Commands of a lock client. The lease lasts 200 ms. */
@@ -25,7 +25,7 @@ const LEASE = {
 };
 
 /** Returns each command's reply, allowing 3 ms for each. A numeric step waits that many ms. */
-function answersTo(steps, { nodes = [redisServer('R')], script = [], servers = ['R'] } = {}) {
+function collectReplies(steps, { nodes = [redisServer('R')], script = [], servers = ['R'] } = {}) {
   let now = 1;
   const acts = steps.flatMap((step) => {
     if (typeof step === 'number') {
@@ -40,13 +40,13 @@ function answersTo(steps, { nodes = [redisServer('R')], script = [], servers = [
     return puppet(
       who,
       [redisClient(...servers)],
-      own.map(([time, , asked]) => [time, asked]),
+      own.map(([time, , commands]) => [time, commands]),
     );
   });
-  const told = playNodes([...clients, ...nodes], script, now + 1000).filter(
+  const results = playNodes([...clients, ...nodes], script, now + 1000).filter(
     ({ kind, type, peerPart }) => kind === 'call' && type === 'result' && peerPart === 'program',
   );
-  return told.map(({ data: { value, error } }) => error || value);
+  return results.map(({ data: { value, error } }) => error || value);
 }
 
 it.each([
@@ -75,11 +75,11 @@ it.each([
     'retry after a lost reply: rejected by the client’s own lock',
     'A take OK, A take null, A look A',
   ],
-])('%s', (_, story) => {
-  const steps = story.split(', ').map((step) => step.split(' '));
-  const asked = steps.map(([who, what]) => (what ? [who, LEASE[what](who)] : Number(who)));
-  const due = steps.flatMap(([, what, answer]) => (what ? [answer] : []));
-  expect(answersTo(asked).map(String)).toEqual(due);
+])('%s', (_, sequence) => {
+  const steps = sequence.split(', ').map((step) => step.split(' '));
+  const commands = steps.map(([who, what]) => (what ? [who, LEASE[what](who)] : Number(who)));
+  const expected = steps.flatMap(([, what, reply]) => (what ? [reply] : []));
+  expect(collectReplies(commands).map(String)).toEqual(expected);
 });
 
 describe('commands by data type', () => {
@@ -121,8 +121,8 @@ describe('commands by data type', () => {
       ],
       [1, 0, 'OK', null],
     ],
-  ])('%s', (_, asked, answers) => {
-    expect(answersTo(asked.map((one) => ['A', one]))).toEqual(answers);
+  ])('%s', (_, commands, replies) => {
+    expect(collectReplies(commands.map((one) => ['A', one]))).toEqual(replies);
   });
 });
 
@@ -132,10 +132,10 @@ describe('a restart', () => {
   it.each([
     ['without persistence loses all data', false, null],
     ['with persistence keeps all data', true, 'roadster'],
-  ])('%s', (_, keeps, found) => {
-    expect(answersTo(steps, { nodes: [redisServer('R', { keeps })], script })).toEqual([
+  ])('%s', (_, keeps, expected) => {
+    expect(collectReplies(steps, { nodes: [redisServer('R', { keeps })], script })).toEqual([
       'OK',
-      found,
+      expected,
     ]);
   });
 });
@@ -149,7 +149,7 @@ describe('a replica', () => {
 
   it('rejects writes and serves reads from its own data', () => {
     const steps = [['A', SET('car', 'roadster')], 10, ['B', GET('car')], ['B', SET('car', 'x')]];
-    expect(answersTo(steps, { nodes, servers: ['C'] }).slice(1)).toEqual([
+    expect(collectReplies(steps, { nodes, servers: ['C'] }).slice(1)).toEqual([
       null,
       "ResponseError: READONLY You can't write against a read only replica.",
     ]);
@@ -159,7 +159,7 @@ describe('a replica', () => {
     const steps = [['A', SET('car', 'old')], 20, ['A', SET('car', 'new')], 200, ['A', GET('car')]];
     // The replica is isolated during the second write.
     const script = [at(ms(10), isolate('C')), at(ms(40), crash('R')), at(ms(41), heal())];
-    expect(answersTo(steps, { nodes, servers, script })).toEqual(['OK', 'OK', 'old']);
+    expect(collectReplies(steps, { nodes, servers, script })).toEqual(['OK', 'OK', 'old']);
   });
 
   it('keeps its data when the old master restarts and becomes its replica', () => {
@@ -174,8 +174,8 @@ describe('a replica', () => {
       ['A', GET('car')],
     ];
     const script = [at(ms(20), crash('R')), at(ms(200), restart('R'))];
-    const [first, ...later] = answersTo(steps, { nodes, servers, script });
-    expect([first, ...later].filter((answer) => answer === 'new')).toHaveLength(2);
+    const [first, ...later] = collectReplies(steps, { nodes, servers, script });
+    expect([first, ...later].filter((reply) => reply === 'new')).toHaveLength(2);
     expect(later.join()).not.toContain('null');
   });
 
@@ -187,7 +187,7 @@ describe('a replica', () => {
       40,
       ['A', GET('car')],
     ];
-    expect(answersTo(steps, { nodes, servers, script: [at(ms(20), crash('R'))] })).toEqual([
+    expect(collectReplies(steps, { nodes, servers, script: [at(ms(20), crash('R'))] })).toEqual([
       'OK',
       'x',
       null,
@@ -197,15 +197,15 @@ describe('a replica', () => {
   it('is awaited by WAIT until the timeout', () => {
     const wait = redis({ type: 'WAIT', replicas: 1, timeout: 100 });
     const steps = [['A', SET('car', 'new')], ['A', wait], 200];
-    expect(answersTo(steps, { nodes })).toEqual(['OK', 1]);
-    expect(answersTo(steps, { nodes, script: [at(0, isolate('C'))] })).toEqual(['OK', 0]);
+    expect(collectReplies(steps, { nodes })).toEqual(['OK', 1]);
+    expect(collectReplies(steps, { nodes, script: [at(0, isolate('C'))] })).toEqual(['OK', 0]);
   });
 });
 
 it('fails a call immediately if the server is down, and a pending call if it crashes', () => {
   const steps = [['A', GET('car')], 20, ['A', GET('car')], 30, ['A', GET('car')]];
   const script = [at(ms(5), crash('R')), at(ms(40), restart('R'))];
-  expect(answersTo(steps, { script })).toEqual([
+  expect(collectReplies(steps, { script })).toEqual([
     'ConnectionError: Connection closed by server.',
     'ConnectionError: Connection refused.',
     null,

@@ -6,7 +6,7 @@ import type { PartCall } from '../../kernel/effects.ts';
 import type { Command } from './commands.ts';
 
 /** A client's command, together with the time on the server's clock. */
-export type Asked = Command & {
+export type CommandRequest = Command & {
   readonly replyTo: Address;
   readonly request: string;
   readonly clock: Micros;
@@ -23,7 +23,7 @@ export interface WaitCommand {
 }
 
 /** A write that is replicated asynchronously. Its client does not wait for it. */
-export interface Propagated {
+export interface PropagatedWrite {
   readonly type: 'propagate';
   /** Number of writes up to and including this one. */
   readonly offset: number;
@@ -34,7 +34,7 @@ export interface Propagated {
 }
 
 /** A replica's acknowledged offset. */
-export interface Acknowledged {
+export interface ReplicaAck {
   readonly type: 'REPLCONF ACK';
   readonly from: NodeId;
   readonly offset: number;
@@ -45,12 +45,12 @@ export interface LinkChange {
   readonly peer: NodeId;
 }
 
-export interface TimerOver {
+export interface TimerEvent {
   readonly type: 'expiry' | 'waited' | 'failover';
   readonly key: string;
 }
 
-export interface Replied {
+export interface ReplyMessage {
   readonly type: 'reply';
   readonly request: string;
   readonly value: Json;

@@ -9,7 +9,7 @@
  */
 import type { AnyStateMachine } from 'xstate';
 import {
-  chartOf,
+  defineMachine,
   clearTimer,
   fact,
   note,
@@ -19,80 +19,87 @@ import {
   setTimer,
   update,
   when,
-} from '../../kernel/chart.ts';
+} from '../../kernel/machine.ts';
 import { COMMANDS, isWrite } from './commands.ts';
 import type { Scripts } from './database.ts';
 import type {
-  Acknowledged,
-  Asked,
+  ReplicaAck,
+  CommandRequest,
   LinkChange,
-  Propagated,
-  TimerOver,
+  PropagatedWrite,
+  TimerEvent,
   WaitCommand,
 } from './messages.ts';
 import * as rules from './server.ts';
 
 type Input =
-  | Asked
+  | CommandRequest
   | WaitCommand
-  | Propagated
-  | Acknowledged
+  | PropagatedWrite
+  | ReplicaAck
   | LinkChange
-  | TimerOver
+  | TimerEvent
   | { readonly type: 'REPLCONF GETACK' }
   | rules.FullResync;
 
-const { createMachine } = chartOf<rules.Server, Input>()('failover');
+const { createMachine } = defineMachine<rules.Server, Input>()('failover');
 
 const wait = [
-  { guard: when(rules.isCopy), actions: reply(rules.refuseWait) },
-  { guard: when(rules.isEnough), actions: reply(rules.tellHowMany) },
+  { guard: when(rules.isReplica), actions: reply(rules.rejectWait) },
+  { guard: when(rules.hasEnoughReplicas), actions: reply(rules.replyWithReplicaCount) },
   {
-    guard: when(rules.isTimed),
-    actions: [update(rules.park), send(rules.askHowFar), setTimer(rules.patience)],
+    guard: when(rules.hasTimeout),
+    actions: [update(rules.queueWait), send(rules.requestOffsets), setTimer(rules.waitTimer)],
   },
-  { actions: [update(rules.park), send(rules.askHowFar)] },
+  { actions: [update(rules.queueWait), send(rules.requestOffsets)] },
 ];
 const expiry = [
   {
-    guard: when((server: rules.Server) => rules.hasOtherDue(server) && rules.isAnyDue(server)),
-    actions: [update(rules.noteDue), setTimer(rules.expiry)],
+    guard: when(
+      (server: rules.Server) => rules.hasExpiryChanged(server) && rules.hasExpiringKey(server),
+    ),
+    actions: [update(rules.recordNextExpiry), setTimer(rules.expiry)],
   },
   {
-    guard: when(rules.hasOtherDue),
-    actions: [update(rules.noteDue), clearTimer(rules.expiry)],
+    guard: when(rules.hasExpiryChanged),
+    actions: [update(rules.recordNextExpiry), clearTimer(rules.expiry)],
   },
 ];
 
 /**
- * @param keeps whether each write is persisted before the reply (`appendfsync always`)
+ * @param isPersistent whether each write is persisted before the reply (`appendfsync always`)
  * @param shebang whether scripts declare that they write, so that a replica rejects them all
  */
-export function serverChart(scripts: Scripts, keeps: boolean, shebang = false): AnyStateMachine {
-  const { carryOut, look, copy, answerAsReplica } = rules.serving(scripts);
-  const file = keeps ? [persist()] : [];
+export function createServerMachine(
+  scripts: Scripts,
+  isPersistent: boolean,
+  shebang = false,
+): AnyStateMachine {
+  const { execute, executeRead, applyReplicated, replyAsReplica } =
+    rules.createCommandRules(scripts);
+  const persistence = isPersistent ? [persist()] : [];
   const write = [
-    { guard: when(rules.isCopy), actions: reply(shebang ? rules.refuseWrite : answerAsReplica) },
+    { guard: when(rules.isReplica), actions: reply(shebang ? rules.rejectWrite : replyAsReplica) },
     {
       actions: [
-        update(carryOut),
+        update(execute),
         update(rules.recordClientOffset),
         fact(rules.committed),
-        ...file,
-        reply(rules.tellReply),
+        ...persistence,
+        reply(rules.sendReply),
         send(rules.propagate),
       ],
     },
   ];
   const read = [
-    { guard: when(rules.isCopy), actions: reply(answerAsReplica) },
-    { actions: [update(rules.recordClientOffset), reply(look)] },
+    { guard: when(rules.isReplica), actions: reply(replyAsReplica) },
+    { actions: [update(rules.recordClientOffset), reply(executeRead)] },
   ];
   const commands = Object.fromEntries(
     COMMANDS.map((type) => [type, isWrite({ type }) ? write : read]),
   );
   // XState infers a machine's type from its literal, but the commands are built from a list.
-  return (createMachine as unknown as (chart: object) => AnyStateMachine)({
+  return (createMachine as unknown as (config: object) => AnyStateMachine)({
     id: 'redis',
     context: ({ input }: { readonly input: Parameters<typeof rules.initialServer>[0] }) =>
       rules.initialServer(input),
@@ -100,30 +107,37 @@ export function serverChart(scripts: Scripts, keeps: boolean, shebang = false): 
     on: {
       ...commands,
       WAIT: wait,
-      propagate: { guard: when(rules.isCopy), actions: [update(copy), ...file] },
-      'REPLCONF GETACK': { actions: reply(rules.sayHowFar) },
-      'REPLCONF ACK': {
-        actions: [update(rules.noteHowFar), reply(rules.answerServed), update(rules.forgetServed)],
+      propagate: {
+        guard: when(rules.isReplica),
+        actions: [update(applyReplicated), ...persistence],
       },
-      waited: { actions: [reply(rules.answerLate), update(rules.forgetLate)] },
+      'REPLCONF GETACK': { actions: reply(rules.replyWithOffset) },
+      'REPLCONF ACK': {
+        actions: [
+          update(rules.recordOffset),
+          reply(rules.replyToSatisfied),
+          update(rules.removeSatisfied),
+        ],
+      },
+      waited: { actions: [reply(rules.replyToTimedOut), update(rules.removeTimedOut)] },
       expiry: {
         actions: [
-          fact(rules.toldExpired),
+          fact(rules.expiryFacts),
           send(rules.propagateExpired),
           update(rules.expire),
-          ...file,
+          ...persistence,
         ],
       },
       'link.up': {
-        guard: when(rules.isOwnCopy),
+        guard: when(rules.isOwnReplica),
         actions: [update(rules.markOnline), send(rules.resync)],
       },
       'link.down': { actions: update(rules.forgetConnection) },
       FULLRESYNC: [
-        { guard: when(rules.isCopy), actions: [update(rules.takeAll), ...file] },
-        { actions: [send(rules.depose), update(rules.adopt)] },
+        { guard: when(rules.isReplica), actions: [update(rules.loadSnapshot), ...persistence] },
+        { actions: [send(rules.demoteOldMaster), update(rules.addReplica)] },
       ],
-      REPLICAOF: { actions: [update(rules.follow), ...file] },
+      REPLICAOF: { actions: [update(rules.becomeReplica), ...persistence] },
     },
     states: {
       serving: {
@@ -134,7 +148,7 @@ export function serverChart(scripts: Scripts, keeps: boolean, shebang = false): 
         after: {
           failover: {
             target: 'serving',
-            actions: [update(rules.takeOver), note(rules.tellTakeOver)],
+            actions: [update(rules.takeOver), note(rules.describeTakeover)],
           },
         },
         on: { 'link.up': { guard: when(rules.isMaster), target: 'serving' } },

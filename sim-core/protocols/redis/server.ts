@@ -7,8 +7,8 @@ import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { isError, type Command, type Reply } from './commands.ts';
 import {
-  carryOut,
-  expired,
+  executeCommand,
+  removeExpired,
   nextExpiry,
   READONLY,
   replyAsReplica,
@@ -16,11 +16,11 @@ import {
   type Scripts,
 } from './database.ts';
 import type {
-  Acknowledged,
-  Asked,
+  ReplicaAck,
+  CommandRequest,
   LinkChange,
-  Propagated,
-  TimerOver,
+  PropagatedWrite,
+  TimerEvent,
   WaitCommand,
 } from './messages.ts';
 
@@ -39,17 +39,17 @@ export type Server = {
   readonly copies: readonly NodeId[];
   readonly master: NodeId;
   /** Number of writes that each replica has acknowledged, or `OFFLINE`. */
-  readonly acknowledged: { readonly [copy: string]: number };
+  readonly acknowledged: { readonly [applyReplicated: string]: number };
   /** The offset that `WAIT` waits for, by client node. Present only with replication. */
   readonly clientOffsets?: { readonly [client: NodeId]: number };
   /** Pending `WAIT` calls. */
-  readonly waiting: readonly Waiting[];
+  readonly waiting: readonly PendingWait[];
 };
 
 /** Below every offset, so `WAIT` never counts a disconnected replica. */
 const OFFLINE = -1;
 
-type Waiting = Pick<WaitCommand, 'replicas' | 'timeout' | 'replyTo' | 'request'> & {
+type PendingWait = Pick<WaitCommand, 'replicas' | 'timeout' | 'replyTo' | 'request'> & {
   readonly offset: number;
 };
 
@@ -59,7 +59,7 @@ export interface FullResync extends Pick<Server, 'db' | 'offset'> {
 }
 
 /** A replica's failover timer has fired. */
-export interface FailOver {
+export interface FailoverEvent {
   readonly type: 'failover';
   readonly clock: Micros;
 }
@@ -91,26 +91,39 @@ export function initialServer({ self, opened, restored, clock = 0 }: PartInput):
 }
 
 /** Creates the command rules for a server with the given scripts. */
-export function serving(scripts: Scripts) {
+export function createCommandRules(scripts: Scripts) {
   return {
-    carryOut: (server: Server, asked: Asked): Partial<Server> => {
-      const { db, reply, keys } = carryOut(server.db, commandIn(asked), asked.clock, scripts);
+    execute: (server: Server, input: CommandRequest): Partial<Server> => {
+      const { db, reply, keys } = executeCommand(
+        server.db,
+        extractCommand(input),
+        input.clock,
+        scripts,
+      );
       const offset = server.offset + 1;
-      return { db, reply, changed: keys ?? [], now: asked.clock, offset };
+      return { db, reply, changed: keys ?? [], now: input.clock, offset };
     },
-    look: (server: Server, asked: Asked): ReplyEffect =>
-      answer(carryOut(server.db, commandIn(asked), asked.clock, scripts).reply),
-    answerAsReplica: (server: Server, asked: Asked): ReplyEffect =>
-      answer(replyAsReplica(server.db, commandIn(asked), asked.clock, scripts)),
-    copy: (server: Server, { command, offset, clock, at = clock }: Propagated): Partial<Server> => {
-      const { db } = carryOut(server.db, command, at, scripts);
+    executeRead: (server: Server, input: CommandRequest): ReplyEffect =>
+      toReply(executeCommand(server.db, extractCommand(input), input.clock, scripts).reply),
+    replyAsReplica: (server: Server, input: CommandRequest): ReplyEffect =>
+      toReply(replyAsReplica(server.db, extractCommand(input), input.clock, scripts)),
+    applyReplicated: (
+      server: Server,
+      { command, offset, clock, at = clock }: PropagatedWrite,
+    ): Partial<Server> => {
+      const { db } = executeCommand(server.db, command, at, scripts);
       return { db, offset, now: clock };
     },
   };
 }
 
 /** Extracts the command from a request by removing the message metadata. */
-function commandIn({ replyTo: _to, request: _id, clock: _now, ...command }: Asked): Command {
+function extractCommand({
+  replyTo: _to,
+  request: _id,
+  clock: _now,
+  ...command
+}: CommandRequest): Command {
   const { from: _from, ...own } = command as Command & { readonly from?: string };
   return own as Command;
 }
@@ -122,42 +135,46 @@ export function committed({ db, changed, offset }: Server): readonly Fact[] {
   });
 }
 
-export function tellReply({ reply }: Server): ReplyEffect {
-  return answer(reply);
+export function sendReply({ reply }: Server): ReplyEffect {
+  return toReply(reply);
 }
 
-function answer(reply: Reply): ReplyEffect {
+function toReply(reply: Reply): ReplyEffect {
   return { type: 'reply', payload: isError(reply) ? reply : { value: reply } };
 }
 
-export function isCopy({ master }: Server): boolean {
+export function isReplica({ master }: Server): boolean {
   return master !== '';
 }
 
-export function refuseWrite(): ReplyEffect {
-  return answer(READONLY);
+export function rejectWrite(): ReplyEffect {
+  return toReply(READONLY);
 }
 
 /** Replication is asynchronous, so a write is lost if the master crashes now. */
-export function propagate(server: Server, asked: Asked): readonly Outgoing[] {
+export function propagate(server: Server, input: CommandRequest): readonly Outgoing[] {
   const { copies, offset } = server;
   if (copies.length === 0) return [];
-  const time = isAnyDue(server) ? { at: asked.clock } : {};
-  const payload = { offset, command: commandIn(asked), ...time };
-  return copies.map((copy) => ({ to: address(copy, 'redis'), type: 'propagate', payload }));
+  const time = hasExpiringKey(server) ? { at: input.clock } : {};
+  const payload = { offset, command: extractCommand(input), ...time };
+  return copies.map((applyReplicated) => ({
+    to: address(applyReplicated, 'redis'),
+    type: 'propagate',
+    payload,
+  }));
 }
 
 // Expiry. A replica only hides an expired key, and deletes it on its master's command.
 
-export function hasOtherDue({ db, due, master }: Server): boolean {
+export function hasExpiryChanged({ db, due, master }: Server): boolean {
   return master === '' && nextExpiry(db) !== due;
 }
 
-export function isAnyDue({ db }: Server): boolean {
+export function hasExpiringKey({ db }: Server): boolean {
   return nextExpiry(db) > 0;
 }
 
-export function noteDue({ db }: Server): Partial<Server> {
+export function recordNextExpiry({ db }: Server): Partial<Server> {
   return { due: nextExpiry(db) };
 }
 
@@ -165,37 +182,41 @@ export function expiry(): KeyedTimer {
   return { name: 'expiry', key: '' };
 }
 
-export function untilDue({ due, now }: Pick<Server, 'due' | 'now'>): Range {
+export function timeUntilExpiry({ due, now }: Pick<Server, 'due' | 'now'>): Range {
   const left = Math.max(0, due - now);
   return { low: left, high: left };
 }
 
 export function expire(server: Server): Partial<Server> {
-  const { db, keys } = expired(server.db);
+  const { db, keys } = removeExpired(server.db);
   return { db, now: server.due, offset: server.offset + keys.length };
 }
 
-export function toldExpired({ db, offset }: Server): readonly Fact[] {
-  return expired(db).keys.map((key, place) => {
-    return { fact: 'committed', store: 'Redis', key, version: offset + place + 1, value: null };
+export function expiryFacts({ db, offset }: Server): readonly Fact[] {
+  return removeExpired(db).keys.map((key, index) => {
+    return { fact: 'committed', store: 'Redis', key, version: offset + index + 1, value: null };
   });
 }
 
 export function propagateExpired({ db, copies, offset }: Server): readonly Outgoing[] {
-  return expired(db).keys.flatMap((key, place) => {
-    const payload = { offset: offset + place + 1, command: { type: 'DEL', key } };
-    return copies.map((copy) => ({ to: address(copy, 'redis'), type: 'propagate', payload }));
+  return removeExpired(db).keys.flatMap((key, index) => {
+    const payload = { offset: offset + index + 1, command: { type: 'DEL', key } };
+    return copies.map((applyReplicated) => ({
+      to: address(applyReplicated, 'redis'),
+      type: 'propagate',
+      payload,
+    }));
   });
 }
 
 // WAIT.
 
-function haveAll({ acknowledged, copies }: Server, offset: number): number {
-  return copies.filter((copy) => (acknowledged[copy] ?? 0) >= offset).length;
+function countReplicasAt({ acknowledged, copies }: Server, offset: number): number {
+  return copies.filter((applyReplicated) => (acknowledged[applyReplicated] ?? 0) >= offset).length;
 }
 
 /** `WAIT` covers the writes up to the client's last command (`woff` in Redis). */
-export function recordClientOffset(server: Server, { replyTo }: Asked): Partial<Server> {
+export function recordClientOffset(server: Server, { replyTo }: CommandRequest): Partial<Server> {
   const { clientOffsets, offset } = server;
   if (!clientOffsets) return {};
   return { clientOffsets: { ...clientOffsets, [parseAddress(replyTo).node]: offset } };
@@ -216,75 +237,78 @@ export function markOnline({ acknowledged }: Server, { peer }: LinkChange): Part
   return { acknowledged: { ...acknowledged, [peer]: 0 } };
 }
 
-export function refuseWait(): ReplyEffect {
-  return answer({ error: 'ERR WAIT cannot be used with replica instances.' });
+export function rejectWait(): ReplyEffect {
+  return toReply({ error: 'ERR WAIT cannot be used with replica instances.' });
 }
 
-export function isEnough(server: Server, asked: WaitCommand): boolean {
-  return haveAll(server, awaitedOffset(server, asked)) >= asked.replicas;
+export function hasEnoughReplicas(server: Server, input: WaitCommand): boolean {
+  return countReplicasAt(server, awaitedOffset(server, input)) >= input.replicas;
 }
 
-export function tellHowMany(server: Server, asked: WaitCommand): ReplyEffect {
-  return answer(haveAll(server, awaitedOffset(server, asked)));
+export function replyWithReplicaCount(server: Server, input: WaitCommand): ReplyEffect {
+  return toReply(countReplicasAt(server, awaitedOffset(server, input)));
 }
 
-export function park(server: Server, asked: WaitCommand): Partial<Server> {
-  const { replicas, timeout, replyTo, request } = asked;
-  const waiting = { replicas, timeout, replyTo, request, offset: awaitedOffset(server, asked) };
+export function queueWait(server: Server, input: WaitCommand): Partial<Server> {
+  const { replicas, timeout, replyTo, request } = input;
+  const waiting = { replicas, timeout, replyTo, request, offset: awaitedOffset(server, input) };
   return { waiting: [...server.waiting, waiting] };
 }
 
-export function isTimed(_server: Server, { timeout }: WaitCommand): boolean {
+export function hasTimeout(_server: Server, { timeout }: WaitCommand): boolean {
   return timeout > 0;
 }
 
-export function patience(_server: Server, { request }: WaitCommand): KeyedTimer {
+export function waitTimer(_server: Server, { request }: WaitCommand): KeyedTimer {
   return { name: 'waited', key: request };
 }
 
-export function patienceOf({ waiting }: Pick<Server, 'waiting'>): Range {
+export function getWaitTimeout({ waiting }: Pick<Server, 'waiting'>): Range {
   const micros = (waiting.at(-1)?.timeout ?? 0) * 1000;
   return { low: micros, high: micros };
 }
 
-export function askHowFar({ copies }: Server): readonly Outgoing[] {
-  return copies.map((copy) => ({ to: address(copy, 'redis'), type: 'REPLCONF GETACK' }));
+export function requestOffsets({ copies }: Server): readonly Outgoing[] {
+  return copies.map((applyReplicated) => ({
+    to: address(applyReplicated, 'redis'),
+    type: 'REPLCONF GETACK',
+  }));
 }
 
-export function sayHowFar({ offset }: Server): ReplyEffect {
+export function replyWithOffset({ offset }: Server): ReplyEffect {
   return { type: 'REPLCONF ACK', payload: { offset } };
 }
 
-export function noteHowFar(server: Server, { from, offset }: Acknowledged): Partial<Server> {
+export function recordOffset(server: Server, { from, offset }: ReplicaAck): Partial<Server> {
   return { acknowledged: { ...server.acknowledged, [from]: offset } };
 }
 
-function isServed(server: Server): (one: Waiting) => boolean {
-  return ({ offset, replicas }) => haveAll(server, offset) >= replicas;
+function isSatisfied(server: Server): (one: PendingWait) => boolean {
+  return ({ offset, replicas }) => countReplicasAt(server, offset) >= replicas;
 }
 
-export function answerServed(server: Server): readonly ReplyEffect[] {
-  return server.waiting.filter(isServed(server)).map((one) => answerTo(server, one));
+export function replyToSatisfied(server: Server): readonly ReplyEffect[] {
+  return server.waiting.filter(isSatisfied(server)).map((one) => replyToWait(server, one));
 }
 
-export function forgetServed(server: Server): Partial<Server> {
-  return { waiting: server.waiting.filter((one) => !isServed(server)(one)) };
+export function removeSatisfied(server: Server): Partial<Server> {
+  return { waiting: server.waiting.filter((one) => !isSatisfied(server)(one)) };
 }
 
-export function answerLate(server: Server, { key }: TimerOver): readonly ReplyEffect[] {
-  return server.waiting.filter(isFor(key)).map((one) => answerTo(server, one));
+export function replyToTimedOut(server: Server, { key }: TimerEvent): readonly ReplyEffect[] {
+  return server.waiting.filter(isFor(key)).map((one) => replyToWait(server, one));
 }
 
-export function forgetLate({ waiting }: Server, { key }: TimerOver): Partial<Server> {
+export function removeTimedOut({ waiting }: Server, { key }: TimerEvent): Partial<Server> {
   return { waiting: waiting.filter((one) => !isFor(key)(one)) };
 }
 
 function isFor(key: string) {
-  return ({ request }: Waiting): boolean => request === key;
+  return ({ request }: PendingWait): boolean => request === key;
 }
 
-function answerTo(server: Server, { replyTo: to, request, offset }: Waiting): ReplyEffect {
-  return { ...answer(haveAll(server, offset)), to, request };
+function replyToWait(server: Server, { replyTo: to, request, offset }: PendingWait): ReplyEffect {
+  return { ...toReply(countReplicasAt(server, offset)), to, request };
 }
 
 // Failover. A replica that loses its master promotes itself with the data that it has.
@@ -293,7 +317,7 @@ export function isMaster({ master }: Server, { peer }: LinkChange): boolean {
   return master !== '' && peer === master;
 }
 
-export function isOwnCopy({ copies }: Server, { peer }: LinkChange): boolean {
+export function isOwnReplica({ copies }: Server, { peer }: LinkChange): boolean {
   return copies.includes(peer);
 }
 
@@ -302,27 +326,27 @@ export function resync({ db, offset }: Server, { peer }: LinkChange): readonly O
   return [{ to: address(peer, 'redis'), type: 'FULLRESYNC', payload: { db, offset } }];
 }
 
-export function takeAll(_server: Server, { db, offset }: FullResync): Partial<Server> {
+export function loadSnapshot(_server: Server, { db, offset }: FullResync): Partial<Server> {
   return { db, offset };
 }
 
-export function takeOver(_server: Server, { clock }: FailOver): Partial<Server> {
+export function takeOver(_server: Server, { clock }: FailoverEvent): Partial<Server> {
   return { master: '', now: clock };
 }
 
 /** Makes a returning master a replica of the server that replaced it. */
-export function depose({ db, offset }: Server, { from }: FullResync): Outgoing {
+export function demoteOldMaster({ db, offset }: Server, { from }: FullResync): Outgoing {
   return { to: address(from, 'redis'), type: 'REPLICAOF', payload: { db, offset } };
 }
 
-export function adopt(_server: Server, { from }: FullResync): Partial<Server> {
+export function addReplica(_server: Server, { from }: FullResync): Partial<Server> {
   return { copies: [from] };
 }
 
-export function follow(_server: Server, { db, offset, from }: FullResync): Partial<Server> {
+export function becomeReplica(_server: Server, { db, offset, from }: FullResync): Partial<Server> {
   return { db, offset, master: from, copies: [] };
 }
 
-export function tellTakeOver({ self, offset }: Server): string {
+export function describeTakeover({ self, offset }: Server): string {
   return `${self} is the master from now on, with ${offset} writes`;
 }

@@ -7,16 +7,16 @@ import type { NodeId } from '../../base/names.ts';
 import { ms, type Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
 import type { Clock } from './clock.ts';
-import { masterChart } from './master.machine.ts';
+import { createMasterMachine } from './master.machine.ts';
 import type { MasterSettings, MasterStart } from './master-rules.ts';
-import { memberChart } from './member.machine.ts';
+import { memberMachine } from './member.machine.ts';
 import type { MemberStart } from './member-rules.ts';
 import { MASTER } from './messages.ts';
-import { recordChart } from './record.machine.ts';
+import { createRecordMachine } from './record.machine.ts';
 import { ringRecord } from './record.ts';
 
 /** Deviations from the document. Each is off by default. */
-export interface AsWritten {
+export interface OriginalRingOptions {
   /** Phases in which the Master waits for all replies. Defaults to 1, 2 and 3, as written. */
   readonly waitsIn?: MasterSettings['waitsIn'];
   /** Delay between phases if the Master does not wait for replies. Defaults to 0. */
@@ -42,7 +42,7 @@ export interface AsWritten {
 }
 
 /** Configuration common to all rings. */
-export interface Ring {
+export interface RingConfig {
   readonly clock: Clock;
   /** The initial member list. */
   readonly members: readonly NodeId[];
@@ -52,23 +52,26 @@ export interface Ring {
 }
 
 /** The Master's heartbeat interval, and the standby's timeout. */
-const ALIVE = ms(200);
-const SILENCE = ms(300);
+const HEARTBEAT_INTERVAL = ms(200);
+const FAILOVER_TIMEOUT = ms(300);
 
 const NO_TIME: Range = { low: 0, high: 0 };
 
 const member = definePart({
   name: 'member',
-  machine: memberChart,
+  machine: memberMachine,
   timers: { work: NO_TIME, subscribe: NO_TIME },
   durable: [],
 });
 
-export function writtenMember(start: MemberStart): readonly Part[] {
+export function originalMember(start: MemberStart): readonly Part[] {
   return [{ ...member, options: start }];
 }
 
-export function writtenMasters(ring: Ring, options: AsWritten): readonly NodeSpec[] {
+export function originalMasters(
+  ring: RingConfig,
+  options: OriginalRingOptions,
+): readonly NodeSpec[] {
   const { clock, members, subscribers } = ring;
   const { standby = null } = options;
   const start = { clock, members, subscribers };
@@ -78,25 +81,30 @@ export function writtenMasters(ring: Ring, options: AsWritten): readonly NodeSpe
   return [master, masterNode(standby, other, ring, options)];
 }
 
-function masterNode(name: NodeId, start: MasterStart, ring: Ring, options: AsWritten): NodeSpec {
+function masterNode(
+  name: NodeId,
+  start: MasterStart,
+  ring: RingConfig,
+  options: OriginalRingOptions,
+): NodeSpec {
   const { pause = NO_TIME, givesUp, keys = true } = options;
   const { after = 0, again = 0 } = givesUp ?? {};
   const part = definePart({
     name: 'master',
-    machine: masterChart(settingsOf(ring, options), start),
+    machine: createMasterMachine(resolveSettings(ring, options), start),
     timers: {
       resize: ring.resize,
       pause,
       patience: exactly(after),
       again: exactly(again),
-      alive: exactly(ALIVE),
-      silence: exactly(SILENCE),
+      alive: exactly(HEARTBEAT_INTERVAL),
+      silence: exactly(FAILOVER_TIMEOUT),
     },
     durable: [],
   });
   const { clock, members } = start;
   const record = ringRecord({ clock, members, master: MASTER, refuses: false });
-  const machine = recordChart(record, { keys, announces: true });
+  const machine = createRecordMachine(record, { keys, announces: true });
   return defineNode(name, 'master', [
     part,
     definePart({ name: 'record', machine, timers: {}, durable: [] }),
@@ -104,7 +112,7 @@ function masterNode(name: NodeId, start: MasterStart, ring: Ring, options: AsWri
 }
 
 /** Resolves the options. All defaults of the settings are defined here. */
-function settingsOf({ to }: Ring, options: AsWritten): MasterSettings {
+function resolveSettings({ to }: RingConfig, options: OriginalRingOptions): MasterSettings {
   return {
     to,
     waitsIn: options.waitsIn ?? [1, 2, 3],

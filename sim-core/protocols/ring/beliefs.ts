@@ -1,13 +1,13 @@
 /** Belief tracking. Claims use it to read what the Master and the members believe to be true. */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { asData, byKey } from '../../checkers/kept.ts';
-import { stated } from '../../checkers/stated.ts';
+import { serializeState, projectMap } from '../../checkers/monitor-state.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
 /** True if the event reports such a belief. @param value matches any value if omitted */
 export function isBelief(event: TraceEvent, about: string, value?: string): boolean {
-  const believes = stated(event, 'believes');
+  const believes = readFact(event, 'believes');
   return believes?.about === about && (value === undefined || believes.value === value);
 }
 
@@ -24,14 +24,14 @@ export class Beliefs {
 
   see(event: TraceEvent): void {
     if (event.kind === 'crash') this.last.delete(event.node);
-    const believes = stated(event, 'believes');
+    const believes = readFact(event, 'believes');
     if (believes?.about === this.about) {
       this.last.set(event.node, { value: believes.value, event });
     }
   }
 
   state(): Json {
-    return asData(byKey(this.last, ({ value }) => value));
+    return serializeState(projectMap(this.last, ({ value }) => value));
   }
 
   of(node: NodeId): Belief | undefined {

@@ -3,12 +3,12 @@
  * members report what they do. Each claim compares the two.
  */
 import type { Json } from '../../base/json.ts';
-import { timesWords } from '../../base/numbers-in-words.ts';
+import { formatTimes } from '../../base/format.ts';
 import type { NodeId } from '../../base/names.ts';
 import { violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { asData, byKey, keysOf } from '../../checkers/kept.ts';
-import { stated } from '../../checkers/stated.ts';
+import { serializeState, projectMap, toKeySet } from '../../checkers/monitor-state.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   RESUMED_MEETS_UNSYNCHRONISED,
@@ -24,17 +24,17 @@ export function stoppedBeforePhase2(): Claim {
     STOPPED_BEFORE_PHASE_2,
     'Phase 2 started after all members had stopped',
     () => {
-      const shares = new Shares();
+      const active = new ActiveMembers();
       return {
         eventKinds: ['holds', 'releases', 'crash', 'believes'],
-        state: () => shares,
+        state: () => active,
         see(event) {
-          shares.see(event);
+          active.see(event);
           if (!isBelief(event, 'the ring', 'has stopped')) return null;
-          const [atWork] = shares.held;
-          if (!atWork) return 'fine';
-          const sentence = `The Master started phase 2 while ${atWork[0]} was still working.`;
-          return violated(sentence, [atWork[1].event, event.index]);
+          const [working] = active.held;
+          if (!working) return 'fine';
+          const sentence = `The Master started phase 2 while ${working[0]} was still working.`;
+          return violated(sentence, [working[1].event, event.index]);
         },
       };
     },
@@ -50,7 +50,7 @@ export function resumedMeetsUnsynchronised(): Claim {
       const behind = new Map<NodeId, number>();
       return {
         eventKinds: ['believes', 'crash'],
-        state: () => keysOf(behind),
+        state: () => toKeySet(behind),
         see(event) {
           if (isBelief(event, 'the ring', 'stands still')) behind.set(event.node, event.index);
           if (event.kind === 'crash') behind.delete(event.node);
@@ -66,24 +66,24 @@ export function resumedMeetsUnsynchronised(): Claim {
   );
 }
 
-function sameListWords(times: number): string {
+function describeSameList(times: number): string {
   if (times === 1) return 'A member started work with the same list as the others.';
-  return `Members started work ${timesWords(times)}, always with the same list as the others.`;
+  return `Members started work ${formatTimes(times)}, always with the same list as the others.`;
 }
 
 export function twoMemberListsAtWork(): Claim {
-  return firstBreach(TWO_MEMBER_LISTS_AT_WORK, sameListWords, () => {
-    const shares = new Shares();
+  return firstBreach(TWO_MEMBER_LISTS_AT_WORK, describeSameList, () => {
+    const active = new ActiveMembers();
     return {
       eventKinds: ['holds', 'releases', 'crash'],
-      state: () => shares,
+      state: () => active,
       see(event) {
-        const begun = shares.see(event);
-        if (!begun) return null;
-        const other = [...shares.held].find(([, { list }]) => list !== begun.list);
+        const started = active.see(event);
+        if (!started) return null;
+        const other = [...active.held].find(([, { list }]) => list !== started.list);
         if (!other) return 'fine';
         const [node, { list, event: since }] = other;
-        const lists = `${event.node} uses the list ${begun.list}, but ${node} uses ${list}`;
+        const lists = `${event.node} uses the list ${started.list}, but ${node} uses ${list}`;
         return violated(`${lists}.`, [since, event.index]);
       },
     };
@@ -98,9 +98,9 @@ export function syncToBelowDone(): Claim {
       eventKinds: ['executed', 'believes'],
       state: () => [cut, last.job],
       see(event) {
-        const job = jobNumber(stated(event, 'executed')?.request);
+        const job = jobNumber(readFact(event, 'executed')?.request);
         if (last.job < job) last = { job, node: event.node, event: event.index };
-        const believes = stated(event, 'believes');
+        const believes = readFact(event, 'believes');
         if (believes?.about === 'sync_to') cut = Number(believes.value);
         if (!isBelief(event, 'the ring', 'is synchronised')) return null;
         if (last.job <= cut) return 'fine';
@@ -112,27 +112,27 @@ export function syncToBelowDone(): Claim {
   });
 }
 
-interface Share {
+interface ListUse {
   /** The member names, separated by spaces. */
   readonly list: string;
   readonly event: number;
 }
 
 /** Tracks the working members and the list that each uses. */
-class Shares {
-  readonly held = new Map<NodeId, Share>();
+class ActiveMembers {
+  readonly held = new Map<NodeId, ListUse>();
 
   /** Returns the member's entry if it starts work with this event. */
-  see(event: TraceEvent): Share | null {
-    if (event.kind === 'crash' || stated(event, 'releases')) this.held.delete(event.node);
-    const taken = stated(event, 'holds');
+  see(event: TraceEvent): ListUse | null {
+    if (event.kind === 'crash' || readFact(event, 'releases')) this.held.delete(event.node);
+    const taken = readFact(event, 'holds');
     if (!taken) return null;
-    const share = { list: taken.resource, event: event.index };
-    this.held.set(event.node, share);
-    return share;
+    const entry = { list: taken.resource, event: event.index };
+    this.held.set(event.node, entry);
+    return entry;
   }
 
   state(): Json {
-    return asData(byKey(this.held, ({ list }) => list));
+    return serializeState(projectMap(this.held, ({ list }) => list));
   }
 }

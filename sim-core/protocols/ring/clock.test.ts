@@ -1,10 +1,16 @@
 /** Job ownership and the cost of a resize. */
 import { describe, expect, it } from 'vitest';
-import { ownerOf, TWELVE_HOURS, type Dial } from './clock.ts';
+import { findOwner, TWELVE_HOURS, type Dial } from './clock.ts';
 import { jobNumber } from './messages.ts';
-import { CHANGES, resized, timesRun, type Change, type Resized } from './testing/outcome.ts';
+import {
+  CHANGES,
+  runResize,
+  countJobRuns,
+  type Change,
+  type ResizeRun,
+} from './testing/outcome.ts';
 
-const JOBS = Array.from({ length: 24 }, (_, place) => place + 1);
+const JOBS = Array.from({ length: 24 }, (_, index) => index + 1);
 const THREE = ['A', 'B', 'C'];
 const FOUR = ['A', 'B', 'C', 'D'];
 
@@ -18,12 +24,12 @@ describe('a job belongs to the first member at or after its hour', () => {
     ['C', FOUR, [1, 4, 6, 11, 13, 16, 18, 23]],
     ['D', FOUR, [2, 9, 14, 21]],
   ])('%s in %s', (member, members, jobs) => {
-    expect(JOBS.filter((job) => ownerOf(job, members, TWELVE_HOURS) === member)).toEqual(jobs);
+    expect(JOBS.filter((job) => findOwner(job, members, TWELVE_HOURS) === member)).toEqual(jobs);
   });
 
   it('few jobs change owner, whereas modulo assignment would move most', () => {
     const moved = JOBS.filter(
-      (job) => ownerOf(job, THREE, TWELVE_HOURS) !== ownerOf(job, FOUR, TWELVE_HOURS),
+      (job) => findOwner(job, THREE, TWELVE_HOURS) !== findOwner(job, FOUR, TWELVE_HOURS),
     );
     expect(moved).toEqual([2, 9, 14, 21]);
     const stay = [1, 2, 12, 13, 14, 24];
@@ -31,12 +37,12 @@ describe('a job belongs to the first member at or after its hour', () => {
   });
 
   it('also on a large clock, and a sole member owns all jobs', () => {
-    const members = Array.from({ length: 50 }, (_, place) => `M${place + 1}`);
-    const places = Object.fromEntries(members.map((name, place) => [name, 12 * (place + 1)]));
+    const members = Array.from({ length: 50 }, (_, index) => `M${index + 1}`);
+    const places = Object.fromEntries(members.map((name, index) => [name, 12 * (index + 1)]));
     const large: Dial = { hours: 601, step: 5, places };
-    expect([1, 120, 121].map((job) => ownerOf(job, members, large))).toEqual(['M1', 'M50', 'M1']);
-    expect(JOBS.every((job) => ownerOf(job, ['M7'], large) === 'M7')).toBe(true);
-    expect(ownerOf(1, [], large)).toBe(null);
+    expect([1, 120, 121].map((job) => findOwner(job, members, large))).toEqual(['M1', 'M50', 'M1']);
+    expect(JOBS.every((job) => findOwner(job, ['M7'], large) === 'M7')).toBe(true);
+    expect(findOwner(1, [], large)).toBe(null);
   });
 });
 
@@ -45,35 +51,35 @@ describe.each([
   ['3 to 4', 'least', 5, [9], 360],
   ['4 to 3', 'most', 19, [], 3960],
   ['4 to 3', 'least', 5, [9, 14], 360],
-] as const)('%s, cut at the %s', (change, cut, syncTo, twice, stood) => {
-  const watched = resized(change, { cut });
+] as const)('%s, cut at the %s', (change, cut, syncTo, twice, stoppedTime) => {
+  const resize = runResize(change, { cut });
 
   it('assigns jobs by the old list up to the cut, and later jobs by the new', () => {
-    const cuts = watched.events.filter(
+    const cuts = resize.events.filter(
       ({ node, type, text }) =>
         node === 'Master' && type === 'believes' && text.includes('sync_to'),
     );
     expect(cuts.map(({ data }) => data)).toMatchObject([{ value: syncTo }]);
-    expect(ranBy(watched)).toEqual(RAN[`${change} ${cut}`]);
+    expect(groupJobsByMember(resize)).toEqual(EXPECTED_JOBS[`${change} ${cut}`]);
   });
 
   it('either runs some jobs twice or stays stopped for longer', () => {
-    const times = timesRun(watched.events, 24);
+    const times = countJobRuns(resize.events, 24);
     expect(JOBS.filter((job) => times[job - 1] !== 1)).toEqual(twice);
-    expect(standstill(watched, change) / 1000).toBe(stood);
+    expect(sumStoppedTime(resize, change) / 1000).toBe(stoppedTime);
   });
 });
 
 const SAME = { B: [3, 5, 8, 10, 15, 17, 20, 22], C: [1, 4, 6, 11, 13, 16, 18, 23] };
 
-const RAN: Readonly<Record<string, object>> = {
+const EXPECTED_JOBS: Readonly<Record<string, object>> = {
   '3 to 4 most': { ...SAME, A: [2, 7, 9, 12, 19, 24], D: [14, 21] },
   '3 to 4 least': { ...SAME, A: [2, 7, 9, 12, 19, 24], D: [9, 14, 21] },
   '4 to 3 most': { ...SAME, A: [7, 12, 19, 21, 24], D: [2, 9, 14] },
   '4 to 3 least': { ...SAME, A: [7, 9, 12, 14, 19, 21, 24], D: [2, 9, 14] },
 };
 
-function ranBy({ events }: Resized): Record<string, number[]> {
+function groupJobsByMember({ events }: ResizeRun): Record<string, number[]> {
   const ran: Record<string, number[]> = {};
   for (const { node, type, data } of events) {
     if (type !== 'executed') continue;
@@ -84,14 +90,14 @@ function ranBy({ events }: Resized): Record<string, number[]> {
 }
 
 /** Returns the total time from stop to resume of the members that are in both lists. */
-function standstill({ events }: Resized, change: Change): number {
+function sumStoppedTime({ events }: ResizeRun, change: Change): number {
   const { members, to } = CHANGES[change];
   const stay = members.filter((member) => (to as readonly string[]).includes(member));
-  const timeOf = (member: string, value: string) =>
+  const findTime = (member: string, value: string) =>
     events.find(({ node, text }) => node === member && text.includes(`"value":"${value}"`))?.at ??
     0;
   return stay.reduce(
-    (sum, member) => sum + timeOf(member, 'is at work') - timeOf(member, 'stands still'),
+    (sum, member) => sum + findTime(member, 'is at work') - findTime(member, 'stands still'),
     0,
   );
 }

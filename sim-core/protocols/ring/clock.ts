@@ -31,46 +31,52 @@ export const TWELVE_HOURS: Dial = {
   places: { A: 12, B: 4, C: 8, D: 10 },
 };
 
-function hourOf(job: number, { hours, step }: Dial): number {
+function getHour(job: number, { hours, step }: Dial): number {
   const hour = (step * job) % hours;
   return hour === 0 ? hours : hour;
 }
 
 /** Returns the owner of a job, or null if there are no members. */
-export function ownerOf(job: number, members: readonly NodeId[], clock: Dial): NodeId | null {
+export function findOwner(job: number, members: readonly NodeId[], clock: Dial): NodeId | null {
   return (
-    members.find((member) => isIn(hoursOf(member, members, clock), hourOf(job, clock))) ?? null
+    members.find((member) =>
+      isInRange(getHourRange(member, members, clock), getHour(job, clock)),
+    ) ?? null
   );
 }
 
 /**
  * The hours after the previous member's, up to a member's own. They are equal for a sole member.
  */
-export interface Hours {
+export interface HourRange {
   readonly after: number;
   readonly upTo: number;
 }
 
-export function hoursOf(member: NodeId, members: readonly NodeId[], { places }: Dial): Hours {
+export function getHourRange(
+  member: NodeId,
+  members: readonly NodeId[],
+  { places }: Dial,
+): HourRange {
   const upTo = places[member] ?? 0;
   let [before, last] = [-1, -1];
   for (const other of members) {
-    const place = places[other] ?? 0;
-    if (last < place) last = place;
-    if (place < upTo && before < place) before = place;
+    const position = places[other] ?? 0;
+    if (last < position) last = position;
+    if (position < upTo && before < position) before = position;
   }
   return { after: before < 0 ? last : before, upTo };
 }
 
 /** Returns the first job after `after` that falls in these hours, or 0 if there is none. */
-export function nextIn(hours: Hours, after: number, clock: Clock): number {
+export function findNextJob(hours: HourRange, after: number, clock: Clock): number {
   for (let job = after + 1; job <= clock.jobs; job++)
-    if (isIn(hours, hourOf(job, clock))) return job;
+    if (isInRange(hours, getHour(job, clock))) return job;
   return 0;
 }
 
 /** Returns the members whose hours differ between two lists. Only they lose or gain jobs. */
-export function whoseHoursChange(
+export function findAffectedMembers(
   from: readonly NodeId[],
   to: readonly NodeId[],
   clock: Dial,
@@ -78,12 +84,12 @@ export function whoseHoursChange(
   const all = [...from, ...to.filter((member) => !from.includes(member))];
   return all.filter((member) => {
     if (!from.includes(member) || !to.includes(member)) return true;
-    return hoursOf(member, from, clock).after !== hoursOf(member, to, clock).after;
+    return getHourRange(member, from, clock).after !== getHourRange(member, to, clock).after;
   });
 }
 
 /** Hours wrap around: the range from 10 to 4 is 11, 12, 1, 2, 3, 4. */
-function isIn({ after, upTo }: Hours, hour: number): boolean {
+function isInRange({ after, upTo }: HourRange, hour: number): boolean {
   if (after < upTo) return after < hour && hour <= upTo;
   return after < hour || hour <= upTo;
 }

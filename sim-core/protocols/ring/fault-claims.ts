@@ -1,35 +1,35 @@
 /** Fault-tolerance claims: false suspicions, competing Masters and recorded results. */
-import { eachOf } from '../../base/numbers-in-words.ts';
-import { timeWords, type Instant } from '../../base/time.ts';
+import { formatEach } from '../../base/format.ts';
+import { formatTime, type Instant } from '../../base/time.ts';
 import { violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { byKey, keysOf } from '../../checkers/kept.ts';
-import type { Look } from '../../checkers/look.ts';
-import { howLong, type Measure } from '../../checkers/measure.ts';
-import { stated } from '../../checkers/stated.ts';
+import { projectMap, toKeySet } from '../../checkers/monitor-state.ts';
+import type { Observer } from '../../checkers/observer.ts';
+import { timeBetween, type Measure } from '../../checkers/measure.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { StateMachine } from '../raft/index.ts';
 import {
   FALSE_SUSPICIONS,
-  HANDED_IN_ONCE_RUN_TWICE,
+  SUBMITTED_ONCE_RUN_TWICE,
   LIVING_MEMBER_DROPPED,
   RESULT_RECORDED_TWICE,
   TIME_TO_DETECT,
   TWO_MASTERS,
 } from './claim-words.ts';
 import { jobName } from './messages.ts';
-import { resultsRecorded } from './results.ts';
+import { observeResults } from './results.ts';
 
 export function twoMasters(): Claim {
   return firstBreach(TWO_MASTERS, 'A Master took over alone or with a higher term', () => {
     const acting = new Map<string, { readonly term: number; readonly event: number }>();
     return {
       eventKinds: ['leads', 'resigns', 'crash'],
-      state: () => byKey(acting, ({ term }) => term),
+      state: () => projectMap(acting, ({ term }) => term),
       see(event) {
         // Ignore the Raft leaders of the record servers.
         if (event.kind !== 'crash' && event.part !== 'master') return null;
-        if (event.kind === 'crash' || stated(event, 'resigns')) acting.delete(event.node);
-        const leads = stated(event, 'leads');
+        if (event.kind === 'crash' || readFact(event, 'resigns')) acting.delete(event.node);
+        const leads = readFact(event, 'leads');
         if (!leads) return null;
         const { term } = leads;
         const other = [...acting].find(([, one]) => term <= one.term);
@@ -46,13 +46,13 @@ export function twoMasters(): Claim {
 export function resultRecordedTwice(record: StateMachine | null): Claim {
   return firstBreach(
     RESULT_RECORDED_TWICE,
-    (times) => `${eachOf(times, 'result', 'the only one for its job')}.`,
+    (times) => `${formatEach(times, 'result', 'the only one for its job')}.`,
     () => {
-      const recorded = resultsRecorded(record);
+      const recorded = observeResults(record);
       const first = new Map<number, { readonly member: string; readonly event: number }>();
       return {
         eventKinds: recorded.eventKinds,
-        state: () => [recorded.state(), keysOf(first)],
+        state: () => [recorded.state(), toKeySet(first)],
         see(event) {
           const result = recorded.see(event);
           if (!result) return null;
@@ -70,17 +70,17 @@ export function resultRecordedTwice(record: StateMachine | null): Claim {
 }
 
 /** A client's retry has the same request id, which identifies the job. */
-export function handedInOnceRunTwice(): Claim {
-  return firstBreach(HANDED_IN_ONCE_RUN_TWICE, 'A client’s job was run under one number', () => {
+export function submittedOnceRunTwice(): Claim {
+  return firstBreach(SUBMITTED_ONCE_RUN_TWICE, 'A client’s job was run under one number', () => {
     const requests = new Map<string, string>();
     const ran = new Map<string, { readonly job: string; readonly event: number }>();
     return {
       eventKinds: ['committed', 'executed'],
-      state: () => [requests, byKey(ran, ({ job }) => job)],
+      state: () => [requests, projectMap(ran, ({ job }) => job)],
       see(event) {
-        const known = stated(event, 'committed');
+        const known = readFact(event, 'committed');
         if (known?.store === 'jobs') requests.set(known.key, String(known.value));
-        const job = stated(event, 'executed')?.request ?? '';
+        const job = readFact(event, 'executed')?.request ?? '';
         const request = requests.get(job);
         if (request === undefined) return null;
         const other = ran.get(request);
@@ -95,16 +95,16 @@ export function handedInOnceRunTwice(): Claim {
 
 export function livingMemberDropped(): Claim {
   return firstBreach(LIVING_MEMBER_DROPPED, 'The Master dropped a member that had crashed', () => {
-    const suspected = suspicions();
+    const suspected = observeSuspicions();
     return {
       eventKinds: suspected.eventKinds,
       state: suspected.state,
       see(event) {
-        const found = suspected.see(event);
-        if (!found) return null;
-        if (!found.lives) return 'fine';
-        const { member, at } = found;
-        return violated(`The Master dropped ${member} at ${timeWords(at)}, but it was alive.`, [
+        const suspicion = suspected.see(event);
+        if (!suspicion) return null;
+        if (!suspicion.lives) return 'fine';
+        const { member, at } = suspicion;
+        return violated(`The Master dropped ${member} at ${formatTime(at)}, but it was alive.`, [
           event.index,
         ]);
       },
@@ -114,10 +114,10 @@ export function livingMemberDropped(): Claim {
 
 /** @param member the member that crashes */
 export function timeToDetect(member: string): Measure {
-  return howLong(
+  return timeBetween(
     TIME_TO_DETECT,
     ({ kind, node }) => kind === 'crash' && node === member,
-    (event) => stated(event, 'noticed')?.value === member,
+    (event) => readFact(event, 'noticed')?.value === member,
   );
 }
 
@@ -125,7 +125,7 @@ export function falseSuspicions(): Measure {
   return {
     ...FALSE_SUSPICIONS,
     gauge() {
-      const suspected = suspicions();
+      const suspected = observeSuspicions();
       let times = 0;
       return {
         see(event) {
@@ -138,7 +138,7 @@ export function falseSuspicions(): Measure {
 }
 
 /** Observer that returns the member that the Master drops in an event, and whether it is alive. */
-function suspicions(): Look<{
+function observeSuspicions(): Observer<{
   readonly member: string;
   readonly at: Instant;
   readonly lives: boolean;
@@ -150,7 +150,7 @@ function suspicions(): Look<{
     see(event) {
       if (event.kind === 'crash') down.add(event.node);
       if (event.kind === 'restart') down.delete(event.node);
-      const noticed = stated(event, 'noticed');
+      const noticed = readFact(event, 'noticed');
       if (noticed?.about !== 'silence') return null;
       const member = String(noticed.value);
       return { member, at: event.at, lives: !down.has(member) };

@@ -6,20 +6,25 @@ import type { Range } from '../../base/integers.ts';
 import type { NodeId } from '../../base/names.ts';
 import { ms } from '../../base/time.ts';
 import { defineNode, type NodeSpec, type Part } from '../../kernel/part.ts';
-import { writtenMasters, writtenMember, type AsWritten, type Ring } from './as-written.ts';
+import {
+  originalMasters,
+  originalMember,
+  type OriginalRingOptions,
+  type RingConfig,
+} from './as-written.ts';
 import { TWELVE_HOURS, type Clock, type Dial } from './clock.ts';
 import { raftLibrary } from '../raft/index.ts';
 import { MASTER } from './messages.ts';
 import type { MemberStart } from './member-rules.ts';
-import { threadedMember, type Threaded } from './threaded.ts';
+import { threadedMember, type ThreadOptions } from './threaded.ts';
 import { recordServers, repairedMasters, repairedMember, type Repairs } from './repaired.ts';
 
 export { MASTER } from './messages.ts';
-export { handIn } from './programs/hand-in.ts';
+export { submitJobs } from './programs/submit-jobs.ts';
 export { ringRecord } from './record.ts';
 export { TWELVE_HOURS } from './clock.ts';
 
-export interface RingOptions extends AsWritten {
+export interface RingOptions extends OriginalRingOptions {
   /** Member positions. Defaults to the twelve-hour clock. */
   readonly clock?: Dial;
   /** Number of jobs that exist at the start, numbered from 1. */
@@ -34,7 +39,7 @@ export interface RingOptions extends AsWritten {
   /** Time at which a member subscribes. By default it is subscribed from the start. */
   readonly listens?: { readonly [member: NodeId]: Range };
   /** Members with separate threads for SYNC and jobs (`threaded.ts`). The default is one thread. */
-  readonly threaded?: { readonly [member: NodeId]: Threaded };
+  readonly threaded?: { readonly [member: NodeId]: ThreadOptions };
   /** Selects the repaired ring (`repaired.ts`) instead of the original. */
   readonly repairs?: Repairs;
 }
@@ -44,11 +49,9 @@ export function ring(options: RingOptions): readonly NodeSpec[] {
   const { work, members, to, resize, listens = {}, repairs } = options;
   const clock: Clock = { ...(options.clock ?? TWELVE_HOURS), jobs: options.jobs };
   const subscribers = Object.keys(work).filter((name) => !(name in listens));
-  const described: Ring = { clock, members, to, resize, subscribers };
-  const masters = repairs
-    ? repairedMasters(described, repairs)
-    : writtenMasters(described, options);
-  const partsOf = repairs ? repairedMember(repairs) : writtenMember;
+  const config: RingConfig = { clock, members, to, resize, subscribers };
+  const masters = repairs ? repairedMasters(config, repairs) : originalMasters(config, options);
+  const createParts = repairs ? repairedMember(repairs) : originalMember;
   const { threaded = {} } = options;
   const nodes = Object.entries(work).map(([name, range]) => {
     const start: MemberStart = {
@@ -59,9 +62,9 @@ export function ring(options: RingOptions): readonly NodeSpec[] {
     };
     const threads = threaded[name];
     if (threads) return defineNode(name, 'members', threadedMember(start, threads, range));
-    return defineNode(name, 'members', partsOf(start).map(lasting(range, listens[name])));
+    return defineNode(name, 'members', createParts(start).map(withTimings(range, listens[name])));
   });
-  return [...masters, ...nodes, ...(repairs ? recordServers(described, repairs) : [])];
+  return [...masters, ...nodes, ...(repairs ? recordServers(config, repairs) : [])];
 }
 
 export interface RingClient {
@@ -82,7 +85,7 @@ export function ringClient(name: NodeId, { record = [MASTER], program }: RingCli
 }
 
 /** Sets a member's job duration and subscription time. */
-function lasting(work: Range, subscribe: Range = { low: 0, high: 0 }) {
+function withTimings(work: Range, subscribe: Range = { low: 0, high: 0 }) {
   return (part: Part): Part =>
     part.name === 'member'
       ? { ...part, service: { work }, timers: { ...part.timers, subscribe } }

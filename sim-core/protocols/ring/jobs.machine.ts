@@ -6,31 +6,32 @@
  *      ^                                 |                                                    |
  *      +----------- releasing <-------- finishing <-------------------------------------------+
  */
-import { call, chartOf, fact, send, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, send, update, when } from '../../kernel/machine.ts';
 import type { PartCall } from '../../kernel/effects.ts';
-import { acquire, release, type Result } from '../locks/index.ts';
+import { acquire, release, type LockResult } from '../locks/index.ts';
 import { LIST } from './list.ts';
 import * as rules from './member-rules.ts';
 import type { Member, MemberStart } from './member-rules.ts';
 
-type Jobs = Member & { readonly readsAgain: boolean };
+type JobThread = Member & { readonly readsAgain: boolean };
 
 /** Call from the SYNC thread, which holds the write lock. */
-interface Install {
+interface InstallCall {
   readonly type: 'install';
   readonly members: Member['members'];
   readonly syncTo: number;
 }
 
-const { createMachine } = chartOf<Jobs, Result | Install>()('first', 'rest');
+const { createMachine } = defineMachine<JobThread, LockResult | InstallCall>()('first', 'rest');
 
 const acquires = { tags: 'blocking', entry: call(() => acquire(LIST, 'acquire_read')) } as const;
 const releases = { entry: call(() => release(LIST)) };
 
-export const jobsChart = createMachine({
+export const jobsMachine = createMachine({
   id: 'jobs',
   context: ({ input: { self, opened } }) => {
-    const { readsAgain, ...start } = opened as unknown as MemberStart & Pick<Jobs, 'readsAgain'>;
+    const { readsAgain, ...start } = opened as unknown as MemberStart &
+      Pick<JobThread, 'readsAgain'>;
     return { ...rules.initialMember(self.node, start), readsAgain };
   },
   initial: 'resting',
@@ -40,7 +41,7 @@ export const jobsChart = createMachine({
     locking: {
       ...acquires,
       meta: { awaits: isResultOrList },
-      on: { result: { target: 'working', actions: update(rules.takeUp) } },
+      on: { result: { target: 'working', actions: update(rules.selectNextJob) } },
     },
     working: {
       after: {
@@ -54,7 +55,12 @@ export const jobsChart = createMachine({
       after: {
         rest: {
           target: 'releasing',
-          actions: [fact(rules.executed), send(rules.result), update(rules.finish), call(finished)],
+          actions: [
+            fact(rules.executed),
+            send(rules.result),
+            update(rules.finish),
+            call(notifyFinished),
+          ],
         },
       },
     },
@@ -62,7 +68,7 @@ export const jobsChart = createMachine({
   },
 });
 
-function readsAgain({ readsAgain }: Jobs): boolean {
+function readsAgain({ readsAgain }: JobThread): boolean {
   return readsAgain;
 }
 
@@ -70,11 +76,11 @@ function isResultOrList(_jobs: object, { type }: { readonly type: string }): boo
   return type === 'result' || type === 'install';
 }
 
-function finished({ done }: Jobs): PartCall {
+function notifyFinished({ done }: JobThread): PartCall {
   return { part: 'member', type: 'finished', payload: { job: done } };
 }
 
 /** No job is running, because a running job would hold the read lock. */
-function install(jobs: Jobs, { members: next, syncTo }: Install): Partial<Jobs> {
+function install(jobs: JobThread, { members: next, syncTo }: InstallCall): Partial<JobThread> {
   return rules.install({ ...jobs, next, syncTo });
 }

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import type { RingOptions } from './index.ts';
-import { ROUNDS, rowsOf, STALE_ANSWERS } from './testing/known-answers.ts';
-import { faultNamed } from './testing/faults.ts';
-import { outcomeOf, resized, type Change } from './testing/outcome.ts';
+import { ROUNDS, parseRows, STALE_ANSWERS } from './testing/known-answers.ts';
+import { createFault } from './testing/faults.ts';
+import { summarizeOutcome, runResize, type Change } from './testing/outcome.ts';
 
 const PROTOCOLS: Readonly<Record<string, Partial<RingOptions>>> = {
   written: {},
@@ -15,16 +15,16 @@ const PROTOCOLS: Readonly<Record<string, Partial<RingOptions>>> = {
   'gives-up': { givesUp: { after: ms(1000), again: ms(200) } },
 };
 
-describe.each(rowsOf(ROUNDS, Object.keys(PROTOCOLS)))(
+describe.each(parseRows(ROUNDS, Object.keys(PROTOCOLS)))(
   '$fault, $change',
   ({ fault, change, answers }) => {
     it.each(answers)('$protocol: $ends', ({ protocol, ends }) => {
-      expect(endOf(fault, change, PROTOCOLS[protocol]!)).toBe(ends);
+      expect(runWithFault(fault, change, PROTOCOLS[protocol]!)).toBe(ends);
     });
   },
 );
 
-describe.each(rowsOf(STALE_ANSWERS, Object.keys(PROTOCOLS)))(
+describe.each(parseRows(STALE_ANSWERS, Object.keys(PROTOCOLS)))(
   '$fault, $change',
   ({ fault, change, answers }) => {
     it.each(answers)('$protocol: $ends', ({ protocol, ends }) => {
@@ -32,12 +32,12 @@ describe.each(rowsOf(STALE_ANSWERS, Object.keys(PROTOCOLS)))(
       // would depend on the order. Here the job finishes first, as in the other model.
       const isLate = fault.endsWith('late') && protocol === 'gives-up';
       const later = isLate ? { givesUp: { after: ms(1000), again: ms(203) } } : {};
-      expect(endOf(fault, change, { ...PROTOCOLS[protocol], ...later })).toBe(ends);
+      expect(runWithFault(fault, change, { ...PROTOCOLS[protocol], ...later })).toBe(ends);
     });
   },
 );
 
-function endOf(fault: string, change: Change, options: Partial<RingOptions>): string {
-  const { options: other, ...more } = faultNamed(fault, resized(change, options).events);
-  return outcomeOf(resized(change, { ...options, ...other }, more), change);
+function runWithFault(fault: string, change: Change, options: Partial<RingOptions>): string {
+  const { options: other, ...more } = createFault(fault, runResize(change, options).events);
+  return summarizeOutcome(runResize(change, { ...options, ...other }, more), change);
 }

@@ -1,15 +1,15 @@
 /** Descriptions of the claims and measures in `lock-claims.ts`. */
-import type { ClaimWords } from '../../checkers/claim.ts';
-import type { MeasureWords } from '../../checkers/measure.ts';
+import type { ClaimInfo } from '../../checkers/claim.ts';
+import type { MeasureInfo } from '../../checkers/measure.ts';
 
-export const DEADLOCK: ClaimWords = {
+export const DEADLOCK: ClaimInfo = {
   name: 'deadlock',
   kind: 'never',
   sentence: 'Two threads of a member wait for each other.',
   source: 'RWLock, 2004: acquire_read',
 };
 
-export const RESIZE_WAITS: MeasureWords = {
+export const RESIZE_WAITS: MeasureInfo = {
   name: 'resize-waits',
   title: 'Time that the new list waited for the lock',
   unit: 'µs',

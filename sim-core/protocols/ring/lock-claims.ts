@@ -1,7 +1,7 @@
 /** Lock claims and measures for a member with two threads. */
 import type { Claim } from '../../checkers/claim.ts';
 import type { Measure } from '../../checkers/measure.ts';
-import { stated } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import { DEADLOCK, RESIZE_WAITS } from './lock-claim-words.ts';
 import { LIST } from './list.ts';
@@ -19,9 +19,9 @@ export function resizeWaits(): Measure {
       let waited = 0;
       return {
         see(event) {
-          const wanted = stated(event, 'wants');
+          const wanted = readFact(event, 'wants');
           if (wanted?.resource === LIST && wanted.mode === 'exclusive') since = event.at;
-          const held = stated(event, 'holds');
+          const held = readFact(event, 'holds');
           if (since === null || held?.resource !== LIST || held.mode !== 'exclusive') return;
           waited = event.at - since;
           since = null;

@@ -4,15 +4,15 @@
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import { whoseHoursChange, type Clock } from './clock.ts';
-import { jobName, numbered } from './messages.ts';
+import { findAffectedMembers, type Clock } from './clock.ts';
+import { jobName, epochField } from './messages.ts';
 import type {
   Delivered,
   LinkChange,
   MasterSync,
   MemberSync,
   Phase,
-  Submitted,
+  JobSubmission,
   Subscribe,
 } from './messages.ts';
 
@@ -66,7 +66,7 @@ export interface MasterSettings {
   readonly standby: boolean;
 }
 
-type Answer = Delivered<MemberSync>;
+type SyncReply = Delivered<MemberSync>;
 
 /** Initial state. */
 export type MasterStart = Pick<Master, 'clock' | 'members' | 'subscribers' | 'other' | 'standsBy'>;
@@ -95,9 +95,9 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
    * Includes old and new members: a leaving member must finish its jobs, and a joining one must
    * stop.
    */
-  function concerned({ members, next, clock }: Master): readonly NodeId[] {
+  function getParticipants({ members, next, clock }: Master): readonly NodeId[] {
     if (next === null) return members;
-    if (stops === 'those concerned') return whoseHoursChange(members, next, clock);
+    if (stops === 'those concerned') return findAffectedMembers(members, next, clock);
     return union(members, next);
   }
 
@@ -113,30 +113,30 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
     },
 
     stop(master: Master): readonly Outgoing[] {
-      return publish(master, concerned(master), { phase: 1, data: {} });
+      return publish(master, getParticipants(master), { phase: 1, data: {} });
     },
 
     // Any phase: "it waits for all the members to respond".
-    isExpectedReply({ phase, epoch, heard }: Master, answer: Answer): boolean {
+    isExpectedReply({ phase, epoch, heard }: Master, reply: SyncReply): boolean {
       if (counts === 'anything') return true;
-      const isOfThisRound = (answer.epoch ?? 0) === epoch;
-      return isOfThisRound && answer.phase === phase && !heard.includes(answer.from);
+      const isOfThisRound = (reply.epoch ?? 0) === epoch;
+      return isOfThisRound && reply.phase === phase && !heard.includes(reply.from);
     },
 
-    count(master: Master, { from, data }: Answer): Partial<Master> {
+    count(master: Master, { from, data }: SyncReply): Partial<Master> {
       const { heard, reached, members } = master;
       const counted = { heard: [...heard, from] };
       const { current_job: job } = data;
       if (master.phase !== 1 || job === undefined) return counted;
       // A new member has run no jobs, so it must not lower the cut.
       if (cut === 'least' && !members.includes(from)) return counted;
-      const outermost = cut === 'most' ? Math.max : Math.min;
-      return { ...counted, reached: reached === null ? job : outermost(reached, job) };
+      const pick = cut === 'most' ? Math.max : Math.min;
+      return { ...counted, reached: reached === null ? job : pick(reached, job) };
     },
 
     haveAllReplied(master: Master): boolean {
       const { heard } = master;
-      const all = concerned(master);
+      const all = getParticipants(master);
       if (counts === 'anything') return all.length <= heard.length;
       return all.every((member) => heard.includes(member));
     },
@@ -147,7 +147,7 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
     },
 
     synchronise(master: Master): readonly Outgoing[] {
-      return publish(master, concerned(master), newList(master));
+      return publish(master, getParticipants(master), newList(master));
     },
 
     // Phase 3: "Notify Servers to return to phase 0".
@@ -157,27 +157,29 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
 
     /** Members that were not stopped receive the new list only now. */
     resume(master: Master): readonly Outgoing[] {
-      const stood = concerned(master);
-      const others = union(master.members, master.next ?? []).filter((one) => !stood.includes(one));
+      const stopped = getParticipants(master);
+      const others = union(master.members, master.next ?? []).filter(
+        (one) => !stopped.includes(one),
+      );
       return [
         ...publish(master, others, newList(master)),
-        ...publish(master, [...stood, ...others], { phase: 3, data: {} }),
+        ...publish(master, [...stopped, ...others], { phase: 3, data: {} }),
       ];
     },
   };
 }
 
-export function giveUp(): Partial<Master> {
+export function abortRound(): Partial<Master> {
   return { phase: 0, next: null };
 }
 
-export function end({ next, members }: Master): Partial<Master> {
+export function finishRound({ next, members }: Master): Partial<Master> {
   return { phase: 0, members: next ?? members, next: null };
 }
 
 // Beliefs that the Master reports at each phase change.
 
-export function hasStopped(): Fact {
+export function believesStopped(): Fact {
   return { fact: 'believes', about: 'the ring', value: 'has stopped' };
 }
 
@@ -185,17 +187,17 @@ export function syncTo({ syncTo: value }: Pick<Master, 'syncTo'>): Fact {
   return { fact: 'believes', about: 'sync_to', value };
 }
 
-export function isSynchronised(): Fact {
+export function believesSynchronised(): Fact {
   return { fact: 'believes', about: 'the ring', value: 'is synchronised' };
 }
 
-export function isAtWork(): Fact {
+export function believesRunning(): Fact {
   return { fact: 'believes', about: 'the ring', value: 'is at work' };
 }
 
 // New jobs.
 
-export function learnOf({ clock }: Master, { jobs }: Submitted): Partial<Master> {
+export function recordJobCount({ clock }: Master, { jobs }: JobSubmission): Partial<Master> {
   return { clock: { ...clock, jobs } };
 }
 
@@ -210,7 +212,7 @@ export function announce({ subscribers, clock }: Master): readonly Outgoing[] {
 }
 
 /** During a round, the thread accepts all inputs for this part and none for other parts. */
-export function isForTheMaster(): boolean {
+export function acceptsAnyInput(): boolean {
   return true;
 }
 
@@ -220,13 +222,13 @@ export function isStandby({ standsBy }: Master): boolean {
   return standsBy;
 }
 
-export function alive({ other }: Master): readonly Outgoing[] {
+export function sendHeartbeat({ other }: Master): readonly Outgoing[] {
   return other === null
     ? []
     : [{ to: address(other, 'master'), type: 'ALIVE', payload: { beat: 0 } }];
 }
 
-export function noteResize(): Partial<Master> {
+export function recordResizeRequest(): Partial<Master> {
   return { told: true };
 }
 
@@ -254,7 +256,7 @@ function publish(
     .map((member) => ({
       to: address(member, 'member'),
       type: 'SYNC',
-      payload: { name: self, ...message, ...numbered(epoch) },
+      payload: { name: self, ...message, ...epochField(epoch) },
     }));
 }
 

@@ -10,24 +10,32 @@
  * phases." The Master waits forever unless it has a timeout. On a timeout, it resumes all members
  * and retries later.
  */
-import { chartOf, clearTimer, fact, send, setTimer, update, when } from '../../kernel/chart.ts';
+import {
+  defineMachine,
+  clearTimer,
+  fact,
+  send,
+  setTimer,
+  update,
+  when,
+} from '../../kernel/machine.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import {
-  alive,
+  sendHeartbeat,
   announce,
-  end,
-  giveUp,
-  hasStopped,
+  finishRound,
+  abortRound,
+  believesStopped,
   initialMaster,
-  isAtWork,
-  isForTheMaster,
+  believesRunning,
+  acceptsAnyInput,
   isStandby,
-  isSynchronised,
+  believesSynchronised,
   leads,
-  learnOf,
+  recordJobCount,
   masterRules,
   mustResize,
-  noteResize,
+  recordResizeRequest,
   subscribe,
   syncTo,
   unsubscribe,
@@ -35,28 +43,38 @@ import {
   type MasterSettings,
   type MasterStart,
 } from './master-rules.ts';
-import type { Alive, Delivered, LinkChange, MemberSync, Submitted, Subscribe } from './messages.ts';
+import type {
+  Heartbeat,
+  Delivered,
+  LinkChange,
+  MemberSync,
+  JobSubmission,
+  Subscribe,
+} from './messages.ts';
 
 type Timers = { readonly type: 'resize' | 'patience' | 'alive' | 'silence' };
-type Messages = MemberSync | Subscribe | Alive;
-type Input = Delivered<Messages> | Submitted | Timers | LinkChange<'link.down'>;
+type Messages = MemberSync | Subscribe | Heartbeat;
+type Input = Delivered<Messages> | JobSubmission | Timers | LinkChange<'link.down'>;
 
-const { createMachine, createStateConfig } = chartOf<Master, Input>()('pause', 'again');
+const { createMachine, createStateConfig } = defineMachine<Master, Input>()('pause', 'again');
 
 const RESIZE = { name: 'resize', key: '' } as const;
-const PATIENCE = { name: 'patience', key: '' } as const;
+const TIMEOUT = { name: 'patience', key: '' } as const;
 const ALIVE = { name: 'alive', key: '' } as const;
 const SILENCE = { name: 'silence', key: '' } as const;
 
-const awaitAnswers = setTimer(() => PATIENCE);
-const clearPatience = clearTimer(() => PATIENCE);
+const startTimeout = setTimer(() => TIMEOUT);
+const cancelTimeout = clearTimer(() => TIMEOUT);
 
-export function masterChart(settings: MasterSettings, start: MasterStart) {
+export function createMasterMachine(settings: MasterSettings, start: MasterStart) {
   const rules = masterRules(settings);
   const { waitsIn, givesUp, gathers, standby } = settings;
-  const patience = givesUp ? [awaitAnswers] : [];
-  const allAnswered = when(rules.haveAllReplied);
-  const resized = { target: 'normal', actions: [clearPatience, update(end), fact(isAtWork)] };
+  const timeout = givesUp ? [startTimeout] : [];
+  const allReplied = when(rules.haveAllReplied);
+  const resized = {
+    target: 'normal',
+    actions: [cancelTimeout, update(finishRound), fact(believesRunning)],
+  };
   return createMachine({
     id: 'master',
     context: ({ input }: { input: PartInput }) => initialMaster(input.self.node, start),
@@ -65,53 +83,53 @@ export function masterChart(settings: MasterSettings, start: MasterStart) {
     on: {
       SUBSCRIBE: { actions: update(subscribe) },
       'link.down': { actions: update(unsubscribe) },
-      submitted: { actions: [update(learnOf), send(announce)] },
-      alive: { actions: sayAlive },
+      submitted: { actions: [update(recordJobCount), send(announce)] },
+      alive: { actions: heartbeat },
     },
     states: {
       starting: {
         always: [
           { guard: when(isStandby), target: 'standby' },
-          { target: 'normal', actions: standby ? [fact(leads), ...sayAlive] : [] },
+          { target: 'normal', actions: standby ? [fact(leads), ...heartbeat] : [] },
         ],
       },
-      standby: standingBy,
+      standby: standbyState,
       normal: { on: { resize: gathers ? 'gathering' : 'stopping' } },
       // "Counted, but not listening": the resize starts when all members have subscribed.
       gathering: { always: { guard: when(rules.haveAllSubscribed), target: 'stopping' } },
       stopping: {
-        ...round(settings),
-        entry: [update(rules.begin), send(rules.stop), ...patience],
-        always: { guard: allAnswered, target: 'cutting' },
+        ...createPhaseConfig(settings),
+        entry: [update(rules.begin), send(rules.stop), ...timeout],
+        always: { guard: allReplied, target: 'cutting' },
       },
       cutting: {
-        ...round(settings),
+        ...createPhaseConfig(settings),
         entry: [
-          fact(hasStopped),
+          fact(believesStopped),
           update(rules.cut),
           fact(syncTo),
           send(rules.synchronise),
-          ...patience,
+          ...timeout,
         ],
         ...(waitsIn.includes(2)
-          ? { always: { guard: allAnswered, target: 'releasing' } }
+          ? { always: { guard: allReplied, target: 'releasing' } }
           : { after: { pause: 'releasing' } }),
       },
       releasing: {
-        ...round(settings),
-        entry: [fact(isSynchronised), update(rules.release), send(rules.resume)],
-        always: waitsIn.includes(3) ? { guard: allAnswered, ...resized } : resized,
+        ...createPhaseConfig(settings),
+        entry: [fact(believesSynchronised), update(rules.release), send(rules.resume)],
+        always: waitsIn.includes(3) ? { guard: allReplied, ...resized } : resized,
       },
-      givingUp: { entry: [send(rules.resume), update(giveUp)], after: { again: 'stopping' } },
+      givingUp: { entry: [send(rules.resume), update(abortRound)], after: { again: 'stopping' } },
     },
   });
 }
 
 /** In each phase the Master counts replies. With one thread, it handles nothing else. */
-function round(settings: MasterSettings) {
+function createPhaseConfig(settings: MasterSettings) {
   const rules = masterRules(settings);
   return {
-    ...(settings.hasOneThread ? { tags: 'blocking', meta: { awaits: isForTheMaster } } : {}),
+    ...(settings.hasOneThread ? { tags: 'blocking', meta: { awaits: acceptsAnyInput } } : {}),
     on: {
       SYNC: { guard: when(rules.isExpectedReply), actions: update(rules.count) },
       ...(settings.givesUp ? { patience: 'givingUp' } : {}),
@@ -119,18 +137,18 @@ function round(settings: MasterSettings) {
   } as const;
 }
 
-const sayAlive = [send(alive), setTimer(() => ALIVE)];
-const awaitSilence = setTimer(() => SILENCE);
+const heartbeat = [send(sendHeartbeat), setTimer(() => ALIVE)];
+const resetFailoverTimer = setTimer(() => SILENCE);
 
 /** A simple standby treats silence as a crash. It repeats the other Master's resize to be safe. */
-const standingBy = createStateConfig({
-  entry: awaitSilence,
+const standbyState = createStateConfig({
+  entry: resetFailoverTimer,
   on: {
-    ALIVE: { actions: awaitSilence },
-    resize: { actions: update(noteResize) },
+    ALIVE: { actions: resetFailoverTimer },
+    resize: { actions: update(recordResizeRequest) },
     silence: [
-      { guard: when(mustResize), target: 'stopping', actions: [fact(leads), ...sayAlive] },
-      { target: 'normal', actions: [fact(leads), ...sayAlive] },
+      { guard: when(mustResize), target: 'stopping', actions: [fact(leads), ...heartbeat] },
+      { target: 'normal', actions: [fact(leads), ...heartbeat] },
     ],
   },
 });

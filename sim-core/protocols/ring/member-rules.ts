@@ -2,10 +2,10 @@
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing, Payload } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import { hoursOf, nextIn, ownerOf, type Clock } from './clock.ts';
+import { getHourRange, findNextJob, findOwner, type Clock } from './clock.ts';
 import {
   jobName,
-  numbered,
+  epochField,
   type MasterSync,
   type MemberSync,
   type NewJob,
@@ -38,7 +38,7 @@ export type Member = {
   /** The cut. The old list assigns the jobs up to it, and the new list assigns later jobs. */
   readonly syncTo: number;
   /** Jobs that the member ran under the previous list. */
-  readonly ran: Ran;
+  readonly ran: PreviousJobs;
 };
 
 /** Initial state. */
@@ -47,10 +47,10 @@ export type MemberStart = Pick<Member, 'clock' | 'members' | 'masters' | 'listen
 export function initialMember(self: NodeId, start: MemberStart): Member {
   const idle = { master: '', phase: 0, next: null, job: 0, done: 0, syncTo: 0 } as const;
   const member = { self, ...start, ...idle, upNext: 0, ran: { members: [], upTo: 0 } };
-  return { ...member, upNext: ownAfter(member, 0) };
+  return { ...member, upNext: findNextOwnJob(member, 0) };
 }
 
-type Ran = { readonly members: readonly NodeId[]; readonly upTo: number };
+type PreviousJobs = { readonly members: readonly NodeId[]; readonly upTo: number };
 
 export function subscribe({ masters }: Member): readonly Outgoing[] {
   return masters.map((master) => ({ to: address(master, 'master'), type: 'SUBSCRIBE' }));
@@ -60,7 +60,7 @@ export function listens(member: Member): boolean {
   return member.listens;
 }
 
-export function hasSubscribed(): Partial<Member> {
+export function markSubscribed(): Partial<Member> {
   return { listens: true };
 }
 
@@ -79,9 +79,9 @@ export function hasWork({ upNext }: Member): boolean {
 }
 
 /** Selects the next job, which starts once all pending messages are read. */
-export function takeUp(member: Member): Partial<Member> {
+export function selectNextJob(member: Member): Partial<Member> {
   const { upNext } = member;
-  return { job: upNext, upNext: ownAfter(member, upNext) };
+  return { job: upNext, upNext: findNextOwnJob(member, upNext) };
 }
 
 export function finish({ job }: Member): Partial<Member> {
@@ -101,57 +101,60 @@ export function result({ job, master, masters }: Member): Outgoing {
 /**
  * Returns the member's first job after `after`, skipping jobs that it ran under its previous list.
  */
-export function ownAfter({ self, clock, members, ran }: Member, after: number): number {
+export function findNextOwnJob({ self, clock, members, ran }: Member, after: number): number {
   if (!members.includes(self)) return 0;
-  const hours = hoursOf(self, members, clock);
+  const hours = getHourRange(self, members, clock);
   for (let job = after; ;) {
-    job = nextIn(hours, job, clock);
-    if (job === 0 || ran.upTo < job || ownerOf(job, ran.members, clock) !== self) return job;
+    job = findNextJob(hours, job, clock);
+    if (job === 0 || ran.upTo < job || findOwner(job, ran.members, clock) !== self) return job;
   }
 }
 
 /** Records that jobs up to this number exist. */
-export function learnOf(member: Member, jobs: number): Partial<Pick<Member, 'clock' | 'upNext'>> {
+export function recordJobCount(
+  member: Member,
+  jobs: number,
+): Partial<Pick<Member, 'clock' | 'upNext'>> {
   if (jobs <= member.clock.jobs) return {};
   const clock = { ...member.clock, jobs };
   const { upNext, job, done, syncTo } = member;
   if (upNext !== 0) return { clock };
-  return { clock, upNext: ownAfter({ ...member, clock }, Math.max(job, done, syncTo)) };
+  return { clock, upNext: findNextOwnJob({ ...member, clock }, Math.max(job, done, syncTo)) };
 }
 
-export function heedJob(member: Member, { job }: NewJob): Partial<Member> {
-  return learnOf(member, job);
+export function handleNewJob(member: Member, { job }: NewJob): Partial<Member> {
+  return recordJobCount(member, job);
 }
 
 // Phase 1: the member stops and reports its progress.
 
-export function begins(_member: Member, { phase }: MasterSync): boolean {
+export function isStop(_member: Member, { phase }: MasterSync): boolean {
   return phase === 1;
 }
 
 export function stop(member: Member, { name, epoch = 0 }: MasterSync): Partial<Member> {
-  return { ...putBack(member), master: name, ...numbered(epoch), phase: 1 };
+  return { ...requeueJob(member), master: name, ...epochField(epoch), phase: 1 };
 }
 
 /** Requeues a job that was selected but not started. */
-function putBack({ job }: Member): Partial<Member> {
+function requeueJob({ job }: Member): Partial<Member> {
   return job === 0 ? {} : { job: 0, upNext: job };
 }
 
 export function currentJob(member: Member): Outgoing {
-  return answer(member, { current_job: member.done });
+  return createReply(member, { current_job: member.done });
 }
 
 // Phase 2: the member finishes its jobs up to the cut under the old list, then installs the new
 // one.
 
-export function synchronises(_member: Member, { phase }: MasterSync): boolean {
+export function isCut(_member: Member, { phase }: MasterSync): boolean {
   return phase === 2;
 }
 
-export function heedCut(member: Member, { name, epoch = 0, data }: MasterSync): Partial<Member> {
+export function handleCut(member: Member, { name, epoch = 0, data }: MasterSync): Partial<Member> {
   const { sync_to: syncTo = 0, members: next = [] } = data;
-  return { ...putBack(member), master: name, ...numbered(epoch), phase: 2, syncTo, next };
+  return { ...requeueJob(member), master: name, ...epochField(epoch), phase: 2, syncTo, next };
 }
 
 /** Work on a job is modelled as a timer. */
@@ -161,7 +164,7 @@ export function isOwnWork(_member: Payload, { type }: { readonly type: string })
 
 /** Evaluated before the message is handled. */
 export function mustCatchUp(member: Member, message: MasterSync): boolean {
-  return synchronises(member, message) && isBehind({ ...member, ...heedCut(member, message) });
+  return isCut(member, message) && isBehind({ ...member, ...handleCut(member, message) });
 }
 
 export function isBehind({ upNext, syncTo }: Pick<Member, 'upNext' | 'syncTo'>): boolean {
@@ -173,17 +176,17 @@ export function install(member: Member): Partial<Member> {
   const { members, next, done, syncTo } = member;
   if (next === null) return {};
   const installed = { members: next, next: null, ran: { members, upTo: done } };
-  return { ...installed, upNext: ownAfter({ ...member, ...installed }, syncTo) };
+  return { ...installed, upNext: findNextOwnJob({ ...member, ...installed }, syncTo) };
 }
 
 export function ack(member: Member): Outgoing {
-  return answer(member, { ack: 'ok' });
+  return createReply(member, { ack: 'ok' });
 }
 
 // Phase 3: the member resumes if it is in the list.
 
-export function heedRelease(member: Member, { name, epoch = 0 }: MasterSync): Partial<Member> {
-  return { ...putBack(member), master: name, ...numbered(epoch), phase: 3 };
+export function handleRelease(member: Member, { name, epoch = 0 }: MasterSync): Partial<Member> {
+  return { ...requeueJob(member), master: name, ...epochField(epoch), phase: 3 };
 }
 
 export function resume(): Partial<Member> {
@@ -194,15 +197,15 @@ export function resume(): Partial<Member> {
 
 /** A working member holds its list in shared mode. Two lists in use amount to two rings. */
 export function works(member: Member): Fact {
-  return { fact: 'holds', ...shareIn(member) };
+  return { fact: 'holds', ...getListResource(member) };
 }
 
 /** Reported after the last job, or when the member is told to stop. */
 export function stops(member: Member): Fact {
-  return { fact: 'releases', ...shareIn(member) };
+  return { fact: 'releases', ...getListResource(member) };
 }
 
-export function standsStill(): Fact {
+export function believesStopped(): Fact {
   return { fact: 'believes', about: 'the ring', value: 'stands still' };
 }
 
@@ -211,18 +214,21 @@ export function isSynchronised({ syncTo }: Member): Fact {
 }
 
 /** The member accepts this list as the ring's, whether or not it is in the list. */
-export function goesOn({ members }: Member): readonly Fact[] {
+export function believesRunning({ members }: Member): readonly Fact[] {
   return [
     { fact: 'believes', about: 'members', value: members },
     { fact: 'believes', about: 'the ring', value: 'is at work' },
   ];
 }
 
-function shareIn({ members }: Member) {
+function getListResource({ members }: Member) {
   return { resource: members.join(' '), mode: 'shared' } as const;
 }
 
-function answer({ self, master, epoch = 0, phase }: Member, data: MemberSync['data']): Outgoing {
-  const payload = { name: self, phase, data, ...numbered(epoch) };
+function createReply(
+  { self, master, epoch = 0, phase }: Member,
+  data: MemberSync['data'],
+): Outgoing {
+  const payload = { name: self, phase, data, ...epochField(epoch) };
   return { to: address(master, 'master'), type: 'SYNC', payload };
 }

@@ -8,7 +8,15 @@
  *
  * The member obeys any SYNC in any state, because the document assumes that they arrive in order.
  */
-import { chartOf, clearTimer, fact, send, setTimer, update, when } from '../../kernel/chart.ts';
+import {
+  defineMachine,
+  clearTimer,
+  fact,
+  send,
+  setTimer,
+  update,
+  when,
+} from '../../kernel/machine.ts';
 import type { Delivered, LinkChange, MasterSync, NewJob } from './messages.ts';
 import * as rules from './member-rules.ts';
 import type { Member, MemberStart } from './member-rules.ts';
@@ -16,21 +24,21 @@ import type { Member, MemberStart } from './member-rules.ts';
 type Timers = { readonly type: 'subscribe' | 'work' };
 type Input = Delivered<MasterSync> | Delivered<NewJob> | Timers | LinkChange<'link.up'>;
 
-const { createMachine, createStateConfig } = chartOf<Member, Input>()();
+const { createMachine, createStateConfig } = defineMachine<Member, Input>()();
 
 /** A job is modelled as the service time of this timer, which has no delay. */
 const WORK = { name: 'work', key: '' } as const;
 const SUBSCRIBE = { name: 'subscribe', key: '' } as const;
 
 /** Starts the next job once all pending messages are read. */
-const begin = [update(rules.takeUp), setTimer(() => WORK)];
+const begin = [update(rules.selectNextJob), setTimer(() => WORK)];
 const finish = [fact(rules.executed), send(rules.result), update(rules.finish)];
 const synchronised = [update(rules.install), fact(rules.isSynchronised), send(rules.ack)];
 const resume = [
-  update(rules.heedRelease),
+  update(rules.handleRelease),
   send(rules.ack),
   update(rules.resume),
-  fact(rules.goesOn),
+  fact(rules.believesRunning),
 ];
 
 const working = createStateConfig({
@@ -64,7 +72,7 @@ const toWork = [
   { target: 'out' },
 ] as const;
 
-export const memberChart = createMachine({
+export const memberMachine = createMachine({
   id: 'member',
   context: ({ input: { self, opened } }) =>
     rules.initialMember(self.node, opened as unknown as MemberStart),
@@ -85,30 +93,33 @@ export const memberChart = createMachine({
     out: {},
   },
   on: {
-    subscribe: { actions: [update(rules.hasSubscribed), send(rules.subscribe)] },
+    subscribe: { actions: [update(rules.markSubscribed), send(rules.subscribe)] },
     // A subscription ends with its connection.
     'link.up': { guard: when(rules.isMaster), actions: send(rules.subscribe) },
-    JOB: { actions: update(rules.heedJob) },
+    JOB: { actions: update(rules.handleNewJob) },
     SYNC: [
       {
-        guard: when(rules.begins),
+        guard: when(rules.isStop),
         target: '.stopped',
-        actions: [update(rules.stop), fact(rules.standsStill), send(rules.currentJob)],
+        actions: [update(rules.stop), fact(rules.believesStopped), send(rules.currentJob)],
       },
       ...phase2(),
-      ...toWork.map((way) => ({ ...way, target: `.${way.target}`, actions: resume }) as const),
+      ...toWork.map(
+        (transition) =>
+          ({ ...transition, target: `.${transition.target}`, actions: resume }) as const,
+      ),
     ],
   },
 });
 
 function phase2() {
-  const heed = update(rules.heedCut);
+  const handleCut = update(rules.handleCut);
   return [
-    { guard: when(rules.mustCatchUp), target: '.catchingUp', actions: heed },
+    { guard: when(rules.mustCatchUp), target: '.catchingUp', actions: handleCut },
     {
-      guard: when(rules.synchronises),
+      guard: when(rules.isCut),
       target: '.synchronised',
-      actions: [heed, ...synchronised],
+      actions: [handleCut, ...synchronised],
     },
   ] as const;
 }

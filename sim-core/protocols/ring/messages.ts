@@ -53,7 +53,7 @@ export interface NumberedSync extends Omit<MasterSync, 'data'> {
   };
 }
 
-export interface NumberedAnswer extends MemberSync {
+export interface NumberedReply extends MemberSync {
   readonly epoch: number;
   /** Serial number of the reply. */
   readonly said: number;
@@ -62,14 +62,14 @@ export interface NumberedAnswer extends MemberSync {
 }
 
 /** Heartbeat from the Master to its standbys. */
-export interface Alive {
+export interface Heartbeat {
   readonly type: 'ALIVE';
   /** Number of times the Master has confirmed its leadership with the record. */
   readonly beat: number;
 }
 
 /** A response from the part that is the record's client. */
-export interface Answered<Command, Response> {
+export interface RecordResponse<Command, Response> {
   readonly type: 'answered';
   readonly command: Command;
   readonly response: Response;
@@ -84,7 +84,7 @@ export interface Subscribe {
 }
 
 /** A member reports a finished job. The document does not say where results go. */
-export interface Result {
+export interface JobResult {
   readonly type: 'RESULT';
   readonly job: number;
 }
@@ -96,7 +96,7 @@ export interface NewJob {
 }
 
 /** Call from the record part to the Master on the same node: a client has submitted a job. */
-export interface Submitted {
+export interface JobSubmission {
   readonly type: 'submitted';
   readonly jobs: number;
 }
@@ -111,7 +111,7 @@ export interface LinkChange<Type extends 'link.down' | 'link.up'> {
 export type Delivered<M> = M & { readonly from: NodeId };
 
 /** Returns the `epoch` field of a SYNC, which is omitted if rounds are not numbered. */
-export function numbered(epoch: number): Pick<MasterSync, 'epoch'> {
+export function epochField(epoch: number): Pick<MasterSync, 'epoch'> {
   return epoch === 0 ? {} : { epoch };
 }
 

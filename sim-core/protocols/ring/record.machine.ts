@@ -4,12 +4,17 @@
  * member that reports its results without retries sends RESULT.
  */
 import type { Json } from '../../base/json.ts';
-import { call, chartOf, fact, reply, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, reply, update, when } from '../../kernel/machine.ts';
 import type { PartCall, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { ClientRequest, StateMachine } from '../raft/index.ts';
-import { jobName, type Delivered, type Result } from './messages.ts';
-import { answered, type RecordCommand, type Reported, type RingRecord } from './record.ts';
+import { jobName, type Delivered, type JobResult } from './messages.ts';
+import {
+  recordRunner,
+  type RecordCommand,
+  type ReportResponse,
+  type RingRecord,
+} from './record.ts';
 
 export type RecordState = {
   readonly state: Json;
@@ -23,7 +28,7 @@ type Session = { readonly sequenceNum: number; readonly response: Json };
 
 type Request = Delivered<ClientRequest> & { readonly request: string };
 
-const { createMachine } = chartOf<RecordState, Request | Delivered<Result>>()();
+const { createMachine } = defineMachine<RecordState, Request | Delivered<JobResult>>()();
 
 export interface RecordSettings {
   /** True if requests with the same key are deduplicated. */
@@ -32,14 +37,17 @@ export interface RecordSettings {
   readonly announces: boolean;
 }
 
-export function recordChart(machine: StateMachine, { keys, announces }: RecordSettings) {
+export function createRecordMachine(machine: StateMachine, { keys, announces }: RecordSettings) {
   const apply = ({ state }: RecordState, { command }: Request) => machine.apply(state, command);
 
-  function isKnown({ sessions: known }: RecordState, { clientId, sequenceNum }: Request): boolean {
+  function isDuplicate(
+    { sessions: known }: RecordState,
+    { clientId, sequenceNum }: Request,
+  ): boolean {
     return keys && sequenceNum <= (known[clientId]?.sequenceNum ?? 0);
   }
 
-  function remember(record: RecordState, request: Request): Partial<RecordState> {
+  function applyAndCache(record: RecordState, request: Request): Partial<RecordState> {
     const { clientId, sequenceNum } = request;
     const [state, response] = apply(record, request);
     const known = { ...record.sessions, [clientId]: { sequenceNum, response } };
@@ -48,9 +56,9 @@ export function recordChart(machine: StateMachine, { keys, announces }: RecordSe
 
   function recorded(record: RecordState, request: Request): readonly Fact[] {
     const command = request.command as RecordCommand;
-    if (command.op === 'submit') return [handedIn(record, request)];
+    if (command.op === 'submit') return [submissionFact(record, request)];
     if (command.op !== 'done') return [];
-    const { outcome } = apply(record, request)[1] as Reported;
+    const { outcome } = apply(record, request)[1] as ReportResponse;
     return outcome === 'recorded' ? [committed(record, command.job, command.member)] : [];
   }
 
@@ -58,15 +66,15 @@ export function recordChart(machine: StateMachine, { keys, announces }: RecordSe
     id: 'record',
     context: { state: machine.initial, sessions: {}, entries: 0 },
     on: {
-      RESULT: { actions: [fact(reported), update(add)] },
+      RESULT: { actions: [fact(resultFact), update(recordResult)] },
       ClientRequest: [
-        { guard: when(isKnown), actions: reply(remembered) },
+        { guard: when(isDuplicate), actions: reply(replyFromSession) },
         {
           actions: [
             fact(recorded),
-            update(remember),
-            reply(remembered),
-            ...(announces ? [call(submitted)] : []),
+            update(applyAndCache),
+            reply(replyFromSession),
+            ...(announces ? [call(notifyMaster)] : []),
           ],
         },
       ],
@@ -75,11 +83,11 @@ export function recordChart(machine: StateMachine, { keys, announces }: RecordSe
 }
 
 /** For jobs that a client submitted, the record stores which member ran them. */
-function add({ entries, state }: RecordState, { job, from }: Delivered<Result>) {
-  return { entries: entries + 1, state: answered(state as RingRecord, job, from) };
+function recordResult({ entries, state }: RecordState, { job, from }: Delivered<JobResult>) {
+  return { entries: entries + 1, state: recordRunner(state as RingRecord, job, from) };
 }
 
-function reported(record: RecordState, { job, from }: Delivered<Result>): Fact {
+function resultFact(record: RecordState, { job, from }: Delivered<JobResult>): Fact {
   return committed(record, job, from);
 }
 
@@ -89,18 +97,18 @@ function committed({ entries }: RecordState, job: number, member: string): Fact 
 }
 
 /** Reports that a job number belongs to the request that submitted it. */
-function handedIn({ state, entries }: RecordState, { request }: Request): Fact {
+function submissionFact({ state, entries }: RecordState, { request }: Request): Fact {
   const key = jobName((state as RingRecord).jobs + 1);
   return { fact: 'committed', store: 'jobs', key, version: entries + 1, value: request };
 }
 
-function submitted({ state }: RecordState, { command }: Request): readonly PartCall[] {
+function notifyMaster({ state }: RecordState, { command }: Request): readonly PartCall[] {
   const { jobs } = state as RingRecord;
   const isNew = (command as RecordCommand).op === 'submit';
   return isNew ? [{ part: 'master', type: 'submitted', payload: { jobs } }] : [];
 }
 
-function remembered({ sessions }: RecordState, { clientId }: Request): ReplyEffect {
+function replyFromSession({ sessions }: RecordState, { clientId }: Request): ReplyEffect {
   const response = sessions[clientId]?.response ?? null;
   return { type: 'ClientReply', payload: { status: 'OK', response, leaderHint: null } };
 }

@@ -12,7 +12,7 @@ const begin = { op: 'begin', master: 'Master', members: NEW, wanted: NEW, taking
 
 describe('a decision', () => {
   it('is accepted from the acting Master, in phase order', () => {
-    const record = recordAfter(begin, { op: 'cut', epoch: 1, sync_to: 9, present: ['B', 'C'] });
+    const record = createRecord(begin, { op: 'cut', epoch: 1, sync_to: 9, present: ['B', 'C'] });
     expect(record.state()).toMatchObject({ epoch: 1, phase: 2, sync_to: 9, of: OLD });
     expect(record.received({ op: 'release', epoch: 1 })).toMatchObject({ accepted: true });
     expect(record.state()).toMatchObject({ phase: 3, members: NEW, of: NEW, since: 1 });
@@ -20,7 +20,7 @@ describe('a decision', () => {
   });
 
   it('is rejected from a replaced Master and for a finished round', () => {
-    const record = recordAfter(begin);
+    const record = createRecord(begin);
     expect(record.received({ op: 'take over', master: 'Deputy', beat: 1 })).toMatchObject({
       accepted: true,
     });
@@ -32,7 +32,7 @@ describe('a decision', () => {
   });
 
   it('to take over is rejected while the Master keeps checking its leadership', () => {
-    const record = recordAfter(
+    const record = createRecord(
       { op: 'check', master: 'Master' },
       { op: 'check', master: 'Master' },
     );
@@ -47,24 +47,27 @@ describe('the unfinished work of a dropped member', () => {
   const cut = { op: 'cut', epoch: 1, sync_to: 13, present: ['B', 'C'] } as const;
 
   it('is reassigned up to the cut, except for jobs with a recorded result', () => {
-    expect(recordAfter(...results, begin, cut).state()).toMatchObject({ sync_to: 13, again: [12] });
+    expect(createRecord(...results, begin, cut).state()).toMatchObject({
+      sync_to: 13,
+      again: [12],
+    });
   });
 
   it('is cut after its last result, which counts as a reply', () => {
-    const low = recordAfter(...results, begin, { ...cut, sync_to: 5 });
+    const low = createRecord(...results, begin, { ...cut, sync_to: 5 });
     expect(low.state()).toMatchObject({ sync_to: 9, again: [] });
   });
 
   it('is computed again in the next round if this round is aborted', () => {
     const all = { ...begin, members: OLD, taking: OLD };
-    const record = recordAfter(...results, begin, cut, all);
+    const record = createRecord(...results, begin, cut, all);
     expect(record.state()).toMatchObject({ epoch: 2, again: [] });
     record.received({ op: 'cut', epoch: 2, sync_to: 13, present: OLD });
     expect(record.state()).toMatchObject({ again: [] });
   });
 
   it('gets one result, because results under the old list are rejected', () => {
-    const record = recordAfter(...results, begin, cut, { op: 'release', epoch: 1 });
+    const record = createRecord(...results, begin, cut, { op: 'release', epoch: 1 });
     expect(record.received(done('A', 12))).toEqual({ outcome: 'refused' });
     expect(record.received(done('B', 12, 1))).toEqual({ outcome: 'recorded' });
     expect(record.received(done('B', 12, 1))).toEqual({ outcome: 'known' });
@@ -74,7 +77,7 @@ describe('the unfinished work of a dropped member', () => {
 });
 
 it('a submitted job gets a number and then a result', () => {
-  const record = recordAfter();
+  const record = createRecord();
   expect(record.received({ op: 'submit' })).toEqual({ job: 25 });
   expect(record.received({ op: 'result', job: 25 })).toEqual({ status: 'waiting' });
   record.received(done('C', 25));
@@ -85,7 +88,7 @@ function done(member: string, job: number, since = 0): RecordCommand {
   return { op: 'done', member, since, job };
 }
 
-function recordAfter(...commands: readonly RecordCommand[]) {
+function createRecord(...commands: readonly RecordCommand[]) {
   const machine = ringRecord({ clock, members: OLD, master: 'Master' });
   let state = machine.initial;
   const told = (command: RecordCommand): Json => {

@@ -10,7 +10,7 @@
  */
 import type { NodeId } from '../../base/names.ts';
 import type { StateMachine } from '../raft/index.ts';
-import { hoursOf, nextIn, ownerOf, type Clock } from './clock.ts';
+import { getHourRange, findNextJob, findOwner, type Clock } from './clock.ts';
 
 export type RingRecord = {
   /** The round number, which each `begin` increments. */
@@ -70,13 +70,13 @@ export type RecordCommand =
   | { readonly op: 'result'; readonly job: number };
 
 /** Response to a Master's command: whether it was accepted, and the resulting record. */
-export type Decided = { readonly accepted: boolean; readonly record: RingRecord };
+export type DecisionResponse = { readonly accepted: boolean; readonly record: RingRecord };
 
 /** `known` means that the job already has a result, so this one is not recorded. */
-export type Reported = { readonly outcome: 'recorded' | 'known' | 'refused' };
+export type ReportResponse = { readonly outcome: 'recorded' | 'known' | 'refused' };
 
 /** Response to a client that polls for a result. */
-export type Stored = { readonly status: 'waiting' | 'done'; readonly by?: NodeId };
+export type JobStatus = { readonly status: 'waiting' | 'done'; readonly by?: NodeId };
 
 export interface RecordOptions {
   readonly clock: Clock;
@@ -131,14 +131,14 @@ export function ringRecord({
 
   return {
     initial,
-    apply(state, given) {
+    apply(state, input) {
       const record = state as RingRecord;
-      const command = given as RecordCommand;
+      const command = input as RecordCommand;
       if (command.op === 'submit') {
         const job = record.jobs + 1;
         return [{ ...record, jobs: job, answers: { ...record.answers, [job]: '' } }, { job }];
       }
-      if (command.op === 'result') return [state, stored(record, command.job)];
+      if (command.op === 'result') return [state, getJobStatus(record, command.job)];
       if (command.op === 'done') return report(record, command, refuses, clock);
       const decided = decide(record, command);
       return [decided ?? record, { accepted: decided !== null, record: decided ?? record }];
@@ -152,10 +152,10 @@ function takeOver(record: RingRecord, master: NodeId): RingRecord {
   return { ...record, master, term: record.term + 1 };
 }
 
-type Of<Op extends RecordCommand['op']> = Extract<RecordCommand, { readonly op: Op }>;
+type CommandOf<Op extends RecordCommand['op']> = Extract<RecordCommand, { readonly op: Op }>;
 
 /** Jobs that an aborted round marked for rerun are computed again at the next cut. */
-function begin(record: RingRecord, { members, wanted, taking }: Of<'begin'>): RingRecord {
+function begin(record: RingRecord, { members, wanted, taking }: CommandOf<'begin'>): RingRecord {
   const again = record.again.filter((job) => job <= record.done);
   return { ...record, epoch: record.epoch + 1, phase: 1, members, wanted, taking, again };
 }
@@ -165,22 +165,26 @@ function isNext({ epoch, phase }: RingRecord, of: number, next: number): boolean
 }
 
 /** Rule 5: recorded results count, and the unfinished jobs of dropped members are reassigned. */
-function cut(record: RingRecord, { sync_to, present }: Of<'cut'>, clock: Clock): RingRecord {
+function cut(record: RingRecord, { sync_to, present }: CommandOf<'cut'>, clock: Clock): RingRecord {
   const { done, results, of } = record;
   const last = Math.max(sync_to, done, ...Object.values(results));
-  const left = of
+  const unfinished = of
     .filter((member) => !present.includes(member))
-    .flatMap((member) => leftBy(record, member, { ...clock, jobs: last }));
-  const again = [...new Set([...record.again, ...left])].sort((a, b) => a - b);
+    .flatMap((member) => findUnfinishedJobs(record, member, { ...clock, jobs: last }));
+  const again = [...new Set([...record.again, ...unfinished])].sort((a, b) => a - b);
   return { ...record, phase: 2, sync_to: last, again };
 }
 
 /** Returns a member's jobs up to the cut that have no result. */
-function leftBy({ of, done, results }: RingRecord, member: NodeId, clock: Clock): number[] {
-  const hours = hoursOf(member, of, clock);
+function findUnfinishedJobs(
+  { of, done, results }: RingRecord,
+  member: NodeId,
+  clock: Clock,
+): number[] {
+  const hours = getHourRange(member, of, clock);
   const jobs: number[] = [];
-  let job = nextIn(hours, Math.max(done, results[member] ?? 0), clock);
-  for (; job !== 0; job = nextIn(hours, job, clock)) jobs.push(job);
+  let job = findNextJob(hours, Math.max(done, results[member] ?? 0), clock);
+  for (; job !== 0; job = findNextJob(hours, job, clock)) jobs.push(job);
   return jobs;
 }
 
@@ -194,30 +198,30 @@ function release(record: RingRecord): RingRecord {
 
 function report(
   record: RingRecord,
-  { member, since, job }: Of<'done'>,
+  { member, since, job }: CommandOf<'done'>,
   refuses: boolean,
   clock: Clock,
-): readonly [RingRecord, Reported] {
+): readonly [RingRecord, ReportResponse] {
   const takesPart = (record.phase === 3 ? record.of : record.taking).includes(member);
   const isDropped = since !== record.since || !takesPart;
   if (refuses && isDropped) return [record, { outcome: 'refused' }];
   if (refuses && hasResult(record, job, clock)) return [record, { outcome: 'known' }];
-  const next = answered(record, job, member);
-  return [isDropped ? next : add(next, member, job), { outcome: 'recorded' }];
+  const next = recordRunner(record, job, member);
+  return [isDropped ? next : addResult(next, member, job), { outcome: 'recorded' }];
 }
 
-function stored({ answers }: RingRecord, job: number): Stored {
+function getJobStatus({ answers }: RingRecord, job: number): JobStatus {
   const by = answers[job] ?? '';
   return by === '' ? { status: 'waiting' } : { status: 'done', by };
 }
 
 /** Stores only the first result of a job. */
-export function answered(record: RingRecord, job: number, member: NodeId): RingRecord {
+export function recordRunner(record: RingRecord, job: number, member: NodeId): RingRecord {
   const { answers } = record;
   return answers[job] === '' ? { ...record, answers: { ...answers, [job]: member } } : record;
 }
 
-function add(record: RingRecord, member: NodeId, job: number): RingRecord {
+function addResult(record: RingRecord, member: NodeId, job: number): RingRecord {
   const { again, results } = record;
   if (again.includes(job)) return { ...record, again: again.filter((one) => one !== job) };
   return { ...record, results: { ...results, [member]: Math.max(job, results[member] ?? 0) } };
@@ -225,5 +229,5 @@ function add(record: RingRecord, member: NodeId, job: number): RingRecord {
 
 function hasResult({ done, again, results, of }: RingRecord, job: number, clock: Clock): boolean {
   if (again.includes(job)) return false;
-  return job <= Math.max(done, results[ownerOf(job, of, clock) ?? ''] ?? 0);
+  return job <= Math.max(done, results[findOwner(job, of, clock) ?? ''] ?? 0);
 }

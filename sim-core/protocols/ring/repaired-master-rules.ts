@@ -5,18 +5,18 @@ import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import type { Clock } from './clock.ts';
 import type {
-  Alive,
-  Answered,
+  Heartbeat,
+  RecordResponse,
   Delivered,
   LinkChange,
   Subscribe,
-  NumberedAnswer,
+  NumberedReply,
   NumberedSync,
   Phase,
 } from './messages.ts';
-import type { Decided, RecordCommand } from './record.ts';
+import type { DecisionResponse, RecordCommand } from './record.ts';
 
-type Count = { readonly [member: NodeId]: number };
+type MemberCounts = { readonly [member: NodeId]: number };
 
 export type RepairedMaster = {
   readonly self: NodeId;
@@ -46,11 +46,11 @@ export type RepairedMaster = {
   readonly lost: readonly NodeId[];
   readonly subscribers: readonly NodeId[];
   /** Number of health checks since each member last replied. */
-  readonly missed: Count;
+  readonly missed: MemberCounts;
   /** Serial number of the last reply from each member. */
-  readonly said: Count;
+  readonly said: MemberCounts;
   /** Snapshot of `said` from the start of the pending health check. */
-  readonly confirmed: Count;
+  readonly confirmed: MemberCounts;
   /** True while the Master waits for the record before it sends a health check. */
   readonly asks: boolean;
   /** A decision that is not recorded yet. */
@@ -63,7 +63,7 @@ export type RepairedMaster = {
   readonly beat: number;
 };
 
-export function isDeputy({ acts }: RepairedMaster): boolean {
+export function isStandby({ acts }: RepairedMaster): boolean {
   return !acts;
 }
 
@@ -104,8 +104,8 @@ export function initialMaster(
   };
 }
 
-type Answer = Delivered<NumberedAnswer>;
-type Decision = Answered<RecordCommand, Decided>;
+type SyncReply = Delivered<NumberedReply>;
+type Decision = RecordResponse<RecordCommand, DecisionResponse>;
 
 export function subscribe({ subscribers }: RepairedMaster, { from }: Delivered<Subscribe>) {
   return { subscribers: [...subscribers.filter((one) => one !== from), from] };
@@ -117,8 +117,8 @@ export function unsubscribe({ subscribers }: RepairedMaster, { peer }: LinkChang
 
 // Replies.
 
-export function hear(master: RepairedMaster, answer: Answer): Partial<RepairedMaster> {
-  const { from, said, fresh } = answer;
+export function handleReply(master: RepairedMaster, reply: SyncReply): Partial<RepairedMaster> {
+  const { from, said, fresh } = reply;
   const heard = {
     missed: { ...master.missed, [from]: 0 },
     said: { ...master.said, [from]: Math.max(said, master.said[from] ?? 0) },
@@ -128,24 +128,27 @@ export function hear(master: RepairedMaster, answer: Answer): Partial<RepairedMa
   return {
     ...heard,
     fresh: fresh ? [...others, from] : others,
-    lost: hasLostRound(master, answer) ? [...master.lost, from] : master.lost,
-    ...(isOfThisPhase(master, answer) ? count(master, answer) : {}),
+    lost: hasLostRound(master, reply) ? [...master.lost, from] : master.lost,
+    ...(isOfThisPhase(master, reply) ? countReply(master, reply) : {}),
   };
 }
 
 /** True if the member crashed after it replied and has restarted. */
-function hasLostRound({ phase, epoch, heard }: RepairedMaster, answer: Answer): boolean {
+function hasLostRound({ phase, epoch, heard }: RepairedMaster, reply: SyncReply): boolean {
   // Without serial numbers, only a member that has restarted sends a number above 0.
-  if (answer.said === 0) return false;
-  return answer.epoch < epoch && (phase > 1 || (phase === 1 && heard.includes(answer.from)));
+  if (reply.said === 0) return false;
+  return reply.epoch < epoch && (phase > 1 || (phase === 1 && heard.includes(reply.from)));
 }
 
-function isOfThisPhase(master: RepairedMaster, { from, epoch, phase }: Answer): boolean {
-  const isAsked = phase !== 0 && phase === master.phase && epoch === master.epoch;
-  return isAsked && master.decides === null && !master.heard.includes(from);
+function isOfThisPhase(master: RepairedMaster, { from, epoch, phase }: SyncReply): boolean {
+  const isExpected = phase !== 0 && phase === master.phase && epoch === master.epoch;
+  return isExpected && master.decides === null && !master.heard.includes(from);
 }
 
-function count(master: RepairedMaster, { from, data, fresh }: Answer): Partial<RepairedMaster> {
+function countReply(
+  master: RepairedMaster,
+  { from, data, fresh }: SyncReply,
+): Partial<RepairedMaster> {
   const { heard, present, members, syncTo } = master;
   const counted = { heard: [...heard, from] };
   if (master.phase !== 1) return counted;
@@ -157,7 +160,7 @@ function count(master: RepairedMaster, { from, data, fresh }: Answer): Partial<R
   };
 }
 
-export function haveAllAnswered({ decides, taking, heard }: RepairedMaster): boolean {
+export function haveAllReplied({ decides, taking, heard }: RepairedMaster): boolean {
   return decides === null && taking.every((member) => heard.includes(member));
 }
 
@@ -168,7 +171,7 @@ export type RepairedRules = ReturnType<typeof repairedRules>;
 export function repairedRules({ to, masters, checks }: RepairedSettings) {
   const isSilent = ({ missed }: RepairedMaster, member: NodeId) => checks <= (missed[member] ?? 0);
 
-  function aim(master: RepairedMaster): readonly NodeId[] {
+  function getTargetList(master: RepairedMaster): readonly NodeId[] {
     return master.wanted.filter((member) => !isSilent(master, member));
   }
 
@@ -178,10 +181,11 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
     /** Between rounds: true if the list is not the wanted one, or a member has lost its state. */
     mustBegin(master: RepairedMaster): boolean {
       const { decides, members, fresh } = master;
-      const next = aim(master);
-      const isOther = next.length !== members.length || next.some((one) => !members.includes(one));
+      const next = getTargetList(master);
+      const isDifferent =
+        next.length !== members.length || next.some((one) => !members.includes(one));
       const isLost = members.some((member) => fresh.includes(member));
-      return decides === null && next.length > 0 && (isOther || isLost);
+      return decides === null && next.length > 0 && (isDifferent || isLost);
     },
 
     /**
@@ -201,7 +205,7 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
     },
 
     begin(master: RepairedMaster): Partial<RepairedMaster> {
-      const next = aim(master);
+      const next = getTargetList(master);
       const old = master.members.filter((one) => !next.includes(one) && !isSilent(master, one));
       return { decides: 'begin', next, taking: [...next, ...old] };
     },
@@ -224,11 +228,11 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
         const heard = taking.includes(member) ? (confirmed[member] ?? 0) : 0;
         return publish(master, [member], { phase: 0, data: { heard, jobs: clock.jobs } });
       });
-      const alive: Omit<Alive, 'type'> = { beat };
-      const words = masters
+      const alive: Omit<Heartbeat, 'type'> = { beat };
+      const heartbeats = masters
         .filter((one) => one !== master.self)
-        .map((deputy) => ({ to: address(deputy, 'master'), type: 'ALIVE', payload: alive }));
-      return [...checked, ...words];
+        .map((standby) => ({ to: address(standby, 'master'), type: 'ALIVE', payload: alive }));
+      return [...checked, ...heartbeats];
     },
 
     tick(master: RepairedMaster): Partial<RepairedMaster> {
@@ -240,7 +244,7 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
   };
 }
 
-export function isAsking({ asks }: RepairedMaster): boolean {
+export function isCheckPending({ asks }: RepairedMaster): boolean {
   return asks;
 }
 
@@ -248,7 +252,7 @@ export function isAsking({ asks }: RepairedMaster): boolean {
  * Later replies are confirmed only by the next health check, because the Master may have been
  * replaced by then.
  */
-export function noteAnswers({ said }: RepairedMaster): Partial<RepairedMaster> {
+export function snapshotReplies({ said }: RepairedMaster): Partial<RepairedMaster> {
   return { confirmed: said, asks: true };
 }
 
@@ -271,7 +275,7 @@ export function decideRelease({ epoch }: RepairedMaster): PartCall {
   return command({ op: 'release', epoch });
 }
 
-export function askToCheck({ self }: RepairedMaster): PartCall {
+export function checkLeadership({ self }: RepairedMaster): PartCall {
   return command({ op: 'check', master: self });
 }
 
@@ -283,21 +287,24 @@ export function decides(op: RecordCommand['op']) {
   return (): Partial<RepairedMaster> => ({ decides: op });
 }
 
-function command(given: RecordCommand): PartCall {
-  return { part: 'client', type: 'command', payload: { command: given } };
+function command(recordCommand: RecordCommand): PartCall {
+  return { part: 'client', type: 'command', payload: { command: recordCommand } };
 }
 
 export function isAccepted(op: RecordCommand['op']) {
-  return (_master: RepairedMaster, { command: given, response }: Decision): boolean =>
-    given.op === op && response.accepted;
+  return (_master: RepairedMaster, { command: recordCommand, response }: Decision): boolean =>
+    recordCommand.op === op && response.accepted;
 }
 
-export function isRefused(_master: RepairedMaster, { response }: Decision): boolean {
+export function isRejected(_master: RepairedMaster, { response }: Decision): boolean {
   return !response.accepted;
 }
 
 /** The record overrides whatever this Master knew. */
-export function learn(master: RepairedMaster, { response }: Decision): Partial<RepairedMaster> {
+export function syncWithRecord(
+  master: RepairedMaster,
+  { response }: Decision,
+): Partial<RepairedMaster> {
   const { term, epoch, phase, of, since, wanted, taking, again, members, sync_to, beat, jobs } =
     response.record;
   return {
@@ -319,7 +326,7 @@ export function learn(master: RepairedMaster, { response }: Decision): Partial<R
   };
 }
 
-export function learnOfCheck(master: RepairedMaster, { response }: Decision) {
+export function applyCheckResponse(master: RepairedMaster, { response }: Decision) {
   const { beat, jobs } = response.record;
   return { beat, clock: jobs === master.clock.jobs ? master.clock : { ...master.clock, jobs } };
 }
@@ -328,20 +335,20 @@ export function takesOverReleased(master: RepairedMaster, decision: Decision): b
   return isAccepted('take over')(master, decision) && decision.response.record.phase === 3;
 }
 
-export function end(): Partial<RepairedMaster> {
+export function finishRound(): Partial<RepairedMaster> {
   return { phase: 0, next: null };
 }
 
 /** A new Master has seen no replies, and counts only the missed checks that it observes itself. */
-export function startAfresh(): Partial<RepairedMaster> {
+export function resetHealthChecks(): Partial<RepairedMaster> {
   return { missed: {}, said: {}, confirmed: {}, fresh: [], lost: [], asks: false };
 }
 
-export function standDown(): Partial<RepairedMaster> {
+export function stepDown(): Partial<RepairedMaster> {
   return { phase: 0, next: null, decides: null };
 }
 
-export function heedBeat(_master: RepairedMaster, { beat }: Delivered<Alive>) {
+export function handleHeartbeat(_master: RepairedMaster, { beat }: Delivered<Heartbeat>) {
   return { beat };
 }
 
@@ -362,12 +369,12 @@ export function sync(master: RepairedMaster): readonly Outgoing[] {
   const { decides: undecided, taking, heard } = master;
   if (undecided !== null) return [];
   const to = taking.filter((member) => !heard.includes(member));
-  return publish(master, to, SAID[master.phase](master));
+  return publish(master, to, SYNC_BY_PHASE[master.phase](master));
 }
 
-type Said = Pick<NumberedSync, 'phase' | 'data'>;
+type SyncContent = Pick<NumberedSync, 'phase' | 'data'>;
 
-const SAID: Readonly<Record<Phase, (master: RepairedMaster) => Said>> = {
+const SYNC_BY_PHASE: Readonly<Record<Phase, (master: RepairedMaster) => SyncContent>> = {
   0: () => ({ phase: 0, data: {} }),
   1: ({ members, since }) => ({ phase: 1, data: { of: members, since } }),
   2: ({ syncTo, next }) => ({ phase: 2, data: { sync_to: syncTo, members: next ?? [] } }),
@@ -380,7 +387,7 @@ const SAID: Readonly<Record<Phase, (master: RepairedMaster) => Said>> = {
 function publish(
   { self, epoch, subscribers }: RepairedMaster,
   to: readonly NodeId[],
-  message: Said,
+  message: SyncContent,
 ): readonly Outgoing[] {
   return to
     .filter((member) => subscribers.includes(member))

@@ -12,30 +12,30 @@
  * A standby gets a heartbeat with each health check. After a timeout, it asks the record to take
  * over. It then resends SYNC 3 if that was decided, and otherwise starts a new round.
  */
-import { call, chartOf, fact, send, setTimer, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, send, setTimer, update, when } from '../../kernel/machine.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import * as plain from './master-rules.ts';
 import type {
-  Alive,
-  Answered,
+  Heartbeat,
+  RecordResponse,
   Delivered,
   LinkChange,
-  NumberedAnswer,
+  NumberedReply,
   Subscribe,
 } from './messages.ts';
-import type { Decided, RecordCommand } from './record.ts';
+import type { DecisionResponse, RecordCommand } from './record.ts';
 import * as rules from './repaired-master-rules.ts';
 import type { RepairedMaster, RepairedSettings, RepairedStart } from './repaired-master-rules.ts';
 
 type Timers = { readonly type: 'resize' | 'secondResize' | 'check' | 'again' | 'silence' };
-type Messages = NumberedAnswer | Subscribe | Alive;
+type Messages = NumberedReply | Subscribe | Heartbeat;
 type Input =
   | Delivered<Messages>
-  | Answered<RecordCommand, Decided>
+  | RecordResponse<RecordCommand, DecisionResponse>
   | Timers
   | LinkChange<'link.down'>;
 
-const { createMachine, createStateConfig } = chartOf<RepairedMaster, Input>()();
+const { createMachine, createStateConfig } = defineMachine<RepairedMaster, Input>()();
 
 const RESIZE = { name: 'resize', key: '' } as const;
 const SECOND_RESIZE = { name: 'secondResize', key: '' } as const;
@@ -43,32 +43,32 @@ const CHECK = { name: 'check', key: '' } as const;
 const AGAIN = { name: 'again', key: '' } as const;
 const SILENCE = { name: 'silence', key: '' } as const;
 
-const awaitCheck = setTimer(() => CHECK);
-const awaitSilence = setTimer(() => SILENCE);
-const say = [send(rules.sync), setTimer(() => AGAIN)];
+const scheduleCheck = setTimer(() => CHECK);
+const resetFailoverTimer = setTimer(() => SILENCE);
+const sendSync = [send(rules.sync), setTimer(() => AGAIN)];
 
 const accepted = (op: RecordCommand['op']) => when(rules.isAccepted(op));
 
 /** Another Master has taken over, or another round has started. */
-const refused = {
-  guard: when(rules.isRefused),
+const rejected = {
+  guard: when(rules.isRejected),
   target: '.deputy',
-  actions: [fact(rules.resigns), update(rules.standDown)],
+  actions: [fact(rules.resigns), update(rules.stepDown)],
 } as const;
 
-export function repairedMasterChart(settings: RepairedSettings, start: RepairedStart) {
+export function createRepairedMasterMachine(settings: RepairedSettings, start: RepairedStart) {
   const own = rules.repairedRules(settings);
   const begins = { guard: when(own.mustBegin), target: 'stopping' } as const;
-  const beginsAnew = {
+  const restartsRound = {
     guard: when(own.mustRestartRound),
     target: 'stopping',
     reenter: true,
   } as const;
-  const goesOn = when(rules.haveAllAnswered);
+  const allReplied = when(rules.haveAllReplied);
   const check = [send(own.checkMembers), update(own.tick)];
-  const askWhetherStillMaster = [update(rules.noteAnswers), call(rules.askToCheck)];
+  const checkLeadership = [update(rules.snapshotReplies), call(rules.checkLeadership)];
   const isAlone = settings.masters.length === 1;
-  const checks = isAlone ? [update(rules.noteAnswers), ...check] : askWhetherStillMaster;
+  const checks = isAlone ? [update(rules.snapshotReplies), ...check] : checkLeadership;
   return createMachine({
     id: 'master',
     context: ({ input }: { input: PartInput }) => rules.initialMaster(input, start),
@@ -78,53 +78,67 @@ export function repairedMasterChart(settings: RepairedSettings, start: RepairedS
     states: {
       starting: {
         always: [
-          { guard: when(rules.isDeputy), target: 'deputy' },
-          { target: 'normal', actions: [fact(rules.leads), awaitCheck, ...checks] },
+          { guard: when(rules.isStandby), target: 'deputy' },
+          { target: 'normal', actions: [fact(rules.leads), scheduleCheck, ...checks] },
         ],
       },
       normal: { always: begins },
       stopping: {
         entry: [fact(own.drops), update(own.begin), call(rules.decide)],
-        always: [beginsAnew, { guard: goesOn, target: 'cutting', actions: fact(plain.hasStopped) }],
-        on: { answered: [{ guard: accepted('begin'), actions: [update(rules.learn), ...say] }] },
+        always: [
+          restartsRound,
+          { guard: allReplied, target: 'cutting', actions: fact(plain.believesStopped) },
+        ],
+        on: {
+          answered: [
+            { guard: accepted('begin'), actions: [update(rules.syncWithRecord), ...sendSync] },
+          ],
+        },
       },
       cutting: {
         entry: [update(rules.decides('cut')), call(rules.decideCut)],
         always: [
-          beginsAnew,
-          { guard: goesOn, target: 'releasing', actions: fact(plain.isSynchronised) },
+          restartsRound,
+          { guard: allReplied, target: 'releasing', actions: fact(plain.believesSynchronised) },
         ],
         on: {
           answered: [
-            { guard: accepted('cut'), actions: [update(rules.learn), fact(plain.syncTo), ...say] },
+            {
+              guard: accepted('cut'),
+              actions: [update(rules.syncWithRecord), fact(plain.syncTo), ...sendSync],
+            },
           ],
         },
       },
       releasing: {
         entry: [update(rules.decides('release')), call(rules.decideRelease)],
         ...releasing(own, settings),
-        on: { answered: [{ guard: accepted('release'), actions: [update(rules.learn), ...say] }] },
+        on: {
+          answered: [
+            { guard: accepted('release'), actions: [update(rules.syncWithRecord), ...sendSync] },
+          ],
+        },
       },
       // After a takeover, resend the recorded decision instead of deciding again.
-      resuming: { entry: say, ...releasing(own, settings) },
-      deputy: deputy(),
+      resuming: { entry: sendSync, ...releasing(own, settings) },
+      deputy: createStandbyState(),
     },
     on: {
       SUBSCRIBE: { actions: update(rules.subscribe) },
       'link.down': { actions: update(rules.unsubscribe) },
-      SYNC: { actions: update(rules.hear) },
+      SYNC: { actions: update(rules.handleReply) },
       resize: { actions: update(own.requestResize) },
       ...secondResize(settings),
       check: isAlone
-        ? { actions: [awaitCheck, ...checks] }
+        ? { actions: [scheduleCheck, ...checks] }
         : [
-            { guard: when(rules.isAsking), actions: awaitCheck },
-            { actions: [awaitCheck, ...checks] },
+            { guard: when(rules.isCheckPending), actions: scheduleCheck },
+            { actions: [scheduleCheck, ...checks] },
           ],
-      again: { guard: when(rules.isWaiting), actions: say },
+      again: { guard: when(rules.isWaiting), actions: sendSync },
       answered: [
-        { guard: accepted('check'), actions: [update(rules.learnOfCheck), ...check] },
-        refused,
+        { guard: accepted('check'), actions: [update(rules.applyCheckResponse), ...check] },
+        rejected,
       ],
     },
   });
@@ -138,21 +152,26 @@ function secondResize({ secondList }: RepairedSettings) {
 
 function releasing({ haveAllResumed }: rules.RepairedRules, { secondList }: RepairedSettings) {
   const awaitOperator = secondList === null ? [] : [setTimer(() => SECOND_RESIZE)];
-  const resized = [update(rules.end), fact(plain.isAtWork), ...awaitOperator];
+  const resized = [update(rules.finishRound), fact(plain.believesRunning), ...awaitOperator];
   return { always: { guard: when(haveAllResumed), target: 'normal', actions: resized } } as const;
 }
 
-function deputy() {
-  const acts = [update(rules.learn), fact(rules.leads), update(rules.startAfresh), awaitCheck];
+function createStandbyState() {
+  const becomeMaster = [
+    update(rules.syncWithRecord),
+    fact(rules.leads),
+    update(rules.resetHealthChecks),
+    scheduleCheck,
+  ];
   return createStateConfig({
-    entry: awaitSilence,
+    entry: resetFailoverTimer,
     on: {
-      ALIVE: { actions: [update(rules.heedBeat), awaitSilence] },
-      silence: { actions: [call(rules.takeOver), awaitSilence] },
+      ALIVE: { actions: [update(rules.handleHeartbeat), resetFailoverTimer] },
+      silence: { actions: [call(rules.takeOver), resetFailoverTimer] },
       answered: [
-        { guard: when(rules.takesOverReleased), target: 'resuming', actions: acts },
-        { guard: accepted('take over'), target: 'stopping', actions: acts },
-        { actions: update(rules.learnOfCheck) },
+        { guard: when(rules.takesOverReleased), target: 'resuming', actions: becomeMaster },
+        { guard: accepted('take over'), target: 'stopping', actions: becomeMaster },
+        { actions: update(rules.applyCheckResponse) },
       ],
       // Ignore timers left over from when this node was the Master.
       check: {},

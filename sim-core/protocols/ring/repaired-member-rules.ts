@@ -5,10 +5,16 @@
 import { address } from '../../base/names.ts';
 import type { KeyedTimer, Outgoing, PartCall } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
-import { ownerOf } from './clock.ts';
-import { initialMember, learnOf, ownAfter, type Member, type MemberStart } from './member-rules.ts';
-import type { Answered, NumberedAnswer, NumberedSync } from './messages.ts';
-import type { RecordCommand, Reported } from './record.ts';
+import { findOwner } from './clock.ts';
+import {
+  initialMember,
+  recordJobCount,
+  findNextOwnJob,
+  type Member,
+  type MemberStart,
+} from './member-rules.ts';
+import type { RecordResponse, NumberedReply, NumberedSync } from './messages.ts';
+import type { RecordCommand, ReportResponse } from './record.ts';
 
 export type RepairedMember = Member & {
   /** The last round and phase that the member handled. */
@@ -32,7 +38,7 @@ export type RepairedMember = Member & {
 const NO_LIST = -1;
 
 /** Exceeds the number of replies that a member sends between restarts. */
-const MANY = 1_000_000;
+const SERIALS_PER_INCARNATION = 1_000_000;
 
 type Sync = NumberedSync;
 
@@ -40,21 +46,21 @@ export function initialRepaired(
   { self, lives = 0 }: PartInput,
   start: MemberStart,
 ): RepairedMember {
-  const isBack = lives > 0;
-  const isNew = isBack || !start.members.includes(self.node);
+  const hasRestarted = lives > 0;
+  const isNew = hasRestarted || !start.members.includes(self.node);
   const member = initialMember(self.node, isNew ? { ...start, members: [] } : start);
   // Replies after a restart have higher serial numbers.
-  const said = lives * MANY;
-  const answers = { said, confirmed: said, expired: said - 1 };
+  const said = lives * SERIALS_PER_INCARNATION;
+  const serials = { said, confirmed: said, expired: said - 1 };
   const since = isNew ? NO_LIST : 0;
   return {
     ...member,
     epoch: 0,
-    heeded: isBack ? 0 : 3,
+    heeded: hasRestarted ? 0 : 3,
     since,
     again: [],
     unconfirmed: 0,
-    ...answers,
+    ...serials,
   };
 }
 
@@ -65,18 +71,18 @@ export function hasWork({ again, upNext }: RepairedMember): boolean {
 }
 
 /** Jobs taken over from dropped members run first. */
-export function takeUp(member: RepairedMember): Partial<RepairedMember> {
+export function selectNextJob(member: RepairedMember): Partial<RepairedMember> {
   const [first, ...again] = member.again;
   if (first !== undefined) return { job: first, again };
   const { upNext } = member;
-  return { job: upNext, upNext: ownAfter(member, upNext) };
+  return { job: upNext, upNext: findNextOwnJob(member, upNext) };
 }
 
 /**
  * Requeues a job that was selected but not started. In phase 0, a job up to the cut was taken over
  * from another member.
  */
-export function putBack({ job, again, phase, syncTo }: RepairedMember): Partial<RepairedMember> {
+export function requeueJob({ job, again, phase, syncTo }: RepairedMember): Partial<RepairedMember> {
   if (job === 0) return {};
   return phase === 0 && job <= syncTo
     ? { job: 0, again: [job, ...again] }
@@ -93,21 +99,21 @@ export function finish({ job, unconfirmed }: RepairedMember): Partial<RepairedMe
   return { job: 0, done: job, unconfirmed: unconfirmed + 1 };
 }
 
-type Report = Answered<Extract<RecordCommand, { readonly op: 'done' }>, Reported>;
+type Report = RecordResponse<Extract<RecordCommand, { readonly op: 'done' }>, ReportResponse>;
 
 /** True if the member waits only for the record and has another job. */
-export function mayGoOn(member: RepairedMember): boolean {
-  return isLast(member) && hasWork(member);
+export function canContinue(member: RepairedMember): boolean {
+  return isLastUnconfirmed(member) && hasWork(member);
 }
 
-export function mayCatchUpOn(member: RepairedMember): boolean {
-  return isLast(member) && isBehind(member);
+export function canContinueCatchUp(member: RepairedMember): boolean {
+  return isLastUnconfirmed(member) && isBehind(member);
 }
 
 /**
  * True if one result is unconfirmed and no job is running. A result may predate the current job.
  */
-export function isLast({ job, unconfirmed }: RepairedMember): boolean {
+export function isLastUnconfirmed({ job, unconfirmed }: RepairedMember): boolean {
   return job === 0 && unconfirmed === 1;
 }
 
@@ -121,22 +127,22 @@ export function isDropped({ since }: RepairedMember, { command, response }: Repo
 }
 
 /** Rule 6: the member stops and rejoins as a new member. */
-export function forget(member: RepairedMember): Partial<RepairedMember> {
+export function resetMembership(member: RepairedMember): Partial<RepairedMember> {
   const nothing = { members: [], next: null, job: 0, upNext: 0, done: 0, again: [] };
   return { ...confirm(member), ...nothing, since: NO_LIST, ran: { members: [], upTo: 0 } };
 }
 
 // Rule 1: the member compares (epoch, phase) and handles only the next step.
 
-export function begins({ epoch }: RepairedMember, message: Sync): boolean {
+export function isNewStop({ epoch }: RepairedMember, message: Sync): boolean {
   return message.phase === 1 && epoch < message.epoch;
 }
 
-export function synchronises(member: RepairedMember, message: Sync): boolean {
+export function isNextCut(member: RepairedMember, message: Sync): boolean {
   return isNext(member, message, 2);
 }
 
-export function releases(member: RepairedMember, message: Sync): boolean {
+export function isNextRelease(member: RepairedMember, message: Sync): boolean {
   return isNext(member, message, 3);
 }
 
@@ -150,23 +156,22 @@ export function isRepeated({ epoch, heeded }: RepairedMember, message: Sync): bo
 }
 
 /** Replies go to the sender, because another Master may have taken over. */
-export function turnTo(_member: RepairedMember, { name }: Sync): Partial<RepairedMember> {
+export function switchMaster(_member: RepairedMember, { name }: Sync): Partial<RepairedMember> {
   return { master: name };
 }
 
-export function isReleasedAgain(member: RepairedMember, message: Sync): boolean {
+export function isRepeatedRelease(member: RepairedMember, message: Sync): boolean {
   return message.phase === 3 && isRepeated(member, message);
 }
 
 /** If the member missed the previous round's release, it installs that round's pending list now. */
-export function heedStop(member: RepairedMember, message: Sync): Partial<RepairedMember> {
+export function handleStop(member: RepairedMember, message: Sync): Partial<RepairedMember> {
   const { name, epoch, data } = message;
-  const heeding = { master: name, epoch, heeded: 1, phase: 1 } as const;
-  const stopped = { ...member, ...putBack(member), again: [] };
-  if (data.since === member.since) return { ...stopped, ...heeding, next: null };
-  if (data.since === member.epoch && member.heeded === 2)
-    return { ...install(stopped), ...heeding };
-  return { ...withoutList(stopped), ...heeding };
+  const round = { master: name, epoch, heeded: 1, phase: 1 } as const;
+  const stopped = { ...member, ...requeueJob(member), again: [] };
+  if (data.since === member.since) return { ...stopped, ...round, next: null };
+  if (data.since === member.epoch && member.heeded === 2) return { ...install(stopped), ...round };
+  return { ...withoutList(stopped), ...round };
 }
 
 /**
@@ -180,7 +185,7 @@ function withoutList(member: RepairedMember): Partial<RepairedMember> {
 }
 
 /** Rule 2: the new list stays pending until SYNC 3. */
-export function heedCut(_member: RepairedMember, { name, data }: Sync): Partial<RepairedMember> {
+export function handleCut(_member: RepairedMember, { name, data }: Sync): Partial<RepairedMember> {
   const { sync_to: syncTo = 0, members: next = [] } = data;
   return { master: name, heeded: 2, phase: 2, syncTo, next };
 }
@@ -194,16 +199,18 @@ export function isCaughtUp({ phase }: RepairedMember): boolean {
 }
 
 /** True if all results are recorded, so that they survive a crash. */
-export function isOnRecord({ unconfirmed }: RepairedMember): boolean {
+export function areResultsRecorded({ unconfirmed }: RepairedMember): boolean {
   return unconfirmed === 0;
 }
 
 /** Rule 5: the new list assigns the unfinished jobs of dropped members. */
-export function heedRelease(member: RepairedMember, message: Sync): Partial<RepairedMember> {
+export function handleRelease(member: RepairedMember, message: Sync): Partial<RepairedMember> {
   const { self, clock } = member;
   const { name, data } = message;
   const installed = { ...member, ...install(member) };
-  const again = (data.again ?? []).filter((job) => ownerOf(job, installed.members, clock) === self);
+  const again = (data.again ?? []).filter(
+    (job) => findOwner(job, installed.members, clock) === self,
+  );
   return { ...installed, master: name, heeded: 3, phase: 0, again };
 }
 
@@ -218,7 +225,7 @@ function install(member: RepairedMember): Partial<RepairedMember> {
     since: isIn ? epoch : NO_LIST,
     ran: members.length === 0 ? ran : { members, upTo: done },
   };
-  return { ...installed, upNext: ownAfter(installed, syncTo) };
+  return { ...installed, upNext: findNextOwnJob(installed, syncTo) };
 }
 
 // Rule 7: the lease.
@@ -228,11 +235,13 @@ export function isCheck(_member: RepairedMember, { phase }: Sync): boolean {
 }
 
 export function renewsLease(member: RepairedMember, message: Sync): boolean {
-  return isCheck(member, message) && !isTooOld({ ...member, ...heedCheck(member, message) });
+  return (
+    isCheck(member, message) && !isLeaseExpired({ ...member, ...handleCheck(member, message) })
+  );
 }
 
 /** The Master reports the last reply that it has received. */
-export function heedCheck(
+export function handleCheck(
   member: RepairedMember,
   { name, epoch, data }: Sync,
 ): Partial<RepairedMember> {
@@ -241,13 +250,13 @@ export function heedCheck(
   const isOfThisRound = epoch === member.epoch;
   return {
     master: name,
-    ...learnOf(member, jobs),
+    ...recordJobCount(member, jobs),
     ...(isOfThisRound && confirmed < heard ? { confirmed: heard } : {}),
   };
 }
 
 /** Every reply has a serial number, and renews the lease if the Master confirms it in time. */
-export function speak({ said }: RepairedMember): Partial<RepairedMember> {
+export function incrementSerial({ said }: RepairedMember): Partial<RepairedMember> {
   return { said: said + 1 };
 }
 
@@ -255,47 +264,47 @@ export function leaseTimer({ said }: RepairedMember): KeyedTimer {
   return { name: 'lease', key: String(said) };
 }
 
-interface LeaseEnds {
+interface LeaseExpiry {
   readonly type: 'lease';
   readonly key: string;
 }
 
-export function expire({ expired }: RepairedMember, { key }: LeaseEnds): Partial<RepairedMember> {
+export function expire({ expired }: RepairedMember, { key }: LeaseExpiry): Partial<RepairedMember> {
   return { expired: Math.max(expired, Number(key)) };
 }
 
 /** True if the Master has confirmed no later reply than this one. */
-export function endsLease({ confirmed }: RepairedMember, { key }: LeaseEnds): boolean {
+export function endsLease({ confirmed }: RepairedMember, { key }: LeaseExpiry): boolean {
   return confirmed <= Number(key);
 }
 
 /** True if the lease has expired, because the last confirmed reply is too old. */
-export function isTooOld({ confirmed, expired }: RepairedMember): boolean {
+export function isLeaseExpired({ confirmed, expired }: RepairedMember): boolean {
   return confirmed <= expired;
 }
 
 // Replies.
 
-export function answerCheck(member: RepairedMember): Outgoing {
-  return answer(member, 0, {});
+export function replyToCheck(member: RepairedMember): Outgoing {
+  return createReply(member, 0, {});
 }
 
 export function currentJob(member: RepairedMember): Outgoing {
-  return answer(member, 1, { current_job: isFresh(member) ? 0 : member.done });
+  return createReply(member, 1, { current_job: isFresh(member) ? 0 : member.done });
 }
 
 export function ack(member: RepairedMember): Outgoing {
-  return answer(member, member.heeded, { ack: 'ok' });
+  return createReply(member, member.heeded, { ack: 'ok' });
 }
 
 function isFresh({ since, next }: RepairedMember): boolean {
   return since === NO_LIST && next === null;
 }
 
-function answer(
+function createReply(
   member: RepairedMember,
-  phase: NumberedAnswer['phase'],
-  data: NumberedAnswer['data'],
+  phase: NumberedReply['phase'],
+  data: NumberedReply['data'],
 ): Outgoing {
   const { self: name, master, epoch, said } = member;
   const payload = { name, phase, data, epoch, said, fresh: isFresh(member) };

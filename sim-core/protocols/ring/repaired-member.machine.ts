@@ -12,32 +12,32 @@
  */
 import {
   call,
-  chartOf,
+  defineMachine,
   clearTimer,
   fact,
   send,
   setTimer,
   update,
   when,
-} from '../../kernel/chart.ts';
+} from '../../kernel/machine.ts';
 import * as plain from './member-rules.ts';
-import type { Answered, Delivered, LinkChange, NumberedSync } from './messages.ts';
-import type { RecordCommand, Reported } from './record.ts';
+import type { RecordResponse, Delivered, LinkChange, NumberedSync } from './messages.ts';
+import type { RecordCommand, ReportResponse } from './record.ts';
 import * as rules from './repaired-member-rules.ts';
 import type { RepairedMember } from './repaired-member-rules.ts';
 
-type Report = Answered<Extract<RecordCommand, { readonly op: 'done' }>, Reported>;
+type Report = RecordResponse<Extract<RecordCommand, { readonly op: 'done' }>, ReportResponse>;
 type Timers = { readonly type: 'subscribe' | 'work' };
 type Lease = { readonly type: 'lease'; readonly key: string };
 type Input = Delivered<NumberedSync> | Report | Timers | Lease | LinkChange<'link.up'>;
 
-const { createMachine, createStateConfig } = chartOf<RepairedMember, Input>()();
+const { createMachine, createStateConfig } = defineMachine<RepairedMember, Input>()();
 
 const WORK = { name: 'work', key: '' } as const;
 const SUBSCRIBE = { name: 'subscribe', key: '' } as const;
 
 /** Starts the next job once all pending messages are read. */
-const begin = [update(rules.takeUp), setTimer(() => WORK)];
+const begin = [update(rules.selectNextJob), setTimer(() => WORK)];
 /** The member continues once the record has the result. */
 const finish = [fact(plain.executed), call(rules.report), update(rules.finish)];
 
@@ -45,7 +45,7 @@ const finish = [fact(plain.executed), call(rules.report), update(rules.finish)];
 const dropped = {
   guard: when(rules.isDropped),
   target: 'out',
-  actions: update(rules.forget),
+  actions: update(rules.resetMembership),
 } as const;
 
 interface MemberSettings {
@@ -54,15 +54,18 @@ interface MemberSettings {
   readonly serialNumbers: boolean;
 }
 
-export function repairedMemberChart(settings: MemberSettings) {
+export function createRepairedMemberMachine(settings: MemberSettings) {
   const { lease } = settings;
-  const { says, repeated, suspends } = ways(settings);
-  const answerCheck = [update(rules.heedCheck), ...says(rules.answerCheck)];
-  const untilHeard = [
-    { guard: when(rules.renewsLease), target: 'resuming', actions: answerCheck },
+  const { says, repeated, suspends } = createSharedTransitions(settings);
+  const replyToCheck = [update(rules.handleCheck), ...says(rules.replyToCheck)];
+  const whileSuspended = [
+    { guard: when(rules.renewsLease), target: 'resuming', actions: replyToCheck },
     // Only SYNC 3 is acknowledged again. The member may still have to catch up before it
     // acknowledges SYNC 2.
-    { guard: when(rules.isReleasedAgain), actions: [update(rules.turnTo), ...says(rules.ack)] },
+    {
+      guard: when(rules.isRepeatedRelease),
+      actions: [update(rules.switchMaster), ...says(rules.ack)],
+    },
   ];
   return createMachine({
     id: 'member',
@@ -79,7 +82,7 @@ export function repairedMemberChart(settings: MemberSettings) {
       },
       resuming: {
         always: [
-          ...(lease ? [{ guard: when(rules.isTooOld), target: 'suspended' } as const] : []),
+          ...(lease ? [{ guard: when(rules.isLeaseExpired), target: 'suspended' } as const] : []),
           { guard: when(rules.isBehind), target: 'catchingUp' },
           { guard: when(rules.isCaughtUp), target: 'settling' },
           { guard: when(rules.hasWork), target: 'working' },
@@ -92,10 +95,10 @@ export function repairedMemberChart(settings: MemberSettings) {
         always: { guard: when(rules.hasWork), target: 'working' },
         on: { ...suspends, SYNC: repeated(rules.ack) },
       },
-      suspended: { on: { SYNC: untilHeard } },
+      suspended: { on: { SYNC: whileSuspended } },
       stopped: { on: { SYNC: repeated(rules.currentJob) } },
       catchingUp: catchingUp(settings),
-      settling: { always: { guard: when(rules.isOnRecord), target: 'synchronised' } },
+      settling: { always: { guard: when(rules.areResultsRecorded), target: 'synchronised' } },
       synchronised: {
         entry: [fact(plain.isSynchronised), ...says(rules.ack)],
         on: { SYNC: repeated(rules.ack) },
@@ -103,22 +106,26 @@ export function repairedMemberChart(settings: MemberSettings) {
       out: { on: { SYNC: repeated(rules.ack) } },
     },
     on: {
-      subscribe: { actions: [update(plain.hasSubscribed), send(plain.subscribe)] },
+      subscribe: { actions: [update(plain.markSubscribed), send(plain.subscribe)] },
       'link.up': { guard: when(plain.isMaster), actions: send(plain.subscribe) },
       lease: { actions: update(rules.expire) },
       answered: [{ ...dropped, target: '.out' }, { actions: update(rules.confirm) }],
       SYNC: [
-        { guard: when(rules.isCheck), actions: answerCheck },
+        { guard: when(rules.isCheck), actions: replyToCheck },
         {
-          guard: when(rules.begins),
+          guard: when(rules.isNewStop),
           target: '.stopped',
-          actions: [update(rules.heedStop), fact(plain.standsStill), ...says(rules.currentJob)],
+          actions: [
+            update(rules.handleStop),
+            fact(plain.believesStopped),
+            ...says(rules.currentJob),
+          ],
         },
-        { guard: when(rules.synchronises), target: '.resuming', actions: update(rules.heedCut) },
+        { guard: when(rules.isNextCut), target: '.resuming', actions: update(rules.handleCut) },
         {
-          guard: when(rules.releases),
+          guard: when(rules.isNextRelease),
           target: '.resuming',
-          actions: [update(rules.heedRelease), fact(plain.goesOn), ...says(rules.ack)],
+          actions: [update(rules.handleRelease), fact(plain.believesRunning), ...says(rules.ack)],
         },
       ],
     },
@@ -126,30 +133,33 @@ export function repairedMemberChart(settings: MemberSettings) {
 }
 
 /** Creates the transitions and actions that several states share. */
-function ways({ lease, serialNumbers }: MemberSettings) {
+function createSharedTransitions({ lease, serialNumbers }: MemberSettings) {
   /** Each reply starts a new lease. */
-  const says = (what: typeof rules.ack) => [
-    ...(serialNumbers ? [update(rules.speak)] : []),
+  const says = (createReply: typeof rules.ack) => [
+    ...(serialNumbers ? [update(rules.incrementSerial)] : []),
     ...(lease ? [setTimer(rules.leaseTimer)] : []),
-    send(what),
+    send(createReply),
   ];
   const suspended = {
     guard: when(rules.endsLease),
     target: 'suspended',
-    actions: [update(rules.expire), update(rules.putBack)],
+    actions: [update(rules.expire), update(rules.requeueJob)],
   } as const;
   return {
     says,
     /** Replies again to a SYNC that was already handled. */
-    repeated: (what: typeof rules.ack) => {
-      return { guard: when(rules.isRepeated), actions: [update(rules.turnTo), ...says(what)] };
+    repeated: (createReply: typeof rules.ack) => {
+      return {
+        guard: when(rules.isRepeated),
+        actions: [update(rules.switchMaster), ...says(createReply)],
+      };
     },
     suspends: lease ? { lease: suspended } : {},
   };
 }
 
 function working(settings: MemberSettings) {
-  const { repeated, suspends } = ways(settings);
+  const { repeated, suspends } = createSharedTransitions(settings);
   return createStateConfig({
     entry: [fact(plain.works), ...begin],
     on: {
@@ -157,8 +167,8 @@ function working(settings: MemberSettings) {
       work: { actions: finish },
       answered: [
         dropped,
-        { guard: when(rules.mayGoOn), actions: [update(rules.confirm), ...begin] },
-        { guard: when(rules.isLast), target: 'idle', actions: update(rules.confirm) },
+        { guard: when(rules.canContinue), actions: [update(rules.confirm), ...begin] },
+        { guard: when(rules.isLastUnconfirmed), target: 'idle', actions: update(rules.confirm) },
         { actions: update(rules.confirm) },
       ],
       SYNC: repeated(rules.ack),
@@ -171,12 +181,16 @@ function catchingUp(settings: MemberSettings) {
   return createStateConfig({
     entry: begin,
     on: {
-      ...ways(settings).suspends,
+      ...createSharedTransitions(settings).suspends,
       work: { actions: finish },
       answered: [
         dropped,
-        { guard: when(rules.mayCatchUpOn), actions: [update(rules.confirm), ...begin] },
-        { guard: when(rules.isLast), target: 'settling', actions: update(rules.confirm) },
+        { guard: when(rules.canContinueCatchUp), actions: [update(rules.confirm), ...begin] },
+        {
+          guard: when(rules.isLastUnconfirmed),
+          target: 'settling',
+          actions: update(rules.confirm),
+        },
         { actions: update(rules.confirm) },
       ],
     },

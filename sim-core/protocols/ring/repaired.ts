@@ -23,13 +23,13 @@ import type { NodeId } from '../../base/names.ts';
 import { ms, type Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
 import { raftLibrary, raftServer, type StateMachine } from '../raft/index.ts';
-import type { Ring } from './as-written.ts';
+import type { RingConfig } from './as-written.ts';
 import type { MemberStart } from './member-rules.ts';
 import { MASTER } from './messages.ts';
-import { recordChart } from './record.machine.ts';
+import { createRecordMachine } from './record.machine.ts';
 import { ringRecord } from './record.ts';
-import { repairedMasterChart } from './repaired-master.machine.ts';
-import { repairedMemberChart } from './repaired-member.machine.ts';
+import { createRepairedMasterMachine } from './repaired-master.machine.ts';
+import { createRepairedMemberMachine } from './repaired-member.machine.ts';
 
 export interface Repairs {
   /** Servers that store decisions and results. Several servers use Raft. Defaults to `Record`. */
@@ -59,25 +59,25 @@ export interface Repairs {
 }
 
 /** Interval for resending an unacknowledged SYNC. */
-const AGAIN = ms(100);
+const RESEND_INTERVAL = ms(100);
 /** Time without a heartbeat after which a standby tries to take over. */
-const SILENCE = ms(300);
+const FAILOVER_TIMEOUT = ms(300);
 /** Time that a client of the record waits before it tries another server. */
-const PATIENCE = ms(100);
+const RECORD_TIMEOUT = ms(100);
 
-export function repairedMasters(ring: Ring, repairs: Repairs): readonly NodeSpec[] {
+export function repairedMasters(ring: RingConfig, repairs: Repairs): readonly NodeSpec[] {
   const { deputies = [], check = ms(200), checks = 6, secondResize } = repairs;
   const { clock, members, subscribers, to, resize } = ring;
   const masters = [MASTER, ...deputies];
   const settings = { to, checks, masters, secondList: secondResize?.to ?? null };
   return masters.map((name) => {
     const acts = name === MASTER;
-    const machine = repairedMasterChart(settings, { clock, members, subscribers, acts });
+    const machine = createRepairedMasterMachine(settings, { clock, members, subscribers, acts });
     const timers = {
       resize,
       check: exactly(check),
-      again: exactly(AGAIN),
-      silence: exactly(SILENCE),
+      again: exactly(RESEND_INTERVAL),
+      silence: exactly(FAILOVER_TIMEOUT),
       ...(secondResize ? { secondResize: exactly(secondResize.after) } : {}),
     };
     const part = definePart({ name: 'master', machine, timers, durable: [] });
@@ -94,7 +94,7 @@ export function repairedMember({
   assert(serialNumbers || lease === null, 'a lease needs replies with serial numbers');
   const part = definePart({
     name: 'member',
-    machine: repairedMemberChart({ lease: lease !== null, serialNumbers }),
+    machine: createRepairedMemberMachine({ lease: lease !== null, serialNumbers }),
     timers: { work: exactly(0), subscribe: exactly(0), lease: exactly(lease ?? 0) },
     durable: [],
   });
@@ -104,25 +104,26 @@ export function repairedMember({
 }
 
 /** A single server keeps the record in memory. Several servers replicate it with Raft. */
-export function recordServers(ring: Ring, repairs: Repairs): readonly NodeSpec[] {
+export function recordServers(ring: RingConfig, repairs: Repairs): readonly NodeSpec[] {
   const { record = [RECORD], refuses = true } = repairs;
   const { clock, members } = ring;
   const machine = ringRecord({ clock, members, master: MASTER, refuses });
-  if (record.length === 1) return record.map((name) => defineNode(name, 'record', [sole(machine)]));
+  if (record.length === 1)
+    return record.map((name) => defineNode(name, 'record', [singleServerRecord(machine)]));
   const times = { electionTimeout: { low: ms(150), high: ms(300) }, heartbeat: ms(50) };
   return record.map((name) => raftServer(name, { servers: record, machine, ...times }));
 }
 
 const RECORD = 'Record';
 
-function sole(machine: StateMachine): Part {
-  const chart = recordChart(machine, { keys: true, announces: false });
-  return definePart({ name: 'record', machine: chart, timers: {}, durable: [] });
+function singleServerRecord(machine: StateMachine): Part {
+  const recordMachine = createRecordMachine(machine, { keys: true, announces: false });
+  return definePart({ name: 'record', machine: recordMachine, timers: {}, durable: [] });
 }
 
 function recordLibrary({ record = [RECORD] }: Repairs): Part {
   const part = record.length === 1 ? 'record' : 'raft';
-  return raftLibrary({ servers: record, patience: PATIENCE, part });
+  return raftLibrary({ servers: record, patience: RECORD_TIMEOUT, part });
 }
 
 function exactly(time: Micros): Range {

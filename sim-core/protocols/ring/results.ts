@@ -3,11 +3,11 @@
  * about jobs, so with Raft the observer replays each applied command once.
  */
 import type { Json } from '../../base/json.ts';
-import type { Look } from '../../checkers/look.ts';
-import { stated } from '../../checkers/stated.ts';
+import type { Observer } from '../../checkers/observer.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { ClientRequest, StateMachine } from '../raft/index.ts';
 import { jobNumber } from './messages.ts';
-import type { RecordCommand, Reported } from './record.ts';
+import type { RecordCommand, ReportResponse } from './record.ts';
 
 export interface RecordedResult {
   readonly job: number;
@@ -15,28 +15,28 @@ export interface RecordedResult {
 }
 
 /** @param record the state machine that Raft replicates, or null for a single server */
-export function resultsRecorded(record: StateMachine | null): Look<RecordedResult | null> {
+export function observeResults(record: StateMachine | null): Observer<RecordedResult | null> {
   let state: Json = record?.initial ?? null;
   let last = 0;
-  const known = new Map<string, number>();
+  const lastSequence = new Map<string, number>();
   return {
     eventKinds: ['committed', 'applied'],
-    state: () => [state, last, known],
+    state: () => [state, last, lastSequence],
     see(event) {
-      const committed = stated(event, 'committed');
+      const committed = readFact(event, 'committed');
       if (committed?.store === 'results')
         return { job: jobNumber(committed.key), member: String(committed.value) };
-      const applied = record && stated(event, 'applied');
+      const applied = record && readFact(event, 'applied');
       // Every server applies every entry, so use only the first application.
       if (!applied || applied.index <= last) return null;
       last = applied.index;
       const request = applied.command as ClientRequest | null;
-      if (!request || request.sequenceNum <= (known.get(request.clientId) ?? 0)) return null;
-      known.set(request.clientId, request.sequenceNum);
+      if (!request || request.sequenceNum <= (lastSequence.get(request.clientId) ?? 0)) return null;
+      lastSequence.set(request.clientId, request.sequenceNum);
       const [next, response] = record.apply(state, request.command);
       state = next;
       const command = request.command as RecordCommand;
-      if (command.op !== 'done' || (response as Reported).outcome !== 'recorded') return null;
+      if (command.op !== 'done' || (response as ReportResponse).outcome !== 'recorded') return null;
       return { job: command.job, member: command.member };
     },
   };

@@ -6,40 +6,43 @@
  *   listening -----------> locking -----------> synchronised -----------> releasing --> listening
  *      SYNC 1 / report progress
  */
-import { call, chartOf, fact, send, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, send, update, when } from '../../kernel/machine.ts';
 import type { PartCall } from '../../kernel/effects.ts';
-import { acquire, release, type Result } from '../locks/index.ts';
+import { acquire, release, type LockResult } from '../locks/index.ts';
 import * as rules from './member-rules.ts';
 import type { Member, MemberStart } from './member-rules.ts';
 import type { Delivered, MasterSync } from './messages.ts';
 import { LIST } from './list.ts';
 
 /** Call from the job thread. */
-interface Finished {
+interface FinishedCall {
   readonly type: 'finished';
   readonly job: number;
 }
 
-const { createMachine } = chartOf<Member, Delivered<MasterSync> | Result | Finished>()();
+const { createMachine } = defineMachine<
+  Member,
+  Delivered<MasterSync> | LockResult | FinishedCall
+>()();
 
-export const syncChart = createMachine({
+export const syncMachine = createMachine({
   id: 'member',
   context: ({ input: { self, opened } }) =>
     rules.initialMember(self.node, opened as unknown as MemberStart),
   initial: 'listening',
-  on: { finished: { actions: update(noteJob) } },
+  on: { finished: { actions: update(recordFinishedJob) } },
   states: {
     listening: {
       on: {
         SYNC: [
           {
-            guard: when(rules.begins),
+            guard: when(rules.isStop),
             actions: [update(rules.stop), send(rules.currentJob)],
           },
           {
-            guard: when(rules.synchronises),
+            guard: when(rules.isCut),
             target: 'locking',
-            actions: update(rules.heedCut),
+            actions: update(rules.handleCut),
           },
         ],
       },
@@ -51,7 +54,12 @@ export const syncChart = createMachine({
       on: {
         result: {
           target: 'synchronised',
-          actions: [fact(rules.standsStill), update(rules.install), call(install), send(rules.ack)],
+          actions: [
+            fact(rules.believesStopped),
+            update(rules.install),
+            call(install),
+            send(rules.ack),
+          ],
         },
       },
     },
@@ -60,10 +68,10 @@ export const syncChart = createMachine({
         SYNC: {
           target: 'releasing',
           actions: [
-            update(rules.heedRelease),
+            update(rules.handleRelease),
             send(rules.ack),
             update(rules.resume),
-            fact(rules.goesOn),
+            fact(rules.believesRunning),
           ],
         },
       },
@@ -75,7 +83,7 @@ export const syncChart = createMachine({
   },
 });
 
-function noteJob(_member: Member, { job }: Finished): Partial<Member> {
+function recordFinishedJob(_member: Member, { job }: FinishedCall): Partial<Member> {
   return { done: job };
 }
 

@@ -5,12 +5,12 @@
 import type { Range } from '../../base/integers.ts';
 import { definePart, type Part } from '../../kernel/part.ts';
 import { lock, type LockKind } from '../locks/index.ts';
-import { jobsChart } from './jobs.machine.ts';
+import { jobsMachine } from './jobs.machine.ts';
 import { LIST } from './list.ts';
 import type { MemberStart } from './member-rules.ts';
-import { syncChart } from './sync.machine.ts';
+import { syncMachine } from './sync.machine.ts';
 
-export interface Threaded {
+export interface ThreadOptions {
   readonly lock: Extract<LockKind, 'RWLock' | 'reentrant reads'>;
   /**
    * True if, a quarter of the way through a job, the member rereads the list to find the next
@@ -22,7 +22,7 @@ export interface Threaded {
 /** @param work how long a job takes */
 export function threadedMember(
   start: MemberStart,
-  { lock: kind, readsAgain }: Threaded,
+  { lock: kind, readsAgain }: ThreadOptions,
   work: Range,
 ): readonly Part[] {
   const first = quarters(work, 1);
@@ -30,7 +30,7 @@ export function threadedMember(
   return [
     definePart({
       name: 'member',
-      machine: syncChart,
+      machine: syncMachine,
       timers: {},
       durable: [],
       thread: 'SYNC',
@@ -38,7 +38,7 @@ export function threadedMember(
     }),
     definePart({
       name: 'jobs',
-      machine: jobsChart,
+      machine: jobsMachine,
       timers: { first, rest },
       durable: [],
       thread: 'jobs',

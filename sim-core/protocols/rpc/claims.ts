@@ -1,18 +1,23 @@
 /** Claims about whether clients get replies to their calls. The monitors read only operations. */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { timesWords } from '../../base/numbers-in-words.ts';
-import { timeWords, type Micros } from '../../base/time.ts';
+import { formatTimes } from '../../base/format.ts';
+import { formatTime, type Micros } from '../../base/time.ts';
 import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
 } from '../../checkers/claim.ts';
-import { asData, byKey, keptUntil, keysOf } from '../../checkers/kept.ts';
+import {
+  serializeState,
+  projectMap,
+  stateUntilDecided,
+  toKeySet,
+} from '../../checkers/monitor-state.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
+import { judgeMissing } from '../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   ANOTHER_IS_SERVED,
@@ -21,7 +26,7 @@ import {
   GIVES_UP_AGAIN,
   SOME_ARE_ANSWERED,
   THREE_SENDS_AT_MOST,
-  WAITS_FOR_EVER,
+  WAITS_FOREVER,
 } from './claim-words.ts';
 
 /** The kernel's error for an operation that is still open when the run ends. */
@@ -31,7 +36,7 @@ export const LEFT_OPEN = 'still open at the end of the run';
  * The kernel's error for an operation whose client crashed. It neither got a reply nor was
  * abandoned.
  */
-const DIED = 'crashed';
+const CRASHED = 'crashed';
 
 /** Tracks the clients' open calls. A call whose client crashes is not counted. */
 class Calls {
@@ -49,33 +54,33 @@ class Calls {
     // A call that is still open at the end of a run is closed by the kernel, not by its client.
     if (begun === undefined || isLeftOpen(event)) return null;
     this.open.delete(call);
-    if (errorOf(event) !== DIED) return begun;
+    if (getError(event) !== CRASHED) return begun;
     this.made--;
     return null;
   }
 
   state(): Json {
-    return asData(keysOf(this.open));
+    return serializeState(toKeySet(this.open));
   }
 }
 
 function isLeftOpen(event: TraceEvent): boolean {
-  return errorOf(event) === LEFT_OPEN;
+  return getError(event) === LEFT_OPEN;
 }
 
-function errorOf({ data }: TraceEvent): string {
+function getError({ data }: TraceEvent): string {
   return (data as { readonly error?: string }).error ?? '';
 }
 
 /** True if the event ends a call because its client crashed. */
-export function isDead(event: TraceEvent): boolean {
-  return event.kind === 'end' && errorOf(event) === DIED;
+export function isEndedByCrash(event: TraceEvent): boolean {
+  return event.kind === 'end' && getError(event) === CRASHED;
 }
 
 /** Assumes that the run continues long enough after the last reply that could still arrive. */
-export function waitsForEver(): Claim {
+export function waitsForever(): Claim {
   return {
-    ...WAITS_FOR_EVER,
+    ...WAITS_FOREVER,
     memory: { eventKinds: ['begin', 'end'], isAboutTheEnd: true },
     monitor() {
       const calls = new Calls();
@@ -90,19 +95,19 @@ export function waitsForEver(): Claim {
         state: () => calls.state(),
         verdict() {
           const [waiting] = calls.open.values();
-          if (!waiting) return holds(noneWaits(calls.made), calls.made);
-          const since = `${waiting.node} made a request at ${timeWords(waiting.at)}`;
-          const sentence = `${since} and is still waiting at ${timeWords(last)}.`;
+          if (!waiting) return holds(describeCompleted(calls.made), calls.made);
+          const since = `${waiting.node} made a request at ${formatTime(waiting.at)}`;
+          const sentence = `${since} and is still waiting at ${formatTime(last)}.`;
           // The request may have been lost in a server crash.
-          const died = crashes.filter((crash) => crash > waiting.index).slice(0, 1);
-          return violated(sentence, [waiting.index, ...died], calls.made);
+          const laterCrashes = crashes.filter((crash) => crash > waiting.index).slice(0, 1);
+          return violated(sentence, [waiting.index, ...laterCrashes], calls.made);
         },
       };
     },
   };
 }
 
-function noneWaits(made: number): string {
+function describeCompleted(made: number): string {
   if (made === 0) return 'There was no request.';
   return made === 1
     ? 'The request completed or was abandoned.'
@@ -130,8 +135,8 @@ export function answeredOrGivenUp(within: Micros): Claim {
           const took = event.at - begun.at;
           longest = Math.max(longest, took);
           if (took <= within) return;
-          const most = `more than the limit of ${timeWords(within)}`;
-          const sentence = `${event.node}’s request took ${timeWords(took)}, ${most}.`;
+          const limit = `more than the limit of ${formatTime(within)}`;
+          const sentence = `${event.node}’s request took ${formatTime(took)}, ${limit}.`;
           late ??= violated(sentence, [begun.index, event.index]);
         },
         verdict(run) {
@@ -139,11 +144,11 @@ export function answeredOrGivenUp(within: Micros): Claim {
           const waiting = [...calls.open.values()].find(({ at }) => last - at > within);
           if (waiting) {
             const sentence = `${waiting.node} is still waiting for a reply.`;
-            return notYet(sentence, run, { witness: [waiting.index], premises: calls.made });
+            return judgeMissing(sentence, run, { witness: [waiting.index], premises: calls.made });
           }
           const ended = calls.made - calls.open.size;
           if (ended === 0) return holds('No request has completed or been abandoned yet.', 0);
-          return holds(`The longest wait for a reply was ${timeWords(longest)}.`, ended);
+          return holds(`The longest wait for a reply was ${formatTime(longest)}.`, ended);
         },
       };
     },
@@ -165,7 +170,7 @@ export function clientGivesUp(): Claim {
         verdict() {
           const [first] = lost;
           if (first) {
-            const some = share(lost.length, calls.made);
+            const some = describeFraction(lost.length, calls.made);
             const by = lost.length === 1 ? `by ${first.node}` : `the first by ${first.node}`;
             const sentence = `${some} abandoned, ${by}.`;
             return violated(sentence, [first.index], calls.made);
@@ -179,32 +184,32 @@ export function clientGivesUp(): Claim {
 }
 
 export function anotherIsServed(client: NodeId): Claim {
-  return isAnswered(ANOTHER_IS_SERVED, client);
+  return getsReply(ANOTHER_IS_SERVED, client);
 }
 
 /** Holds vacuously for a client that makes no request, or crashes before it gets a reply. */
-export function isAnswered(words: ClaimWords, client: NodeId): Claim {
+export function getsReply(words: ClaimInfo, client: NodeId): Claim {
   return {
     ...words,
     memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const calls = new Calls();
-      let asked: number[] = [];
-      let answer: Judgement | null = null;
+      let pending: number[] = [];
+      let success: Judgement | null = null;
       return {
         see(event) {
           const begun = calls.see(event);
           if (event.node !== client) return;
-          if (event.kind === 'begin') asked = [event.index];
-          if (isDead(event)) asked = [];
+          if (event.kind === 'begin') pending = [event.index];
+          if (isEndedByCrash(event)) pending = [];
           if (!begun || event.why !== 'ok') return;
-          answer ??= holds(`${client} got a reply.`, 1, [begun.index, event.index]);
+          success ??= holds(`${client} got a reply.`, 1, [begun.index, event.index]);
         },
-        state: () => keptUntil(answer, [calls, asked.length > 0]),
+        state: () => stateUntilDecided(success, [calls, pending.length > 0]),
         verdict(run) {
-          if (answer) return answer;
-          if (asked.length === 0) return holds(`${client} made no request, or crashed.`, 0);
-          return notYet(`${client} got no reply.`, run, { witness: asked });
+          if (success) return success;
+          if (pending.length === 0) return holds(`${client} made no request, or crashed.`, 0);
+          return judgeMissing(`${client} got no reply.`, run, { witness: pending });
         },
       };
     },
@@ -232,7 +237,7 @@ export function givesUpAgain(): Claim {
         state: () =>
           again.length > 0
             ? 'violated'
-            : asData([calls, byKey(last, ({ why }) => why === 'info' || undefined)]),
+            : serializeState([calls, projectMap(last, ({ why }) => why === 'info' || undefined)]),
         verdict() {
           const [first] = again;
           if (!first) return holds('No client gave up twice in a row.', calls.made);
@@ -245,7 +250,7 @@ export function givesUpAgain(): Claim {
 }
 
 /** "2 of 6 requests were" */
-function share(some: number, all: number): string {
+function describeFraction(some: number, all: number): string {
   if (all === 1) return some === 1 ? 'The request was' : 'The request was not';
   return `${some} of ${all} requests ${some === 1 ? 'was' : 'were'}`;
 }
@@ -256,19 +261,19 @@ export function someAreAnswered(): Claim {
     memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const calls = new Calls();
-      const answered: number[] = [];
+      const served: number[] = [];
       return {
         see(event) {
-          if (calls.see(event) && event.why === 'ok') answered.push(event.index);
+          if (calls.see(event) && event.why === 'ok') served.push(event.index);
         },
         state: () =>
-          answered.length > 0 ? 'holds' : asData([calls, calls.made > calls.open.size]),
+          served.length > 0 ? 'holds' : serializeState([calls, calls.made > calls.open.size]),
         verdict(run) {
           if (calls.made === 0) return holds('There was no request.', 0);
-          const sentence = `${share(answered.length, calls.made)} served.`;
-          return answered.length > 0
-            ? holds(sentence, calls.made, answered.slice(-1))
-            : notYet(sentence, run);
+          const sentence = `${describeFraction(served.length, calls.made)} served.`;
+          return served.length > 0
+            ? holds(sentence, calls.made, served.slice(-1))
+            : judgeMissing(sentence, run);
         },
       };
     },
@@ -279,7 +284,7 @@ export function someAreAnswered(): Claim {
  * Counts a client's send calls on its socket. Duplicates made by the network and forwarding by
  * other nodes do not count.
  */
-export function threeSendsAtMost(most = 3): Claim {
+export function threeSendsAtMost(limit = 3): Claim {
   return {
     ...THREE_SENDS_AT_MOST,
     memory: { eventKinds: ['begin', 'call'] },
@@ -293,14 +298,14 @@ export function threeSendsAtMost(most = 3): Claim {
           const { about = '' } = data as { readonly about?: string };
           if (clients.get(about) === node) sends.set(about, [...(sends.get(about) ?? []), index]);
         },
-        state: () => asData([clients, byKey(sends, ({ length }) => length)]),
+        state: () => serializeState([clients, projectMap(sends, ({ length }) => length)]),
         verdict() {
           const all = [...sends];
-          const [request, events = []] = all.find(([, sent]) => sent.length > most) ?? [];
+          const [request, events = []] = all.find(([, sent]) => sent.length > limit) ?? [];
           if (request) return violated(`${request} was sent ${events.length} times.`, events);
           const longest = Math.max(0, ...all.map(([, sent]) => sent.length));
           if (longest === 0) return holds('No request was sent.', 0);
-          return holds(`No request was sent more than ${timesWords(longest)}.`, all.length);
+          return holds(`No request was sent more than ${formatTimes(longest)}.`, all.length);
         },
       };
     },

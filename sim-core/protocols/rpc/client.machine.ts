@@ -13,12 +13,12 @@
  *
  * A client without a timeout (the timer `patience`) waits forever, as a plain REQ socket does.
  */
-import { begin, call, chartOf, end, update, when } from '../../kernel/chart.ts';
+import { begin, call, defineMachine, end, update, when } from '../../kernel/machine.ts';
 import type { Begin, End, PartCall } from '../../kernel/effects.ts';
 import type { Micros } from '../../base/time.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { callSocket, recvFrom, sendTo, type Received } from '../zeromq/index.ts';
-import { replyIn, requestId, type FromSocket, type Request } from './messages.ts';
+import { getReply, requestId, type SocketResult, type Request } from './messages.ts';
 
 export interface ClientSettings {
   /** Number of requests to make, one after the other. */
@@ -46,36 +46,39 @@ export type Client = {
 };
 
 /** An input carries the clock if requests have deadlines. */
-type Asking = { readonly clock?: number };
+type ClockInput = { readonly clock?: number };
 
-const client = chartOf<Client, FromSocket & Asking>()('think', 'patience');
+const client = defineMachine<Client, SocketResult & ClockInput>()('think', 'patience');
 
 /** Creates the client's state machine. Its socket is the part `req`. */
-export function clientChart(settings: ClientSettings) {
+export function createClientMachine(settings: ClientSettings) {
   const { requests, sends, renews, compares, hasTimeout, getTimeout, saysUntil } = settings;
 
-  const isOver = (context: Client) => requests <= context.number;
-  const maySendAgain = (context: Client) => context.sends < sends;
-  const isOwn = (context: Client, received: Received) =>
-    !compares || replyIn(received).number === context.number;
+  const isFinished = (context: Client) => requests <= context.number;
+  const canRetry = (context: Client) => context.sends < sends;
+  const isMatchingReply = (context: Client, received: Received) =>
+    !compares || getReply(received).number === context.number;
   /**
    * The server skipped the request as too late, so the client retries without waiting for its
    * timeout.
    */
-  const isRefusedEarly = (context: Client, received: Received) =>
-    maySendAgain(context) && replyIn(received).tooLate === true;
-  const until = (context: Client, { clock = 0 }: Asking) =>
+  const isRejectedEarly = (context: Client, received: Received) =>
+    canRetry(context) && getReply(received).tooLate === true;
+  const until = (context: Client, { clock = 0 }: ClockInput) =>
     saysUntil ? { until: clock + getTimeout(context) } : {};
-  const ask = (context: Client, asking: Asking) => request(context, until(context, asking));
-  const letGo = () =>
-    renews ? [callSocket('req', 'close'), callSocket('req', 'open')] : [recvFrom('req', NOT_NOW)];
+  const sendRequest = (context: Client, asking: ClockInput) =>
+    request(context, until(context, asking));
+  const resetSocket = () =>
+    renews
+      ? [callSocket('req', 'close'), callSocket('req', 'open')]
+      : [recvFrom('req', NON_BLOCKING)];
 
   const patience = hasTimeout
     ? {
         after: {
           patience: [
-            { guard: when(maySendAgain), target: 'asking', actions: call(letGo) },
-            { target: 'thinking', actions: [end(gaveUp), call(letGo)] },
+            { guard: when(canRetry), target: 'asking', actions: call(resetSocket) },
+            { target: 'thinking', actions: [end(giveUp), call(resetSocket)] },
           ],
         },
       }
@@ -86,11 +89,11 @@ export function clientChart(settings: ClientSettings) {
     initial: 'thinking',
     states: {
       thinking: {
-        always: { guard: when(isOver), target: 'done' },
-        after: { think: { target: 'asking', actions: [update(takeUp), begin(operation)] } },
+        always: { guard: when(isFinished), target: 'done' },
+        after: { think: { target: 'asking', actions: [update(startRequest), begin(operation)] } },
       },
       asking: {
-        entry: [update(countSend), call(ask)],
+        entry: [update(countSend), call(sendRequest)],
         on: { sent: 'waiting' },
       },
       waiting: {
@@ -98,8 +101,8 @@ export function clientChart(settings: ClientSettings) {
         ...patience,
         on: {
           received: [
-            { guard: when(isRefusedEarly), target: 'asking' },
-            { guard: when(isOwn), target: 'thinking', actions: end(answered) },
+            { guard: when(isRejectedEarly), target: 'asking' },
+            { guard: when(isMatchingReply), target: 'thinking', actions: end(succeed) },
             { target: 'deaf' },
           ],
         },
@@ -111,14 +114,14 @@ export function clientChart(settings: ClientSettings) {
 }
 
 /** A non-blocking receive replaces the pending one. */
-const NOT_NOW = { timeout: 0 };
+const NON_BLOCKING = { timeout: 0 };
 
 /** A restarted client continues its numbering, so that request ids stay unique. */
 function initialClient({ self, restored }: PartInput): Client {
   return { self: self.node, number: Number(restored?.['number'] ?? 0), sends: 0 };
 }
 
-function takeUp({ number }: Client): Partial<Client> {
+function startRequest({ number }: Client): Partial<Client> {
   return { number: number + 1, sends: 0 };
 }
 
@@ -141,13 +144,13 @@ function operation({ self, number }: Client): Begin {
 }
 
 /** Returns the reply's number, which may differ from the request's. */
-function answered(_client: Client, received: Received): End {
-  const { number, result } = replyIn(received);
+function succeed(_client: Client, received: Received): End {
+  const { number, result } = getReply(received);
   if (result === null) return { outcome: 'info', error: 'the server does not know' };
   return { outcome: 'ok', value: { number, result } };
 }
 
 /** The request was sent, so it may have been executed. */
-function gaveUp(): End {
+function giveUp(): End {
   return { outcome: 'info', error: 'no answer' };
 }

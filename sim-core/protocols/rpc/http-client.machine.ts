@@ -9,11 +9,11 @@
  *                                  refused ------------------------> done / end (info)
  */
 import { address, type NodeId } from '../../base/names.ts';
-import { begin, chartOf, end, send, update, when } from '../../kernel/chart.ts';
+import { begin, defineMachine, end, send, update, when } from '../../kernel/machine.ts';
 import type { Begin, End, Outgoing } from '../../kernel/effects.ts';
 import { requestId, type Reply } from './messages.ts';
 
-export type Browser = {
+export type HttpClient = {
   readonly self: string;
   readonly server: NodeId;
   readonly sends: number;
@@ -21,35 +21,38 @@ export type Browser = {
   readonly isCutOff: boolean;
 };
 
-type Answered = Reply & { readonly type: 'reply' };
+type ReplyMessage = Reply & { readonly type: 'reply' };
 
 type LinkChange = { readonly type: 'link.down' | 'link.up'; readonly peer: NodeId };
 
-const client = chartOf<Browser, Answered | LinkChange>()('think', 'again');
+const client = defineMachine<HttpClient, ReplyMessage | LinkChange>()('think', 'again');
 
 /** @param sends the maximum number of attempts */
-export function httpClientChart(server: NodeId, sends: number) {
-  const mayAskAgain = (context: Browser) => context.sends < sends;
+export function createHttpClientMachine(server: NodeId, sends: number) {
+  const canRetry = (context: HttpClient) => context.sends < sends;
   return client.createMachine({
     id: 'client',
     context: ({ input: { self } }) => ({ self: self.node, server, sends: 0, isCutOff: false }),
     initial: 'thinking',
-    on: { 'link.down': { actions: update(cutOff) }, 'link.up': { actions: update(regain) } },
+    on: {
+      'link.down': { actions: update(markUnreachable) },
+      'link.up': { actions: update(markReachable) },
+    },
     states: {
       thinking: { after: { think: { target: 'waiting', actions: begin(operation) } } },
       waiting: {
         entry: [update(countSend), send(request)],
         always: { guard: when(isCutOff), target: 'refused' },
         on: {
-          reply: { target: 'done', actions: end(answered) },
-          'link.down': { target: 'refused', actions: update(cutOff) },
+          reply: { target: 'done', actions: end(succeed) },
+          'link.down': { target: 'refused', actions: update(markUnreachable) },
         },
       },
       refused: {
         after: {
           again: [
-            { guard: when(mayAskAgain), target: 'waiting' },
-            { target: 'done', actions: end(failed) },
+            { guard: when(canRetry), target: 'waiting' },
+            { target: 'done', actions: end(fail) },
           ],
         },
       },
@@ -58,37 +61,37 @@ export function httpClientChart(server: NodeId, sends: number) {
   });
 }
 
-function isCutOff(context: Browser): boolean {
+function isCutOff(context: HttpClient): boolean {
   return context.isCutOff;
 }
 
-function cutOff(): Partial<Browser> {
+function markUnreachable(): Partial<HttpClient> {
   return { isCutOff: true };
 }
 
-function regain(): Partial<Browser> {
+function markReachable(): Partial<HttpClient> {
   return { isCutOff: false };
 }
 
-function countSend({ sends }: Browser): Partial<Browser> {
+function countSend({ sends }: HttpClient): Partial<HttpClient> {
   return { sends: sends + 1 };
 }
 
-function request({ self, server }: Browser): Outgoing {
+function request({ self, server }: HttpClient): Outgoing {
   const payload = { client: self, number: 1 };
   return { to: address(server, 'server'), type: 'request', payload, request: requestId(payload) };
 }
 
-function operation({ self }: Browser): Begin {
-  const asked = { client: self, number: 1 };
-  return { operation: 'call', key: 'server', args: { number: 1 }, request: requestId(asked) };
+function operation({ self }: HttpClient): Begin {
+  const call = { client: self, number: 1 };
+  return { operation: 'call', key: 'server', args: { number: 1 }, request: requestId(call) };
 }
 
-function answered(_client: Browser, { number, result }: Reply): End {
+function succeed(_client: HttpClient, { number, result }: Reply): End {
   return { outcome: 'ok', value: { number, result } };
 }
 
 /** The request may have been executed. */
-function failed(): End {
+function fail(): End {
   return { outcome: 'info', error: 'ConnectionError' };
 }

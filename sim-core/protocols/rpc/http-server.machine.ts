@@ -4,43 +4,46 @@
  */
 import type { Range } from '../../base/integers.ts';
 import type { Address } from '../../base/names.ts';
-import { chartOf, fact, persist, reply, setTimer, update } from '../../kernel/chart.ts';
+import { defineMachine, fact, persist, reply, setTimer, update } from '../../kernel/machine.ts';
 import type { KeyedTimer, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { requestId, type Request } from './messages.ts';
-import * as serving from './serving.ts';
+import * as serving from './server-rules.ts';
 
 type Thread = { readonly job: Request; readonly replyTo: Address };
 
-export type Flask = serving.Serving & {
+export type HttpServer = serving.ServerState & {
   readonly threads: { readonly [number: string]: Thread };
   readonly taken: number;
   readonly takes: Range;
 };
 
-type Asked = Request & {
+type IncomingRequest = Request & {
   readonly type: 'request';
   readonly replyTo: Address;
   readonly random: number;
 };
 
-type Over = { readonly type: 'work'; readonly key: string };
+type WorkTimer = { readonly type: 'work'; readonly key: string };
 
-const server = chartOf<Flask, Asked | Over>()();
+const server = defineMachine<HttpServer, IncomingRequest | WorkTimer>()();
 
-export function httpServerChart(work: serving.Work) {
-  const takeUp = ({ taken, threads }: Flask, asked: Asked): Partial<Flask> => {
-    const { client, number, replyTo, random } = asked;
+export function createHttpServerMachine(work: serving.Work) {
+  const startThread = (
+    { taken, threads }: HttpServer,
+    request: IncomingRequest,
+  ): Partial<HttpServer> => {
+    const { client, number, replyTo, random } = request;
     return {
       taken: taken + 1,
-      takes: serving.timeFor(work, taken, random, client),
+      takes: serving.getWorkDuration(work, taken, random, client),
       threads: { ...threads, [taken + 1]: { job: { client, number }, replyTo } },
     };
   };
   return server.createMachine({
     id: 'server',
     context: ({ input }) => ({
-      ...serving.initialServing(input, 'nothing'),
+      ...serving.initialServerState(input, 'nothing'),
       threads: {},
       taken: 0,
       takes: { low: 0, high: 0 },
@@ -49,9 +52,15 @@ export function httpServerChart(work: serving.Work) {
     states: {
       serving: {
         on: {
-          request: { actions: [update(takeUp), setTimer(workOver)] },
+          request: { actions: [update(startThread), setTimer(workTimer)] },
           work: {
-            actions: [update(finish), persist(), fact(executed), reply(answer), update(end)],
+            actions: [
+              update(finish),
+              persist(),
+              fact(executed),
+              reply(sendReply),
+              update(endThread),
+            ],
           },
         },
       },
@@ -59,21 +68,21 @@ export function httpServerChart(work: serving.Work) {
   });
 }
 
-function workOver({ taken }: Flask): KeyedTimer {
+function workTimer({ taken }: HttpServer): KeyedTimer {
   return { name: 'work', key: String(taken) };
 }
 
-function finish(context: Flask, { key }: Over): Partial<Flask> {
+function finish(context: HttpServer, { key }: WorkTimer): Partial<HttpServer> {
   const thread = context.threads[key];
   return thread ? serving.finish(context, thread.job, 'nothing') : {};
 }
 
-function executed({ threads }: Flask, { key }: Over): readonly Fact[] {
+function executed({ threads }: HttpServer, { key }: WorkTimer): readonly Fact[] {
   const thread = threads[key];
   return thread ? [serving.executed(thread.job)] : [];
 }
 
-function answer({ threads, effects }: Flask, { key }: Over): readonly ReplyEffect[] {
+function sendReply({ threads, effects }: HttpServer, { key }: WorkTimer): readonly ReplyEffect[] {
   const thread = threads[key];
   if (!thread) return [];
   const { job, replyTo: to } = thread;
@@ -81,7 +90,7 @@ function answer({ threads, effects }: Flask, { key }: Over): readonly ReplyEffec
   return [{ type: 'reply', to, request: requestId(job), payload }];
 }
 
-function end({ threads }: Flask, { key }: Over): Partial<Flask> {
+function endThread({ threads }: HttpServer, { key }: WorkTimer): Partial<HttpServer> {
   const { [key]: _over, ...rest } = threads;
   return { threads: rest };
 }

@@ -9,18 +9,18 @@ import type { Address, NodeId } from '../../base/names.ts';
 import { ms, type Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
 import { simplifiedSocket, type SocketOptions } from '../zeromq/index.ts';
-import { clientChart, type Client } from './client.machine.ts';
-import { httpClientChart } from './http-client.machine.ts';
-import { httpServerChart } from './http-server.machine.ts';
-import { peerChart } from './peer.machine.ts';
-import { serverChart, type Server } from './server.machine.ts';
-import { timeFor, type Remembers, type Work } from './serving.ts';
-import { stepServerChart, type ServerStep } from './steps.machine.ts';
-import { listenerChart, threadChart, type Thread } from './threads.machine.ts';
+import { createClientMachine, type Client } from './client.machine.ts';
+import { createHttpClientMachine } from './http-client.machine.ts';
+import { createHttpServerMachine } from './http-server.machine.ts';
+import { createPeerMachine } from './peer.machine.ts';
+import { createServerMachine, type Server } from './server.machine.ts';
+import { getWorkDuration, type DedupPolicy, type Work } from './server-rules.ts';
+import { createStepServerMachine, type ServerStep } from './steps.machine.ts';
+import { createListenerMachine, createThreadMachine, type Thread } from './threads.machine.ts';
 
 export { requestId, type Request } from './messages.ts';
 export type { ServerStep } from './steps.machine.ts';
-export { timeFor, type Work } from './serving.ts';
+export { getWorkDuration, type Work } from './server-rules.ts';
 
 /** `REQUEST_TIMEOUT` of the guide's `lpclient.py`, in microseconds. */
 const REQUEST_TIMEOUT: Micros = ms(2500);
@@ -77,9 +77,9 @@ export const BACKOFF: readonly Range[] = [1, 2, 4].map((times) => ({
 export function rpcClient(name: NodeId, options: ClientOptions): NodeSpec {
   const { servers, requests = 1, think, patience = LAZY_PIRATE } = options;
   const { renews = true, compares = true, saysUntil = false } = options;
-  const waits = ({ sends }: Client) => patience[sends - 1] ?? exactly(REQUEST_TIMEOUT);
-  const machine = chartFor({ requests, renews, compares, saysUntil, patience });
-  const timers = { think, patience: (context: object) => waits(context as Client) };
+  const getTimeout = ({ sends }: Client) => patience[sends - 1] ?? exactly(REQUEST_TIMEOUT);
+  const machine = getClientMachine({ requests, renews, compares, saysUntil, patience });
+  const timers = { think, patience: (context: object) => getTimeout(context as Client) };
   const connects = servers.map((to) => (to.includes('/') ? to : `${to}/rep`));
   return defineNode(name, 'clients', [
     definePart({
@@ -99,31 +99,34 @@ type Settings = Required<
   Pick<ClientOptions, 'requests' | 'renews' | 'compares' | 'saysUntil' | 'patience'>
 >;
 
-const charts = new Map<string, ReturnType<typeof clientChart>>();
+const machines = new Map<string, ReturnType<typeof createClientMachine>>();
 
 /**
  * Clients with the same settings share a state machine, so creating a hundred is as fast as
  * creating one.
  */
-function chartFor({ patience, ...settings }: Settings): ReturnType<typeof clientChart> {
+function getClientMachine({
+  patience,
+  ...settings
+}: Settings): ReturnType<typeof createClientMachine> {
   const key = canonical({ ...settings, patience: patience.map((one) => ({ ...one })) });
-  const known = charts.get(key);
-  if (known) return known;
+  const cached = machines.get(key);
+  if (cached) return cached;
   const lengths = patience.map(({ low, high }) => Math.floor((low + high) / 2));
-  const chart = clientChart({
+  const machine = createClientMachine({
     ...settings,
     hasTimeout: patience.length > 0,
     sends: Math.max(1, patience.length),
     getTimeout: ({ sends }) => lengths[sends - 1] ?? REQUEST_TIMEOUT,
   });
-  charts.set(key, chart);
-  return chart;
+  machines.set(key, machine);
+  return machine;
 }
 
 export interface ServerOptions {
   readonly work: Work;
   /** Default: `nothing`. */
-  readonly remembers?: Remembers;
+  readonly remembers?: DedupPolicy;
   /** A server behind a proxy connects to the proxy. By default the socket binds. */
   readonly socket?: SocketOptions;
 }
@@ -134,7 +137,7 @@ export function rpcServer(name: NodeId, options: ServerOptions): NodeSpec {
   return defineNode(name, 'servers', [
     definePart({
       name: 'server',
-      machine: serverChart(work, remembers),
+      machine: createServerMachine(work, remembers),
       timers: { work: (context) => (context as unknown as Pick<Server, 'takes'>).takes },
       durable: ['effects', 'results'],
       reads: { received: ['random', 'clock'] },
@@ -152,7 +155,7 @@ export function rpcStepServer(name: NodeId, steps: readonly ServerStep[], takes:
   return defineNode(name, 'servers', [
     definePart({
       name: 'server',
-      machine: stepServerChart(steps),
+      machine: createStepServerMachine(steps),
       timers: { step: takes },
       durable: ['effects', 'results'],
     }),
@@ -162,7 +165,7 @@ export function rpcStepServer(name: NodeId, steps: readonly ServerStep[], takes:
 
 /** An HTTP client. It retries when its connection breaks, up to three attempts. Parts: `client`. */
 export function httpClient(name: NodeId, server: NodeId, think: Range): NodeSpec {
-  const machine = httpClientChart(server, REQUEST_RETRIES);
+  const machine = createHttpClientMachine(server, REQUEST_RETRIES);
   const timers = { think, again: exactly(ms(500)) };
   return defineNode(name, 'clients', [
     definePart({ name: 'client', machine, timers, durable: [] }),
@@ -174,7 +177,7 @@ export function httpServer(name: NodeId, work: Work): NodeSpec {
   return defineNode(name, 'servers', [
     definePart({
       name: 'server',
-      machine: httpServerChart(work),
+      machine: createHttpServerMachine(work),
       timers: { work: (context) => (context as unknown as Pick<Server, 'takes'>).takes },
       durable: ['effects'],
       reads: { request: ['random'] },
@@ -208,7 +211,7 @@ export function rpcPeer(name: NodeId, options: PeerOptions): NodeSpec {
   return defineNode(name, 'services', [
     definePart({
       name: 'peer',
-      machine: peerChart({ turns, sends, servesMeanwhile }),
+      machine: createPeerMachine({ turns, sends, servesMeanwhile }),
       timers: { rest, work, patience: exactly(REQUEST_TIMEOUT) },
       durable: [],
     }),
@@ -228,12 +231,17 @@ export interface ThreadsOptions {
 /** Parts: `server`, its socket `router`, and a `thread` for each request in progress. */
 export function rpcThreads(name: NodeId, options: ThreadsOptions): NodeSpec {
   const { work, shareSocket = false, remembers = false } = options;
-  const takes = ({ random, request }: Thread) => timeFor(work, 0, random, request.client);
+  const takes = ({ random, request }: Thread) => getWorkDuration(work, 0, random, request.client);
   return defineNode(name, 'servers', [
-    definePart({ name: 'server', machine: listenerChart(remembers), timers: {}, durable: [] }),
+    definePart({
+      name: 'server',
+      machine: createListenerMachine(remembers),
+      timers: {},
+      durable: [],
+    }),
     definePart({
       name: 'thread',
-      machine: threadChart(shareSocket),
+      machine: createThreadMachine(shareSocket),
       timers: { work: (context) => takes(context as unknown as Thread) },
       durable: [],
       instances: true,

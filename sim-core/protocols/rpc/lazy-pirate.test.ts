@@ -10,13 +10,14 @@ import { recvFrom, sendTo, socket } from '../zeromq/index.ts';
 import { playNodes, puppet } from '../zeromq/testing/puppet.ts';
 import { rpcClient, rpcServer } from './index.ts';
 
-const takes = (...lengths) =>
+const serverTaking = (...lengths) =>
   rpcServer('S', {
     work: { takes: lengths.map((length) => ({ low: ms(length), high: ms(length) })) },
   });
 
-const onReceipt = (nth = 1) => when({ kind: 'step', node: 'S', enters: 'busy', nth }, crash('S'));
-const back = (after, nth = 1) =>
+const crashOnReceipt = (nth = 1) =>
+  when({ kind: 'step', node: 'S', enters: 'busy', nth }, crash('S'));
+const restartAfter = (after, nth = 1) =>
   when({ kind: 'crash', nth }, restart('S'), { after: seconds(after) });
 
 /**
@@ -38,10 +39,10 @@ const wrongOnce = puppet(
  * Runs the client. Returns the number of attempts, of executions started and finished, and the
  * call's outcome.
  */
-function course(server, script = [], options = {}) {
+function runClient(server, script = [], options = {}) {
   const client = rpcClient('C', { servers: ['S'], think: { low: ms(2), high: ms(2) }, ...options });
   const events = playNodes([client, server], script);
-  const count = (isMeant) => events.filter(isMeant).length;
+  const count = (matches) => events.filter(matches).length;
   const begun = events.find(({ kind }) => kind === 'begin');
   const ended = events.find(({ kind }) => kind === 'end');
   return {
@@ -56,16 +57,16 @@ function course(server, script = [], options = {}) {
 }
 
 describe('the Lazy Pirate', () => {
-  const away = crash('S');
+  const serverCrash = crash('S');
   it.each([
-    ['server replies after 1 s', takes(1000), [], 1, 1, 1, 'reply', 1.1],
-    ['server always needs 3 s', takes(3000), [], 3, 3, 3, 'abandoned', 7.5],
-    ['server needs 3 s once, then 1 s', takes(3000, 1000), [], 2, 2, 2, 'reply', 4.1],
-    ['server always needs 2.6 s', takes(2600), [], 3, 3, 3, 'abandoned', 7.5],
+    ['server replies after 1 s', serverTaking(1000), [], 1, 1, 1, 'reply', 1.1],
+    ['server always needs 3 s', serverTaking(3000), [], 3, 3, 3, 'abandoned', 7.5],
+    ['server needs 3 s once, then 1 s', serverTaking(3000, 1000), [], 2, 2, 2, 'reply', 4.1],
+    ['server always needs 2.6 s', serverTaking(2600), [], 3, 3, 3, 'abandoned', 7.5],
     [
       'server crashes on receipt and stays down',
-      takes(1000),
-      [onReceipt()],
+      serverTaking(1000),
+      [crashOnReceipt()],
       3,
       1,
       0,
@@ -74,8 +75,8 @@ describe('the Lazy Pirate', () => {
     ],
     [
       'server crashes on receipt, restarts after 1 s',
-      takes(1000),
-      [onReceipt(), back(1)],
+      serverTaking(1000),
+      [crashOnReceipt(), restartAfter(1)],
       2,
       2,
       1,
@@ -84,8 +85,8 @@ describe('the Lazy Pirate', () => {
     ],
     [
       'server crashes on receipt, restarts after 6 s',
-      takes(1000),
-      [onReceipt(), back(6)],
+      serverTaking(1000),
+      [crashOnReceipt(), restartAfter(6)],
       3,
       2,
       1,
@@ -94,19 +95,19 @@ describe('the Lazy Pirate', () => {
     ],
     [
       'server crashes on receipt, restarts after 7 s',
-      takes(1000),
-      [onReceipt(), back(7)],
+      serverTaking(1000),
+      [crashOnReceipt(), restartAfter(7)],
       3,
       2,
       1,
       'abandoned',
       7.5,
     ],
-    ['server is never up', takes(1000), [at(500, away)], 3, 0, 0, 'abandoned', 7.5],
+    ['server is never up', serverTaking(1000), [at(500, serverCrash)], 3, 0, 0, 'abandoned', 7.5],
     [
       'server starts 4 s after the first send',
-      takes(1000),
-      [at(500, away), back(4)],
+      serverTaking(1000),
+      [at(500, serverCrash), restartAfter(4)],
       3,
       2,
       2,
@@ -115,8 +116,8 @@ describe('the Lazy Pirate', () => {
     ],
     [
       'server crashes on receipt three times',
-      takes(1000),
-      [1, 2, 3].flatMap((nth) => [onReceipt(nth), back(0.2, nth)]),
+      serverTaking(1000),
+      [1, 2, 3].flatMap((nth) => [crashOnReceipt(nth), restartAfter(0.2, nth)]),
       3,
       3,
       0,
@@ -124,20 +125,20 @@ describe('the Lazy Pirate', () => {
       7.5,
     ],
   ])('%s', (_server, server, script, sends, started, finished, outcome, when) => {
-    const course_ = course(server, script);
-    expect(course_).toMatchObject({ sends, started, finished, outcome });
-    expect(Math.abs(course_.at - when)).toBeLessThan(0.2);
+    const result = runClient(server, script);
+    expect(result).toMatchObject({ sends, started, finished, outcome });
+    expect(Math.abs(result.at - when)).toBeLessThan(0.2);
   });
 
   it('receives nothing more after a wrong reply, and retries on its timeout', () => {
-    const { sends, started, outcome, at: when } = course(wrongOnce);
+    const { sends, started, outcome, at: when } = runClient(wrongOnce);
     expect({ sends, started, outcome }).toEqual({ sends: 2, started: 2, outcome: 'reply' });
     expect(Math.abs(when - 4.5)).toBeLessThan(0.2);
   });
 
   it('makes three attempts at once and gives up if its timeout is 0', () => {
     const patience = [0, 0, 0].map((low) => ({ low, high: low }));
-    const { sends, outcome, at: gaveUp } = course(takes(1), [], { patience });
+    const { sends, outcome, at: gaveUp } = runClient(serverTaking(1), [], { patience });
     expect({ sends, outcome, gaveUp }).toEqual({ sends: 3, outcome: 'abandoned', gaveUp: 0 });
   });
 });

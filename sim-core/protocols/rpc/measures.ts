@@ -1,9 +1,9 @@
 /** Measures of the cost of requests: server work and client waiting time. */
-import { howMany, longestWait, type Measure } from '../../checkers/measure.ts';
-import { Requests } from '../../checkers/requests.ts';
-import { stated } from '../../checkers/stated.ts';
+import { eventCount, longestWait, type Measure } from '../../checkers/measure.ts';
+import { RequestLedger } from '../../checkers/requests.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { Where } from '../../checkers/exactly-once.ts';
+import type { ExecutionScope } from '../../checkers/exactly-once.ts';
 import { LEFT_OPEN } from './claims.ts';
 import {
   DONE_TWICE,
@@ -14,7 +14,7 @@ import {
 } from './claim-words.ts';
 
 export function timesWorked(): Measure {
-  return howMany(TIMES_WORKED, (event) => stated(event, 'executed') !== null);
+  return eventCount(TIMES_WORKED, (event) => readFact(event, 'executed') !== null);
 }
 
 /**
@@ -45,14 +45,14 @@ function isLeftOpen({ kind, data }: TraceEvent): boolean {
 
 /** Counts calls that are still open or were abandoned. */
 export function neverAnswered(): Measure {
-  return howMany(NEVER_ANSWERED, ({ kind, why }) => kind === 'end' && why === 'info');
+  return eventCount(NEVER_ANSWERED, ({ kind, why }) => kind === 'end' && why === 'info');
 }
 
 export function neverDone(): Measure {
   return {
     ...NEVER_DONE,
     gauge() {
-      const requests = new Requests();
+      const requests = new RequestLedger();
       return {
         see: (event) => void requests.see(event),
         value: () => requests.all.filter(({ executed }) => executed.length === 0).length,
@@ -62,18 +62,18 @@ export function neverDone(): Measure {
 }
 
 /** @param where scope of a duplicate. Replicas each execute a request once between restarts. */
-export function doneTwice(where: Where): Measure {
+export function doneTwice(where: ExecutionScope): Measure {
   return {
     ...DONE_TWICE,
     gauge() {
-      const requests = new Requests();
+      const requests = new RequestLedger();
       return {
         see: (event) => void requests.see(event),
         value: () =>
           requests.all.filter(({ executed }) => {
-            const places = executed.map(({ node, life }) => `${node} ${life}`);
+            const executors = executed.map(({ node, life }) => `${node} ${life}`);
             const different =
-              where === 'anywhere' ? Math.min(1, places.length) : new Set(places).size;
+              where === 'anywhere' ? Math.min(1, executors.length) : new Set(executors).size;
             return executed.length > different;
           }).length,
       };

@@ -22,7 +22,7 @@ export type Reply = {
 };
 
 /** A socket's response to the part that called it. */
-export type FromSocket = Sent | Received;
+export type SocketResult = Sent | Received;
 
 /**
  * Returns an id such as `C#3`, for C's third request. All copies and retries of a request share it.
@@ -31,10 +31,10 @@ export function requestId({ client, number }: Pick<Request, 'client' | 'number'>
   return `${client}#${number}`;
 }
 
-export function requestIn(received: Received): Request {
+export function getRequest(received: Received): Request {
   return received.body as Request;
 }
 
-export function replyIn(received: Received): Reply {
+export function getReply(received: Received): Reply {
   return received.body as Reply;
 }

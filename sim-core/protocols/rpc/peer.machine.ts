@@ -7,11 +7,11 @@
  *     |   v g                                          v  | g, only if it serves meanwhile
  *    answering                                      answering
  */
-import { begin, call, chartOf, end, fact, update, when } from '../../kernel/chart.ts';
+import { begin, call, defineMachine, end, fact, update, when } from '../../kernel/machine.ts';
 import type { Begin, End, PartCall } from '../../kernel/effects.ts';
 import { callSocket, recvFrom, sendTo, type Received } from '../zeromq/index.ts';
-import { replyIn, requestId, requestIn, type FromSocket, type Reply } from './messages.ts';
-import * as serving from './serving.ts';
+import { getReply, requestId, getRequest, type SocketResult, type Reply } from './messages.ts';
+import * as serving from './server-rules.ts';
 
 export interface PeerSettings {
   /** Number of times to run `f`. */
@@ -28,24 +28,24 @@ export type Peer = {
   readonly sends: number;
 };
 
-const peer = chartOf<Peer, FromSocket>()('rest', 'work', 'patience');
+const peer = defineMachine<Peer, SocketResult>()('rest', 'work', 'patience');
 
 /** Creates the peer's state machine. Its sockets are the parts `req` and `rep`. */
-export function peerChart({ turns, sends, servesMeanwhile }: PeerSettings) {
+export function createPeerMachine({ turns, sends, servesMeanwhile }: PeerSettings) {
   const envelope = servesMeanwhile ? [''] : [];
-  const ask = ({ self, number }: Peer): PartCall => {
+  const sendRequest = ({ self, number }: Peer): PartCall => {
     const body = { client: self, number };
     return sendTo('req', { as: 'g', envelope, body, about: requestId(body) });
   };
   const hasTurn = ({ number }: Peer) => number < turns;
-  const maySendAgain = (context: Peer) => context.sends < sends;
+  const canRetry = (context: Peer) => context.sends < sends;
   const isRequest = (_peer: Peer, { socket }: Received) => socket === 'rep';
-  const isOwn = ({ number }: Peer, received: Received) =>
-    received.socket === 'req' && received.error === '' && replyIn(received).number === number;
+  const isMatchingReply = ({ number }: Peer, received: Received) =>
+    received.socket === 'req' && received.error === '' && getReply(received).number === number;
 
-  const answers = {
+  const serveRequest = {
     guard: when(isRequest),
-    actions: [fact(serves), call(answer)],
+    actions: [fact(executedFact), call(sendReply)],
   };
   return peer.createMachine({
     id: 'peer',
@@ -55,15 +55,15 @@ export function peerChart({ turns, sends, servesMeanwhile }: PeerSettings) {
       listening: {
         entry: call(listen),
         after: { rest: { guard: when(hasTurn), target: 'working', actions: call(stopListening) } },
-        on: { received: { ...answers, target: 'answering' } },
+        on: { received: { ...serveRequest, target: 'answering' } },
       },
       answering: { on: { sent: 'listening' } },
       working: {
-        entry: [update(takeUp), begin(operation)],
+        entry: [update(startRequest), begin(operation)],
         after: { work: 'asking' },
       },
       asking: {
-        entry: [update(countSend), call(ask)],
+        entry: [update(countSend), call(sendRequest)],
         on: { sent: 'waiting' },
       },
       waiting: {
@@ -73,15 +73,15 @@ export function peerChart({ turns, sends, servesMeanwhile }: PeerSettings) {
           : {
               after: {
                 patience: [
-                  { guard: when(maySendAgain), target: 'asking', actions: call(renew) },
-                  { target: 'listening', actions: [end(gaveUp), call(renew)] },
+                  { guard: when(canRetry), target: 'asking', actions: call(resetSocket) },
+                  { target: 'listening', actions: [end(giveUp), call(resetSocket)] },
                 ],
               },
             }),
         on: {
           received: [
-            { guard: when(isOwn), target: 'listening', actions: end(answered) },
-            { ...answers, actions: [...answers.actions, call(listen)] },
+            { guard: when(isMatchingReply), target: 'listening', actions: end(succeed) },
+            { ...serveRequest, actions: [...serveRequest.actions, call(listen)] },
           ],
         },
       },
@@ -101,11 +101,11 @@ function awaitReply(): PartCall {
   return recvFrom('req');
 }
 
-function renew(): readonly PartCall[] {
+function resetSocket(): readonly PartCall[] {
   return [callSocket('req', 'close'), callSocket('req', 'open')];
 }
 
-function takeUp({ number }: Peer): Partial<Peer> {
+function startRequest({ number }: Peer): Partial<Peer> {
   return { number: number + 1, sends: 0 };
 }
 
@@ -117,20 +117,20 @@ function operation({ self, number }: Peer): Begin {
   return { operation: 'f', key: self, args: {}, request: requestId({ client: self, number }) };
 }
 
-function answered(_peer: Peer, received: Received): End {
-  return { outcome: 'ok', value: replyIn(received).result };
+function succeed(_peer: Peer, received: Received): End {
+  return { outcome: 'ok', value: getReply(received).result };
 }
 
-function gaveUp(): End {
+function giveUp(): End {
   return { outcome: 'info', error: 'no answer' };
 }
 
-function serves(_peer: Peer, received: Received) {
-  return serving.executed(requestIn(received));
+function executedFact(_peer: Peer, received: Received) {
+  return serving.executed(getRequest(received));
 }
 
-function answer({ self }: Peer, received: Received): PartCall {
-  const { client, number } = requestIn(received);
+function sendReply({ self }: Peer, received: Received): PartCall {
+  const { client, number } = getRequest(received);
   const body: Reply = { client, number, result: `g of ${self}` };
   return sendTo('rep', { as: 'answer', envelope: received.envelope, body, about: requestId(body) });
 }

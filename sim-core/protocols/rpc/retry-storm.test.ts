@@ -14,7 +14,7 @@ it.each([
   [3, [1.0, 1.9, 3.7], 4],
   [4, [0.9, 1.8, 4.5, 6.4], 7],
   [5, [1.0, 1.8], 11],
-])('%i clients: replies at %o s, %i executions', (clients, answers, runs) => {
+])('%i clients: replies at %o s, %i executions', (clients, expected, executions) => {
   const names = Array.from({ length: clients }, (_, n) => `C${n + 1}`);
   const work = { takes: [{ low: ms(900), high: ms(900) }] };
   const events = playNodes([
@@ -22,9 +22,9 @@ it.each([
     rpcServer('S', { work }),
   ]);
   const ends = events.filter(({ kind }) => kind === 'end');
-  const answered = ends.filter(({ why }) => why === 'ok').map(({ at }) => at / seconds(1));
-  expect(answered).toHaveLength(answers.length);
-  answered.forEach((at, n) => expect(Math.abs(at - answers[n])).toBeLessThan(0.2));
-  expect(ends.filter(({ why }) => why === 'info')).toHaveLength(clients - answers.length);
-  expect(events.filter(({ type }) => type === 'executed')).toHaveLength(runs);
+  const replyTimes = ends.filter(({ why }) => why === 'ok').map(({ at }) => at / seconds(1));
+  expect(replyTimes).toHaveLength(expected.length);
+  replyTimes.forEach((at, n) => expect(Math.abs(at - expected[n])).toBeLessThan(0.2));
+  expect(ends.filter(({ why }) => why === 'info')).toHaveLength(clients - expected.length);
+  expect(events.filter(({ type }) => type === 'executed')).toHaveLength(executions);
 });

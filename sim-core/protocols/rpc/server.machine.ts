@@ -8,14 +8,14 @@
  *       |  +-- duplicate or too late: reply without work --------------|----+
  *       +--------------------------------------------------------------+
  */
-import { call, chartOf, fact, persist, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, persist, update, when } from '../../kernel/machine.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import type { Range } from '../../base/integers.ts';
 import { recvFrom, sendTo, type Received } from '../zeromq/index.ts';
-import { requestIn, type FromSocket, type Reply, type Request } from './messages.ts';
-import * as serving from './serving.ts';
+import { getRequest, type SocketResult, type Reply, type Request } from './messages.ts';
+import * as serving from './server-rules.ts';
 
-export type Server = serving.Serving & {
+export type Server = serving.ServerState & {
   /** The current request. */
   readonly job: Request | null;
   /** Duration of the current request. */
@@ -24,23 +24,27 @@ export type Server = serving.Serving & {
   readonly taken: number;
 };
 
-const server = chartOf<Server, FromSocket>()('work');
+const server = defineMachine<Server, SocketResult>()('work');
 
 /** Creates the server's state machine. Its socket is the part `rep`. */
-export function serverChart(work: serving.Work, remembers: serving.Remembers) {
-  const take = ({ taken }: Server, received: Received): Partial<Server> => {
-    const job = requestIn(received);
-    const { random } = received as serving.Arrived;
-    return { job, takes: serving.timeFor(work, taken, random, job.client), taken: taken + 1 };
+export function createServerMachine(work: serving.Work, remembers: serving.DedupPolicy) {
+  const startRequest = ({ taken }: Server, received: Received): Partial<Server> => {
+    const job = getRequest(received);
+    const { random } = received as serving.ReceivedRequest;
+    return {
+      job,
+      takes: serving.getWorkDuration(work, taken, random, job.client),
+      taken: taken + 1,
+    };
   };
   const finish = (context: Server): Partial<Server> =>
     context.job === null ? {} : serving.finish(context, context.job, remembers);
   const isTooLate = (_server: Server, received: Received) =>
-    serving.isTooLate(work, received as serving.Arrived);
+    serving.isTooLate(work, received as serving.ReceivedRequest);
   return server.createMachine({
     id: 'server',
     context: ({ input }) => ({
-      ...serving.initialServing(input, remembers),
+      ...serving.initialServerState(input, remembers),
       job: null,
       takes: { low: 0, high: 0 },
       taken: 0,
@@ -52,20 +56,20 @@ export function serverChart(work: serving.Work, remembers: serving.Remembers) {
         on: {
           received: [
             {
-              guard: when(serving.knows),
+              guard: when(serving.isDuplicate),
               target: 'answering',
-              actions: [fact(serving.recalled), call(answerKnown)],
+              actions: [fact(serving.cachedReplyFact), call(sendCachedReply)],
             },
             {
               guard: when(isTooLate),
               target: 'answering',
-              actions: [fact(serving.tooLate), call(answerNothing)],
+              actions: [fact(serving.tooLateFact), call(sendTooLate)],
             },
             {
               target: 'busy',
               actions: [
-                update(take),
-                ...(remembers === 'before the work' ? [update(noteTaken), persist()] : []),
+                update(startRequest),
+                ...(remembers === 'before the work' ? [update(recordStarted), persist()] : []),
               ],
             },
           ],
@@ -75,7 +79,7 @@ export function serverChart(work: serving.Work, remembers: serving.Remembers) {
         after: {
           work: {
             target: 'answering',
-            actions: [update(finish), persist(), fact(executed), call(answer)],
+            actions: [update(finish), persist(), fact(executed), call(sendReply)],
           },
         },
       },
@@ -88,25 +92,25 @@ function listen(): PartCall {
   return recvFrom('rep');
 }
 
-function noteTaken(context: Server): Partial<Server> {
-  return context.job === null ? {} : serving.noteTaken(context, context.job);
+function recordStarted(context: Server): Partial<Server> {
+  return context.job === null ? {} : serving.recordStarted(context, context.job);
 }
 
 function executed({ job }: Server) {
   return job === null ? [] : serving.executed(job);
 }
 
-function answer({ job, effects }: Server): readonly PartCall[] {
+function sendReply({ job, effects }: Server): readonly PartCall[] {
   return job === null ? [] : [reply({ client: job.client, number: job.number, result: effects })];
 }
 
-function answerKnown(context: Server, received: Received): PartCall {
-  return reply(serving.remembered(context, received));
+function sendCachedReply(context: Server, received: Received): PartCall {
+  return reply(serving.getCachedReply(context, received));
 }
 
 /** A REP socket must reply before it can receive again. */
-function answerNothing(_server: Server, received: Received): PartCall {
-  const { client, number } = requestIn(received);
+function sendTooLate(_server: Server, received: Received): PartCall {
+  const { client, number } = getRequest(received);
   return reply({ client, number, result: null, tooLate: true });
 }
 

@@ -7,12 +7,12 @@
  *                           |    ^                                       -------------> mute
  *                           +----+ the reply is sent                      no reply: REP is stuck
  */
-import { call, chartOf, fact, persist, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, persist, update, when } from '../../kernel/machine.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { recvFrom, sendTo, type Received } from '../zeromq/index.ts';
-import { requestId, requestIn, type FromSocket, type Request } from './messages.ts';
-import * as serving from './serving.ts';
+import { requestId, getRequest, type SocketResult, type Request } from './messages.ts';
+import * as serving from './server-rules.ts';
 
 /**
  * *look*: if the request's key is on disk, sends the stored result and skips the other steps.
@@ -20,24 +20,26 @@ import * as serving from './serving.ts';
  */
 export type ServerStep = 'look' | 'work' | 'key' | 'both' | 'answer';
 
-export type StepServer = serving.Serving & {
+export type StepServer = serving.ServerState & {
   readonly job: Request | null;
   /** Number of steps executed for the current request. */
   readonly taken: number;
   readonly isAnswered: boolean;
 };
 
-const server = chartOf<StepServer, FromSocket>()('step');
+const server = defineMachine<StepServer, SocketResult>()('step');
 
 /** Creates the server's state machine. Its socket is the part `rep`. */
-export function stepServerChart(steps: readonly ServerStep[]) {
+export function createStepServerMachine(steps: readonly ServerStep[]) {
   const isNext = (step: ServerStep) => when(({ taken }: StepServer) => steps[taken] === step);
-  const knows = when((context: StepServer) => steps[context.taken] === 'look' && isKnown(context));
-  const on = { target: 'stepping', reenter: true } as const;
+  const isDuplicate = when(
+    (context: StepServer) => steps[context.taken] === 'look' && isKnown(context),
+  );
+  const nextStep = { target: 'stepping', reenter: true } as const;
   return server.createMachine({
     id: 'server',
     context: ({ input }) => ({
-      ...serving.initialServing(input, 'with the effect'),
+      ...serving.initialServerState(input, 'with the effect'),
       job: null,
       taken: 0,
       isAnswered: false,
@@ -46,35 +48,49 @@ export function stepServerChart(steps: readonly ServerStep[]) {
     states: {
       listening: {
         entry: call(listen),
-        on: { received: { target: 'stepping', actions: update(take) } },
+        on: { received: { target: 'stepping', actions: update(startRequest) } },
       },
       stepping: {
         after: {
           step: [
             {
-              guard: knows,
+              guard: isDuplicate,
               target: 'answering',
-              actions: [fact(recalled), update(skipTo(steps.length)), call(answer)],
+              actions: [fact(cachedReplyFact), update(skipTo(steps.length)), call(sendReply)],
             },
-            { guard: isNext('look'), ...on, actions: update(goOn) },
+            { guard: isNext('look'), ...nextStep, actions: update(advance) },
             {
               guard: isNext('work'),
-              ...on,
-              actions: [update(work), persist(), fact(executed), update(goOn)],
+              ...nextStep,
+              actions: [update(work), persist(), fact(executed), update(advance)],
             },
-            { guard: isNext('key'), ...on, actions: [update(noteKey), persist(), update(goOn)] },
+            {
+              guard: isNext('key'),
+              ...nextStep,
+              actions: [update(recordKey), persist(), update(advance)],
+            },
             {
               guard: isNext('both'),
-              ...on,
-              actions: [update(work), update(noteKey), persist(), fact(executed), update(goOn)],
+              ...nextStep,
+              actions: [
+                update(work),
+                update(recordKey),
+                persist(),
+                fact(executed),
+                update(advance),
+              ],
             },
-            { guard: isNext('answer'), target: 'answering', actions: [update(goOn), call(answer)] },
+            {
+              guard: isNext('answer'),
+              target: 'answering',
+              actions: [update(advance), call(sendReply)],
+            },
             { guard: when(isAnswered), target: 'listening' },
             { target: 'mute' },
           ],
         },
       },
-      answering: { on: { sent: { target: 'stepping', actions: update(noteAnswer) } } },
+      answering: { on: { sent: { target: 'stepping', actions: update(markReplied) } } },
       mute: {},
     },
   });
@@ -84,15 +100,15 @@ function listen(): PartCall {
   return recvFrom('rep');
 }
 
-function take(_server: StepServer, received: Received): Partial<StepServer> {
-  return { job: requestIn(received), taken: 0, isAnswered: false };
+function startRequest(_server: StepServer, received: Received): Partial<StepServer> {
+  return { job: getRequest(received), taken: 0, isAnswered: false };
 }
 
 function isKnown({ job, results, isAnswered }: StepServer): boolean {
   return job !== null && !isAnswered && Object.hasOwn(results, requestId(job));
 }
 
-function recalled({ job }: StepServer): readonly Fact[] {
+function cachedReplyFact({ job }: StepServer): readonly Fact[] {
   return job === null ? [] : [{ fact: 'recalled', request: requestId(job) }];
 }
 
@@ -100,7 +116,7 @@ function skipTo(taken: number) {
   return (): Partial<StepServer> => ({ taken });
 }
 
-function goOn({ taken }: StepServer): Partial<StepServer> {
+function advance({ taken }: StepServer): Partial<StepServer> {
   return { taken: taken + 1 };
 }
 
@@ -112,18 +128,18 @@ function executed({ job }: StepServer): readonly Fact[] {
   return job === null ? [] : [serving.executed(job)];
 }
 
-function noteKey({ job, results, effects }: StepServer): Partial<StepServer> {
+function recordKey({ job, results, effects }: StepServer): Partial<StepServer> {
   return job === null ? {} : { results: { ...results, [requestId(job)]: effects } };
 }
 
-function answer({ job, results, effects }: StepServer): readonly PartCall[] {
+function sendReply({ job, results, effects }: StepServer): readonly PartCall[] {
   if (job === null) return [];
   const { client, number } = job;
   const result = results[requestId(job)] ?? effects;
   return [sendTo('rep', { as: 'reply', body: { client, number, result } })];
 }
 
-function noteAnswer(): Partial<StepServer> {
+function markReplied(): Partial<StepServer> {
   return { isAnswered: true };
 }
 

@@ -14,13 +14,13 @@
  * of its reply when it starts, and the result when it finishes (`ZMQ_SNDMORE`). Frames that other
  * threads write in between become part of the same message.
  */
-import { call, chartOf, close, fact, open, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, close, fact, open, update, when } from '../../kernel/machine.ts';
 import type { Close, Open, PartCall, Payload } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { recvFrom, sendTo, type Received, type Sent } from '../zeromq/index.ts';
-import { requestId, requestIn, type Reply, type Request } from './messages.ts';
-import * as serving from './serving.ts';
+import { requestId, getRequest, type Reply, type Request } from './messages.ts';
+import * as serving from './server-rules.ts';
 
 // The thread that owns the socket.
 
@@ -31,16 +31,16 @@ type Listener = {
   readonly results: serving.Results;
 };
 
-interface Done {
+interface ThreadResult {
   readonly type: 'done';
   readonly envelope: readonly string[];
   readonly reply: Reply;
 }
 
-const listener = chartOf<Listener, Received | Sent | Done>()();
+const listener = defineMachine<Listener, Received | Sent | ThreadResult>()();
 
 /** @param remembers if true, a retry of a finished request gets the cached reply */
-export function listenerChart(remembers: boolean) {
+export function createListenerMachine(remembers: boolean) {
   return listener.createMachine({
     id: 'server',
     context: { threads: 0, results: {} },
@@ -51,12 +51,12 @@ export function listenerChart(remembers: boolean) {
         on: {
           received: [
             {
-              guard: when(serving.knows),
-              actions: [fact(serving.recalled), call(answerKnown), call(listen)],
+              guard: when(serving.isDuplicate),
+              actions: [fact(serving.cachedReplyFact), call(sendCachedReply), call(listen)],
             },
-            { actions: [update(count), open(thread), call(listen)] },
+            { actions: [update(countThread), open(thread), call(listen)] },
           ],
-          done: { actions: [...(remembers ? [update(remember)] : []), call(answer)] },
+          done: { actions: [...(remembers ? [update(cacheResult)] : []), call(sendReply)] },
         },
       },
     },
@@ -67,26 +67,26 @@ function listen(): PartCall {
   return recvFrom('router');
 }
 
-function count({ threads }: Listener): Partial<Listener> {
+function countThread({ threads }: Listener): Partial<Listener> {
   return { threads: threads + 1 };
 }
 
 function thread({ threads }: Listener, received: Received): Open {
   const { envelope } = received;
-  const payload: Payload = { envelope, request: requestIn(received) };
+  const payload: Payload = { envelope, request: getRequest(received) };
   return { part: 'thread', key: String(threads), payload };
 }
 
-function remember({ results }: Listener, { reply }: Done): Partial<Listener> {
+function cacheResult({ results }: Listener, { reply }: ThreadResult): Partial<Listener> {
   return { results: { ...results, [requestId(reply)]: reply.result } };
 }
 
-function answerKnown(context: Listener, received: Received): PartCall {
-  const reply = serving.remembered(context, received);
-  return answer(context, { type: 'done', envelope: received.envelope, reply });
+function sendCachedReply(context: Listener, received: Received): PartCall {
+  const reply = serving.getCachedReply(context, received);
+  return sendReply(context, { type: 'done', envelope: received.envelope, reply });
 }
 
-function answer(_listener: Listener, { envelope, reply }: Done): PartCall {
+function sendReply(_listener: Listener, { envelope, reply }: ThreadResult): PartCall {
   return sendTo('router', { as: 'reply', envelope, body: reply, about: requestId(reply) });
 }
 
@@ -101,10 +101,10 @@ export type Thread = {
   readonly random: number;
 };
 
-const worker = chartOf<Thread, Sent>()('work');
+const worker = defineMachine<Thread, Sent>()('work');
 
 /** @param sharesSocket if true, the thread writes its reply directly to the socket */
-export function threadChart(sharesSocket: boolean) {
+export function createThreadMachine(sharesSocket: boolean) {
   return worker.createMachine({
     id: 'thread',
     context: ({ input }) => newThread(input),
@@ -114,11 +114,14 @@ export function threadChart(sharesSocket: boolean) {
         entry: sharesSocket ? call(writeAddress) : [],
         after: {
           work: sharesSocket
-            ? { target: 'answering', actions: [fact(carriedOut), call(writeResult)] }
-            : { target: 'gone', actions: [fact(carriedOut), call(handOver), close(itself)] },
+            ? { target: 'answering', actions: [fact(executedFact), call(writeResult)] }
+            : {
+                target: 'gone',
+                actions: [fact(executedFact), call(returnResult), close(thisThread)],
+              },
         },
       },
-      answering: { on: { sent: { target: 'gone', actions: close(itself) } } },
+      answering: { on: { sent: { target: 'gone', actions: close(thisThread) } } },
       gone: {},
     },
   });
@@ -129,16 +132,16 @@ function newThread({ key, opened, random = 0 }: PartInput): Thread {
   return { key, envelope, request, random };
 }
 
-function carriedOut({ request }: Thread): Fact {
+function executedFact({ request }: Thread): Fact {
   return serving.executed(request);
 }
 
-function replyTo({ client, number }: Request): Reply {
+function createReply({ client, number }: Request): Reply {
   return { client, number, result: requestId({ client, number }) };
 }
 
-function handOver({ envelope, request }: Thread): PartCall {
-  return { part: 'server', type: 'done', payload: { envelope, reply: replyTo(request) } };
+function returnResult({ envelope, request }: Thread): PartCall {
+  return { part: 'server', type: 'done', payload: { envelope, reply: createReply(request) } };
 }
 
 function writeAddress({ envelope }: Thread): PartCall {
@@ -146,9 +149,9 @@ function writeAddress({ envelope }: Thread): PartCall {
 }
 
 function writeResult({ request }: Thread): PartCall {
-  return sendTo('router', { as: 'reply', body: replyTo(request), about: requestId(request) });
+  return sendTo('router', { as: 'reply', body: createReply(request), about: requestId(request) });
 }
 
-function itself({ key }: Thread): Close {
+function thisThread({ key }: Thread): Close {
   return { part: 'thread', key };
 }

@@ -1,7 +1,7 @@
 /** The write that produced an entry's current value, according to the store's facts. */
 import type { Json } from '../../base/json.ts';
-import { asData, byKey } from '../../checkers/kept.ts';
-import { stated } from '../../checkers/stated.ts';
+import { serializeState, projectMap } from '../../checkers/monitor-state.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
 export interface LastWrite {
@@ -17,18 +17,18 @@ export class Authors {
    * Returns the overwritten write, null if there was none, or undefined if the event is no commit.
    */
   see(event: TraceEvent): LastWrite | null | undefined {
-    const committed = stated(event, 'committed');
+    const committed = readFact(event, 'committed');
     if (!committed) return undefined;
     const { key, value } = committed;
     const before = this.authors.get(key) ?? null;
     const { request, index } = event;
     if (value === null) this.authors.delete(key);
-    else this.authors.set(key, { by: clientOf(request), request, event: index });
+    else this.authors.set(key, { by: getClient(request), request, event: index });
     return before;
   }
 
   state(): Json {
-    return asData(byKey(this.authors, ({ by }) => by));
+    return serializeState(projectMap(this.authors, ({ by }) => by));
   }
 
   of(key: string): LastWrite | undefined {
@@ -37,6 +37,6 @@ export class Authors {
 }
 
 /** Returns `A` for request `A#3`. The store's own actions have no request and no client. */
-export function clientOf(request: string): string {
+export function getClient(request: string): string {
   return request.slice(0, Math.max(0, request.lastIndexOf('#')));
 }

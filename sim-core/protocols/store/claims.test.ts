@@ -10,8 +10,8 @@ import {
   silentConflict,
   storeIsLinearizable,
 } from './claims.ts';
-import { judged, measured, type Said } from '../../testing/told.ts';
-import { believes, calls, commits, ends, notices, reads } from './testing/told.ts';
+import { judgeEvents, measureEvents, type EventBuilder } from '../../testing/event-builder.ts';
+import { believes, calls, commits, ends, notices, reads } from './testing/history-builders.ts';
 import {
   attempts,
   casLoopEnds,
@@ -39,7 +39,7 @@ const counted = ['A', 'B'].flatMap((client) => [
 ]);
 
 /** An acknowledged update followed by a get. */
-function writesAndReads(client: string): readonly Said[] {
+function writesAndReads(client: string): readonly EventBuilder[] {
   return [
     calls(`${client}#1`, 'update', 'car', { content: client }),
     ends(`${client}#1`),
@@ -51,7 +51,7 @@ function writesAndReads(client: string): readonly Said[] {
 type Row = [
   name: string,
   claim: Claim,
-  story: readonly Said[],
+  story: readonly EventBuilder[],
   premises: number,
   witness?: number[],
 ];
@@ -192,13 +192,15 @@ describe('a claim holds when', () => {
     ['every loop ends', casLoopEnds(clients), counted, 2, [1, 3]],
   ])('%s', (...row) => {
     const [, claim, story, premises, witness = []] = row;
-    expect(judged(claim, story)).toMatchObject({ outcome: 'holds', premises, witness });
+    expect(judgeEvents(claim, story)).toMatchObject({ outcome: 'holds', premises, witness });
   });
 });
 
 it('counts an attempt whatever its reply', () => {
-  const refused = [calls('A#2', 'compare_and_swap', 'counter'), ends('A#2', '!unmatched_content')];
-  expect(measured(attempts(), [...counted, ...refused, calls('B#2', 'get', 'counter')])).toBe(3);
+  const rejected = [calls('A#2', 'compare_and_swap', 'counter'), ends('A#2', '!unmatched_content')];
+  expect(measureEvents(attempts(), [...counted, ...rejected, calls('B#2', 'get', 'counter')])).toBe(
+    3,
+  );
 });
 
 describe('a violation is found for the claim that', () => {
@@ -297,7 +299,7 @@ describe('a violation is found for the claim that', () => {
     const [, claim, story, premises, witness = []] = row;
     // If something never happened, the witness is the last event.
     const seen = witness.length > 0 ? witness : [story.length - 1];
-    expect(judged(claim, story)).toMatchObject({
+    expect(judgeEvents(claim, story)).toMatchObject({
       outcome: 'violated',
       premises: Math.max(1, premises),
       witness: seen,
@@ -312,8 +314,8 @@ describe('the outcome is unknown', () => {
     everybodyCounts(clients),
     casLoopEnds(clients),
   ])('for $name when the run was cut off', (claim) => {
-    expect(judged(claim, [], true).outcome).toBe('unknown');
-    expect(judged(claim, [], false).outcome).toBe('violated');
+    expect(judgeEvents(claim, [], true).outcome).toBe('unknown');
+    expect(judgeEvents(claim, [], false).outcome).toBe('violated');
   });
 });
 
@@ -326,12 +328,12 @@ describe('a claim', () => {
     updateLost(),
     lostSilently(),
   ])('reports that it holds vacuously: $name', (claim) => {
-    expect(judged(claim, [])).toMatchObject({ outcome: 'holds', premises: 0 });
+    expect(judgeEvents(claim, [])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 
   it('reports that it holds because no call got a reply', () => {
-    const asked = [calls('A#1', 'get', 'car'), ends('A#1', '?')];
-    expect(judged(linearizable(), asked)).toMatchObject({
+    const unanswered = [calls('A#1', 'get', 'car'), ends('A#1', '?')];
+    expect(judgeEvents(linearizable(), unanswered)).toMatchObject({
       outcome: 'holds',
       sentence: 'No call got a response, so there is nothing to check.',
     });
@@ -339,9 +341,9 @@ describe('a claim', () => {
 
   it('keeps no state between runs', () => {
     const claim = silentConflict();
-    judged(claim, [believes('A', 'car', 'roadster')]);
+    judgeEvents(claim, [believes('A', 'car', 'roadster')]);
     const story = [calls('A#1', 'get', 'car'), ends('A#1', 'sedan')];
-    expect(judged(claim, story).outcome).toBe('holds');
+    expect(judgeEvents(claim, story).outcome).toBe('holds');
   });
 });
 

@@ -4,16 +4,21 @@
  */
 import { exactlyOnce } from '../../checkers/exactly-once.ts';
 import { holds, violated, type Claim, type Judgement, type Monitor } from '../../checkers/claim.ts';
-import { gatherHistory, type HistoryOperation } from '../../checkers/history.ts';
-import { asData, byKey, keptUntil, keysOf } from '../../checkers/kept.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../checkers/history.ts';
+import {
+  serializeState,
+  projectMap,
+  stateUntilDecided,
+  toKeySet,
+} from '../../checkers/monitor-state.ts';
 import { linearizable } from '../../checkers/linearizable.ts';
 import { longestWait, type Measure } from '../../checkers/measure.ts';
-import { anyModel } from '../../checkers/models/all.ts';
+import { toAnyModel } from '../../checkers/models/all.ts';
 import { entryStore } from '../../checkers/models/entry-store.ts';
 import { eachEventually, eventually, onOperationEnd } from '../../checkers/progress/eventually.ts';
-import { sessionGuarantees } from '../../checkers/sessions/guaranteed.ts';
+import { sessionGuarantees } from '../../checkers/sessions/claims.ts';
 import type { Json } from '../../base/json.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   BOTH_READ_BACK,
@@ -30,7 +35,7 @@ import {
 
 /** @param contents initial values of the entries */
 export function storeIsLinearizable(contents: Readonly<Record<string, string>>): Claim {
-  return linearizable(STORE_IS_LINEARIZABLE, anyModel(entryStore), { initial: contents });
+  return linearizable(STORE_IS_LINEARIZABLE, toAnyModel(entryStore), { initial: contents });
 }
 
 /** There is only one server, so any repeated execution of a request is a duplicate. */
@@ -49,15 +54,15 @@ export function oneSuccessfulPutPerAlias(): Claim {
     ...ONE_SUCCESSFUL_PUT,
     memory: { eventKinds: ['begin', 'end', 'committed'] },
     monitor() {
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       const removals = new Map<string, number>();
       const lives = new Map<string, number>();
       const holder = new Map<string, HistoryOperation>();
       let puts = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
-          const key = fieldOf(event, 'key');
+          const key = getField(event, 'key');
           if (isRemoval(event)) removals.set(key, (removals.get(key) ?? 0) + 1);
           else if (isFact(event, 'committed')) lives.set(event.request, removals.get(key) ?? 0);
           const put = history.see(event);
@@ -66,23 +71,23 @@ export function oneSuccessfulPutPerAlias(): Claim {
           if (put.outcome !== 'ok') return;
           const life = `${put.key} ${lives.get(put.request) ?? 0}`;
           const first = holder.get(life);
-          if (first) broken ??= twoPuts(first, put, puts);
+          if (first) violation ??= twoPuts(first, put, puts);
           holder.set(life, put);
         },
         state: () =>
-          keptUntil(broken, [
+          stateUntilDecided(violation, [
             history,
             removals,
-            byKey(lives, (life) => life || undefined),
-            keysOf(holder),
+            projectMap(lives, (life) => life || undefined),
+            toKeySet(holder),
           ]),
-        verdict: () => broken ?? holds(putsSentence(puts), puts),
+        verdict: () => violation ?? holds(describePuts(puts), puts),
       };
     },
   };
 }
 
-function putsSentence(puts: number): string {
+function describePuts(puts: number): string {
   return puts === 0
     ? 'There was no put.'
     : `${count(puts, 'put')}, at most one successful per key.`;
@@ -104,15 +109,15 @@ export function silentConflict(): Claim {
     memory: { eventKinds: ['begin', 'end', 'believes', 'noticed'] },
     monitor() {
       const beliefs = gatherBeliefs();
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       const commits = new Map<string, number>();
       let reads = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           beliefs.see(event);
           if (isFact(event, 'committed')) {
-            commits.set(`${fieldOf(event, 'key')}=${fieldOf(event, 'value')}`, event.index);
+            commits.set(`${getField(event, 'key')}=${getField(event, 'value')}`, event.index);
           }
           const read = history.see(event);
           if (read?.name !== 'get' || read.outcome !== 'ok') return;
@@ -121,16 +126,16 @@ export function silentConflict(): Claim {
           reads++;
           if (belief.value === read.value) return;
           const overwritten = commits.get(`${read.key}=${String(read.value)}`);
-          broken ??= contradicted(read, belief, overwritten);
+          violation ??= contradicted(read, belief, overwritten);
         },
-        state: () => keptUntil(broken, [history, beliefs]),
-        verdict: () => broken ?? holds(readBack(reads), reads),
+        state: () => stateUntilDecided(violation, [history, beliefs]),
+        verdict: () => violation ?? holds(describeReads(reads), reads),
       };
     },
   };
 }
 
-function readBack(reads: number): string {
+function describeReads(reads: number): string {
   return reads === 0
     ? 'No client read the entry after a successful write.'
     : `${count(reads, 'read')} returned the value that the client expected.`;
@@ -159,23 +164,23 @@ function gatherBeliefs() {
   const beliefs = new Map<string, Belief>();
   return {
     see(event: TraceEvent): void {
-      const id = `${event.node} ${fieldOf(event, 'about')}`;
+      const id = `${event.node} ${getField(event, 'about')}`;
       if (isFact(event, 'noticed')) beliefs.delete(id);
       if (!isFact(event, 'believes')) return;
-      beliefs.set(id, { value: valueOf(event), event: event.index });
+      beliefs.set(id, { value: getValue(event), event: event.index });
     },
-    state: () => asData(byKey(beliefs, ({ value }) => value)),
+    state: () => serializeState(projectMap(beliefs, ({ value }) => value)),
     of: (node: string, about: string) => beliefs.get(`${node} ${about}`),
   };
 }
 
 export function conflictRefused(): Claim {
-  const shown = onOperationEnd(({ error, node, name, key, ended }) =>
+  const evidence = onOperationEnd(({ error, node, name, key, ended }) =>
     error === 'alias_already_exists' || error === 'unmatched_content'
       ? holds(`${node}'s ${name} of ${key} was rejected: ${error}.`, 1, [ended])
       : null,
   );
-  return eventually(CONFLICT_REFUSED, shown, 'No call was rejected.');
+  return eventually(CONFLICT_REFUSED, evidence, 'No call was rejected.');
 }
 
 export function overwritesOnlyWhatItSaw(): Claim {
@@ -183,9 +188,9 @@ export function overwritesOnlyWhatItSaw(): Claim {
     ...OVERWRITES_ONLY_WHAT_IT_SAW,
     memory: { eventKinds: ['begin', 'end'] },
     monitor() {
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       let swaps = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const swap = history.see(event);
@@ -195,11 +200,12 @@ export function overwritesOnlyWhatItSaw(): Claim {
           if (args['comparand'] === value) return;
           const [replaced, compared] = [String(value), String(args['comparand'])];
           const sentence = `${node} overwrote ${replaced} but had compared with ${compared}.`;
-          broken ??= violated(sentence, [swap.ended]);
+          violation ??= violated(sentence, [swap.ended]);
         },
-        state: () => keptUntil(broken, history),
+        state: () => stateUntilDecided(violation, history),
         verdict: () =>
-          broken ?? holds(`${count(swaps, 'swap')} succeeded, each on its expected value.`, swaps),
+          violation ??
+          holds(`${count(swaps, 'swap')} succeeded, each on its expected value.`, swaps),
       };
     },
   };
@@ -215,7 +221,7 @@ export function readsTheNewest(): Claim {
 }
 
 class NewestMonitor implements Monitor {
-  private readonly history = gatherHistory();
+  private readonly history = createHistoryRecorder();
   /** The version that each request wrote or read. */
   private readonly wrote = new Map<string, number>();
   private readonly read = new Map<string, number>();
@@ -226,11 +232,11 @@ class NewestMonitor implements Monitor {
   private broken: Judgement | null = null;
 
   see(event: TraceEvent): void {
-    if (isFact(event, 'committed')) this.wrote.set(event.request, versionOf(event));
-    if (isFact(event, 'read')) this.read.set(event.request, versionOf(event));
+    if (isFact(event, 'committed')) this.wrote.set(event.request, getVersion(event));
+    if (isFact(event, 'read')) this.read.set(event.request, getVersion(event));
     const ended = this.history.see(event);
     if (event.kind === 'begin') {
-      this.floors.set(event.request, this.newest.get(fieldOf(event, 'key')) ?? 0);
+      this.floors.set(event.request, this.newest.get(getField(event, 'key')) ?? 0);
     }
     if (ended?.outcome !== 'ok') return;
     const wrote = this.wrote.get(ended.request) ?? 0;
@@ -240,7 +246,7 @@ class NewestMonitor implements Monitor {
 
   state(): Json {
     const { history, wrote, read, newest, floors } = this;
-    return keptUntil(this.broken, [history, wrote, read, newest, floors]);
+    return stateUntilDecided(this.broken, [history, wrote, read, newest, floors]);
   }
 
   verdict(): Judgement {
@@ -287,21 +293,21 @@ export function isFact(event: TraceEvent, name: string): boolean {
 }
 
 /** Returns a field of the event's data as a string, or '' if it is missing. */
-export function fieldOf({ data }: TraceEvent, field: string): string {
+export function getField({ data }: TraceEvent, field: string): string {
   if (typeof data !== 'object' || data === null) return '';
   const value = (data as { readonly [field: string]: Json })[field];
   return value === undefined || value === null ? '' : String(value);
 }
 
 /** Returns a fact's value, or null if the entry was removed. */
-export function valueOf({ data }: TraceEvent): Json {
+export function getValue({ data }: TraceEvent): Json {
   return (data as { readonly value?: Json }).value ?? null;
 }
 
-export function versionOf(event: TraceEvent): number {
-  return Number(fieldOf(event, 'version'));
+export function getVersion(event: TraceEvent): number {
+  return Number(getField(event, 'version'));
 }
 
 function isRemoval(event: TraceEvent): boolean {
-  return isFact(event, 'committed') && valueOf(event) === null;
+  return isFact(event, 'committed') && getValue(event) === null;
 }

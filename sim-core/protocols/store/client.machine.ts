@@ -10,18 +10,18 @@
  */
 import { address } from '../../base/names.ts';
 import { seconds } from '../../base/time.ts';
-import { begin, call, chartOf, end, send, update, when } from '../../kernel/chart.ts';
+import { begin, call, defineMachine, end, send, update, when } from '../../kernel/machine.ts';
 import type { Begin, End, OperationOutcome, Outgoing, PartCall } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import {
-  fieldsOf,
-  type Answerable,
+  getFields,
+  type Received,
   type ProgramCall,
   type Reply,
   type StoreRequest,
 } from './messages.ts';
 
-export type Library = {
+export type ClientContext = {
   readonly self: string;
   /** Number of requests sent so far, used to number the next one. */
   readonly sent: number;
@@ -34,28 +34,32 @@ export type Library = {
 /** Default timeout. "No reply in one minute: drop the request" (manual, "Protocol"). */
 export const TIMEOUT = seconds(60);
 
-type Input = ProgramCall | Answerable<Reply>;
+type Input = ProgramCall | Received<Reply>;
 
-const library = chartOf<Library, Input>()('timeout');
+const library = defineMachine<ClientContext, Input>()('timeout');
 
 /** @param server the node that has the store */
-export function clientChart(server: string) {
-  const toServer = send((context: Library, { request }: ProgramCall): Outgoing => ({
+export function clientMachine(server: string) {
+  const toServer = send((context: ClientContext, { request }: ProgramCall): Outgoing => ({
     to: address(server, 'store'),
     type: request.type,
-    payload: fieldsOf(request),
+    payload: getFields(request),
     request: requestId(context),
   }));
   return library.createMachine({
     id: 'store',
-    context: ({ input }) => ({ self: input.self.node, sent: sentBefore(input), request: null }),
+    context: ({ input }) => ({
+      self: input.self.node,
+      sent: countEarlierRequests(input),
+      request: null,
+    }),
     initial: 'idle',
     states: {
       idle: {
         on: {
           invoke: {
             target: 'waiting',
-            actions: [update(takeUp), begin(operation), toServer],
+            actions: [update(startRequest), begin(operation), toServer],
           },
         },
       },
@@ -63,14 +67,14 @@ export function clientChart(server: string) {
         after: {
           timeout: {
             target: 'idle',
-            actions: [end(unknown), call(unknownResult), update(putDown)],
+            actions: [end(endAsUnknown), call(unknownResult), update(clearRequest)],
           },
         },
         on: {
           reply: {
             guard: when(isAwaited),
             target: 'idle',
-            actions: [end(answered), call(result), update(putDown)],
+            actions: [end(endWithReply), call(result), update(clearRequest)],
           },
         },
       },
@@ -79,65 +83,75 @@ export function clientChart(server: string) {
 }
 
 /** A handle opened for its node's third call gives that call request number 3. */
-function sentBefore({ key }: PartInput): number {
+function countEarlierRequests({ key }: PartInput): number {
   return key === '' ? 0 : Number(key) - 1;
 }
 
-export function operation(library: Library, { request }: ProgramCall): Begin {
+export function operation(library: ClientContext, { request }: ProgramCall): Begin {
   return {
     operation: request.type,
     key: request.alias,
-    args: fieldsOf(request),
+    args: getFields(request),
     request: requestId(library),
   };
 }
 
-export function takeUp({ sent }: Library, { request, caller }: ProgramCall): Partial<Library> {
+export function startRequest(
+  { sent }: ClientContext,
+  { request, caller }: ProgramCall,
+): Partial<ClientContext> {
   return { request, sent: sent + 1, ...(caller === undefined ? {} : { caller }) };
 }
 
-export function putDown(): Partial<Library> {
+export function clearRequest(): Partial<ClientContext> {
   return { request: null };
 }
 
 /** Returns the current request's id. `A#3` is A's third request. */
-export function requestId({ self, sent }: Library): string {
+export function requestId({ self, sent }: ClientContext): string {
   return `${self}#${sent}`;
 }
 
-export function isAwaited(library: Library, reply: Answerable<Reply>): boolean {
+export function isAwaited(library: ClientContext, reply: Received<Reply>): boolean {
   return reply.request === requestId(library);
 }
 
-export function answered(_library: Library, { error, content }: Answerable<Reply>): End {
+export function endWithReply(_library: ClientContext, { error, content }: Received<Reply>): End {
   return error === null
     ? { outcome: 'ok', value: content }
     : { outcome: 'fail', error, value: content };
 }
 
-export function result(library: Library, { error, content, opened }: Answerable<Reply>): PartCall {
+export function result(
+  library: ClientContext,
+  { error, content, opened }: Received<Reply>,
+): PartCall {
   const { request } = library;
   const outcome = error === null ? 'ok' : 'fail';
-  const told = { operation: request?.type ?? '', outcome, error, content };
-  return { part: whoAsked(library), type: 'result', payload: opened ? { ...told, opened } : told };
+  const fields = { operation: request?.type ?? '', outcome, error, content };
+  return {
+    part: getCaller(library),
+    type: 'result',
+    payload: opened ? { ...fields, opened } : fields,
+  };
 }
 
 /** Returns the part that gets the result. Stream results go through the `stream` part. */
-function whoAsked({ request, caller }: Library): string {
+function getCaller({ request, caller }: ClientContext): string {
   if (caller !== undefined) return caller;
   return request?.type === 'open_stream' || request?.type === 'get_stream' ? 'stream' : 'program';
 }
 
-export function unknown(): End {
+export function endAsUnknown(): End {
   return { outcome: 'info', error: 'timeout' };
 }
 
-function unknownResult(library: Library): PartCall {
-  return unansweredResult(library, 'info');
+function unknownResult(library: ClientContext): PartCall {
+  return timeoutResult(library, 'info');
 }
 
-export function unansweredResult(library: Library, outcome: OperationOutcome): PartCall {
+export function timeoutResult(library: ClientContext, outcome: OperationOutcome): PartCall {
   const operation = library.request?.type ?? '';
   const payload = { operation, outcome, error: 'timeout', content: null };
-  return { part: whoAsked(library), type: 'result', payload };
+  return { part: getCaller(library), type: 'result', payload };
 }

@@ -1,8 +1,8 @@
 /** Descriptions of the claims and measures about clients that act on stale reads. */
-import type { ClaimWords } from '../../checkers/claim.ts';
-import type { MeasureWords } from '../../checkers/measure.ts';
+import type { ClaimInfo } from '../../checkers/claim.ts';
+import type { MeasureInfo } from '../../checkers/measure.ts';
 
-export const ACTED_ON_AN_OLD_PRICE: ClaimWords = {
+export const ACTED_ON_AN_OLD_PRICE: ClaimInfo = {
   name: 'acted-on-an-old-price',
   kind: 'never',
   sentence: 'A client buys at a price that has since changed, and the purchase succeeds.',
@@ -11,13 +11,13 @@ export const ACTED_ON_AN_OLD_PRICE: ClaimWords = {
 };
 
 /** Time from the store reading the price to the store acting on it. */
-export const AGE_AT_USE: MeasureWords = {
+export const AGE_AT_USE: MeasureInfo = {
   name: 'age-at-use',
   title: 'Age of the price when it is used',
   unit: 'µs',
 };
 
-export const LOOKS: MeasureWords = {
+export const LOOKS: MeasureInfo = {
   name: 'looks',
   title: 'Reads of the price',
   unit: 'look',

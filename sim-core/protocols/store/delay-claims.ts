@@ -1,8 +1,8 @@
 /** Claims and measures about clients that act on stale reads. */
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
-import { howMany, type Measure } from '../../checkers/measure.ts';
-import { clientOf } from './authors.ts';
+import { eventCount, type Measure } from '../../checkers/measure.ts';
+import { getClient } from './authors.ts';
 import { isFact } from './claims.ts';
 import { ACTED_ON_AN_OLD_PRICE, AGE_AT_USE, LOOKS } from './delay-claim-words.ts';
 import { aboutLosses } from './update-claims.ts';
@@ -30,7 +30,7 @@ export function ageAtUse(buyer: string): Measure {
       let age: number | null = null;
       return {
         see(event) {
-          if (event.kind !== 'fact' || clientOf(event.request) !== buyer) return;
+          if (event.kind !== 'fact' || getClient(event.request) !== buyer) return;
           // A compare_and_swap reads and writes in one step.
           if (isFact(event, 'read')) read = event.at;
           if (isFact(event, 'committed') && read >= 0) age = event.at - read;
@@ -41,6 +41,6 @@ export function ageAtUse(buyer: string): Measure {
   };
 }
 
-export function looks(): Measure {
-  return howMany(LOOKS, ({ kind, type }) => kind === 'begin' && type === 'get');
+export function priceReads(): Measure {
+  return eventCount(LOOKS, ({ kind, type }) => kind === 'begin' && type === 'get');
 }

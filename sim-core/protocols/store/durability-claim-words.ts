@@ -1,23 +1,23 @@
 /** Descriptions of the durability claims. */
-import type { ClaimWords } from '../../checkers/claim.ts';
+import type { ClaimInfo } from '../../checkers/claim.ts';
 
 const MANUAL = 'wrpme manual, Concurrency, Guarantees';
 
-export const ACKNOWLEDGED_WRITE_LOST: ClaimWords = {
+export const ACKNOWLEDGED_WRITE_LOST: ClaimInfo = {
   name: 'acknowledged-write-lost',
   kind: 'never',
   sentence: 'A write is acknowledged, and the store later loses it.',
   source: `${MANUAL}: once the server replies, the request has been fully carried on`,
 };
 
-export const REFUSED_WRITE_NEVER_APPEARS: ClaimWords = {
+export const REFUSED_WRITE_NEVER_APPEARS: ClaimInfo = {
   name: 'refused-write-never-appears',
   kind: 'always',
   sentence: 'A write that was rejected for lack of memory is never read.',
   source: `${MANUAL}: all requests are atomic`,
 };
 
-export const ANSWERED_IN_THE_END: ClaimWords = {
+export const ANSWERED_IN_THE_END: ClaimInfo = {
   name: 'answered-in-the-end',
   kind: 'eventually',
   sentence: 'Every client later reads its entry and gets a reply.',

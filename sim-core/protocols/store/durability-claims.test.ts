@@ -1,12 +1,12 @@
 /** Tests the durability claims on handwritten histories. */
 import { describe, expect, it } from 'vitest';
-import { event, judged, type Said } from '../../testing/told.ts';
+import { event, judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
 import {
   acknowledgedWriteLost,
   answeredInTheEnd,
   refusedWriteNeverAppears,
 } from './durability-claims.ts';
-import { calls, commits, ends, reads } from './testing/told.ts';
+import { calls, commits, ends, reads } from './testing/history-builders.ts';
 
 const crashes = event('crash', { node: 'server' });
 
@@ -21,7 +21,7 @@ describe('an acknowledged write', () => {
 
   it('is lost when a later call finds an older version', () => {
     const story = [...putsCar, crashes, calls('B#1', 'get', 'car'), reads('B#1', 'car', 0)];
-    expect(judged(lost, story)).toEqual({
+    expect(judgeEvents(lost, story)).toEqual({
       outcome: 'violated',
       sentence: "A's put of car was acknowledged, but server has lost it.",
       witness: [2, 3, 5],
@@ -31,22 +31,22 @@ describe('an acknowledged write', () => {
 
   it('is lost when a later write builds on an older version', () => {
     const again = [calls('B#1', 'put', 'car'), commits('B#1', 'car=sedan', 1)];
-    expect(judged(lost, [...putsCar, crashes, ...again]).witness).toEqual([2, 3, 5]);
+    expect(judgeEvents(lost, [...putsCar, crashes, ...again]).witness).toEqual([2, 3, 5]);
     const next = [calls('B#1', 'update', 'car'), commits('B#1', 'car=sedan', 2)];
-    expect(judged(lost, [...putsCar, crashes, ...next]).outcome).toBe('holds');
+    expect(judgeEvents(lost, [...putsCar, crashes, ...next]).outcome).toBe('holds');
   });
 
   it('may be missed by a call that began before the acknowledgement', () => {
-    const [asks, writes, answered] = putsCar;
-    const story = [calls('B#1', 'get', 'car'), asks, writes, answered, reads('B#1', 'car', 0)];
-    expect(judged(lost, story as Said[]).outcome).toBe('holds');
+    const [request, writes, reply] = putsCar;
+    const story = [calls('B#1', 'get', 'car'), request, writes, reply, reads('B#1', 'car', 0)];
+    expect(judgeEvents(lost, story as EventBuilder[]).outcome).toBe('holds');
   });
 
   it('does not include a write whose client got no reply', () => {
-    const [asks, writes] = putsCar;
-    const unknown = [asks, writes, ends('A#1', '?'), crashes] as Said[];
+    const [request, writes] = putsCar;
+    const unknown = [request, writes, ends('A#1', '?'), crashes] as EventBuilder[];
     const story = [...unknown, calls('A#2', 'get', 'car'), reads('A#2', 'car', 0)];
-    expect(judged(lost, story)).toMatchObject({ outcome: 'holds', premises: 0 });
+    expect(judgeEvents(lost, story)).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 
   it('is compared by version, whatever the order of the replies', () => {
@@ -59,25 +59,28 @@ describe('an acknowledged write', () => {
       ends('A#1'),
     ];
     const reading = [calls('A#2', 'get', 'car'), reads('A#2', 'car', 1)];
-    expect(judged(lost, [...both, ...reading])).toMatchObject({ outcome: 'violated', premises: 2 });
+    expect(judgeEvents(lost, [...both, ...reading])).toMatchObject({
+      outcome: 'violated',
+      premises: 2,
+    });
   });
 });
 
 describe('a rejected write', () => {
   const never = refusedWriteNeverAppears();
-  const refused = [
+  const rejected = [
     calls('A#1', 'put', 'car', { content: 'roadster' }),
     ends('A#1', '!no_memory'), // 1
   ];
   const read = [calls('B#1', 'get', 'car'), ends('B#1', 'roadster')];
 
   it('satisfies the claim if it is not found', () => {
-    const story = [...refused, calls('B#1', 'get', 'car'), ends('B#1', '!alias_not_found')];
-    expect(judged(never, story)).toMatchObject({ outcome: 'holds', premises: 1 });
+    const story = [...rejected, calls('B#1', 'get', 'car'), ends('B#1', '!alias_not_found')];
+    expect(judgeEvents(never, story)).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 
   it('violates the claim if a client reads it', () => {
-    expect(judged(never, [...refused, ...read])).toMatchObject({
+    expect(judgeEvents(never, [...rejected, ...read])).toMatchObject({
       outcome: 'violated',
       sentence: 'A got no_memory for its put of car, but B read the value.',
       witness: [1, 3],
@@ -86,17 +89,19 @@ describe('a rejected write', () => {
 
   it('may have the same value as another client’s possible write', () => {
     const other = calls('C#1', 'put', 'car', { content: 'roadster' });
-    expect(judged(never, [...refused, other, ends('C#1'), ...read]).outcome).toBe('holds');
-    expect(judged(never, [...refused, other, ends('C#1', '?'), ...read]).outcome).toBe('holds');
-    const refusedToo = [other, ends('C#1', '!alias_already_exists')];
-    expect(judged(never, [...refused, ...refusedToo, ...read]).outcome).toBe('violated');
+    expect(judgeEvents(never, [...rejected, other, ends('C#1'), ...read]).outcome).toBe('holds');
+    expect(judgeEvents(never, [...rejected, other, ends('C#1', '?'), ...read]).outcome).toBe(
+      'holds',
+    );
+    const rejectedToo = [other, ends('C#1', '!alias_already_exists')];
+    expect(judgeEvents(never, [...rejected, ...rejectedToo, ...read]).outcome).toBe('violated');
   });
 });
 
 it('counts “not found” as a reply', () => {
   const claim = answeredInTheEnd(['A']);
-  const asks = calls('A#1', 'get', 'car');
-  expect(judged(claim, [asks, ends('A#1', '!alias_not_found')]).outcome).toBe('holds');
-  expect(judged(claim, [asks, ends('A#1', '?')]).outcome).toBe('violated');
-  expect(judged(claim, putsCar).sentence).toBe('A never got a reply to a read.');
+  const request = calls('A#1', 'get', 'car');
+  expect(judgeEvents(claim, [request, ends('A#1', '!alias_not_found')]).outcome).toBe('holds');
+  expect(judgeEvents(claim, [request, ends('A#1', '?')]).outcome).toBe('violated');
+  expect(judgeEvents(claim, putsCar).sentence).toBe('A never got a reply to a read.');
 });

@@ -1,13 +1,13 @@
 /** Durability claims. Acknowledged writes survive, and rejected writes never appear. */
 import type { Json } from '../../base/json.ts';
-import { aboutHistory } from '../../checkers/about-history.ts';
+import { historyClaim } from '../../checkers/history-claim.ts';
 import { holds, violated, type Claim, type Judgement, type Monitor } from '../../checkers/claim.ts';
-import { gatherHistory, type HistoryOperation } from '../../checkers/history.ts';
-import { byKey, keptUntil } from '../../checkers/kept.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../checkers/history.ts';
+import { projectMap, stateUntilDecided } from '../../checkers/monitor-state.ts';
 import { eachEventually } from '../../checkers/progress/eventually.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { fieldOf, isFact, versionOf } from './claims.ts';
+import { getField, isFact, getVersion } from './claims.ts';
 import {
   ACKNOWLEDGED_WRITE_LOST,
   ANSWERED_IN_THE_END,
@@ -25,29 +25,29 @@ export function acknowledgedWriteLost(): Claim {
   };
 }
 
-interface Acknowledged {
+interface AcknowledgedWrite {
   readonly write: HistoryOperation;
   readonly version: number;
 }
 
 class LostMonitor implements Monitor {
-  private readonly history = gatherHistory();
+  private readonly history = createHistoryRecorder();
   /** The version that each request wrote. */
   private readonly made = new Map<string, number>();
   /** The newest acknowledged write by alias, and its value when each request began. */
-  private readonly newest = new Map<string, Acknowledged>();
-  private readonly floors = new Map<string, Acknowledged>();
+  private readonly newest = new Map<string, AcknowledgedWrite>();
+  private readonly floors = new Map<string, AcknowledgedWrite>();
   private crash = -1;
   private writes = 0;
   private broken: Judgement | null = null;
 
   see(event: TraceEvent): void {
     if (event.kind === 'crash') this.crash = event.index;
-    if (isFact(event, 'committed')) this.made.set(event.request, versionOf(event));
+    if (isFact(event, 'committed')) this.made.set(event.request, getVersion(event));
     if (isFact(event, 'committed') || isFact(event, 'read')) this.compare(event);
     const ended = this.history.see(event);
     if (event.kind === 'begin') {
-      const newest = this.newest.get(fieldOf(event, 'key'));
+      const newest = this.newest.get(getField(event, 'key'));
       if (newest) this.floors.set(event.request, newest);
     }
     const version = ended?.outcome === 'ok' ? this.made.get(ended.request) : undefined;
@@ -56,9 +56,9 @@ class LostMonitor implements Monitor {
 
   state(): Json {
     const versions = [this.newest, this.floors].map((writes) =>
-      byKey(writes, ({ version }) => version),
+      projectMap(writes, ({ version }) => version),
     );
-    return keptUntil(this.broken, [this.history, this.made, versions]);
+    return stateUntilDecided(this.broken, [this.history, this.made, versions]);
   }
 
   verdict(): Judgement {
@@ -67,7 +67,7 @@ class LostMonitor implements Monitor {
     return this.broken ?? holds(sentence, this.writes);
   }
 
-  private acknowledge(done: Acknowledged): void {
+  private acknowledge(done: AcknowledgedWrite): void {
     this.writes++;
     const { key } = done.write;
     if ((this.newest.get(key)?.version ?? 0) < done.version) this.newest.set(key, done);
@@ -76,11 +76,11 @@ class LostMonitor implements Monitor {
   /** A write is based on the version before its own. */
   private compare(event: TraceEvent): void {
     const floor = this.floors.get(event.request);
-    const found = isFact(event, 'read') ? versionOf(event) : versionOf(event) - 1;
+    const found = isFact(event, 'read') ? getVersion(event) : getVersion(event) - 1;
     if (!floor || floor.version <= found) return;
     const { node, name, key, ended } = floor.write;
-    const answered = `${node}'s ${name} of ${key} was acknowledged`;
-    const sentence = `${answered}, but ${event.node} has lost it.`;
+    const acknowledged = `${node}'s ${name} of ${key} was acknowledged`;
+    const sentence = `${acknowledged}, but ${event.node} has lost it.`;
     const crashed = this.crash > ended ? [this.crash] : [];
     this.broken ??= violated(sentence, [ended, ...crashed, event.index], this.writes);
   }
@@ -88,16 +88,16 @@ class LostMonitor implements Monitor {
 
 /** Checked from the clients' view. No client reads a value that only rejected writes contained. */
 export function refusedWriteNeverAppears(): Claim {
-  return aboutHistory(REFUSED_WRITE_NEVER_APPEARS, (operations) => {
-    const refused = operations.filter(({ error }) => error === 'no_memory');
-    for (const write of refused) {
+  return historyClaim(REFUSED_WRITE_NEVER_APPEARS, (operations) => {
+    const rejected = operations.filter(({ error }) => error === 'no_memory');
+    for (const write of rejected) {
       const read = operations.find((one) => returns(one, write));
       if (!read || operations.some((one) => mayHaveWritten(one, write))) continue;
-      const told = `${write.node} got no_memory for its ${write.name} of ${write.key}`;
-      return violated(`${told}, but ${read.node} read the value.`, [write.ended, read.ended]);
+      const rejection = `${write.node} got no_memory for its ${write.name} of ${write.key}`;
+      return violated(`${rejection}, but ${read.node} read the value.`, [write.ended, read.ended]);
     }
-    const sentence = `${count(refused.length, 'write')} rejected and never read.`;
-    return holds(refused.length === 0 ? 'No write was rejected.' : sentence, refused.length);
+    const sentence = `${count(rejected.length, 'write')} rejected and never read.`;
+    return holds(rejected.length === 0 ? 'No write was rejected.' : sentence, rejected.length);
   });
 }
 

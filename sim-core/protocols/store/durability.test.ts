@@ -3,9 +3,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../base/json.ts';
-import { readState, standardStepper, type ChartState, type Input } from '../../kernel/stepper.ts';
-import type { Care } from './durability.ts';
-import { serverChart } from './server.machine.ts';
+import { readState, standardStepper, type MachineState, type Input } from '../../kernel/stepper.ts';
+import type { StorageOptions } from './durability.ts';
+import { serverMachine } from './server.machine.ts';
 
 const stepper = standardStepper();
 
@@ -13,7 +13,7 @@ const put = { type: 'put', alias: 'car', content: 'roadster', request: 'A#1' };
 const get = { type: 'get', alias: 'car', request: 'A#2' };
 
 describe('a daemon', () => {
-  it.each<[string, Care, readonly string[], readonly string[]]>([
+  it.each<[string, StorageOptions, readonly string[], readonly string[]]>([
     [
       'persists on every call by default',
       {},
@@ -38,17 +38,17 @@ describe('a daemon', () => {
       ['fact', 'reply'],
       ['fact', 'reply'],
     ],
-  ])('%s', (_, care, ofWrite, ofRead) => {
-    const daemon = started(care);
-    expect(daemon.does(put)).toEqual(ofWrite);
-    expect(daemon.does(get)).toEqual(ofRead);
+  ])('%s', (_, storage, writeEffects, readEffects) => {
+    const daemon = startDaemon(storage);
+    expect(daemon.does(put)).toEqual(writeEffects);
+    expect(daemon.does(get)).toEqual(readEffects);
   });
 
   it('starts with its initial contents, and restarts with the contents of its disk', () => {
     const disk = { entries: { car: { content: 'sedan', version: 4 } }, versions: { car: 4 } };
-    expect(started({}).entries()).toEqual({ bike: { content: 'tandem', version: 1 } });
-    expect(started({}, {}).entries()).toEqual({ bike: { content: 'tandem', version: 1 } });
-    expect(started({}, disk).entries()).toEqual(disk.entries);
+    expect(startDaemon({}).entries()).toEqual({ bike: { content: 'tandem', version: 1 } });
+    expect(startDaemon({}, {}).entries()).toEqual({ bike: { content: 'tandem', version: 1 } });
+    expect(startDaemon({}, disk).entries()).toEqual(disk.entries);
   });
 });
 
@@ -58,7 +58,7 @@ describe('a daemon with little memory', () => {
   const ok = { error: null, content: null };
 
   it('accepts every write and reloads evicted entries from disk', () => {
-    const daemon = started({ room: 20 });
+    const daemon = startDaemon({ room: 20 });
     expect(daemon.answers(getBike)).toEqual({ error: null, content: 'tandem' });
     expect(daemon.answers(put)).toEqual(ok);
     expect(daemon.resident()).toEqual(['car']);
@@ -67,7 +67,7 @@ describe('a daemon with little memory', () => {
   });
 
   it('evicts the least recently used entry, and only when memory is full', () => {
-    const daemon = started({ room: 21 });
+    const daemon = startDaemon({ room: 21 });
     daemon.answers(put);
     daemon.answers(getBike);
     expect(daemon.resident()).toEqual(['car', 'bike']);
@@ -76,14 +76,14 @@ describe('a daemon with little memory', () => {
   });
 
   it('rejects only an entry that is larger than its whole memory', () => {
-    const daemon = started({ room: 10 });
+    const daemon = startDaemon({ room: 10 });
     expect(daemon.answers(put)).toEqual({ error: 'no_memory', content: null });
     expect(daemon.answers(get)).toEqual({ error: 'alias_not_found', content: null });
     expect(daemon.answers({ ...put, content: 'minivan' })).toEqual(ok);
   });
 
   it('loses evicted entries without persistence', () => {
-    const daemon = started({ room: 20, disk: 'transient' });
+    const daemon = startDaemon({ room: 20, disk: 'transient' });
     daemon.answers(getBike);
     expect(daemon.answers(put)).toEqual(ok);
     expect(daemon.answers(getBike)).toEqual({ error: 'alias_not_found', content: null });
@@ -92,11 +92,14 @@ describe('a daemon with little memory', () => {
 });
 
 /** Starts a daemon that holds a tandem, or the restored contents of its disk. */
-function started(care: Care, restored: Readonly<Record<string, Json>> | null = null) {
-  const machine = serverChart({ bike: 'tandem' }, care);
+function startDaemon(
+  storage: StorageOptions,
+  restored: Readonly<Record<string, Json>> | null = null,
+) {
+  const machine = serverMachine({ bike: 'tandem' }, storage);
   const self = { node: 'server', part: 'store' };
   let { state } = stepper.start(machine, { self, peers: [], restored, key: '', opened: {} });
-  const context = (at: ChartState) => readState(at).context;
+  const context = (at: MachineState) => readState(at).context;
   const take = (input: Input) => {
     const stepped = stepper.step(machine, state, input);
     ({ state } = stepped);

@@ -16,11 +16,11 @@
  */
 import { compareNames } from '../../base/names.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import type { Answerable, StoreRequest } from './messages.ts';
+import type { Received, StoreRequest } from './messages.ts';
 import { changes, outcome, without, type Server } from './rules.ts';
 
 /** A daemon's storage options. */
-export interface Care {
+export interface StorageOptions {
   /**
    * If omitted, every call is persisted before its reply. That includes reads, for which it costs
    * nothing.
@@ -37,13 +37,13 @@ export interface Care {
 }
 
 /** True for calls that need no disk write. */
-export function changesNothing(server: Server, request: Answerable<StoreRequest>): boolean {
+export function changesNothing(server: Server, request: Received<StoreRequest>): boolean {
   return !changes(server, request);
 }
 
 /** Creates a guard that is true if the entry would not fit even after evicting all others. */
 export function isTooLargeFor(room: number) {
-  function isTooLarge(server: Server, request: Answerable<StoreRequest>): boolean {
+  function isTooLarge(server: Server, request: Received<StoreRequest>): boolean {
     const { becomes } = outcome(server, request);
     return typeof becomes === 'string' && room < request.alias.length + becomes.length;
   }
@@ -54,12 +54,12 @@ export function isTooLargeFor(room: number) {
  * Creates a rule that keeps the current call's entry in memory and evicts others until it fits. The
  * product chooses them by "statistics and probability". This model evicts the least recently used.
  */
-export function evictFrom({ room = Infinity, disk }: Care) {
+export function evictFrom({ room = Infinity, disk }: StorageOptions) {
   function evict(server: Server, { alias }: StoreRequest): Partial<Server> {
     const { entries, resident = Object.keys(entries).sort(compareNames) } = server;
     const others = resident.filter((one) => one !== alias);
     const used = Object.hasOwn(entries, alias) ? [...others, alias] : others;
-    const stays = used.filter((_, place) => bytesOf(entries, used.slice(place)) <= room);
+    const stays = used.filter((_, index) => countBytes(entries, used.slice(index)) <= room);
     if (disk !== 'transient') return { resident: stays };
     const lost = used.filter((one) => !stays.includes(one));
     return {
@@ -71,13 +71,13 @@ export function evictFrom({ room = Infinity, disk }: Care) {
   return evict;
 }
 
-function bytesOf(entries: Server['entries'], aliases: readonly string[]): number {
+function countBytes(entries: Server['entries'], aliases: readonly string[]): number {
   const sizes = aliases.map((alias) => alias.length + (entries[alias]?.content.length ?? 0));
   return sizes.reduce((sum, size) => sum + size, 0);
 }
 
 /** Records that the request was executed, although it had no effect. */
-export function tried(_server: Server, { request }: Answerable<StoreRequest>): Fact {
+export function executedWithoutEffect(_server: Server, { request }: Received<StoreRequest>): Fact {
   return { fact: 'executed', request };
 }
 

@@ -11,5 +11,5 @@ it('gives errors the same numbers as the documentation', () => {
 });
 
 it('numbers errors without gaps', () => {
-  expect(Object.values(ERRORS)).toEqual(Object.values(ERRORS).map((_, place) => place));
+  expect(Object.values(ERRORS)).toEqual(Object.values(ERRORS).map((_, index) => index));
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readState, standardStepper } from '../../kernel/stepper.ts';
 import { EXPIRY } from './expiry.ts';
 import type { StoreRequest } from './messages.ts';
-import { serverChart } from './server.machine.ts';
+import { serverMachine } from './server.machine.ts';
 
 const put = (content: string, expires?: number): StoreRequest => {
   return { type: 'put', alias: 'lock', content, ...(expires ? { expires } : {}) };
@@ -47,7 +47,7 @@ type Input = StoreRequest | { readonly type: 'expiry'; readonly key: string };
 /** Applies the inputs and returns the effects of the last one. */
 function after(...inputs: readonly Input[]) {
   const stepper = standardStepper();
-  const machine = serverChart({}, { expiry: true });
+  const machine = serverMachine({}, { expiry: true });
   const self = { node: 'S', part: 'store' };
   const partInput = { self, peers: ['S'], restored: null, key: '', opened: {} };
   let stepped = stepper.start(machine, partInput);

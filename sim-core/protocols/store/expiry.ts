@@ -4,56 +4,64 @@
  *
  * An expired entry is treated as removed, and no client is notified.
  */
-import { clearTimer, fact, persist, setTimer, update, when } from '../../kernel/chart.ts';
+import { clearTimer, fact, persist, setTimer, update, when } from '../../kernel/machine.ts';
 import type { KeyedTimer } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { TimerRange } from '../../kernel/part.ts';
-import type { Answerable, StoreRequest } from './messages.ts';
-import { changes, versionOf, type Server } from './rules.ts';
+import type { Received, StoreRequest } from './messages.ts';
+import { changes, getVersion, type Server } from './rules.ts';
 
 /** The daemon has one timer per alias. The current put sets its duration. */
 export const EXPIRY: TimerRange = ({ lasts }) => ({ low: Number(lasts), high: Number(lasts) });
 
-type Expired = { readonly type: 'expiry'; readonly key: string };
+type ExpiryEvent = { readonly type: 'expiry'; readonly key: string };
 
 /** Splits the last transition, which writes, into three: expiring, permanent and no change. */
-export function expiring<Way extends { readonly actions: readonly unknown[] }>(
-  calls: readonly Way[],
+export function withExpiry<Transition extends { readonly actions: readonly unknown[] }>(
+  calls: readonly Transition[],
 ) {
-  return calls.flatMap((way, place) => {
-    if (place + 1 < calls.length) return [way];
-    const keep = { guard: when(changes), actions: [...way.actions, clearTimer(ofEntry)] };
-    const lasts = { ...keep, actions: [...way.actions, update(takesTime), setTimer(ofEntry)] };
-    return [{ ...lasts, guard: when(isToExpire) }, keep, way];
+  return calls.flatMap((transition, index) => {
+    if (index + 1 < calls.length) return [transition];
+    const keep = {
+      guard: when(changes),
+      actions: [...transition.actions, clearTimer(expiryTimer)],
+    };
+    const lasts = {
+      ...keep,
+      actions: [...transition.actions, update(setLifetime), setTimer(expiryTimer)],
+    };
+    return [{ ...lasts, guard: when(hasLifetime) }, keep, transition];
   });
 }
 
 /** Transition for an entry's expiry timer. */
-export const expires = { expiry: { actions: [fact(gone), update(forget), persist()] } };
+export const expires = {
+  expiry: { actions: [fact(entryExpired), update(removeExpired), persist()] },
+};
 
-function isToExpire(server: Server, request: Answerable<StoreRequest>): boolean {
+function hasLifetime(server: Server, request: Received<StoreRequest>): boolean {
   return request.type === 'put' && request.expires !== undefined && changes(server, request);
 }
 
-function takesTime(_server: Server, request: Answerable<StoreRequest>): Partial<Server> {
+function setLifetime(_server: Server, request: Received<StoreRequest>): Partial<Server> {
   return request.type === 'put' && request.expires !== undefined ? { lasts: request.expires } : {};
 }
 
-function ofEntry(_server: Server, { alias }: Answerable<StoreRequest>): KeyedTimer {
+function expiryTimer(_server: Server, { alias }: Received<StoreRequest>): KeyedTimer {
   return { name: 'expiry', key: alias };
 }
 
-function gone({ self, versions }: Server, { key }: Expired): Fact {
+function entryExpired({ self, versions }: Server, { key }: ExpiryEvent): Fact {
   return {
     fact: 'committed',
     store: self,
     key,
-    version: versionOf(versions, key) + 1,
+    version: getVersion(versions, key) + 1,
     value: null,
   };
 }
 
-function forget({ entries, versions }: Server, { key }: Expired): Partial<Server> {
+function removeExpired({ entries, versions }: Server, { key }: ExpiryEvent): Partial<Server> {
   const { [key]: _expired, ...others } = entries;
-  return { entries: others, versions: { ...versions, [key]: versionOf(versions, key) + 1 } };
+  return { entries: others, versions: { ...versions, [key]: getVersion(versions, key) + 1 } };
 }

@@ -4,24 +4,24 @@
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { ms, timeWords } from '../../base/time.ts';
-import { aboutHistory } from '../../checkers/about-history.ts';
+import { count } from '../../base/format.ts';
+import { ms, formatTime } from '../../base/time.ts';
+import { historyClaim } from '../../checkers/history-claim.ts';
 import {
   holds,
   unknown,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type Monitor,
 } from '../../checkers/claim.ts';
-import { gatherHistory, type HistoryOperation } from '../../checkers/history.ts';
-import { keptUntil } from '../../checkers/kept.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../checkers/history.ts';
+import { stateUntilDecided } from '../../checkers/monitor-state.ts';
 import { linearizableMemory } from '../../checkers/linearizable-memory.ts';
 import { judgeHistory } from '../../checkers/linearizable.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
-import { anyModel } from '../../checkers/models/all.ts';
+import { toAnyModel } from '../../checkers/models/all.ts';
 import { entryStore } from '../../checkers/models/entry-store.ts';
 import { eachEventually, eventually, onOperationEnd } from '../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -42,30 +42,30 @@ import {
 import type { Contents } from './rules.ts';
 
 /** Errors that mean the hive did not execute the call. */
-const NOT_DONE = ['unstable_hive', 'wrong_peer', 'try_again'];
+const RING_ERRORS = ['unstable_hive', 'wrong_peer', 'try_again'];
 
 /** A ring error says nothing about the entry. All other calls must be linearizable. */
 export function rightNodeOrError(contents: Contents): Claim {
-  const model = anyModel(entryStore);
+  const model = toAnyModel(entryStore);
   const words = { ...RIGHT_NODE_OR_ERROR, historyModel: { model: model.name, initial: contents } };
-  const judge = (operations: readonly HistoryOperation[]) => {
-    const several = operations.find(isOfSeveral);
+  const check = (operations: readonly HistoryOperation[]) => {
+    const several = operations.find(isMultiEntry);
     if (several) return unknown(`${several.name} is not atomic, so it fits no sequential order.`);
     return judgeHistory(model, operations, { initial: contents });
   };
   const memory = linearizableMemory(model, { initial: contents });
-  return aboutHistory(words, judge, {
+  return historyClaim(words, check, {
     ...memory,
-    monitor: () => unlessOfSeveral(memory.monitor()),
+    monitor: () => unlessMultiEntry(memory.monitor()),
   });
 }
 
 /** Makes the verdict unknown once a multi-entry call has begun. */
-function unlessOfSeveral(monitor: Monitor): Monitor {
+function unlessMultiEntry(monitor: Monitor): Monitor {
   let isKnown = true;
   return {
     see(event) {
-      if (event.kind === 'begin' && isOfSeveral({ name: event.type })) isKnown = false;
+      if (event.kind === 'begin' && isMultiEntry({ name: event.type })) isKnown = false;
       if (isKnown) monitor.see(event);
     },
     state: () => (isKnown ? (monitor.state?.() ?? null) : 'unknown'),
@@ -74,24 +74,24 @@ function unlessOfSeveral(monitor: Monitor): Monitor {
 }
 
 export function threeStrikes(contents: Contents): Claim {
-  const words = { fine: 'none failed while its entry existed', none: NONE_THERE };
-  return ofEachCall(THREE_STRIKES, words, (call, before) => {
-    if (!writeBefore(call, before, contents)) return null;
-    if (!NOT_DONE.includes(call.error)) return 'fine';
+  const words = { fine: 'none failed while its entry existed', none: NONE_EXISTED };
+  return checkEachCall(THREE_STRIKES, words, (call, before) => {
+    if (!findEarlierWrite(call, before, contents)) return null;
+    if (!RING_ERRORS.includes(call.error)) return 'fine';
     const failed = `${call.node}'s ${call.name} of ${call.key} failed: ${call.error}`;
     return { sentence: `${failed}. The entry existed the whole time.`, witness: [] };
   });
 }
 
 export function presentEntryNotFound(contents: Contents): Claim {
-  const words = { fine: 'every existing entry was found', none: NONE_THERE };
-  return ofEachCall(PRESENT_ENTRY_NOT_FOUND, words, (call, before) => {
-    const there = writeBefore(call, before, contents);
-    if (!there) return null;
+  const words = { fine: 'every existing entry was found', none: NONE_EXISTED };
+  return checkEachCall(PRESENT_ENTRY_NOT_FOUND, words, (call, before) => {
+    const existing = findEarlierWrite(call, before, contents);
+    if (!existing) return null;
     if (call.error !== 'alias_not_found') return 'fine';
-    const told = `${call.node} got “not found” for ${call.key}`;
-    const sentence = `${told}, which held ${there.value} and had not been removed.`;
-    return { sentence, witness: eventsOf(there) };
+    const description = `${call.node} got “not found” for ${call.key}`;
+    const sentence = `${description}, which held ${existing.value} and had not been removed.`;
+    return { sentence, witness: getWitness(existing) };
   });
 }
 
@@ -100,12 +100,12 @@ export function neverTwoSuccessfulPuts(contents: Contents): Claim {
     fine: 'no put of an existing entry succeeded',
     none: 'No client put an existing entry.',
   };
-  return ofEachCall(NEVER_TWO_SUCCESSFUL_PUTS, words, (call, before) => {
-    const there = call.name === 'put' && writeBefore(call, before, contents);
-    if (!there) return null;
+  return checkEachCall(NEVER_TWO_SUCCESSFUL_PUTS, words, (call, before) => {
+    const existing = call.name === 'put' && findEarlierWrite(call, before, contents);
+    if (!existing) return null;
     if (call.outcome !== 'ok') return 'fine';
-    const sentence = `${call.node}'s put of ${call.key} succeeded, but it held ${there.value}.`;
-    return { sentence, witness: eventsOf(there) };
+    const sentence = `${call.node}'s put of ${call.key} succeeded, but it held ${existing.value}.`;
+    return { sentence, witness: getWitness(existing) };
   });
 }
 
@@ -118,9 +118,9 @@ export function acknowledgedUpdateLost(contents: Contents): Claim {
     fine: 'no overwritten value was read',
     none: 'No client read an entry after it had been written.',
   };
-  return ofEachCall(ACKNOWLEDGED_UPDATE_LOST, words, (call, before) => {
+  return checkEachCall(ACKNOWLEDGED_UPDATE_LOST, words, (call, before) => {
     if (!isRead(call)) return null;
-    const writes = writesOf(call.key, before, contents);
+    const writes = findWrites(call.key, before, contents);
     const done = writes.filter(({ begun, ended }) => begun >= 0 && ended < call.begun);
     if (done.length === 0) return null;
     const read = writes.filter(({ value }) => value === call.value);
@@ -128,7 +128,7 @@ export function acknowledgedUpdateLost(contents: Contents): Claim {
     if (read.length === 0 || !newer) return 'fine';
     const got = `${call.node} read ${String(call.value)}`;
     const sentence = `${got}, but a later write of ${newer.value} had been acknowledged.`;
-    return { sentence, witness: eventsOf(newer) };
+    return { sentence, witness: getWitness(newer) };
   });
 }
 
@@ -138,7 +138,7 @@ export function acknowledgedPutOverwritten(): Claim {
     fine: 'every value that was put was still there',
     none: 'No client read an entry after it had been put.',
   };
-  return ofEachCall(ACKNOWLEDGED_PUT_OVERWRITTEN, words, (call, before) => {
+  return checkEachCall(ACKNOWLEDGED_PUT_OVERWRITTEN, words, (call, before) => {
     if (call.name !== 'get' || call.outcome !== 'ok' || isRemoved(call.key, before)) return null;
     const puts = before.filter(({ name, key, outcome, ended }) => {
       return name === 'put' && key === call.key && outcome === 'ok' && ended < call.begun;
@@ -161,12 +161,12 @@ export function halfDone(contents: Contents): Claim {
     fine: 'no old value was read after a changed one',
     none: 'No client read an entry after seeing a changed one.',
   };
-  return ofEachCall(HALF_DONE, words, (call, before) => {
+  return checkEachCall(HALF_DONE, words, (call, before) => {
     const changed = before.find((other) => {
-      return isRead(other) && other.ended < call.begun && !isAsBefore(other, contents);
+      return isRead(other) && other.ended < call.begun && !readsInitialValue(other, contents);
     });
     if (!isRead(call) || !changed) return null;
-    if (!isAsBefore(call, contents)) return 'fine';
+    if (!readsInitialValue(call, contents)) return 'fine';
     const other = `${changed.node} saw ${changed.key} changed`;
     const sentence = `${call.node} read the old value ${String(call.value)} after ${other}.`;
     return { sentence, witness: [changed.ended] };
@@ -179,14 +179,14 @@ export function okAndNotDone(contents: Contents, name: string): Claim {
     fine: 'every acknowledged change was visible',
     none: `No client read an entry after ${name} returned ok.`,
   };
-  return ofEachCall(OK_AND_NOT_DONE, words, (call, before) => {
+  return checkEachCall(OK_AND_NOT_DONE, words, (call, before) => {
     const done = before.find((other) => {
       return other.name === name && isOkAsAWhole(other) && other.ended < call.begun;
     });
     if (!isRead(call) || !done) return null;
-    if (!isAsBefore(call, contents)) return 'fine';
-    const told = `${done.node}'s ${name} returned ok`;
-    const sentence = `${call.node} read the old ${call.key}, ${String(call.value)}, after ${told}.`;
+    if (!readsInitialValue(call, contents)) return 'fine';
+    const description = `${done.node}'s ${name} returned ok`;
+    const sentence = `${call.node} read the old ${call.key}, ${String(call.value)}, after ${description}.`;
     return { sentence, witness: [done.ended] };
   });
 }
@@ -201,11 +201,11 @@ function isRead({ name, outcome, error }: HistoryOperation): boolean {
   return name === 'get' && (outcome === 'ok' || error === 'alias_not_found');
 }
 
-function isAsBefore(call: HistoryOperation, contents: Contents): boolean {
+function readsInitialValue(call: HistoryOperation, contents: Contents): boolean {
   return isRead(call) && call.value === contents[call.key];
 }
 
-const SOON = ms(100);
+const MAX_WAIT = ms(100);
 
 export function writesDoNotWait(): Claim {
   return {
@@ -214,33 +214,33 @@ export function writesDoNotWait(): Claim {
     monitor() {
       const begun = new Map<string, TraceEvent>();
       let writes = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           if (event.type === 'get') return;
           const id = `${event.node}#${event.n}`;
           if (event.kind === 'begin') begun.set(id, event);
-          const asked = event.kind === 'end' ? begun.get(id) : undefined;
-          if (!asked) return;
+          const start = event.kind === 'end' ? begun.get(id) : undefined;
+          if (!start) return;
           writes++;
-          const took = event.at - asked.at;
-          if (took <= SOON) return;
+          const took = event.at - start.at;
+          if (took <= MAX_WAIT) return;
           const what = event.why === 'info' ? 'had no reply' : 'got its reply';
-          const sentence = `${event.node}'s ${event.type} ${what} after ${timeWords(took)}.`;
-          broken ??= violated(sentence, [asked.index, event.index]);
+          const sentence = `${event.node}'s ${event.type} ${what} after ${formatTime(took)}.`;
+          violation ??= violated(sentence, [start.index, event.index]);
         },
         verdict: () =>
-          broken ?? holds(`${count(writes, 'write')}, each with a prompt reply.`, writes),
+          violation ?? holds(`${count(writes, 'write')}, each with a prompt reply.`, writes),
       };
     },
   };
 }
 
 export function aPutSucceeds(): Claim {
-  const shown = onOperationEnd(({ name, outcome, node, key, ended }) =>
+  const evidence = onOperationEnd(({ name, outcome, node, key, ended }) =>
     name === 'put' && outcome === 'ok' ? holds(`${node} has put ${key}.`, 1, [ended]) : null,
   );
-  return eventually(A_PUT_SUCCEEDS, shown, 'No put succeeded.');
+  return eventually(A_PUT_SUCCEEDS, evidence, 'No put succeeded.');
 }
 
 /** @param clients the clients that must eventually read the entry */
@@ -255,13 +255,13 @@ export function found(clients: readonly NodeId[]): Claim {
 /** @param calls number of calls that each client makes */
 export function everyoneIsAnswered(calls: Readonly<Record<NodeId, number>>): Claim {
   return eachEventually(EVERYONE_IS_ANSWERED, Object.keys(calls), () => {
-    const answered = new Map<NodeId, number>();
+    const replies = new Map<NodeId, number>();
     return {
       shows({ node, outcome }) {
-        if (outcome !== 'info') answered.set(node, (answered.get(node) ?? 0) + 1);
-        return answered.get(node) === calls[node];
+        if (outcome !== 'info') replies.set(node, (replies.get(node) ?? 0) + 1);
+        return replies.get(node) === calls[node];
       },
-      state: () => answered,
+      state: () => replies,
       fine: () => 'Every call of every client got a reply.',
       otherwise: (who) => `Not every call of ${who} got a reply.`,
     };
@@ -270,49 +270,49 @@ export function everyoneIsAnswered(calls: Readonly<Record<NodeId, number>>): Cla
 
 // A violation found by a per-call check.
 
-interface Breach {
+interface Violation {
   readonly sentence: string;
   /** Witness events other than the end of the call. */
   readonly witness: readonly number[];
 }
 
-interface Outcomes {
+interface VerdictTexts {
   /** Verdict text if every relevant call passes. It follows a prefix such as "4 calls: ". */
   readonly fine: string;
   /** Verdict text if no call is relevant. */
   readonly none: string;
 }
 
-const NONE_THERE = 'No call accessed an existing entry.';
+const NONE_EXISTED = 'No call accessed an existing entry.';
 
 /**
  * Checks a call that just ended against all that began earlier. Returns null if it is irrelevant.
  */
-type CallJudge = (
+type CallCheck = (
   call: HistoryOperation,
   before: readonly HistoryOperation[],
-) => Breach | 'fine' | null;
+) => Violation | 'fine' | null;
 
-function ofEachCall(words: ClaimWords, { fine, none }: Outcomes, judge: CallJudge): Claim {
+function checkEachCall(words: ClaimInfo, { fine, none }: VerdictTexts, check: CallCheck): Claim {
   return {
     ...words,
     memory: { eventKinds: ['begin', 'end'] },
     monitor() {
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       let calls = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const call = history.see(event);
-          const found = call && judge(call, history.operations);
+          const found = call && check(call, history.operations);
           if (!found) return;
           calls++;
           if (found === 'fine') return;
-          broken ??= violated(found.sentence, [...found.witness, event.index]);
+          violation ??= violated(found.sentence, [...found.witness, event.index]);
         },
-        state: () => keptUntil(broken, history.fullState()),
+        state: () => stateUntilDecided(violation, history.fullState()),
         verdict() {
-          if (broken) return { ...broken, premises: calls };
+          if (violation) return { ...violation, premises: calls };
           return holds(calls === 0 ? none : `${count(calls, 'call')}: ${fine}.`, calls);
         },
       };
@@ -320,7 +320,7 @@ function ofEachCall(words: ClaimWords, { fine, none }: Outcomes, judge: CallJudg
   };
 }
 
-interface Written {
+interface EntryWrite {
   readonly value: string;
   readonly begun: number;
   readonly ended: number;
@@ -329,36 +329,36 @@ interface Written {
 /**
  * Returns the last write that ended before the call began, unless the entry may have been removed.
  */
-function writeBefore(
+function findEarlierWrite(
   call: HistoryOperation,
   history: readonly HistoryOperation[],
   contents: Contents,
-): Written | undefined {
+): EntryWrite | undefined {
   if (isRemoved(call.key, history)) return undefined;
-  return writesOf(call.key, history, contents).findLast(({ ended }) => ended < call.begun);
+  return findWrites(call.key, history, contents).findLast(({ ended }) => ended < call.begun);
 }
 
 /** True if any call may have removed the entry, including a removal that arrived too late. */
 function isRemoved(alias: string, history: readonly HistoryOperation[]): boolean {
   return history.some((call) => {
     const isMeant = call.key === alias && REMOVALS.includes(call.name);
-    return isMeant || isOfSeveral(call);
+    return isMeant || isMultiEntry(call);
   });
 }
 
 const REMOVALS = ['remove', 'remove_if', 'get_remove'];
 
 /** True for `remove_all` and for a batch, which can change any entry. */
-function isOfSeveral({ name }: Pick<HistoryOperation, 'name'>): boolean {
+function isMultiEntry({ name }: Pick<HistoryOperation, 'name'>): boolean {
   return name === 'remove_all' || name === 'run_batch';
 }
 
 /** Returns an entry's initial value followed by its writes. */
-function writesOf(
+function findWrites(
   alias: string,
   history: readonly HistoryOperation[],
   contents: Contents,
-): Written[] {
+): EntryWrite[] {
   const initial = contents[alias];
   const first = initial === undefined ? [] : [{ value: initial, begun: -1, ended: -1 }];
   const writes = history.filter(({ key, args, outcome }) => {
@@ -370,6 +370,6 @@ function writesOf(
   return [...first, ...written];
 }
 
-function eventsOf({ ended }: Written): number[] {
+function getWitness({ ended }: EntryWrite): number[] {
   return ended < 0 ? [] : [ended];
 }

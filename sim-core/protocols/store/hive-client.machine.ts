@@ -12,22 +12,22 @@
  *
  * The code shared with the single-server library is in `client.machine.ts`.
  */
-import { idOf } from '../../base/circle.ts';
+import { hashToId } from '../../base/circle.ts';
 import { address, type NodeId } from '../../base/names.ts';
-import { begin, call, chartOf, end, send, update, when } from '../../kernel/chart.ts';
+import { begin, call, defineMachine, end, send, update, when } from '../../kernel/machine.ts';
 import type { Begin, End, OperationOutcome, Outgoing, PartCall } from '../../kernel/effects.ts';
 import * as batch from './batch.ts';
 import * as library from './client.machine.ts';
 import type { RemoveAll, RunBatch, Successor } from './hive-messages.ts';
 import {
-  fieldsOf,
-  type Answerable,
+  getFields,
+  type Received,
   type ProgramCall,
   type Reply,
   type StoreResult,
 } from './messages.ts';
 
-export type Finder = library.Library & {
+export type HiveClientContext = library.ClientContext & {
   /** Known nodes. Lookups go to the first. */
   readonly known: readonly NodeId[];
   /** Number of lookups so far. */
@@ -40,7 +40,7 @@ export type Finder = library.Library & {
   readonly batch: batch.Batch | null;
 };
 
-export interface FinderSettings {
+export interface HiveClientSettings {
   /** The node addresses that the client starts with. */
   readonly nodes: readonly NodeId[];
   /** "Three consecutive errors will result in a definitive error returned to the user." */
@@ -51,43 +51,43 @@ export interface FinderSettings {
   readonly replicas: number;
 }
 
-type Input = ProgramCall | RunBatch | RemoveAll | Answerable<Reply> | Answerable<Successor>;
+type Input = ProgramCall | RunBatch | RemoveAll | Received<Reply> | Received<Successor>;
 
-const finder = chartOf<Finder, Input>()('timeout', 'backoff');
+const finder = defineMachine<HiveClientContext, Input>()('timeout', 'backoff');
 
-export function hiveClientChart({ nodes, attempts, hasBackoff, replicas }: FinderSettings) {
-  const ask = (finder: Finder) => askHolder(finder, replicas);
-  const mayTryAgain = ({ failures }: Finder) => failures + 1 < attempts;
+export function hiveClientMachine({ nodes, attempts, hasBackoff, replicas }: HiveClientSettings) {
+  const ask = (finder: HiveClientContext) => sendRequest(finder, replicas);
+  const canRetry = ({ failures }: HiveClientContext) => failures + 1 < attempts;
   const next = hasBackoff ? 'resting' : 'locating';
-  const again = { target: next, reenter: true, actions: update(fail) } as const;
+  const again = { target: next, reenter: true, actions: update(recordFailure) } as const;
   const onward = { target: 'locating', reenter: true } as const;
 
   /** Transitions on a reply: retry, continue the batch, or finish. */
-  function answered(isMine: (finder: Finder, reply: Answerable<Reply>) => boolean) {
-    const isRefused = (finder: Finder, reply: Answerable<Reply>) =>
-      isMine(finder, reply) && ELSEWHERE.includes(reply.error) && mayTryAgain(finder);
-    const isNotLast = (finder: Finder, reply: Answerable<Reply>) =>
+  function onReply(isMine: (finder: HiveClientContext, reply: Received<Reply>) => boolean) {
+    const isRejected = (finder: HiveClientContext, reply: Received<Reply>) =>
+      isMine(finder, reply) && RETRYABLE.includes(reply.error) && canRetry(finder);
+    const isNotLast = (finder: HiveClientContext, reply: Received<Reply>) =>
       isMine(finder, reply) && batch.hasMore(finder);
     return [
-      { guard: when(isRefused), ...again },
-      { guard: when(isNotLast), ...onward, actions: update(batch.goOn) },
+      { guard: when(isRejected), ...again },
+      { guard: when(isNotLast), ...onward, actions: update(batch.continueBatch) },
       {
         guard: when(isMine),
         target: 'idle',
-        actions: [end(batch.answeredAll), call(batch.resultOfAll), putDown],
+        actions: [end(batch.endOnReply), call(batch.resultOnReply), clearRequest],
       },
     ] as const;
   }
 
   /** Transitions on a timeout. */
-  function unanswered(outcome: 'fail' | 'info') {
-    const ended = (finder: Finder): End =>
-      finder.batch ? batch.endWithout(finder) : { outcome, error: 'timeout' };
-    const told = (finder: Finder): PartCall =>
-      finder.batch ? batch.resultWithout(finder) : library.unansweredResult(finder, outcome);
+  function onTimeout(outcome: 'fail' | 'info') {
+    const ended = (finder: HiveClientContext): End =>
+      finder.batch ? batch.endOnTimeout(finder) : { outcome, error: 'timeout' };
+    const timeoutResult = (finder: HiveClientContext): PartCall =>
+      finder.batch ? batch.resultOnTimeout(finder) : library.timeoutResult(finder, outcome);
     return [
-      { guard: when(batch.hasMore), ...onward, actions: update(batch.goOnWithout) },
-      { target: 'idle', actions: [end(ended), call(told), putDown] },
+      { guard: when(batch.hasMore), ...onward, actions: update(batch.continueAfterTimeout) },
+      { target: 'idle', actions: [end(ended), call(timeoutResult), clearRequest] },
     ] as const;
   }
 
@@ -107,112 +107,127 @@ export function hiveClientChart({ nodes, attempts, hasBackoff, replicas }: Finde
     states: {
       idle,
       locating: {
-        entry: [update(search), send(findSuccessor)],
+        entry: [update(startLookup), send(findSuccessor)],
         // The request was never sent to the entry's owner, so the outcome is `fail`.
-        after: { timeout: [{ guard: when(mayTryAgain), ...again }, ...unanswered('fail')] },
+        after: { timeout: [{ guard: when(canRetry), ...again }, ...onTimeout('fail')] },
         on: {
-          successor: { guard: when(isSearched), target: 'sent', actions: update(find) },
-          reply: answered(isSearched),
+          successor: {
+            guard: when(isCurrentLookup),
+            target: 'sent',
+            actions: update(recordSuccessors),
+          },
+          reply: onReply(isCurrentLookup),
         },
       },
       sent: {
         entry: send(ask),
-        after: { timeout: unanswered('info') },
-        on: { reply: answered(library.isAwaited) },
+        after: { timeout: onTimeout('info') },
+        on: { reply: onReply(library.isAwaited) },
       },
-      removing: removing(mayTryAgain),
+      removing: removing(canRetry),
       ...(hasBackoff ? { resting: { after: { backoff: 'locating' } } } : {}),
     },
   });
 }
 
-const putDown = update(library.putDown);
+const clearRequest = update(library.clearRequest);
 
 const idle = finder.createStateConfig({
   on: {
     invoke: {
       target: 'locating',
-      actions: [update(library.takeUp), update(beginAnew), begin(library.operation)],
+      actions: [update(library.startRequest), update(resetAttempts), begin(library.operation)],
     },
     run_batch: [
       {
         guard: when(batch.isAllSkipped),
         actions: [begin(batch.operation), end(batch.skipped), call(batch.skippedResult)],
       },
-      { target: 'locating', actions: [update(batch.takeUp), begin(batch.operation)] },
+      { target: 'locating', actions: [update(batch.startBatch), begin(batch.operation)] },
     ],
-    remove_all: { target: 'removing', actions: [update(takeUpRemoval), begin(removal)] },
+    remove_all: { target: 'removing', actions: [update(startRemoval), begin(removal)] },
   },
 });
 
 /** The node that receives the call replies for all. A node outside the ring rejects it. */
-function removing(mayTryAgain: (finder: Finder) => boolean) {
-  const isRefused = (finder: Finder, reply: Answerable<Reply>) =>
-    library.isAwaited(finder, reply) && reply.error !== null && mayTryAgain(finder);
+function removing(canRetry: (finder: HiveClientContext) => boolean) {
+  const isRejected = (finder: HiveClientContext, reply: Received<Reply>) =>
+    library.isAwaited(finder, reply) && reply.error !== null && canRetry(finder);
   return finder.createStateConfig({
     entry: send(removeAll),
     after: {
       timeout: {
         target: 'idle',
-        actions: [end(library.unknown), call(removedPerhaps), update(fail)],
+        actions: [end(library.endAsUnknown), call(removalTimedOut), update(recordFailure)],
       },
     },
     on: {
       reply: [
-        { guard: when(isRefused), target: 'removing', reenter: true, actions: update(fail) },
+        {
+          guard: when(isRejected),
+          target: 'removing',
+          reenter: true,
+          actions: update(recordFailure),
+        },
         {
           guard: when(library.isAwaited),
           target: 'idle',
-          actions: [end(library.answered), call(removed)],
+          actions: [end(library.endWithReply), call(removed)],
         },
       ],
     },
   });
 }
 
-function beginAnew(): Partial<Finder> {
+function resetAttempts(): Partial<HiveClientContext> {
   return { failures: 0, batch: null };
 }
 
 // Rules of the `locating` state.
 
-function search({ searches }: Finder): Partial<Finder> {
+function startLookup({ searches }: HiveClientContext): Partial<HiveClientContext> {
   return { searches: searches + 1 };
 }
 
-function findSuccessor(finder: Finder): Outgoing {
+function findSuccessor(finder: HiveClientContext): Outgoing {
   const { request, known } = finder;
   return {
     to: address(known[0] ?? '', 'ring'),
     type: 'find_successor',
-    payload: { id: idOf(request?.alias ?? '') },
+    payload: { id: hashToId(request?.alias ?? '') },
     request: searchId(finder),
   };
 }
 
 /** Returns the current lookup's id. `A?3` is A's third lookup. Requests have separate ids. */
-function searchId({ self, searches }: Finder): string {
+function searchId({ self, searches }: HiveClientContext): string {
   return `${self}?${searches}`;
 }
 
-function isSearched(finder: Finder, { request }: { readonly request: string }): boolean {
+function isCurrentLookup(
+  finder: HiveClientContext,
+  { request }: { readonly request: string },
+): boolean {
   return request === searchId(finder);
 }
 
 /** "A client will automatically discover the nodes as needed." */
-function find({ known }: Finder, { successors }: Successor): Partial<Finder> {
+function recordSuccessors(
+  { known }: HiveClientContext,
+  { successors }: Successor,
+): Partial<HiveClientContext> {
   const found = successors.map(({ node }) => node);
   return { found, known: [...new Set([...known, ...found.slice(0, 1)])] };
 }
 
 /** "The client will then look for another node on the ring able to answer its query." */
-function fail({ known, failures }: Finder): Partial<Finder> {
+function recordFailure({ known, failures }: HiveClientContext): Partial<HiveClientContext> {
   return { failures: failures + 1, known: [...known.slice(1), ...known.slice(0, 1)] };
 }
 
 // Rules of the `sent` state.
 
-function askHolder(finder: Finder, replicas: number): Outgoing | readonly Outgoing[] {
+function sendRequest(finder: HiveClientContext, replicas: number): Outgoing | readonly Outgoing[] {
   const { request, found, sent, failures } = finder;
   if (request === null) return [];
   // After a failure, a read goes to the entry's owner instead of a replica.
@@ -221,25 +236,25 @@ function askHolder(finder: Finder, replicas: number): Outgoing | readonly Outgoi
   return {
     to: address(holders[sent % holders.length] ?? '', 'store'),
     type: request.type,
-    payload: fieldsOf(request),
+    payload: getFields(request),
     request: library.requestId(finder),
   };
 }
 
 /** Errors that mean this node did not execute the call and another node might. */
-const ELSEWHERE: readonly Reply['error'][] = ['unstable_hive', 'wrong_peer', 'try_again'];
+const RETRYABLE: readonly Reply['error'][] = ['unstable_hive', 'wrong_peer', 'try_again'];
 
 // Rules of the `removing` state.
 
-function takeUpRemoval({ sent }: Finder): Partial<Finder> {
+function startRemoval({ sent }: HiveClientContext): Partial<HiveClientContext> {
   return { sent: sent + 1, failures: 0 };
 }
 
-function removal(finder: Finder): Begin {
+function removal(finder: HiveClientContext): Begin {
   return { operation: 'remove_all', key: '', args: {}, request: library.requestId(finder) };
 }
 
-function removeAll(finder: Finder): Outgoing {
+function removeAll(finder: HiveClientContext): Outgoing {
   return {
     to: address(finder.known[0] ?? '', 'store'),
     type: 'remove_all',
@@ -248,11 +263,11 @@ function removeAll(finder: Finder): Outgoing {
   };
 }
 
-function removed(_finder: Finder, { error }: Reply): PartCall {
+function removed(_finder: HiveClientContext, { error }: Reply): PartCall {
   return resultOfRemoval(error === null ? 'ok' : 'fail', error);
 }
 
-function removedPerhaps(): PartCall {
+function removalTimedOut(): PartCall {
   return resultOfRemoval('info', 'timeout');
 }
 

@@ -4,17 +4,17 @@ import { ms, seconds, type Micros } from '../../base/time.ts';
 import type { TraceEvent } from '../../kernel/event.ts';
 import { at, type ScriptedFault } from '../../kernel/script.ts';
 import { crash, isolate, pause, resume } from '../../network/faults.ts';
-import { watch } from '../../testing/tiny.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { hiveClient, hiveNode, type HiveClientOptions, type HiveOptions } from './hive.ts';
 import type { StoreRequest } from './messages.ts';
-import { errands, type Errand } from './programs/errands.ts';
+import { scriptedCalls, type ScriptedCall } from './programs/scripted-calls.ts';
 
 /** `car` is on N1, `bus` on N2, `bike` on N3. */
-const PLACES = { N1: 10_000, N2: 30_000, N3: 40_000, N4: 35_000 };
+const IDS = { N1: 10_000, N2: 30_000, N3: 40_000, N4: 35_000 };
 const CONTENTS = { bus: 'red', bike: 'blue', car: 'roadster' };
 
 interface Case {
-  readonly errands: readonly Errand['request'][];
+  readonly errands: readonly ScriptedCall['request'][];
   readonly client?: Partial<HiveClientOptions>;
   readonly hive?: Partial<HiveOptions>;
   readonly script?: readonly ScriptedFault[];
@@ -31,10 +31,10 @@ function run({
   joins = seconds(9),
 }: Case): readonly TraceEvent[] {
   const founders = ['N1', 'N2', 'N3'];
-  const options = { founders, ids: PLACES, contents: CONTENTS, ...hive };
-  const program = errands(list.map((request) => ({ after: { low: 0, high: 0 }, request })));
+  const options = { founders, ids: IDS, contents: CONTENTS, ...hive };
+  const program = scriptedCalls(list.map((request) => ({ after: { low: 0, high: 0 }, request })));
   const latency = { shape: 'fixed', micros: ms(1) } as const;
-  return watch({
+  return runTiny({
     nodes: [
       ...founders.map((name) => hiveNode(name, options)),
       hiveNode('N4', options, { contact: 'N1', joins: { low: joins, high: joins } }),
@@ -122,8 +122,8 @@ describe('a joining node', () => {
 
 describe('a node that does not reply', () => {
   it('gets no second lookup, and the call fails after three lookups', () => {
-    const dead = [at(0, isolate('A'))];
-    const events = run({ errands: [get('car')], script: dead });
+    const isolated = [at(0, isolate('A'))];
+    const events = run({ errands: [get('car')], script: isolated });
     expect(sent(events)).toEqual([
       '0.0 find_successor N1',
       '50.0 find_successor N2',
@@ -175,7 +175,7 @@ describe('run_batch', () => {
       '10.0 get N1',
     ]);
     expect(ended(events)).toEqual(['12.0 run_batch ok']);
-    expect(resultsOf(events)).toEqual([
+    expect(getResults(events)).toEqual([
       { error: 'alias_already_exists', content: null },
       { error: 'skipped', content: null },
       { error: null, content: 'roadster' },
@@ -189,7 +189,7 @@ describe('run_batch', () => {
     const script = [at(ms(3), crash('N2'))];
     const events = run({ errands: [batch(...operations)], script });
     expect(ended(events)).toEqual(['60.0 run_batch ok']);
-    expect(resultsOf(events)).toEqual([
+    expect(getResults(events)).toEqual([
       { error: null, content: null },
       { error: 'timeout', content: null },
       { error: 'alias_already_exists', content: null },
@@ -199,13 +199,13 @@ describe('run_batch', () => {
   it('sends nothing if all operations are malformed', () => {
     const events = run({ errands: [batch(get(''), put('', 'x')), get('car')] });
     expect(sent(events)).toEqual(['0.0 find_successor N1', '2.0 get N1']);
-    expect(resultsOf(events)).toEqual([
+    expect(getResults(events)).toEqual([
       { error: 'skipped', content: null },
       { error: 'skipped', content: null },
     ]);
   });
 
-  function resultsOf(events: readonly TraceEvent[]): unknown {
+  function getResults(events: readonly TraceEvent[]): unknown {
     const end = events.find(({ kind, type }) => kind === 'end' && type === 'run_batch');
     return (end?.data as { readonly value?: unknown } | undefined)?.value;
   }
@@ -216,9 +216,9 @@ describe('remove_all', () => {
 
   it('goes round the ring and returns when all nodes have executed it', () => {
     const events = run({ errands: removes });
-    const answers = ended(events);
-    expect(answers[0]).toBe('6.0 remove_all ok');
-    expect(answers.slice(1).map((words) => words.split(' ').at(-1))).toEqual([
+    const results = ended(events);
+    expect(results[0]).toBe('6.0 remove_all ok');
+    expect(results.slice(1).map((words) => words.split(' ').at(-1))).toEqual([
       'alias_not_found',
       'alias_not_found',
       'alias_not_found',

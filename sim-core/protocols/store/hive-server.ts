@@ -2,11 +2,11 @@
  * Extra transitions of a server in a hive. It rejects calls for entries that it does not own, and
  * migrates and replicates entries. `server.machine.ts` adds these to its state machine.
  */
-import { call, fact, persist, reply, send, update, when } from '../../kernel/chart.ts';
+import { call, fact, persist, reply, send, update, when } from '../../kernel/machine.ts';
 import type { OperationName } from './messages.ts';
 import * as migration from './migration.ts';
 import * as quorum from './quorum.ts';
-import * as removing from './removing-all.ts';
+import * as removing from './remove-all.ts';
 import * as replicas from './replicas.ts';
 import * as rules from './rules.ts';
 import * as shard from './shard.ts';
@@ -31,16 +31,16 @@ export type ReadsReplicas = 'never' | 'once restabilised' | 'always';
 /** Transitions tried before the server's normal handling of a call. The first enabled one wins. */
 export function beforeCalls(settings: ShardSettings, operation: OperationName) {
   const { refusesMeanwhile, byMajority, readsReplicas } = settings;
-  const notNow = { guard: when(shard.isIncomplete), actions: reply(shard.sayTryAgain) };
+  const notNow = { guard: when(shard.isIncomplete), actions: reply(shard.replyTryAgain) };
   return [
     ...(operation === 'get' ? fromReplicas[readsReplicas] : []),
-    { guard: when(shard.isRefused), actions: reply(shard.refuse) },
+    { guard: when(shard.isRejected), actions: reply(shard.reject) },
     ...(refusesMeanwhile ? [notNow] : []),
     ...(byMajority ? majority : replicated),
   ];
 }
 
-const readReplica = [fact(replicas.replicaRead), reply(replicas.answerFromReplica)];
+const readReplica = [fact(replicas.replicaRead), reply(replicas.replyFromReplica)];
 const fromReplicas = {
   never: [],
   'once restabilised': [{ guard: when(replicas.hasReplica), actions: readReplica }],
@@ -51,7 +51,7 @@ const replicated = [
   {
     guard: when(replicas.mustWait),
     actions: [
-      fact(rules.stated),
+      fact(rules.callFacts),
       update(rules.apply),
       persist(),
       send(replicas.replicate),
@@ -61,15 +61,15 @@ const replicated = [
 ] as const;
 
 const majority = [
-  { guard: when(quorum.isMinority), actions: reply(shard.sayUnstable) },
-  { guard: when(quorum.isProposed), actions: reply(shard.sayTryAgain) },
+  { guard: when(quorum.isMinority), actions: reply(shard.replyUnstable) },
+  { guard: when(quorum.isProposed), actions: reply(shard.replyTryAgain) },
   { guard: when(rules.changes), actions: [send(quorum.askForVotes), update(quorum.propose)] },
 ] as const;
 
 /** Transitions for inputs from the node's own `ring` part and from other nodes' stores. */
 export function betweenNodes(settings: ShardSettings) {
   const copying = settings.byMajority ? votes : copies;
-  const place = [update(shard.place), ...copying.placed];
+  const place = [update(shard.setPosition), ...copying.placed];
   return {
     placed: [{ guard: when(shard.endsPull), actions: [...place, ...complete] }, { actions: place }],
     stabilized: {
@@ -92,26 +92,26 @@ export function betweenNodes(settings: ShardSettings) {
     replicate: copying.replicate,
     replicated: copying.replicated,
     remove_all: [
-      { guard: when(removing.isTooEarly), actions: reply(shard.sayUnstable) },
+      { guard: when(removing.isTooEarly), actions: reply(shard.replyUnstable) },
       { actions: removeAll },
     ],
     removed: {
       guard: when(removing.isAwaited),
-      actions: [send(removing.answerCaller), update(removing.finish)],
+      actions: [send(removing.replyToCaller), update(removing.finish)],
     },
   };
 }
 
-const found = [update(migration.forgetPeer), update(removing.reach)] as const;
-const lost = [update(migration.forgetPeer), update(removing.leaveOut)] as const;
+const found = [update(migration.forgetPeer), update(removing.markReachable)] as const;
+const lost = [update(migration.forgetPeer), update(removing.skipPeer)] as const;
 
 /** Transitions of a new node that fetches its entries. */
 function pulling({ copiesFirst }: ShardSettings) {
   const ask = send(copiesFirst ? migration.askForTheRest : migration.askForAll);
   return {
     pull: [
-      { guard: when(migration.hasNoHolders), actions: call(migration.tellRing) },
-      { actions: [update(migration.expect), ask] },
+      { guard: when(migration.hasNoHolders), actions: call(migration.notifyRing) },
+      { actions: [update(migration.startPull), ask] },
     ],
     migrated: [
       { guard: when(migration.isLast), actions: [update(migration.finishPull), ...complete] },
@@ -126,11 +126,11 @@ function pulling({ copiesFirst }: ShardSettings) {
 
 /** Actions once all entries have arrived. The node can now serve postponed migrations. */
 const complete = [
-  call(migration.tellRing),
-  update(migration.packForAll),
+  call(migration.notifyRing),
+  update(migration.packPostponed),
   persist(),
-  reply(migration.nextForAll),
-  update(migration.nonePostponed),
+  reply(migration.nextForPostponed),
+  update(migration.clearPostponed),
 ] as const;
 
 /** Transitions of the neighbour that hands the entries over. */
@@ -138,55 +138,55 @@ function sending({ forgetsChanges }: ShardSettings) {
   const pack = forgetsChanges ? migration.packWithoutChanges : migration.pack;
   return {
     migrate: [
-      { guard: when(migration.isStillToCome), actions: update(migration.postpone) },
+      { guard: when(migration.isStillPulling), actions: update(migration.postpone) },
       { actions: [update(pack), persist(), reply(migration.next)] },
     ],
     stored: { actions: [update(migration.release), persist(), reply(migration.next)] },
     'link.down': [
-      { guard: when(removing.isLost), actions: [send(removing.passOnWithout), ...lost] },
+      { guard: when(removing.isLost), actions: [send(removing.forwardPastPeer), ...lost] },
       { actions: lost },
     ],
   };
 }
 
 const removeAll = [
-  fact(removing.statedOfAll),
+  fact(removing.removalFacts),
   update(removing.removeAll),
   persist(),
-  send(removing.passOn),
+  send(removing.forward),
   update(removing.awaitOthers),
 ] as const;
 
 /** Replication as in the manual. All followers have a write before the client gets its reply. */
-const answerDue = [send(replicas.answersDue), update(replicas.dropAnswers)] as const;
+const sendDueReplies = [send(replicas.dueReplies), update(replicas.dropReplies)] as const;
 const copies = {
-  placed: answerDue,
+  placed: sendDueReplies,
   stabilized: [send(replicas.replicateAll), update(replicas.markReplicated)],
   migrant: [update(replicas.forgetVersions)],
   replicate: {
     actions: [
       send(replicas.returnNewer),
-      update(replicas.keep),
+      update(replicas.storeReplicas),
       persist(),
-      reply(replicas.confirmKept),
+      reply(replicas.confirmStored),
     ],
   },
-  replicated: { actions: [update(replicas.confirm), ...answerDue] },
+  replicated: { actions: [update(replicas.confirm), ...sendDueReplies] },
 } as const;
 
 const votes = {
   placed: [update(quorum.dropProposals), send(quorum.askAgain)],
   stabilized: [],
-  migrant: [reply(quorum.refuseOthers)],
+  migrant: [reply(quorum.rejectOthers)],
   replicate: { actions: [update(quorum.accept), persist(), reply(quorum.vote)] },
   replicated: [
     {
       guard: when(quorum.isChosen),
       actions: [
-        fact(quorum.choosing),
+        fact(quorum.chosenFacts),
         update(quorum.choose),
         persist(),
-        reply(quorum.answerChosen),
+        reply(quorum.replyChosen),
         update(quorum.closeVote),
       ],
     },

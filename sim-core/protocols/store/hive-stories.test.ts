@@ -1,4 +1,4 @@
-import { holdToStories } from '../../testing/stories.ts';
-import { tellOfHive } from './testing/hive-story.ts';
+import { testStories } from '../../testing/stories.ts';
+import { runHiveStory } from './testing/hive-story.ts';
 
-holdToStories(new URL('./hive-testdata/', import.meta.url), tellOfHive);
+testStories(new URL('./hive-testdata/', import.meta.url), runHiveStory);

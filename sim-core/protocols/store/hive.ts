@@ -3,16 +3,16 @@
  * has two parts. Its `ring` tracks its neighbours, and its `store` holds the entries.
  */
 import { assert } from '../../base/assert.ts';
-import { idOf, type Peer } from '../../base/circle.ts';
+import { hashToId, type Peer } from '../../base/circle.ts';
 import type { Range } from '../../base/integers.ts';
 import type { NodeId } from '../../base/names.ts';
 import { seconds, type Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
 import { TIMEOUT } from './client.machine.ts';
-import { hiveClientChart } from './hive-client.machine.ts';
+import { hiveClientMachine } from './hive-client.machine.ts';
 import type { ReadsReplicas } from './hive-server.ts';
-import { ringChart } from './ring.machine.ts';
-import { entriesOf, serverChart } from './server.machine.ts';
+import { ringMachine } from './ring.machine.ts';
+import { getLockedEntries, serverMachine } from './server.machine.ts';
 
 /**
  * The order in which a new node joins and fetches its entries.
@@ -90,21 +90,21 @@ export function hiveNode(name: NodeId, options: HiveOptions, newcomer?: Newcomer
   const isFounder = founders.includes(name);
   assert(isFounder === (newcomer === undefined), `${name} must either be a founder or join`);
   assert(1 <= replication && replication <= 4, 'replication must be between 1 and 4');
-  const peer = (node: NodeId): Peer => ({ node, id: ids[node] ?? idOf(node) });
+  const peer = (node: NodeId): Peer => ({ node, id: ids[node] ?? hashToId(node) });
   const peers = founders.map(peer);
-  const ways = WAYS[options.migration ?? 'join, then pull'];
-  const settings = { ...ways, founders: peers, replication, byMajority, readsReplicas };
+  const migration = MIGRATION_SETTINGS[options.migration ?? 'join, then pull'];
+  const settings = { ...migration, founders: peers, replication, byMajority, readsReplicas };
   const { id } = peer(name);
   const ring = definePart({
     name: 'ring',
-    machine: ringChart({
+    machine: ringMachine({
       ...settings,
       id,
       contact: newcomer?.contact ?? null,
       leaves: leaves[name] !== undefined,
     }),
     timers: {
-      check: ({ calm }) => checks(stabilization, Number(calm)),
+      check: ({ calm }) => checkInterval(stabilization, Number(calm)),
       search: { low: stabilization.most, high: stabilization.most },
       ...(newcomer ? { join: newcomer.joins } : {}),
       ...(leaves[name] ? { leave: leaves[name] } : {}),
@@ -113,15 +113,15 @@ export function hiveNode(name: NodeId, options: HiveOptions, newcomer?: Newcomer
   });
   const store = definePart({
     name: 'store',
-    machine: serverChart(contents, {}, settings),
+    machine: serverMachine(contents, {}, settings),
     timers: {},
     durable: ['entries', 'versions', 'copies'],
-    locks: entriesOf,
+    locks: getLockedEntries,
   });
   return defineNode(name, 'servers', [ring, store]);
 }
 
-const WAYS = {
+const MIGRATION_SETTINGS = {
   'join, then pull': { copiesFirst: false, refusesMeanwhile: false, forgetsChanges: false },
   'copy, then join': { copiesFirst: true, refusesMeanwhile: false, forgetsChanges: true },
   'copy, hand over, join': { copiesFirst: true, refusesMeanwhile: true, forgetsChanges: false },
@@ -129,7 +129,7 @@ const WAYS = {
 } as const;
 
 /** Doubles the interval after each check without a change, and adds up to 25% jitter. */
-function checks({ least, most }: { least: Micros; most: Micros }, calm: number): Range {
+function checkInterval({ least, most }: { least: Micros; most: Micros }, calm: number): Range {
   let low = least;
   for (let check = 1; check < calm && low < most; check++) low *= 2;
   low = Math.min(low, most);
@@ -141,7 +141,7 @@ export function hiveClient(name: NodeId, program: Part, options: HiveClientOptio
   const { nodes, timeout = TIMEOUT, attempts = 3, backoff, replicas = 1 } = options;
   const library = definePart({
     name: 'store',
-    machine: hiveClientChart({ nodes, attempts, replicas, hasBackoff: backoff !== undefined }),
+    machine: hiveClientMachine({ nodes, attempts, replicas, hasBackoff: backoff !== undefined }),
     timers: { timeout: { low: timeout, high: timeout }, ...(backoff ? { backoff } : {}) },
     durable: [],
   });

@@ -5,34 +5,38 @@
 import type { Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
 import { lock } from '../locks/index.ts';
-import { clientChart, TIMEOUT } from './client.machine.ts';
-import type { Care } from './durability.ts';
+import { clientMachine, TIMEOUT } from './client.machine.ts';
+import type { StorageOptions } from './durability.ts';
 import { EXPIRY } from './expiry.ts';
-import { pipeliningChart } from './pipelining.machine.ts';
+import { pipeliningMachine } from './pipelining.machine.ts';
 import { increment, type Increment } from './programs/increment.ts';
 import { play, type Player } from './programs/play.ts';
 import { tick, type Ticker } from './programs/tick.ts';
-import { writeThenRead, type Pace, type WriteThenRead } from './programs/write-then-read.ts';
+import { writeThenRead, type Timing, type WriteThenRead } from './programs/write-then-read.ts';
 import type { Contents } from './rules.ts';
-import { entriesOf, serverChart } from './server.machine.ts';
-import { streamChart } from './stream.machine.ts';
+import { getLockedEntries, serverMachine } from './server.machine.ts';
+import { streamMachine } from './stream.machine.ts';
 
 export { hiveClient, hiveNode } from './hive.ts';
 export type { Migration } from './hive.ts';
 export type { ReadsReplicas } from './hive-server.ts';
-export type { Care } from './durability.ts';
+export type { StorageOptions } from './durability.ts';
 export type { Increment } from './programs/increment.ts';
 export type { AfterConflict } from './programs/play.ts';
 export type { Ticker } from './programs/tick.ts';
 export type { Write, WriteThenRead } from './programs/write-then-read.ts';
 
-export function storeServer(name: string, contents: Contents, care: Care = {}): NodeSpec {
+export function storeServer(
+  name: string,
+  contents: Contents,
+  storage: StorageOptions = {},
+): NodeSpec {
   const store = definePart({
     name: 'store',
-    machine: serverChart(contents, care),
-    timers: care.expiry ? { expiry: EXPIRY } : {},
+    machine: serverMachine(contents, storage),
+    timers: storage.expiry ? { expiry: EXPIRY } : {},
     durable: ['entries', 'versions'],
-    locks: entriesOf,
+    locks: getLockedEntries,
   });
   return defineNode(name, 'servers', [store]);
 }
@@ -41,10 +45,10 @@ export function storeServer(name: string, contents: Contents, care: Care = {}): 
 export function writingClient(
   name: string,
   server: string,
-  what: Pace & WriteThenRead,
+  options: Timing & WriteThenRead,
   timeout: Micros = TIMEOUT,
 ): NodeSpec {
-  return defineNode(name, 'clients', [writeThenRead(what), library(server, timeout)]);
+  return defineNode(name, 'clients', [writeThenRead(options), library(server, timeout)]);
 }
 
 /**
@@ -95,8 +99,8 @@ export function countingThreads(
 
 /** Creates a client that either waits for each reply or opens a handle for each call. */
 export function tickingClient(name: string, server: string, ticker: Ticker): NodeSpec {
-  const asking = ticker.waits ? [library(server)] : manyHandles(server);
-  return defineNode(name, 'clients', [tick(ticker), ...asking]);
+  const libraryParts = ticker.waits ? [library(server)] : manyHandles(server);
+  return defineNode(name, 'clients', [tick(ticker), ...libraryParts]);
 }
 
 /** Creates the library parts for concurrent calls. */
@@ -104,7 +108,7 @@ function manyHandles(server: string): readonly Part[] {
   const handle = { ...library(server), name: 'handle', instances: true };
   const pipeline = definePart({
     name: 'store',
-    machine: pipeliningChart(),
+    machine: pipeliningMachine(),
     timers: {},
     durable: [],
   });
@@ -117,7 +121,7 @@ export function playingClient(
   server: string,
   player: Player & { readonly bufferSize: number },
 ): NodeSpec {
-  const machine = streamChart(player.bufferSize);
+  const machine = streamMachine(player.bufferSize);
   const stream = definePart({ name: 'stream', machine, timers: {}, durable: [] });
   return storeClient(name, server, [play(player), stream]);
 }
@@ -125,7 +129,7 @@ export function playingClient(
 function library(server: string, timeout: Micros = TIMEOUT) {
   return definePart({
     name: 'store',
-    machine: clientChart(server),
+    machine: clientMachine(server),
     timers: { timeout: { low: timeout, high: timeout } },
     durable: [],
   });

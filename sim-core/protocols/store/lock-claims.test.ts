@@ -1,10 +1,10 @@
 /** Tests the lock claims, holding and violated, on handwritten histories. */
 import { describe, expect, it } from 'vitest';
-import { crashes } from '../../testing/posted.ts';
-import { judged, type Said } from '../../testing/told.ts';
+import { crashes } from '../../testing/request-events.ts';
+import { judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
 import { has, releases, wants } from '../../testing/waiting.ts';
 import { lockNeverFree, removedAnothersLock } from './lock-claims.ts';
-import { commits } from './testing/told.ts';
+import { commits } from './testing/history-builders.ts';
 
 describe('a client removes another’s lock', () => {
   it('when it removes an entry that another client put', () => {
@@ -14,7 +14,7 @@ describe('a client removes another’s lock', () => {
       commits('B#1', 'lock=B1', 3),
       commits('A#2', 'lock=', 4),
     ];
-    expect(judged(removedAnothersLock(), story)).toEqual({
+    expect(judgeEvents(removedAnothersLock(), story)).toEqual({
       outcome: 'violated',
       sentence: 'A removed the lock that B had taken.',
       witness: [2, 3],
@@ -22,7 +22,7 @@ describe('a client removes another’s lock', () => {
     });
   });
 
-  it.each<[string, Said[], number]>([
+  it.each<[string, EventBuilder[], number]>([
     ['its own', [commits('A#1', 'lock=A1', 1), commits('A#2', 'lock=', 2)], 1],
     [
       'nothing, because the lock has expired',
@@ -30,7 +30,7 @@ describe('a client removes another’s lock', () => {
       0,
     ],
   ])('not when it removes %s', (_, story, premises) => {
-    expect(judged(removedAnothersLock(), story)).toMatchObject({ outcome: 'holds', premises });
+    expect(judgeEvents(removedAnothersLock(), story)).toMatchObject({ outcome: 'holds', premises });
   });
 });
 
@@ -39,21 +39,21 @@ describe('a lock is never free again', () => {
 
   it('when its owner crashes and another client still wants it', () => {
     const story = [...taken, crashes('A')];
-    expect(judged(lockNeverFree(), story)).toEqual({
+    expect(judgeEvents(lockNeverFree(), story)).toEqual({
       outcome: 'violated',
       sentence: 'B has wanted lock since 0.002 ms, and no running client holds it.',
       witness: [2],
       premises: 2,
     });
-    expect(judged(lockNeverFree(), story, true).outcome).toBe('unknown');
+    expect(judgeEvents(lockNeverFree(), story, true).outcome).toBe('unknown');
   });
 
-  it.each<[string, Said[]]>([
+  it.each<[string, EventBuilder[]]>([
     ['its owner is running', taken],
     ['the other client gets it', [...taken, crashes('A'), has('B', 'lock')]],
     ['the other client also crashes', [...taken, crashes('A'), crashes('B')]],
     ['it is no longer wanted', [...taken, releases('A', 'lock'), releases('B', 'lock')]],
   ])('but not if %s', (_, story) => {
-    expect(judged(lockNeverFree(), story).outcome).toBe('holds');
+    expect(judgeEvents(lockNeverFree(), story).outcome).toBe('holds');
   });
 });

@@ -1,12 +1,12 @@
 /** Claims about an entry used as a lock, checked against the facts of the clients and the store. */
-import { timeWords } from '../../base/time.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { formatTime } from '../../base/time.ts';
+import { count } from '../../base/format.ts';
 import { holds, unknown, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
-import { keptUntil } from '../../checkers/kept.ts';
-import { stated } from '../../checkers/stated.ts';
+import { stateUntilDecided } from '../../checkers/monitor-state.ts';
+import { readFact } from '../../checkers/stated.ts';
 import { mutualExclusion } from '../../checkers/waiting/mutual-exclusion.ts';
-import { SHARING, WaitFor } from '../../checkers/waiting/wait-for.ts';
-import { Authors, clientOf } from './authors.ts';
+import { RESOURCE_EVENTS, WaitForGraph } from '../../checkers/waiting/wait-for.ts';
+import { Authors, getClient } from './authors.ts';
 import {
   LOCK_NEVER_FREE,
   REFUSED_BY_OWN_PUT,
@@ -30,21 +30,21 @@ export function removedAnothersLock(): Claim {
     monitor() {
       const authors = new Authors();
       let removals = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const removed = authors.see(event);
-          const by = clientOf(event.request);
+          const by = getClient(event.request);
           // An expired entry was not removed by any client.
-          if (!removed || by === '' || stated(event, 'committed')?.value !== null) return;
+          if (!removed || by === '' || readFact(event, 'committed')?.value !== null) return;
           removals++;
           if (removed.by === by) return;
           const sentence = `${by} removed the lock that ${removed.by} had taken.`;
-          broken ??= violated(sentence, [removed.event, event.index]);
+          violation ??= violated(sentence, [removed.event, event.index]);
         },
-        state: () => keptUntil(broken, authors),
+        state: () => stateUntilDecided(violation, authors),
         verdict() {
-          if (broken) return { ...broken, premises: removals };
+          if (violation) return { ...violation, premises: removals };
           const sentence = `${count(removals, 'lock')} removed, each by its holder.`;
           return holds(removals === 0 ? 'No lock was removed.' : sentence, removals);
         },
@@ -57,9 +57,9 @@ export function removedAnothersLock(): Claim {
 export function lockNeverFree(): Claim {
   return {
     ...LOCK_NEVER_FREE,
-    memory: { eventKinds: SHARING, isAboutTheEnd: true },
+    memory: { eventKinds: RESOURCE_EVENTS, isAboutTheEnd: true },
     monitor() {
-      const graph = new WaitFor({ onCrash: 'freed' });
+      const graph = new WaitForGraph({ onCrash: 'freed' });
       let requests = 0;
       return {
         see(event) {
@@ -75,7 +75,7 @@ export function lockNeverFree(): Claim {
             return holds(requests === 0 ? 'No lock was requested.' : sentence, requests);
           }
           const { by, resource, at, event } = waiting;
-          const since = `${by} has wanted ${resource} since ${timeWords(at)}`;
+          const since = `${by} has wanted ${resource} since ${formatTime(at)}`;
           const sentence = `${since}, and no running client holds it.`;
           return cut ? unknown(sentence, [event]) : violated(sentence, [event], requests);
         },

@@ -1,7 +1,7 @@
 /** Descriptions of the claims about a mailbox entry. The checks are in `mailbox-claims.ts`. */
-import type { ClaimWords } from '../../checkers/claim.ts';
+import type { ClaimInfo } from '../../checkers/claim.ts';
 
-export const LETTER_LOST: ClaimWords = {
+export const LETTER_LOST: ClaimInfo = {
   name: 'letter-lost',
   kind: 'never',
   sentence: 'A letter that was posted is neither in the mailbox nor with its owner.',
@@ -9,7 +9,7 @@ export const LETTER_LOST: ClaimWords = {
   conflict: { is: 'silent', when: 'violated' },
 };
 
-export const EVERY_LETTER_IS_POSTED: ClaimWords = {
+export const EVERY_LETTER_IS_POSTED: ClaimInfo = {
   name: 'every-letter-is-posted',
   kind: 'eventually',
   sentence: 'Every sender gets confirmation that its letter is in the mailbox.',

@@ -1,8 +1,8 @@
 /** Tests the mailbox claims on handwritten histories. */
 import { describe, expect, it } from 'vitest';
-import { judged, type Said } from '../../testing/told.ts';
+import { judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
 import { everyLetterArrives, letterLost } from './mailbox-claims.ts';
-import { believes, calls, commits, ends } from './testing/told.ts';
+import { believes, calls, commits, ends } from './testing/history-builders.ts';
 
 const posts = commits('B#1', 'mailbox=x, y', 1);
 const empties = commits('A#1', 'mailbox=', 2);
@@ -14,7 +14,7 @@ const took = (content: string | null) => [
 describe('a letter is lost', () => {
   it('if it is neither in the box nor with its owner', () => {
     const story = [posts, ...took('x'), empties];
-    expect(judged(letterLost('A', []), story)).toEqual({
+    expect(judgeEvents(letterLost('A', []), story)).toEqual({
       outcome: 'violated',
       sentence: 'The letter y was taken out, and A never saw it.',
       witness: [0, 3],
@@ -24,25 +24,28 @@ describe('a letter is lost', () => {
 
   it('if only another client has seen it', () => {
     const story = [posts, calls('C#1', 'get', 'mailbox'), ends('C#1', 'x, y'), empties];
-    expect(judged(letterLost('A', []), story).outcome).toBe('violated');
+    expect(judgeEvents(letterLost('A', []), story).outcome).toBe('violated');
   });
 
   it('even if it was in the box from the start', () => {
-    expect(judged(letterLost('A', ['z']), [empties])).toMatchObject({ witness: [0], premises: 1 });
+    expect(judgeEvents(letterLost('A', ['z']), [empties])).toMatchObject({
+      witness: [0],
+      premises: 1,
+    });
   });
 
-  it.each<[string, Said[], premises: number]>([
+  it.each<[string, EventBuilder[], premises: number]>([
     ['is still in the box', [posts], 0],
     ['has reached its owner', [posts, ...took('x, y'), empties], 2],
   ])('but not if it %s', (_, story, premises) => {
-    expect(judged(letterLost('A', []), story)).toMatchObject({ outcome: 'holds', premises });
+    expect(judgeEvents(letterLost('A', []), story)).toMatchObject({ outcome: 'holds', premises });
   });
 });
 
 it('every letter counts as posted once each sender confirms it', () => {
-  const said = [believes('B', 'mailbox', 'x')];
-  expect(judged(everyLetterArrives(['B']), said).outcome).toBe('holds');
-  expect(judged(everyLetterArrives(['B', 'C']), said)).toMatchObject({
+  const story = [believes('B', 'mailbox', 'x')];
+  expect(judgeEvents(everyLetterArrives(['B']), story).outcome).toBe('holds');
+  expect(judgeEvents(everyLetterArrives(['B', 'C']), story)).toMatchObject({
     outcome: 'violated',
     sentence: 'C never posted a letter.',
   });

@@ -1,12 +1,12 @@
 /** Claims about an entry used as a mailbox. They track the location of every letter. */
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
-import { gatherHistory } from '../../checkers/history.ts';
-import { asData, keysOf } from '../../checkers/kept.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { createHistoryRecorder } from '../../checkers/history.ts';
+import { serializeState, toKeySet } from '../../checkers/monitor-state.ts';
+import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
+import { count } from '../../base/format.ts';
 import { EVERY_LETTER_IS_POSTED, LETTER_LOST } from './mailbox-claim-words.ts';
-import { lettersIn } from './programs/mailbox.ts';
+import { parseLetters } from './programs/mailbox.ts';
 
 /**
  * @param owner the mailbox's owner, which has every letter that appears in its replies
@@ -17,7 +17,7 @@ export function letterLost(owner: string, before: readonly string[]): Claim {
     ...LETTER_LOST,
     memory: { eventKinds: ['begin', 'end', 'committed'], isAboutTheEnd: true },
     monitor() {
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       /** The events at which each letter was posted and last taken out. */
       const posted = new Map<string, number>(before.map((letter) => [letter, -1]));
       const taken = new Map<string, number>();
@@ -27,16 +27,16 @@ export function letterLost(owner: string, before: readonly string[]): Claim {
         see(event) {
           const ended = history.see(event);
           if (ended?.node === owner && typeof ended.value === 'string') {
-            for (const letter of lettersIn(ended.value)) had.add(letter);
+            for (const letter of parseLetters(ended.value)) had.add(letter);
           }
-          const committed = stated(event, 'committed');
+          const committed = readFact(event, 'committed');
           if (!committed) return;
-          const now = lettersIn(committed.value === null ? null : String(committed.value));
+          const now = parseLetters(committed.value === null ? null : String(committed.value));
           for (const letter of now) if (!posted.has(letter)) posted.set(letter, event.index);
           for (const letter of inside) if (!now.includes(letter)) taken.set(letter, event.index);
           inside = now;
         },
-        state: () => asData([history, keysOf(posted), had, new Set(inside)]),
+        state: () => serializeState([history, toKeySet(posted), had, new Set(inside)]),
         verdict() {
           const letters = [...posted.keys()];
           const lost = letters.find((letter) => !inside.includes(letter) && !had.has(letter));
@@ -46,7 +46,7 @@ export function letterLost(owner: string, before: readonly string[]): Claim {
           }
           const events = [posted.get(lost) ?? -1, taken.get(lost) ?? -1].filter((at) => at >= 0);
           const sentence = `The letter ${lost} was taken out, and ${owner} never saw it.`;
-          return violated(sentence, inOrder(events), taken.size);
+          return violated(sentence, toWitness(events), taken.size);
         },
       };
     },
@@ -62,14 +62,14 @@ export function everyLetterArrives(writers: readonly string[]): Claim {
       const posted = new Map<string, number>();
       return {
         see(event) {
-          if (stated(event, 'believes')) posted.set(event.node, event.index);
+          if (readFact(event, 'believes')) posted.set(event.node, event.index);
         },
-        state: () => asData(keysOf(posted)),
+        state: () => serializeState(toKeySet(posted)),
         verdict(run) {
-          const witness = inOrder(posted.values());
+          const witness = toWitness(posted.values());
           const others = writers.filter((writer) => !posted.has(writer));
           if (others.length === 0) return holds('Every letter was posted.', posted.size, witness);
-          return notYet(`${others.join(' and ')} never posted a letter.`, run, { witness });
+          return judgeMissing(`${others.join(' and ')} never posted a letter.`, run, { witness });
         },
       };
     },

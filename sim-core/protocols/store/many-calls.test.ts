@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import type { Micros } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
 import { voice } from '../../kernel/testing/voice.ts';
-import { watch } from '../../testing/tiny.ts';
-import { idOf } from '../../base/circle.ts';
-import { hiveNode, storeServer, type Care } from './index.ts';
+import { runTiny } from '../../testing/tiny.ts';
+import { hashToId } from '../../base/circle.ts';
+import { hiveNode, storeServer, type StorageOptions } from './index.ts';
 import type { Migrate, RemoveAllFrom } from './hive-messages.ts';
 import type { StoreRequest } from './messages.ts';
 
@@ -14,10 +14,10 @@ const DISK = { low: 44, high: 44 };
 type Request = StoreRequest | RemoveAllFrom | Migrate;
 
 /** Creates a client that sends each request at its given time. */
-const calls = (...said: readonly (readonly [at: Micros, request: Request])[]) =>
+const calls = (...requests: readonly (readonly [at: Micros, request: Request])[]) =>
   voice(
     'U',
-    said.map(([moment, { type, ...fields }], n) => {
+    requests.map(([moment, { type, ...fields }], n) => {
       return { at: moment, to: 'server/store', type, fields: { ...fields, request: `U#${n}` } };
     }),
   );
@@ -28,7 +28,7 @@ const getBike = { type: 'get', alias: 'bike' } as const;
 
 describe('while car is being written to disk', () => {
   it('a get of bike returns immediately, and a get of car waits for the disk', () => {
-    expect(answers({}, [1, putCar], [2, getBike], [3, getCar], [4, getCar])).toEqual([
+    expect(runServer({}, [1, putCar], [2, getBike], [3, getCar], [4, getCar])).toEqual([
       '2 U#1 tandem',
       '45 U#0 ok',
       '45 U#2 roadster',
@@ -45,7 +45,7 @@ describe('while car is being written to disk', () => {
       [3, bike],
       [4, getBike],
     ] as const;
-    expect(answers({ disk: 'sync' }, ...all)).toEqual([
+    expect(runServer({ disk: 'sync' }, ...all)).toEqual([
       '45 U#0 ok',
       '46 U#1 ok',
       '47 U#2 ok',
@@ -55,7 +55,7 @@ describe('while car is being written to disk', () => {
 
   it('even calls for car do not wait if the write cache is on', () => {
     const again = { type: 'update', alias: 'car', content: 'sedan' } as const;
-    expect(answers({ disk: 'write cache' }, [1, putCar], [2, getCar], [3, again])).toEqual([
+    expect(runServer({ disk: 'write cache' }, [1, putCar], [2, getCar], [3, again])).toEqual([
       '1 U#0 ok',
       '2 U#1 roadster',
       '3 U#2 ok',
@@ -63,8 +63,8 @@ describe('while car is being written to disk', () => {
   });
 
   it('a hive node behaves the same', () => {
-    const { events } = ofHive([1, putCar], [2, getBike], [3, getCar]);
-    expect(answered(events)).toEqual(['2 U#1 tandem', '45 U#0 ok', '45 U#2 roadster']);
+    const { events } = runHive([1, putCar], [2, getBike], [3, getCar]);
+    expect(listReplies(events)).toEqual(['2 U#1 tandem', '45 U#0 ok', '45 U#2 roadster']);
   });
 });
 
@@ -72,19 +72,19 @@ describe('a call for all entries of a node', () => {
   const removeAll = { type: 'remove_all', done: [] } as const;
 
   it('blocks every get until it is on disk', () => {
-    const { events } = ofHive([1, removeAll], [2, getBike]);
-    expect(answered(events)).toEqual(['45 U#0 ok', '45 U#1 alias_not_found']);
+    const { events } = runHive([1, removeAll], [2, getBike]);
+    expect(listReplies(events)).toEqual(['45 U#0 ok', '45 U#1 alias_not_found']);
   });
 
   it('waits for every pending disk write', () => {
-    const { events } = ofHive([1, putCar], [2, removeAll]);
-    expect(answered(events)).toEqual(['45 U#0 ok', '89 U#1 ok']);
+    const { events } = runHive([1, putCar], [2, removeAll]);
+    expect(listReplies(events)).toEqual(['45 U#0 ok', '89 U#1 ok']);
   });
 
   it('migrates no entry before it is on the local disk', () => {
-    const range = { after: idOf('car') - 1, upto: idOf('car') };
+    const range = { after: hashToId('car') - 1, upto: hashToId('car') };
     const migrate = { type: 'migrate', range, known: {}, joined: false } as const;
-    const { events } = ofHive([1, putCar], [2, migrate]);
+    const { events } = runHive([1, putCar], [2, migrate]);
     const given = events.find(({ kind, type }) => kind === 'send' && type === 'migrant');
     expect(given).toMatchObject({ at: 45, data: { alias: 'car', content: 'roadster' } });
   });
@@ -99,34 +99,34 @@ describe('after a power failure', () => {
     [50, ['car']],
     [70, ['car', 'van']],
   ])('at %i µs the disk has the acknowledged writes: %j', (moment, left) => {
-    const { states } = watch({
+    const { states } = runTiny({
       nodes: [storeServer('server', {}), calls([1, putCar], [20, van])],
       disks: DISK,
       script: [at(moment, { type: 'crash', node: 'server' }), at(90, RESTART)],
     });
     const last = states.filter(({ node }) => node === 'server').at(-1)?.text ?? '';
-    const { parts } = JSON.parse(last) as Kept;
+    const { parts } = JSON.parse(last) as NodeState;
     expect(Object.keys(parts.store.context.entries)).toEqual(left);
   });
 });
 
 const RESTART = { type: 'restart', node: 'server' } as const;
 
-type Kept = { parts: { store: { context: { entries: Record<string, unknown> } } } };
+type NodeState = { parts: { store: { context: { entries: Record<string, unknown> } } } };
 
 /** Runs a hive of one node that holds a bike. */
-function ofHive(...said: Parameters<typeof calls>) {
+function runHive(...requests: Parameters<typeof calls>) {
   const founders = ['server'];
-  const hive = { founders, ids: { server: idOf('car') }, contents: { bike: 'tandem' } };
-  return watch({ nodes: [hiveNode('server', hive), calls(...said)], disks: DISK, ends: 500 });
+  const hive = { founders, ids: { server: hashToId('car') }, contents: { bike: 'tandem' } };
+  return runTiny({ nodes: [hiveNode('server', hive), calls(...requests)], disks: DISK, ends: 500 });
 }
 
-function answers(care: Care, ...said: Parameters<typeof calls>): string[] {
-  const nodes = [storeServer('server', { bike: 'tandem' }, care), calls(...said)];
-  return answered(watch({ nodes, disks: DISK }).events);
+function runServer(storage: StorageOptions, ...requests: Parameters<typeof calls>): string[] {
+  const nodes = [storeServer('server', { bike: 'tandem' }, storage), calls(...requests)];
+  return listReplies(runTiny({ nodes, disks: DISK }).events);
 }
 
-function answered(events: ReturnType<typeof watch>['events']): string[] {
+function listReplies(events: ReturnType<typeof runTiny>['events']): string[] {
   return events
     .filter(({ kind, type, node }) => kind === 'send' && type === 'reply' && node === 'server')
     .map(({ at: moment, request, data }) => {

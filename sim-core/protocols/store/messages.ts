@@ -6,7 +6,7 @@
 import type { Micros } from '../../base/time.ts';
 import type { Payload } from '../../kernel/effects.ts';
 import type { ErrorName } from './errors.ts';
-import type { StreamOpened, StreamRequest } from './streaming.ts';
+import type { StreamInfo, StreamRequest } from './streaming.ts';
 
 /** Operations on a single entry. */
 export const OPERATIONS = [
@@ -71,11 +71,11 @@ export interface Reply {
   /** The content that was read or replaced. Null if the call returns none. */
   readonly content: string | null;
   /** Only in replies to `open_stream`. */
-  readonly opened?: StreamOpened;
+  readonly opened?: StreamInfo;
 }
 
 /** A received message, with its sender, request id and reply address. */
-export type Answerable<M> = M & {
+export type Received<M> = M & {
   readonly from: string;
   readonly request: string;
   readonly replyTo: string;
@@ -96,13 +96,13 @@ export interface StoreResult {
   readonly outcome: 'ok' | 'fail' | 'info';
   readonly error: StoreError | 'timeout' | null;
   readonly content: string | null;
-  readonly opened?: StreamOpened;
+  readonly opened?: StreamInfo;
   /** For a batch, the result of each operation. */
   readonly results?: readonly Pick<StoreResult, 'error' | 'content'>[];
 }
 
 /** Returns a request's fields without its type. */
-export function fieldsOf(request: StoreRequest): Payload {
+export function getFields(request: StoreRequest): Payload {
   const { type: _type, ...fields } = request;
   return fields;
 }

@@ -8,7 +8,7 @@
  *        | stored car  -------------->  |  forgets car
  *        |  <----------------- migrated |
  */
-import { idOf, isOn, overlap, type Arc } from '../../base/circle.ts';
+import { hashToId, isOnArc, arcsOverlap, type Arc } from '../../base/circle.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
 import type { Outgoing, PartCall, ReplyEffect } from '../../kernel/effects.ts';
 import type {
@@ -20,24 +20,24 @@ import type {
   Stored,
   Versions,
 } from './hive-messages.ts';
-import type { Answerable } from './messages.ts';
-import { rowOf, versionOf, without } from './rules.ts';
+import type { Received } from './messages.ts';
+import { getRow, getVersion, without } from './rules.ts';
 import {
   isOwn,
   proposalsWithout,
   pullsWithout,
-  replicaOf,
+  toReplica,
   toStore,
   write,
   type Copy,
-  type Leaving,
-  type Pulling,
+  type OutgoingMigration,
+  type PendingPull,
   type Shard,
 } from './shard.ts';
 
 // Rules of the new node.
 
-export function expect(_shard: Shard, { range, holders, joined }: Pull): Partial<Shard> {
+export function startPull(_shard: Shard, { range, holders, joined }: Pull): Partial<Shard> {
   return { pulls: { range, holders, joined } };
 }
 
@@ -46,15 +46,17 @@ export function hasNoHolders(_shard: Shard, { holders }: Pull): boolean {
 }
 
 export function askForAll({ pulls }: Shard): readonly Outgoing[] {
-  return pulls === null ? [] : asking(pulls, {});
+  return pulls === null ? [] : migrateRequests(pulls, {});
 }
 
 /** Requests only the changes since the node copied the range before joining. */
 export function askForTheRest(shard: Shard): readonly Outgoing[] {
-  return shard.pulls === null ? [] : asking(shard.pulls, versionsOn(shard, shard.pulls.range));
+  return shard.pulls === null
+    ? []
+    : migrateRequests(shard.pulls, versionsOn(shard, shard.pulls.range));
 }
 
-function asking({ holders, ...what }: Pulling, known: Versions): readonly Outgoing[] {
+function migrateRequests({ holders, ...what }: PendingPull, known: Versions): readonly Outgoing[] {
   return holders.map((node) => toStore(node, 'migrate', { ...what, known }));
 }
 
@@ -90,66 +92,70 @@ export function storeMigrant(shard: Shard, migrant: Migrant): Partial<Shard> {
 }
 
 export function isOutdated(shard: Shard, { alias, version }: Migrant): boolean {
-  return version < versionOf(shard.versions, alias);
+  return version < getVersion(shard.versions, alias);
 }
 
 export function acknowledge(_shard: Shard, { alias }: Migrant): ReplyEffect {
   return { type: 'stored', payload: { alias } };
 }
 
-export function isLast(shard: Shard, { from }: Answerable<Migrated>): boolean {
+export function isLast(shard: Shard, { from }: Received<Migrated>): boolean {
   return shard.pulls !== null && pullsWithout(shard, [from]) === null;
 }
 
-export function finishPull(shard: Shard, { from }: Answerable<Migrated>): Partial<Shard> {
+export function finishPull(shard: Shard, { from }: Received<Migrated>): Partial<Shard> {
   return { pulls: pullsWithout(shard, [from]) };
 }
 
-export function tellRing(): PartCall {
+export function notifyRing(): PartCall {
   return { part: 'ring', type: 'migrated' };
 }
 
 // Rules of the neighbour.
 
 /** Queues the entries in the range, except those that the new node has in the same version. */
-export function pack(shard: Shard, { from, ...asked }: Answerable<Migrate>): Partial<Shard> {
-  const there = versionsOn(shard, asked.range);
-  const isKnown = (alias: string) => versionOf(asked.known, alias) === there[alias];
-  const aliases = Object.keys(there).sort(compareNames);
+export function pack(shard: Shard, { from, ...request }: Received<Migrate>): Partial<Shard> {
+  const local = versionsOn(shard, request.range);
+  const isKnown = (alias: string) => getVersion(request.known, alias) === local[alias];
+  const aliases = Object.keys(local).sort(compareNames);
   const due = aliases.filter((alias) => !isKnown(alias));
-  const leaving = leavingFor(shard, from, { aliases: due, given: asked.joined });
-  return { ...(asked.joined ? forget(shard, aliases.filter(isKnown), from) : {}), ...leaving };
+  const leaving = leavingFor(shard, from, { aliases: due, given: request.joined });
+  return { ...(request.joined ? forget(shard, aliases.filter(isKnown), from) : {}), ...leaving };
 }
 
 /** True if this node is still fetching part of the range, so its own entries may be incomplete. */
-export function isStillToCome({ pulls }: Shard, { range }: Migrate): boolean {
-  return pulls !== null && overlap(pulls.range, range);
+export function isStillPulling({ pulls }: Shard, { range }: Migrate): boolean {
+  return pulls !== null && arcsOverlap(pulls.range, range);
 }
 
-export function postpone(shard: Shard, asked: Answerable<Migrate>): Partial<Shard> {
-  return { putOff: [...shard.putOff, asked] };
+export function postpone(shard: Shard, request: Received<Migrate>): Partial<Shard> {
+  return { putOff: [...shard.putOff, request] };
 }
 
 /** Starts the postponed migrations. */
-export function packForAll(shard: Shard): Partial<Shard> {
-  return shard.putOff.reduce((so, asked) => ({ ...so, ...pack(so, asked) }), shard);
+export function packPostponed(shard: Shard): Partial<Shard> {
+  return shard.putOff.reduce((state, request) => ({ ...state, ...pack(state, request) }), shard);
 }
 
-export function nextForAll(shard: Shard): readonly ReplyEffect[] {
-  return shard.putOff.map((asked) => ({ ...next(shard, asked), to: asked.replyTo, request: '' }));
+export function nextForPostponed(shard: Shard): readonly ReplyEffect[] {
+  return shard.putOff.map((request) => ({
+    ...next(shard, request),
+    to: request.replyTo,
+    request: '',
+  }));
 }
 
-export function nonePostponed(): Partial<Shard> {
+export function clearPostponed(): Partial<Shard> {
   return { putOff: [] };
 }
 
 /**
  * The deliberate bug: every entry that the new node has copied is skipped, even if it has changed.
  */
-export function packWithoutChanges(shard: Shard, asked: Answerable<Migrate>): Partial<Shard> {
-  const there = versionsOn(shard, asked.range);
-  const given = Object.keys(asked.known).map((alias) => [alias, versionOf(there, alias)]);
-  return pack(shard, { ...asked, known: Object.fromEntries(given) });
+export function packWithoutChanges(shard: Shard, request: Received<Migrate>): Partial<Shard> {
+  const local = versionsOn(shard, request.range);
+  const given = Object.keys(request.known).map((alias) => [alias, getVersion(local, alias)]);
+  return pack(shard, { ...request, known: Object.fromEntries(given) });
 }
 
 /** Replies with the next entry, or with `migrated` if none is left. */
@@ -157,11 +163,11 @@ export function next(shard: Shard, { from }: { readonly from: NodeId }): ReplyEf
   const [alias] = shard.leaving[from]?.aliases ?? [];
   return alias === undefined
     ? { type: 'migrated' }
-    : { type: 'migrant', payload: { alias, ...replicaOf(shard, alias) } };
+    : { type: 'migrant', payload: { alias, ...toReplica(shard, alias) } };
 }
 
 /** "A node will not remove an entry until the peer has fully acknowledged the migration." */
-export function release(shard: Shard, { from, alias }: Answerable<Stored>): Partial<Shard> {
+export function release(shard: Shard, { from, alias }: Received<Stored>): Partial<Shard> {
   const { aliases, given } = shard.leaving[from] ?? { aliases: [], given: false };
   const left = given ? { ...shard, ...forget(shard, [alias], from) } : shard;
   // Skip entries that have since moved to another node.
@@ -169,7 +175,7 @@ export function release(shard: Shard, { from, alias }: Answerable<Stored>): Part
   return { ...left, ...leavingFor(shard, from, { aliases: due, given }) };
 }
 
-function leavingFor({ leaving }: Shard, node: NodeId, what: Leaving): Partial<Shard> {
+function leavingFor({ leaving }: Shard, node: NodeId, what: OutgoingMigration): Partial<Shard> {
   const others = without(leaving, [node]);
   return { leaving: what.aliases.length === 0 ? others : { ...others, [node]: what } };
 }
@@ -183,7 +189,7 @@ function forget(shard: Shard, aliases: readonly string[], owner: NodeId): Partia
   const foreign = aliases.filter((alias) => !isOwn(shard, alias));
   const kept = shard.replication === 1 ? [] : foreign.filter((alias) => isNewer(shard, alias));
   const copies = kept.map((alias): [string, Copy] => {
-    return [alias, { ...replicaOf(shard, alias), of: owner, old: true }];
+    return [alias, { ...toReplica(shard, alias), of: owner, old: true }];
   });
   return {
     entries: without(shard.entries, foreign),
@@ -194,43 +200,48 @@ function forget(shard: Shard, aliases: readonly string[], owner: NodeId): Partia
 
 /** True if the entry is newer than any replica of it that this node already has. */
 function isNewer({ copies, versions }: Shard, alias: string): boolean {
-  return (rowOf(copies, alias)?.version ?? 0) < versionOf(versions, alias);
+  return (getRow(copies, alias)?.version ?? 0) < getVersion(versions, alias);
 }
 
 // "At the end of each stabilization cycle, a node will check if it holds entries that its
 // successor, or its predecessor should have. If yes, it will migrate those entries."
 
 /** Returns, by neighbour, the aliases that this node does not own and is not yet sending. */
-function misplaced(shard: Shard): { readonly [node: NodeId]: readonly string[] } {
+function findMisplaced(shard: Shard): { readonly [node: NodeId]: readonly string[] } {
   if (shard.owns === null) return {};
   const found: Record<NodeId, string[]> = {};
   for (const alias of Object.keys(shard.versions).sort(compareNames)) {
-    const node = isOwn(shard, alias) ? undefined : nearer(shard, idOf(alias));
+    const node = isOwn(shard, alias) ? undefined : closerNeighbour(shard, hashToId(alias));
     if (node !== undefined && !shard.leaving[node]) (found[node] ??= []).push(alias);
   }
   return found;
 }
 
 export function markLeaving(shard: Shard): Partial<Shard> {
-  const leaving = Object.entries(misplaced(shard)).map(([node, aliases]): [NodeId, Leaving] => {
-    return [node, { aliases, given: true }];
-  });
+  const leaving = Object.entries(findMisplaced(shard)).map(
+    ([node, aliases]): [NodeId, OutgoingMigration] => {
+      return [node, { aliases, given: true }];
+    },
+  );
   return { leaving: { ...shard.leaving, ...Object.fromEntries(leaving) } };
 }
 
 export function sendMisplaced(shard: Shard): readonly Outgoing[] {
-  return Object.entries(misplaced(shard)).map(([node, [alias = '']]) =>
-    toStore(node, 'migrant', { alias, ...replicaOf(shard, alias) }),
+  return Object.entries(findMisplaced(shard)).map(([node, [alias = '']]) =>
+    toStore(node, 'migrant', { alias, ...toReplica(shard, alias) }),
   );
 }
 
 /** Returns the neighbour that owns the id, or that is closer to its owner. */
-function nearer({ owns, predecessor, successors: [next] }: Shard, id: number): NodeId | undefined {
-  const isNext = owns !== null && next && isOn({ after: owns.upto, upto: next.id }, id);
+function closerNeighbour(
+  { owns, predecessor, successors: [next] }: Shard,
+  id: number,
+): NodeId | undefined {
+  const isNext = owns !== null && next && isOnArc({ after: owns.upto, upto: next.id }, id);
   return isNext ? next.node : predecessor?.node;
 }
 
 function versionsOn({ versions }: Shard, range: Arc): Versions {
-  const own = Object.entries(versions).filter(([alias]) => isOn(range, idOf(alias)));
+  const own = Object.entries(versions).filter(([alias]) => isOnArc(range, hashToId(alias)));
   return Object.fromEntries(own);
 }

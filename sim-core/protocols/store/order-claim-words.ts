@@ -1,10 +1,10 @@
 /** Descriptions of the claims about the execution order of a client's calls. */
-import type { ClaimWords } from '../../checkers/claim.ts';
-import type { MeasureWords } from '../../checkers/measure.ts';
+import type { ClaimInfo } from '../../checkers/claim.ts';
+import type { MeasureInfo } from '../../checkers/measure.ts';
 
 const MANUAL = 'wrpme manual, Concurrency, Guarantees';
 
-export const OVERTAKEN: ClaimWords = {
+export const OVERTAKEN: ClaimInfo = {
   name: 'overtaken',
   kind: 'never',
   sentence: 'A client reads one of its older writes, although its last write was acknowledged.',
@@ -12,14 +12,14 @@ export const OVERTAKEN: ClaimWords = {
   conflict: { is: 'silent', when: 'violated' },
 };
 
-export const PROGRAM_ORDER: ClaimWords = {
+export const PROGRAM_ORDER: ClaimInfo = {
   name: 'program-order',
   kind: 'always',
   sentence: 'Each client’s calls are executed in the order in which it makes them.',
   source: `${MANUAL}: synchronous client requests are executed in order`,
 };
 
-export const EVERYBODY_LOOKS: ClaimWords = {
+export const EVERYBODY_LOOKS: ClaimInfo = {
   name: 'everybody-looks',
   kind: 'eventually',
   sentence: 'Every client has all its writes acknowledged and then reads the entry.',
@@ -27,7 +27,7 @@ export const EVERYBODY_LOOKS: ClaimWords = {
 };
 
 /** Time from the first write to the last reply. */
-export const UNTIL_ALL_WRITTEN: MeasureWords = {
+export const UNTIL_ALL_WRITTEN: MeasureInfo = {
   name: 'until-all-written',
   title: 'Time to finish all writes',
   unit: 'µs',

@@ -1,9 +1,9 @@
 /** Tests the ordering claims on handwritten histories. */
 import { describe, expect, it } from 'vitest';
 import { at } from '../../base/time.ts';
-import { judged, type Said } from '../../testing/told.ts';
-import { everybodyLooks, overtaken, programOrder, untilAllWritten } from './order-claims.ts';
-import { calls, commits, ends, reads } from './testing/told.ts';
+import { judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
+import { everybodyReads, overtaken, programOrder, untilAllWritten } from './order-claims.ts';
+import { calls, commits, ends, reads } from './testing/history-builders.ts';
 
 const first = calls('A#1', 'update', 'stock3', { content: '501' });
 const second = calls('A#2', 'update', 'stock3', { content: '502' });
@@ -11,7 +11,7 @@ const makesFirst = (version: number) => commits('A#1', 'stock3=501', version);
 const makesSecond = (version: number) => commits('A#2', 'stock3=502', version);
 
 /** Both calls are in flight together, and the second arrives first. */
-const changed = [
+const reordered = [
   first,
   second, // 0, 1
   makesSecond(1),
@@ -20,11 +20,11 @@ const changed = [
   ends('A#1'), // 4, 5
 ];
 
-const looks = (value: string) => [calls('A#3', 'get', 'stock3'), ends('A#3', value)];
+const readsBack = (value: string) => [calls('A#3', 'get', 'stock3'), ends('A#3', value)];
 
 describe('program order', () => {
   it('is violated when a call is executed before an earlier one', () => {
-    expect(judged(programOrder(), changed)).toEqual({
+    expect(judgeEvents(programOrder(), reordered)).toEqual({
       outcome: 'violated',
       sentence: "A's update to 502 was executed before its earlier update to 501.",
       witness: [0, 1, 2, 3],
@@ -34,20 +34,22 @@ describe('program order', () => {
 
   it('holds for overlapping calls that are executed in order', () => {
     const kept = [first, second, makesFirst(1), makesSecond(2), ends('A#2'), ends('A#1')];
-    expect(judged(programOrder(), kept)).toMatchObject({ outcome: 'holds', premises: 2 });
+    expect(judgeEvents(programOrder(), kept)).toMatchObject({ outcome: 'holds', premises: 2 });
   });
 
   it('ignores the order between clients, and calls that were never executed', () => {
     const other = calls('B#1', 'update', 'stock3', { content: '601' });
     const before = commits('B#1', 'stock3=601', 1);
-    expect(judged(programOrder(), [first, other, before, makesFirst(2)]).outcome).toBe('holds');
+    expect(judgeEvents(programOrder(), [first, other, before, makesFirst(2)]).outcome).toBe(
+      'holds',
+    );
     const lost = [first, second, makesSecond(1), ends('A#2'), ends('A#1', '?')];
-    expect(judged(programOrder(), lost)).toMatchObject({ outcome: 'holds', premises: 1 });
+    expect(judgeEvents(programOrder(), lost)).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 
   it('includes reads', () => {
     const get = [calls('A#2', 'get', 'stock3'), reads('A#2', 'stock3', 0)];
-    expect(judged(programOrder(), [first, ...get, makesFirst(1)]).sentence).toBe(
+    expect(judgeEvents(programOrder(), [first, ...get, makesFirst(1)]).sentence).toBe(
       "A's get was executed before its earlier update to 501.",
     );
   });
@@ -55,7 +57,7 @@ describe('program order', () => {
 
 describe('a client’s write is overtaken', () => {
   it('when the client reads one of its earlier writes', () => {
-    expect(judged(overtaken(), [...changed, ...looks('501')])).toEqual({
+    expect(judgeEvents(overtaken(), [...reordered, ...readsBack('501')])).toEqual({
       outcome: 'violated',
       sentence: 'A wrote 501 and then 502, got ok for both, and read 501.',
       witness: [0, 1, 7],
@@ -63,24 +65,24 @@ describe('a client’s write is overtaken', () => {
     });
   });
 
-  it.each<[string, readonly Said[], number]>([
-    ['when it reads its last write', [...changed, ...looks('502')], 1],
-    ['when it reads what another client wrote', [...changed, ...looks('601')], 1],
+  it.each<[string, readonly EventBuilder[], number]>([
+    ['when it reads its last write', [...reordered, ...readsBack('502')], 1],
+    ['when it reads what another client wrote', [...reordered, ...readsBack('601')], 1],
     [
       'when its last write has not been acknowledged',
-      [first, makesFirst(1), ends('A#1'), second, ...looks('501')],
+      [first, makesFirst(1), ends('A#1'), second, ...readsBack('501')],
       1,
     ],
-    ['when it has written nothing', looks('501'), 0],
+    ['when it has written nothing', readsBack('501'), 0],
   ])('but not %s', (_, story, premises) => {
-    expect(judged(overtaken(), story)).toMatchObject({ outcome: 'holds', premises });
+    expect(judgeEvents(overtaken(), story)).toMatchObject({ outcome: 'holds', premises });
   });
 });
 
 it('counts a client’s read only after all its writes', () => {
-  const claim = everybodyLooks({ A: 2 });
-  expect(judged(claim, [...changed, ...looks('501')]).outcome).toBe('holds');
-  expect(judged(claim, [first, ends('A#1'), ...looks('501')]).sentence).toBe(
+  const claim = everybodyReads({ A: 2 });
+  expect(judgeEvents(claim, [...reordered, ...readsBack('501')]).outcome).toBe('holds');
+  expect(judgeEvents(claim, [first, ends('A#1'), ...readsBack('501')]).sentence).toBe(
     'A never read the entry after all its writes.',
   );
 });
@@ -88,8 +90,8 @@ it('counts a client’s read only after all its writes', () => {
 it('measures from the first write to the last reply', () => {
   const gauge = untilAllWritten().gauge();
   const type = (index: number) => (index < 2 || index > 7 ? 'get' : 'update');
-  [...looks('501'), ...changed, ...looks('501')].forEach((said, index) =>
-    gauge.see({ ...said(index), at: at(index * 1000), type: type(index) }),
+  [...readsBack('501'), ...reordered, ...readsBack('501')].forEach((step, index) =>
+    gauge.see({ ...step(index), at: at(index * 1000), type: type(index) }),
   );
   expect(gauge.value()).toBe(5000);
 });

@@ -1,9 +1,9 @@
 /** Claims about the execution order of a client's calls, and its effect on the client's reads. */
-import { count } from '../../base/numbers-in-words.ts';
-import { aboutHistory } from '../../checkers/about-history.ts';
+import { count } from '../../base/format.ts';
+import { historyClaim } from '../../checkers/history-claim.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { POINT_FACTS, type HistoryOperation } from '../../checkers/history.ts';
-import { howLong, type Measure } from '../../checkers/measure.ts';
+import { timeBetween, type Measure } from '../../checkers/measure.ts';
 import { eachEventually } from '../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
@@ -15,7 +15,7 @@ import {
 
 /** A client's concurrent calls are ordered by their start. */
 export function programOrder(): Claim {
-  return aboutHistory(
+  return historyClaim(
     PROGRAM_ORDER,
     inProgramOrder,
     { eventKinds: ['begin', 'end', ...POINT_FACTS] },
@@ -28,8 +28,8 @@ function inProgramOrder(operations: readonly HistoryOperation[]): Judgement {
   for (const own of byClient(operations)) {
     const done = own.filter(({ point }) => point >= 0);
     calls += done.length;
-    const place = done.findIndex(({ point }, at) => point < (done[at - 1]?.point ?? -1));
-    const [before, after] = [done[place - 1], done[place]];
+    const index = done.findIndex(({ point }, at) => point < (done[at - 1]?.point ?? -1));
+    const [before, after] = [done[index - 1], done[index]];
     if (before && after) return outOfOrder(before, after, operations.length);
   }
   return holds(`${count(calls, 'call')} executed, each in its client’s order.`, calls);
@@ -40,19 +40,19 @@ function outOfOrder(
   after: HistoryOperation,
   premises: number,
 ): Judgement {
-  const [first, second] = [editOf(before), editOf(after)];
+  const [first, second] = [describeCall(before), describeCall(after)];
   const sentence = `${before.node}'s ${second} was executed before its earlier ${first}.`;
   return violated(sentence, [before.begun, after.begun, after.point, before.point], premises);
 }
 
 /** Describes a call, such as "update to 504". */
-function editOf(call: HistoryOperation): string {
-  return 'content' in call.args ? `${call.name} to ${contentOf(call)}` : call.name;
+function describeCall(call: HistoryOperation): string {
+  return 'content' in call.args ? `${call.name} to ${getContent(call)}` : call.name;
 }
 
 /** Checked from the client's view: it writes one value, then another, and reads the first. */
 export function overtaken(): Claim {
-  return aboutHistory(
+  return historyClaim(
     OVERTAKEN,
     readsOwnLast,
     { eventKinds: ['begin', 'end'] },
@@ -80,12 +80,12 @@ function readsOlder(
   found: HistoryOperation,
   last: HistoryOperation,
 ): Judgement {
-  const wrote = `${read.node} wrote ${contentOf(found)} and then ${contentOf(last)}`;
-  const sentence = `${wrote}, got ok for both, and read ${contentOf(found)}.`;
+  const wrote = `${read.node} wrote ${getContent(found)} and then ${getContent(last)}`;
+  const sentence = `${wrote}, got ok for both, and read ${getContent(found)}.`;
   return violated(sentence, [found.begun, last.begun, read.ended]);
 }
 
-function contentOf({ args }: HistoryOperation): string {
+function getContent({ args }: HistoryOperation): string {
   return String(args['content']);
 }
 
@@ -102,7 +102,7 @@ function byClient(operations: readonly HistoryOperation[]): readonly HistoryOper
 }
 
 /** @param writes number of acknowledged writes that each client needs before its read */
-export function everybodyLooks(writes: { readonly [client: string]: number }): Claim {
+export function everybodyReads(writes: { readonly [client: string]: number }): Claim {
   return eachEventually(EVERYBODY_LOOKS, Object.keys(writes), () => {
     const written = new Map<string, number>();
     return {
@@ -121,7 +121,7 @@ export function everybodyLooks(writes: { readonly [client: string]: number }): C
 
 export function untilAllWritten(): Measure {
   const isWrite = ({ type }: TraceEvent) => type === 'update';
-  return howLong(
+  return timeBetween(
     UNTIL_ALL_WRITTEN,
     (event) => event.kind === 'begin' && isWrite(event),
     (event) => event.kind === 'end' && isWrite(event),

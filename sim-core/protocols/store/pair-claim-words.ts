@@ -1,10 +1,10 @@
 /** Descriptions of the claims about two related entries. The checks are in `pair-claims.ts`. */
-import type { ClaimWords } from '../../checkers/claim.ts';
-import type { MeasureWords } from '../../checkers/measure.ts';
+import type { ClaimInfo } from '../../checkers/claim.ts';
+import type { MeasureInfo } from '../../checkers/measure.ts';
 
 const MANUAL = 'wrpme manual, Concurrency, Updating multiple entries at a time';
 
-export const TORN_PAIR_ACCEPTED: ClaimWords = {
+export const TORN_PAIR_ACCEPTED: ClaimInfo = {
   name: 'torn-pair-accepted',
   kind: 'never',
   sentence: 'A client accepts two halves as a pair, although they were never written together.',
@@ -12,7 +12,7 @@ export const TORN_PAIR_ACCEPTED: ClaimWords = {
   conflict: { is: 'silent', when: 'violated' },
 };
 
-export const MISMATCH_NOTICED: ClaimWords = {
+export const MISMATCH_NOTICED: ClaimInfo = {
   name: 'mismatch-noticed',
   kind: 'eventually',
   sentence: 'A client detects that the values it read may not match, and reads again.',
@@ -20,14 +20,14 @@ export const MISMATCH_NOTICED: ClaimWords = {
   conflict: { is: 'noticed', when: 'holds' },
 };
 
-export const READER_GETS_A_PAIR: ClaimWords = {
+export const READER_GETS_A_PAIR: ClaimInfo = {
   name: 'reader-gets-a-pair',
   kind: 'eventually',
   sentence: 'Every reader eventually accepts a pair, whether or not it matches.',
   source: 'guards against the other claims holding vacuously',
 };
 
-export const READINGS: MeasureWords = {
+export const READINGS: MeasureInfo = {
   name: 'readings',
   title: 'Reads of the pair',
   unit: 'reading',

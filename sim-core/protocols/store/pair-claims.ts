@@ -3,13 +3,13 @@
  * Each round writes the same value to both halves, and every round uses a different value.
  */
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
-import { gatherHistory } from '../../checkers/history.ts';
-import { asData, keptUntil, keysOf } from '../../checkers/kept.ts';
-import { atEach } from '../../checkers/look.ts';
-import { howMany, type Measure } from '../../checkers/measure.ts';
-import { eventually, notYet } from '../../checkers/progress/eventually.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { createHistoryRecorder } from '../../checkers/history.ts';
+import { serializeState, stateUntilDecided, toKeySet } from '../../checkers/monitor-state.ts';
+import { statelessObserver } from '../../checkers/observer.ts';
+import { eventCount, type Measure } from '../../checkers/measure.ts';
+import { eventually, judgeMissing } from '../../checkers/progress/eventually.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
+import { count } from '../../base/format.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   MISMATCH_NOTICED,
@@ -25,27 +25,27 @@ export function tornPairAccepted(): Claim {
     ...TORN_PAIR_ACCEPTED,
     memory: { eventKinds: ['believes'] },
     monitor() {
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       /** The event at which each client last read each value. */
       const read = new Map<string, number>();
       let pairs = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const get = history.see(event);
           if (get) read.set(`${get.node} ${String(get.value)}`, event.index);
-          const pair = pairTaken(event);
+          const pair = getAcceptedPair(event);
           if (!pair) return;
           pairs++;
           const [car, motorbike] = pair;
           if (car === motorbike) return;
           const halves = pair.flatMap((half) => read.get(`${event.node} ${half}`) ?? []);
           const sentence = `${event.node} accepted a ${car} and a ${motorbike} as a pair.`;
-          broken ??= violated(sentence, inOrder([...halves, event.index]));
+          violation ??= violated(sentence, toWitness([...halves, event.index]));
         },
-        state: () => keptUntil(broken, null),
+        state: () => stateUntilDecided(violation, null),
         verdict() {
-          if (broken) return { ...broken, premises: pairs };
+          if (violation) return { ...violation, premises: pairs };
           const sentence = `${count(pairs, 'pair')} accepted, none torn.`;
           return holds(pairs === 0 ? 'No client accepted a pair.' : sentence, pairs);
         },
@@ -55,11 +55,11 @@ export function tornPairAccepted(): Claim {
 }
 
 export function mismatchNoticed(): Claim {
-  const shown = atEach(['noticed'], (event) => {
-    if (!isDoubted(event)) return null;
+  const evidence = statelessObserver(['noticed'], (event) => {
+    if (!isDiscarded(event)) return null;
     return holds(`${event.node} saw a possible mismatch and read again.`, 1, [event.index]);
   });
-  return eventually(MISMATCH_NOTICED, shown, 'Every reader accepted its first read.');
+  return eventually(MISMATCH_NOTICED, evidence, 'Every reader accepted its first read.');
 }
 
 /** @param readers the clients that must accept a pair */
@@ -71,14 +71,14 @@ export function readerGetsAPair(readers: readonly string[]): Claim {
       const taken = new Map<string, number>();
       return {
         see(event) {
-          if (pairTaken(event)) taken.set(event.node, event.index);
+          if (getAcceptedPair(event)) taken.set(event.node, event.index);
         },
-        state: () => asData(keysOf(taken)),
+        state: () => serializeState(toKeySet(taken)),
         verdict(run) {
-          const witness = inOrder(taken.values());
+          const witness = toWitness(taken.values());
           const others = readers.filter((reader) => !taken.has(reader));
           if (others.length === 0) return holds('Every reader got a pair.', taken.size, witness);
-          return notYet(`${others.join(' and ')} never got a pair.`, run, { witness });
+          return judgeMissing(`${others.join(' and ')} never got a pair.`, run, { witness });
         },
       };
     },
@@ -87,14 +87,14 @@ export function readerGetsAPair(readers: readonly string[]): Claim {
 
 /** Counts discarded reads too. */
 export function readings(): Measure {
-  return howMany(READINGS, (event) => pairTaken(event) !== null || isDoubted(event));
+  return eventCount(READINGS, (event) => getAcceptedPair(event) !== null || isDiscarded(event));
 }
 
-function isDoubted(event: TraceEvent): boolean {
-  return stated(event, 'noticed')?.about === THE_PAIR;
+function isDiscarded(event: TraceEvent): boolean {
+  return readFact(event, 'noticed')?.about === THE_PAIR;
 }
 
-function pairTaken(event: TraceEvent): Pair | null {
-  const believes = stated(event, 'believes');
+function getAcceptedPair(event: TraceEvent): Pair | null {
+  const believes = readFact(event, 'believes');
   return believes?.about === THE_PAIR ? (believes.value as unknown as Pair) : null;
 }

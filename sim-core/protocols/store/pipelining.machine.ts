@@ -14,7 +14,7 @@
  * Threads also share this part. "All API are thread safe", so concurrent calls do not interfere and
  * each thread gets its own reply.
  */
-import { call, chartOf, open, update } from '../../kernel/chart.ts';
+import { call, defineMachine, open, update } from '../../kernel/machine.ts';
 import type { Open, PartCall } from '../../kernel/effects.ts';
 import type { ProgramCall } from './messages.ts';
 
@@ -24,17 +24,17 @@ type Pipeline = {
 };
 
 /** A call from the program or from one of several threads. */
-type Called = ProgramCall & { readonly from: string };
+type IncomingCall = ProgramCall & { readonly from: string };
 
-const pipeline = chartOf<Pipeline, Called>()();
+const pipeline = defineMachine<Pipeline, IncomingCall>()();
 
-export function pipeliningChart() {
+export function pipeliningMachine() {
   return pipeline.createMachine({
     id: 'store',
     context: { calls: 0 },
     initial: 'serving',
     states: {
-      serving: { on: { invoke: { actions: [update(count), open(handle), call(handOn)] } } },
+      serving: { on: { invoke: { actions: [update(count), open(handle), call(forwardCall)] } } },
     },
   });
 }
@@ -47,7 +47,7 @@ function handle({ calls }: Pipeline): Open {
   return { part: 'handle', key: String(calls) };
 }
 
-function handOn({ calls }: Pipeline, { request, from }: Called): PartCall {
+function forwardCall({ calls }: Pipeline, { request, from }: IncomingCall): PartCall {
   const payload = from === 'program' ? { request } : { request, caller: from };
   return { part: `handle#${calls}`, type: 'invoke', payload };
 }

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import type { LinkKind } from '../../network/rules.ts';
-import { inShort, watch } from '../../testing/tiny.ts';
+import { formatEvents, runTiny } from '../../testing/tiny.ts';
 import { storeServer, tickingClient } from './index.ts';
 
 const prices = ['501', '502', '503'];
@@ -11,7 +11,7 @@ const prices = ['501', '502', '503'];
 function run(waits: boolean, links: LinkKind, seed = 1) {
   const ticker = { alias: 'stock3', prices, waits, think: 0, gap: ms(1) };
   const latency = { shape: 'uniform', low: ms(5), high: ms(50) } as const;
-  return watch({
+  return runTiny({
     nodes: [tickingClient('A', 'server', ticker), storeServer('server', {})],
     network: { links, rules: [{ type: 'latency', latency }] },
     seed,
@@ -33,7 +33,7 @@ it('has all its writes in flight at once, each with its own id and handle', () =
 
 it('has one call in flight at a time if it waits', () => {
   const { events } = run(true, 'unordered');
-  expect(inShort(events, 'begin', 'end').map((words) => words.split(' ')[2])).toEqual(
+  expect(formatEvents(events, 'begin', 'end').map((words) => words.split(' ')[2])).toEqual(
     [1, 2, 3, 4].flatMap(() => ['begin', 'end']),
   );
 });

@@ -7,11 +7,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeSpec, Part } from '../../kernel/part.ts';
 import type { TraceEvent } from '../../kernel/event.ts';
-import { runBuilt } from '../../run/run.ts';
+import { runCluster } from '../../run/run.ts';
 import { hiveClient, hiveNode, type HiveOptions } from './hive.ts';
 import { storeClient, storeServer } from './index.ts';
 import type { StoreRequest } from './messages.ts';
-import { errands } from './programs/errands.ts';
+import { scriptedCalls } from './programs/scripted-calls.ts';
 import { plainStore } from './testing/plain-store.ts';
 
 const options = { numRuns: 60 };
@@ -21,9 +21,9 @@ const CONTENTS = { car: 'a', bike: 'b', constructor: 'c' };
 const server = [storeServer('server', CONTENTS)];
 
 /** The server nodes, and a factory for their client. */
-type World = readonly [nodes: readonly NodeSpec[], client: (program: Part) => NodeSpec];
+type Setup = readonly [nodes: readonly NodeSpec[], client: (program: Part) => NodeSpec];
 
-describe.each<[string, World]>([
+describe.each<[string, Setup]>([
   ['a single server', [server, (program) => storeClient('A', 'server', [program])]],
   ['a hive of three', hiveOfThree({})],
   ['a hive of three with replicas', hiveOfThree({ replication: 2 })],
@@ -34,24 +34,24 @@ describe.each<[string, World]>([
       fc.property(fc.array(request(), { minLength: 1, maxLength: 25 }), (requests) => {
         const plain = plainStore(CONTENTS);
         const expected = requests.map((one) => plain.call(one));
-        const told = play([...nodes, client(programOf(requests))]);
-        expect(told.answers).toEqual(expected);
-        expect(told.held).toEqual(plain.held);
+        const actual = play([...nodes, client(createProgram(requests))]);
+        expect(actual.answers).toEqual(expected);
+        expect(actual.held).toEqual(plain.held);
       }),
       options,
     );
   });
 });
 
-function hiveOfThree(how: Partial<HiveOptions>): World {
+function hiveOfThree(how: Partial<HiveOptions>): Setup {
   const founders = ['N1', 'N2', 'N3'];
   const hive = { founders, contents: CONTENTS, ...how };
   const client = (program: Part) => hiveClient('A', program, { nodes: ['N2'] });
   return [founders.map((name) => hiveNode(name, hive)), client];
 }
 
-function programOf(requests: readonly StoreRequest[]): Part {
-  return errands(requests.map((one) => ({ after: { low: 0, high: 0 }, request: one })));
+function createProgram(requests: readonly StoreRequest[]): Part {
+  return scriptedCalls(requests.map((one) => ({ after: { low: 0, high: 0 }, request: one })));
 }
 
 /** Returns the client's replies and the values committed to each entry, in order. */
@@ -59,14 +59,14 @@ function play(nodes: readonly NodeSpec[]) {
   const answers: unknown[] = [];
   const held = new Map<string, unknown[]>();
   const see = ({ kind, type, data }: TraceEvent) => {
-    const said = (data ?? {}) as Partial<Record<string, string>>;
-    const { key = '', value = null, error = null } = said;
+    const fields = (data ?? {}) as Partial<Record<string, string>>;
+    const { key = '', value = null, error = null } = fields;
     if (kind === 'end') answers.push({ error, content: value });
     if (kind === 'fact' && type === 'committed') held.set(key, [...(held.get(key) ?? []), value]);
   };
   const built = { nodes, network: NETWORK, script: [], claims: [], ends: 60_000_000 };
   const spec = { scenario: '', variant: '', parameters: {}, seed: 1, interventions: [] };
-  runBuilt(built, spec, { recorder: { event: see } });
+  runCluster(built, spec, { recorder: { event: see } });
   return { answers, held };
 }
 

@@ -1,7 +1,7 @@
 /** Description of the claim about producers and a consumer. */
-import type { ClaimWords } from '../../checkers/claim.ts';
+import type { ClaimInfo } from '../../checkers/claim.ts';
 
-export const EVERY_CHANGE_ARRIVES: ClaimWords = {
+export const EVERY_CHANGE_ARRIVES: ClaimInfo = {
   name: 'every-change-arrives',
   kind: 'eventually',
   sentence: 'A consumer eventually reads every acknowledged change.',

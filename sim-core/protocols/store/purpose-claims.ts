@@ -1,6 +1,6 @@
 /** A claim about producers and a consumer. */
-import { count } from '../../base/numbers-in-words.ts';
-import { aboutHistory } from '../../checkers/about-history.ts';
+import { count } from '../../base/format.ts';
+import { historyClaim } from '../../checkers/history-claim.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import type { HistoryOperation } from '../../checkers/history.ts';
 import { EVERY_CHANGE_ARRIVES } from './purpose-claim-words.ts';
@@ -10,7 +10,7 @@ import { EVERY_CHANGE_ARRIVES } from './purpose-claim-words.ts';
  * @param changes the substrings that producers write to some entry, each once
  */
 export function everyChangeArrives(consumer: string, changes: readonly string[]): Claim {
-  return aboutHistory(EVERY_CHANGE_ARRIVES, (operations) => {
+  return historyClaim(EVERY_CHANGE_ARRIVES, (operations) => {
     const reads = operations.filter(({ node, name, outcome }) => {
       return node === consumer && name === 'get' && outcome === 'ok';
     });

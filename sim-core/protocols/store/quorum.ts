@@ -12,24 +12,24 @@ import { parseAddress } from '../../base/names.ts';
 import type { Outgoing, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact, OnBehalf } from '../../kernel/facts.ts';
 import type { Migrant, Replicate, Replicated } from './hive-messages.ts';
-import type { Answerable, StoreRequest } from './messages.ts';
+import type { Received, StoreRequest } from './messages.ts';
 import { isOutdated } from './migration.ts';
-import { followersOf } from './replicas.ts';
-import { apply, outcome, rowOf, stated, versionOf } from './rules.ts';
+import { getFollowers } from './replicas.ts';
+import { apply, outcome, getRow, callFacts, getVersion } from './rules.ts';
 import { isOwn, NO_VOTES, toStore, type Copy, type Proposal, type Shard } from './shard.ts';
 
 // Rules of the entry's owner.
 
 /** True if too few nodes are reachable to form a majority. */
 export function isMinority(shard: Shard): boolean {
-  return !isMajority(shard, followersOf(shard).length);
+  return !isMajority(shard, getFollowers(shard).length);
 }
 
 export function isProposed({ voting }: Shard, { alias }: StoreRequest): boolean {
   return voting?.proposed.some(({ call }) => call.alias === alias) ?? false;
 }
 
-export function propose(shard: Shard, call: Answerable<StoreRequest>): Partial<Shard> {
+export function propose(shard: Shard, call: Received<StoreRequest>): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
   const proposal = { call, version: nextVersion(shard, call), by: [] };
   return { voting: { proposed: [...proposed, proposal], accepted } };
@@ -39,22 +39,22 @@ export function askForVotes(shard: Shard, request: StoreRequest): readonly Outgo
   const content = outcome(shard, request).becomes ?? null;
   const entries = { [request.alias]: { content, version: nextVersion(shard, request) } };
   const proposal = { entries, all: false, range: null };
-  return followersOf(shard).map((node) => toStore(node, 'replicate', proposal));
+  return getFollowers(shard).map((node) => toStore(node, 'replicate', proposal));
 }
 
 function nextVersion({ versions }: Shard, { alias }: StoreRequest): number {
-  return versionOf(versions, alias) + 1;
+  return getVersion(versions, alias) + 1;
 }
 
 /** True if this vote gives a write its majority. */
-export function isChosen(shard: Shard, vote: Answerable<Replicated>): boolean {
-  const proposal = meant(shard, vote);
+export function isChosen(shard: Shard, vote: Received<Replicated>): boolean {
+  const proposal = findProposal(shard, vote);
   return proposal !== undefined && isMajority(shard, new Set([...proposal.by, vote.from]).size);
 }
 
-export function countVote(shard: Shard, vote: Answerable<Replicated>): Partial<Shard> {
+export function countVote(shard: Shard, vote: Received<Replicated>): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
-  const chosen = meant(shard, vote);
+  const chosen = findProposal(shard, vote);
   const counted = proposed.map((one) => {
     return one === chosen ? { ...one, by: [...one.by, vote.from] } : one;
   });
@@ -63,25 +63,28 @@ export function countVote(shard: Shard, vote: Answerable<Replicated>): Partial<S
 
 // A chosen write is executed like any other call.
 
-export function choosing(shard: Shard, vote: Answerable<Replicated>): readonly (Fact & OnBehalf)[] {
-  const call = meant(shard, vote)?.call;
-  return call ? stated(shard, call).map((fact) => ({ ...fact, for: call.request })) : [];
+export function chosenFacts(
+  shard: Shard,
+  vote: Received<Replicated>,
+): readonly (Fact & OnBehalf)[] {
+  const call = findProposal(shard, vote)?.call;
+  return call ? callFacts(shard, call).map((fact) => ({ ...fact, for: call.request })) : [];
 }
 
-export function choose(shard: Shard, vote: Answerable<Replicated>): Partial<Shard> {
-  const call = meant(shard, vote)?.call;
+export function choose(shard: Shard, vote: Received<Replicated>): Partial<Shard> {
+  const call = findProposal(shard, vote)?.call;
   return call ? apply(shard, call) : {};
 }
 
-export function answerChosen(shard: Shard, vote: Answerable<Replicated>): readonly ReplyEffect[] {
-  const call = meant(shard, vote)?.call;
+export function replyChosen(shard: Shard, vote: Received<Replicated>): readonly ReplyEffect[] {
+  const call = findProposal(shard, vote)?.call;
   if (!call || shard.answer === null) return [];
   return [{ type: 'reply', payload: shard.answer, to: call.replyTo, request: call.request }];
 }
 
-export function closeVote(shard: Shard, vote: Answerable<Replicated>): Partial<Shard> {
+export function closeVote(shard: Shard, vote: Received<Replicated>): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
-  const chosen = meant(shard, vote);
+  const chosen = findProposal(shard, vote);
   return { voting: { proposed: proposed.filter((one) => one !== chosen), accepted } };
 }
 
@@ -100,7 +103,7 @@ export function dropProposals(shard: Shard): Partial<Shard> {
 }
 
 /** Rejects proposals whose version was chosen elsewhere for another write. Clients may retry. */
-export function refuseOthers(shard: Shard, migrant: Migrant): readonly ReplyEffect[] {
+export function rejectOthers(shard: Shard, migrant: Migrant): readonly ReplyEffect[] {
   if (isOutdated(shard, migrant)) return [];
   const others = (shard.voting?.proposed ?? []).filter(({ call }) => {
     return call.alias === migrant.alias && outcome(shard, call).becomes !== migrant.content;
@@ -111,7 +114,7 @@ export function refuseOthers(shard: Shard, migrant: Migrant): readonly ReplyEffe
   });
 }
 
-function meant({ voting }: Shard, { versions }: Replicated): Proposal | undefined {
+function findProposal({ voting }: Shard, { versions }: Replicated): Proposal | undefined {
   return voting?.proposed.find(({ call, version }) => versions[call.alias] === version);
 }
 
@@ -121,11 +124,11 @@ function isMajority({ replication }: Shard, others: number): boolean {
 
 // Rules of the other nodes.
 
-export function accept(shard: Shard, { from, entries }: Answerable<Replicate>): Partial<Shard> {
+export function accept(shard: Shard, { from, entries }: Received<Replicate>): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
   const news = Object.entries(entries).filter(([alias, { version }]) => {
-    const known = rowOf(accepted, alias)?.version ?? 0;
-    return Math.max(known, versionOf(shard.versions, alias)) < version;
+    const known = getRow(accepted, alias)?.version ?? 0;
+    return Math.max(known, getVersion(shard.versions, alias)) < version;
   });
   const copies = news.map(([alias, replica]): [string, Copy] => [alias, { ...replica, of: from }]);
   const votes = news.map(([alias, { version }]) => [alias, { version, of: from }] as const);
@@ -135,9 +138,9 @@ export function accept(shard: Shard, { from, entries }: Answerable<Replicate>): 
   };
 }
 
-export function vote({ voting }: Shard, { from, entries }: Answerable<Replicate>): ReplyEffect {
+export function vote({ voting }: Shard, { from, entries }: Received<Replicate>): ReplyEffect {
   const given = Object.entries(entries).filter(([alias, { version }]) => {
-    const accepted = rowOf(voting?.accepted ?? {}, alias);
+    const accepted = getRow(voting?.accepted ?? {}, alias);
     return accepted?.version === version && accepted.of === from;
   });
   const versions = Object.fromEntries(given.map(([alias, { version }]) => [alias, version]));

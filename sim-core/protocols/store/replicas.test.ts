@@ -1,7 +1,7 @@
 /** Tests cases that stories and random runs rarely reach. `car` has id 63,993, and N1 owns it. */
 import { describe, expect, it } from 'vitest';
-import { answersDue, dropAnswers } from './replicas.ts';
-import { initialShard, place, type Held, type Shard } from './shard.ts';
+import { dueReplies, dropReplies } from './replicas.ts';
+import { initialShard, setPosition, type HeldReply, type Shard } from './shard.ts';
 
 const owns = { after: 50_000, upto: 10_000 };
 const successors = [
@@ -30,18 +30,18 @@ function shard(version: number, more: Partial<Shard>): Shard {
 
 describe('a held reply', () => {
   const answer = { error: null, content: null };
-  const held: Held[] = [{ to: 'A', request: 'A#1', alias: 'car', version: 2, answer }];
+  const held: HeldReply[] = [{ to: 'A', request: 'A#1', alias: 'car', version: 2, answer }];
 
   it.each([
     ['a follower lacks the entry', { N2: { car: 2 }, N3: { car: 1 } }, 0],
     ['all followers have it', { N2: { car: 2 }, N3: { car: 2 } }, 1],
-  ])('is sent only once the entry is replicated: %s', (_, replicated, answers) => {
-    expect(answersDue(shard(2, { held, replicated }))).toHaveLength(answers);
+  ])('is sent only once the entry is replicated: %s', (_, replicated, replies) => {
+    expect(dueReplies(shard(2, { held, replicated }))).toHaveLength(replies);
   });
 
   it('is kept while the node seeks a neighbour, and dropped if the owner changes', () => {
-    expect(dropAnswers(shard(2, { held, owns: null })).held).toEqual(held);
-    expect(dropAnswers(shard(2, { held, owns: { after: 10_000, upto: 50_000 } })).held).toEqual([]);
+    expect(dropReplies(shard(2, { held, owns: null })).held).toEqual(held);
+    expect(dropReplies(shard(2, { held, owns: { after: 10_000, upto: 50_000 } })).held).toEqual([]);
   });
 });
 
@@ -50,7 +50,7 @@ it.each([
   ['a newer replica becomes the entry', 3, 'sedan'],
 ])('when a node takes over an entry: %s', (_, version, content) => {
   const copies = { car: { content: 'sedan', version, of: 'N4' } };
-  const { entries, copies: left } = place(shard(2, { owns: null, copies }), placed);
+  const { entries, copies: left } = setPosition(shard(2, { owns: null, copies }), placed);
   expect(entries?.['car']?.content).toBe(content);
   expect(left).toEqual({});
 });

@@ -4,32 +4,32 @@
  * owner executes a call immediately, and holds back any reply that reveals a version that one of
  * its followers does not have yet.
  */
-import { idOf, isOn } from '../../base/circle.ts';
+import { hashToId, isOnArc } from '../../base/circle.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
 import type { Outgoing, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { Migrant, Replicate, Replicated, Versions } from './hive-messages.ts';
-import type { Answerable, StoreRequest } from './messages.ts';
-import { changes, rowOf, versionOf, without } from './rules.ts';
-import { isOwn, replicaOf, toStore, type Copy, type Held, type Shard } from './shard.ts';
+import type { Received, StoreRequest } from './messages.ts';
+import { changes, getRow, getVersion, without } from './rules.ts';
+import { isOwn, toReplica, toStore, type Copy, type HeldReply, type Shard } from './shard.ts';
 
 // Rules of the owner.
 
-export function followersOf({ successors, replication }: Shard): NodeId[] {
+export function getFollowers({ successors, replication }: Shard): NodeId[] {
   return successors.slice(0, replication - 1).map(({ node }) => node);
 }
 
 /** True if the reply must wait: the call changes the entry, or sees an unreplicated change. */
 export function mustWait(shard: Shard, request: StoreRequest): boolean {
-  if (followersOf(shard).length === 0) return false;
+  if (getFollowers(shard).length === 0) return false;
   const isChanging = shard.held.some(({ alias }) => alias === request.alias);
   return isChanging || changes(shard, request);
 }
 
 /** Sends the entry's current state, or its removal, to the followers that lack it. */
 export function replicate(shard: Shard, { alias }: StoreRequest): readonly Outgoing[] {
-  const due = followersOf(shard).filter((node) => !has(shard, node, alias));
-  const change = { entries: replicasOf(shard, [alias]), all: false, range: null };
+  const due = getFollowers(shard).filter((node) => !has(shard, node, alias));
+  const change = { entries: getReplicas(shard, [alias]), all: false, range: null };
   return due.map((node) => toStore(node, 'replicate', change));
 }
 
@@ -39,11 +39,11 @@ export function replicate(shard: Shard, { alias }: StoreRequest): readonly Outgo
  */
 export function replicateAll(shard: Shard): readonly Outgoing[] {
   const own = Object.keys(shard.versions).filter((alias) => isOwn(shard, alias));
-  const due = followersOf(shard).filter((node) => {
+  const due = getFollowers(shard).filter((node) => {
     const isNew = shard.moved || !shard.replicated[node];
     return isNew || own.some((alias) => !has(shard, node, alias));
   });
-  const everything = { entries: replicasOf(shard, own), all: true, range: shard.owns };
+  const everything = { entries: getReplicas(shard, own), all: true, range: shard.owns };
   const nothing = { entries: {}, all: true, range: null };
   return [
     ...due.map((node) => toStore(node, 'replicate', everything)),
@@ -56,59 +56,59 @@ export function markReplicated(shard: Shard): Partial<Shard> {
 }
 
 function formerFollowers(shard: Shard): NodeId[] {
-  const followers = followersOf(shard);
-  const told = Object.keys(shard.replicated).sort(compareNames);
-  return told.filter((node) => !followers.includes(node));
+  const followers = getFollowers(shard);
+  const received = Object.keys(shard.replicated).sort(compareNames);
+  return received.filter((node) => !followers.includes(node));
 }
 
 /** Records what a follower has. A former follower with no replicas left is forgotten. */
 export function confirm(
   shard: Shard,
-  { from, versions, all }: Answerable<Replicated>,
+  { from, versions, all }: Received<Replicated>,
 ): Partial<Shard> {
-  const there = { ...(all ? {} : shard.replicated[from]), ...versions };
+  const remote = { ...(all ? {} : shard.replicated[from]), ...versions };
   const others = without(shard.replicated, [from]);
-  const isDone = Object.keys(there).length === 0 && !followersOf(shard).includes(from);
-  return { replicated: isDone ? others : { ...others, [from]: there } };
+  const isDone = Object.keys(remote).length === 0 && !getFollowers(shard).includes(from);
+  return { replicated: isDone ? others : { ...others, [from]: remote } };
 }
 
 /**
  * Forgets the followers' versions of a migrated entry, which may differ from theirs despite an
  * equal version. The node that sent it still has a replica.
  */
-export function forgetVersions(shard: Shard, { from, alias }: Answerable<Migrant>): Partial<Shard> {
+export function forgetVersions(shard: Shard, { from, alias }: Received<Migrant>): Partial<Shard> {
   if (shard.replication === 1) return {};
   const rows = Object.entries({ [from]: {}, ...shard.replicated });
-  const others = rows.map(([node, there]): [NodeId, Versions] => [node, without(there, [alias])]);
+  const others = rows.map(([node, remote]): [NodeId, Versions] => [node, without(remote, [alias])]);
   return { replicated: Object.fromEntries(others) };
 }
 
 function has({ replicated, versions }: Shard, node: NodeId, alias: string): boolean {
-  return versionOf(versions, alias) <= versionOf(replicated[node] ?? {}, alias);
+  return getVersion(versions, alias) <= getVersion(replicated[node] ?? {}, alias);
 }
 
-function replicasOf(shard: Shard, aliases: readonly string[]): Replicate['entries'] {
-  return Object.fromEntries(aliases.map((alias) => [alias, replicaOf(shard, alias)]));
+function getReplicas(shard: Shard, aliases: readonly string[]): Replicate['entries'] {
+  return Object.fromEntries(aliases.map((alias) => [alias, toReplica(shard, alias)]));
 }
 
 // Holds back the current reply.
 
 export function hold(
   shard: Shard,
-  { alias, request, replyTo }: Answerable<StoreRequest>,
+  { alias, request, replyTo }: Received<StoreRequest>,
 ): Partial<Shard> {
   const { held, answer } = shard;
   if (answer === null) return {};
   return {
     held: [
       ...held,
-      { to: replyTo, request, alias, version: versionOf(shard.versions, alias), answer },
+      { to: replyTo, request, alias, version: getVersion(shard.versions, alias), answer },
     ],
   };
 }
 
 /** Returns the held replies whose version every follower has. */
-export function answersDue(shard: Shard): readonly Outgoing[] {
+export function dueReplies(shard: Shard): readonly Outgoing[] {
   return shard.held
     .filter((held) => isDue(shard, held))
     .map(({ to, request, answer }) => ({ to, request, type: 'reply', payload: answer }));
@@ -117,26 +117,32 @@ export function answersDue(shard: Shard): readonly Outgoing[] {
 /**
  * Drops sent replies, and those for entries that another node now owns. Their outcome is unknown.
  */
-export function dropAnswers(shard: Shard): Partial<Shard> {
+export function dropReplies(shard: Shard): Partial<Shard> {
   const isMine = (alias: string) => shard.owns === null || isOwn(shard, alias);
   return { held: shard.held.filter((held) => isMine(held.alias) && !isDue(shard, held)) };
 }
 
-function isDue(shard: Shard, { alias, version }: Held): boolean {
-  const there = followersOf(shard).map((node) => shard.replicated[node] ?? {});
-  return isOwn(shard, alias) && there.every((versions) => version <= versionOf(versions, alias));
+function isDue(shard: Shard, { alias, version }: HeldReply): boolean {
+  const remote = getFollowers(shard).map((node) => shard.replicated[node] ?? {});
+  return isOwn(shard, alias) && remote.every((versions) => version <= getVersion(versions, alias));
 }
 
 // Rules of a follower.
 
 /** "Replicas are always overwritten in favour of the original", unless the message is outdated. */
-export function keep(shard: Shard, { from, entries, all }: Answerable<Replicate>): Partial<Shard> {
+export function storeReplicas(
+  shard: Shard,
+  { from, entries, all }: Received<Replicate>,
+): Partial<Shard> {
   const others = Object.entries(shard.copies).filter(([, { of }]) => !(all && of === from));
   const kept = Object.fromEntries(others);
-  const told = Object.entries(entries).filter(([alias, { version }]) => {
-    return !isOwn(shard, alias) && (rowOf(kept, alias)?.version ?? 0) <= version;
+  const received = Object.entries(entries).filter(([alias, { version }]) => {
+    return !isOwn(shard, alias) && (getRow(kept, alias)?.version ?? 0) <= version;
   });
-  const copies = told.map(([alias, replica]): [string, Copy] => [alias, { ...replica, of: from }]);
+  const copies = received.map(([alias, replica]): [string, Copy] => [
+    alias,
+    { ...replica, of: from },
+  ]);
   return { copies: { ...kept, ...Object.fromEntries(copies) } };
 }
 
@@ -146,10 +152,12 @@ export function keep(shard: Shard, { from, entries, all }: Answerable<Replicate>
  */
 export function returnNewer(
   { copies }: Shard,
-  { from, entries, range }: Answerable<Replicate>,
+  { from, entries, range }: Received<Replicate>,
 ): readonly Outgoing[] {
   const isNews = (alias: string, { version }: Copy) =>
-    range !== null && isOn(range, idOf(alias)) && (rowOf(entries, alias)?.version ?? 0) < version;
+    range !== null &&
+    isOnArc(range, hashToId(alias)) &&
+    (getRow(entries, alias)?.version ?? 0) < version;
   return Object.entries(copies)
     .sort(([one], [other]) => compareNames(one, other))
     .filter(([alias, copy]) => isNews(alias, copy))
@@ -159,7 +167,7 @@ export function returnNewer(
 /**
  * Does not confirm entries that this node considers its own. The sender has not heard of that yet.
  */
-export function confirmKept(shard: Shard, { entries, all }: Replicate): ReplyEffect {
+export function confirmStored(shard: Shard, { entries, all }: Replicate): ReplyEffect {
   const kept = Object.entries(entries).filter(([alias]) => !isOwn(shard, alias));
   const versions: Versions = Object.fromEntries(
     kept.map(([alias, { version }]) => [alias, version]),
@@ -171,7 +179,7 @@ export function confirmKept(shard: Shard, { entries, all }: Replicate): ReplyEff
 
 /** "Replicas become readable after restabilisation", that is, once the owner has resent them. */
 export function hasReplica(shard: Shard, request: StoreRequest): boolean {
-  return hasAnyReplica(shard, request) && rowOf(shard.copies, request.alias)?.old !== true;
+  return hasAnyReplica(shard, request) && getRow(shard.copies, request.alias)?.old !== true;
 }
 
 /** The deliberate bug: a replica restored from disk after a restart counts as current. */
@@ -180,20 +188,20 @@ export function hasAnyReplica(shard: Shard, { alias }: StoreRequest): boolean {
 }
 
 function replicaFor({ copies }: Shard, alias: string): string | null {
-  return rowOf(copies, alias)?.content ?? null;
+  return getRow(copies, alias)?.content ?? null;
 }
 
 export function replicaRead(
   shard: Shard,
-  { alias, request }: Answerable<StoreRequest>,
+  { alias, request }: Received<StoreRequest>,
 ): readonly Fact[] {
-  const version = rowOf(shard.copies, alias)?.version ?? 0;
+  const version = getRow(shard.copies, alias)?.version ?? 0;
   return [
     { fact: 'executed', request },
     { fact: 'read', key: alias, version },
   ];
 }
 
-export function answerFromReplica(shard: Shard, { alias }: StoreRequest): ReplyEffect {
+export function replyFromReplica(shard: Shard, { alias }: StoreRequest): ReplyEffect {
   return { type: 'reply', payload: { error: null, content: replicaFor(shard, alias) } };
 }

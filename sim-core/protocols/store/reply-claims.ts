@@ -3,62 +3,67 @@ import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type Monitor,
 } from '../../checkers/claim.ts';
-import { gatherHistory, type HistoryOperation } from '../../checkers/history.ts';
-import { byKey, keptUntil, keysOf } from '../../checkers/kept.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../checkers/history.ts';
+import { projectMap, stateUntilDecided, toKeySet } from '../../checkers/monitor-state.ts';
 import { eachEventually } from '../../checkers/progress/eventually.ts';
-import { Requests } from '../../checkers/requests.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { Authors, clientOf, type LastWrite } from './authors.ts';
+import { RequestLedger } from '../../checkers/requests.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
+import { count } from '../../base/format.ts';
+import { Authors, getClient, type LastWrite } from './authors.ts';
 import {
   CLIENT_KNOWS_IN_THE_END,
-  EVERYBODY_HEARS,
+  EVERYBODY_IS_ANSWERED,
   NO_REPLY_IS_NO_FAILURE,
   RETRY_UNDOES_ANOTHER,
   TOLD_EXISTS_BY_OWN_PUT,
 } from './reply-claim-words.ts';
 
 /** Also used for the same mistake with a lock or a seat. */
-export function refusedByOwnPut(words: ClaimWords = TOLD_EXISTS_BY_OWN_PUT): Claim {
+export function refusedByOwnPut(words: ClaimInfo = TOLD_EXISTS_BY_OWN_PUT): Claim {
   return {
     ...words,
     memory: { eventKinds: ['begin', 'end', 'committed', 'executed'] },
     monitor() {
       const authors = new Authors();
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       /** The entry's last write at the time each request was executed. */
       const found = new Map<string, LastWrite | undefined>();
-      let refusals = 0;
-      let broken: Judgement | null = null;
+      let rejections = 0;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           authors.see(event);
           const put = history.see(event);
-          const executed = stated(event, 'executed');
+          const executed = readFact(event, 'executed');
           if (executed) {
-            const asked = history.operations.find(({ request }) => request === executed.request);
-            found.set(executed.request, asked && authors.of(asked.key));
+            const call = history.operations.find(({ request }) => request === executed.request);
+            found.set(executed.request, call && authors.of(call.key));
           }
           if (put?.error !== 'alias_already_exists') return;
-          refusals++;
+          rejections++;
           const { node, key, request } = put;
           const own = found.get(request);
           if (own?.by !== node) return;
           const sentence = `${node}'s put of ${key} was rejected because of its own earlier put.`;
-          broken ??= violated(sentence, [own.event, event.index]);
+          violation ??= violated(sentence, [own.event, event.index]);
         },
         state: () => {
           const keys = new Map(history.operations.map(({ request, key }) => [request, key]));
-          return keptUntil(broken, [authors, history, keys, byKey(found, (write) => write?.by)]);
+          return stateUntilDecided(violation, [
+            authors,
+            history,
+            keys,
+            projectMap(found, (write) => write?.by),
+          ]);
         },
         verdict() {
-          if (broken) return { ...broken, premises: refusals };
-          const sentence = `${count(refusals, 'put')} rejected, none by the client’s own put.`;
-          return holds(refusals === 0 ? 'No put was rejected.' : sentence, refusals);
+          if (violation) return { ...violation, premises: rejections };
+          const sentence = `${count(rejections, 'put')} rejected, none by the client’s own put.`;
+          return holds(rejections === 0 ? 'No put was rejected.' : sentence, rejections);
         },
       };
     },
@@ -75,12 +80,12 @@ export function clientKnowsInTheEnd(): Claim {
     monitor() {
       const authors = new Authors();
       let conclusions = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           authors.see(event);
-          const believes = stated(event, 'believes');
-          const about = (believes ?? stated(event, 'noticed'))?.about;
+          const believes = readFact(event, 'believes');
+          const about = (believes ?? readFact(event, 'noticed'))?.about;
           if (about === undefined) return;
           conclusions++;
           const author = authors.of(about);
@@ -88,11 +93,14 @@ export function clientKnowsInTheEnd(): Claim {
           if (isOwn === (believes !== null)) return;
           const [thinks, is] = believes ? ['its own', 'another’s'] : ['another’s', 'its own'];
           const sentence = `${event.node} thinks that ${about} is ${thinks}, but it is ${is}.`;
-          broken ??= violated(sentence, inOrder([...(author ? [author.event] : []), event.index]));
+          violation ??= violated(
+            sentence,
+            toWitness([...(author ? [author.event] : []), event.index]),
+          );
         },
-        state: () => keptUntil(broken, authors),
+        state: () => stateUntilDecided(violation, authors),
         verdict() {
-          if (broken) return { ...broken, premises: conclusions };
+          if (violation) return { ...violation, premises: conclusions };
           const sentence = `${count(conclusions, 'client')} drew a correct conclusion.`;
           return holds(conclusions === 0 ? 'No client concluded anything.' : sentence, conclusions);
         },
@@ -108,31 +116,35 @@ export function retryUndoesAnother(): Claim {
     memory: { eventKinds: ['begin', 'end', 'committed'] },
     monitor() {
       const authors = new Authors();
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       const writes = new Map<string, LastWrite>();
       let retries = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           history.see(event);
           const replaced = authors.see(event);
           if (replaced === undefined) return;
           const { request, index } = event;
-          const by = clientOf(request);
+          const by = getClient(request);
           writes.set(request, { by, request, event: index });
-          const first = firstOf(history.operations, request);
+          const first = findOriginalCall(history.operations, request);
           if (!first) return;
           retries++;
           const before = writes.get(first.request);
           if (!before || !replaced || replaced.by === by) return;
           const twice = `${by}'s ${first.name} of ${first.key} was executed twice`;
           const sentence = `${twice}. The second time it undid ${replaced.by}'s write.`;
-          broken ??= violated(sentence, [before.event, replaced.event, index]);
+          violation ??= violated(sentence, [before.event, replaced.event, index]);
         },
         state: () =>
-          keptUntil(broken, [authors, history.fullState('those of its node'), keysOf(writes)]),
+          stateUntilDecided(violation, [
+            authors,
+            history.fullState('those of its node'),
+            toKeySet(writes),
+          ]),
         verdict() {
-          if (broken) return { ...broken, premises: retries };
+          if (violation) return { ...violation, premises: retries };
           const sentence = `${count(retries, 'call')} retried, and no other write undone.`;
           return holds(retries === 0 ? 'No write was retried.' : sentence, retries);
         },
@@ -142,7 +154,7 @@ export function retryUndoesAnother(): Claim {
 }
 
 /** Returns the call that this request retries, if any. */
-function firstOf(
+function findOriginalCall(
   operations: readonly HistoryOperation[],
   request: string,
 ): HistoryOperation | undefined {
@@ -160,30 +172,30 @@ function firstOf(
 export function noReplyIsNoFailure(): Claim {
   return {
     ...NO_REPLY_IS_NO_FAILURE,
-    memory: { eventKinds: ['begin', 'end', 'deliver'], monitor: silencesByRequest },
+    memory: { eventKinds: ['begin', 'end', 'deliver'], monitor: monitorByRequest },
     monitor() {
-      const requests = new Requests();
-      let silences = 0;
-      let broken: Judgement | null = null;
+      const requests = new RequestLedger();
+      let timeouts = 0;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const record = requests.see(event);
           if (event.kind !== 'end' || !record?.operation) return;
-          const isBack = record.copies.some(
+          const hasReply = record.copies.some(
             ({ direction, fate }) => direction === 'back' && fate === 'delivered',
           );
-          if (isBack) return;
-          silences++;
+          if (hasReply) return;
+          timeouts++;
           const { node, name, key, outcome } = record.operation;
           if (outcome === 'info') return;
           const call = `${node}'s ${name} of ${key}`;
           const sentence = `${call} counts as ${outcome} but never got a reply.`;
-          broken ??= violated(sentence, [event.index]);
+          violation ??= violated(sentence, [event.index]);
         },
         verdict() {
-          if (broken) return { ...broken, premises: silences };
-          const sentence = `${count(silences, 'call')} without a reply, each marked unknown.`;
-          return holds(silences === 0 ? 'Every call got a reply.' : sentence, silences);
+          if (violation) return { ...violation, premises: timeouts };
+          const sentence = `${count(timeouts, 'call')} without a reply, each marked unknown.`;
+          return holds(timeouts === 0 ? 'Every call got a reply.' : sentence, timeouts);
         },
       };
     },
@@ -191,11 +203,11 @@ export function noReplyIsNoFailure(): Claim {
 }
 
 /** The same check without causal links. It matches replies by request id. */
-function silencesByRequest(): Monitor {
-  const history = gatherHistory();
+function monitorByRequest(): Monitor {
+  const history = createHistoryRecorder();
   /** True for each client and request that has had a reply. */
   const answered = new Map<string, boolean>();
-  let broken: Judgement | null = null;
+  let violation: Judgement | null = null;
   return {
     see(event) {
       const id = `${event.node} ${event.request}`;
@@ -204,16 +216,16 @@ function silencesByRequest(): Monitor {
       const ended = history.see(event);
       if (!ended?.request || ended.outcome === 'info') return;
       if (answered.get(`${ended.node} ${ended.request}`)) return;
-      broken ??= violated('A call that never got a reply has an outcome.', []);
+      violation ??= violated('A call that never got a reply has an outcome.', []);
     },
-    state: () => keptUntil(broken, [history, answered]),
-    verdict: () => broken ?? holds('No call has an outcome without a reply.', answered.size),
+    state: () => stateUntilDecided(violation, [history, answered]),
+    verdict: () => violation ?? holds('No call has an outcome without a reply.', answered.size),
   };
 }
 
 /** @param clients the nodes that must get a reply to a write */
 export function everybodyIsAnswered(clients: readonly string[]): Claim {
-  return eachEventually(EVERYBODY_HEARS, clients, () => {
+  return eachEventually(EVERYBODY_IS_ANSWERED, clients, () => {
     let calls = 0;
     return {
       shows({ outcome }) {

@@ -3,7 +3,14 @@
  * procedures (Stoica et al., 2001, Figure 6), with the conditions from the wrpme manual,
  * "Distribution". A procedure that waits for a reply is split into two rules.
  */
-import { clockwise, isBetween, isOn, nextId, type Arc, type Peer } from '../../base/circle.ts';
+import {
+  sortClockwise,
+  isBetween,
+  isOnArc,
+  nextId,
+  type Arc,
+  type Peer,
+} from '../../base/circle.ts';
 import { canonical } from '../../base/json.ts';
 import { address, compareNames, parseAddress, type NodeId } from '../../base/names.ts';
 import type { Forward, Outgoing, PartCall, ReplyEffect } from '../../kernel/effects.ts';
@@ -16,7 +23,7 @@ import type {
   Notify,
   Successor,
 } from './hive-messages.ts';
-import type { Answerable, Reply } from './messages.ts';
+import type { Received, Reply } from './messages.ts';
 
 export type Ring = {
   readonly self: NodeId;
@@ -48,7 +55,7 @@ export interface RingOptions {
 }
 
 /** Length of the successor list, equal to the maximum number of replicas. */
-const REMEMBERED = 3;
+const MAX_SUCCESSORS = 3;
 
 /**
  * A founder starts with its neighbours, and a new node with a contact. A founder that restarts
@@ -58,7 +65,7 @@ export function initialRing(
   { id, founders, contact }: RingOptions,
   { self: { node: self }, restored }: PartInput,
 ): Ring {
-  const others = clockwise(founders, nextId(id)).filter(({ node }) => node !== self);
+  const others = sortClockwise(founders, nextId(id)).filter(({ node }) => node !== self);
   const isFounder = contact === null;
   const isBack = restored !== null;
   const neighbours = isFounder && !isBack ? others : [];
@@ -66,7 +73,7 @@ export function initialRing(
     self,
     id,
     predecessor: neighbours.at(-1) ?? null,
-    successors: neighbours.slice(0, REMEMBERED),
+    successors: neighbours.slice(0, MAX_SUCCESSORS),
     lost: isFounder && isBack ? others : [],
     heard: [],
     silent: [],
@@ -81,10 +88,10 @@ export function initialRing(
 /** True if the id's successor is this node or the next one. */
 export function knowsSuccessor(ring: Ring, { id }: FindSuccessor): boolean {
   const [next] = ring.successors;
-  return next === undefined || isMine(ring, id) || isOn({ after: ring.id, upto: next.id }, id);
+  return next === undefined || isMine(ring, id) || isOnArc({ after: ring.id, upto: next.id }, id);
 }
 
-export function successorOf(ring: Ring, { id }: FindSuccessor): ReplyEffect {
+export function replyWithSuccessor(ring: Ring, { id }: FindSuccessor): ReplyEffect {
   const { successors } = ring;
   const isNext = successors.length > 0 && !isMine(ring, id);
   const self = { node: ring.self, id: ring.id };
@@ -93,13 +100,16 @@ export function successorOf(ring: Ring, { id }: FindSuccessor): ReplyEffect {
 }
 
 /** Forwards a lookup to the closest preceding node. Each hop gets closer, so no lookup loops. */
-export function passOn(ring: Ring, { id, request, replyTo }: Answerable<FindSuccessor>): Forward {
+export function forwardLookup(
+  ring: Ring,
+  { id, request, replyTo }: Received<FindSuccessor>,
+): Forward {
   const closest = ring.successors.findLast((peer) => isBetween(peer.id, ring.id, id));
   return { ...toRing(closest?.node ?? '', 'find_successor', id), request, replyTo };
 }
 
 function isMine({ id, predecessor }: Ring, wanted: number): boolean {
-  return predecessor !== null && isOn({ after: predecessor.id, upto: id }, wanted);
+  return predecessor !== null && isOnArc({ after: predecessor.id, upto: id }, wanted);
 }
 
 /** "When a node joins a ring, it is in an unstable state until the join is complete." */
@@ -112,7 +122,7 @@ export function unstable(): ReplyEffect {
 /**
  * True if the node has restarted and must rejoin. A founder without contacts forms its own ring.
  */
-export function mustReturn({ isBack, contacts }: Ring): boolean {
+export function mustRejoin({ isBack, contacts }: Ring): boolean {
   return isBack && contacts.length > 0;
 }
 
@@ -128,7 +138,7 @@ export function isContact({ contacts }: Ring, { peer }: LinkChange): boolean {
  * Moves to the next contact. A silent contact is dropped, unless it is the last. A contact that is
  * not in the ring yet is kept, because it may join later.
  */
-export function askAnother({ contacts, heard }: Ring): Partial<Ring> {
+export function nextContact({ contacts, heard }: Ring): Partial<Ring> {
   const [first = '', ...others] = contacts;
   const isOut = others.length > 0 && heard.length === 0;
   return { contacts: isOut ? others : [...others, first], heard: [] };
@@ -143,12 +153,12 @@ export function isLastContact({ contacts, heard }: Ring): boolean {
  * a ring exists. Otherwise all nodes may have restarted at once. The first by name then starts the
  * ring, and the others wait for it.
  */
-export function mustWait({ self, contacts }: Ring, { from }: Answerable<Reply>): boolean {
+export function mustWait({ self, contacts }: Ring, { from }: Received<Reply>): boolean {
   return from !== contacts[0] || compareNames(from, self) < 0;
 }
 
 /** "If a node detects that its id is already in use, it will part the ring." */
-export function isTaken({ self, id }: Ring, heard: Successor | Neighbours): boolean {
+export function isIdTaken({ self, id }: Ring, heard: Successor | Neighbours): boolean {
   const before = heard.type === 'neighbours' && heard.predecessor ? [heard.predecessor] : [];
   return [...before, ...heard.successors].some((peer) => peer.id === id && peer.node !== self);
 }
@@ -176,13 +186,13 @@ export function findsPredecessor({ self }: Ring, { predecessor, successors }: Ne
   return predecessor === null ? successors.length === 0 : predecessor.node !== self;
 }
 
-export function takePlace(
+export function adoptNeighbours(
   ring: Ring,
-  { predecessor, successors }: Answerable<Neighbours>,
+  { predecessor, successors }: Received<Neighbours>,
 ): Partial<Ring> {
   const [next] = ring.successors;
   const list = next ? [next, ...successors] : successors;
-  return { predecessor: predecessor ?? next ?? null, successors: remembered(ring, list) };
+  return { predecessor: predecessor ?? next ?? null, successors: trimSuccessors(ring, list) };
 }
 
 // Stabilisation: `stabilize` and `check_predecessor`, once per interval.
@@ -192,9 +202,9 @@ export function checkLost({ id, lost }: Ring): readonly Outgoing[] {
   return lost.map(({ node }) => toRing(node, 'check_predecessor', id));
 }
 
-export function awaitAnswers(ring: Ring): Partial<Ring> {
-  const asked = [...notifySuccessor(ring), ...checkPredecessor(ring)];
-  const silent = [...new Set(asked.map(({ to }) => parseAddress(to).node))];
+export function awaitReplies(ring: Ring): Partial<Ring> {
+  const probes = [...notifySuccessor(ring), ...checkPredecessor(ring)];
+  const silent = [...new Set(probes.map(({ to }) => parseAddress(to).node))];
   return { silent, heard: [], calm: ring.calm + 1 };
 }
 
@@ -203,7 +213,7 @@ export function isAnySilent({ silent }: Ring): boolean {
 }
 
 /** Treats a neighbour that has not replied by the next check as crashed. */
-export function lose({ predecessor, successors, silent, lost }: Ring): Partial<Ring> {
+export function dropSilent({ predecessor, successors, silent, lost }: Ring): Partial<Ring> {
   const isGone = ({ node }: Peer) => silent.includes(node);
   const before = predecessor !== null && !isGone(predecessor) ? predecessor : null;
   const after = successors.filter((peer) => !isGone(peer));
@@ -219,7 +229,7 @@ export function lose({ predecessor, successors, silent, lost }: Ring): Partial<R
 }
 
 /** True if the node has a predecessor or needs none. */
-export function isInPlace({ predecessor, successors }: Ring): boolean {
+export function hasNeighbours({ predecessor, successors }: Ring): boolean {
   return predecessor !== null || successors.length === 0;
 }
 
@@ -234,10 +244,10 @@ export function isBetterPredecessor({ id, predecessor }: Ring, other: Notify): b
   return predecessor === null || isBetween(other.id, predecessor.id, id);
 }
 
-export function notify(ring: Ring, { from, id }: Answerable<Notify>): Partial<Ring> {
+export function notify(ring: Ring, { from, id }: Received<Notify>): Partial<Ring> {
   const peer = { node: from, id };
   const successors = ring.successors.length === 0 ? [peer] : ring.successors;
-  return { predecessor: peer, successors, calm: 0, ...hearing(ring, from) };
+  return { predecessor: peer, successors, calm: 0, ...heardFrom(ring, from) };
 }
 
 /** A node that considers this node its predecessor may be a better successor. */
@@ -249,29 +259,35 @@ export function isBetterSuccessor(
   return next === undefined || isBetween(other.id, id, next.id);
 }
 
-export function follow(ring: Ring, { from, id }: Answerable<CheckPredecessor>): Partial<Ring> {
-  const known = { ...ring, ...hearing(ring, from) };
+export function adoptSuccessor(
+  ring: Ring,
+  { from, id }: Received<CheckPredecessor>,
+): Partial<Ring> {
+  const known = { ...ring, ...heardFrom(ring, from) };
   return {
     ...known,
-    successors: remembered(known, [{ node: from, id }, ...ring.successors]),
+    successors: trimSuccessors(known, [{ node: from, id }, ...ring.successors]),
     calm: 0,
   };
 }
 
 /** Second half of `stabilize`. True if another node lies between this node and its successor. */
-export function bringsCloser(ring: Ring, heard: Answerable<Neighbours>): boolean {
-  return closer(ring, heard) !== undefined;
+export function hasCloserSuccessor(ring: Ring, heard: Received<Neighbours>): boolean {
+  return findCloserSuccessor(ring, heard) !== undefined;
 }
 
-export function stabilize(ring: Ring, heard: Answerable<Neighbours>): Partial<Ring> {
-  const found = closer(ring, heard);
-  const known = { ...ring, ...hearing(ring, heard.from) };
+export function stabilize(ring: Ring, heard: Received<Neighbours>): Partial<Ring> {
+  const found = findCloserSuccessor(ring, heard);
+  const known = { ...ring, ...heardFrom(ring, heard.from) };
   const successors = [...(found ? [found] : []), ...ring.successors];
-  return { ...known, successors: remembered(known, successors), calm: 0 };
+  return { ...known, successors: trimSuccessors(known, successors), calm: 0 };
 }
 
 /** Returns a closer successor: the successor's predecessor, or a lost peer that replies again. */
-function closer(ring: Ring, { from, predecessor }: Answerable<Neighbours>): Peer | undefined {
+function findCloserSuccessor(
+  ring: Ring,
+  { from, predecessor }: Received<Neighbours>,
+): Peer | undefined {
   const { lost, successors } = ring;
   const back = lost.find(({ node }) => node === from);
   // A lost peer is only restored by its own message, never by another node's report.
@@ -281,29 +297,29 @@ function closer(ring: Ring, { from, predecessor }: Answerable<Neighbours>): Peer
 }
 
 /** Records that the sender is alive. */
-export function notice(
+export function markAlive(
   ring: Ring,
-  { from }: Answerable<Notify | CheckPredecessor | Neighbours | Reply>,
+  { from }: Received<Notify | CheckPredecessor | Neighbours | Reply>,
 ): Partial<Ring> {
-  return hearing(ring, from);
+  return heardFrom(ring, from);
 }
 
 /** True if the nodes after the successor have changed. They also hold replicas. */
-export function namesOthers(ring: Ring, heard: Answerable<Neighbours>): boolean {
-  return canonical(following(ring, heard)) !== canonical(ring.successors);
+export function changesSuccessors(ring: Ring, heard: Received<Neighbours>): boolean {
+  return canonical(mergeSuccessors(ring, heard)) !== canonical(ring.successors);
 }
 
-export function remember(ring: Ring, heard: Answerable<Neighbours>): Partial<Ring> {
-  return { ...hearing(ring, heard.from), successors: following(ring, heard), calm: 0 };
+export function updateSuccessors(ring: Ring, heard: Received<Neighbours>): Partial<Ring> {
+  return { ...heardFrom(ring, heard.from), successors: mergeSuccessors(ring, heard), calm: 0 };
 }
 
-function following(ring: Ring, { from, successors }: Answerable<Neighbours>): readonly Peer[] {
+function mergeSuccessors(ring: Ring, { from, successors }: Received<Neighbours>): readonly Peer[] {
   const [next] = ring.successors;
   if (next?.node !== from) return ring.successors;
-  return remembered({ ...ring, ...hearing(ring, from) }, [next, ...successors]);
+  return trimSuccessors({ ...ring, ...heardFrom(ring, from) }, [next, ...successors]);
 }
 
-function hearing({ heard, silent, lost }: Ring, from: NodeId) {
+function heardFrom({ heard, silent, lost }: Ring, from: NodeId) {
   return {
     heard: [...heard.filter((node) => node !== from), from],
     silent: silent.filter((node) => node !== from),
@@ -312,11 +328,11 @@ function hearing({ heard, silent, lost }: Ring, from: NodeId) {
 }
 
 /** Removes duplicates, lost peers and the node itself from a successor list. */
-function remembered({ self, lost }: Pick<Ring, 'self' | 'lost'>, successors: readonly Peer[]) {
+function trimSuccessors({ self, lost }: Pick<Ring, 'self' | 'lost'>, successors: readonly Peer[]) {
   return successors
     .filter((peer, i) => i === successors.findIndex(isSame(peer)))
     .filter((peer) => peer.node !== self && !lost.some(isSame(peer)))
-    .slice(0, REMEMBERED);
+    .slice(0, MAX_SUCCESSORS);
 }
 
 function isSame({ node }: Peer) {

@@ -20,7 +20,7 @@
  */
 import {
   call,
-  chartOf,
+  defineMachine,
   clearTimer,
   forward,
   reply,
@@ -28,7 +28,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../kernel/chart.ts';
+} from '../../kernel/machine.ts';
 import type {
   CheckPredecessor,
   FindSuccessor,
@@ -37,7 +37,7 @@ import type {
   Notify,
   Successor,
 } from './hive-messages.ts';
-import type { Answerable, Reply } from './messages.ts';
+import type { Received, Reply } from './messages.ts';
 import * as rules from './ring-rules.ts';
 
 export interface RingSettings extends rules.RingOptions {
@@ -49,13 +49,13 @@ export interface RingSettings extends rules.RingOptions {
 
 type Message = FindSuccessor | Successor | Notify | CheckPredecessor | Neighbours;
 type Input =
-  | Answerable<Message>
-  | Answerable<Reply>
+  | Received<Message>
+  | Received<Reply>
   | LinkChange
   | { readonly type: 'join' | 'search' | 'check' | 'leave' }
   | { readonly type: 'migrated' };
 
-const ring = chartOf<rules.Ring, Input>()();
+const ring = defineMachine<rules.Ring, Input>()();
 
 const LEAVE = { name: 'leave', key: '' } as const;
 const JOIN = { name: 'join', key: '' } as const;
@@ -66,15 +66,15 @@ const awaitCheck = setTimer(() => CHECK);
 const placed = call(rules.placed);
 
 /** "Each node periodically checks the validity of its successor and predecessor." */
-const ask = [
+const probe = [
   send(rules.notifySuccessor),
   send(rules.checkPredecessor),
   send(rules.checkLost),
-  update(rules.awaitAnswers),
+  update(rules.awaitReplies),
   awaitCheck,
 ];
 
-export function ringChart(settings: RingSettings) {
+export function ringMachine(settings: RingSettings) {
   const isNewcomer = settings.contact !== null;
   return ring.createMachine({
     id: 'ring',
@@ -100,13 +100,13 @@ export function ringChart(settings: RingSettings) {
 const newcomer = ring.createStateConfig({
   entry: setTimer(() => JOIN),
   exit: clearTimer(() => JOIN),
-  always: { guard: when(rules.mustReturn), target: 'joining' },
+  always: { guard: when(rules.mustRejoin), target: 'joining' },
   on: { join: 'joining' },
 });
 
 const founder = ring.createStateConfig({
   always: [
-    { guard: when(rules.mustReturn), target: 'joining' },
+    { guard: when(rules.mustRejoin), target: 'joining' },
     { target: 'stable', actions: [placed, awaitCheck] },
   ],
 });
@@ -125,16 +125,16 @@ function joining({ copiesFirst, contact }: RingSettings) {
     on: {
       check: [
         ...(contact === null ? [alone] : []),
-        { ...again, actions: update(rules.askAnother) },
+        { ...again, actions: update(rules.nextContact) },
       ],
       // A node that has just started may have no connection yet, so its first lookup was lost.
       'link.up': { guard: when(rules.isContact), ...again },
       successor: [
-        { guard: when(rules.isTaken), target: 'parted' },
+        { guard: when(rules.isIdTaken), target: 'parted' },
         { target: copiesFirst ? 'copying' : 'stabilizing', actions: update(rules.join) },
       ],
       find_successor: { actions: reply(rules.unstable) },
-      reply: { guard: when(rules.mustWait), actions: update(rules.notice) },
+      reply: { guard: when(rules.mustWait), actions: update(rules.markAlive) },
     },
   });
 }
@@ -156,9 +156,9 @@ const stabilizing = ring.createStateConfig({
     search: 'joining',
     neighbours: [
       // Another node with the same id joined first.
-      { guard: when(rules.isTaken), target: 'parted' },
+      { guard: when(rules.isIdTaken), target: 'parted' },
       {
-        guard: when(rules.bringsCloser),
+        guard: when(rules.hasCloserSuccessor),
         target: 'stabilizing',
         reenter: true,
         actions: update(rules.stabilize),
@@ -166,7 +166,7 @@ const stabilizing = ring.createStateConfig({
       {
         guard: when(rules.findsPredecessor),
         target: 'migrating',
-        actions: update(rules.takePlace),
+        actions: update(rules.adoptNeighbours),
       },
     ],
     // The ring did not notice this node's crash, so its old predecessor still notifies it.
@@ -177,37 +177,40 @@ const stabilizing = ring.createStateConfig({
 });
 
 /** Transitions of a ring member. It replies to its neighbours and adopts closer ones. */
-function inRing<const News extends string>(news: News) {
+function inRing<const Target extends string>(onChange: Target) {
   const changed = [placed, awaitCheck];
   return {
     find_successor: [
-      { guard: when(rules.knowsSuccessor), actions: reply(rules.successorOf) },
-      { actions: forward(rules.passOn) },
+      { guard: when(rules.knowsSuccessor), actions: reply(rules.replyWithSuccessor) },
+      { actions: forward(rules.forwardLookup) },
     ],
     notify: [
       {
         guard: when(rules.isBetterPredecessor),
-        target: news,
+        target: onChange,
         actions: [reply(rules.neighbours), update(rules.notify), ...changed],
       },
-      { actions: [reply(rules.neighbours), update(rules.notice)] },
+      { actions: [reply(rules.neighbours), update(rules.markAlive)] },
     ],
     check_predecessor: [
       {
         guard: when(rules.isBetterSuccessor),
-        target: news,
-        actions: [reply(rules.neighbours), update(rules.follow), ...changed],
+        target: onChange,
+        actions: [reply(rules.neighbours), update(rules.adoptSuccessor), ...changed],
       },
-      { actions: [reply(rules.neighbours), update(rules.notice)] },
+      { actions: [reply(rules.neighbours), update(rules.markAlive)] },
     ],
     neighbours: [
       {
-        guard: when(rules.bringsCloser),
-        target: news,
+        guard: when(rules.hasCloserSuccessor),
+        target: onChange,
         actions: [update(rules.stabilize), send(rules.notifySuccessor), ...changed],
       },
-      { guard: when(rules.namesOthers), actions: [update(rules.remember), ...changed] },
-      { actions: update(rules.notice) },
+      {
+        guard: when(rules.changesSuccessors),
+        actions: [update(rules.updateSuccessors), ...changed],
+      },
+      { actions: update(rules.markAlive) },
     ],
   } as const;
 }
@@ -216,16 +219,16 @@ function inRing<const News extends string>(news: News) {
 const loses = {
   guard: when(rules.isAnySilent),
   target: 'unstable',
-  actions: [update(rules.lose), placed, ...ask],
+  actions: [update(rules.dropSilent), placed, ...probe],
 } as const;
 
 const migrating = ring.createStateConfig({
   entry: [placed, send(rules.checkPredecessor), call(rules.pull), awaitCheck],
   on: {
     ...inRing('migrating'),
-    check: [{ ...loses, target: 'migrating' }, { actions: ask }],
+    check: [{ ...loses, target: 'migrating' }, { actions: probe }],
     migrated: [
-      { guard: when(rules.isInPlace), target: 'stable', actions: call(rules.stabilized) },
+      { guard: when(rules.hasNeighbours), target: 'stable', actions: call(rules.stabilized) },
       { target: 'unstable' },
     ],
   },
@@ -234,7 +237,7 @@ const migrating = ring.createStateConfig({
 const stable = ring.createStateConfig({
   on: {
     ...inRing('unstable'),
-    check: [loses, { actions: [...ask, call(rules.stabilized)] }],
+    check: [loses, { actions: [...probe, call(rules.stabilized)] }],
   },
 });
 
@@ -243,8 +246,12 @@ const unstable = ring.createStateConfig({
     ...inRing('unstable'),
     check: [
       loses,
-      { guard: when(rules.isInPlace), target: 'stable', actions: [...ask, call(rules.stabilized)] },
-      { actions: ask },
+      {
+        guard: when(rules.hasNeighbours),
+        target: 'stable',
+        actions: [...probe, call(rules.stabilized)],
+      },
+      { actions: probe },
     ],
   },
 });

@@ -6,8 +6,8 @@ import { assert, unreachable } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import type { Answerable, Reply, StoreError, StoreRequest } from './messages.ts';
-import { getStream, openStream, type StreamOpened } from './streaming.ts';
+import type { Received, Reply, StoreError, StoreRequest } from './messages.ts';
+import { getStream, openStream, type StreamInfo } from './streaming.ts';
 
 /** An entry. Its version counts the writes to its alias. The product has no such number. */
 export type Entry = { readonly content: string; readonly version: number };
@@ -23,7 +23,7 @@ export type Server = {
   /** The last version of every alias ever written, including removed ones. */
   readonly versions: { readonly [alias: string]: number };
   /** The reply to the current call. It is sent once the entries are on disk. */
-  readonly answer: Answer | null;
+  readonly answer: ReplyPayload | null;
   /** With limited memory, the entries in memory. The most recently used is last. */
   readonly resident?: readonly string[];
   /** With expiry, the lifetime given by the most recent expiring put. */
@@ -31,15 +31,15 @@ export type Server = {
 };
 
 /** A call's effect: its reply, and the new content (null removes the entry, undefined keeps it). */
-export interface Done {
+export interface CallEffect {
   readonly error?: StoreError;
   readonly returns?: string;
   readonly becomes?: string | null;
-  readonly opens?: StreamOpened;
+  readonly opens?: StreamInfo;
 }
 
 /** Computes the effect of any call on an existing or missing entry. */
-function carryOut(entry: Entry | undefined, request: StoreRequest): Done {
+function execute(entry: Entry | undefined, request: StoreRequest): CallEffect {
   switch (request.type) {
     case 'put':
       return entry ? { error: 'alias_already_exists' } : { becomes: request.content };
@@ -66,7 +66,7 @@ function carryOut(entry: Entry | undefined, request: StoreRequest): Done {
   }
 }
 
-const missing: Done = { error: 'alias_not_found' };
+const missing: CallEffect = { error: 'alias_not_found' };
 
 /**
  * Always returns the original content, whether or not it matches (as in the 2012 manual; later ones
@@ -76,57 +76,57 @@ const missing: Done = { error: 'alias_not_found' };
 function compareAndSwap(
   entry: Entry,
   { content, comparand }: { readonly content: string; readonly comparand: string },
-): Done {
+): CallEffect {
   const original = { returns: entry.content };
   const matches = entry.content === comparand;
   return matches ? { ...original, becomes: content } : { ...original, error: 'unmatched_content' };
 }
 
 /** Since 1.0.0. It is one atomic step, so no other call can change the entry in between. */
-function removeIf(entry: Entry, comparand: string): Done {
+function removeIf(entry: Entry, comparand: string): CallEffect {
   return entry.content === comparand ? { becomes: null } : { error: 'unmatched_content' };
 }
 
 // The server's state machine handles every call with the next three rules.
 
 /** Returns the facts about a call, before it is applied. */
-export function stated(server: Server, request: Answerable<StoreRequest>): readonly Fact[] {
+export function callFacts(server: Server, request: Received<StoreRequest>): readonly Fact[] {
   const { becomes, returns, opens, error } = outcome(server, request);
   const key = request.alias;
   // A "not found" reply also counts as a read.
   const isRead = (returns ?? opens) !== undefined || error === 'alias_not_found';
   const read: Fact[] = isRead
-    ? [{ fact: 'read', key, version: versionOf(server.versions, key) }]
+    ? [{ fact: 'read', key, version: getVersion(server.versions, key) }]
     : [];
   const executed: Fact = { fact: 'executed', request: request.request };
   if (becomes === undefined) return [executed, ...read];
   const value: Json = becomes;
-  const version = versionOf(server.versions, key) + 1;
+  const version = getVersion(server.versions, key) + 1;
   return [executed, ...read, { fact: 'committed', store: server.self, key, version, value }];
 }
 
 /** Applies a call to its entry and stores the reply, computed from the previous content. */
-export function apply(server: Server, request: Answerable<StoreRequest>): Partial<Server> {
+export function apply(server: Server, request: Received<StoreRequest>): Partial<Server> {
   const { becomes, error, returns, opens } = outcome(server, request);
   const opened = opens ? { opened: opens } : {};
-  const answer = { error: error ?? null, content: returns ?? null, ...opened };
-  if (becomes === undefined) return { answer };
-  const version = versionOf(server.versions, request.alias) + 1;
+  const sendReply = { error: error ?? null, content: returns ?? null, ...opened };
+  if (becomes === undefined) return { answer: sendReply };
+  const version = getVersion(server.versions, request.alias) + 1;
   const { [request.alias]: _before, ...others } = server.entries;
   return {
     entries:
       becomes === null ? others : { ...others, [request.alias]: { content: becomes, version } },
     versions: { ...server.versions, [request.alias]: version },
-    answer,
+    answer: sendReply,
   };
 }
 
-export function answer(server: Server): { type: 'reply'; payload: Answer } {
+export function sendReply(server: Server): { type: 'reply'; payload: ReplyPayload } {
   assert(server.answer !== null, 'a call must be executed before its reply is sent');
   return { type: 'reply', payload: server.answer };
 }
 
-type Answer = Omit<Reply, 'type'>;
+type ReplyPayload = Omit<Reply, 'type'>;
 
 /** True if the call writes or removes its entry. */
 export function changes(server: Server, request: StoreRequest): boolean {
@@ -134,17 +134,17 @@ export function changes(server: Server, request: StoreRequest): boolean {
 }
 
 /** Computes the effect that a call would have now. */
-export function outcome({ entries }: Server, request: StoreRequest): Done {
-  return carryOut(rowOf(entries, request.alias), request);
+export function outcome({ entries }: Server, request: StoreRequest): CallEffect {
+  return execute(getRow(entries, request.alias), request);
 }
 
 /** Returns 0 for an alias that was never written. */
-export function versionOf(versions: Server['versions'], alias: string): number {
-  return rowOf(versions, alias) ?? 0;
+export function getVersion(versions: Server['versions'], alias: string): number {
+  return getRow(versions, alias) ?? 0;
 }
 
 /** Looks up own properties only, because an alias may be named like `constructor`. */
-export function rowOf<Row>(
+export function getRow<Row>(
   table: { readonly [alias: string]: Row },
   alias: string,
 ): Row | undefined {

@@ -8,27 +8,27 @@
  * A call is one step and therefore atomic, so no client sees it half done. The reply is sent once
  * the entries are on disk: "once the server replies, the request has been fully carried on"
  * (manual, "Concurrency", Guarantees). `durability.ts` describes daemons that reply earlier. While
- * it waits for the disk, the daemon serves calls for other entries (`entriesOf`).
+ * it waits for the disk, the daemon serves calls for other entries (`getLockedEntries`).
  */
-import { chartOf, fact, persist, reply, update, when } from '../../kernel/chart.ts';
+import { defineMachine, fact, persist, reply, update, when } from '../../kernel/machine.ts';
 import type { Locks, PartInput } from '../../kernel/part.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import * as durability from './durability.ts';
-import { expires, expiring } from './expiry.ts';
+import { expires, withExpiry } from './expiry.ts';
 import { beforeCalls, betweenNodes, type ShardSettings } from './hive-server.ts';
-import { OPERATIONS, type Answerable, type OperationName, type StoreRequest } from './messages.ts';
+import { OPERATIONS, type Received, type OperationName, type StoreRequest } from './messages.ts';
 import * as rules from './rules.ts';
 import * as shard from './shard.ts';
 
-const daemon = chartOf<rules.Server, Answerable<StoreRequest>>()();
+const daemon = defineMachine<rules.Server, Received<StoreRequest>>()();
 
 /** @param hive if omitted, the server is standalone and owns every entry */
-export function serverChart(
+export function serverMachine(
   contents: rules.Contents,
-  care: durability.Care = {},
+  storage: durability.StorageOptions = {},
   hive?: ShardSettings,
 ) {
-  const own = care.expiry ? expiring(carriedOut(care)) : carriedOut(care);
+  const own = storage.expiry ? withExpiry(callTransitions(storage)) : callTransitions(storage);
   const first = (operation: OperationName) => (hive ? beforeCalls(hive, operation) : []);
   return daemon.createMachine({
     id: 'store',
@@ -41,7 +41,7 @@ export function serverChart(
       serving: {
         on: Object.fromEntries([
           ...OPERATIONS.map((operation) => [operation, [...first(operation), ...own]]),
-          ...Object.entries(care.expiry ? expires : {}),
+          ...Object.entries(storage.expiry ? expires : {}),
           ...Object.entries(hive ? { ...betweenNodes(hive), stopped: 'stopped' } : {}),
         ]),
       },
@@ -55,23 +55,27 @@ export function serverChart(
  * Transitions shared by all calls. The rules define a call's effect, and the storage options define
  * when its reply is sent (`durability.ts`).
  */
-function carriedOut(care: durability.Care) {
-  const { disk, room = Infinity } = care;
-  const evict = room === Infinity ? [] : [update(durability.evictFrom(care))];
-  const write = [fact(rules.stated), update(rules.apply), ...evict];
-  const synced = { actions: [...write, persist(), reply(rules.answer)] };
-  const cached = { actions: [...write, reply(rules.answer), persist()] };
-  const transient = { actions: [...write, reply(rules.answer)] };
+function callTransitions(storage: durability.StorageOptions) {
+  const { disk, room = Infinity } = storage;
+  const evict = room === Infinity ? [] : [update(durability.evictFrom(storage))];
+  const write = [fact(rules.callFacts), update(rules.apply), ...evict];
+  const synced = { actions: [...write, persist(), reply(rules.sendReply)] };
+  const cached = { actions: [...write, reply(rules.sendReply), persist()] };
+  const transient = { actions: [...write, reply(rules.sendReply)] };
   const read = {
     guard: when(durability.changesNothing),
-    actions: [...write, reply(rules.answer)],
+    actions: [...write, reply(rules.sendReply)],
   };
   const isTooLarge = durability.isTooLargeFor(room);
-  const refused = {
+  const rejected = {
     guard: when(isTooLarge),
-    actions: [fact(durability.tried), update(durability.outOfMemory), reply(rules.answer)],
+    actions: [
+      fact(durability.executedWithoutEffect),
+      update(durability.outOfMemory),
+      reply(rules.sendReply),
+    ],
   };
-  const first = room === Infinity ? [] : [refused];
+  const first = room === Infinity ? [] : [rejected];
   if (disk === undefined) return [...first, synced];
   return [...first, read, { sync: synced, 'write cache': cached, transient }[disk]];
 }
@@ -81,9 +85,9 @@ function carriedOut(care: durability.Care) {
  * multithreaded" and makes "sure that requests do not conflict with each other" (manual,
  * "Concurrency", Server). An entry can have many readers or one writer at a time.
  */
-export function entriesOf(input: Input): Locks {
+export function getLockedEntries(input: Input): Locks {
   const { alias, entries, versions } = input;
-  if (OF_ALL_ENTRIES.includes(input.type)) return 'all';
+  if (LOCKS_ALL_ENTRIES.includes(input.type)) return 'all';
   if (typeof alias === 'string') return [alias];
   if (input.type === 'expiry') return [String(input['key'])];
   // Replicas from other nodes, and their acknowledgements.
@@ -91,7 +95,7 @@ export function entriesOf(input: Input): Locks {
 }
 
 /** Inputs of a hive node that name no entry and may write any. */
-const OF_ALL_ENTRIES: readonly string[] = ['remove_all', 'placed', 'migrate', 'migrated'];
+const LOCKS_ALL_ENTRIES: readonly string[] = ['remove_all', 'placed', 'migrate', 'migrated'];
 
 /** Restores from disk, or loads `contents` on the first start or if the disk is empty. */
 function initialServer(contents: rules.Contents, { self, restored }: PartInput): rules.Server {

@@ -2,13 +2,13 @@
  * A shard: the entries that one hive node owns, according to its ring position. Migration is in
  * `migration.ts`, and replication is in `replicas.ts`.
  */
-import { clockwise, idOf, isOn, type Arc, type Peer } from '../../base/circle.ts';
+import { sortClockwise, hashToId, isOnArc, type Arc, type Peer } from '../../base/circle.ts';
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing, Payload, ReplyEffect } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import type { Migrate, Placed, Pull, Replica, Versions } from './hive-messages.ts';
-import type { Answerable, StoreError, StoreRequest } from './messages.ts';
-import { rowOf, versionOf, without, type Server } from './rules.ts';
+import type { Received, StoreError, StoreRequest } from './messages.ts';
+import { getRow, getVersion, without, type Server } from './rules.ts';
 
 export type Shard = Server & {
   /** Number of copies of each entry, including the owner's: 1 to 4. */
@@ -19,11 +19,11 @@ export type Shard = Server & {
   /** Nearest first. */
   readonly successors: readonly Peer[];
   /** The pending pull: a range, and the neighbours that may still have entries in it. */
-  readonly pulls: Pulling | null;
+  readonly pulls: PendingPull | null;
   /** Migration requests that are postponed until this node has its own entries. */
-  readonly putOff: readonly Answerable<Migrate>[];
+  readonly putOff: readonly Received<Migrate>[];
   /** Aliases being sent to each node, one by one. The first is in flight. */
-  readonly leaving: { readonly [node: NodeId]: Leaving };
+  readonly leaving: { readonly [node: NodeId]: OutgoingMigration };
   /** Replicas held for other nodes, by alias. A removed entry has null content. */
   readonly copies: Copies;
   /** The versions of this node's entries that each other node has as replicas. */
@@ -31,28 +31,28 @@ export type Shard = Server & {
   /** True if the node's range has changed since its followers were last updated. */
   readonly moved: boolean;
   /** Replies that are held back until every follower has the entry. */
-  readonly held: readonly Held[];
+  readonly held: readonly HeldReply[];
   /** State of majority writes, or null if they are off. */
-  readonly voting: Voting | null;
+  readonly voting: VoteState | null;
   /** `remove_all` calls that other nodes have yet to execute. */
   readonly removals: readonly Removal[];
   /** Nodes whose connection to this node is broken. */
   readonly unreachable: readonly NodeId[];
 };
 
-export type Pulling = Omit<Pull, 'type'>;
+export type PendingPull = Omit<Pull, 'type'>;
 
 /**
  * If `given`, entries are deleted once they arrive. A node that has not joined only gets copies.
  */
-export type Leaving = { readonly aliases: readonly string[]; readonly given: boolean };
+export type OutgoingMigration = { readonly aliases: readonly string[]; readonly given: boolean };
 
 /** `old` marks a replica not confirmed since the node restarted or handed the entry over. */
 export type Copy = Replica & { readonly of: NodeId; readonly old?: true };
 
 type Copies = { readonly [alias: string]: Copy };
 
-export type Held = {
+export type HeldReply = {
   readonly to: string;
   readonly request: string;
   readonly alias: string;
@@ -71,7 +71,7 @@ export type Removal = {
   readonly isFirst: boolean;
 };
 
-export type Voting = {
+export type VoteState = {
   /** This node's writes that are not chosen yet, at most one per entry. */
   readonly proposed: readonly Proposal[];
   /** The last accepted version of each alias, and its proposer. */
@@ -81,13 +81,13 @@ export type Voting = {
 };
 
 export type Proposal = {
-  readonly call: Answerable<StoreRequest>;
+  readonly call: Received<StoreRequest>;
   readonly version: number;
   /** The other nodes that have accepted the proposal. */
   readonly by: readonly NodeId[];
 };
 
-export const NO_VOTES: Voting = { proposed: [], accepted: {} };
+export const NO_VOTES: VoteState = { proposed: [], accepted: {} };
 
 export interface ShardOptions {
   readonly replication: number;
@@ -109,15 +109,16 @@ export function initialShard(
   input: PartInput,
 ): Shard {
   const { node: self } = input.self;
-  const holders = (alias: string) => clockwise(founders, idOf(alias)).slice(0, replication);
+  const holders = (alias: string) => sortClockwise(founders, hashToId(alias)).slice(0, replication);
   const all = Object.entries(contents).map(([alias, content]) => {
     return { alias, content, nodes: holders(alias).map(({ node }) => node) };
   });
   const own = all.filter(({ nodes: [of] }) => of === self);
   const others = all.filter(({ nodes }) => nodes.slice(1).includes(self));
   const versions = Object.fromEntries(own.map(({ alias }) => [alias, 1]));
-  const place = founders.find(({ node }) => node === self)?.id;
-  const after = place === undefined ? [] : clockwise(founders, place).slice(1, replication);
+  const setPosition = founders.find(({ node }) => node === self)?.id;
+  const after =
+    setPosition === undefined ? [] : sortClockwise(founders, setPosition).slice(1, replication);
   const initial: Shard = {
     self,
     replication,
@@ -157,12 +158,12 @@ function afterCrash(initial: Shard, disk: Partial<Shard>): Partial<Shard> {
 }
 
 export function isOwn({ owns }: Pick<Shard, 'owns'>, alias: string): boolean {
-  return owns !== null && isOn(owns, idOf(alias));
+  return owns !== null && isOnArc(owns, hashToId(alias));
 }
 
 /** True if this node does not execute the call. */
-export function isRefused(shard: Shard, request: StoreRequest): boolean {
-  return refusal(shard, request) !== null;
+export function isRejected(shard: Shard, request: StoreRequest): boolean {
+  return getRejection(shard, request) !== null;
 }
 
 /** True if some of the node's entries are still on other nodes. */
@@ -170,29 +171,29 @@ export function isIncomplete({ pulls }: Shard): boolean {
   return pulls !== null;
 }
 
-export function refuse(shard: Shard, request: StoreRequest): ReplyEffect {
-  return refusing(refusal(shard, request));
+export function reject(shard: Shard, request: StoreRequest): ReplyEffect {
+  return errorReply(getRejection(shard, request));
 }
 
-export function sayTryAgain(): ReplyEffect {
-  return refusing('try_again');
+export function replyTryAgain(): ReplyEffect {
+  return errorReply('try_again');
 }
 
-export function sayUnstable(): ReplyEffect {
-  return refusing('unstable_hive');
+export function replyUnstable(): ReplyEffect {
+  return errorReply('unstable_hive');
 }
 
-function refusal(shard: Shard, { alias }: StoreRequest): StoreError | null {
+function getRejection(shard: Shard, { alias }: StoreRequest): StoreError | null {
   if (shard.owns === null) return 'unstable_hive';
   return isOwn(shard, alias) ? null : 'wrong_peer';
 }
 
-function refusing(error: StoreError | null): ReplyEffect {
+function errorReply(error: StoreError | null): ReplyEffect {
   return { type: 'reply', payload: { error, content: null } };
 }
 
 /** Applies a change of neighbours. Replicas in the node's new range become the originals. */
-export function place(shard: Shard, placed: Placed): Partial<Shard> {
+export function setPosition(shard: Shard, placed: Placed): Partial<Shard> {
   const { owns, predecessor, successors } = placed;
   const hadAnother = shard.predecessor !== null && shard.predecessor.node !== predecessor?.node;
   const mine = Object.keys(shard.copies).filter((alias) => isOwn(placed, alias));
@@ -208,8 +209,8 @@ export function place(shard: Shard, placed: Placed): Partial<Shard> {
 
 function takeOver(shard: Shard, aliases: readonly string[]) {
   const replicas = aliases.flatMap((alias) => {
-    const copy = rowOf(shard.copies, alias);
-    return copy && versionOf(shard.versions, alias) < copy.version ? [{ alias, ...copy }] : [];
+    const copy = getRow(shard.copies, alias);
+    return copy && getVersion(shard.versions, alias) < copy.version ? [{ alias, ...copy }] : [];
   });
   const { entries, versions } = replicas.reduce(write, shard);
   return { entries, versions, copies: without(shard.copies, aliases) };
@@ -228,10 +229,10 @@ export function write(
 }
 
 /** Returns an entry in the form that is sent to other nodes. */
-export function replicaOf(shard: Shard, alias: string): Replica {
+export function toReplica(shard: Shard, alias: string): Replica {
   return {
-    content: rowOf(shard.entries, alias)?.content ?? null,
-    version: versionOf(shard.versions, alias),
+    content: getRow(shard.entries, alias)?.content ?? null,
+    version: getVersion(shard.versions, alias),
   };
 }
 
@@ -241,19 +242,19 @@ export function endsPull(shard: Shard, placed: Placed): boolean {
 }
 
 /** Drops holders that are no longer neighbours, treating them as crashed. */
-function pullsAmong(shard: Shard, { predecessor, successors }: Placed): Pulling | null {
+function pullsAmong(shard: Shard, { predecessor, successors }: Placed): PendingPull | null {
   const around = [predecessor, ...successors].map((peer) => peer?.node);
   const gone = (shard.pulls?.holders ?? []).filter((node) => !around.includes(node));
   return pullsWithout(shard, gone);
 }
 
-export function pullsWithout({ pulls }: Shard, gone: readonly NodeId[]): Pulling | null {
+export function pullsWithout({ pulls }: Shard, gone: readonly NodeId[]): PendingPull | null {
   const holders = (pulls?.holders ?? []).filter((node) => !gone.includes(node));
   return pulls === null || holders.length === 0 ? null : { ...pulls, holders };
 }
 
 /** Drops the proposals for an entry, because another write was chosen. */
-export function proposalsWithout({ voting }: Shard, alias: string): Voting | null {
+export function proposalsWithout({ voting }: Shard, alias: string): VoteState | null {
   return (
     voting && { ...voting, proposed: voting.proposed.filter(({ call }) => call.alias !== alias) }
   );

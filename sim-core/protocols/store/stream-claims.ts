@@ -3,21 +3,21 @@
  * server's facts.
  */
 import type { Json } from '../../base/json.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
 } from '../../checkers/claim.ts';
-import { gatherHistory, type HistoryOperation } from '../../checkers/history.ts';
-import { byKey, inAnyOrder, keptUntil } from '../../checkers/kept.ts';
-import { atEach } from '../../checkers/look.ts';
-import { eventually, notYet } from '../../checkers/progress/eventually.ts';
-import { inOrder } from '../../checkers/stated.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../checkers/history.ts';
+import { projectMap, countValues, stateUntilDecided } from '../../checkers/monitor-state.ts';
+import { statelessObserver } from '../../checkers/observer.ts';
+import { eventually, judgeMissing } from '../../checkers/progress/eventually.ts';
+import { toWitness } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { fieldOf, isFact, valueOf, versionOf } from './claims.ts';
+import { getField, isFact, getValue, getVersion } from './claims.ts';
 import {
   CONFLICT_IS_REPORTED,
   MIXED_CONTENT_ACCEPTED,
@@ -36,22 +36,24 @@ export function mixedContentAccepted(contents: Readonly<Record<string, string>>)
         Object.entries(contents).map(([key, one]) => [key, new Set<Json>([one])]),
       );
       let taken = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
-          const key = fieldOf(event, 'key');
+          const key = getField(event, 'key');
           if (isFact(event, 'committed')) {
-            held.set(key, (held.get(key) ?? new Set<Json>()).add(valueOf(event)));
+            held.set(key, (held.get(key) ?? new Set<Json>()).add(getValue(event)));
           }
           if (!isFact(event, 'believes')) return;
           taken++;
-          const isWhole = held.get(fieldOf(event, 'about'))?.has(valueOf(event));
-          if (!isWhole) broken ??= neverHeld(event);
+          const isWhole = held.get(getField(event, 'about'))?.has(getValue(event));
+          if (!isWhole) violation ??= neverHeld(event);
         },
-        state: () => keptUntil(broken, byKey(held, inAnyOrder)),
+        state: () => stateUntilDecided(violation, projectMap(held, countValues)),
         verdict() {
           const whole = `${count(taken, 'complete read')}, each of a single version.`;
-          return broken ?? holds(taken === 0 ? 'No client read a complete entry.' : whole, taken);
+          return (
+            violation ?? holds(taken === 0 ? 'No client read a complete entry.' : whole, taken)
+          );
         },
       };
     },
@@ -59,7 +61,7 @@ export function mixedContentAccepted(contents: Readonly<Record<string, string>>)
 }
 
 function neverHeld(event: TraceEvent): Judgement {
-  const [about, value] = [fieldOf(event, 'about'), fieldOf(event, 'value').trim()];
+  const [about, value] = [getField(event, 'about'), getField(event, 'value').trim()];
   const sentence = `${event.node} read “${value}” from ${about}, which never held that value.`;
   return violated(sentence, [event.index]);
 }
@@ -68,11 +70,11 @@ function neverHeld(event: TraceEvent): Judgement {
 export function mixedContentWouldBeSeen(): Claim {
   return aboutStreams(MIXED_CONTENT_WOULD_BE_SEEN, {
     check({ call, changed }) {
-      const far = Number(call.args['offset']);
-      if (call.error !== 'conflict' || far === 0) return null;
-      const read = `${call.node} had read ${count(far, 'character')} of ${call.key}`;
+      const offset = Number(call.args['offset']);
+      if (call.error !== 'conflict' || offset === 0) return null;
+      const read = `${call.node} had read ${count(offset, 'character')} of ${call.key}`;
       const sentence = `${read} when it changed, so the rest is from another version.`;
-      return violated(sentence, inOrder([changed, call.ended]));
+      return violated(sentence, toWitness([changed, call.ended]));
     },
     fine: ({ pieces }) => holds(`${count(pieces, 'chunk')} read, none after a change.`, pieces),
   });
@@ -89,14 +91,14 @@ export function conflictIsReported(): Claim {
       return violated(sentence, [call.ended]);
     },
     fine({ conflicts }) {
-      const told = `${count(conflicts, 'stream')} got a conflict on the next call after a change.`;
-      return holds(conflicts === 0 ? 'No entry changed while being read.' : told, conflicts);
+      const summary = `${count(conflicts, 'stream')} got a conflict on the next call after a change.`;
+      return holds(conflicts === 0 ? 'No entry changed while being read.' : summary, conflicts);
     },
   });
 }
 
 /** A completed `get_stream` call. */
-interface Piece {
+interface ChunkRead {
   readonly call: HistoryOperation;
   /** The version that the chunk was read from. */
   readonly version: number;
@@ -110,33 +112,33 @@ interface StreamTally {
 }
 
 interface StreamRules {
-  readonly check: (piece: Piece) => Judgement | null;
+  readonly check: (piece: ChunkRead) => Judgement | null;
   readonly fine: (tally: StreamTally) => Judgement;
 }
 
-function aboutStreams(words: ClaimWords, { check, fine }: StreamRules): Claim {
+function aboutStreams(words: ClaimInfo, { check, fine }: StreamRules): Claim {
   return {
     ...words,
     memory: { eventKinds: ['begin', 'end', 'read'] },
     monitor() {
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       const versions = new Map<string, number>();
       const changes = new Map<string, number>();
       const tally = { pieces: 0, conflicts: 0 };
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
-          if (isFact(event, 'read')) versions.set(event.request, versionOf(event));
-          if (isFact(event, 'committed')) changes.set(fieldOf(event, 'key'), event.index);
+          if (isFact(event, 'read')) versions.set(event.request, getVersion(event));
+          if (isFact(event, 'committed')) changes.set(getField(event, 'key'), event.index);
           const call = history.see(event);
           if (call?.name !== 'get_stream') return;
           if (call.outcome === 'ok') tally.pieces++;
           if (call.error === 'conflict') tally.conflicts++;
           const version = versions.get(call.request) ?? 0;
-          broken ??= check({ call, version, changed: changes.get(call.key) ?? -1 });
+          violation ??= check({ call, version, changed: changes.get(call.key) ?? -1 });
         },
-        state: () => keptUntil(broken, [history, versions]),
-        verdict: () => broken ?? fine(tally),
+        state: () => stateUntilDecided(violation, [history, versions]),
+        verdict: () => violation ?? fine(tally),
       };
     },
   };
@@ -157,13 +159,13 @@ export function reopenCompletes(): Claim {
           const sentence = `${event.node} reached the end with ${count(opened.length, 'stream')}.`;
           found ??= holds(sentence, opened.length - 1, [event.index]);
         },
-        state: () => keptUntil(found, Math.min(opened.length, 2)),
+        state: () => stateUntilDecided(found, Math.min(opened.length, 2)),
         verdict(run) {
           if (found) return found;
           const again = opened.slice(1);
           if (again.length === 0) return holds('No stream was reopened.', 0);
           const sentence = 'No stream reached its end.';
-          return notYet(sentence, run, { witness: again, premises: again.length });
+          return judgeMissing(sentence, run, { witness: again, premises: again.length });
         },
       };
     },
@@ -171,9 +173,9 @@ export function reopenCompletes(): Claim {
 }
 
 export function streamEnds(): Claim {
-  const shown = atEach(['believes', 'noticed'], (event) => {
+  const evidence = statelessObserver(['believes', 'noticed'], (event) => {
     const isEnd = isFact(event, 'believes') || isFact(event, 'noticed');
     return isEnd ? holds(`${event.node} knows how its stream ended.`, 1, [event.index]) : null;
   });
-  return eventually(STREAM_ENDS, shown, 'No client knows how its stream ended.');
+  return eventually(STREAM_ENDS, evidence, 'No client knows how its stream ended.');
 }

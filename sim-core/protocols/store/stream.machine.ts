@@ -12,7 +12,7 @@
  * "Streaming will no longer be possible". After a conflict the program can only close the stream
  * and open a new one. The program chooses the new stream's offset.
  */
-import { call, chartOf, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, update, when } from '../../kernel/machine.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import type { StoreResult } from './messages.ts';
 
@@ -38,12 +38,12 @@ export type StreamResult = Omit<StoreResult, 'operation'> &
 type Open = Extract<StreamCall, { type: 'open_stream' }>;
 type Seek = Extract<StreamCall, { type: 'set_stream_offset' }>;
 
-const stream = chartOf<Tracker, StreamCall | StoreResult>()();
+const stream = defineMachine<Tracker, StreamCall | StoreResult>()();
 
 const closed: Tracker = { alias: '', token: 0, current_offset: 0, entry_size: 0 };
 
 /** @param bufferSize maximum chunk size. The product's default is 1 MiB. */
-export function streamChart(bufferSize: number) {
+export function streamMachine(bufferSize: number) {
   function next({ alias, token, current_offset: offset }: Tracker): PartCall {
     return invoke({ type: 'get_stream', alias, token, offset, buffer_size: bufferSize });
   }
@@ -55,17 +55,17 @@ export function streamChart(bufferSize: number) {
     states: {
       closed: {
         on: {
-          open_stream: { target: 'opening', actions: [update(take), call(open)] },
-          get_stream: { actions: call(refuse('invalid_handle')) },
-          set_stream_offset: { actions: call(refuse('invalid_handle')) },
-          close_stream: { actions: call(refuse('invalid_handle')) },
+          open_stream: { target: 'opening', actions: [update(setAlias), call(open)] },
+          get_stream: { actions: call(rejectWith('invalid_handle')) },
+          set_stream_offset: { actions: call(rejectWith('invalid_handle')) },
+          close_stream: { actions: call(rejectWith('invalid_handle')) },
         },
       },
       opening: {
         on: {
           result: [
-            { guard: when(isOk), target: 'open', actions: [update(begin), call(pass)] },
-            { target: 'closed', actions: call(pass) },
+            { guard: when(isOk), target: 'open', actions: [update(begin), call(forwardResult)] },
+            { target: 'closed', actions: call(forwardResult) },
           ],
         },
       },
@@ -73,33 +73,33 @@ export function streamChart(bufferSize: number) {
         on: {
           get_stream: { target: 'reading', actions: call(next) },
           set_stream_offset: [
-            { guard: when(isWithin), actions: [update(seek), call(done)] },
-            { actions: call(refuse('out_of_bounds')) },
+            { guard: when(isInBounds), actions: [update(seek), call(done)] },
+            { actions: call(rejectWith('out_of_bounds')) },
           ],
-          close_stream: { target: 'closed', actions: [update(forget), call(done)] },
+          close_stream: { target: 'closed', actions: [update(resetTracker), call(done)] },
         },
       },
       reading: {
         on: {
           result: [
-            { guard: when(isOk), target: 'open', actions: [update(goOn), call(pass)] },
-            { guard: when(isOver), target: 'conflict', actions: call(pass) },
-            { target: 'open', actions: call(pass) },
+            { guard: when(isOk), target: 'open', actions: [update(advance), call(forwardResult)] },
+            { guard: when(isInvalidated), target: 'conflict', actions: call(forwardResult) },
+            { target: 'open', actions: call(forwardResult) },
           ],
         },
       },
       conflict: {
         on: {
-          get_stream: { actions: call(refuse('conflict')) },
-          set_stream_offset: { actions: call(refuse('conflict')) },
-          close_stream: { target: 'closed', actions: [update(forget), call(done)] },
+          get_stream: { actions: call(rejectWith('conflict')) },
+          set_stream_offset: { actions: call(rejectWith('conflict')) },
+          close_stream: { target: 'closed', actions: [update(resetTracker), call(done)] },
         },
       },
     },
   });
 }
 
-function take(_tracker: Tracker, { alias }: Open): Partial<Tracker> {
+function setAlias(_tracker: Tracker, { alias }: Open): Partial<Tracker> {
   return { alias };
 }
 
@@ -117,7 +117,7 @@ function isOk(_tracker: Tracker, { outcome }: StoreResult): boolean {
 }
 
 /** True if the entry was changed or removed. After a timeout the stream can still be read. */
-function isOver(_tracker: Tracker, { error }: StoreResult): boolean {
+function isInvalidated(_tracker: Tracker, { error }: StoreResult): boolean {
   return error === 'conflict' || error === 'alias_not_found';
 }
 
@@ -125,12 +125,12 @@ function begin(_tracker: Tracker, { opened }: StoreResult): Partial<Tracker> {
   return { ...opened, current_offset: 0 };
 }
 
-function goOn({ current_offset }: Tracker, { content }: StoreResult): Partial<Tracker> {
+function advance({ current_offset }: Tracker, { content }: StoreResult): Partial<Tracker> {
   return { current_offset: current_offset + (content ?? '').length };
 }
 
 /** "The offset may not point at or beyond the end of the entry." */
-function isWithin({ entry_size }: Tracker, { offset }: Seek): boolean {
+function isInBounds({ entry_size }: Tracker, { offset }: Seek): boolean {
   return 0 <= offset && offset < entry_size;
 }
 
@@ -138,31 +138,33 @@ function seek(_tracker: Tracker, { offset }: Seek): Partial<Tracker> {
   return { current_offset: offset };
 }
 
-function forget(): Partial<Tracker> {
+function resetTracker(): Partial<Tracker> {
   return closed;
 }
 
 // The fields of a result that is returned to the program.
 
-type Told = Pick<StoreResult, 'outcome' | 'error' | 'content'> & { readonly operation: string };
+type ResultFields = Pick<StoreResult, 'outcome' | 'error' | 'content'> & {
+  readonly operation: string;
+};
 
-function tell({ current_offset, entry_size }: Tracker, told: Told): PartCall {
-  const { operation, outcome, error, content } = told;
+function createResult({ current_offset, entry_size }: Tracker, fields: ResultFields): PartCall {
+  const { operation, outcome, error, content } = fields;
   const payload = { operation, outcome, error, content, current_offset, entry_size };
   return { part: 'program', type: 'result', payload };
 }
 
-function pass(tracker: Tracker, result: StoreResult): PartCall {
-  return tell(tracker, result);
+function forwardResult(tracker: Tracker, result: StoreResult): PartCall {
+  return createResult(tracker, result);
 }
 
 function done(tracker: Tracker, { type: operation }: StreamCall): PartCall {
-  return tell(tracker, { operation, outcome: 'ok', error: null, content: null });
+  return createResult(tracker, { operation, outcome: 'ok', error: null, content: null });
 }
 
-function refuse(error: NonNullable<StoreResult['error']>) {
-  function refused(tracker: Tracker, { type: operation }: StreamCall): PartCall {
-    return tell(tracker, { operation, outcome: 'fail', error, content: null });
+function rejectWith(error: NonNullable<StoreResult['error']>) {
+  function rejected(tracker: Tracker, { type: operation }: StreamCall): PartCall {
+    return createResult(tracker, { operation, outcome: 'fail', error, content: null });
   }
-  return refused;
+  return rejected;
 }

@@ -2,28 +2,28 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
-import { watch } from '../../testing/tiny.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { playingClient, storeClient, storeServer, type AfterConflict } from './index.ts';
-import { invoke } from './programs/asking.ts';
+import { invoke } from './programs/calls.ts';
 import { oneByOne } from './programs/one-by-one.ts';
 import { getStream, openStream } from './streaming.ts';
 
 const entry = { content: 'abcdefg', version: 3 };
 
 describe('a chunk of a stream', () => {
-  const piece = (token: number, offset: number) =>
+  const chunk = (token: number, offset: number) =>
     getStream(entry, { type: 'get_stream', alias: 'film', token, offset, buffer_size: 3 });
 
   it('fills the buffer, or is the rest of the entry', () => {
-    expect([0, 3, 6].map((offset) => piece(3, offset).returns)).toEqual(['abc', 'def', 'g']);
+    expect([0, 3, 6].map((offset) => chunk(3, offset).returns)).toEqual(['abc', 'def', 'g']);
   });
 
   it('cannot start beyond the end', () => {
-    expect(piece(3, 7)).toEqual({ error: 'out_of_bounds' });
+    expect(chunk(3, 7)).toEqual({ error: 'out_of_bounds' });
   });
 
   it('cannot come from another version, at any offset', () => {
-    expect([0, 3, 7].map((offset) => piece(2, offset).error)).toEqual(Array(3).fill('conflict'));
+    expect([0, 3, 7].map((offset) => chunk(2, offset).error)).toEqual(Array(3).fill('conflict'));
   });
 
   it('has the version at which its stream was opened', () => {
@@ -34,8 +34,8 @@ describe('a chunk of a stream', () => {
 describe('an entry that changes while it is streamed', () => {
   it('is never mixed by a player that stops or starts over on a conflict', () => {
     fc.assert(
-      fc.property(anyShow, fc.constantFrom('stops', 'starts over'), (show, afterConflict) => {
-        const { taken, contents, conflicts } = played(show, afterConflict);
+      fc.property(anyPlayback, fc.constantFrom('stops', 'starts over'), (show, afterConflict) => {
+        const { taken, contents, conflicts } = runPlayer(show, afterConflict);
         expect(taken.filter((content) => !contents.includes(content))).toEqual([]);
         if (afterConflict === 'starts over' || conflicts === 0) expect(taken).toHaveLength(1);
       }),
@@ -44,7 +44,7 @@ describe('an entry that changes while it is streamed', () => {
   });
 
   it('is only mixed if the player got a conflict', () => {
-    const shows = fc.sample(anyShow, 60).map((show) => played(show, 'goes on where it was'));
+    const shows = fc.sample(anyPlayback, 60).map((show) => runPlayer(show, 'goes on where it was'));
     const mixed = shows.filter(({ taken, contents }) =>
       taken.some((content) => !contents.includes(content)),
     );
@@ -53,7 +53,7 @@ describe('an entry that changes while it is streamed', () => {
   });
 });
 
-interface Show {
+interface Playback {
   readonly seed: number;
   readonly bufferSize: number;
   /** The entry's successive values. */
@@ -61,7 +61,7 @@ interface Show {
 }
 
 /** Values have equal length and no common letter, so a mixture equals none of them. */
-const anyShow: fc.Arbitrary<Show> = fc.record({
+const anyPlayback: fc.Arbitrary<Playback> = fc.record({
   seed: fc.nat(),
   bufferSize: fc.integer({ min: 1, max: 6 }),
   contents: fc
@@ -72,12 +72,12 @@ const anyShow: fc.Arbitrary<Show> = fc.record({
 });
 
 /** Returns the films that the player assembled and the number of conflicts it got. */
-function played({ seed, bufferSize, contents }: Show, afterConflict: AfterConflict) {
+function runPlayer({ seed, bufferSize, contents }: Playback, afterConflict: AfterConflict) {
   const [film = '', ...cuts] = contents;
   const updates = cuts.map((content) => invoke({ type: 'update', alias: 'film', content }));
   const player = { alias: 'film', afterConflict, think: ms(10), show: ms(10), bufferSize };
   const latency = { shape: 'uniform', low: ms(1), high: ms(10) } as const;
-  const { events } = watch({
+  const { events } = runTiny({
     nodes: [
       playingClient('A', 'server', player),
       storeServer('server', { film }),

@@ -12,7 +12,7 @@
  * The manual's stream tracker has a token and an offset, but the manual does not explain the token.
  * Here it is the entry's version, and the server keeps no state for a stream.
  */
-import type { Done, Entry } from './rules.ts';
+import type { CallEffect, Entry } from './rules.ts';
 
 export type StreamRequest =
   | { readonly type: 'open_stream'; readonly alias: string }
@@ -26,16 +26,16 @@ export type StreamRequest =
     };
 
 /** The reply to `open_stream`, with the tracker's field names. */
-export type StreamOpened = { readonly token: number; readonly entry_size: number };
+export type StreamInfo = { readonly token: number; readonly entry_size: number };
 
-export function openStream({ version, content }: Entry): Done {
+export function openStream({ version, content }: Entry): CallEffect {
   return { opens: { token: version, entry_size: content.length } };
 }
 
 export function getStream(
   { version, content }: Entry,
   { token, offset, buffer_size }: Extract<StreamRequest, { type: 'get_stream' }>,
-): Done {
+): CallEffect {
   if (version !== token) return { error: 'conflict' };
   if (content.length <= offset) return { error: 'out_of_bounds' };
   return { returns: content.slice(offset, offset + buffer_size) };

@@ -1,9 +1,9 @@
 /** Descriptions of the claims about threads that share a handle. */
-import type { ClaimWords } from '../../checkers/claim.ts';
+import type { ClaimInfo } from '../../checkers/claim.ts';
 
 const MANUAL = 'wrpme manual, Concurrency';
 
-export const INCREMENT_LOST: ClaimWords = {
+export const INCREMENT_LOST: ClaimInfo = {
   name: 'increment-lost',
   kind: 'never',
   sentence: 'Two threads increment the same number. Both succeed, but the counter goes up by one.',
@@ -11,7 +11,7 @@ export const INCREMENT_LOST: ClaimWords = {
   conflict: { is: 'silent', when: 'violated' },
 };
 
-export const EVERY_THREAD_ADDS_ONE: ClaimWords = {
+export const EVERY_THREAD_ADDS_ONE: ClaimInfo = {
   name: 'every-thread-adds-one',
   kind: 'eventually',
   sentence: 'Every thread of every process has an increment acknowledged.',

@@ -1,18 +1,18 @@
 /** Tests the thread claims on handwritten histories, and a handle that two threads share. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
-import { event, judged } from '../../testing/told.ts';
-import { watch } from '../../testing/tiny.ts';
+import { event, judgeEvents } from '../../testing/event-builder.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { countingThreads, storeServer } from './index.ts';
 import { everyThreadAddsOne, incrementLost } from './thread-claims.ts';
-import { calls, commits, ends } from './testing/told.ts';
+import { calls, commits, ends } from './testing/history-builders.ts';
 
 describe('an increment is lost', () => {
   const lost = incrementLost(10);
 
   it('when the same number is written again', () => {
     const twice = [commits('A#3', 'counter=11', 2), commits('A#4', 'counter=11', 3)];
-    expect(judged(lost, twice)).toMatchObject({
+    expect(judgeEvents(lost, twice)).toMatchObject({
       outcome: 'violated',
       sentence: '11 was written when the counter held 11.',
       witness: [0, 1],
@@ -22,18 +22,18 @@ describe('an increment is lost', () => {
   it('but not when a crash lost the first write or its version', () => {
     const crash = event('crash', { node: 'server' });
     const first = commits('A#3', 'counter=11', 2);
-    const anew = [first, crash, commits('A#4', 'counter=11', 2)];
+    const rewritten = [first, crash, commits('A#4', 'counter=11', 2)];
     const torn = [first, crash, commits('A#4', 'counter=12', 2)];
-    expect(judged(lost, anew)).toMatchObject({ outcome: 'holds', premises: 2 });
-    expect(judged(lost, torn)).toMatchObject({ outcome: 'holds', premises: 2 });
-    const lateWriter = [...anew, commits('B#4', 'counter=11', 3)];
-    expect(judged(lost, lateWriter)).toMatchObject({ outcome: 'violated', witness: [2, 3] });
+    expect(judgeEvents(lost, rewritten)).toMatchObject({ outcome: 'holds', premises: 2 });
+    expect(judgeEvents(lost, torn)).toMatchObject({ outcome: 'holds', premises: 2 });
+    const lateWriter = [...rewritten, commits('B#4', 'counter=11', 3)];
+    expect(judgeEvents(lost, lateWriter)).toMatchObject({ outcome: 'violated', witness: [2, 3] });
   });
 
   it('but not when each write adds one to the previous write', () => {
-    const inTurn = [commits('A#3', 'counter=11', 2), commits('B#4', 'counter=12', 3)];
-    expect(judged(lost, inTurn)).toMatchObject({ outcome: 'holds', premises: 2 });
-    expect(judged(lost, [])).toMatchObject({ outcome: 'holds', premises: 0 });
+    const sequential = [commits('A#3', 'counter=11', 2), commits('B#4', 'counter=12', 3)];
+    expect(judgeEvents(lost, sequential)).toMatchObject({ outcome: 'holds', premises: 2 });
+    expect(judgeEvents(lost, [])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 });
 
@@ -46,18 +46,18 @@ it('every-thread-adds-one does not count reads or rejected writes', () => {
     ends('A#3', '!unmatched_content 11'),
   ];
   const claim = everyThreadAddsOne(2);
-  expect(judged(claim, [...one, ...others])).toMatchObject({ outcome: 'violated' });
+  expect(judgeEvents(claim, [...one, ...others])).toMatchObject({ outcome: 'violated' });
   const again = [calls('A#4', 'update', 'counter'), ends('A#4')];
-  expect(judged(claim, [...one, ...others, ...again])).toMatchObject({ outcome: 'holds' });
+  expect(judgeEvents(claim, [...one, ...others, ...again])).toMatchObject({ outcome: 'holds' });
 });
 
 describe('threads that share a handle', () => {
   /** Lists the results of A's calls and the thread that got each. */
-  function told(mutex: boolean): string[] {
+  function listResults(mutex: boolean): string[] {
     const threads = ['T1', 'T2'];
     const program = { threads, mutex, alias: 'counter', how: 'update', think: 0 } as const;
     const latency = { shape: 'fixed', micros: ms(1) } as const;
-    const { events } = watch({
+    const { events } = runTiny({
       nodes: [countingThreads('A', 'server', program), storeServer('server', { counter: '10' })],
       network: { links: 'ordered', rules: [{ type: 'latency', latency }] },
     });
@@ -71,11 +71,16 @@ describe('threads that share a handle', () => {
   }
 
   it('can call concurrently, and each gets its own reply', () => {
-    expect(told(false)).toEqual(['2 T1 get 10', '2 T2 get 10', '4 T1 update ok', '4 T2 update ok']);
+    expect(listResults(false)).toEqual([
+      '2 T1 get 10',
+      '2 T2 get 10',
+      '4 T1 update ok',
+      '4 T2 update ok',
+    ]);
   });
 
   it('run their read and write in turn if they have a mutex', () => {
-    expect(told(true)).toEqual([
+    expect(listResults(true)).toEqual([
       '2 T1 get 10',
       '4 T1 update ok',
       expect.stringMatching(/^6.* T2 get 11$/),

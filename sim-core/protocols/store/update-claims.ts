@@ -6,16 +6,16 @@ import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
 } from '../../checkers/claim.ts';
-import { asData, byKey } from '../../checkers/kept.ts';
-import { howMany, type Measure } from '../../checkers/measure.ts';
-import { aboutTheEnd } from '../../checkers/memory.ts';
+import { serializeState, projectMap } from '../../checkers/monitor-state.ts';
+import { eventCount, type Measure } from '../../checkers/measure.ts';
+import { checkedAtEnd } from '../../checkers/memory.ts';
 import { eachEventually } from '../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Json } from '../../base/json.ts';
-import { clientOf } from './authors.ts';
+import { getClient } from './authors.ts';
 import {
   ATTEMPTS,
   CAS_LOOP_ENDS,
@@ -24,8 +24,8 @@ import {
   LOST_SILENTLY,
   UPDATE_LOST,
 } from './claim-words.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { fieldOf, isFact, valueOf, versionOf } from './claims.ts';
+import { count } from '../../base/format.ts';
+import { getField, isFact, getValue, getVersion } from './claims.ts';
 
 /** A write that overwrote a version that its writer had not read. */
 interface Loss {
@@ -45,16 +45,16 @@ export function updateLost(): Claim {
   return aboutLosses(UPDATE_LOST, ({ losses, writes }) => {
     const first = losses[0];
     if (!first) return holds(`${count(writes, 'update')}, none lost.`, writes);
-    return violated(sentenceOf(first), first.witness, writes);
+    return violated(describeLoss(first), first.witness, writes);
   });
 }
 
 /** No update is lost without a client noticing. */
 export function lostSilently(): Claim {
-  return aboutTheEnd(
+  return checkedAtEnd(
     aboutLosses(LOST_SILENTLY, ({ losses, writes }) => {
       const silent = losses.find(({ noticed }) => noticed < 0);
-      if (silent) return violated(sentenceOf(silent), silent.witness, writes);
+      if (silent) return violated(describeLoss(silent), silent.witness, writes);
       const lost = losses.length === 0 ? 'none lost' : `${losses.length} lost, none silently`;
       return holds(`${count(writes, 'update')}, ${lost}.`, writes);
     }),
@@ -63,17 +63,17 @@ export function lostSilently(): Claim {
 
 /** A client that overwrites an unread update gets that value back. */
 export function everyLossIsNoticed(): Claim {
-  return aboutTheEnd(
+  return checkedAtEnd(
     aboutLosses(EVERY_LOSS_IS_NOTICED, ({ losses }) => {
       const silent = losses.find(({ noticed }) => noticed < 0);
-      if (silent) return violated(`${sentenceOf(silent)} It never noticed.`, silent.witness);
+      if (silent) return violated(`${describeLoss(silent)} It never noticed.`, silent.witness);
       const seen = losses.map(({ noticed }) => noticed);
       return holds(`${count(losses.length, 'update')} lost, each noticed.`, losses.length, seen);
     }),
   );
 }
 
-function sentenceOf({ writer, key, version }: Loss): string {
+function describeLoss({ writer, key, version }: Loss): string {
   const replaced = `${writer} overwrote version ${version - 1} of ${key}`;
   return `${replaced} but had only read version ${version - 2} or older.`;
 }
@@ -85,7 +85,7 @@ export interface LossCounts {
 }
 
 /** Creates a claim about writes that overwrote an unread version. */
-export function aboutLosses(words: ClaimWords, verdict: (tally: LossCounts) => Judgement): Claim {
+export function aboutLosses(words: ClaimInfo, verdict: (tally: LossCounts) => Judgement): Claim {
   return {
     ...words,
     memory: { eventKinds: ['read', 'committed', 'noticed'] },
@@ -118,7 +118,7 @@ class Losses implements LossCounts {
 
   state(): Json {
     // A write is based on the last read made by a different request.
-    const seen = byKey(this.seen, (reads) => {
+    const seen = projectMap(this.seen, (reads) => {
       const last = reads.at(-1);
       const before = reads.findLast(({ request }) => request !== last?.request);
       return [last?.request, last?.version, before?.version];
@@ -126,35 +126,35 @@ class Losses implements LossCounts {
     const losses = this.losses.map(
       ({ writer, key, isAba, noticed }) => `${writer} ${key} ${isAba} ${noticed >= 0}`,
     );
-    return asData([seen, this.contents, new Set(losses)]);
+    return serializeState([seen, this.contents, new Set(losses)]);
   }
 
   private read(event: TraceEvent): void {
-    const id = `${clientOf(event.request)} ${fieldOf(event, 'key')}`;
+    const id = `${getClient(event.request)} ${getField(event, 'key')}`;
     const reads = this.seen.get(id) ?? [];
-    reads.push({ request: event.request, version: versionOf(event), event: event.index });
+    reads.push({ request: event.request, version: getVersion(event), event: event.index });
     this.seen.set(id, reads);
   }
 
   private commit(event: TraceEvent): void {
     this.writes++;
-    const key = fieldOf(event, 'key');
-    const version = versionOf(event);
+    const key = getField(event, 'key');
+    const version = getVersion(event);
     const before = this.commits.get(key);
     this.commits.set(key, { version, event: event.index });
-    this.contents.set(`${key} ${version}`, valueOf(event));
-    const reads = this.seen.get(`${clientOf(event.request)} ${key}`) ?? [];
+    this.contents.set(`${key} ${version}`, getValue(event));
+    const reads = this.seen.get(`${getClient(event.request)} ${key}`) ?? [];
     const basis = reads.filter(({ request }) => request !== event.request).at(-1);
     if (!basis || basis.version >= version - 1) return;
     const witness = [basis.event, ...(before ? [before.event] : []), event.index];
     const seen = this.contents.get(`${key} ${basis.version}`);
     const cameBack = seen !== undefined && seen === this.contents.get(`${key} ${version - 1}`);
-    const writer = clientOf(event.request);
+    const writer = getClient(event.request);
     this.losses.push({ writer, key, version, witness, isAba: cameBack, noticed: -1 });
   }
 
   private notice(event: TraceEvent): void {
-    const about = fieldOf(event, 'about');
+    const about = getField(event, 'about');
     const own = this.losses.filter(
       ({ writer, key, noticed }) => writer === event.node && key === about && noticed < 0,
     );
@@ -174,7 +174,7 @@ export function casLoopEnds(clients: readonly string[]): Claim {
   return incrementsEnd(CAS_LOOP_ENDS, clients);
 }
 
-function incrementsEnd(words: ClaimWords, clients: readonly string[]): Claim {
+function incrementsEnd(words: ClaimInfo, clients: readonly string[]): Claim {
   return eachEventually(words, clients, () => ({
     shows: ({ name, outcome }) => WRITES.includes(name) && outcome === 'ok',
     fine: () => 'Every client wrote its increment.',
@@ -184,5 +184,5 @@ function incrementsEnd(words: ClaimWords, clients: readonly string[]): Claim {
 
 /** Counts rejected attempts too. */
 export function attempts(): Measure {
-  return howMany(ATTEMPTS, ({ kind, type }) => kind === 'begin' && WRITES.includes(type));
+  return eventCount(ATTEMPTS, ({ kind, type }) => kind === 'begin' && WRITES.includes(type));
 }

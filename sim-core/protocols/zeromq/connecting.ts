@@ -6,14 +6,21 @@ import { parseAddress, type NodeId } from '../../base/names.ts';
 import type { KeyedTimer, Outgoing, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { checkGreeting, describeSocket, hasInvalidType } from './handshake.ts';
-import type { ConnectCall, Fin, LinkChange, Ready, Refused, TimerOver } from './messages.ts';
-import { broken, changed, isOpen, type Pipe } from './pipe.ts';
-import { eachPipe, option, withPipe, type Socket } from './socket.ts';
+import type {
+  ConnectCall,
+  Fin,
+  LinkChange,
+  ReadyMessage,
+  RejectionMessage,
+  TimerFired,
+} from './messages.ts';
+import { breakPipe, updatePipe, isOpen, type Pipe } from './pipe.ts';
+import { mapPipes, option, withPipe, type Socket } from './socket.ts';
 
 /**
  * Finds the connection on which a message arrived. Returns undefined if it has since been closed.
  */
-export function pipeOf(
+export function findPipe(
   { pipes }: Socket,
   { connection, replyTo }: { readonly connection: string; readonly replyTo: string },
 ): Pipe | undefined {
@@ -30,13 +37,13 @@ export function greet(socket: Socket): readonly Outgoing[] {
 }
 
 /** Sends the greeting again to the peer whose reconnect timer fired. */
-export function greetAgain(socket: Socket, { key }: TimerOver): readonly Outgoing[] {
+export function greetAgain(socket: Socket, { key }: TimerFired): readonly Outgoing[] {
   return socket.pipes
     .filter((pipe) => isConnecting(pipe) && pipe.peer === key)
     .map((pipe) => greeting(socket, pipe));
 }
 
-export function countTry({ tries }: Socket): Partial<Socket> {
+export function countAttempt({ tries }: Socket): Partial<Socket> {
   return { tries: tries + 1 };
 }
 
@@ -52,27 +59,30 @@ function greeting(socket: Socket, { peer, connection }: Pipe): Outgoing {
  * True if a pending connection leads to the node that has become reachable again. It is retried
  * after the reconnect interval.
  */
-export function isAwaited({ pipes }: Socket, { peer }: LinkChange): boolean {
-  return pipes.some((pipe) => isConnecting(pipe) && isOn(pipe, peer));
+export function isWaitingForPeer({ pipes }: Socket, { peer }: LinkChange): boolean {
+  return pipes.some((pipe) => isConnecting(pipe) && isToNode(pipe, peer));
 }
 
-export function retry({ pipes }: Socket, { peer }: LinkChange): KeyedTimer {
-  const awaited = pipes.find((pipe) => isConnecting(pipe) && isOn(pipe, peer));
+export function reconnectTimer({ pipes }: Socket, { peer }: LinkChange): KeyedTimer {
+  const awaited = pipes.find((pipe) => isConnecting(pipe) && isToNode(pipe, peer));
   return { name: 'reconnect', key: awaited?.peer ?? '' };
 }
 
-export function triesAgain(_socket: Socket, { again }: Refused): boolean {
+export function isRetryable(_socket: Socket, { again }: RejectionMessage): boolean {
   return again;
 }
 
 /** Sets the reconnect timer for a peer that rejected the greeting or closed its socket. */
-export function retryAt(_socket: Socket, { replyTo }: Refused | Fin): KeyedTimer {
+export function reconnectTimerForSender(
+  _socket: Socket,
+  { replyTo }: RejectionMessage | Fin,
+): KeyedTimer {
   return { name: 'reconnect', key: replyTo };
 }
 
 /** Marks a permanently rejected connection, which will never be established. */
-export function giveUp(socket: Socket, refused: Refused | Ready): Partial<Socket> {
-  const pipe = pipeOf(socket, refused);
+export function giveUp(socket: Socket, refused: RejectionMessage | ReadyMessage): Partial<Socket> {
+  const pipe = findPipe(socket, refused);
   if (pipe === undefined) return {};
   return { pipes: withPipe(socket.pipes, pipe, { ...pipe, state: 'refused' }) };
 }
@@ -81,19 +91,22 @@ export function giveUp(socket: Socket, refused: Refused | Ready): Partial<Socket
  * True if the peer's type is incompatible. The binding side could not check, because this socket
  * did not announce its own type.
  */
-export function isInvalidPeer(socket: Socket, ready: Ready): boolean {
+export function isInvalidPeer(socket: Socket, ready: ReadyMessage): boolean {
   return ready.back === true && hasInvalidType(socket, ready);
 }
 
-export function hangUp(_socket: Socket, { connection }: Ready): ReplyEffect {
+export function hangUp(_socket: Socket, { connection }: ReadyMessage): ReplyEffect {
   return { type: 'tcp.fin', payload: { connection } };
 }
 
-export function monitored({ self }: Socket, { event, replyTo }: Refused): string {
+export function describeMonitorEvent(
+  { self }: Socket,
+  { event, replyTo }: RejectionMessage,
+): string {
   return `${event}: ${self} to ${replyTo}`;
 }
 
-export function connectAlso(socket: Socket, { to: peer }: ConnectCall): Partial<Socket> {
+export function addConnection(socket: Socket, { to: peer }: ConnectCall): Partial<Socket> {
   let connection = `${socket.self} ${socket.opened}`;
   // An earlier connection to this address may still linger.
   const lingering = socket.pipes.filter((one) => one.closing && one.peer === peer);
@@ -111,16 +124,16 @@ export function greetOne(socket: Socket, { to }: ConnectCall): readonly Outgoing
  * Like `close`, but for one address. Queued messages are still sent for as long as `LINGER` allows.
  */
 export function disconnectFrom(socket: Socket, { to }: ConnectCall): Partial<Socket> {
-  return eachPipe(socket, (pipe) => {
+  return mapPipes(socket, (pipe) => {
     if (pipe.peer !== to) return pipe;
-    return outlivesDisconnect(socket, pipe) ? changed(pipe, { closing: true, inbox: [] }) : null;
+    return outlivesDisconnect(socket, pipe) ? updatePipe(pipe, { closing: true, inbox: [] }) : null;
   });
 }
 
-export function finTo(socket: Socket, { to }: ConnectCall): readonly Outgoing[] {
+export function sendFinTo(socket: Socket, { to }: ConnectCall): readonly Outgoing[] {
   return socket.pipes
     .filter((pipe) => pipe.peer === to && pipe.state === 'up' && !outlivesDisconnect(socket, pipe))
-    .map(finOf);
+    .map(createFin);
 }
 
 export function needsLingerTimer(socket: Socket, { to }: ConnectCall): boolean {
@@ -133,49 +146,55 @@ export function lingerTimer(_socket: Socket, { to }: ConnectCall): KeyedTimer {
 }
 
 function outlivesDisconnect(socket: Socket, pipe: Pipe): boolean {
-  return option(socket, 'linger') !== 0 && isToLinger(pipe);
+  return option(socket, 'linger') !== 0 && shouldLinger(pipe);
 }
 
 // The binding side.
 
-export function isRefused(socket: Socket, ready: Ready): boolean {
+export function shouldReject(socket: Socket, ready: ReadyMessage): boolean {
   return !ready.back && checkGreeting(socket, ready) !== null;
 }
 
-export function refuse(socket: Socket, ready: Ready): ReplyEffect {
+export function rejectGreeting(socket: Socket, ready: ReadyMessage): ReplyEffect {
   const { connection } = ready;
   return { type: 'zmtp.error', payload: { connection, ...checkGreeting(socket, ready) } };
 }
 
 /** Rejects a greeting because no socket is open here. The peer sees a refused TCP connection. */
-export function refuseClosed(_socket: Socket, { connection }: Ready): ReplyEffect {
+export function refuseConnection(_socket: Socket, { connection }: ReadyMessage): ReplyEffect {
   return { type: 'zmtp.error', payload: { connection, event: 'CONNECT_RETRIED', again: true } };
 }
 
-export function greetBack(socket: Socket, { connection, back }: Ready): readonly ReplyEffect[] {
+export function greetBack(
+  socket: Socket,
+  { connection, back }: ReadyMessage,
+): readonly ReplyEffect[] {
   const payload = { connection, back: true, ...describeSocket(socket) };
   return back ? [] : [{ type: 'zmtp.ready', payload }];
 }
 
 /** Establishes the connection when a greeting or its reply arrives. */
-export function connect(socket: Socket, ready: Ready): Partial<Socket> {
+export function connect(socket: Socket, ready: ReadyMessage): Partial<Socket> {
   const { pipes } = socket;
   const { connection, replyTo: peer, identity, marks } = ready;
-  const stands = {
+  const established = {
     state: 'up',
     ...(identity === undefined ? {} : { identity }),
     ...(marks === undefined ? {} : { marks }),
   } as const;
-  const known = pipeOf(socket, ready);
-  if (known) {
+  const existing = findPipe(socket, ready);
+  if (existing) {
     // A ROUTER that connects names its peer once, and keeps that name (libzmq#1575).
-    const isNamedOnce = socket.type === 'ROUTER' && known.connects;
-    const name = isNamedOnce ? { identity: known.identity ?? identity ?? connection } : {};
-    return { tries: 0, pipes: withPipe(pipes, known, changed(known, { ...stands, ...name })) };
+    const isNamedOnce = socket.type === 'ROUTER' && existing.connects;
+    const name = isNamedOnce ? { identity: existing.identity ?? identity ?? connection } : {};
+    return {
+      tries: 0,
+      pipes: withPipe(pipes, existing, updatePipe(existing, { ...established, ...name })),
+    };
   }
   const silent = socket.type === 'SUB' ? ({ silent: true } as const) : {};
-  const named = { ...newName(socket, connection), ...stands, ...silent };
-  return ready.back ? {} : { pipes: admitted(socket, { connection, peer, ...named }) };
+  const named = { ...newName(socket, connection), ...established, ...silent };
+  return ready.back ? {} : { pipes: admitPipe(socket, { connection, peer, ...named }) };
 }
 
 /**
@@ -191,7 +210,7 @@ function newName({ type, opened, breaks }: Socket, connection: string) {
  * If two peers have the same identity, a ROUTER accepts the first, or the last with `HANDOVER`. A
  * disconnected peer keeps its identity until its last message is read (libzmq#2010).
  */
-function admitted(socket: Socket, pipe: Pipe): readonly Pipe[] {
+function admitPipe(socket: Socket, pipe: Pipe): readonly Pipe[] {
   const { pipes, type } = socket;
   const { identity } = pipe;
   const holdsIdentity = ({ state }: Pipe) => state === 'up' || state === 'gone';
@@ -209,80 +228,80 @@ function admitted(socket: Socket, pipe: Pipe): readonly Pipe[] {
 
 /** Handles the peer's node becoming unreachable. */
 export function disconnect(socket: Socket, { peer }: LinkChange): Partial<Socket> {
-  return { breaks: socket.breaks + 1, ...breakPipes(socket, (pipe) => isOn(pipe, peer)) };
+  return { breaks: socket.breaks + 1, ...breakPipes(socket, (pipe) => isToNode(pipe, peer)) };
 }
 
 /**
  * Reports the queued messages that are dropped with a connection. The connecting side drops none.
  */
-export function lost({ pipes }: Socket, { peer }: LinkChange): readonly Fact[] {
-  return pipes.filter((pipe) => isOn(pipe, peer) && !pipe.connects).flatMap(lostWith);
+export function droppedByLinkDown({ pipes }: Socket, { peer }: LinkChange): readonly Fact[] {
+  return pipes.filter((pipe) => isToNode(pipe, peer) && !pipe.connects).flatMap(droppedWithPipe);
 }
 
 /** Handles the peer closing its socket. */
-export function finish(socket: Socket, fin: Fin): Partial<Socket> {
-  const pipe = pipeOf(socket, fin);
+export function handleFin(socket: Socket, fin: Fin): Partial<Socket> {
+  const pipe = findPipe(socket, fin);
   return breakPipes(socket, (one) => one === pipe);
 }
 
-export function lostByFin(socket: Socket, fin: Fin): readonly Fact[] {
-  const pipe = pipeOf(socket, fin);
-  return pipe && !pipe.connects ? lostWith(pipe) : [];
+export function droppedByFin(socket: Socket, fin: Fin): readonly Fact[] {
+  const pipe = findPipe(socket, fin);
+  return pipe && !pipe.connects ? droppedWithPipe(pipe) : [];
 }
 
 /** The connecting side always retries, whatever happened to its peer. */
-export function isToRetry(socket: Socket, fin: Fin): boolean {
-  const pipe = pipeOf(socket, fin);
+export function shouldReconnect(socket: Socket, fin: Fin): boolean {
+  const pipe = findPipe(socket, fin);
   return pipe?.connects === true && isOpen(pipe);
 }
 
-function lostWith({ out = [], peer }: Pipe): readonly Fact[] {
+function droppedWithPipe({ out = [], peer }: Pipe): readonly Fact[] {
   return out.map(({ about }) => ({ fact: 'dropped', to: peer, why: 'peer left', for: about }));
 }
 
 /** With `IMMEDIATE` each reconnection has a new pipe, and the old one ends like a bound one. */
 function breakPipes(socket: Socket, isBroken: (pipe: Pipe) => boolean): Partial<Socket> {
-  const rest = eachPipe(socket, (pipe) => (isBroken(pipe) ? left(socket, pipe) : pipe));
+  const rest = mapPipes(socket, (pipe) => (isBroken(pipe) ? afterPeerLeft(socket, pipe) : pipe));
   if (!option(socket, 'immediate')) return rest;
   const unread = socket.pipes
     .filter((pipe) => isBroken(pipe) && pipe.connects && pipe.state === 'up' && pipe.inbox)
-    .map(gone);
+    .map(markGone);
   return { ...rest, pipes: [...rest.pipes, ...unread] };
 }
 
 /** libzmq discards the old pipes of `IMMEDIATE`, with their unread messages, at the next `send`. */
 export function discardOldPipes(socket: Socket): Partial<Socket> {
   if (!option(socket, 'immediate')) return {};
-  return eachPipe(socket, (pipe) => (pipe.connects && pipe.state === 'gone' ? null : pipe));
+  return mapPipes(socket, (pipe) => (pipe.connects && pipe.state === 'gone' ? null : pipe));
 }
 
-function gone(pipe: Pipe): Pipe {
-  return changed(pipe, { state: 'gone', out: [], unread: 0, topics: [] });
+function markGone(pipe: Pipe): Pipe {
+  return updatePipe(pipe, { state: 'gone', out: [], unread: 0, topics: [] });
 }
 
 /**
  * Returns the pipe after its peer has left. The connecting side keeps its outgoing queue, unless it
  * is `IMMEDIATE`. The binding side keeps only received messages.
  */
-function left(socket: Socket, pipe: Pipe): Pipe | null {
+function afterPeerLeft(socket: Socket, pipe: Pipe): Pipe | null {
   const { connection, peer, connects, state, inbox, closing, out } = pipe;
   if (state === 'refused' || state === 'gone') return pipe;
   if (!connects) {
-    return inbox ? gone(pipe) : null;
+    return inbox ? markGone(pipe) : null;
   }
   if (closing && !out) return null;
-  if (!option(socket, 'immediate')) return broken(pipe);
+  if (!option(socket, 'immediate')) return breakPipe(pipe);
   return closing ? null : { connection, peer, state: 'connecting', connects };
 }
 
-function isOn({ peer }: Pipe, node: NodeId): boolean {
+function isToNode({ peer }: Pipe, node: NodeId): boolean {
   return parseAddress(peer).node === node;
 }
 
 // Closing.
 
 /** True for the reply to a greeting, which a lingering connection still needs. */
-export function isBack(_socket: Socket, { back }: Ready): boolean {
+export function isGreetingReply(_socket: Socket, { back }: ReadyMessage): boolean {
   return back === true;
 }
 
@@ -291,9 +310,9 @@ export function isBack(_socket: Socket, { back }: Ready): boolean {
  * long as `LINGER` allows.
  */
 export function close(socket: Socket): Partial<Socket> {
-  const staying = option(socket, 'linger') === 0 ? [] : socket.pipes.filter(isToLinger);
+  const staying = option(socket, 'linger') === 0 ? [] : socket.pipes.filter(shouldLinger);
   return {
-    pipes: staying.map((pipe) => changed(pipe, { closing: true, inbox: [] })),
+    pipes: staying.map((pipe) => updatePipe(pipe, { closing: true, inbox: [] })),
     writer: null,
     reader: null,
     talksTo: '',
@@ -303,29 +322,29 @@ export function close(socket: Socket): Partial<Socket> {
   };
 }
 
-export function lingersForAWhile(socket: Socket): boolean {
-  return option(socket, 'linger') > 0 && socket.pipes.some(isToLinger);
+export function hasTimedLinger(socket: Socket): boolean {
+  return option(socket, 'linger') > 0 && socket.pipes.some(shouldLinger);
 }
 
-export function fins(socket: Socket): readonly Outgoing[] {
-  const isPatient = option(socket, 'linger') !== 0;
+export function sendFins(socket: Socket): readonly Outgoing[] {
+  const mayLinger = option(socket, 'linger') !== 0;
   return socket.pipes
-    .filter((pipe) => pipe.state === 'up' && !(isPatient && isToLinger(pipe)))
-    .map(finOf);
+    .filter((pipe) => pipe.state === 'up' && !(mayLinger && shouldLinger(pipe)))
+    .map(createFin);
 }
 
-export function finOf({ peer, connection }: Pipe): Outgoing {
+export function createFin({ peer, connection }: Pipe): Outgoing {
   return { to: peer, type: 'tcp.fin', payload: { connection } };
 }
 
-function isToLinger({ state, out, closing }: Pipe): boolean {
+function shouldLinger({ state, out, closing }: Pipe): boolean {
   return closing === true || (out !== undefined && (state === 'up' || state === 'connecting'));
 }
 
 /**
  * Discards unsent messages when `LINGER` expires. After `disconnect`, the timer's key is the peer.
  */
-export function stopLingering(socket: Socket, { key }: TimerOver): Partial<Socket> {
-  const isOver = ({ closing, peer }: Pipe) => closing && (key === '' || key === peer);
-  return eachPipe(socket, (pipe) => (isOver(pipe) ? null : pipe));
+export function stopLingering(socket: Socket, { key }: TimerFired): Partial<Socket> {
+  const hasExpired = ({ closing, peer }: Pipe) => closing && (key === '' || key === peer);
+  return mapPipes(socket, (pipe) => (hasExpired(pipe) ? null : pipe));
 }

@@ -1,14 +1,14 @@
 /** ZMTP handshake: the contents of a greeting, and the reasons to reject a peer. */
 import type { Payload } from '../../kernel/effects.ts';
-import { NO_KEYS, refusalOf, type Keys, type Refusal } from './keys.ts';
-import type { Marks } from './pipe.ts';
-import { marksOf, option, type Socket, type SocketType } from './socket.ts';
+import { NO_KEYS, checkKeys, type Keys, type Rejection } from './keys.ts';
+import type { HighWaterMarks } from './pipe.ts';
+import { getMarks, option, type Socket, type SocketType } from './socket.ts';
 
 export type Greeting = {
   /** Omitted by a simplified socket. */
   readonly socketType?: SocketType;
   readonly identity?: string;
-  readonly marks?: Marks;
+  readonly marks?: HighWaterMarks;
   readonly keys?: Keys;
   /** Set on the second greeting, which replies to the first. */
   readonly back?: true;
@@ -29,12 +29,12 @@ const PEER_TYPES: Readonly<Record<SocketType, readonly SocketType[]>> = {
 
 export function describeSocket(socket: Socket): Greeting & Payload {
   const { identity, keys, sndhwm, rcvhwm } = socket.options;
-  const isMarked = sndhwm !== undefined || rcvhwm !== undefined;
+  const hasCustomMarks = sndhwm !== undefined || rcvhwm !== undefined;
   return {
     ...(socket.simplified ? {} : { socketType: socket.type }),
     ...(identity === undefined ? {} : { identity }),
     ...(keys === undefined ? {} : { keys }),
-    ...(isMarked ? { marks: marksOf(socket) } : {}),
+    ...(hasCustomMarks ? { marks: getMarks(socket) } : {}),
   };
 }
 
@@ -43,8 +43,8 @@ export function hasInvalidType({ type }: Socket, { socketType }: Greeting): bool
 }
 
 /** @returns null if the binding socket accepts the greeting */
-export function checkGreeting(socket: Socket, greeting: Greeting): Refusal | null {
-  const refusal = refusalOf(option(socket, 'keys'), greeting.keys ?? NO_KEYS);
-  if (refusal !== null || !hasInvalidType(socket, greeting)) return refusal;
+export function checkGreeting(socket: Socket, greeting: Greeting): Rejection | null {
+  const rejection = checkKeys(option(socket, 'keys'), greeting.keys ?? NO_KEYS);
+  if (rejection !== null || !hasInvalidType(socket, greeting)) return rejection;
   return { event: 'HANDSHAKE_FAILED_PROTOCOL', again: false };
 }

@@ -10,9 +10,15 @@ import { assert } from '../../base/assert.ts';
 import type { Address } from '../../base/names.ts';
 import { definePart, type Part } from '../../kernel/part.ts';
 import type { PartCall } from '../../kernel/effects.ts';
-import type { ConnectCall, LifeCall, RecvCall, SendCall, TopicCall } from './messages.ts';
-import { lingers, reconnectsAfter, waits, type Options, type SocketType } from './socket.ts';
-import { socketChart } from './socket.machine.ts';
+import type { ConnectCall, LifecycleCall, RecvCall, SendCall, TopicCall } from './messages.ts';
+import {
+  getLingerTime,
+  getReconnectDelay,
+  getCallTimeout,
+  type Options,
+  type SocketType,
+} from './socket.ts';
+import { getSocketMachine } from './socket.machine.ts';
 
 export type { Received, Sent, SocketError } from './messages.ts';
 export type { SocketType } from './socket.ts';
@@ -26,18 +32,18 @@ export type SocketOptions = Partial<Options> & { readonly thread?: string };
  * @param options libzmq's socket options, under their original names and with the same defaults
  */
 export function socket(name: string, type: SocketType, options: SocketOptions = {}): Part {
-  const { thread, ...set } = options;
+  const { thread, ...overrides } = options;
   return definePart({
     name,
-    machine: socketChart(type, 'full'),
+    machine: getSocketMachine(type, 'full'),
     timers: {
-      reconnect: (context) => reconnectsAfter(context as never),
-      rcvtimeo: (context) => waits(context['reader'] as never),
-      sndtimeo: (context) => waits(context['writer'] as never),
-      linger: (context) => lingers(context as never),
+      reconnect: (context) => getReconnectDelay(context as never),
+      rcvtimeo: (context) => getCallTimeout(context['reader'] as never),
+      sndtimeo: (context) => getCallTimeout(context['writer'] as never),
+      linger: (context) => getLingerTime(context as never),
     },
     durable: [],
-    options: { type, ...set },
+    options: { type, ...overrides },
     ...(thread === undefined ? {} : { thread }),
   });
 }
@@ -53,10 +59,10 @@ export function simplifiedSocket(
   type: SocketType,
   options: SocketOptions = {},
 ): Part {
-  return { ...socket(name, type, options), machine: socketChart(type, 'simplified') };
+  return { ...socket(name, type, options), machine: getSocketMachine(type, 'simplified') };
 }
 
-type Asked<Call> = Omit<Call, 'type' | 'from'>;
+type CallArgs<Call> = Omit<Call, 'type' | 'from'>;
 
 /** Input types that a socket treats as calls and not as messages. */
 const CALLS: ReadonlySet<string> = new Set([
@@ -71,7 +77,7 @@ const CALLS: ReadonlySet<string> = new Set([
 ]);
 
 /** `zmq_send`. Completes with `sent`. */
-export function sendTo(part: string, message: Asked<SendCall>): PartCall {
+export function sendTo(part: string, message: CallArgs<SendCall>): PartCall {
   assert(
     !CALLS.has(message.as),
     `a message must not have the name of a socket call: ${message.as}`,
@@ -80,8 +86,8 @@ export function sendTo(part: string, message: Asked<SendCall>): PartCall {
 }
 
 /** `zmq_recv`, or `zmq_poll` with a timeout in microseconds. Completes with `received`. */
-export function recvFrom(part: string, how: Asked<RecvCall> = {}): PartCall {
-  return { part, type: 'recv', payload: { ...how } };
+export function recvFrom(part: string, options: CallArgs<RecvCall> = {}): PartCall {
+  return { part, type: 'recv', payload: { ...options } };
 }
 
 /** `zmq_connect` and `zmq_disconnect` on an open socket. There is no result. */
@@ -97,8 +103,8 @@ export function setTopic(part: string, type: TopicCall['type'], topic: string): 
 /** `zmq_socket` (to reopen), `zmq_close` and `zmq_ctx_term`. */
 export function callSocket(
   part: string,
-  type: LifeCall['type'],
-  set?: Pick<LifeCall, 'identity'>,
+  type: LifecycleCall['type'],
+  overrides?: Pick<LifecycleCall, 'identity'>,
 ): PartCall {
-  return { part, type, ...(set ? { payload: { ...set } } : {}) };
+  return { part, type, ...(overrides ? { payload: { ...overrides } } : {}) };
 }

@@ -18,17 +18,17 @@ export type Keys = {
 export const NO_KEYS: Keys = { own: '', server: '', allowed: null };
 
 /** The socket monitor event for a rejected greeting, and whether the client keeps retrying. */
-export type Refusal = { readonly event: string; readonly again: boolean };
+export type Rejection = { readonly event: string; readonly again: boolean };
 
 /** @returns null if the greeting is accepted */
-export function refusalOf(here: Keys, there: Keys): Refusal | null {
-  if ((here.own === '') !== (there.own === '')) {
+export function checkKeys(local: Keys, remote: Keys): Rejection | null {
+  if ((local.own === '') !== (remote.own === '')) {
     return { event: 'HANDSHAKE_FAILED_PROTOCOL', again: false };
   }
-  if (here.own !== '' && there.server !== here.own) {
+  if (local.own !== '' && remote.server !== local.own) {
     return { event: 'HANDSHAKE_FAILED_NO_DETAIL', again: true };
   }
-  if (here.allowed !== null && !here.allowed.includes(there.own)) {
+  if (local.allowed !== null && !local.allowed.includes(remote.own)) {
     return { event: 'HANDSHAKE_FAILED_AUTH 400', again: false };
   }
   return null;

@@ -12,7 +12,7 @@ import { play, puppet } from './testing/puppet.ts';
 
 const CONNECTED = { connects: ['S/it'] };
 
-const ask = (body, more = {}) => sendTo('it', { as: 'message', body, timeout: 0, ...more });
+const send = (body, more = {}) => sendTo('it', { as: 'message', body, timeout: 0, ...more });
 const read = recvFrom('it', { timeout: 0 });
 
 /** Schedules calls one millisecond apart, starting at `start`. */
@@ -20,136 +20,136 @@ const from = (start, ...calls) => calls.map((one, n) => [start + n, one]);
 const times = (count, one) => Array.from({ length: count }, (_, n) => one(n));
 
 /** Returns the results of one node's calls: an error name, a body, or `ok`. */
-function answersOf({ told }, node) {
+function getResults({ told }, node) {
   return told.filter((one) => one.node === node).map(({ error, body }) => error || (body ?? 'ok'));
 }
 
-function playedBy(node, nodes, script = [], ends = 3000) {
-  return answersOf(play(nodes, script, ends), node);
+function runForResults(node, nodes, script = [], ends = 3000) {
+  return getResults(play(nodes, script, ends), node);
 }
 
 const client = (options, ...acts) => puppet('C', [socket('it', 'REQ', options)], acts);
 const server = (...acts) => puppet('S', [socket('it', 'REP')], acts);
 
 describe('REQ and REP alternate between send and recv', () => {
-  const answering = () => server(...from(20, read, ask('reply')));
+  const responder = () => server(...from(20, read, send('reply')));
   const gone = [at(ms(15), crash('S')), at(ms(40), restart('S'))];
   const served = () => server(...from(12, recvFrom('it')));
 
   it.each([
-    ['ready', 'send', client(CONNECTED, ...from(9, ask(1))), ['ok']],
+    ['ready', 'send', client(CONNECTED, ...from(9, send(1))), ['ok']],
     ['ready', 'recv', client(CONNECTED, ...from(9, read)), ['EFSM']],
-    ['waiting', 'send', client(CONNECTED, ...from(9, ask(1), ask(2))), ['ok', 'EFSM']],
+    ['waiting', 'send', client(CONNECTED, ...from(9, send(1), send(2))), ['ok', 'EFSM']],
     [
       'waiting',
       'recv, no reply yet',
-      client(CONNECTED, ...from(9, ask(1), read)),
+      client(CONNECTED, ...from(9, send(1), read)),
       ['ok', 'EAGAIN'],
     ],
     [
       'waiting',
       'recv, reply queued',
-      client(CONNECTED, ...from(9, ask(1)), ...from(30, read, read)),
+      client(CONNECTED, ...from(9, send(1)), ...from(30, read, read)),
       ['ok', 'reply', 'EFSM'],
     ],
-    ['bound', 'send', client({}, ...from(9, ask(1), read)), ['EAGAIN', 'EFSM']],
+    ['bound', 'send', client({}, ...from(9, send(1), read)), ['EAGAIN', 'EFSM']],
     [
       'waiting, RELAXED',
       'send',
-      client({ ...CONNECTED, relaxed: true }, ...from(9, ask(1), ask(2))),
+      client({ ...CONNECTED, relaxed: true }, ...from(9, send(1), send(2))),
       ['ok', 'ok'],
     ],
-  ])('REQ %s: %s', (_state, _call, asking, expected) => {
-    expect(playedBy('C', [asking, answering()])).toEqual(expected);
+  ])('REQ %s: %s', (_state, _call, requester, expected) => {
+    expect(runForResults('C', [requester, responder()])).toEqual(expected);
   });
 
   it.each([
     ['no peer', {}, ['ok', 'EFSM']],
     ['no peer, IMMEDIATE', { immediate: true }, ['EAGAIN', 'EAGAIN']],
   ])('REQ ready, %s: send', (_state, options, expected) => {
-    const alone = client({ ...CONNECTED, ...options }, ...from(9, ask(1), ask(2)));
-    expect(playedBy('C', [alone, server()], [at(ms(2), crash('S'))])).toEqual(expected);
+    const alone = client({ ...CONNECTED, ...options }, ...from(9, send(1), send(2)));
+    expect(runForResults('C', [alone, server()], [at(ms(2), crash('S'))])).toEqual(expected);
   });
 
   it('REQ waits forever if its server crashed with the request and restarted', () => {
-    const asking = client(CONNECTED, ...from(9, ask(1)), ...from(1000, read, ask(2)));
-    expect(playedBy('C', [asking, served()], gone)).toEqual(['ok', 'EAGAIN', 'EFSM']);
+    const requester = client(CONNECTED, ...from(9, send(1)), ...from(1000, read, send(2)));
+    expect(runForResults('C', [requester, served()], gone)).toEqual(['ok', 'EAGAIN', 'EFSM']);
   });
 
   it.each([
-    ['ready', 'send', from(20, ask(1)), ['EFSM']],
+    ['ready', 'send', from(20, send(1)), ['EFSM']],
     ['ready', 'recv, no request', from(5, read), ['EAGAIN']],
     ['ready', 'recv, request queued', from(20, read), ['request']],
     ['working', 'recv', from(20, read, read), ['request', 'EFSM']],
-    ['working', 'send', from(20, read, ask(1), ask(2)), ['request', 'ok', 'EFSM']],
+    ['working', 'send', from(20, read, send(1), send(2)), ['request', 'ok', 'EFSM']],
   ])('REP %s: %s', (_state, _call, acts, expected) => {
-    const asking = client(CONNECTED, ...from(9, ask('request')));
-    expect(playedBy('S', [asking, server(...acts)])).toEqual(expected);
+    const requester = client(CONNECTED, ...from(9, send('request')));
+    expect(runForResults('S', [requester, server(...acts)])).toEqual(expected);
   });
 
   it('REP can reply to a client that has disconnected', () => {
     const nodes = [
-      client(CONNECTED, ...from(9, ask('request'))),
-      server(...from(20, read), [40, ask(1)], [41, read]),
+      client(CONNECTED, ...from(9, send('request'))),
+      server(...from(20, read), [40, send(1)], [41, read]),
     ];
     const played = play(nodes, [at(ms(30), crash('C'))], 100);
-    expect(answersOf(played, 'S')).toEqual(['request', 'ok', 'EAGAIN']);
+    expect(getResults(played, 'S')).toEqual(['request', 'ok', 'EAGAIN']);
     expect(played.events.filter(({ type }) => type === 'dropped')).toHaveLength(1);
   });
 
   it('REP discards a request without an empty frame', () => {
-    const dealer = puppet('C', [socket('it', 'DEALER', CONNECTED)], from(9, ask('request')));
-    expect(playedBy('S', [dealer, server(...from(20, read))])).toEqual(['EAGAIN']);
+    const dealer = puppet('C', [socket('it', 'DEALER', CONNECTED)], from(9, send('request')));
+    expect(runForResults('S', [dealer, server(...from(20, read))])).toEqual(['EAGAIN']);
   });
 });
 
 describe('a late reply', () => {
   const slow = () =>
-    server(...from(10, read, ask('reply to A')), ...from(30, read, ask('reply to B')));
+    server(...from(10, read, send('reply to A')), ...from(30, read, send('reply to B')));
   // The client sends A, gives up, sends B and reads. The server replies to both in order.
-  const course = [...from(5, ask('A')), ...from(7, ask('B')), [60, read]];
+  const calls = [...from(5, send('A')), ...from(7, send('B')), [60, read]];
 
   it.each([
     ['is mistaken for the new reply with RELAXED', { relaxed: true }, 'reply to A'],
     ['is dropped with RELAXED and CORRELATE', { relaxed: true, correlate: true }, 'reply to B'],
   ])('%s', (_name, options, first) => {
-    const asking = client({ ...CONNECTED, ...options }, ...course);
-    expect(playedBy('C', [asking, slow()])).toEqual(['ok', 'ok', first]);
+    const requester = client({ ...CONNECTED, ...options }, ...calls);
+    expect(runForResults('C', [requester, slow()])).toEqual(['ok', 'ok', first]);
   });
 
   it('never reaches a fresh socket', () => {
-    const afresh = [callSocket('it', 'close'), callSocket('it', 'open'), ask('B')];
-    const asking = client({ ...CONNECTED, linger: 0 }, [5, ask('A')], ...from(7, ...afresh), [
+    const reopen = [callSocket('it', 'close'), callSocket('it', 'open'), send('B')];
+    const requester = client({ ...CONNECTED, linger: 0 }, [5, send('A')], ...from(7, ...reopen), [
       60,
       read,
     ]);
-    expect(playedBy('C', [asking, slow()])).toEqual(['ok', 'ok', 'reply to B']);
+    expect(runForResults('C', [requester, slow()])).toEqual(['ok', 'ok', 'reply to B']);
   });
 
   it('puts RELAXED behind only while it sends before the old reply arrives', () => {
     const patient = server(
-      ...from(10, read, ask('to A'), read, ask('to B')),
-      ...from(60, read, ask('to C')),
+      ...from(10, read, send('to A'), read, send('to B')),
+      ...from(60, read, send('to C')),
     );
-    const asking = client(
+    const requester = client(
       { ...CONNECTED, relaxed: true },
-      ...from(5, ask('A')),
-      ...from(7, ask('B')),
+      ...from(5, send('A')),
+      ...from(7, send('B')),
       [20, read],
-      ...from(50, ask('C')),
+      ...from(50, send('C')),
       [80, read],
     );
-    expect(playedBy('C', [asking, patient])).toEqual(['ok', 'ok', 'to A', 'ok', 'to C']);
+    expect(runForResults('C', [requester, patient])).toEqual(['ok', 'ok', 'to A', 'ok', 'to C']);
   });
 
   it('is discarded by RELAXED if it arrives before the next request', () => {
-    const asking = client(
+    const requester = client(
       { ...CONNECTED, relaxed: true },
-      [5, ask('A')],
-      [20, ask('B')],
+      [5, send('A')],
+      [20, send('B')],
       [60, read],
     );
-    expect(playedBy('C', [asking, slow()])).toEqual(['ok', 'ok', 'reply to B']);
+    expect(runForResults('C', [requester, slow()])).toEqual(['ok', 'ok', 'reply to B']);
   });
 });
 
@@ -172,11 +172,11 @@ describe('a full queue', () => {
     const sender = puppet(
       'S',
       [socket('it', type, { ...MARKS, ...options })],
-      times(6, (n) => [20 + n, ask(n, { envelope: ['R'] })]),
+      times(6, (n) => [20 + n, send(n, { envelope: ['R'] })]),
     );
     const reader = puppet('C', [socket('it', other, { ...CONNECTED, ...theirs })], []);
     const played = play([sender, reader], [], 100);
-    expect(answersOf(played, 'S')).toEqual(expected);
+    expect(getResults(played, 'S')).toEqual(expected);
     const dropped = played.events.filter(({ type: what }) => what === 'dropped');
     expect(dropped).toHaveLength(expected === drops ? 1 : 0);
   });
@@ -188,8 +188,8 @@ describe('a full queue', () => {
   ])(
     '%s accepts messages again after half of the queue has been read',
     (type, options, other, expected, lost) => {
-      const sent = times(5, (n) => [20 + n, ask(n)]);
-      const tries = times(5, (n) => [40 + 10 * n, ask(n)]);
+      const sent = times(5, (n) => [20 + n, send(n)]);
+      const tries = times(5, (n) => [40 + 10 * n, send(n)]);
       const reads = times(5, (n) => [35 + 10 * n, read]);
       const sender = puppet(
         'S',
@@ -198,7 +198,7 @@ describe('a full queue', () => {
       );
       const reader = puppet('C', [socket('it', other, subscribed)], reads);
       const played = play([sender, reader], [], 200);
-      expect(answersOf(played, 'S').slice(5)).toEqual(expected);
+      expect(getResults(played, 'S').slice(5)).toEqual(expected);
       expect(played.events.filter(({ type: what }) => what === 'dropped')).toHaveLength(lost);
     },
   );
@@ -214,7 +214,7 @@ describe('a full queue', () => {
 });
 
 describe('without a peer', () => {
-  const four = times(4, (n) => [10 + n, ask(n)]);
+  const four = times(4, (n) => [10 + n, send(n)]);
   const blocked = times(4, () => 'EAGAIN');
   const dropped = times(4, () => 'ok');
   const queued = ['ok', 'ok', 'EAGAIN', 'EAGAIN'];
@@ -225,20 +225,20 @@ describe('without a peer', () => {
     ['PUB', dropped, dropped, dropped],
     ['REQ', blocked, ['ok', 'EFSM', 'EFSM', 'EFSM'], blocked],
   ])('%s: bound, connected, IMMEDIATE', (type, bound, connected, immediate) => {
-    const answers = [{}, CONNECTED, { ...CONNECTED, immediate: true }].map((options) => {
+    const results = [{}, CONNECTED, { ...CONNECTED, immediate: true }].map((options) => {
       const sender = puppet('C', [socket('it', type, { sndhwm: 2, ...options })], four);
       const closed = puppet('S', [socket('it', 'REP', { opens: false })], []);
-      return playedBy('C', [sender, closed], [], 100);
+      return runForResults('C', [sender, closed], [], 100);
     });
-    expect(answers).toEqual([bound, connected, immediate]);
+    expect(results).toEqual([bound, connected, immediate]);
   });
 });
 
 describe('a peer that crashes and restarts', () => {
-  const away = [at(ms(50), crash('R')), at(ms(100), restart('R'))];
+  const outage = [at(ms(50), crash('R')), at(ms(100), restart('R'))];
   const reads = times(6, (n) => [300 + n, read]);
-  const meanwhile = times(3, (n) => [60 + n, ask(`old ${n}`)]);
-  const later = [[500, ask('new')]];
+  const meanwhile = times(3, (n) => [60 + n, send(`old ${n}`)]);
+  const later = [[500, send('new')]];
 
   it.each([
     [
@@ -265,10 +265,10 @@ describe('a peer that crashes and restarts', () => {
       // A SUB that binds subscribes when its program first calls it.
       [[20, read], ...reads, ...times(4, (n) => [510 + n, read])],
     );
-    const played = play([sender, reader], away, 1500);
-    expect(answersOf(played, 'S')).toEqual([...sent, 'ok']);
-    const came = answersOf(played, 'R').filter((one) => one !== 'EAGAIN');
-    expect(came).toEqual(expected);
+    const played = play([sender, reader], outage, 1500);
+    expect(getResults(played, 'S')).toEqual([...sent, 'ok']);
+    const received = getResults(played, 'R').filter((one) => one !== 'EAGAIN');
+    expect(received).toEqual(expected);
   });
 
   it.each([
@@ -281,7 +281,7 @@ describe('a peer that crashes and restarts', () => {
       const sender = puppet(
         'S',
         [socket('it', 'PUSH', { ...many, ...(connects ? { connects: ['R/it'] } : {}) })],
-        times(5000, (n) => [20, ask(n)]),
+        times(5000, (n) => [20, send(n)]),
       );
       const reader = puppet(
         'R',
@@ -289,8 +289,10 @@ describe('a peer that crashes and restarts', () => {
         times(5001, (n) => [300 + n / 10, read]),
       );
       const script = [at(ms(10), pause('R')), at(ms(50), crash('R')), at(ms(60), restart('R'))];
-      const came = playedBy('R', [sender, reader], script, 1000).filter((one) => one !== 'EAGAIN');
-      expect(came).toEqual(times(kept, (n) => 5000 - kept + n));
+      const received = runForResults('R', [sender, reader], script, 1000).filter(
+        (one) => one !== 'EAGAIN',
+      );
+      expect(received).toEqual(times(kept, (n) => 5000 - kept + n));
     },
   );
 
@@ -298,54 +300,54 @@ describe('a peer that crashes and restarts', () => {
     [-1, [0, 1, 2]],
     [0, [2]],
   ])('three REQs closed with LINGER %i', (linger, expected) => {
-    const anew = (n) => [
-      ask(n),
+    const reopen = (n) => [
+      send(n),
       ...(n < 2 ? [callSocket('it', 'close'), callSocket('it', 'open')] : []),
     ];
-    const asking = client({ ...CONNECTED, linger }, ...from(60, ...times(3, anew).flat()));
-    const reading = server(...from(400, ...times(3, () => [read, ask('ok')]).flat()));
+    const requester = client({ ...CONNECTED, linger }, ...from(60, ...times(3, reopen).flat()));
+    const reading = server(...from(400, ...times(3, () => [read, send('ok')]).flat()));
     const script = [at(ms(50), crash('S')), at(ms(100), restart('S'))];
-    const came = playedBy('S', [asking, reading], script, 1000);
-    expect(came.filter((one) => typeof one === 'number')).toEqual(expected);
+    const received = runForResults('S', [requester, reading], script, 1000);
+    expect(received.filter((one) => typeof one === 'number')).toEqual(expected);
   });
 });
 
 describe('a ROUTER’s identity for a peer', () => {
-  const away = [at(ms(15), { type: 'reset', between: ['C', 'S'] })];
-  const anew = (identity) => [callSocket('it', 'close'), callSocket('it', 'open', { identity })];
-  const asking = (options, ...acts) =>
+  const outage = [at(ms(15), { type: 'reset', between: ['C', 'S'] })];
+  const reopen = (identity) => [callSocket('it', 'close'), callSocket('it', 'open', { identity })];
+  const requester = (options, ...acts) =>
     puppet(
       'C',
       [socket('it', 'REQ', { ...CONNECTED, ...options })],
-      [[9, ask('question')], ...acts],
+      [[9, send('question')], ...acts],
     );
-  const answering = (envelope) =>
+  const responder = (envelope) =>
     puppet(
       'S',
       [socket('it', 'ROUTER', { mandatory: true })],
-      [...from(20, read), [300, ask('answer', { envelope })]],
+      [...from(20, read), [300, send('answer', { envelope })]],
     );
 
   it.each([
     ['a new identity for each connection', {}, 'C/it 1', 'EHOSTUNREACH'],
     ['its own identity', { identity: 'it is C' }, 'it is C', 'ok'],
   ])('%s: a reply after a reset', (_name, options, name, expected) => {
-    const played = play([asking(options), answering([name, ''])], away, 1000);
-    expect(answersOf(played, 'S')).toEqual(['question', expected]);
+    const played = play([requester(options), responder([name, ''])], outage, 1000);
+    expect(getResults(played, 'S')).toEqual(['question', expected]);
     expect(played.told.find(({ node }) => node === 'S').envelope).toEqual([name, '']);
   });
 
   it('is the one that the peer set when it reopened its socket', () => {
     const played = play(
-      [asking({ linger: 0 }, ...from(100, ...anew('another'))), answering(['another', ''])],
+      [requester({ linger: 0 }, ...from(100, ...reopen('another'))), responder(['another', ''])],
       [],
       1000,
     );
-    expect(answersOf(played, 'S')).toEqual(['question', 'ok']);
+    expect(getResults(played, 'S')).toEqual(['question', 'ok']);
   });
 
   it('is reported in the error if no peer has it', () => {
-    const { events } = play([asking({}), answering(['nobody', ''])]);
+    const { events } = play([requester({}), responder(['nobody', ''])]);
     const told = events.find(
       ({ kind, type, text }) => kind === 'call' && type === 'sent' && text.includes('EHOST'),
     );
@@ -384,11 +386,11 @@ describe('keys', () => {
       'HANDSHAKE_FAILED_AUTH 400',
     ],
   ])('client %s, server %s', (_client, theirs, _server, ours, served, tries, event) => {
-    const asking = client({ ...CONNECTED, keys: theirs }, ...from(9, ask('question')));
+    const requester = client({ ...CONNECTED, keys: theirs }, ...from(9, send('question')));
     const serving = puppet('S', [socket('it', 'REP', { keys: ours })], [[500, read]]);
-    const played = play([asking, serving], [], 1000);
-    expect(answersOf(played, 'C')).toEqual(['ok']);
-    expect(answersOf(played, 'S')).toEqual([served ? 'question' : 'EAGAIN']);
+    const played = play([requester, serving], [], 1000);
+    expect(getResults(played, 'C')).toEqual(['ok']);
+    expect(getResults(played, 'S')).toEqual([served ? 'question' : 'EAGAIN']);
     const greetings = played.events.filter(
       ({ kind, node, type }) => kind === 'send' && node === 'C' && type === 'zmtp.ready',
     );

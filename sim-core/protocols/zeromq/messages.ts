@@ -62,7 +62,7 @@ export interface ConnectCall {
 }
 
 /** `open` recreates the socket. `term` terminates its context, and completes with `terminated`. */
-export interface LifeCall {
+export interface LifecycleCall {
   readonly type: 'open' | 'close' | 'term';
   readonly from: string;
   /** `ZMQ_IDENTITY`, set before the new socket connects. Default: the previous identity. */
@@ -100,14 +100,14 @@ export interface Received extends Omit<Message, 'as'> {
 // Common fields of messages between sockets. Both ends use the connection name that the connecting
 // side chose.
 
-interface OnConnection {
+interface ConnectionMessage {
   readonly from: NodeId;
   /** The sending socket. */
   readonly replyTo: Address;
   readonly connection: string;
 }
 
-export interface Data extends OnConnection {
+export interface DataMessage extends ConnectionMessage {
   /** The type that the sending program gave the message. */
   readonly type: string;
   readonly request: string;
@@ -115,10 +115,10 @@ export interface Data extends OnConnection {
   readonly body: Json;
 }
 
-export type Ready = OnConnection & Greeting & { readonly type: 'zmtp.ready' };
+export type ReadyMessage = ConnectionMessage & Greeting & { readonly type: 'zmtp.ready' };
 
 /** Rejects a greeting because of its keys or its type, or because no socket is open. */
-export interface Refused extends OnConnection {
+export interface RejectionMessage extends ConnectionMessage {
   readonly type: 'zmtp.error';
   /** The event that a socket monitor would report. */
   readonly event: string;
@@ -126,18 +126,18 @@ export interface Refused extends OnConnection {
   readonly again: boolean;
 }
 
-export interface TopicCommand extends OnConnection {
+export interface TopicCommand extends ConnectionMessage {
   readonly type: 'zmtp.subscribe' | 'zmtp.cancel';
   readonly topic: string;
 }
 
 /** Window update. The receiver has read `read` more messages, which frees as many slots. */
-export interface Window extends OnConnection {
+export interface Window extends ConnectionMessage {
   readonly type: 'tcp.window';
   readonly read: number;
 }
 
-export interface Fin extends OnConnection {
+export interface Fin extends ConnectionMessage {
   readonly type: 'tcp.fin';
 }
 
@@ -148,7 +148,7 @@ export interface LinkChange {
 }
 
 /** A keyed timer has fired. */
-export interface TimerOver {
+export interface TimerFired {
   readonly type: 'reconnect' | 'rcvtimeo' | 'sndtimeo' | 'linger';
   readonly key: string;
 }

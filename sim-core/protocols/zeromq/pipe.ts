@@ -34,7 +34,7 @@ export type Pipe = {
   /** The peer's identity at a ROUTER. Defaults to the connection's name. */
   readonly identity?: string;
   /** The peer's high-water marks, if they differ from the defaults. */
-  readonly marks?: Marks;
+  readonly marks?: HighWaterMarks;
   /**
    * Set on a binding SUB that has not sent its subscriptions yet. libzmq sends them when the
    * program next calls the socket, however long ago the connection was made.
@@ -58,9 +58,9 @@ export type Pipe = {
  * High-water marks: the maximum number of outgoing and incoming messages per connection. 0 means no
  * limit.
  */
-export type Marks = { readonly sndhwm: number; readonly rcvhwm: number };
+export type HighWaterMarks = { readonly sndhwm: number; readonly rcvhwm: number };
 
-export const USUAL_MARKS: Marks = { sndhwm: 1000, rcvhwm: 1000 };
+export const DEFAULT_MARKS: HighWaterMarks = { sndhwm: 1000, rcvhwm: 1000 };
 
 /**
  * State of a pipe, apart from *up*:
@@ -81,13 +81,13 @@ const IN_CONNECTION = 49;
 type Fields = { readonly [Field in Exclude<keyof Pipe, 'connection' | 'peer'>]?: Pipe[Field] };
 
 /** Returns an updated copy of the pipe. Fields that are 0 or an empty list are omitted. */
-export function changed(pipe: Pipe, change: Fields): Pipe {
-  const next = Object.entries({ ...pipe, ...change }).filter(([, value]) => !isNothing(value));
+export function updatePipe(pipe: Pipe, change: Fields): Pipe {
+  const next = Object.entries({ ...pipe, ...change }).filter(([, value]) => !isEmpty(value));
   // The cast is safe because every field that can be omitted is optional.
   return Object.fromEntries(next) as Pipe;
 }
 
-function isNothing(value: unknown): boolean {
+function isEmpty(value: unknown): boolean {
   return value === 0 || (Array.isArray(value) && value.length === 0);
 }
 
@@ -96,13 +96,16 @@ function isNothing(value: unknown): boolean {
  * either has no limit, the queue has none. While the peer is disconnected, only the sender's mark
  * counts.
  */
-function markOf(sender: Marks, receiver: Marks | null): number {
+function getCapacity(sender: HighWaterMarks, receiver: HighWaterMarks | null): number {
   if (receiver === null) return sender.sndhwm;
   return sender.sndhwm === 0 || receiver.rcvhwm === 0 ? 0 : sender.sndhwm + receiver.rcvhwm;
 }
 
-export function isFull({ state, marks = USUAL_MARKS, out = [], unread = 0 }: Pipe, own: Marks) {
-  const mark = markOf(own, state === 'up' ? marks : null);
+export function isFull(
+  { state, marks = DEFAULT_MARKS, out = [], unread = 0 }: Pipe,
+  own: HighWaterMarks,
+) {
+  const mark = getCapacity(own, state === 'up' ? marks : null);
   return mark > 0 && mark <= out.length + unread;
 }
 
@@ -110,8 +113,11 @@ export function isFull({ state, marks = USUAL_MARKS, out = [], unread = 0 }: Pip
  * True if the next read reaches half of the queue, rounded up, or half of the connection's buffer
  * if that is smaller.
  */
-export function isToReport({ state, marks = USUAL_MARKS, read = 0 }: Pipe, own: Marks): boolean {
-  const mark = markOf(marks, own);
+export function isReportDue(
+  { state, marks = DEFAULT_MARKS, read = 0 }: Pipe,
+  own: HighWaterMarks,
+): boolean {
+  const mark = getCapacity(marks, own);
   const half = mark === 0 ? IN_CONNECTION : Math.min(IN_CONNECTION, mark);
   return state === 'up' && read + 1 >= Math.ceil(half / 2);
 }
@@ -122,38 +128,40 @@ export function isOpen({ state, closing }: Pipe): boolean {
 }
 
 /** True if the next message can be sent immediately, because nothing is queued ahead of it. */
-export function passes({ state, out, unread = 0 }: Pipe): boolean {
+export function canSendNow({ state, out, unread = 0 }: Pipe): boolean {
   return state === 'up' && out === undefined && unread < IN_CONNECTION;
 }
 
 /** Counts a message as in flight, or appends it to the outgoing queue. */
 export function put(pipe: Pipe, message: Message): Pipe {
-  if (passes(pipe)) return { ...pipe, unread: (pipe.unread ?? 0) + 1 };
+  if (canSendNow(pipe)) return { ...pipe, unread: (pipe.unread ?? 0) + 1 };
   return { ...pipe, out: [...(pipe.out ?? []), message] };
 }
 
 /** Removes the first received message, and resets the read count if a report is due. */
-export function take(pipe: Pipe, own: Marks): Pipe {
+export function take(pipe: Pipe, own: HighWaterMarks): Pipe {
   const { inbox = [], read = 0, ...rest } = pipe;
-  const count = isToReport(pipe, own) ? {} : { read: read + 1 };
+  const count = isReportDue(pipe, own) ? {} : { read: read + 1 };
   return inbox.length > 1 ? { ...rest, ...count, inbox: inbox.slice(1) } : { ...rest, ...count };
 }
 
 /** Returns the queued messages that the connection can accept now. */
-export function leaving({ state, out = [], unread = 0 }: Pipe): readonly Message[] {
+export function getSendable({ state, out = [], unread = 0 }: Pipe): readonly Message[] {
   return state === 'up' && out.length > 0 ? out.slice(0, IN_CONNECTION - unread) : [];
 }
 
-export function afterLeaving(pipe: Pipe): Pipe {
-  const { length } = leaving(pipe);
+export function afterSending(pipe: Pipe): Pipe {
+  const { length } = getSendable(pipe);
   const { out = [], unread = 0 } = pipe;
-  return length === 0 ? pipe : changed(pipe, { out: out.slice(length), unread: unread + length });
+  return length === 0
+    ? pipe
+    : updatePipe(pipe, { out: out.slice(length), unread: unread + length });
 }
 
 /**
  * Returns the pipe after its connection broke. Messages in flight are lost, and `out` waits for the
  * reconnect.
  */
-export function broken(pipe: Pipe): Pipe {
-  return changed(pipe, { state: 'connecting', unread: 0, read: 0 });
+export function breakPipe(pipe: Pipe): Pipe {
+  return updatePipe(pipe, { state: 'connecting', unread: 0, read: 0 });
 }

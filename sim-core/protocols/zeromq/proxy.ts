@@ -5,21 +5,21 @@
  *
  *     client REQ --> frontend ROUTER --> backend DEALER --> worker REP, and back the same way
  */
-import { call, chartOf } from '../../kernel/chart.ts';
+import { call, defineMachine } from '../../kernel/machine.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
 import { recvFrom, sendTo, simplifiedSocket, type Received, type Sent } from './index.ts';
 
-const { createMachine } = chartOf<object, Sent | Received>()();
+const { createMachine } = defineMachine<object, Sent | Received>()();
 
-const proxyChart = createMachine({
+const proxyMachine = createMachine({
   id: 'proxy',
   context: {},
   initial: 'polling',
   states: {
     polling: {
       entry: call(() => [recvFrom('frontend'), recvFrom('backend')]),
-      on: { received: { actions: call(passOn) }, sent: { actions: call(listenOn) } },
+      on: { received: { actions: call(forward) }, sent: { actions: call(listenAgain) } },
     },
   },
 });
@@ -27,25 +27,25 @@ const proxyChart = createMachine({
 /** Parts: `proxy`, its `frontend` for clients, and its `backend` for workers. */
 export function proxy(name: string): NodeSpec {
   return defineNode(name, 'queues', [
-    definePart({ name: 'proxy', machine: proxyChart, timers: {}, durable: [] }),
+    definePart({ name: 'proxy', machine: proxyMachine, timers: {}, durable: [] }),
     simplifiedSocket('frontend', 'ROUTER'),
     simplifiedSocket('backend', 'DEALER'),
   ]);
 }
 
-function passOn(_proxy: object, { socket: from, ...message }: Received): PartCall {
+function forward(_proxy: object, { socket: from, ...message }: Received): PartCall {
   const { as, envelope, body, about } = message;
-  return sendTo(otherThan(from), { as, envelope, body, about });
+  return sendTo(otherSocket(from), { as, envelope, body, about });
 }
 
 /**
  * Receives again only after the send completes, so the next request stays queued while there is no
  * worker.
  */
-function listenOn(_proxy: object, { socket: to }: Sent): PartCall {
-  return recvFrom(otherThan(to));
+function listenAgain(_proxy: object, { socket: to }: Sent): PartCall {
+  return recvFrom(otherSocket(to));
 }
 
-function otherThan(name: string): string {
+function otherSocket(name: string): string {
   return name === 'frontend' ? 'backend' : 'frontend';
 }

@@ -5,24 +5,24 @@
 import type { Outgoing, PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { parseAddress } from '../../base/names.ts';
-import { pipeOf } from './connecting.ts';
-import type { Data, Message, RecvCall, SocketError } from './messages.ts';
-import { changed, isToReport, take, type Pipe } from './pipe.ts';
-import { nameOf } from './routing.ts';
-import { partOf } from './sending.ts';
-import { eachPipe, FOR_EVER, marksOf, option, withPipe, type Socket } from './socket.ts';
+import { findPipe } from './connecting.ts';
+import type { DataMessage, Message, RecvCall, SocketError } from './messages.ts';
+import { updatePipe, isReportDue, take, type Pipe } from './pipe.ts';
+import { getIdentity } from './routing.ts';
+import { getPartName } from './sending.ts';
+import { mapPipes, FOREVER, getMarks, option, withPipe, type Socket } from './socket.ts';
 import { hasMatch } from './topics.ts';
 
 /** Adds a message that has arrived to its connection's inbox. */
-export function arrive(socket: Socket, data: Data): Partial<Socket> {
-  const pipe = pipeOf(socket, data);
+export function arrive(socket: Socket, data: DataMessage): Partial<Socket> {
+  const pipe = findPipe(socket, data);
   if (pipe === undefined || pipe.state === 'ignored' || !isWanted(socket, pipe, data)) return {};
   const { type: as, envelope, body, request: about } = data;
   const inbox = [...(pipe.inbox ?? []), { as, envelope, body, about }];
   return { pipes: withPipe(socket.pipes, pipe, { ...pipe, inbox }) };
 }
 
-function isWanted(socket: Socket, { connection }: Pipe, { envelope }: Data): boolean {
+function isWanted(socket: Socket, { connection }: Pipe, { envelope }: DataMessage): boolean {
   const { type, talksTo, number } = socket;
   switch (type) {
     case 'REP':
@@ -45,25 +45,25 @@ export function cannotRead({ type }: Socket): boolean {
   return type === 'PUSH' || type === 'PUB';
 }
 
-export function hasSome(socket: Socket): boolean {
-  return socket.type === 'SUB' ? hasMatch(socket) : nextOf(socket) !== undefined;
+export function hasMessage(socket: Socket): boolean {
+  return socket.type === 'SUB' ? hasMatch(socket) : findNextPipe(socket) !== undefined;
 }
 
 /** True for a non-blocking call. Checked when no message is queued. */
-export function mustNotWait(_socket: Socket, { timeout }: RecvCall): boolean {
+export function isNonBlocking(_socket: Socket, { timeout }: RecvCall): boolean {
   return timeout === 0;
 }
 
-export function isTimed(_socket: Socket, { timeout = 0 }: RecvCall): boolean {
+export function hasTimeout(_socket: Socket, { timeout = 0 }: RecvCall): boolean {
   return timeout > 0;
 }
 
-export function read(_socket: Socket, { from: part, timeout = FOR_EVER }: RecvCall) {
+export function read(_socket: Socket, { from: part, timeout = FOREVER }: RecvCall) {
   return { reader: { part, timeout, awaits: '' } };
 }
 
 /** Like `read`, for when no message is queued yet. */
-export function wait({ about, type }: Socket, { from: part, timeout = FOR_EVER }: RecvCall) {
+export function wait({ about, type }: Socket, { from: part, timeout = FOREVER }: RecvCall) {
   return { reader: { part, timeout, awaits: type === 'REQ' ? about : '' } };
 }
 
@@ -71,56 +71,60 @@ export function stop(): Partial<Socket> {
   return { reader: null };
 }
 
-export function noSuchCall(socket: Socket, { from }: RecvCall): PartCall {
-  return nothingFor(socket, from, 'ENOTSUP');
+export function failUnsupported(socket: Socket, { from }: RecvCall): PartCall {
+  return recvError(socket, from, 'ENOTSUP');
 }
 
-export function nothingThere(socket: Socket, { from }: RecvCall): PartCall {
-  return nothingFor(socket, from, 'EAGAIN');
+export function failWouldBlock(socket: Socket, { from }: RecvCall): PartCall {
+  return recvError(socket, from, 'EAGAIN');
 }
 
-export function wrongState(socket: Socket, { from }: RecvCall): PartCall {
-  return nothingFor(socket, from, 'EFSM');
+export function failWrongState(socket: Socket, { from }: RecvCall): PartCall {
+  return recvError(socket, from, 'EFSM');
 }
 
 export function timedOut(socket: Socket): readonly PartCall[] {
-  return socket.reader ? [nothingFor(socket, socket.reader.part, 'EAGAIN')] : [];
+  return socket.reader ? [recvError(socket, socket.reader.part, 'EAGAIN')] : [];
 }
 
-export function nothingFor({ self }: Socket, part: string, error: SocketError): PartCall {
+export function recvError({ self }: Socket, part: string, error: SocketError): PartCall {
   const none = { envelope: [], body: null, as: '', about: '' };
-  return { part, type: 'received', payload: { socket: partOf(self), error, ...none } };
+  return { part, type: 'received', payload: { socket: getPartName(self), error, ...none } };
 }
 
 // Reading a message, either immediately or when it arrives.
 
-export function mayRead(socket: Socket): boolean {
-  return socket.reader !== null && nextOf(socket) !== undefined;
+export function canRead(socket: Socket): boolean {
+  return socket.reader !== null && findNextPipe(socket) !== undefined;
 }
 
-function nextOf({ pipes, toRead }: Socket): Pipe | undefined {
-  const mayBeRead = ({ inbox, closing }: Pipe) => inbox !== undefined && !closing;
-  return pipes.find((pipe, place) => place >= toRead && mayBeRead(pipe)) ?? pipes.find(mayBeRead);
+function findNextPipe({ pipes, toRead }: Socket): Pipe | undefined {
+  const isReadable = ({ inbox, closing }: Pipe) => inbox !== undefined && !closing;
+  return pipes.find((pipe, index) => index >= toRead && isReadable(pipe)) ?? pipes.find(isReadable);
 }
 
 export function received(socket: Socket): readonly PartCall[] {
-  const pipe = nextOf(socket);
+  const pipe = findNextPipe(socket);
   const message = pipe?.inbox?.[0];
   if (!pipe || !message || !socket.reader) return [];
   const { body, as, about } = message;
-  const envelope = opened(socket, pipe, message);
-  const payload = { socket: partOf(socket.self), error: '', envelope, body, as, about };
+  const envelope = getVisibleEnvelope(socket, pipe, message);
+  const payload = { socket: getPartName(socket.self), error: '', envelope, body, as, about };
   return [{ part: socket.reader.part, type: 'received', payload }];
 }
 
 /** Returns the part of the envelope that the program sees. */
-function opened({ type }: Socket, pipe: Pipe, { envelope }: Message): readonly string[] {
+function getVisibleEnvelope(
+  { type }: Socket,
+  pipe: Pipe,
+  { envelope }: Message,
+): readonly string[] {
   switch (type) {
     case 'REQ':
     case 'REP':
       return envelope.slice(envelope.indexOf('') + 1);
     case 'ROUTER':
-      return [nameOf(pipe), ...envelope];
+      return [getIdentity(pipe), ...envelope];
     default:
       return envelope;
   }
@@ -130,25 +134,25 @@ function opened({ type }: Socket, pipe: Pipe, { envelope }: Message): readonly s
  * Sends a window update when half of a queue has been read. An XPUB sends none, because it reads
  * only subscriptions, which take no slots.
  */
-export function report(socket: Socket): readonly Outgoing[] {
-  const pipe = nextOf(socket);
-  if (!pipe || socket.type === 'XPUB' || !isToReport(pipe, marksOf(socket))) return [];
+export function sendWindowUpdate(socket: Socket): readonly Outgoing[] {
+  const pipe = findNextPipe(socket);
+  if (!pipe || socket.type === 'XPUB' || !isReportDue(pipe, getMarks(socket))) return [];
   const { peer, connection, read: before = 0 } = pipe;
   return [{ to: peer, type: 'tcp.window', payload: { connection, read: before + 1 } }];
 }
 
 export function afterRead(socket: Socket): Partial<Socket> {
   const { pipes, type } = socket;
-  const pipe = nextOf(socket);
+  const pipe = findNextPipe(socket);
   const message = pipe?.inbox?.[0];
   if (!pipe || !message) return {};
-  const isOver = pipe.state === 'gone' && pipe.inbox?.length === 1;
-  const place = pipes.indexOf(pipe);
+  const isDrained = pipe.state === 'gone' && pipe.inbox?.length === 1;
+  const index = pipes.indexOf(pipe);
   const { envelope, about } = message;
   return {
-    ...(isOver
-      ? eachPipe({ ...socket, toRead: place }, (one) => (one === pipe ? null : one))
-      : { pipes: pipes.with(place, take(pipe, marksOf(socket))), toRead: place + 1 }),
+    ...(isDrained
+      ? mapPipes({ ...socket, toRead: index }, (one) => (one === pipe ? null : one))
+      : { pipes: pipes.with(index, take(pipe, getMarks(socket))), toRead: index + 1 }),
     reader: null,
     ...(type === 'REP'
       ? { talksTo: pipe.connection, envelope: envelope.slice(0, envelope.indexOf('') + 1), about }
@@ -162,9 +166,9 @@ export function afterRead(socket: Socket): Partial<Socket> {
  * Before it sends a request, a REQ discards the replies that have already arrived. Later ones are
  * not affected.
  */
-export function forgetReplies({ pipes }: Socket): Partial<Socket> {
+export function discardReplies({ pipes }: Socket): Partial<Socket> {
   if (pipes.every(({ inbox = [] }) => inbox.length === 0)) return {};
-  return { pipes: pipes.map((pipe) => changed(pipe, { inbox: [] })) };
+  return { pipes: pipes.map((pipe) => updatePipe(pipe, { inbox: [] })) };
 }
 
 export function isStrict(socket: Socket): boolean {

@@ -10,7 +10,7 @@
 import type { Fact } from '../../kernel/facts.ts';
 import type { Message, SocketError } from './messages.ts';
 import { isFull, isOpen, type Pipe } from './pipe.ts';
-import { marksOf, option, type Socket, type SocketType } from './socket.ts';
+import { getMarks, option, type Socket, type SocketType } from './socket.ts';
 
 /** The outcome of sending a message now. */
 export interface Route {
@@ -25,36 +25,37 @@ export interface Route {
 
 type Drop = Pick<Extract<Fact, { readonly fact: 'dropped' }>, 'to' | 'why'>;
 
-type Way = (socket: Socket, message: Message) => Partial<Route>;
+type RoutingRule = (socket: Socket, message: Message) => Partial<Route>;
 
-const WAYS: Readonly<Record<SocketType, Way>> = {
-  REQ: (socket, message) => ({ ...inTurn(socket), message: asRequest(socket, message) }),
-  REP: back,
-  DEALER: inTurn,
-  ROUTER: toTheNamed,
-  PUSH: inTurn,
-  PULL: never,
+const ROUTING_RULES: Readonly<Record<SocketType, RoutingRule>> = {
+  REQ: (socket, message) => ({ ...roundRobin(socket), message: asRequest(socket, message) }),
+  REP: toRequester,
+  DEALER: roundRobin,
+  ROUTER: toIdentity,
+  PUSH: roundRobin,
+  PULL: unsupported,
   PUB: toSubscribers,
   XPUB: toSubscribers,
-  SUB: never,
+  SUB: unsupported,
 };
 
-export function routeOf(socket: Socket, message: Message): Route {
-  const usual = { to: [], message, drops: [], blocks: false, error: '' } as const;
-  return { ...usual, ...WAYS[socket.type](socket, message) };
+export function computeRoute(socket: Socket, message: Message): Route {
+  const defaults = { to: [], message, drops: [], blocks: false, error: '' } as const;
+  return { ...defaults, ...ROUTING_RULES[socket.type](socket, message) };
 }
 
-function never(): Partial<Route> {
+function unsupported(): Partial<Route> {
   return { error: 'ENOTSUP' };
 }
 
-function inTurn(socket: Socket): Partial<Route> {
+function roundRobin(socket: Socket): Partial<Route> {
   const { pipes, toSend } = socket;
-  const marks = marksOf(socket);
-  const onlyWhereItStands = option(socket, 'immediate');
-  const mayGet = (pipe: Pipe) =>
-    isOpen(pipe) && !isFull(pipe, marks) && (pipe.state === 'up' || !onlyWhereItStands);
-  const pipe = pipes.find((one, place) => place >= toSend && mayGet(one)) ?? pipes.find(mayGet);
+  const marks = getMarks(socket);
+  const needsConnection = option(socket, 'immediate');
+  const canAccept = (pipe: Pipe) =>
+    isOpen(pipe) && !isFull(pipe, marks) && (pipe.state === 'up' || !needsConnection);
+  const pipe =
+    pipes.find((one, index) => index >= toSend && canAccept(one)) ?? pipes.find(canAccept);
   return pipe ? { to: [pipe] } : { blocks: true };
 }
 
@@ -64,21 +65,21 @@ function asRequest(socket: Socket, message: Message): Message {
   return { ...message, envelope: [...numbered, '', ...message.envelope] };
 }
 
-function back(socket: Socket, message: Message): Partial<Route> {
+function toRequester(socket: Socket, message: Message): Partial<Route> {
   const { pipes, talksTo, envelope, about } = socket;
-  const asker = pipes.find(({ connection }) => connection === talksTo);
-  const pipe = asker?.state === 'up' ? asker : undefined;
-  const answer = { ...message, envelope: [...envelope, ...message.envelope], about };
-  return { ...toOne(socket, pipe, talksTo), message: answer };
+  const requester = pipes.find(({ connection }) => connection === talksTo);
+  const pipe = requester?.state === 'up' ? requester : undefined;
+  const reply = { ...message, envelope: [...envelope, ...message.envelope], about };
+  return { ...toOne(socket, pipe, talksTo), message: reply };
 }
 
-function toTheNamed(socket: Socket, message: Message): Partial<Route> {
+function toIdentity(socket: Socket, message: Message): Partial<Route> {
   const [name = '', ...envelope] = message.envelope;
-  const pipe = socket.pipes.find((one) => nameOf(one) === name && isRoutable(one));
+  const pipe = socket.pipes.find((one) => getIdentity(one) === name && isRoutable(one));
   const rest = { message: { ...message, envelope } };
   if (!option(socket, 'mandatory')) return { ...toOne(socket, pipe, name), ...rest };
   if (!pipe) return { error: 'EHOSTUNREACH' };
-  return isFull(pipe, marksOf(socket)) ? { blocks: true } : { to: [pipe], ...rest };
+  return isFull(pipe, getMarks(socket)) ? { blocks: true } : { to: [pipe], ...rest };
 }
 
 /**
@@ -90,19 +91,19 @@ function isRoutable({ state, identity, closing }: Pipe): boolean {
 }
 
 /** Returns a connection's identity at a ROUTER. */
-export function nameOf({ identity, connection }: Pipe): string {
+export function getIdentity({ identity, connection }: Pipe): string {
   return identity ?? connection;
 }
 
 /** The send always succeeds, even if the message is dropped. */
 function toOne(socket: Socket, pipe: Pipe | undefined, name: string): Partial<Route> {
   if (!pipe) return { drops: [{ to: name, why: 'no peer' }] };
-  if (isFull(pipe, marksOf(socket))) return { drops: [{ to: pipe.peer, why: 'full' }] };
+  if (isFull(pipe, getMarks(socket))) return { drops: [{ to: pipe.peer, why: 'full' }] };
   return { to: [pipe] };
 }
 
 function toSubscribers(socket: Socket, { envelope: [topic = ''] }: Message): Partial<Route> {
-  const marks = marksOf(socket);
+  const marks = getMarks(socket);
   const subscribed = socket.pipes.filter(
     (pipe) => isOpen(pipe) && pipe.topics?.some((prefix) => topic.startsWith(prefix)),
   );

@@ -15,7 +15,7 @@
 import type { AnyStateMachine } from 'xstate';
 import {
   call,
-  chartOf,
+  defineMachine,
   clearTimer,
   fact,
   note,
@@ -24,20 +24,27 @@ import {
   setTimer,
   update,
   when,
-} from '../../kernel/chart.ts';
+} from '../../kernel/machine.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import * as connecting from './connecting.ts';
-import * as ending from './ending.ts';
-import type { Data } from './messages.ts';
+import * as ending from './termination.ts';
+import type { DataMessage } from './messages.ts';
 import * as receiving from './receiving.ts';
 import * as sending from './sending.ts';
-import { newSocket, open, opensAtOnce, set, type Socket, type SocketType } from './socket.ts';
+import {
+  newSocket,
+  open,
+  opensAtOnce,
+  setOptions,
+  type Socket,
+  type SocketType,
+} from './socket.ts';
 import * as topics from './topics.ts';
 
-const { createMachine } = chartOf<Socket, Data>()();
+const { createMachine } = defineMachine<Socket, DataMessage>()();
 
 /** XState cannot type the inputs that `*` matches. The rule functions declare their own types. */
-const socketMachine = createMachine as unknown as (chart: object) => AnyStateMachine;
+const socketMachine = createMachine as unknown as (config: object) => AnyStateMachine;
 
 /** A socket has one timer of each name. */
 const timer = (name: string) => () => ({ name, key: '' });
@@ -51,120 +58,133 @@ function startingWith(...first: readonly object[]) {
 }
 
 /** Flushes queued messages to the connections. */
-const leave = [send(sending.outbox), update(sending.afterOutbox)];
+const flush = [send(sending.flushQueues), update(sending.afterFlush)];
 
 /** Completes a pending `send` once there is room. Its message is sent or dropped. */
 const write = {
-  guard: when(sending.mayWrite),
+  guard: when(sending.canWrite),
   actions: [
     fact(sending.drops),
     call(sending.sent),
-    send(sending.straight),
-    update(sending.queue),
+    send(sending.sendImmediately),
+    update(sending.enqueue),
     clearTimer(timer('sndtimeo')),
   ],
 };
 
 /** Completes a pending `recv` with a message. */
 const read = {
-  guard: when(receiving.mayRead),
+  guard: when(receiving.canRead),
   actions: [
     fact(receiving.resumes),
     call(receiving.received),
-    send(receiving.report),
+    send(receiving.sendWindowUpdate),
     update(receiving.afterRead),
     clearTimer(timer('rcvtimeo')),
   ],
 };
 
 const onSend = [
-  { guard: when(sending.isPart), actions: [update(sending.keepPart), call(sending.sayPart)] },
-  { guard: when(sending.isImpossible), actions: call(sending.impossible) },
-  { guard: when(sending.wouldBlock), actions: call(sending.tryAgain) },
   {
-    guard: when(sending.isTimed),
+    guard: when(sending.isPartial),
+    actions: [update(sending.bufferFrames), call(sending.acknowledgeFrames)],
+  },
+  { guard: when(sending.isUnroutable), actions: call(sending.failUnroutable) },
+  { guard: when(sending.wouldBlock), actions: call(sending.failWouldBlock) },
+  {
+    guard: when(sending.blocksWithTimeout),
     actions: [update(sending.write), setTimer(timer('sndtimeo'))],
   },
   { actions: update(sending.write) },
 ].map(startingWith(update(connecting.discardOldPipes)));
 
-const findNothing = [fact(receiving.resumes), update(receiving.stop), call(receiving.nothingThere)];
+const returnNoMessage = [
+  fact(receiving.resumes),
+  update(receiving.stop),
+  call(receiving.failWouldBlock),
+];
 
 const onRecv = [
-  { guard: when(receiving.cannotRead), actions: call(receiving.noSuchCall) },
-  { guard: when(receiving.hasSome), actions: update(receiving.read) },
-  { guard: when(receiving.mustNotWait), actions: findNothing },
+  { guard: when(receiving.cannotRead), actions: call(receiving.failUnsupported) },
+  { guard: when(receiving.hasMessage), actions: update(receiving.read) },
+  { guard: when(receiving.isNonBlocking), actions: returnNoMessage },
   {
-    guard: when(receiving.isTimed),
+    guard: when(receiving.hasTimeout),
     actions: [update(receiving.wait), fact(receiving.awaits), setTimer(timer('rcvtimeo'))],
   },
   { actions: [update(receiving.wait), fact(receiving.awaits)] },
 ];
 
-const noSend = { actions: call(sending.wrongState) };
+const noSend = { actions: call(sending.failWrongState) };
 
-const noRecv = { actions: call(receiving.wrongState) };
+const noRecv = { actions: call(receiving.failWrongState) };
 
 /** Connection events. They also apply to a closed socket that still has messages to send. */
-const breaks = {
-  'link.up': { guard: when(connecting.isAwaited), actions: setTimer(connecting.retry) },
+const connectionEvents = {
+  'link.up': {
+    guard: when(connecting.isWaitingForPeer),
+    actions: setTimer(connecting.reconnectTimer),
+  },
   'link.down': {
     actions: [
-      fact(connecting.lost),
+      fact(connecting.droppedByLinkDown),
       update(topics.cancelAfterLinkDown),
       update(connecting.disconnect),
     ],
   },
-  reconnect: { actions: [update(connecting.countTry), send(connecting.greetAgain)] },
+  reconnect: { actions: [update(connecting.countAttempt), send(connecting.greetAgain)] },
   'zmtp.error': [
     {
-      guard: when(connecting.triesAgain),
-      actions: [note(connecting.monitored), setTimer(connecting.retryAt)],
+      guard: when(connecting.isRetryable),
+      actions: [
+        note(connecting.describeMonitorEvent),
+        setTimer(connecting.reconnectTimerForSender),
+      ],
     },
-    { actions: [note(connecting.monitored), update(connecting.giveUp)] },
+    { actions: [note(connecting.describeMonitorEvent), update(connecting.giveUp)] },
   ],
-  'tcp.window': { actions: [update(sending.makeRoom), ...leave] },
+  'tcp.window': { actions: [update(sending.makeRoom), ...flush] },
   'tcp.fin': [
     {
-      guard: when(connecting.isToRetry),
-      actions: [setTimer(connecting.retryAt), update(connecting.finish)],
+      guard: when(connecting.shouldReconnect),
+      actions: [setTimer(connecting.reconnectTimerForSender), update(connecting.handleFin)],
     },
-    { actions: [fact(connecting.lostByFin), update(connecting.finish)] },
+    { actions: [fact(connecting.droppedByFin), update(connecting.handleFin)] },
   ].map(startingWith(update(topics.cancelAfterFin))),
   linger: { actions: update(connecting.stopLingering) },
 };
 
-const stands = [
+const establish = [
   reply(connecting.greetBack),
   update(connecting.connect),
-  send(topics.subscribeAnew),
-  ...leave,
+  send(topics.resubscribe),
+  ...flush,
 ];
 
 const close = [
   fact(receiving.resumes),
-  send(connecting.fins),
+  send(connecting.sendFins),
   update(connecting.close),
   clearTimer(timer('rcvtimeo')),
   clearTimer(timer('sndtimeo')),
 ];
 
-const disconnect = [send(connecting.finTo), update(connecting.disconnectFrom)];
+const disconnect = [send(connecting.sendFinTo), update(connecting.disconnectFrom)];
 
 /** Transitions of every open socket, in any state. */
 const always = {
-  ...breaks,
+  ...connectionEvents,
   'zmtp.ready': [
-    { guard: when(connecting.isRefused), actions: reply(connecting.refuse) },
+    { guard: when(connecting.shouldReject), actions: reply(connecting.rejectGreeting) },
     {
       guard: when(connecting.isInvalidPeer),
       actions: [reply(connecting.hangUp), update(connecting.giveUp)],
     },
-    { actions: stands },
+    { actions: establish },
   ],
-  'zmtp.subscribe': { actions: update(topics.follow) },
-  'zmtp.cancel': { actions: update(topics.unfollow) },
-  connect: { actions: [update(connecting.connectAlso), send(connecting.greetOne)] },
+  'zmtp.subscribe': { actions: update(topics.addSubscription) },
+  'zmtp.cancel': { actions: update(topics.removeSubscription) },
+  connect: { actions: [update(connecting.addConnection), send(connecting.greetOne)] },
   disconnect: [
     {
       guard: when(connecting.needsLingerTimer),
@@ -172,15 +192,15 @@ const always = {
     },
     { actions: disconnect },
   ],
-  subscribe: { actions: [send(topics.tellSubscribed), update(topics.subscribe)] },
-  unsubscribe: { actions: [send(topics.tellCancelled), update(topics.unsubscribe)] },
+  subscribe: { actions: [send(topics.sendSubscribe), update(topics.subscribe)] },
+  unsubscribe: { actions: [send(topics.sendCancel), update(topics.unsubscribe)] },
   rcvtimeo: {
     actions: [fact(receiving.resumes), call(receiving.timedOut), update(receiving.stop)],
   },
   sndtimeo: { actions: [call(sending.timedOut), update(sending.stop)] },
   close: [
     {
-      guard: when(connecting.lingersForAWhile),
+      guard: when(connecting.hasTimedLinger),
       target: 'closed',
       actions: [...close, setTimer(timer('linger'))],
     },
@@ -191,7 +211,7 @@ const always = {
     actions: [
       fact(receiving.resumes),
       call(ending.interrupt),
-      update(ending.end),
+      update(ending.beginTermination),
       clearTimer(timer('rcvtimeo')),
       clearTimer(timer('sndtimeo')),
     ],
@@ -200,11 +220,11 @@ const always = {
 };
 
 /** While the context terminates, every call fails until the program closes the socket. */
-const over = {
+const terminating = {
   on: {
     ...always,
-    send: { actions: call(ending.refuseSend) },
-    recv: { actions: call(ending.refuseRecv) },
+    send: { actions: call(ending.rejectSend) },
+    recv: { actions: call(ending.rejectRecv) },
   },
 };
 
@@ -212,51 +232,57 @@ const over = {
  * A closed socket still sends its queued messages (`LINGER`), and context termination waits for
  * that.
  */
-const closedThenOpen = (first: string) => ({
+const closedState = (first: string) => ({
   always: [
     {
       guard: when(opensAtOnce),
       target: first,
       actions: [update(open), send(connecting.greet)],
     },
-    { guard: when(ending.isOver), actions: [call(ending.terminated), update(ending.forget)] },
+    {
+      guard: when(ending.isTerminated),
+      actions: [call(ending.terminated), update(ending.clearTerminator)],
+    },
   ],
   on: {
-    ...breaks,
-    open: { target: first, actions: [update(set), update(open), send(connecting.greet)] },
+    ...connectionEvents,
+    open: { target: first, actions: [update(setOptions), update(open), send(connecting.greet)] },
     'zmtp.ready': [
-      { guard: when(connecting.isBack), actions: stands },
-      { actions: reply(connecting.refuseClosed) },
+      { guard: when(connecting.isGreetingReply), actions: establish },
+      { actions: reply(connecting.refuseConnection) },
     ],
-    send: { actions: call(ending.refuseClosedSend) },
-    recv: { actions: call(ending.refuseClosedRecv) },
-    term: { actions: update(ending.end) },
+    send: { actions: call(ending.rejectClosedSend) },
+    recv: { actions: call(ending.rejectClosedRecv) },
+    term: { actions: update(ending.beginTermination) },
   },
 });
 
 type States = Readonly<Record<string, object>>;
 
 /** An instance gets its options when it is opened, so `simplified` is part of the state machine. */
-function createCharts(states: States) {
-  return { full: socketOf(states, false), simplified: socketOf(states, true) };
+function createMachines(states: States) {
+  return {
+    full: createSocketMachine(states, false),
+    simplified: createSocketMachine(states, true),
+  };
 }
 
-function socketOf(states: States, simplified: boolean): AnyStateMachine {
+function createSocketMachine(states: States, simplified: boolean): AnyStateMachine {
   const [first = ''] = Object.keys(states);
   return socketMachine({
     id: 'socket',
     context: ({ input }: { readonly input: PartInput }) => newSocket(input, simplified),
     initial: 'closed',
-    states: { ...states, ending: over, closed: closedThenOpen(first) },
+    states: { ...states, ending: terminating, closed: closedState(first) },
   });
 }
 
-const request = createCharts({
+const request = createMachines({
   ready: {
     always: {
       ...write,
       target: 'waiting',
-      actions: [update(receiving.forgetReplies), ...write.actions],
+      actions: [update(receiving.discardReplies), ...write.actions],
     },
     on: { ...always, send: onSend, recv: noRecv },
   },
@@ -274,7 +300,7 @@ const request = createCharts({
   },
 });
 
-const response = createCharts({
+const response = createMachines({
   ready: {
     always: { ...read, target: 'working' },
     on: { ...always, send: noSend, recv: onRecv },
@@ -285,17 +311,17 @@ const response = createCharts({
   },
 });
 
-const free = createCharts({
+const unordered = createMachines({
   open: { always: [write, read], on: { ...always, send: onSend, recv: onRecv } },
 });
 
-const speak = [send(topics.speak), update(topics.hasSpoken)];
+const announce = [send(topics.announceSubscriptions), update(topics.markAnnounced)];
 const discard = [send(topics.reportDiscarded), update(topics.discardUnsubscribed)];
 
-const subscriber = createCharts({
+const subscriber = createMachines({
   open: {
     always: [
-      { guard: when(topics.isToSpeak), actions: speak },
+      { guard: when(topics.mustAnnounce), actions: announce },
       { guard: when(topics.mustDiscard), actions: discard },
       write,
       read,
@@ -304,16 +330,16 @@ const subscriber = createCharts({
       ...always,
       send: onSend,
       recv: [
-        { guard: when(topics.findsOnlyUnsubscribed), actions: [...discard, ...findNothing] },
+        { guard: when(topics.findsOnlyUnsubscribed), actions: [...discard, ...returnNoMessage] },
         ...onRecv,
-      ].map(startingWith(...speak)),
+      ].map(startingWith(...announce)),
     },
   },
 });
 
 /** All sockets of a kind share one state machine, and get their type and options as input. */
-export function socketChart(type: SocketType, model: 'full' | 'simplified'): AnyStateMachine {
+export function getSocketMachine(type: SocketType, model: 'full' | 'simplified'): AnyStateMachine {
   if (type === 'REQ') return request[model];
   if (type === 'REP') return response[model];
-  return type === 'SUB' ? subscriber[model] : free[model];
+  return type === 'SUB' ? subscriber[model] : unordered[model];
 }

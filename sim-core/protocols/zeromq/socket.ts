@@ -7,8 +7,8 @@ import type { Address } from '../../base/names.ts';
 import type { Range } from '../../base/integers.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { NO_KEYS, type Keys } from './keys.ts';
-import type { LifeCall, Message } from './messages.ts';
-import { USUAL_MARKS, type Marks, type Pipe } from './pipe.ts';
+import type { LifecycleCall, Message } from './messages.ts';
+import { DEFAULT_MARKS, type HighWaterMarks, type Pipe } from './pipe.ts';
 
 export type SocketType =
   | 'REQ'
@@ -22,7 +22,7 @@ export type SocketType =
   | 'XPUB';
 
 /** Options as in `zmq_setsockopt`, with the same defaults. */
-export type Options = Marks & {
+export type Options = HighWaterMarks & {
   /** Addresses to connect to, in order. A socket without any binds. */
   readonly connects: readonly Address[];
   /** The socket's identity at a ROUTER. With '', each connection gets a generated identity. */
@@ -56,9 +56,9 @@ export type Options = Marks & {
   readonly opens: boolean;
 };
 
-const USUAL: Options = {
+const DEFAULT_OPTIONS: Options = {
   connects: [],
-  ...USUAL_MARKS,
+  ...DEFAULT_MARKS,
   identity: '',
   linger: -1,
   reconnectIvl: ms(100),
@@ -125,10 +125,10 @@ export type Reader = {
 };
 
 /** The `timeout` value for no limit. */
-export const FOR_EVER = -1;
+export const FOREVER = -1;
 
 /** More opens than any socket has between two restarts. */
-const LIVES = 1000;
+const MAX_OPENS_PER_RESTART = 1000;
 
 export function newSocket({ self, opened, lives = 0 }: PartInput, simplified: boolean): Socket {
   const { type, ...options } = opened as { readonly type: SocketType } & Partial<Options>;
@@ -138,7 +138,7 @@ export function newSocket({ self, opened, lives = 0 }: PartInput, simplified: bo
     simplified,
     options,
     // Keeps connection names distinct from those used before the node restarted.
-    opened: lives * LIVES,
+    opened: lives * MAX_OPENS_PER_RESTART,
     pipes: [],
     toSend: 0,
     toRead: 0,
@@ -161,31 +161,31 @@ export function option<Name extends keyof Options>(
   { options }: Pick<Socket, 'options'>,
   name: Name,
 ): Options[Name] {
-  return options[name] ?? USUAL[name];
+  return options[name] ?? DEFAULT_OPTIONS[name];
 }
 
-export function marksOf({ options }: Pick<Socket, 'options'>): Marks {
-  const { sndhwm, rcvhwm } = USUAL_MARKS;
+export function getMarks({ options }: Pick<Socket, 'options'>): HighWaterMarks {
+  const { sndhwm, rcvhwm } = DEFAULT_MARKS;
   return { sndhwm: options.sndhwm ?? sndhwm, rcvhwm: options.rcvhwm ?? rcvhwm };
 }
 
 /** True if the socket opens at startup, without a call from its program. */
 export function opensAtOnce(socket: Socket): boolean {
-  return option(socket, 'opens') && socket.opened % LIVES === 0;
+  return option(socket, 'opens') && socket.opened % MAX_OPENS_PER_RESTART === 0;
 }
 
 /** Applies the options that the program sets when it reopens the socket. */
-export function set({ options }: Socket, { identity }: LifeCall): Partial<Socket> {
+export function setOptions({ options }: Socket, { identity }: LifecycleCall): Partial<Socket> {
   return identity === undefined ? {} : { options: { ...options, identity } };
 }
 
 /** Adds new connections, and keeps the lingering ones of the closed socket. */
 export function open(socket: Socket): Partial<Socket> {
   const opened = socket.opened + 1;
-  const made = option(socket, 'connects').map((peer): Pipe => {
+  const created = option(socket, 'connects').map((peer): Pipe => {
     return { connection: `${socket.self} ${opened}`, peer, state: 'connecting', connects: true };
   });
-  const pipes = [...socket.pipes, ...made];
+  const pipes = [...socket.pipes, ...created];
   return { opened, pipes, topics: option(socket, 'topics'), tries: 0 };
 }
 
@@ -193,7 +193,7 @@ export function open(socket: Socket): Partial<Socket> {
  * Returns the reconnect delay: `RECONNECT_IVL` plus a random jitter of up to the same length. The
  * interval may double with each attempt.
  */
-export function reconnectsAfter(socket: Pick<Socket, 'options' | 'tries'>): Range {
+export function getReconnectDelay(socket: Pick<Socket, 'options' | 'tries'>): Range {
   const reconnectIvl = option(socket, 'reconnectIvl');
   const reconnectIvlMax = option(socket, 'reconnectIvlMax');
   let interval = reconnectIvl;
@@ -211,25 +211,26 @@ export function withPipe(pipes: readonly Pipe[], pipe: Pipe, next: Pipe): readon
  * Maps each connection, and removes those mapped to null. Preserves the round-robin positions for
  * reading and sending.
  */
-export function eachPipe(
+export function mapPipes(
   { pipes, toSend, toRead }: Socket,
   change: (pipe: Pipe) => Pipe | null,
 ): Pick<Socket, 'pipes' | 'toSend' | 'toRead'> {
   const next = pipes.map(change);
-  const staying = (before: number) => next.slice(0, before).filter((pipe) => pipe !== null).length;
+  const countRemaining = (before: number) =>
+    next.slice(0, before).filter((pipe) => pipe !== null).length;
   return {
     pipes: next.filter((pipe) => pipe !== null),
-    toSend: staying(toSend),
-    toRead: staying(toRead),
+    toSend: countRemaining(toSend),
+    toRead: countRemaining(toRead),
   };
 }
 
 /** Returns the timer duration for a blocked call. */
-export function waits({ timeout }: Pick<Reader, 'timeout'>): Range {
+export function getCallTimeout({ timeout }: Pick<Reader, 'timeout'>): Range {
   return { low: timeout, high: timeout };
 }
 
-export function lingers(socket: Pick<Socket, 'options'>): Range {
+export function getLingerTime(socket: Pick<Socket, 'options'>): Range {
   const linger = option(socket, 'linger');
   return { low: linger, high: linger };
 }

@@ -4,18 +4,18 @@
  */
 import { parseAddress } from '../../base/names.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
-import { pipeOf } from './connecting.ts';
+import { findPipe } from './connecting.ts';
 import type {
   Fin,
   LinkChange,
   Message,
-  Ready,
+  ReadyMessage,
   RecvCall,
   TopicCall,
   TopicCommand,
 } from './messages.ts';
-import { changed, type Pipe } from './pipe.ts';
-import { eachPipe, option, withPipe, type Socket } from './socket.ts';
+import { updatePipe, type Pipe } from './pipe.ts';
+import { mapPipes, option, withPipe, type Socket } from './socket.ts';
 
 // SUB.
 
@@ -24,21 +24,25 @@ export function subscribe({ topics }: Socket, { topic }: TopicCall): Partial<Soc
 }
 
 export function unsubscribe({ topics }: Socket, { topic }: TopicCall): Partial<Socket> {
-  const place = topics.indexOf(topic);
-  return { topics: topics.filter((_, n) => n !== place) };
+  const index = topics.indexOf(topic);
+  return { topics: topics.filter((_, n) => n !== index) };
 }
 
 /** Every subscription is sent, even a repeated one. Only the last cancel of a topic is sent. */
-export function tellSubscribed(socket: Socket, { topic }: TopicCall): readonly Outgoing[] {
-  return tell(socket, 'zmtp.subscribe', topic);
+export function sendSubscribe(socket: Socket, { topic }: TopicCall): readonly Outgoing[] {
+  return broadcastCommand(socket, 'zmtp.subscribe', topic);
 }
 
-export function tellCancelled(socket: Socket, { topic }: TopicCall): readonly Outgoing[] {
+export function sendCancel(socket: Socket, { topic }: TopicCall): readonly Outgoing[] {
   const isLast = socket.topics.filter((one) => one === topic).length === 1;
-  return isLast ? tell(socket, 'zmtp.cancel', topic) : [];
+  return isLast ? broadcastCommand(socket, 'zmtp.cancel', topic) : [];
 }
 
-function tell({ pipes }: Socket, type: TopicCommand['type'], topic: string): readonly Outgoing[] {
+function broadcastCommand(
+  { pipes }: Socket,
+  type: TopicCommand['type'],
+  topic: string,
+): readonly Outgoing[] {
   return pipes.filter(({ state }) => state === 'up').map((pipe) => command(pipe, type, topic));
 }
 
@@ -47,8 +51,8 @@ function command({ peer, connection }: Pipe, type: string, topic: string): Outgo
 }
 
 /** Sends all subscriptions on a newly established connection. */
-export function subscribeAnew(socket: Socket, ready: Ready): readonly Outgoing[] {
-  const pipe = pipeOf(socket, ready);
+export function resubscribe(socket: Socket, ready: ReadyMessage): readonly Outgoing[] {
+  const pipe = findPipe(socket, ready);
   return socket.type !== 'SUB' || !pipe || pipe.silent ? [] : subscriptions(socket, pipe);
 }
 
@@ -60,17 +64,17 @@ function subscriptions({ topics }: Socket, pipe: Pipe): readonly Outgoing[] {
  * True if the program has called `recv` and some newly connected publishers still lack the
  * subscriptions.
  */
-export function isToSpeak({ reader, pipes }: Socket): boolean {
+export function mustAnnounce({ reader, pipes }: Socket): boolean {
   return reader !== null && pipes.some(({ silent }) => silent);
 }
 
-export function speak(socket: Socket): readonly Outgoing[] {
+export function announceSubscriptions(socket: Socket): readonly Outgoing[] {
   return socket.pipes
     .filter(({ silent, state }) => silent && state === 'up')
     .flatMap((pipe) => subscriptions(socket, pipe));
 }
 
-export function hasSpoken({ pipes }: Socket): Partial<Socket> {
+export function markAnnounced({ pipes }: Socket): Partial<Socket> {
   if (!pipes.some(({ silent }) => silent)) return {};
   return { pipes: pipes.map(({ silent: _silent, ...pipe }) => pipe) };
 }
@@ -79,10 +83,10 @@ export function hasSpoken({ pipes }: Socket): Partial<Socket> {
  * A SUB also filters when its program reads. It discards messages up to the first one that matches.
  */
 export function discardUnsubscribed(socket: Socket): Partial<Socket> {
-  return eachPipe(socket, (pipe) => {
+  return mapPipes(socket, (pipe) => {
     const count = countUnsubscribed(socket, pipe);
     if (count === 0) return pipe;
-    const rest = changed(pipe, { inbox: pipe.inbox?.slice(count) ?? [], read: 0 });
+    const rest = updatePipe(pipe, { inbox: pipe.inbox?.slice(count) ?? [], read: 0 });
     return rest.state === 'gone' && !rest.inbox ? null : rest;
   });
 }
@@ -126,25 +130,28 @@ function matches({ topics }: Socket, { envelope: [topic = ''] }: Message): boole
 // PUB and XPUB. An XPUB reads the first subscription to a topic and the last cancel as messages.
 
 /** With `XPUB_VERBOSE` it reads every subscription. */
-export function follow(socket: Socket, { topic, ...on }: TopicCommand): Partial<Socket> {
-  const pipe = pipeOf(socket, on);
+export function addSubscription(socket: Socket, { topic, ...on }: TopicCommand): Partial<Socket> {
+  const pipe = findPipe(socket, on);
   if (pipe === undefined) return {};
   const isRepeated = pipe.topics?.includes(topic) === true;
   if (isRepeated && socket.simplified) return {};
-  const followed = isRepeated ? pipe : { ...pipe, topics: [...(pipe.topics ?? []), topic] };
+  const updated = isRepeated ? pipe : { ...pipe, topics: [...(pipe.topics ?? []), topic] };
   const isFirst = !socket.pipes.some(({ topics }) => topics?.includes(topic));
-  const isNews = isFirst || option(socket, 'verbose');
-  return { pipes: notify(socket, pipe, followed, isNews ? { subscribes: topic } : null) };
+  const shouldNotify = isFirst || option(socket, 'verbose');
+  return { pipes: notify(socket, pipe, updated, shouldNotify ? { subscribes: topic } : null) };
 }
 
-export function unfollow(socket: Socket, { topic, ...on }: TopicCommand): Partial<Socket> {
-  const pipe = pipeOf(socket, on);
+export function removeSubscription(
+  socket: Socket,
+  { topic, ...on }: TopicCommand,
+): Partial<Socket> {
+  const pipe = findPipe(socket, on);
   return pipe === undefined ? {} : { pipes: cancel(socket, pipe, topic) };
 }
 
 /** A subscriber has closed its socket, which cancels its subscriptions. */
 export function cancelAfterFin(socket: Socket, fin: Fin): Partial<Socket> {
-  const closed = pipeOf(socket, fin);
+  const closed = findPipe(socket, fin);
   return cancelAll(socket, (pipe) => pipe === closed);
 }
 
@@ -156,10 +163,10 @@ export function cancelAfterLinkDown(socket: Socket, { peer }: LinkChange): Parti
 function cancelAll(socket: Socket, isBroken: (pipe: Pipe) => boolean): Partial<Socket> {
   if (socket.type !== 'XPUB' || socket.simplified) return {};
   let { pipes } = socket;
-  for (const [place, pipe] of socket.pipes.entries()) {
+  for (const [index, pipe] of socket.pipes.entries()) {
     if (!isBroken(pipe) || (pipe.connects && !option(socket, 'immediate'))) continue;
     for (const topic of pipe.topics ?? []) {
-      pipes = cancel({ ...socket, pipes }, pipes[place] ?? pipe, topic);
+      pipes = cancel({ ...socket, pipes }, pipes[index] ?? pipe, topic);
     }
   }
   return { pipes };
@@ -168,7 +175,7 @@ function cancelAll(socket: Socket, isBroken: (pipe: Pipe) => boolean): Partial<S
 function cancel(socket: Socket, pipe: Pipe, topic: string): readonly Pipe[] {
   const topics = (pipe.topics ?? []).filter((one) => one !== topic);
   const isLast = !socket.pipes.some((one) => one !== pipe && one.topics?.includes(topic));
-  return notify(socket, pipe, changed(pipe, { topics }), isLast ? { cancels: topic } : null);
+  return notify(socket, pipe, updatePipe(pipe, { topics }), isLast ? { cancels: topic } : null);
 }
 
 /**

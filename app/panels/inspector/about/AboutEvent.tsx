@@ -4,11 +4,11 @@ import { useStore } from 'zustand';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { goTo, player } from '../../../session/player.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
-import { differenceOf } from '../../../survey/difference.ts';
+import { diffValues } from '../../../survey/difference.ts';
 import { Tree } from '../context/Tree.tsx';
 import { Fold } from '../../../controls/Fold.tsx';
-import { fieldsOf, unbroken } from '../../../words/words.ts';
-import { aboutEvent, type About, type AboutRow } from './rows.ts';
+import { getFields, joinUnits } from '../../../words/format-data.ts';
+import { getEventDetails, type DetailGroup, type DetailRow } from './rows.ts';
 import styles from './about.module.css';
 
 export interface AboutEventProps {
@@ -17,8 +17,8 @@ export interface AboutEventProps {
 }
 
 export function AboutEvent({ run, event }: AboutEventProps) {
-  const abouts = useMemo(() => aboutEvent(run, event), [run, event]);
-  return abouts.map((about, place) => (
+  const topics = useMemo(() => getEventDetails(run, event), [run, event]);
+  return topics.map((about, place) => (
     <Fold
       key={about.title}
       name={place === 0 ? 'about' : 'operation'}
@@ -35,7 +35,7 @@ function Topic({
   about: { rows, data },
 }: {
   readonly run: OpenRecording;
-  readonly about: About;
+  readonly about: DetailGroup;
 }) {
   return (
     <dl className={styles['about']}>
@@ -47,7 +47,7 @@ function Topic({
   );
 }
 
-function Row({ run: { trace }, row }: { readonly run: OpenRecording; readonly row: AboutRow }) {
+function Row({ run: { trace }, row }: { readonly run: OpenRecording; readonly row: DetailRow }) {
   const { name, words, event } = row;
   const isHere = useStore(player, ({ selected }) => selected === event);
   return (
@@ -55,10 +55,10 @@ function Row({ run: { trace }, row }: { readonly run: OpenRecording; readonly ro
       <dt>{name}</dt>
       <dd>
         {event < 0 || isHere ? (
-          unbroken(words)
+          joinUnits(words)
         ) : (
           <button type="button" onClick={() => player.setState(goTo(event, trace))}>
-            {unbroken(words)}
+            {joinUnits(words)}
           </button>
         )}
       </dd>
@@ -67,8 +67,8 @@ function Row({ run: { trace }, row }: { readonly run: OpenRecording; readonly ro
 }
 
 function Payload({ data }: { readonly data: Json }) {
-  const root = useMemo(() => differenceOf('payload', data, data), [data]);
-  if (Object.keys(fieldsOf(data)).length === 0) return null;
+  const root = useMemo(() => diffValues('payload', data, data), [data]);
+  if (Object.keys(getFields(data)).length === 0) return null;
   return (
     <div className={styles['payload']}>
       <dt>payload</dt>

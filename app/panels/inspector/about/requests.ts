@@ -3,8 +3,8 @@
  * once per trace.
  */
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { once } from '../../../page/once.ts';
-import { fieldsOf } from '../../../words/words.ts';
+import { memoize } from '../../../page/memoize.ts';
+import { getFields } from '../../../words/format-data.ts';
 
 export interface RequestThread {
   /** Send events, including retries. */
@@ -18,36 +18,36 @@ export interface RequestThread {
   readonly begun: number;
 }
 
-export function threadOf(trace: Trace, request: string): RequestThread | null {
+export function findThread(trace: Trace, request: string): RequestThread | null {
   if (request === '') return null;
-  return once(known, trace, () => threadsIn(trace)).get(request) ?? null;
+  return memoize(cache, trace, () => collectThreads(trace)).get(request) ?? null;
 }
 
-type Open = {
+type MutableThread = {
   -readonly [Field in keyof RequestThread]: RequestThread[Field] extends number ? number : number[];
 };
 
-const known = new WeakMap<Trace, ReadonlyMap<string, RequestThread>>();
+const cache = new WeakMap<Trace, ReadonlyMap<string, RequestThread>>();
 
-function threadsIn(trace: Trace): ReadonlyMap<string, RequestThread> {
-  const threads = new Map<string, Open>();
-  const open = (request: string): Open => once(threads, request, newThread);
+function collectThreads(trace: Trace): ReadonlyMap<string, RequestThread> {
+  const threads = new Map<string, MutableThread>();
+  const getThread = (request: string): MutableThread => memoize(threads, request, newThread);
   for (let index = 0; index < trace.length; index++) {
     const kind = trace.kind(index);
     if (kind === 'fact') {
       const type = trace.type(index);
       if (type !== 'executed' && type !== 'recalled') continue;
-      open(String(fieldsOf(trace.event(index).data)['request'] ?? ''))[type].push(index);
+      getThread(String(getFields(trace.event(index).data)['request'] ?? ''))[type].push(index);
     } else if (kind === 'send' || kind === 'duplicate' || kind === 'begin') {
       const { request } = trace.event(index);
       if (request === '') continue;
-      if (kind === 'begin') open(request).begun = index;
-      else open(request)[kind === 'send' ? 'sends' : 'copies'].push(index);
+      if (kind === 'begin') getThread(request).begun = index;
+      else getThread(request)[kind === 'send' ? 'sends' : 'copies'].push(index);
     }
   }
   return threads;
 }
 
-function newThread(): Open {
+function newThread(): MutableThread {
   return { sends: [], copies: [], executed: [], recalled: [], begun: -1 };
 }

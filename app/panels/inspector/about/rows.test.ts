@@ -1,8 +1,8 @@
 /** Event details, tested on real runs. */
 import { expect, it } from 'vitest';
 import { sampleRun } from '../../../testing/sample-run.ts';
-import { aboutEvent, type About } from './rows.ts';
-import { threadOf } from './requests.ts';
+import { getEventDetails, type DetailGroup } from './rows.ts';
+import { findThread } from './requests.ts';
 
 const run = sampleRun();
 const { trace, spans } = run;
@@ -21,7 +21,7 @@ it('shows why a message was lost', () => {
   const { node, peer, type, n } = trace.event(sent);
   const drop = { do: 'drop', from: node, to: peer, type, n, copy: 0 } as const;
   const lossy = sampleRun({ interventions: [drop] });
-  const [about] = aboutEvent(lossy, lossy.spans.messages[0]!.until);
+  const [about] = getEventDetails(lossy, lossy.spans.messages[0]!.until);
   expect(about?.rows).toContainEqual(expect.objectContaining({ name: 'lost' }));
   expect(about?.rows.find(({ name }) => name === 'why')?.words).not.toBe('');
 });
@@ -31,8 +31,8 @@ it('shows an operation’s outcome and where its request was executed', () => {
   const { begun, ended } = operation;
   const { rows } = topic(begun, 'Operation');
   expect(rows.find(({ name }) => name === 'ok')?.event).toBe(ended);
-  const [carried] = rows.filter(({ name }) => name === 'executed');
-  expect(trace.event(carried!.event)).toMatchObject({ kind: 'fact', type: 'executed' });
+  const [executed] = rows.filter(({ name }) => name === 'executed');
+  expect(trace.event(executed!.event)).toMatchObject({ kind: 'fact', type: 'executed' });
   expect(topic(ended, 'Operation').rows).toEqual(rows);
 });
 
@@ -42,10 +42,10 @@ it('finds every retry and duplicate of a request', () => {
   const begins = Array.from({ length: retried.length }, (_, index) => index).filter(
     (index) => retried.kind(index) === 'begin',
   );
-  const threads = begins.map((index) => threadOf(retried, retried.event(index).request)!);
+  const threads = begins.map((index) => findThread(retried, retried.event(index).request)!);
   expect(threads.every(({ begun }) => begins.includes(begun))).toBe(true);
   expect(threads.some(({ sends, copies }) => 2 < sends.length + copies.length)).toBe(true);
-  expect(threadOf(retried, '')).toBeNull();
+  expect(findThread(retried, '')).toBeNull();
 });
 
 it('shows when a timer was set, its duration and how it ended', () => {
@@ -63,8 +63,8 @@ it('shows the fields of a fact', () => {
   expect(rows.map(({ name }) => name)).toContain('version');
 });
 
-function topic(event: number, title: About['title']): About {
-  const about = aboutEvent(run, event).find((one) => one.title === title);
+function topic(event: number, title: DetailGroup['title']): DetailGroup {
+  const about = getEventDetails(run, event).find((one) => one.title === title);
   if (!about) throw new Error(`no ${title} of event ${event}`);
   return about;
 }

@@ -1,17 +1,17 @@
 /** State machine drawing in SVG. Highlights the active states and the transitions just taken. */
-import type { ChartScene, PlacedArrow, PlacedBox } from './graph.ts';
-import { HEAD, LINE, linesOf, TAG } from './graph.ts';
+import type { MachineScene, PlacedArrow, PlacedBox } from './graph.ts';
+import { HEAD, LINE, wrapLabels, TAG } from './graph.ts';
 import type { TransitionLabel } from './groups.ts';
-import { hasRun, type Lit } from './lit.ts';
-import styles from './chart.module.css';
+import { hasRun, type Highlights } from './highlights.ts';
+import styles from './machine.module.css';
 
 export interface DrawingProps {
-  readonly scene: ChartScene;
-  readonly lit: Lit;
+  readonly scene: MachineScene;
+  readonly lit: Highlights;
 }
 
 export function Drawing({ scene: { boxes, dots, arrows }, lit }: DrawingProps) {
-  const byLight = arrows.toSorted((a, b) => Number(hasRun(a, lit)) - Number(hasRun(b, lit)));
+  const takenLast = arrows.toSorted((a, b) => Number(hasRun(a, lit)) - Number(hasRun(b, lit)));
   return (
     <>
       {boxes.map((placed) => (
@@ -20,7 +20,7 @@ export function Drawing({ scene: { boxes, dots, arrows }, lit }: DrawingProps) {
       {dots.map(({ x, y }) => (
         <circle key={`${x} ${y}`} className={styles['initial']} cx={x} cy={y} r={4.5} />
       ))}
-      {byLight.map((placed) => (
+      {takenLast.map((placed) => (
         <ArrowLine key={placed.id} placed={placed} lit={lit} />
       ))}
     </>
@@ -29,7 +29,7 @@ export function Drawing({ scene: { boxes, dots, arrows }, lit }: DrawingProps) {
 
 interface StateBoxProps {
   readonly placed: PlacedBox;
-  readonly lit: Lit;
+  readonly lit: Highlights;
 }
 
 function StateBox({ placed: { box, x, y, width, height }, lit }: StateBoxProps) {
@@ -50,12 +50,12 @@ function StateBox({ placed: { box, x, y, width, height }, lit }: StateBoxProps) 
         {blocking && <tspan className={styles['tag']}>{TAG}</tspan>}
       </text>
       {live && <circle className={styles['here']} cx={x + width - 11} cy={y + 12.5} r={3.5} />}
-      <Words labels={rows} at={{ x: x + 10, y: y + HEAD }} lit={lit} />
+      <Labels labels={rows} at={{ x: x + 10, y: y + HEAD }} lit={lit} />
     </g>
   );
 }
 
-function ArrowLine({ placed, lit }: { readonly placed: PlacedArrow; readonly lit: Lit }) {
+function ArrowLine({ placed, lit }: { readonly placed: PlacedArrow; readonly lit: Highlights }) {
   const { arrow, points, label } = placed;
   const ran = hasRun(placed, lit);
   return (
@@ -64,24 +64,24 @@ function ArrowLine({ placed, lit }: { readonly placed: PlacedArrow; readonly lit
         key={ran ? lit.event : 'still'}
         className={styles['line']}
         pathLength={1}
-        d={lineThrough(points)}
+        d={linePath(points)}
       />
-      <path className={styles['head']} d={headOf(points)} />
+      <path className={styles['head']} d={arrowheadPath(points)} />
       {arrow && label && (
-        <Words labels={arrow.labels} at={{ x: label.x + 3, y: label.y }} lit={lit} />
+        <Labels labels={arrow.labels} at={{ x: label.x + 3, y: label.y }} lit={lit} />
       )}
     </g>
   );
 }
 
-interface WordsProps {
+interface LabelsProps {
   readonly labels: readonly TransitionLabel[];
   readonly at: { readonly x: number; readonly y: number };
-  readonly lit: Lit;
+  readonly lit: Highlights;
 }
 
-function Words({ labels, at, lit }: WordsProps) {
-  return linesOf(labels).map(({ words, label }, line) => (
+function Labels({ labels, at, lit }: LabelsProps) {
+  return wrapLabels(labels).map(({ words, label }, line) => (
     <text
       key={`${label} ${line}`}
       className={styles['words']}
@@ -97,7 +97,7 @@ function Words({ labels, at, lit }: WordsProps) {
 type Points = PlacedArrow['points'];
 
 /** Rounds the corners, so that crossing lines are easier to follow. */
-function lineThrough(points: Points): string {
+function linePath(points: Points): string {
   const [first] = points;
   if (!first) return '';
   const corners = points.slice(1, -1).map((corner, place) => {
@@ -119,7 +119,7 @@ function towards(from: Points[number], to: Points[number]): Points[number] {
 }
 
 /** Returns an arrowhead. Lines are always vertical or horizontal. */
-function headOf(points: Points): string {
+function arrowheadPath(points: Points): string {
   const [tip, before] = [points.at(-1), points.at(-2)];
   if (!tip || !before) return '';
   const [dx, dy] = [Math.sign(tip.x - before.x), Math.sign(tip.y - before.y)];

@@ -3,56 +3,56 @@ import ELK from 'elkjs';
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../../scenarios/all.ts';
 import type {
-  ChartPicture,
-  StatePicture,
-  TransitionPicture,
-} from '../../../../sim-core/run/charts.ts';
-import { chartsOf } from '../../../../sim-core/run/charts.ts';
-import { builtOf } from '../../../../sim-core/run/run.ts';
+  StateDiagram,
+  DiagramState,
+  DiagramTransition,
+} from '../../../../sim-core/run/inspect-machines.ts';
+import { listMachines } from '../../../../sim-core/run/inspect-machines.ts';
+import { buildCluster } from '../../../../sim-core/run/run.ts';
 import {
-  graphOf,
-  linesOf,
-  sceneOf,
-  type ChartScene,
+  buildGraph,
+  wrapLabels,
+  buildScene,
+  type MachineScene,
   type PlacedBox,
   type Rectangle,
 } from './graph.ts';
-import { arrowsOf, boxOf } from './groups.ts';
-import { litAt, middleOfEvents, pathsOf } from './lit.ts';
-import { boxSeen, fitted, panned, readable, zoomed } from './viewport.ts';
+import { groupArrows, buildBox } from './groups.ts';
+import { getHighlights, findFocus, listPaths } from './highlights.ts';
+import { toViewBox, fitAll, pan, fitReadable, zoom } from './viewport.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
 
 it('draws one arrow per pair of states, and none for internal transitions', () => {
-  const raft = chartOf('raft/election', 'raft');
-  expect(arrowsOf(raft, 'afar').map(({ from, to }) => `${from} > ${to}`)).toEqual([
+  const raft = findMachine('raft/election', 'raft');
+  expect(groupArrows(raft, 'afar').map(({ from, to }) => `${from} > ${to}`)).toEqual([
     'follower > candidate',
     'candidate > leader',
     'candidate > candidate',
     'candidate > follower',
     'leader > follower',
   ]);
-  const root = boxOf(raft, 'near');
-  const every = [...arrowsOf(raft, 'near'), root, ...root.boxes].flatMap((one) =>
+  const root = buildBox(raft, 'near');
+  const every = [...groupArrows(raft, 'near'), root, ...root.boxes].flatMap((one) =>
     ('labels' in one ? one.labels : one.rows).flatMap(({ turns }) => turns),
   );
   expect(every.toSorted((a, b) => a - b)).toEqual(raft.transitions.map((_, number) => number));
 });
 
 it('labels only triggers in the overview, and everything in the detailed view', () => {
-  const store = chartOf('store/put-versus-update', 'store', 'A');
-  const [invoke] = arrowsOf(store, 'afar');
+  const store = findMachine('store/put-versus-update', 'store', 'A');
+  const [invoke] = groupArrows(store, 'afar');
   expect(invoke?.labels.map(({ words }) => words)).toEqual(['invoke']);
-  const [, reply] = arrowsOf(store, 'near');
+  const [, reply] = groupArrows(store, 'near');
   expect(reply?.labels[0]?.words).toBe(
     'reply [isAwaited] / end(answered), call(result), update(putDown)',
   );
-  expect(linesOf(reply?.labels ?? []).every(({ words }) => words.length <= 60)).toBe(true);
+  expect(wrapLabels(reply?.labels ?? []).every(({ words }) => words.length <= 60)).toBe(true);
 });
 
 it('nests states without overlap, with the first state on top', async () => {
-  for (const picture of [chartOf('raft/election', 'raft'), NESTED]) {
+  for (const picture of [findMachine('raft/election', 'raft'), NESTED]) {
     for (const detail of ['afar', 'near'] as const) {
-      const scene = await laidOut(picture, detail);
+      const scene = await layOut(picture, detail);
       for (const a of scene.boxes) {
         expect(isWithin(a, { x: 0, y: 0, width: scene.width, height: scene.height })).toBe(true);
         for (const b of scene.boxes) {
@@ -69,7 +69,7 @@ it('nests states without overlap, with the first state on top', async () => {
 });
 
 it('ends every arrow at the edges of its states', async () => {
-  const scene = await laidOut(NESTED, 'afar');
+  const scene = await layOut(NESTED, 'afar');
   const boxes = new Map(scene.boxes.map((placed) => [placed.box.path, placed]));
   for (const { arrow, points } of scene.arrows) {
     if (!arrow) continue;
@@ -82,9 +82,9 @@ it('ends every arrow at the edges of its states', async () => {
 it('highlights the current and the previous state', () => {
   const { trace, spans } = sampleRun();
   const { ended } = spans.operations[0]!;
-  const lit = litAt(trace, ended, 'store', []);
+  const lit = getHighlights(trace, ended, 'store', []);
   expect([[...lit.left], [...lit.live]]).toEqual([['waiting'], ['idle']]);
-  expect(pathsOf({ open: { light: 'off', fan: 'slow' } })).toEqual([
+  expect(listPaths({ open: { light: 'off', fan: 'slow' } })).toEqual([
     'open',
     'open.light',
     'open.light.off',
@@ -95,41 +95,41 @@ it('highlights the current and the previous state', () => {
 
 it('fits the whole machine if it is readable, or else shows the active state', () => {
   const window = { width: 260, height: 300 };
-  expect(fitted({ width: 520, height: 300 }, window).scale).toBe(0.5);
-  expect(readable({ width: 200, height: 100 }, window, { x: 0, y: 0 }).scale).toBe(1);
-  const part = readable({ width: 900, height: 900 }, window, { x: 890, y: 10 });
+  expect(fitAll({ width: 520, height: 300 }, window).scale).toBe(0.5);
+  expect(fitReadable({ width: 200, height: 100 }, window, { x: 0, y: 0 }).scale).toBe(1);
+  const part = fitReadable({ width: 900, height: 900 }, window, { x: 890, y: 10 });
   expect(part.scale).toBeGreaterThan(0.8);
-  expect(boxSeen(part, window)).toBe('597.67 0 302.33 348.84');
-  const moved = panned(part, { x: 10_000, y: -10_000 }, { width: 900, height: 900 });
+  expect(toViewBox(part, window)).toBe('597.67 0 302.33 348.84');
+  const moved = pan(part, { x: 10_000, y: -10_000 }, { width: 900, height: 900 });
   expect(moved.middle).toEqual({ x: 0, y: 900 });
-  expect(zoomed(zoomed(part, 100), 1e-9).scale).toBe(0.3);
+  expect(zoom(zoom(part, 100), 1e-9).scale).toBe(0.3);
 });
 
 it('keeps the active state and the label of the last transition in view', async () => {
-  const raft = chartOf('raft/election', 'raft');
-  const scene = await laidOut(raft, 'afar');
+  const raft = findMachine('raft/election', 'raft');
+  const scene = await layOut(raft, 'afar');
   const ran = raft.transitions.findIndex(
     ({ from, to }) => from === 'follower' && to[0] === 'candidate',
   );
   const lit = { live: new Set(['candidate']), left: new Set<string>(), ran: new Set([ran]) };
   const window = { width: 264, height: 300 };
-  const { x } = middleOfEvents(scene, { ...lit, event: 0 }, window);
+  const { x } = findFocus(scene, { ...lit, event: 0 }, window);
   const label = scene.arrows.find(({ arrow }) => arrow?.to === 'candidate')!.label!;
   expect(x - window.width / 2).toBeLessThan(label.x);
   const state = scene.boxes.find(({ box }) => box.path === 'candidate')!;
   expect(x + window.width / 2).toBeGreaterThan(state.x + state.width);
 });
 
-async function laidOut(picture: ChartPicture, detail: 'afar' | 'near'): Promise<ChartScene> {
-  return sceneOf(picture, detail, await new ELK().layout(graphOf(picture, detail)));
+async function layOut(picture: StateDiagram, detail: 'afar' | 'near'): Promise<MachineScene> {
+  return buildScene(picture, detail, await new ELK().layout(buildGraph(picture, detail)));
 }
 
 /** Finds a part's state machine in the lesson's first variant. */
-function chartOf(id: string, part: string, node?: string): ChartPicture {
+function findMachine(id: string, part: string, node?: string): StateDiagram {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id)!;
   const variant = scenario.lesson.variants[0]!.id;
-  const charts = chartsOf(builtOf(scenario, { variant, parameters: {} }));
-  return charts.find((one) => one.picture.part === part && (!node || one.node === node))!.picture;
+  const machines = listMachines(buildCluster(scenario, { variant, parameters: {} }));
+  return machines.find((one) => one.picture.part === part && (!node || one.node === node))!.picture;
 }
 
 /** Compares state paths. The root box has the empty path. */
@@ -158,16 +158,16 @@ function isOnEdge({ x, y }: { readonly x: number; readonly y: number }, box: Rec
 
 const PLAIN = { kind: 'atomic', initial: null, begins: [], entry: [], exit: [], blocking: false };
 
-function state(path: string, rest: Partial<StatePicture> = {}): StatePicture {
+function state(path: string, rest: Partial<DiagramState> = {}): DiagramState {
   const name = path.split('.').at(-1) ?? '';
-  return { ...(PLAIN as unknown as StatePicture), path, name, states: [], ...rest };
+  return { ...(PLAIN as unknown as DiagramState), path, name, states: [], ...rest };
 }
 
-function turn(from: string, to: string, name: string): TransitionPicture {
+function transition(from: string, to: string, name: string): DiagramTransition {
   return { from, to: [to], reenters: false, on: { kind: 'input', name }, guard: null, actions: [] };
 }
 
-const NESTED: ChartPicture = {
+const NESTED: StateDiagram = {
   part: 'door',
   root: state('', {
     kind: 'compound',
@@ -182,8 +182,8 @@ const NESTED: ChartPicture = {
     ],
   }),
   transitions: [
-    turn('open.ajar', 'open.wide', 'push'),
-    turn('open.wide', 'open.ajar', 'pull'),
-    turn('open', 'closed', 'slam'),
+    transition('open.ajar', 'open.wide', 'push'),
+    transition('open.wide', 'open.ajar', 'pull'),
+    transition('open', 'closed', 'slam'),
   ],
 };

@@ -3,11 +3,11 @@
  * monospaced, so text can be measured without a DOM.
  */
 import type { ElkEdgeSection, ElkNode, ElkPoint } from 'elkjs/lib/elk-api.js';
-import type { ChartPicture } from '../../../../sim-core/run/charts.ts';
-import { arrowsOf, boxOf, type Arrow, type StateFrame, type ChartDetail } from './groups.ts';
+import type { StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
+import { groupArrows, buildBox, type Arrow, type StateFrame, type DetailLevel } from './groups.ts';
 
 /** A state machine after layout, in drawing units. */
-export interface ChartScene {
+export interface MachineScene {
   readonly width: number;
   readonly height: number;
   readonly boxes: readonly PlacedBox[];
@@ -36,8 +36,8 @@ export interface Rectangle {
 }
 
 /** Text metrics, in drawing units. */
-export const LETTER = 6.3;
-const NAME_LETTER = 7.1;
+export const CHAR_WIDTH = 6.3;
+const NAME_CHAR_WIDTH = 7.1;
 export const LINE = 15;
 export const HEAD = 26;
 const PADDING = 10;
@@ -45,29 +45,29 @@ const DOT = 10;
 /** Follows the name of a state in which the thread accepts only the input that it awaits. */
 export const TAG = ' blocking';
 /** Longer lines are wrapped. */
-const LONGEST_LINE = 56;
+const MAX_LINE_LENGTH = 56;
 
-export function graphOf(picture: ChartPicture, detail: ChartDetail): ElkNode {
-  const root = boxOf(picture, detail);
-  const arrows = arrowsOf(picture, detail);
+export function buildGraph(picture: StateDiagram, detail: DetailLevel): ElkNode {
+  const root = buildBox(picture, detail);
+  const arrows = groupArrows(picture, detail);
   const edges = arrows.map((arrow, number) => ({
     id: `arrow ${number}`,
     sources: [nodeId(arrow.from)],
     targets: [nodeId(arrow.to)],
-    labels: [{ text: 'label', ...sizeOf(linesOf(arrow.labels)) }],
+    labels: [{ text: 'label', ...measure(wrapLabels(arrow.labels)) }],
   }));
-  const initials = dotsIn(root).map(({ path, initial }) => ({
+  const initials = listDots(root).map(({ path, initial }) => ({
     id: `begin ${path}`,
     sources: [dotId(path)],
     targets: [nodeId(initial)],
   }));
-  const whole = nodeOf(root);
-  const children = hasItsOwn(root, arrows) ? [whole] : (whole.children ?? []);
+  const whole = toElkNode(root);
+  const children = needsRootBox(root, arrows) ? [whole] : (whole.children ?? []);
   return { id: 'chart', children, edges: [...initials, ...edges], layoutOptions: OPTIONS };
 }
 
 /** True if the root state has actions or transitions of its own, and therefore needs a box. */
-function hasItsOwn({ path, rows }: StateFrame, arrows: readonly Arrow[]): boolean {
+function needsRootBox({ path, rows }: StateFrame, arrows: readonly Arrow[]): boolean {
   return rows.length > 0 || arrows.some(({ from, to }) => from === path || to === path);
 }
 
@@ -93,49 +93,53 @@ const OPTIONS = {
 };
 
 /** @param laid this machine's graph, with ELK's coordinates */
-export function sceneOf(picture: ChartPicture, detail: ChartDetail, laid: ElkNode): ChartScene {
+export function buildScene(
+  picture: StateDiagram,
+  detail: DetailLevel,
+  laid: ElkNode,
+): MachineScene {
   const found = new Map<string, ElkNode>();
   collect(laid, found);
-  const arrows = arrowsOf(picture, detail);
-  const root = boxOf(picture, detail);
+  const arrows = groupArrows(picture, detail);
+  const root = buildBox(picture, detail);
   return {
     width: laid.width ?? 0,
     height: laid.height ?? 0,
-    boxes: boxesIn(root).flatMap((box) => {
+    boxes: listBoxes(root).flatMap((box) => {
       const node = found.get(nodeId(box.path));
-      return node ? [{ box, ...rectangleOf(node) }] : [];
+      return node ? [{ box, ...toRectangle(node) }] : [];
     }),
-    dots: dotsIn(root).flatMap(({ path }) => {
+    dots: listDots(root).flatMap(({ path }) => {
       const node = found.get(dotId(path));
       return node ? [{ x: (node.x ?? 0) + DOT / 2, y: (node.y ?? 0) + DOT / 2 }] : [];
     }),
     arrows: (laid.edges ?? []).map(({ id, sections, labels }) => ({
       id,
       arrow: arrows[Number(/^arrow (\d+)$/.exec(id)?.[1] ?? -1)] ?? null,
-      points: (sections ?? []).flatMap(pointsOf),
-      label: labels?.[0] ? rectangleOf(labels[0]) : null,
+      points: (sections ?? []).flatMap(toPoints),
+      label: labels?.[0] ? toRectangle(labels[0]) : null,
     })),
   };
 }
 
 /** One line of a wrapped label. */
-export interface SetLine {
+export interface LabelLine {
   readonly words: string;
   /** Index of the label. */
   readonly label: number;
 }
 
-export function linesOf(labels: readonly { readonly words: string }[]): readonly SetLine[] {
+export function wrapLabels(labels: readonly { readonly words: string }[]): readonly LabelLine[] {
   return labels.flatMap(({ words }, label) =>
-    broken(words).map((line, place) => ({ words: place === 0 ? line : `  ${line}`, label })),
+    wrap(words).map((line, place) => ({ words: place === 0 ? line : `  ${line}`, label })),
   );
 }
 
-function broken(words: string): readonly string[] {
+function wrap(words: string): readonly string[] {
   const lines: string[] = [];
   for (const word of words.split(' ')) {
     const last = lines.at(-1);
-    if (last !== undefined && last.length + word.length < LONGEST_LINE) {
+    if (last !== undefined && last.length + word.length < MAX_LINE_LENGTH) {
       lines[lines.length - 1] = `${last} ${word}`;
     } else {
       lines.push(word);
@@ -144,21 +148,21 @@ function broken(words: string): readonly string[] {
   return lines;
 }
 
-function sizeOf(lines: readonly SetLine[]): { readonly width: number; readonly height: number } {
+function measure(lines: readonly LabelLine[]): { readonly width: number; readonly height: number } {
   const longest = Math.max(0, ...lines.map(({ words }) => words.length));
-  return { width: Math.ceil(longest * LETTER) + 6, height: lines.length * LINE };
+  return { width: Math.ceil(longest * CHAR_WIDTH) + 6, height: lines.length * LINE };
 }
 
-function nodeOf(box: StateFrame): ElkNode {
-  const rows = sizeOf(linesOf(box.rows));
+function toElkNode(box: StateFrame): ElkNode {
+  const rows = measure(wrapLabels(box.rows));
   const name = box.name.length + (box.blocking ? TAG.length : 0);
-  const width = Math.max(name * NAME_LETTER + DOT, rows.width) + 2 * PADDING;
+  const width = Math.max(name * NAME_CHAR_WIDTH + DOT, rows.width) + 2 * PADDING;
   const height = HEAD + (rows.height === 0 ? 0 : rows.height + PADDING);
   if (box.boxes.length === 0) return { id: nodeId(box.path), width, height };
   const dot = { id: dotId(box.path), width: DOT, height: DOT };
   return {
     id: nodeId(box.path),
-    children: [...(box.initial === null ? [] : [dot]), ...box.boxes.map(nodeOf)],
+    children: [...(box.initial === null ? [] : [dot]), ...box.boxes.map(toElkNode)],
     layoutOptions: {
       'elk.padding': `[top=${height + 6},left=12,bottom=12,right=12]`,
       'elk.nodeSize.constraints': 'MINIMUM_SIZE',
@@ -172,21 +176,23 @@ function collect(node: ElkNode, into: Map<string, ElkNode>): void {
   for (const child of node.children ?? []) collect(child, into);
 }
 
-function boxesIn(box: StateFrame): readonly StateFrame[] {
-  return [box, ...box.boxes.flatMap(boxesIn)];
+function listBoxes(box: StateFrame): readonly StateFrame[] {
+  return [box, ...box.boxes.flatMap(listBoxes)];
 }
 
-function dotsIn(root: StateFrame): readonly { readonly path: string; readonly initial: string }[] {
-  return boxesIn(root).flatMap(({ path, initial }) =>
+function listDots(
+  root: StateFrame,
+): readonly { readonly path: string; readonly initial: string }[] {
+  return listBoxes(root).flatMap(({ path, initial }) =>
     initial === null ? [] : [{ path, initial }],
   );
 }
 
-function pointsOf({ startPoint, bendPoints = [], endPoint }: ElkEdgeSection): readonly ElkPoint[] {
+function toPoints({ startPoint, bendPoints = [], endPoint }: ElkEdgeSection): readonly ElkPoint[] {
   return [startPoint, ...bendPoints, endPoint];
 }
 
-function rectangleOf({ x = 0, y = 0, width = 0, height = 0 }: Partial<Rectangle>): Rectangle {
+function toRectangle({ x = 0, y = 0, width = 0, height = 0 }: Partial<Rectangle>): Rectangle {
   return { x, y, width, height };
 }
 

@@ -4,14 +4,14 @@
  * per transition, and the overview has one per input.
  */
 import type {
-  ChartPicture,
-  StatePicture,
-  TransitionPicture,
-} from '../../../../sim-core/run/charts.ts';
-import { actsWords, guardWords, triggerWords } from './chart-words.ts';
+  StateDiagram,
+  DiagramState,
+  DiagramTransition,
+} from '../../../../sim-core/run/inspect-machines.ts';
+import { formatActions, formatGuard, formatTrigger } from './machine-text.ts';
 
 /** `afar` is the overview, with triggers only. `near` adds guards and actions. */
-export type ChartDetail = 'afar' | 'near';
+export type DetailLevel = 'afar' | 'near';
 
 /** A label for one or more transitions. It is highlighted when any of them was taken. */
 export interface TransitionLabel {
@@ -29,7 +29,7 @@ export interface Arrow {
 export interface StateFrame {
   readonly path: string;
   readonly name: string;
-  readonly kind: StatePicture['kind'];
+  readonly kind: DiagramState['kind'];
   readonly blocking: boolean;
   readonly initial: string | null;
   /** Entry actions, exit actions and internal transitions. */
@@ -37,13 +37,13 @@ export interface StateFrame {
   readonly boxes: readonly StateFrame[];
 }
 
-export function arrowsOf({ transitions }: ChartPicture, detail: ChartDetail): readonly Arrow[] {
+export function groupArrows({ transitions }: StateDiagram, detail: DetailLevel): readonly Arrow[] {
   const groups = new Map<string, { from: string; to: string; turns: number[] }>();
-  transitions.forEach((turn, number) => {
-    if (stays(turn)) return;
-    for (const to of turn.to) {
-      const key = `${turn.from}>${to}`;
-      const group = groups.get(key) ?? { from: turn.from, to, turns: [] };
+  transitions.forEach((transition, number) => {
+    if (isInternal(transition)) return;
+    for (const to of transition.to) {
+      const key = `${transition.from}>${to}`;
+      const group = groups.get(key) ?? { from: transition.from, to, turns: [] };
       group.turns.push(number);
       groups.set(key, group);
     }
@@ -51,18 +51,18 @@ export function arrowsOf({ transitions }: ChartPicture, detail: ChartDetail): re
   return [...groups.values()].map(({ from, to, turns: numbers }) => ({
     from,
     to,
-    labels: labelsOf(transitions, numbers, detail),
+    labels: buildLabels(transitions, numbers, detail),
   }));
 }
 
-export function boxOf(
-  picture: ChartPicture,
-  detail: ChartDetail,
+export function buildBox(
+  picture: StateDiagram,
+  detail: DetailLevel,
   state = picture.root,
 ): StateFrame {
   const { path, name, kind, blocking, initial } = state;
-  const staying = picture.transitions.flatMap((turn, number) =>
-    turn.from === path && stays(turn) ? [number] : [],
+  const internal = picture.transitions.flatMap((transition, number) =>
+    transition.from === path && isInternal(transition) ? [number] : [],
   );
   return {
     path,
@@ -70,49 +70,52 @@ export function boxOf(
     kind,
     blocking,
     initial,
-    rows: [...wayRows(state, detail), ...labelsOf(picture.transitions, staying, detail)],
-    boxes: state.states.map((child) => boxOf(picture, detail, child)),
+    rows: [...getActionRows(state, detail), ...buildLabels(picture.transitions, internal, detail)],
+    boxes: state.states.map((child) => buildBox(picture, detail, child)),
   };
 }
 
 /** True if the transition exits and enters no state. */
-function stays({ from, to, reenters }: TransitionPicture): boolean {
+function isInternal({ from, to, reenters }: DiagramTransition): boolean {
   return to.length === 0 || (!reenters && to.every((path) => path === from));
 }
 
-function wayRows(
-  { initialActions, entry, exit }: StatePicture,
-  detail: ChartDetail,
+function getActionRows(
+  { initialActions, entry, exit }: DiagramState,
+  detail: DetailLevel,
 ): readonly TransitionLabel[] {
   if (detail === 'afar') return [];
-  const ways = { begins: initialActions, entry, exit };
-  return Object.entries(ways).flatMap(([way, acts]) =>
-    acts.length === 0 ? [] : [{ words: `${way} / ${actsWords(acts)}`, turns: [] }],
+  const actions = { begins: initialActions, entry, exit };
+  return Object.entries(actions).flatMap(([kind, acts]) =>
+    acts.length === 0 ? [] : [{ words: `${kind} / ${formatActions(acts)}`, turns: [] }],
   );
 }
 
-function labelsOf(
-  turns: ChartPicture['transitions'],
+function buildLabels(
+  turns: StateDiagram['transitions'],
   numbers: readonly number[],
-  detail: ChartDetail,
+  detail: DetailLevel,
 ): readonly TransitionLabel[] {
   const labels = new Map<string, number[]>();
   for (const number of numbers) {
-    const turn = turns[number];
-    if (!turn) continue;
-    const words = detail === 'near' ? nearWords(turn) : afarWords(turn, numbers.length);
+    const transition = turns[number];
+    if (!transition) continue;
+    const words =
+      detail === 'near'
+        ? formatDetailedLabel(transition)
+        : formatOverviewLabel(transition, numbers.length);
     labels.set(words, [...(labels.get(words) ?? []), number]);
   }
   return [...labels].map(([words, its]) => ({ words, turns: its }));
 }
 
 /** The overview shows a guard only for a lone transition or one without a trigger. */
-function afarWords(turn: TransitionPicture, among: number): string {
-  const guarded = among === 1 || turn.on.kind === 'always';
-  return [triggerWords(turn), guarded ? guardWords(turn) : ''].join(' ').trim();
+function formatOverviewLabel(transition: DiagramTransition, among: number): string {
+  const guarded = among === 1 || transition.on.kind === 'always';
+  return [formatTrigger(transition), guarded ? formatGuard(transition) : ''].join(' ').trim();
 }
 
-function nearWords(turn: TransitionPicture): string {
-  const head = [triggerWords(turn), guardWords(turn)].join(' ').trim();
-  return turn.actions.length === 0 ? head : `${head} / ${actsWords(turn.actions)}`;
+function formatDetailedLabel(transition: DiagramTransition): string {
+  const head = [formatTrigger(transition), formatGuard(transition)].join(' ').trim();
+  return transition.actions.length === 0 ? head : `${head} / ${formatActions(transition.actions)}`;
 }

@@ -11,36 +11,36 @@ export interface ViewportSize {
 }
 
 /** Zoom limits. */
-const SMALLEST = 0.3;
-const LARGEST = 2.5;
+const MIN_SCALE = 0.3;
+const MAX_SCALE = 2.5;
 
 /** Fits the whole drawing, at a scale of at most 1. */
-export function fitted(drawing: ViewportSize, window: ViewportSize): Viewport {
+export function fitAll(drawing: ViewportSize, window: ViewportSize): Viewport {
   const scale = Math.min(1, window.width / drawing.width, window.height / drawing.height);
-  return { scale, middle: middleOf(drawing) };
+  return { scale, middle: getCentre(drawing) };
 }
 
 /** Smallest scale at which text is readable. */
-export const READABLE = 0.86;
+export const READABLE_SCALE = 0.86;
 
 /** Fits the whole drawing if it stays readable. Otherwise shows the area around a point. */
-export function readable(
+export function fitReadable(
   drawing: ViewportSize,
   window: ViewportSize,
   point: Viewport['middle'],
 ): Viewport {
-  const whole = fitted(drawing, window);
-  return whole.scale >= READABLE
+  const whole = fitAll(drawing, window);
+  return whole.scale >= READABLE_SCALE
     ? whole
-    : { scale: READABLE, middle: kept(point, drawing, window) };
+    : { scale: READABLE_SCALE, middle: clampCentre(point, drawing, window) };
 }
 
-export function zoomed({ scale, middle }: Viewport, by: number): Viewport {
-  return { scale: Math.max(SMALLEST, Math.min(LARGEST, scale * by)), middle };
+export function zoom({ scale, middle }: Viewport, by: number): Viewport {
+  return { scale: Math.max(MIN_SCALE, Math.min(MAX_SCALE, scale * by)), middle };
 }
 
 /** Pans by screen pixels. The centre stays within the drawing. */
-export function panned(
+export function pan(
   { scale, middle }: Viewport,
   by: Viewport['middle'],
   of: ViewportSize,
@@ -51,19 +51,19 @@ export function panned(
 }
 
 /** Returns the SVG `viewBox`. */
-export function boxSeen({ scale, middle }: Viewport, window: ViewportSize): string {
+export function toViewBox({ scale, middle }: Viewport, window: ViewportSize): string {
   const [width, height] = [window.width / scale, window.height / scale];
-  return [middle.x - width / 2, middle.y - height / 2, width, height].map(rounded).join(' ');
+  return [middle.x - width / 2, middle.y - height / 2, width, height].map(formatNumber).join(' ');
 }
 
 /** Clamps the centre to minimize empty space at the edges. */
-function kept(
+function clampCentre(
   point: Viewport['middle'],
   drawing: ViewportSize,
   window: ViewportSize,
 ): Viewport['middle'] {
   const along = (at: number, of: number, room: number) => {
-    const half = room / READABLE / 2;
+    const half = room / READABLE_SCALE / 2;
     return of <= 2 * half ? of / 2 : Math.max(half, Math.min(of - half, at));
   };
   return {
@@ -72,10 +72,10 @@ function kept(
   };
 }
 
-function middleOf({ width, height }: ViewportSize): Viewport['middle'] {
+function getCentre({ width, height }: ViewportSize): Viewport['middle'] {
   return { x: width / 2, y: height / 2 };
 }
 
-function rounded(number: number): string {
+function formatNumber(number: number): string {
   return String(Math.round(number * 100) / 100);
 }

@@ -2,9 +2,9 @@
  * Expandable tree view of a value, with keyboard navigation. Marks the changes that an event made.
  */
 import { useMemo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
-import { dataWords } from '../../../words/words.ts';
+import { formatData } from '../../../words/format-data.ts';
 import type { DifferenceBranch } from '../../../survey/difference.ts';
-import { rowsOf, type ListLengths, type Opened, type ContextRow } from './rows.ts';
+import { buildRows, type ListLengths, type ExpandedPaths, type ContextRow } from './rows.ts';
 import styles from './tree.module.css';
 import controls from '../../../style/controls.module.css';
 
@@ -14,11 +14,11 @@ export interface TreeProps {
 }
 
 export function Tree({ label, root }: TreeProps) {
-  const [opened, setOpened] = useState<Opened>({});
-  const [asked, setAsked] = useState<ListLengths>({});
+  const [opened, setOpened] = useState<ExpandedPaths>({});
+  const [lengths, setLengths] = useState<ListLengths>({});
   const [current, setCurrent] = useState('');
   const list = useRef<HTMLUListElement>(null);
-  const rows = useMemo(() => rowsOf(root, opened, asked), [root, opened, asked]);
+  const rows = useMemo(() => buildRows(root, opened, lengths), [root, opened, lengths]);
   const here = Math.max(
     0,
     rows.findIndex(({ path }) => path === current),
@@ -29,24 +29,24 @@ export function Tree({ label, root }: TreeProps) {
     setCurrent(row.path);
     (list.current?.children[rows.indexOf(row)] as HTMLElement | undefined)?.focus();
   };
-  const turn = (row: ContextRow) => {
+  const toggle = (row: ContextRow) => {
     setCurrent(row.path);
     const path = row.path.slice(0, -2); // The "… more" row extends its list.
-    if (row.more > 0) setAsked({ ...asked, [path]: (asked[path] ?? 0) + 1 });
+    if (row.more > 0) setLengths({ ...lengths, [path]: (lengths[path] ?? 0) + 1 });
     else if (row.open !== null) setOpened({ ...opened, [row.path]: !row.open });
   };
-  const hear = (event: KeyboardEvent) => {
-    const act = editOf(event.key, rows, here);
-    if (act === null) return;
+  const handleKey = (event: KeyboardEvent) => {
+    const action = getKeyAction(event.key, rows, here);
+    if (action === null) return;
     event.preventDefault();
-    if (act === 'turn') turn(rows[here] as ContextRow);
-    else focus(act);
+    if (action === 'turn') toggle(rows[here] as ContextRow);
+    else focus(action);
   };
   if (rows.length === 0) return <p className={styles['nothing']}>empty</p>;
   return (
-    <ul ref={list} role="tree" aria-label={label} className={styles['tree']} onKeyDown={hear}>
+    <ul ref={list} role="tree" aria-label={label} className={styles['tree']} onKeyDown={handleKey}>
       {rows.map((row, place) => (
-        <Row key={row.path} row={row} isCurrent={place === here} onToggle={turn} />
+        <Row key={row.path} row={row} isCurrent={place === here} onToggle={toggle} />
       ))}
     </ul>
   );
@@ -80,16 +80,16 @@ function Row({ row, isCurrent, onToggle }: RowProps) {
       {more > 0 ? (
         <span className={styles['more']}>… {more} more</span>
       ) : (
-        <Told branch={branch} open={open} />
+        <RowText branch={branch} open={open} />
       )}
     </li>
   );
 }
 
-const SIGNS = { same: '', added: '+ ', removed: '− ', changed: '' } as const;
+const PREFIXES = { same: '', added: '+ ', removed: '− ', changed: '' } as const;
 
 /** Shows the name, and the value unless the expanded children show it. */
-function Told({
+function RowText({
   branch,
   open,
 }: {
@@ -97,35 +97,39 @@ function Told({
   readonly open: boolean | null;
 }) {
   const { name, became, value, was, holds, branches } = branch;
-  const told = holds !== 'leaf' && open === true ? sizeWords(branch) : dataWords(value);
+  const text = holds !== 'leaf' && open === true ? formatSize(branch) : formatData(value);
   const isNew = became === 'changed' && (holds === 'leaf' || branches.length === 0);
   return (
     <>
       <span className={styles['name']}>
-        {SIGNS[became]}
+        {PREFIXES[became]}
         {name}
       </span>{' '}
       <span className={styles['value']}>
         {isNew && (
           <>
-            <del>{dataWords(was)}</del> <span aria-hidden="true">→</span>
+            <del>{formatData(was)}</del> <span aria-hidden="true">→</span>
             <span className={controls['hidden']}> is now</span>{' '}
           </>
         )}
-        {became === 'removed' ? <del>{told}</del> : <span>{told}</span>}
+        {became === 'removed' ? <del>{text}</del> : <span>{text}</span>}
       </span>
       {became !== 'same' && <span className={controls['hidden']}> ({became})</span>}
     </>
   );
 }
 
-function sizeWords({ holds, branches }: DifferenceBranch): string {
+function formatSize({ holds, branches }: DifferenceBranch): string {
   const count = branches.filter(({ became }) => became !== 'removed').length;
   return holds === 'list' ? `[${count}]` : `{${count}}`;
 }
 
 /** Maps a key to the row to focus, to a toggle of the current row, or to null. */
-function editOf(key: string, rows: readonly ContextRow[], here: number): number | 'turn' | null {
+function getKeyAction(
+  key: string,
+  rows: readonly ContextRow[],
+  here: number,
+): number | 'turn' | null {
   const row = rows[here];
   if (!row) return null;
   switch (key) {
@@ -140,7 +144,7 @@ function editOf(key: string, rows: readonly ContextRow[], here: number): number 
     case 'ArrowRight':
       return row.open === false ? 'turn' : row.open ? here + 1 : here;
     case 'ArrowLeft':
-      return row.open ? 'turn' : outOf(rows, here);
+      return row.open ? 'turn' : findParent(rows, here);
     case 'Enter':
     case ' ':
       return 'turn';
@@ -150,7 +154,7 @@ function editOf(key: string, rows: readonly ContextRow[], here: number): number 
 }
 
 /** Returns the index of the parent row. */
-function outOf(rows: readonly ContextRow[], here: number): number {
+function findParent(rows: readonly ContextRow[], here: number): number {
   const level = rows[here]?.level ?? 1;
   for (let place = here - 1; place >= 0; place--) {
     if ((rows[place]?.level ?? 0) < level) return place;

@@ -4,7 +4,7 @@
  * context.
  */
 import type { DifferenceBranch } from '../../../survey/difference.ts';
-import { dataWords } from '../../../words/words.ts';
+import { formatData } from '../../../words/format-data.ts';
 
 export interface ContextRow {
   /** Names from the root, each preceded by a slash. */
@@ -20,7 +20,7 @@ export interface ContextRow {
 }
 
 /** Branches that the user expanded or collapsed, and how often each long list was extended. */
-export interface Opened {
+export interface ExpandedPaths {
   readonly [path: string]: boolean;
 }
 
@@ -29,14 +29,14 @@ export interface ListLengths {
 }
 
 /** Number of list items shown initially, and added by each extension. */
-export const AT_FIRST = 40;
+export const INITIAL_ITEMS = 40;
 const MORE = 200;
 
 /** Returns the rows below the root. The root itself has no row. */
-export function rowsOf(
+export function buildRows(
   root: DifferenceBranch,
-  opened: Opened,
-  asked: ListLengths,
+  opened: ExpandedPaths,
+  lengths: ListLengths,
 ): readonly ContextRow[] {
   const rows: ContextRow[] = [];
   addBranches({ branch: root, path: '', level: 0 });
@@ -48,7 +48,7 @@ export function rowsOf(
     level,
   }: Pick<ContextRow, 'branch' | 'path' | 'level'>): void {
     const { branches } = branch;
-    const limit = AT_FIRST + MORE * (asked[path] ?? 0);
+    const limit = INITIAL_ITEMS + MORE * (lengths[path] ?? 0);
     const beginning = branches.slice(0, limit);
     const changed = branches.slice(limit).filter(({ became }) => became !== 'same');
     const listed = [...beginning, ...changed.slice(0, MORE)];
@@ -74,7 +74,7 @@ export function rowsOf(
 }
 
 /** A short, unchanged value cannot be expanded. A changed value is expanded by default. */
-function isOpen(path: string, branch: DifferenceBranch, opened: Opened): boolean | null {
+function isOpen(path: string, branch: DifferenceBranch, opened: ExpandedPaths): boolean | null {
   if (branch.branches.length === 0) return null;
   const changed = branch.became === 'changed';
   if (!changed && isShort(branch)) return null;
@@ -85,5 +85,5 @@ function isOpen(path: string, branch: DifferenceBranch, opened: Opened): boolean
 const SHORT = 28;
 
 function isShort({ value, branches }: DifferenceBranch): boolean {
-  return branches.length <= SHORT && dataWords(value).length <= SHORT;
+  return branches.length <= SHORT && formatData(value).length <= SHORT;
 }

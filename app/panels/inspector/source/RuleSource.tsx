@@ -1,19 +1,19 @@
 /** Source of a rule with its comment. The line that declares the rule is highlighted. */
 import { use } from 'react';
-import type { ChartPicture } from '../../../../sim-core/run/charts.ts';
-import { findRule, type Use } from './find-rule.ts';
-import { protocolFiles } from './protocol-files.ts';
+import type { StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
+import { findRule, type RuleUse } from './find-rule.ts';
+import { loadProtocolFiles } from './protocol-files.ts';
 import styles from './source.module.css';
 
 export interface RuleSourceProps {
   /** Folders of the protocols that this run uses. */
   readonly protocols: readonly string[];
-  readonly picture: ChartPicture;
-  readonly use: Use;
+  readonly picture: StateDiagram;
+  readonly use: RuleUse;
 }
 
 export default function RuleSource({ protocols, picture, use: named }: RuleSourceProps) {
-  const found = findRule(picture, named, use(protocolFiles(protocols)));
+  const found = findRule(picture, named, use(loadProtocolFiles(protocols)));
   if (!found) return <p className={styles['where']}>The source of {named.rule} was not found.</p>;
   const { file, first, line, lines } = found;
   return (

@@ -4,8 +4,8 @@
  * share. It then resolves the name from its use, as the language would. Failing that, it searches
  * the file's imports, nearest first.
  */
-import type { ChartPicture, StatePicture } from '../../../../sim-core/run/charts.ts';
-import { once } from '../../../page/once.ts';
+import type { StateDiagram, DiagramState } from '../../../../sim-core/run/inspect-machines.ts';
+import { memoize } from '../../../page/memoize.ts';
 
 /** File contents by path, relative to the protocols folder. */
 export type Files = ReadonlyMap<string, string>;
@@ -23,52 +23,52 @@ export interface RuleText {
  * A use of a rule in a state machine, such as `send` with `appendEntries`. A guard's verb is
  * `when`.
  */
-export interface Use {
+export interface RuleUse {
   readonly verb: string;
   readonly rule: string;
 }
 
 /** Returns the rule's source with its comment, or null if it cannot be identified. */
 export function findRule(
-  picture: ChartPicture,
-  { verb, rule }: Use,
+  picture: StateDiagram,
+  { verb, rule }: RuleUse,
   files: Files,
 ): RuleText | null {
-  const chart = chartFile(picture, files);
-  const text = chart === null ? undefined : files.get(chart);
-  if (chart === null || text === undefined || !/^\w+$/.test(rule)) return null;
-  const near = reachedFrom(chart, files);
+  const root = findMachineFile(picture, files);
+  const text = root === null ? undefined : files.get(root);
+  if (root === null || text === undefined || !/^\w+$/.test(rule)) return null;
+  const near = listReachable(root, files);
   const use = new RegExp(`\\b${verb}\\(\\s*(?:(\\w+(?:\\.\\w+)*)\\.)?${rule}\\b`);
   for (const file of near) {
     const used = use.exec(files.get(file) ?? '');
     const from =
-      used?.[1] === undefined ? null : importedFrom(used[1], file, files.get(file) ?? '');
-    const found = from === null ? null : definitionIn(files.get(from) ?? '', rule);
+      used?.[1] === undefined ? null : resolveNamespace(used[1], file, files.get(file) ?? '');
+    const found = from === null ? null : findDefinition(files.get(from) ?? '', rule);
     if (from !== null && found) return { file: from, ...found };
-    if (used && definitionIn(files.get(file) ?? '', rule)) break;
+    if (used && findDefinition(files.get(file) ?? '', rule)) break;
   }
   for (const file of near) {
-    const found = definitionIn(files.get(file) ?? '', rule);
+    const found = findDefinition(files.get(file) ?? '', rule);
     if (found) return { file, ...found };
   }
   return null;
 }
 
 /** Returns a file and its transitive imports, in breadth-first order. */
-function reachedFrom(chart: string, files: Files): readonly string[] {
-  const reached = [chart];
+function listReachable(root: string, files: Files): readonly string[] {
+  const reached = [root];
   for (const file of reached) {
-    const imported = importsOf(file, files.get(file) ?? '').filter((one) => files.has(one));
+    const imported = listImports(file, files.get(file) ?? '').filter((one) => files.has(one));
     reached.push(...new Set(imported.filter((one) => !reached.includes(one))));
   }
   return reached;
 }
 
 /** Finds the file with the most of the machine's identifiers. The smaller vocabulary wins a tie. */
-function chartFile(picture: ChartPicture, files: Files): string | null {
-  const words = wordsOf(picture);
+function findMachineFile(picture: StateDiagram, files: Files): string | null {
+  const words = listMachineWords(picture);
   let best: { readonly file: string; readonly score: number; readonly size: number } | null = null;
-  for (const [file, known] of vocabularies(files)) {
+  for (const [file, known] of getVocabularies(files)) {
     const score = words.filter((word) => known.has(word)).length;
     const size = known.size;
     if (!best || score > best.score || (score === best.score && size < best.size)) {
@@ -80,29 +80,29 @@ function chartFile(picture: ChartPicture, files: Files): string | null {
 
 type Vocabularies = ReadonlyMap<string, ReadonlySet<string>>;
 
-const read = new WeakMap<Files, Vocabularies>();
+const cache = new WeakMap<Files, Vocabularies>();
 
 /** Returns the cached identifiers of every file that defines a state machine. */
-function vocabularies(files: Files): Vocabularies {
-  return once(read, files, () => {
-    const charts = [...files].filter(([file, text]) => {
+function getVocabularies(files: Files): Vocabularies {
+  return memoize(cache, files, () => {
+    const machines = [...files].filter(([file, text]) => {
       return file.includes('/programs/') || /\b(?:createMachine|programPart)\b/.test(text);
     });
-    return new Map(charts.map(([file, text]) => [file, wordsIn(file, text, files)]));
+    return new Map(machines.map(([file, text]) => [file, listFileWords(file, text, files)]));
   });
 }
 
 /** A large machine spans several files, so imports that use the state machine DSL count too. */
-function wordsIn(file: string, text: string, files: Files): ReadonlySet<string> {
-  const parts = importsOf(file, text)
+function listFileWords(file: string, text: string, files: Files): ReadonlySet<string> {
+  const parts = listImports(file, text)
     .map((imported) => files.get(imported) ?? '')
-    .filter((part) => part.includes("/kernel/chart.ts'"));
+    .filter((part) => part.includes("/kernel/machine.ts'"));
   return new Set([text, ...parts].flatMap((each) => each.match(/\w+/g) ?? []));
 }
 
-function wordsOf({ part, root, transitions }: ChartPicture): readonly string[] {
+function listMachineWords({ part, root, transitions }: StateDiagram): readonly string[] {
   const words = new Set([part]);
-  const visit = (state: StatePicture): void => {
+  const visit = (state: DiagramState): void => {
     if (state.path !== '') words.add(state.name);
     for (const act of [...state.initialActions, ...state.entry, ...state.exit]) words.add(act.rule);
     for (const child of state.states) visit(child);
@@ -118,16 +118,16 @@ function wordsOf({ part, root, transitions }: ChartPicture): readonly string[] {
 }
 
 /** Resolves `rules` in `rules.vote` to a file. Returns null if it is not a namespace import. */
-function importedFrom(qualifier: string, file: string, text: string): string | null {
+function resolveNamespace(qualifier: string, file: string, text: string): string | null {
   const match = new RegExp(`import \\* as ${qualifier} from '([^']+)'`).exec(text);
-  return match?.[1] ? joined(file, match[1]) : null;
+  return match?.[1] ? resolvePath(file, match[1]) : null;
 }
 
-function importsOf(file: string, text: string): readonly string[] {
-  return [...text.matchAll(/from '(\.[^']+)'/g)].map((match) => joined(file, match[1] ?? ''));
+function listImports(file: string, text: string): readonly string[] {
+  return [...text.matchAll(/from '(\.[^']+)'/g)].map((match) => resolvePath(file, match[1] ?? ''));
 }
 
-function joined(file: string, specifier: string): string {
+function resolvePath(file: string, specifier: string): string {
   const folders = file.split('/').slice(0, -1);
   for (const part of specifier.split('/')) {
     if (part === '..') folders.pop();
@@ -137,22 +137,22 @@ function joined(file: string, specifier: string): string {
 }
 
 /** Finds a function or a function-valued property by name. Assumes that the text is formatted. */
-function definitionIn(text: string, name: string): Omit<RuleText, 'file'> | null {
+function findDefinition(text: string, name: string): Omit<RuleText, 'file'> | null {
   const lines = text.split('\n');
   const heads = [
     `(?:export )?function ${name}\\b`,
     `(?:export )?const ${name} = `,
     `${name}(?::|\\()`,
   ];
-  const at = lineOf(lines, heads);
+  const at = findLine(lines, heads);
   if (at < 0) return null;
-  const end = endOf(lines, at);
-  const begin = commentBefore(lines, at);
+  const end = findEnd(lines, at);
+  const begin = findCommentStart(lines, at);
   return { first: begin + 1, line: at + 1, last: end + 1, lines: lines.slice(begin, end + 1) };
 }
 
 /** Finds the first line that starts with one of the patterns, trying the patterns in order. */
-function lineOf(lines: readonly string[], heads: readonly string[]): number {
+function findLine(lines: readonly string[], heads: readonly string[]): number {
   for (const head of heads) {
     const begins = new RegExp(`^\\s*${head}`);
     const at = lines.findIndex((line) => begins.test(line) && !isSignature(line));
@@ -167,27 +167,27 @@ function isSignature(line: string): boolean {
 }
 
 /** Finds a definition's last line from the next line that is not indented further. */
-function endOf(lines: readonly string[], at: number): number {
-  const depth = indentOf(lines[at] ?? '');
+function findEnd(lines: readonly string[], at: number): number {
+  const depth = getIndent(lines[at] ?? '');
   if (/[;,]$/.test(lines[at] ?? '')) return at;
   const next = lines.findIndex(
     (line, place) =>
-      place > at && line.trim() !== '' && indentOf(line) <= depth && !/^\s*\)/.test(line),
+      place > at && line.trim() !== '' && getIndent(line) <= depth && !/^\s*\)/.test(line),
   );
-  return next < 0 ? lines.length - 1 : closes(lines[next] ?? '') ? next : next - 1;
+  return next < 0 ? lines.length - 1 : isClosing(lines[next] ?? '') ? next : next - 1;
 }
 
-function closes(line: string): boolean {
+function isClosing(line: string): boolean {
   return /^\s*[})\]]/.test(line);
 }
 
-function commentBefore(lines: readonly string[], at: number): number {
+function findCommentStart(lines: readonly string[], at: number): number {
   if (!/\*\/\s*$/.test(lines[at - 1] ?? '')) return at;
   let begin = at - 1;
   while (begin > 0 && !/\/\*\*?/.test(lines[begin] ?? '')) begin--;
   return begin;
 }
 
-function indentOf(line: string): number {
+function getIndent(line: string): number {
   return line.length - line.trimStart().length;
 }

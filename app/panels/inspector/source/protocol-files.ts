@@ -5,7 +5,7 @@
  * `Function.toString` would return compiled code without comments, types or line numbers. The
  * function is therefore found by name in the original file (`find-rule.ts`).
  */
-import { once } from '../../../page/once.ts';
+import { memoize } from '../../../page/memoize.ts';
 
 const texts = import.meta.glob<string>(
   [
@@ -23,11 +23,11 @@ const texts = import.meta.glob<string>(
 /** File contents by path below `sim-core/protocols`, such as `raft/rules.ts`. */
 export type ProtocolFiles = ReadonlyMap<string, string>;
 
-const known = new Map<string, Promise<ProtocolFiles>>();
+const cache = new Map<string, Promise<ProtocolFiles>>();
 
 /** @param protocols names of their folders */
-export function protocolFiles(protocols: readonly string[]): Promise<ProtocolFiles> {
-  return once(known, protocols.join(), async () => {
+export function loadProtocolFiles(protocols: readonly string[]): Promise<ProtocolFiles> {
+  return memoize(cache, protocols.join(), async () => {
     const files = Object.entries(texts).map(([path, fetch]) => {
       return { file: path.split('sim-core/protocols/')[1] ?? path, fetch };
     });

@@ -11,29 +11,29 @@
  *     5    S1 runs for term 3, S4 votes for it      1x 1D       1x 2E    1x 2E    1x
  *     6    S1 leads term 3, and appends y           1x 1D 3y    1x 2E    1x 2E    1x 1D 3y
  */
-import { recorded, type WrittenEvent } from '../../../timeline/testing/recorded.ts';
+import { buildTrace, type EventSpec } from '../../../timeline/testing/build-trace.ts';
 
 const ALL = ['S1', 'S2', 'S3', 'S4'];
 
 export function membershipBug() {
-  return recorded(ALL, [
-    ...ALL.map((node) => is(1, `${node} ${node === 'S1' ? 'leader' : 'follower'} 1`, '1x')),
-    wall(2, [['S1'], ['S2', 'S3', 'S4']]),
-    is(2, 'S1 leader 1', '1x 1D'),
-    is(3, 'S3 follower 2', '1x', 'S2'),
-    is(3, 'S4 follower 2', '1x', 'S2'),
-    is(3, 'S2 leader 2', '1x'),
+  return buildTrace(ALL, [
+    ...ALL.map((node) => step(1, `${node} ${node === 'S1' ? 'leader' : 'follower'} 1`, '1x')),
+    partition(2, [['S1'], ['S2', 'S3', 'S4']]),
+    step(2, 'S1 leader 1', '1x 1D'),
+    step(3, 'S3 follower 2', '1x', 'S2'),
+    step(3, 'S4 follower 2', '1x', 'S2'),
+    step(3, 'S2 leader 2', '1x'),
     { ms: 4, kind: 'heal' },
-    wall(4, [
+    partition(4, [
       ['S1', 'S4'],
       ['S2', 'S3'],
     ]),
-    is(4, 'S3 follower 2', '1x 2E', 'S2'),
-    is(4, 'S2 leader 2', '1x 2E'),
-    is(5, 'S4 follower 3', '1x', 'S1'),
-    is(5, 'S1 candidate 3', '1x 1D'),
-    is(6, 'S4 follower 3', '1x 1D 3y', 'S1'),
-    is(6, 'S1 leader 3', '1x 1D 3y'),
+    step(4, 'S3 follower 2', '1x 2E', 'S2'),
+    step(4, 'S2 leader 2', '1x 2E'),
+    step(5, 'S4 follower 3', '1x', 'S1'),
+    step(5, 'S1 candidate 3', '1x 1D'),
+    step(6, 'S4 follower 3', '1x 1D 3y', 'S1'),
+    step(6, 'S1 leader 3', '1x 1D 3y'),
     { ms: 7, kind: 'note', node: 'S1', data: 'the end' },
   ]);
 }
@@ -47,9 +47,9 @@ const CHANGES = {
 const NONE = { outgoing: [], learners: [], learnersNext: [] };
 
 /** @param who the server, its state and its term */
-function is(ms: number, who: string, entries: string, votedFor?: string): WrittenEvent {
+function step(ms: number, who: string, entries: string, votedFor?: string): EventSpec {
   const [node = '', state = '', term] = who.split(' ');
-  const log = entries.split(' ').map(entryOf);
+  const log = entries.split(' ').map(parseEntry);
   const { configuration = { voters: ALL, ...NONE } } = log.findLast((e) => e.configuration) ?? {};
   const votesGranted = state === 'candidate' ? ['S1', 'S4'] : [];
   // Later entries count as committed once a majority has them.
@@ -60,7 +60,7 @@ function is(ms: number, who: string, entries: string, votedFor?: string): Writte
   return { ms, kind: 'step', node, state, context };
 }
 
-function entryOf(entry: string) {
+function parseEntry(entry: string) {
   const [term, name = ''] = [Number(entry[0]), entry[1]];
   if (name !== 'D' && name !== 'E') return { term, command: { op: 'write', value: name } };
   const { server, voters } = CHANGES[name];
@@ -68,6 +68,6 @@ function entryOf(entry: string) {
   return { term, command, configuration: { voters, ...NONE } };
 }
 
-function wall(ms: number, groups: string[][]): WrittenEvent {
+function partition(ms: number, groups: string[][]): EventSpec {
   return { ms, kind: 'partition', data: { type: 'groups', groups } };
 }

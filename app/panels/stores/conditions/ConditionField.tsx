@@ -3,36 +3,36 @@
  * invalid. If the lesson has a condition parameter, the user can rerun with the new condition.
  */
 import { useId, useMemo, useState } from 'react';
-import { wouldFire } from '../../../../sim-core/conditions/would-fire.ts';
-import { hasRecipe, type OpenRecording } from '../../../run/open-run.ts';
+import { dryRun } from '../../../../sim-core/conditions/dry-run.ts';
+import { hasSpec, type OpenRecording } from '../../../run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
 import { setText } from '../../../session/visit.ts';
-import type { Pushed, TableNow } from './conditions-at.ts';
-import { sendersWords, silenceWords } from './conditions-words.ts';
+import type { PushedMessage, TableView } from './conditions-at.ts';
+import { listSenders, describeNoFiring } from './conditions-words.ts';
 import controls from '../../../style/controls.module.css';
 import styles from './conditions.module.css';
 
 /** Name of the lesson's text parameter that holds the condition. */
 const PARAMETER = 'condition';
 
-const MOST_SIGNS = 200;
+const MAX_LENGTH = 200;
 
 export interface ConditionFieldProps {
   readonly run: OpenRecording;
-  readonly now: TableNow;
+  readonly now: TableView;
 }
 
 export function ConditionField({ run, now }: ConditionFieldProps) {
   const id = useId();
-  const set = setIn(run);
+  const set = getConditionParameter(run);
   const own = set || (now.events[0]?.text ?? '');
   const [typed, setTyped] = useState<string | null>(null);
-  const [trouble, setTrouble] = useState('');
+  const [trouble, setError] = useState('');
   const text = typed ?? own;
   const isSame = text === own || (text === '' && set === '');
   const runWith = (wanted: string) => {
-    const asked = setText(PARAMETER, wanted);
-    setTrouble(asked.ok ? '' : asked.error);
+    const result = setText(PARAMETER, wanted);
+    setError(result.ok ? '' : result.error);
   };
   return (
     <form
@@ -62,7 +62,7 @@ export function ConditionField({ run, now }: ConditionFieldProps) {
       />
       {set !== null && (
         <Buttons
-          isReady={!isSame && text.length <= MOST_SIGNS}
+          isReady={!isSame && text.length <= MAX_LENGTH}
           isSet={set !== ''}
           onReset={() => {
             setTyped(null);
@@ -71,7 +71,7 @@ export function ConditionField({ run, now }: ConditionFieldProps) {
         />
       )}
       {trouble !== '' && <p role="alert">{trouble}</p>}
-      <Answer run={run} now={now} text={text} />
+      <Preview run={run} now={now} text={text} />
     </form>
   );
 }
@@ -98,36 +98,36 @@ function Buttons({ isReady, isSet, onReset }: ButtonsProps) {
 }
 
 /** Returns the condition parameter: '' for the default, or null if it cannot be set. */
-function setIn(run: OpenRecording): string | null {
-  if (!hasRecipe(run)) return null;
+function getConditionParameter(run: OpenRecording): string | null {
+  if (!hasSpec(run)) return null;
   const { lesson, spec } = run;
   const isThere = lesson.parameters.some(({ name, unit }) => name === PARAMETER && unit === 'text');
   return isThere ? String(spec.parameters[PARAMETER] ?? '') : null;
 }
 
 /** Further firings are only counted. */
-const MOST = 6;
+const MAX_FIRINGS = 6;
 
-interface AnswerProps extends ConditionFieldProps {
+interface PreviewProps extends ConditionFieldProps {
   readonly text: string;
 }
 
-function Answer({ text, ...props }: AnswerProps) {
+function Preview({ text, ...props }: PreviewProps) {
   if (text === '')
     return <p role="status">The field is empty, so the lesson’s default condition applies.</p>;
-  if (text.length <= MOST_SIGNS) return <Firings text={text} {...props} />;
+  if (text.length <= MAX_LENGTH) return <Firings text={text} {...props} />;
   return (
     <p className={styles['wrong']} role="status">
-      A condition has at most {MOST_SIGNS} characters; this one has {text.length}.
+      A condition has at most {MAX_LENGTH} characters; this one has {text.length}.
     </p>
   );
 }
 
-function Firings({ run, now, text }: AnswerProps) {
+function Firings({ run, now, text }: PreviewProps) {
   const { pushes, table, failure } = now;
   const answer = useMemo(() => {
     const messages = pushes.map(({ message }) => message);
-    return wouldFire(text, messages, table.peers, table.rules);
+    return dryRun(text, messages, table.peers, table.rules);
   }, [text, pushes, table]);
   if (!answer.ok) {
     return (
@@ -139,40 +139,40 @@ function Firings({ run, now, text }: AnswerProps) {
   const { batches, warning } = answer.value;
   const [first, ...others] = batches.map(({ at, messages }) => ({
     at,
-    with: sendersWords(messages),
+    with: listSenders(messages),
   }));
-  const way = (at: number) => <Way run={run} pushed={pushes[at]} number={at + 1} />;
+  const link = (at: number) => <MessageLink run={run} pushed={pushes[at]} number={at + 1} />;
   return (
     <div className={styles['answer']} role="status">
       {warning !== '' && <p className={styles['wrong']}>{warning}</p>}
       {first && (
         <p>
-          On its own, it would have fired at {way(first.at)}, with {first.with}.
+          On its own, it would have fired at {link(first.at)}, with {first.with}.
         </p>
       )}
       {others.length > 0 && (
         <ol>
-          {others.slice(0, MOST).map((one) => (
+          {others.slice(0, MAX_FIRINGS).map((one) => (
             <li key={one.at}>
-              then at {way(one.at)}, with {one.with}
+              then at {link(one.at)}, with {one.with}
             </li>
           ))}
-          {others.length > MOST && <li>and {others.length - MOST} more times</li>}
+          {others.length > MAX_FIRINGS && <li>and {others.length - MAX_FIRINGS} more times</li>}
         </ol>
       )}
-      {!first && warning === '' && <p>{silenceWords(pushes.length, failure !== null)}</p>}
+      {!first && warning === '' && <p>{describeNoFiring(pushes.length, failure !== null)}</p>}
     </div>
   );
 }
 
-interface WayProps {
+interface MessageLinkProps {
   readonly run: OpenRecording;
-  readonly pushed: Pushed | undefined;
+  readonly pushed: PushedMessage | undefined;
   readonly number: number;
 }
 
 /** A link such as "message 3" to the event at which the table received that message. */
-function Way({ run: { trace }, pushed, number }: WayProps) {
+function MessageLink({ run: { trace }, pushed, number }: MessageLinkProps) {
   return (
     <button type="button" {...jumpTo(trace, pushed?.event ?? 0)}>
       message {number}

@@ -3,14 +3,14 @@
  * units. Each message shows its sender, which the table itself ignores.
  */
 import { useMemo } from 'react';
-import type { Kept } from '../../../../sim-core/trace/guide.ts';
+import type { StateTableSpec } from '../../../../sim-core/trace/guide.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import { handlingOf } from '../../../survey/changes.ts';
+import { findInputRange } from '../../../survey/changes.ts';
 import { ConditionField } from './ConditionField.tsx';
-import { tablesAt, type EventNow, type TableNow } from './conditions-at.ts';
-import type { TreeNow, UnitNow } from './conditions-at.ts';
-import { cutWords, findingOf, timesWords } from './conditions-words.ts';
+import { computeTables, type EventView, type TableView } from './conditions-at.ts';
+import type { ConditionView, UnitView } from './conditions-at.ts';
+import { describeCap, summarizeTable, formatTimes } from './conditions-words.ts';
 import { Tokens, type Senders } from './Tokens.tsx';
 import beside from '../../../style/beside.module.css';
 import styles from './conditions.module.css';
@@ -19,19 +19,19 @@ export interface ConditionsPanelProps {
   readonly run: OpenRecording;
   /** The event at the playhead, or -1 before the first. */
   readonly event: number;
-  readonly kept: Extract<Kept, { shape: 'conditions' }>;
+  readonly kept: Extract<StateTableSpec, { shape: 'conditions' }>;
 }
 
 export function ConditionsPanel({ run, event, kept }: ConditionsPanelProps) {
   const { trace } = run;
   const { part, title, nouns } = kept;
-  const until = event < 0 ? event : handlingOf(trace, event).last;
-  const [now] = useMemo(() => tablesAt(run, until, part), [run, until, part]);
+  const until = event < 0 ? event : findInputRange(trace, event).last;
+  const [now] = useMemo(() => computeTables(run, until, part), [run, until, part]);
   if (!now) return <p className={styles['none']}>There is no table yet.</p>;
   const senders: Senders = { trace, names: Object.values(now.table.peers).flat() };
   return (
     <section className={beside['panel']} aria-label={title}>
-      <h2>{findingOf(now, nouns)}</h2>
+      <h2>{summarizeTable(now, nouns)}</h2>
       <div className={`${beside['picture']} ${styles['events']}`} data-many={isMany(now)}>
         {now.events.map((one) => (
           <Event key={one.name} now={now} event={one} senders={senders} />
@@ -50,13 +50,13 @@ export function ConditionsPanel({ run, event, kept }: ConditionsPanelProps) {
   );
 }
 
-function isMany({ events }: TableNow): true | undefined {
+function isMany({ events }: TableView): true | undefined {
   return events.length > 1 || undefined;
 }
 
 interface EventProps {
-  readonly now: TableNow;
-  readonly event: EventNow;
+  readonly now: TableView;
+  readonly event: EventView;
   readonly senders: Senders;
 }
 
@@ -69,7 +69,7 @@ function Event({ now, event: { name, text, tree, fires }, senders }: EventProps)
         <code>{name}</code>
         {last && (
           <button type="button" {...jumpTo(senders.trace, last.event)}>
-            {fires ? 'called with these' : `called ${timesWords(calls.length)}`}
+            {fires ? 'called with these' : `called ${formatTimes(calls.length)}`}
           </button>
         )}
       </h3>
@@ -79,7 +79,7 @@ function Event({ now, event: { name, text, tree, fires }, senders }: EventProps)
 }
 
 interface TreeProps {
-  readonly tree: TreeNow;
+  readonly tree: ConditionView;
   readonly senders: Senders;
 }
 
@@ -100,12 +100,12 @@ function Tree({ tree, senders }: TreeProps) {
 }
 
 /** Maximum number of empty slots to draw. */
-const MOST_FREE = 4;
+const MAX_EMPTY_SLOTS = 4;
 
-function Unit({ unit: one, senders }: { readonly unit: UnitNow; readonly senders: Senders }) {
+function Unit({ unit: one, senders }: { readonly unit: UnitView; readonly senders: Senders }) {
   const { unit, need, there, taken, waiting } = one;
-  const free = Math.min(MOST_FREE, Math.max(0, (need ?? 1) - there));
-  const note = cutWords(one);
+  const free = Math.min(MAX_EMPTY_SLOTS, Math.max(0, (need ?? 1) - there));
+  const note = describeCap(one);
   return (
     <div className={styles['unit']} role="group" aria-label={unit}>
       <p>

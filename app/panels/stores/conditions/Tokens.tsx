@@ -1,9 +1,9 @@
 /** Message tokens, labelled by sender. All messages from one sender have the same colour. */
 import type { CSSProperties } from 'react';
-import { timeWords } from '../../../../sim-core/base/time.ts';
+import { formatTime } from '../../../../sim-core/base/time.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import type { Pushed } from './conditions-at.ts';
+import type { PushedMessage } from './conditions-at.ts';
 import styles from './conditions.module.css';
 
 export interface Senders {
@@ -14,7 +14,7 @@ export interface Senders {
 
 export interface TokensProps {
   readonly senders: Senders;
-  readonly pushed: readonly Pushed[];
+  readonly pushed: readonly PushedMessage[];
   /** True if the messages were passed to the handler. */
   readonly isTaken?: boolean;
   /** Number of empty slots. */
@@ -32,8 +32,8 @@ export function Tokens(props: TokensProps) {
         <li key={event}>
           <button
             type="button"
-            style={lookOf(senders.names.indexOf(source))}
-            title={`${String(tag)} from ${source}, ${timeWords(senders.trace.at(arrived))}`}
+            style={getColors(senders.names.indexOf(source))}
+            title={`${String(tag)} from ${source}, ${formatTime(senders.trace.at(arrived))}`}
             {...jumpTo(senders.trace, arrived)}
           >
             {withTags ? `${source} ${String(tag)}` : source}
@@ -49,10 +49,10 @@ export function Tokens(props: TokensProps) {
 }
 
 /** Number of distinguishable colours. */
-const LOOKS = 6;
+const COLORS = 6;
 
-function lookOf(place: number): CSSProperties {
+function getColors(place: number): CSSProperties {
   if (place < 0) return {};
-  const look = `--term-${place % LOOKS}`;
-  return { color: `var(${look})`, background: `var(${look}-soft)` };
+  const color = `--term-${place % COLORS}`;
+  return { color: `var(${color})`, background: `var(${color}-soft)` };
 }

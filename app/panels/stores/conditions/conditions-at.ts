@@ -5,32 +5,32 @@
  */
 import type {
   Condition,
-  EventWritten,
+  EventExpression,
   TableError,
 } from '../../../../sim-core/conditions/condition.ts';
 import {
-  countedIn,
+  countQueued,
   isWanted,
-  needOf,
+  computeNeed,
   push,
-  type Registered,
-  type Sent,
+  type RegisteredEvent,
+  type TableMessage,
   type Table,
 } from '../../../../sim-core/conditions/register-table.ts';
-import { typedFrom } from '../../../../sim-core/conditions/typed.ts';
+import { formatEvent } from '../../../../sim-core/conditions/parse-event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { once } from '../../../page/once.ts';
+import { memoize } from '../../../page/memoize.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
-import { keepersOf } from '../../../session/tabs.ts';
-import { arrivalOf, batchesOf } from '../../../survey/batches.ts';
-import { fieldsOf } from '../../../words/words.ts';
+import { findStorageLanes } from '../../../session/tabs.ts';
+import { findArrival, getBatches } from '../../../survey/batches.ts';
+import { getFields } from '../../../words/format-data.ts';
 
-interface Message extends Sent {
+interface Message extends TableMessage {
   readonly message_id: string;
 }
 
 /** A message that was pushed to the table. */
-export interface Pushed {
+export interface PushedMessage {
   readonly message: Message;
   readonly lane: number;
   /** The `push` call. */
@@ -39,40 +39,40 @@ export interface Pushed {
   readonly arrived: number;
 }
 
-export interface TableNow {
+export interface TableView {
   readonly node: string;
   readonly lane: number;
   readonly table: Table<Message>;
-  readonly events: readonly EventNow[];
+  readonly events: readonly EventView[];
   /** The error from the last call to the table, if any. */
   readonly failure: TableError | null;
   /** All pushes in the run, including later ones. */
-  readonly pushes: readonly Pushed[];
+  readonly pushes: readonly PushedMessage[];
   /** Received messages that no condition will ever match. */
-  readonly unwanted: readonly Pushed[];
+  readonly unwanted: readonly PushedMessage[];
   /** Batches so far, in order. */
-  readonly batches: readonly BatchNow[];
+  readonly batches: readonly BatchView[];
 }
 
-export interface EventNow {
+export interface EventView {
   /** Name of the event's handler. */
   readonly name: string;
   /** The condition in the input field's syntax. */
   readonly text: string;
   /** Null if the event was not registered. */
-  readonly tree: TreeNow | null;
+  readonly tree: ConditionView | null;
   /** True if the last message fired the event. */
   readonly fires: boolean;
 }
 
-export type TreeNow = UnitNow | GroupNow;
+export type ConditionView = UnitView | GroupView;
 
-interface GroupNow {
+interface GroupView {
   readonly operation: 'AND' | 'OR';
-  readonly parts: readonly TreeNow[];
+  readonly parts: readonly ConditionView[];
 }
 
-export interface UnitNow {
+export interface UnitView {
   readonly unit: string;
   /** Null if the count cannot be computed, in which case the table fails. */
   readonly need: number | null;
@@ -80,39 +80,39 @@ export interface UnitNow {
   /** The count as written, if it exceeds the number of peers. */
   readonly cutFrom: number | null;
   /** Messages that were just passed to the handler. */
-  readonly taken: readonly Pushed[];
-  readonly waiting: readonly Pushed[];
+  readonly taken: readonly PushedMessage[];
+  readonly waiting: readonly PushedMessage[];
 }
 
-interface BatchNow {
+interface BatchView {
   readonly handler: string;
   /** The handler call. */
   readonly event: number;
-  readonly messages: readonly Sent[];
+  readonly messages: readonly TableMessage[];
 }
 
-type Told = Pick<OpenRecording, 'trace' | 'spans' | 'momentAt'>;
+type RunData = Pick<OpenRecording, 'trace' | 'spans' | 'momentAt'>;
 
 /** The part's context. */
-type Kept = Table<Message> & {
-  readonly handlers: readonly (readonly [name: string, event: EventWritten])[];
+type TableContext = Table<Message> & {
+  readonly handlers: readonly (readonly [name: string, event: EventExpression])[];
   /** The events that the last message fired. */
   readonly batches: readonly { readonly name: string }[];
   readonly failure: TableError | null;
 };
 
 /** @param until the last event to include, or -1 before the first */
-export function tablesAt(run: Told, until: number, part: string): readonly TableNow[] {
-  const all = pushesOf(run, part);
-  return keepersOf(run.trace, part).flatMap((lane): TableNow[] => {
-    const kept = keptAt(run, { lane, part }, until);
-    if (!kept) return [];
-    const { peers, rules, events, failure } = kept;
+export function computeTables(run: RunData, until: number, part: string): readonly TableView[] {
+  const all = findPushes(run, part);
+  return findStorageLanes(run.trace, part).flatMap((lane): TableView[] => {
+    const context = findContext(run, { lane, part }, until);
+    if (!context) return [];
+    const { peers, rules, events, failure } = context;
     const table: Table<Message> = { peers, rules, events };
     const pushes = all.filter((one) => one.lane === lane);
     const come = pushes.filter(({ event }) => event <= until);
     const last = come.at(-1);
-    const before = last ? keptAt(run, { lane, part }, last.event) : null;
+    const before = last ? findContext(run, { lane, part }, last.event) : null;
     const asked = last && before ? push(before, last.message).events : [];
     const unwanted = events.length === 0 ? [] : come.filter((one) => !isWanted(table, one.message));
     return [
@@ -123,35 +123,35 @@ export function tablesAt(run: Told, until: number, part: string): readonly Table
         failure,
         pushes,
         unwanted,
-        events: kept.handlers.map(([name, event]) => {
-          const fires = kept.batches.some((batch) => batch.name === name);
+        events: context.handlers.map(([name, event]) => {
+          const fires = context.batches.some((batch) => batch.name === name);
           const now = events.find((one) => one.name === name);
           const queued = fires ? asked.find((one) => one.name === name) : now;
           const tree =
-            now && queued ? treeOf(now.condition, { table, received: come, now, queued }) : null;
-          return { name, text: typedFrom(event), tree, fires };
+            now && queued ? buildTree(now.condition, { table, received: come, now, queued }) : null;
+          return { name, text: formatEvent(event), tree, fires };
         }),
-        batches: batchesAt(run, lane, until),
+        batches: listBatches(run, lane, until),
       },
     ];
   });
 }
 
-interface Asked {
+interface TreeInput {
   readonly table: Table<Message>;
-  readonly received: readonly Pushed[];
-  readonly now: Registered<Message>;
+  readonly received: readonly PushedMessage[];
+  readonly now: RegisteredEvent<Message>;
   /** The event's queues when the table was last queried. */
-  readonly queued: Registered<Message>;
+  readonly queued: RegisteredEvent<Message>;
 }
 
-function treeOf(condition: Condition, asked: Asked): TreeNow {
+function buildTree(condition: Condition, asked: TreeInput): ConditionView {
   if ('parts' in condition) {
-    return { ...condition, parts: condition.parts.map((part) => treeOf(part, asked)) };
+    return { ...condition, parts: condition.parts.map((part) => buildTree(part, asked)) };
   }
   const { table, received, now, queued } = asked;
   const { unit } = condition;
-  const need = needOf(table, condition);
+  const need = computeNeed(table, condition);
   const waiting = now.queues[unit] ?? [];
   const taken = without(queued.queues[unit] ?? [], waiting);
   const pushed = (message: Message) =>
@@ -161,7 +161,7 @@ function treeOf(condition: Condition, asked: Asked): TreeNow {
     need: need.ok ? need.value : null,
     cutFrom:
       need.ok && !condition.percent && need.value < condition.amount ? condition.amount : null,
-    there: countedIn(taken.length > 0 ? taken : waiting, table.rules.counts),
+    there: countQueued(taken.length > 0 ? taken : waiting, table.rules.counts),
     taken: taken.flatMap(pushed),
     waiting: waiting.flatMap(pushed),
   };
@@ -178,7 +178,7 @@ function without(all: readonly Message[], rest: readonly Message[]): readonly Me
   return taken.toReversed();
 }
 
-interface Place {
+interface PartLocation {
   readonly lane: number;
   readonly part: string;
 }
@@ -187,41 +187,45 @@ interface Place {
  * For a process that has exited, returns its last state. The table is usually the cause of the
  * exit.
  */
-function keptAt({ trace }: Told, { lane, part }: Place, event: number): Kept | null {
+function findContext(
+  { trace }: RunData,
+  { lane, part }: PartLocation,
+  event: number,
+): TableContext | null {
   let last = event;
   while (last >= 0) {
     const found = trace.stateAt(lane, last)?.parts.find(({ name }) => name === part);
     // The guide declares this shape, and `lessons.slow.test.ts` checks it.
-    if (found && 'handlers' in found.context) return found.context as unknown as Kept;
+    if (found && 'handlers' in found.context) return found.context as unknown as TableContext;
     while (last >= 0 && !(trace.kind(last) === 'crash' && trace.lane(last) === lane)) last--;
     last--;
   }
   return null;
 }
 
-const known = new WeakMap<Trace, Map<string, readonly Pushed[]>>();
+const cache = new WeakMap<Trace, Map<string, readonly PushedMessage[]>>();
 
 /** Returns all calls of `push` on this part, in order. Cached per run. */
-function pushesOf(run: Told, part: string): readonly Pushed[] {
+function findPushes(run: RunData, part: string): readonly PushedMessage[] {
   const { trace } = run;
-  const ofTrace = once(known, trace, () => new Map<string, readonly Pushed[]>());
-  return once(ofTrace, part, () => {
-    const found: Pushed[] = [];
+  const ofTrace = memoize(cache, trace, () => new Map<string, readonly PushedMessage[]>());
+  return memoize(ofTrace, part, () => {
+    const found: PushedMessage[] = [];
     for (let event = 0; event < trace.length; event++) {
       if (trace.kind(event) !== 'call' || trace.type(event) !== 'push') continue;
       const { data, peerPart } = trace.event(event);
       if (peerPart !== part) continue;
-      const message = fieldsOf(data)['message'] as unknown as Message;
+      const message = getFields(data)['message'] as unknown as Message;
       const lane = trace.lane(event);
-      const arrived = arrivalOf(run, lane, message.message_id, event);
+      const arrived = findArrival(run, lane, message.message_id, event);
       found.push({ message, lane, event, arrived: arrived < 0 ? event : arrived });
     }
     return found;
   });
 }
 
-function batchesAt(run: Told, lane: number, until: number): readonly BatchNow[] {
-  return batchesOf(run).flatMap(({ operation, messages }): BatchNow[] => {
+function listBatches(run: RunData, lane: number, until: number): readonly BatchView[] {
+  return getBatches(run).flatMap(({ operation, messages }): BatchView[] => {
     const call = run.spans.operations[operation];
     if (!call || call.lane !== lane || call.begun > until) return [];
     return [{ handler: call.name, event: call.begun, messages }];

@@ -1,9 +1,9 @@
 /** Register table panel: units, queues, batches and the title. */
 import { expect, it } from 'vitest';
-import { handlingOf } from '../../../survey/changes.ts';
+import { findInputRange } from '../../../survey/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
-import { tablesAt } from './conditions-at.ts';
-import { batchWords, findingOf, sendersWords } from './conditions-words.ts';
+import { computeTables } from './conditions-at.ts';
+import { describeBatch, summarizeTable, listSenders } from './conditions-words.ts';
 
 function runWith(condition = '', seed = 3) {
   const parameters = condition === '' ? {} : { condition };
@@ -11,31 +11,31 @@ function runWith(condition = '', seed = 3) {
 }
 
 function tableAt(run, event = run.trace.length - 1) {
-  return tablesAt(run, event, 'table')[0];
+  return computeTables(run, event, 'table')[0];
 }
 
 /** Returns the panel's successive distinct states during a run. */
-function storyOf(run) {
+function listStates(run) {
   const { trace } = run;
-  const told = Array.from({ length: trace.length }, (_, event) => {
+  const states = Array.from({ length: trace.length }, (_, event) => {
     if (trace.lane(event) !== 0) return null;
-    const now = tableAt(run, handlingOf(trace, event).last);
+    const now = tableAt(run, findInputRange(trace, event).last);
     return now
-      ? `${now.events.map(({ tree }) => treeWords(tree)).join()} ${findingOf(now, ['update'])}`
+      ? `${now.events.map(({ tree }) => formatTree(tree)).join()} ${summarizeTable(now, ['update'])}`
       : null;
   }).filter((one) => one !== null);
-  return told.filter((one, place) => one !== told[place - 1]);
+  return states.filter((one, place) => one !== states[place - 1]);
 }
 
-function treeWords(tree) {
+function formatTree(tree) {
   if (!tree) return '-';
-  if ('parts' in tree) return `(${tree.parts.map(treeWords).join(` ${tree.operation} `)})`;
+  if ('parts' in tree) return `(${tree.parts.map(formatTree).join(` ${tree.operation} `)})`;
   const names = (all) => all.map(({ message }) => message.source.slice(-1)).join('');
   return `${tree.there}/${tree.need} [${names(tree.taken)}|${names(tree.waiting)}]`;
 }
 
 it('shows a queue filling up, and the senders of each batch', () => {
-  expect(storyOf(runWith())).toMatchInlineSnapshot(`
+  expect(listStates(runWith())).toMatchInlineSnapshot(`
     [
       "- No condition is registered yet",
       "0/3 [|] No condition has been met yet",
@@ -54,7 +54,7 @@ it('shows a queue filling up, and the senders of each batch', () => {
 
 it('shows each unit of a group', () => {
   const run = runWith('(worker_1:update:2 AND worker_2:update:1) OR worker_3:update:4');
-  expect(storyOf(run)).toMatchInlineSnapshot(`
+  expect(listStates(run)).toMatchInlineSnapshot(`
     [
       "- No condition is registered yet",
       "((0/1 [|] AND 0/1 [|]) OR 0/1 [|]) No condition has been met yet",
@@ -87,14 +87,14 @@ it.each([
   ],
   ['worker_1:update:2/3', '“2/3” is neither a whole number nor a percentage'],
 ])('still shows the error after the process exits on %s', (condition, finding) => {
-  expect(findingOf(tableAt(runWith(condition)))).toBe(finding);
+  expect(summarizeTable(tableAt(runWith(condition)))).toBe(finding);
 });
 
 it('describes the size, tag and senders of a batch', () => {
   const from = (...sources) => sources.map((source) => ({ source, tag: 'update' }));
-  expect(batchWords(from('A', 'A', 'A'), ['update'])).toBe('Three updates, all from A');
-  expect(batchWords(from('A', 'B', 'A'), [])).toBe('Three messages, 2 of them from A');
-  expect(batchWords(from('A'), ['update'])).toBe('One update, from A');
-  expect(sendersWords(from('A', 'A'))).toBe('A only');
-  expect(sendersWords(from('A', 'B', 'A'))).toBe('A twice and B');
+  expect(describeBatch(from('A', 'A', 'A'), ['update'])).toBe('Three updates, all from A');
+  expect(describeBatch(from('A', 'B', 'A'), [])).toBe('Three messages, 2 of them from A');
+  expect(describeBatch(from('A'), ['update'])).toBe('One update, from A');
+  expect(listSenders(from('A', 'A'))).toBe('A only');
+  expect(listSenders(from('A', 'B', 'A'))).toBe('A twice and B');
 });

@@ -6,12 +6,18 @@ import { useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import { handlingOf } from '../../../survey/changes.ts';
-import { lastChange } from '../../../survey/field-steps.ts';
+import { findInputRange } from '../../../survey/changes.ts';
+import { findLastChange } from '../../../survey/field-steps.ts';
 import type { CirclePoint } from '../circle/circle.ts';
-import { BAND, DIAL, layOutDial, stateOf, type Dial, type JobState } from './dial.ts';
-import { jobRingAt, type JobRing, type MemberNow, type RingParts } from './job-ring.ts';
-import { findingOf, jobSentence, masterWords, memberSentence, nowWords } from './ring-words.ts';
+import { BAND, DIAL, layOutDial, getJobState, type Dial, type JobState } from './dial.ts';
+import { computeJobRing, type JobRing, type MemberView, type RingParts } from './job-ring.ts';
+import {
+  summarizeRing,
+  describeJob,
+  formatMaster,
+  describeMember,
+  formatStatus,
+} from './ring-words.ts';
 import beside from '../../../style/beside.module.css';
 import styles from './job-ring.module.css';
 
@@ -23,35 +29,35 @@ export interface JobRingPanelProps {
 }
 
 export function JobRingPanel({ run: { trace, momentAt }, event, kept }: JobRingPanelProps) {
-  const until = event < 0 ? event : handlingOf(trace, event).last;
+  const until = event < 0 ? event : findInputRange(trace, event).last;
   const ring = useMemo(
-    () => jobRingAt(trace, momentAt(until), kept),
+    () => computeJobRing(trace, momentAt(until), kept),
     [trace, momentAt, until, kept],
   );
   if (ring === null) return null;
-  const at: Place = { trace, until, ring, kept };
+  const at: RingContext = { trace, until, ring, kept };
   const dial = layOutDial(ring);
   return (
     <section className={beside['panel']} aria-label="Ring">
-      <h2>{findingOf(ring)}</h2>
+      <h2>{summarizeRing(ring)}</h2>
       <Clock at={at} dial={dial} />
       <div className={beside['told']}>
         <Members at={at} />
-        <Signs ring={ring} hasBars={dial.bars.length > 0} />
+        <Legend ring={ring} hasBars={dial.bars.length > 0} />
       </div>
     </section>
   );
 }
 
 /** The playhead position and the ring's state there. */
-interface Place {
+interface RingContext {
   readonly trace: Trace;
   readonly until: number;
   readonly ring: JobRing;
   readonly kept: RingParts;
 }
 
-function Clock({ at, dial }: { readonly at: Place; readonly dial: Dial }) {
+function Clock({ at, dial }: { readonly at: RingContext; readonly dial: Dial }) {
   const { ring } = at;
   return (
     <div className={`${beside['picture']} ${styles['dial']}`}>
@@ -62,10 +68,10 @@ function Clock({ at, dial }: { readonly at: Place; readonly dial: Dial }) {
           type="button"
           className={styles['job']}
           style={placeAt({ x, y })}
-          data-state={stateOf(job)}
-          aria-label={jobSentence(job)}
+          data-state={getJobState(job)}
+          aria-label={describeJob(job)}
           disabled={job.event < 0 && job.runs === ''}
-          {...jumpTo(at.trace, () => lastOfJob(at, job.number))}
+          {...jumpTo(at.trace, () => findJobEvent(at, job.number))}
         >
           {job.number}
         </button>
@@ -79,8 +85,8 @@ function Clock({ at, dial }: { readonly at: Place; readonly dial: Dial }) {
           data-standing={member.status}
           data-dot={!dial.isNamed || undefined}
           title={dial.isNamed ? undefined : member.name}
-          aria-label={memberSentence(member, ring)}
-          {...jumpTo(at.trace, () => lastOfMember(at, member))}
+          aria-label={describeMember(member, ring)}
+          {...jumpTo(at.trace, () => findMemberEvent(at, member))}
         >
           {dial.isNamed && member.name}
         </button>
@@ -118,7 +124,7 @@ function Bands({ dial: { sectors, bars, barWidth } }: { readonly dial: Dial }) {
   );
 }
 
-function Master({ at }: { readonly at: Place }) {
+function Master({ at }: { readonly at: RingContext }) {
   const { trace, until, ring, kept } = at;
   const { master } = ring;
   if (!master) return <span className={styles['master']}>no Master</span>;
@@ -127,20 +133,20 @@ function Master({ at }: { readonly at: Place }) {
     <button
       type="button"
       className={styles['master']}
-      {...jumpTo(trace, () => lastChange(trace, place, 'phase', until))}
+      {...jumpTo(trace, () => findLastChange(trace, place, 'phase', until))}
     >
       <b>{master.name}</b>
-      <span>{masterWords(master)}</span>
+      <span>{formatMaster(master)}</span>
     </button>
   );
 }
 
-function Members({ at }: { readonly at: Place }) {
+function Members({ at }: { readonly at: RingContext }) {
   const { ring } = at;
   const newest = ring.lists.at(-1)?.members.join();
   // During a resize, every member briefly has the old list.
   const isOver = ring.master?.phase === 0 && ring.master.next === null;
-  const isBehind = ({ members, status }: MemberNow) =>
+  const isBehind = ({ members, status }: MemberView) =>
     isOver && status !== 'down' && members.join() !== newest;
   return (
     <table className={styles['members']} aria-label="Members of the ring">
@@ -155,8 +161,8 @@ function Members({ at }: { readonly at: Place }) {
         {ring.members.map((member) => (
           <tr key={member.name} data-standing={member.status}>
             <th scope="row">{member.name}</th>
-            <td data-old={isBehind(member) || undefined}>{listWords(member)}</td>
-            <td>{nowWords(member, ring)}</td>
+            <td data-old={isBehind(member) || undefined}>{formatList(member)}</td>
+            <td>{formatStatus(member, ring)}</td>
           </tr>
         ))}
       </tbody>
@@ -165,26 +171,27 @@ function Members({ at }: { readonly at: Place }) {
 }
 
 /** Longer lists are only counted. */
-const MOST_NAMES = 8;
+const MAX_NAMES = 8;
 
-function listWords({ members }: MemberNow): string {
-  return members.length > MOST_NAMES ? `${members.length} members` : members.join(' ') || 'no list';
+function formatList({ members }: MemberView): string {
+  return members.length > MAX_NAMES ? `${members.length} members` : members.join(' ') || 'no list';
 }
 
-interface SignsProps {
+interface LegendProps {
   readonly ring: JobRing;
   readonly hasBars: boolean;
 }
 
-function Signs({ ring, hasBars }: SignsProps) {
+function Legend({ ring, hasBars }: LegendProps) {
   const states = new Map<JobState, number>();
-  for (const job of ring.jobs) states.set(stateOf(job), (states.get(stateOf(job)) ?? 0) + 1);
+  for (const job of ring.jobs)
+    states.set(getJobState(job), (states.get(getJobState(job)) ?? 0) + 1);
   return (
     <ul className={styles['signs']} data-bars={hasBars || undefined}>
       {[...states].map(([state, jobs]) => (
         <li key={state} data-state={state}>
           <i />
-          {jobs} {WORDS[state]}
+          {jobs} {STATE_LABELS[state]}
         </li>
       ))}
       {ring.lists.length > 1 && <li>outer band: old list, inner band: new list</li>}
@@ -192,7 +199,7 @@ function Signs({ ring, hasBars }: SignsProps) {
   );
 }
 
-const WORDS: Readonly<Record<JobState, string>> = {
+const STATE_LABELS: Readonly<Record<JobState, string>> = {
   done: 'done',
   runs: 'running',
   waits: 'pending',
@@ -205,13 +212,13 @@ function placeAt({ x, y }: CirclePoint): CSSProperties {
 }
 
 /** Returns the event at which the job was last started or completed. */
-function lastOfJob({ trace, until, ring, kept }: Place, number: number): number | null {
+function findJobEvent({ trace, until, ring, kept }: RingContext, number: number): number | null {
   const job = ring.jobs[number - 1];
   const member = ring.members.find(({ name }) => name === job?.runs);
   if (!member) return job && job.event >= 0 ? job.event : null;
-  return lastChange(trace, { lane: member.lane, part: kept.member }, 'job', until);
+  return findLastChange(trace, { lane: member.lane, part: kept.member }, 'job', until);
 }
 
-function lastOfMember({ trace, until, kept }: Place, { lane }: MemberNow): number | null {
-  return lastChange(trace, { lane, part: kept.member }, '', until);
+function findMemberEvent({ trace, until, kept }: RingContext, { lane }: MemberView): number | null {
+  return findLastChange(trace, { lane, part: kept.member }, '', until);
 }

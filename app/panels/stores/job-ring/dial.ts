@@ -4,7 +4,7 @@
  * interval of hours gets a bar instead.
  */
 import { arcPath, onCircle, type Circle, type CirclePoint } from '../circle/circle.ts';
-import type { Job, JobRing, MemberNow } from './job-ring.ts';
+import type { Job, JobRing, MemberView } from './job-ring.ts';
 
 /** In CSS pixels. The diagram is scaled as a whole. */
 export const DIAL = { width: 342, height: 316 } as const;
@@ -12,7 +12,7 @@ const CENTRE = { x: DIAL.width / 2, y: DIAL.height / 2 } as const;
 
 export interface Dial {
   readonly sectors: readonly Sector[];
-  readonly members: readonly (CirclePoint & { readonly member: MemberNow })[];
+  readonly members: readonly (CirclePoint & { readonly member: MemberView })[];
   /** True if there is room for the members' names. */
   readonly isNamed: boolean;
   /** Empty if there are too many jobs. */
@@ -43,7 +43,7 @@ interface Bar {
 
 export type JobState = 'done' | 'runs' | 'waits' | 'twice';
 
-export function stateOf({ done, runs }: Job): JobState {
+export function getJobState({ done, runs }: Job): JobState {
   if (done.length + Number(runs !== '') > 1) return 'twice';
   if (runs !== '') return 'runs';
   return done.length > 0 ? 'done' : 'waits';
@@ -51,36 +51,36 @@ export function stateOf({ done, runs }: Job): JobState {
 
 const RADII = { members: 143, band: 120, jobs: 84, least: 46 } as const;
 /** Circumference of the circle of members. */
-const AROUND = 2 * Math.PI * RADII.members;
+const CIRCUMFERENCE = 2 * Math.PI * RADII.members;
 export const BAND = 16;
 /** Jobs at the same hour are stacked in rows. */
 const ROW = 24;
 const ROWS = 2;
 /** With more hours, jobs would overlap. */
-const MOST_HOURS = 20;
-const MOST_BARS = 60;
+const MAX_HOURS = 20;
+const MAX_BARS = 60;
 /** Maximum length of a name that fits in a band. */
 const SHORT = 3;
 
 export function layOutDial(ring: JobRing): Dial {
   const { hours, lists, members, jobs } = ring;
-  const turn = (hour: number) => (hour / hours) * 2 * Math.PI;
-  const rows = rowsOf(jobs);
-  const isRoomy = hours <= MOST_HOURS && rows.every((row) => row < ROWS);
+  const toAngle = (hour: number) => (hour / hours) * 2 * Math.PI;
+  const rows = assignRows(jobs);
+  const isRoomy = hours <= MAX_HOURS && rows.every((row) => row < ROWS);
   return {
-    sectors: lists.flatMap((_, list) => sectorsOf(ring, list, turn)),
-    isNamed: members.reduce((sum, { name }) => sum + 14 + 6 * name.length, 0) < AROUND,
+    sectors: lists.flatMap((_, list) => computeSectors(ring, list, toAngle)),
+    isNamed: members.reduce((sum, { name }) => sum + 14 + 6 * name.length, 0) < CIRCUMFERENCE,
     members: members.map((member) => {
-      return { member, ...onCircle(circleAt(RADII.members), turn(member.hour)) };
+      return { member, ...onCircle(circleAt(RADII.members), toAngle(member.hour)) };
     }),
     jobs: isRoomy
       ? jobs.map((job, place) => {
           const circle = circleAt(RADII.jobs - (rows[place] ?? 0) * ROW);
-          return { job, ...onCircle(circle, turn(job.hour)) };
+          return { job, ...onCircle(circle, toAngle(job.hour)) };
         })
       : [],
-    bars: isRoomy ? [] : barsOf(ring),
-    barWidth: Math.min(BAND, (Math.PI * RADII.jobs) / Math.min(hours, MOST_BARS)),
+    bars: isRoomy ? [] : computeBars(ring),
+    barWidth: Math.min(BAND, (Math.PI * RADII.jobs) / Math.min(hours, MAX_BARS)),
   };
 }
 
@@ -89,7 +89,7 @@ function circleAt(radius: number): Circle {
 }
 
 /** Returns each job's row: the number of earlier jobs at the same hour. */
-function rowsOf(jobs: readonly Job[]): readonly number[] {
+function assignRows(jobs: readonly Job[]): readonly number[] {
   const taken = new Map<number, number>();
   return jobs.map(({ hour }) => {
     const row = taken.get(hour) ?? 0;
@@ -99,10 +99,10 @@ function rowsOf(jobs: readonly Job[]): readonly number[] {
 }
 
 /** A sector extends half an hour beyond its first and last hour. */
-function sectorsOf(
+function computeSectors(
   { hours, lists }: JobRing,
   list: number,
-  turn: (hour: number) => number,
+  toAngle: (hour: number) => number,
 ): readonly Sector[] {
   const owners = lists[list]?.owners ?? [];
   const other = lists[1 - list]?.owners ?? owners;
@@ -113,7 +113,7 @@ function sectorsOf(
   const radius = RADII.band - list * (BAND + 2);
   return (starts.length === 0 ? [1] : starts).map((from, place) => {
     const next = starts[place + 1] ?? (starts[0] ?? 1) + hours;
-    const [begin, end] = [turn(from - 0.5), turn(next - 0.5)];
+    const [begin, end] = [toAngle(from - 0.5), toAngle(next - 0.5)];
     const gap = Math.min(0.012, (end - begin) / 4);
     const owner = owners[from] ?? '';
     const hasRoom = owner.length <= SHORT && (end - begin) * radius > 8 * owner.length + 8;
@@ -128,22 +128,22 @@ function sectorsOf(
 }
 
 /** The longest bar reaches from the rim to the centre. */
-function barsOf({ hours, jobs }: JobRing): readonly Bar[] {
-  const count = Math.min(hours, MOST_BARS);
-  const stretches = Array.from({ length: count }, (): Job[] => []);
-  for (const job of jobs) stretches[Math.floor(((job.hour - 1) * count) / hours)]?.push(job);
-  const most = Math.max(1, ...stretches.map(({ length }) => length));
+function computeBars({ hours, jobs }: JobRing): readonly Bar[] {
+  const count = Math.min(hours, MAX_BARS);
+  const buckets = Array.from({ length: count }, (): Job[] => []);
+  for (const job of jobs) buckets[Math.floor(((job.hour - 1) * count) / hours)]?.push(job);
+  const most = Math.max(1, ...buckets.map(({ length }) => length));
   const deep = (RADII.jobs + ROW / 2 - RADII.least) / most;
-  return stretches.map((stretch, place) => {
+  return buckets.map((bucket, place) => {
     const angle = ((place + 0.5) / count) * 2 * Math.PI;
     let radius = RADII.jobs + ROW / 2;
     const parts = (['done', 'twice', 'runs', 'waits'] as const).flatMap((state) => {
-      const length = stretch.filter((job) => stateOf(job) === state).length * deep;
+      const length = bucket.filter((job) => getJobState(job) === state).length * deep;
       const [from, until] = [radius, radius - length].map((at) => onCircle(circleAt(at), angle));
       radius -= length;
       return length === 0 || !from || !until ? [] : [{ state, path: lineFrom(from, until) }];
     });
-    return { jobs: stretch, parts };
+    return { jobs: bucket, parts };
   });
 }
 

@@ -1,12 +1,12 @@
 /** Job ring panel: ownership, layout and the title. */
 import { describe, expect, it } from 'vitest';
-import { ownerOf, TWELVE_HOURS } from '../../../../sim-core/protocols/ring/clock.ts';
+import { findOwner, TWELVE_HOURS } from '../../../../sim-core/protocols/ring/clock.ts';
 import type { OpenRun } from '../../../run/open-run.ts';
-import { handlingOf } from '../../../survey/changes.ts';
+import { findInputRange } from '../../../survey/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
-import { layOutDial, stateOf } from './dial.ts';
-import { jobRingAt, type Job, type JobRing } from './job-ring.ts';
-import { findingOf, jobSentence } from './ring-words.ts';
+import { layOutDial, getJobState } from './dial.ts';
+import { computeJobRing, type Job, type JobRing } from './job-ring.ts';
+import { summarizeRing, describeJob } from './ring-words.ts';
 
 const PARTS = { master: 'master', member: 'member' };
 const TWO_LISTS = sampleRun({ scenario: 'ring/resize', variant: 'first-only-lossy', seed: 2 });
@@ -16,7 +16,7 @@ it('assigns jobs as the protocol does, under both lists', () => {
   expect(ring.lists.map(({ members }) => members.join(' '))).toEqual(['A B C', 'A B C D']);
   for (const { members, owners } of ring.lists) {
     for (const { number, hour } of ring.jobs) {
-      expect([number, owners[hour]]).toEqual([number, ownerOf(number, members, TWELVE_HOURS)]);
+      expect([number, owners[hour]]).toEqual([number, findOwner(number, members, TWELVE_HOURS)]);
     }
   }
 });
@@ -24,10 +24,10 @@ it('assigns jobs as the protocol does, under both lists', () => {
 it('narrates a resize and the effect of a lost message in its titles', () => {
   const { trace } = TWO_LISTS;
   const titles = Array.from({ length: trace.length }, (_, event) => {
-    return findingOf(ringAt(TWO_LISTS, handlingOf(trace, event).last));
+    return summarizeRing(ringAt(TWO_LISTS, findInputRange(trace, event).last));
   });
-  const told = titles.filter((title) => !title.includes(' jobs are done'));
-  expect(told.filter((title, place) => title !== told[place - 1])).toMatchInlineSnapshot(`
+  const findings = titles.filter((title) => !title.includes(' jobs are done'));
+  expect(findings.filter((title, place) => title !== findings[place - 1])).toMatchInlineSnapshot(`
     [
       "Phase 1, members stop: no reply yet",
       "Phase 1, members stop: D replied",
@@ -49,8 +49,8 @@ it('reports a job while it is running a second time, and who ran it', () => {
   const { trace } = TWO_LISTS;
   const again = Array.from({ length: trace.length }, (_, event) => ringAt(TWO_LISTS, event))
     .flatMap(({ jobs }) => jobs)
-    .find((job) => stateOf(job) === 'twice');
-  expect(again && jobSentence(again)).toBe('Job 9: run by A, running on D');
+    .find((job) => getJobState(job) === 'twice');
+  expect(again && describeJob(again)).toBe('Job 9: run by A, running on D');
 });
 
 it('includes jobs once clients have submitted them', () => {
@@ -70,7 +70,7 @@ it('shows no empty list while a dropped member rejoins', () => {
 it('reports which members are blocked, and by whom', () => {
   const run = sampleRun({ scenario: 'ring/member-dies', variant: 'nothing', seed: 4 });
   const last = ringAt(run, run.trace.length - 1);
-  expect(findingOf(last)).toBe('B, C and D are blocked by A, which is down');
+  expect(summarizeRing(last)).toBe('B, C and D are blocked by A, which is down');
 });
 
 describe('the clock face', () => {
@@ -105,7 +105,7 @@ describe('the clock face', () => {
 });
 
 function ringAt({ trace, momentAt }: OpenRun, event: number): JobRing {
-  const ring = jobRingAt(trace, momentAt(event), PARTS);
+  const ring = computeJobRing(trace, momentAt(event), PARTS);
   if (ring === null) throw new Error('no ring');
   return ring;
 }

@@ -9,17 +9,17 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Moment } from '../../../../sim-core/trace/moment.ts';
 import type { PartSnapshot } from '../../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { executionsOf } from '../../../survey/executions.ts';
-import { changesOf } from '../../../survey/field-steps.ts';
-import type { DataFields } from '../../../words/words.ts';
+import { getExecutions } from '../../../survey/executions.ts';
+import { getFieldChanges } from '../../../survey/field-steps.ts';
+import type { DataFields } from '../../../words/format-data.ts';
 
 export interface JobRing {
   readonly hours: number;
   /** Member lists in use, the older first. There are two while they differ. */
   readonly lists: readonly MemberList[];
-  readonly master: MasterNow | null;
+  readonly master: MasterView | null;
   /** All members that have a position, in node order. */
-  readonly members: readonly MemberNow[];
+  readonly members: readonly MemberView[];
   readonly jobs: readonly Job[];
 }
 
@@ -29,7 +29,7 @@ interface MemberList {
   readonly owners: readonly string[];
 }
 
-export interface MasterNow {
+export interface MasterView {
   readonly name: string;
   readonly lane: number;
   /** 0: normal operation. 1: members stop. 2: members catch up. 3: members resume. */
@@ -43,7 +43,7 @@ export interface MasterNow {
   readonly syncTo: number;
 }
 
-export interface MemberNow {
+export interface MemberView {
   readonly name: string;
   readonly lane: number;
   readonly hour: number;
@@ -74,27 +74,27 @@ export interface RingParts {
   readonly member: string;
 }
 
-export function jobRingAt(trace: Trace, moment: Moment, parts: RingParts): JobRing | null {
-  const first = clockOf(trace, parts);
+export function computeJobRing(trace: Trace, moment: Moment, parts: RingParts): JobRing | null {
+  const first = findClock(trace, parts);
   if (first === null) return null;
-  const clock = { ...first, jobs: Math.max(first.jobs, ...jobsKnown(moment, parts)) };
+  const clock = { ...first, jobs: Math.max(first.jobs, ...listJobCounts(moment, parts)) };
   const { hours, places } = clock;
-  const members = Object.entries(places).flatMap(([name, hour]): MemberNow[] => {
+  const members = Object.entries(places).flatMap(([name, hour]): MemberView[] => {
     const lane = trace.nodes.findIndex((node) => node.name === name);
     if (lane < 0) return [];
-    const isTold = moment.underway.some(({ sent }) => {
+    const hasMessageInFlight = moment.underway.some(({ sent }) => {
       return trace.peerLane(sent) === lane || trace.lane(sent) === lane;
     });
-    return [memberAt(moment, lane, parts.member, { name, hour, hasMessageInFlight: isTold })];
+    return [memberAt(moment, lane, parts.member, { name, hour, hasMessageInFlight })];
   });
   members.sort((a, b) => a.lane - b.lane);
   const master = masterAt(moment, parts.master);
-  const lists = listsIn(members, master);
+  const lists = findLists(members, master);
   return {
     hours,
     master,
     members,
-    lists: lists.map((list) => ({ members: list, owners: ownersBy(list, clock) })),
+    lists: lists.map((list) => ({ members: list, owners: computeOwners(list, clock) })),
     jobs: jobsAt(trace, moment, clock, members),
   };
 }
@@ -107,9 +107,11 @@ interface Clock {
 }
 
 /** Every node has the clock. Only its job count changes. */
-function clockOf(trace: Trace, { master }: RingParts): Clock | null {
+function findClock(trace: Trace, { master }: RingParts): Clock | null {
   for (const [lane, { parts }] of trace.nodes.entries()) {
-    const [first] = parts.includes(master) ? changesOf(trace, { lane, part: master }, 'clock') : [];
+    const [first] = parts.includes(master)
+      ? getFieldChanges(trace, { lane, part: master }, 'clock')
+      : [];
     // The shape matches the ring protocol's. A test compares the two.
     if (first) return first.value as unknown as Clock;
   }
@@ -117,7 +119,7 @@ function clockOf(trace: Trace, { master }: RingParts): Clock | null {
 }
 
 /** Returns the job count known to each node. Clients may submit more jobs during the run. */
-function jobsKnown(moment: Moment, { master, member }: RingParts): readonly number[] {
+function listJobCounts(moment: Moment, { master, member }: RingParts): readonly number[] {
   return moment.nodes.flatMap((_node, lane) =>
     [master, member].flatMap((part) => {
       const clock = partAt(moment, lane, part)?.context['clock'] as unknown as Clock | undefined;
@@ -133,7 +135,7 @@ function partAt({ nodes }: Moment, lane: number, name: string): PartSnapshot | u
 }
 
 /** Returns the active Master. Any others are standbys. */
-function masterAt(moment: Moment, part: string): MasterNow | null {
+function masterAt(moment: Moment, part: string): MasterView | null {
   const acting = moment.nodes.flatMap(({ name }, lane) => {
     const { context } = partAt(moment, lane, part) ?? {};
     return context && context['acts'] !== false ? [{ name, lane, context }] : [];
@@ -146,10 +148,10 @@ function masterAt(moment: Moment, part: string): MasterNow | null {
     name: master.name,
     lane: master.lane,
     phase: Number(phase),
-    heard: namesIn(heard),
+    heard: readNames(heard),
     syncTo: Number(syncTo),
-    members: namesIn(members),
-    next: next === null ? null : namesIn(next),
+    members: readNames(members),
+    next: next === null ? null : readNames(next),
   };
 }
 
@@ -157,24 +159,24 @@ function memberAt(
   moment: Moment,
   lane: number,
   part: string,
-  place: Pick<MemberNow, 'name' | 'hour' | 'hasMessageInFlight'>,
-): MemberNow {
+  place: Pick<MemberView, 'name' | 'hour' | 'hasMessageInFlight'>,
+): MemberView {
   const { phase = 0, job = 0, members } = partAt(moment, lane, part)?.context ?? {};
-  const known = { ...place, lane, phase: Number(phase), members: namesIn(members) };
+  const known = { ...place, lane, phase: Number(phase), members: readNames(members) };
   const isDown = moment.nodes[lane]?.down === true;
-  return { ...known, job: Number(job), status: isDown ? 'down' : standingOf(known) };
+  return { ...known, job: Number(job), status: isDown ? 'down' : getStatus(known) };
 }
 
 /** A member that has not started is not in a list yet. */
-function standingOf({ phase, members, name }: Pick<MemberNow, 'phase' | 'members' | 'name'>) {
+function getStatus({ phase, members, name }: Pick<MemberView, 'phase' | 'members' | 'name'>) {
   if (phase > 0) return 'stands';
   return members.includes(name) ? 'works' : 'out';
 }
 
 /** Returns the Master's newest list, preceded by an older one if members still use it. */
-function listsIn(
-  members: readonly MemberNow[],
-  master: MasterNow | null,
+function findLists(
+  members: readonly MemberView[],
+  master: MasterView | null,
 ): readonly (readonly string[])[] {
   const inUse = members.filter(({ status }) => status === 'works' || status === 'stands');
   const known = [...inUse, ...(master ? [master] : [])].map((one) => one.members);
@@ -185,7 +187,7 @@ function listsIn(
 }
 
 /** Returns the owner of each hour: the first member at or after it. */
-function ownersBy(members: readonly string[], { hours, places }: Clock): readonly string[] {
+function computeOwners(members: readonly string[], { hours, places }: Clock): readonly string[] {
   const byHour = new Map(members.map((member) => [places[member] ?? 0, member]));
   const owners = Array.from({ length: hours + 1 }, () => '');
   let next = '';
@@ -202,25 +204,25 @@ function jobsAt(
   trace: Trace,
   { event }: Moment,
   { hours, step, jobs }: Clock,
-  members: readonly MemberNow[],
+  members: readonly MemberView[],
 ): readonly Job[] {
-  const told = new Map<string, Pick<Job, 'done' | 'event'>>();
-  for (const one of executionsOf(trace)) {
+  const executions = new Map<string, Pick<Job, 'done' | 'event'>>();
+  for (const one of getExecutions(trace)) {
     if (one.event > event) break;
     if (one.kind === 'recalled') continue;
     const name = trace.nodes[trace.lane(one.event)]?.name ?? '';
-    const { done = [] } = told.get(one.request) ?? {};
-    told.set(one.request, { done: [...done, name], event: one.event });
+    const { done = [] } = executions.get(one.request) ?? {};
+    executions.set(one.request, { done: [...done, name], event: one.event });
   }
   const running = new Map(members.map(({ job, name }) => [job, name]));
   return Array.from({ length: jobs }, (_, place) => {
     const number = place + 1;
-    const { done = [], event: last = -1 } = told.get(`job ${number}`) ?? {};
+    const { done = [], event: last = -1 } = executions.get(`job ${number}`) ?? {};
     const hour = (step * number) % hours || hours;
     return { number, hour, runs: running.get(number) ?? '', done, event: last };
   });
 }
 
-function namesIn(value: Json | undefined): readonly string[] {
+function readNames(value: Json | undefined): readonly string[] {
   return Array.isArray(value) ? value.map(String) : [];
 }

@@ -1,55 +1,55 @@
 /** Text for the job ring panel. */
-import { count } from '../../../../sim-core/base/numbers-in-words.ts';
-import { listed } from '../../../../sim-core/run/resolve.ts';
-import { stateOf } from './dial.ts';
-import type { Job, JobRing, MasterNow, MemberNow } from './job-ring.ts';
+import { count } from '../../../../sim-core/base/format.ts';
+import { formatListOrNone } from '../../../../sim-core/run/resolve.ts';
+import { getJobState } from './dial.ts';
+import type { Job, JobRing, MasterView, MemberView } from './job-ring.ts';
 
 /** Returns the diagram's title, which is the most serious finding. */
-export function findingOf(ring: JobRing): string {
+export function summarizeRing(ring: JobRing): string {
   return (
-    runsTwice(ring) ??
-    twoLists(ring) ??
-    isForgotten(ring) ??
-    isDown(ring) ??
-    isStuck(ring) ??
-    phaseOf(ring) ??
-    progressOf(ring)
+    describeDuplicates(ring) ??
+    describeOldList(ring) ??
+    describeForgotten(ring) ??
+    describeDown(ring) ??
+    describeStuck(ring) ??
+    describePhase(ring) ??
+    describeProgress(ring)
   );
 }
 
-function runsTwice(ring: JobRing): string | null {
-  const [first, ...others] = ring.jobs.filter((job) => stateOf(job) === 'twice');
+function describeDuplicates(ring: JobRing): string | null {
+  const [first, ...others] = ring.jobs.filter((job) => getJobState(job) === 'twice');
   if (!first) return null;
   const isOne = others.length === 0;
   const which = isOne ? `job ${first.number} runs` : `${others.length + 1} jobs run`;
-  if (twoLists(ring) !== null) return `Two lists are in use, so ${which} twice`;
+  if (describeOldList(ring) !== null) return `Two lists are in use, so ${which} twice`;
   return isOne ? `Job ${first.number} has run twice` : `${others.length + 1} jobs have run twice`;
 }
 
-function twoLists({ members, lists }: JobRing): string | null {
+function describeOldList({ members, lists }: JobRing): string | null {
   const newest = lists.at(-1)?.members.join();
-  const atWork = members.filter(({ status }) => status === 'works');
-  const behind = atWork.filter((member) => member.members.join() !== newest);
-  if (behind.length === 0 || behind.length === atWork.length) return null;
-  return `${namesOf(behind)} ${behind.length === 1 ? 'uses' : 'use'} the old list`;
+  const active = members.filter(({ status }) => status === 'works');
+  const behind = active.filter((member) => member.members.join() !== newest);
+  if (behind.length === 0 || behind.length === active.length) return null;
+  return `${formatMembers(behind)} ${behind.length === 1 ? 'uses' : 'use'} the old list`;
 }
 
 /**
  * Describes blocked members that will get no further message, because the Master is down or
  * believes that the resize is over.
  */
-function isForgotten({ members, master }: JobRing): string | null {
+function describeForgotten({ members, master }: JobRing): string | null {
   const standing = members.filter(({ status: is, job, hasMessageInFlight }) => {
     return is === 'stands' && job === 0 && !hasMessageInFlight;
   });
   if ((master?.phase ?? 0) !== 0 || standing.length === 0) return null;
-  const stand = standing.length === 1 ? 'is' : 'are';
+  const verb = standing.length === 1 ? 'is' : 'are';
   const why = master ? 'the Master does not know' : 'there is no Master';
-  return `${namesOf(standing)} ${stand} blocked, and ${why}`;
+  return `${formatMembers(standing)} ${verb} blocked, and ${why}`;
 }
 
 /** A member that crashed before replying holds up all blocked members. */
-function isDown({ members, lists, master }: JobRing): string | null {
+function describeDown({ members, lists, master }: JobRing): string | null {
   const list = lists.at(-1)?.members ?? [];
   const down = members.filter(({ status, name }) => status === 'down' && list.includes(name));
   if (down.length === 0) return null;
@@ -57,56 +57,56 @@ function isDown({ members, lists, master }: JobRing): string | null {
   const standing = members.filter((member) => member.status === 'stands');
   const isAwaited = down.some(({ name }) => !master?.heard.includes(name));
   if (master && master.phase > 0 && isAwaited && standing.length > 0) {
-    const stand = standing.length === 1 ? 'is' : 'are';
-    return `${namesOf(standing)} ${stand} blocked by ${namesOf(down)}, which ${are} down`;
+    const verb = standing.length === 1 ? 'is' : 'are';
+    return `${formatMembers(standing)} ${verb} blocked by ${formatMembers(down)}, which ${are} down`;
   }
-  return `${namesOf(down)} ${are} down but still in the list`;
+  return `${formatMembers(down)} ${are} down but still in the list`;
 }
 
 /** The ring is stuck if no message is in flight and no awaited member is running a job. */
-function isStuck({ members, lists, master }: JobRing): string | null {
+function describeStuck({ members, lists, master }: JobRing): string | null {
   if (!master || master.phase === 0 || members.some(({ hasMessageInFlight }) => hasMessageInFlight))
     return null;
   const list = lists.at(-1)?.members ?? [];
-  const isAwaited = ({ name }: MemberNow) => list.includes(name) && !master.heard.includes(name);
+  const isAwaited = ({ name }: MemberView) => list.includes(name) && !master.heard.includes(name);
   const awaited = members.filter(isAwaited);
   if (awaited.length === 0 || awaited.some(({ job }) => job > 0)) return null;
   const others = members.filter((one) => one.status === 'stands' && !isAwaited(one));
-  const stand = others.length === 1 ? 'is' : 'are';
+  const verb = others.length === 1 ? 'is' : 'are';
   const wait =
-    others.length === 0 ? 'The Master is blocked' : `${namesOf(others)} ${stand} blocked`;
+    others.length === 0 ? 'The Master is blocked' : `${formatMembers(others)} ${verb} blocked`;
   const have = awaited.length === 1 ? 'has' : 'have';
-  return `${wait} by ${namesOf(awaited)}, which ${have} not replied`;
+  return `${wait} by ${formatMembers(awaited)}, which ${have} not replied`;
 }
 
-function phaseOf({ master }: JobRing): string | null {
+function describePhase({ master }: JobRing): string | null {
   if (!master || master.phase === 0) return null;
   const { phase, syncTo, heard } = master;
   const what = ['', 'members stop', `the old list applies up to job ${syncTo}`, 'members resume'];
-  const answered = heard.length === 0 ? 'no reply yet' : `${someOf(heard)} replied`;
-  return `Phase ${phase}, ${what[phase]}: ${answered}`;
+  const replies = heard.length === 0 ? 'no reply yet' : `${formatNames(heard)} replied`;
+  return `Phase ${phase}, ${what[phase]}: ${replies}`;
 }
 
-function progressOf({ jobs, members }: JobRing): string {
-  const done = jobs.filter((job) => stateOf(job) === 'done').length;
+function describeProgress({ jobs, members }: JobRing): string {
+  const done = jobs.filter((job) => getJobState(job) === 'done').length;
   if (done === jobs.length) return `All ${jobs.length} jobs are done, each once`;
-  const atWork = members.filter(({ status }) => status === 'works');
-  const who = `${count(atWork.length, 'member')} ${atWork.length === 1 ? 'is' : 'are'}`;
+  const active = members.filter(({ status }) => status === 'works');
+  const who = `${count(active.length, 'member')} ${active.length === 1 ? 'is' : 'are'}`;
   return `${done} of ${jobs.length} jobs are done; ${who} active`;
 }
 
-export function masterWords({ phase }: MasterNow): string {
+export function formatMaster({ phase }: MasterView): string {
   return `phase ${phase}`;
 }
 
 /** Returns "A: uses A B C, job 14 again". */
-export function memberSentence(member: MemberNow, ring: JobRing): string {
+export function describeMember(member: MemberView, ring: JobRing): string {
   const { name, members } = member;
-  return `${name}: uses ${members.join(' ') || 'no list'}, ${nowWords(member, ring)}`;
+  return `${name}: uses ${members.join(' ') || 'no list'}, ${formatStatus(member, ring)}`;
 }
 
 /** Returns a member's status, such as "job 14", "job 14 again" or "idle". */
-export function nowWords({ job, status, phase }: MemberNow, { jobs }: JobRing): string {
+export function formatStatus({ job, status, phase }: MemberView, { jobs }: JobRing): string {
   if (status === 'down') return 'down';
   const known = jobs[job - 1];
   if (known) return `job ${job}${known.done.length > 0 ? ' again' : ''}`;
@@ -115,17 +115,17 @@ export function nowWords({ job, status, phase }: MemberNow, { jobs }: JobRing): 
 }
 
 /** "Job 14: run by D and by A" */
-export function jobSentence({ number, runs, done }: Job): string {
-  const ran = done.length === 0 ? [] : [`run by ${listed(done)}`];
-  const said = [...ran, ...(runs === '' ? [] : [`running on ${runs}`])];
-  return `Job ${number}: ${said.join(', ') || 'pending'}`;
+export function describeJob({ number, runs, done }: Job): string {
+  const ran = done.length === 0 ? [] : [`run by ${formatListOrNone(done)}`];
+  const parts = [...ran, ...(runs === '' ? [] : [`running on ${runs}`])];
+  return `Job ${number}: ${parts.join(', ') || 'pending'}`;
 }
 
 /** Lists up to six names, and counts longer lists. */
-function someOf(names: readonly string[]): string {
-  return names.length > 6 ? count(names.length, 'member') : listed(names);
+function formatNames(names: readonly string[]): string {
+  return names.length > 6 ? count(names.length, 'member') : formatListOrNone(names);
 }
 
-function namesOf(members: readonly MemberNow[]): string {
-  return someOf(members.map(({ name }) => name));
+function formatMembers(members: readonly MemberView[]): string {
+  return formatNames(members.map(({ name }) => name));
 }

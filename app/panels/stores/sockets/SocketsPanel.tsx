@@ -6,14 +6,14 @@ import { useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import { handlingOf } from '../../../survey/changes.ts';
-import { lastChange } from '../../../survey/field-steps.ts';
-import { lastOfQueue } from '../../../survey/socket-steps.ts';
+import { findInputRange } from '../../../survey/changes.ts';
+import { findLastChange } from '../../../survey/field-steps.ts';
+import { findLastQueueChange } from '../../../survey/socket-steps.ts';
 import { isFilled, socketsAt, type Queue, type SocketLink } from '../../../survey/sockets.ts';
-import type { SocketNow, SocketsNow } from '../../../survey/sockets.ts';
-import { cellsOf, type Cell } from './cells.ts';
-import { findingOf } from './finding.ts';
-import { captionOf, queueSentence, socketSentence, standingWords } from './socket-words.ts';
+import type { SocketState, SocketsSnapshot } from '../../../survey/sockets.ts';
+import { computeCells, type Cell } from './cells.ts';
+import { summarizeSockets } from './summary.ts';
+import { formatCaption, describeQueue, describeSocket, formatLinkStatus } from './socket-words.ts';
 import styles from './sockets.module.css';
 
 export interface SocketsPanelProps {
@@ -23,17 +23,17 @@ export interface SocketsPanelProps {
 }
 
 export function SocketsPanel({ run: { trace, momentAt }, event }: SocketsPanelProps) {
-  const until = event < 0 ? event : handlingOf(trace, event).last;
+  const until = event < 0 ? event : findInputRange(trace, event).last;
   const now = useMemo(() => socketsAt(trace, momentAt(until)), [trace, momentAt, until]);
-  const at: Place = { trace, until, now };
+  const at: SocketsContext = { trace, until, now };
   return (
     <section className={styles['panel']} aria-label="Sockets">
       <header>
-        <h2>{findingOf(now, trace.data.guide?.words?.messages)}</h2>
-        <Signs now={now} />
+        <h2>{summarizeSockets(now, trace.data.guide?.words?.messages)}</h2>
+        <Legend now={now} />
       </header>
       <div className={styles['groups']}>
-        {groupsOf(now).map(({ to, links }) => (
+        {groupLinks(now).map(({ to, links }) => (
           <div key={to.address} className={styles['group']}>
             {links.map((link) => (
               <Link key={link.from.address} at={at} link={link} />
@@ -47,32 +47,32 @@ export function SocketsPanel({ run: { trace, momentAt }, event }: SocketsPanelPr
 }
 
 /** The playhead position and the ring's state there. */
-interface Place {
+interface SocketsContext {
   readonly trace: Trace;
   readonly until: number;
-  readonly now: SocketsNow;
+  readonly now: SocketsSnapshot;
 }
 
 interface Group {
-  readonly to: SocketNow;
+  readonly to: SocketState;
   readonly links: readonly SocketLink[];
 }
 
 /** Groups links by their bound socket. */
-function groupsOf({ sockets, links }: SocketsNow): readonly Group[] {
+function groupLinks({ sockets, links }: SocketsSnapshot): readonly Group[] {
   return sockets.flatMap((to) => {
     const own = links.filter((link) => link.to === to);
     return own.length === 0 ? [] : [{ to, links: own }];
   });
 }
 
-function Link({ at, link }: { readonly at: Place; readonly link: SocketLink }) {
+function Link({ at, link }: { readonly at: SocketsContext; readonly link: SocketLink }) {
   return (
     <>
       <Box at={at} socket={link.from} />
       <div className={styles['link']} data-standing={link.standing}>
         {link.queues.map((queue) => (
-          <Way key={queue.from.address} at={at} link={link} queue={queue} />
+          <QueueStrip key={queue.from.address} at={at} link={link} queue={queue} />
         ))}
       </div>
     </>
@@ -80,8 +80,8 @@ function Link({ at, link }: { readonly at: Place; readonly link: SocketLink }) {
 }
 
 interface BoxProps {
-  readonly at: Place;
-  readonly socket: SocketNow;
+  readonly at: SocketsContext;
+  readonly socket: SocketState;
   /** Number of connected sockets, for a bound socket. */
   readonly rows?: number;
 }
@@ -91,18 +91,18 @@ function Box({ at, socket, rows = 0 }: BoxProps) {
   const { node, part, address, type, state } = socket;
   const isAlone = now.sockets.filter((one) => one.node === node).length === 1;
   const dropped = now.dropped.filter(({ by }) => by === address);
-  const look: CSSProperties = rows === 0 ? {} : { gridRow: `1 / span ${rows}`, gridColumn: 3 };
+  const style: CSSProperties = rows === 0 ? {} : { gridRow: `1 / span ${rows}`, gridColumn: 3 };
   return (
     <button
       type="button"
       className={styles['socket']}
-      style={look}
+      style={style}
       data-state={state}
-      aria-label={socketSentence(socket, dropped.length)}
-      {...jumpTo(trace, () => dropped.at(-1)?.event ?? lastChange(trace, socket, '', until))}
+      aria-label={describeSocket(socket, dropped.length)}
+      {...jumpTo(trace, () => dropped.at(-1)?.event ?? findLastChange(trace, socket, '', until))}
     >
       <span>
-        <b>{node}</b> <span>{isAlone ? '' : breakable(part)}</span>
+        <b>{node}</b> <span>{isAlone ? '' : allowBreaks(part)}</span>
       </span>
       <span>
         <code>{type}</code> <span>{state === 'open' ? '' : state}</span>
@@ -113,30 +113,30 @@ function Box({ at, socket, rows = 0 }: BoxProps) {
 }
 
 /** Allows line breaks inside a long name such as `unicast_sender#worker_1`. */
-function breakable(part: string): string {
+function allowBreaks(part: string): string {
   return part.replaceAll(/[_#]/g, '$&\u200B');
 }
 
-interface WayProps {
-  readonly at: Place;
+interface QueueStripProps {
+  readonly at: SocketsContext;
   readonly link: SocketLink;
   readonly queue: Queue;
 }
 
-function Way({ at: { trace, until }, link, queue }: WayProps) {
+function QueueStrip({ at: { trace, until }, link, queue }: QueueStripProps) {
   const isFirst = queue === link.queues[0];
-  const caption = captionOf(queue) || (isFirst ? standingWords(link) : '');
+  const caption = formatCaption(queue) || (isFirst ? formatLinkStatus(link) : '');
   return (
     <button
       type="button"
       className={styles['way']}
       data-back={queue.from === link.to || undefined}
       data-tone={queue.dropped.length > 0 ? 'bad' : isFilled(queue) ? 'full' : undefined}
-      aria-label={queueSentence(queue, link)}
-      {...jumpTo(trace, () => lastOfQueue(trace, queue, until))}
+      aria-label={describeQueue(queue, link)}
+      {...jumpTo(trace, () => findLastQueueChange(trace, queue, until))}
     >
       <span className={styles['strip']}>
-        {runsOf(cellsOf(queue)).map(([cell, length]) => (
+        {countCells(computeCells(queue)).map(([cell, length]) => (
           <span key={cell} data-cell={cell}>
             {Array.from({ length }, (_, place) => (
               <i key={place} />
@@ -150,28 +150,28 @@ function Way({ at: { trace, until }, link, queue }: WayProps) {
 }
 
 /** Counts the cells of each kind. Cells of one kind are always adjacent. */
-function runsOf(cells: readonly Cell[]): readonly (readonly [Cell, number])[] {
+function countCells(cells: readonly Cell[]): readonly (readonly [Cell, number])[] {
   const runs = new Map<Cell, number>();
   for (const cell of cells) runs.set(cell, (runs.get(cell) ?? 0) + 1);
   return [...runs];
 }
 
 /** Legend for the kinds of cell that are in use. */
-function Signs({ now }: { readonly now: SocketsNow }) {
-  const cells = new Set(now.links.flatMap(({ queues }) => queues.flatMap(cellsOf)));
+function Legend({ now }: { readonly now: SocketsSnapshot }) {
+  const cells = new Set(now.links.flatMap(({ queues }) => queues.flatMap(computeCells)));
   return (
     <ul className={styles['signs']}>
       {[...cells].map((cell) => (
         <li key={cell} data-cell={cell}>
           <i />
-          {WORDS[cell]}
+          {CELL_LABELS[cell]}
         </li>
       ))}
     </ul>
   );
 }
 
-const WORDS: Readonly<Record<Cell, string>> = {
+const CELL_LABELS: Readonly<Record<Cell, string>> = {
   'to be sent': 'to be sent',
   free: 'free',
   underway: 'in flight',

@@ -4,18 +4,19 @@
  *     small queue      ▯▯□□□▨■■▫    to be sent, free, in flight, to be read, read but not reported
  *     large queue      ▯▯ ─ ▨ ─ ■■  the messages, and a line for the free space
  */
-import type { Queue, Queued } from '../../../survey/sockets.ts';
+import type { Queue, QueuedMessage } from '../../../survey/sockets.ts';
 
-export type Cell = Queued['stage'] | 'free' | 'read';
+export type Cell = QueuedMessage['stage'] | 'free' | 'read';
 
 /** Maximum number of cells. */
-export const ROOM = 12;
+export const MAX_CELLS = 12;
 
 /** If the messages do not fit, each stage gets a proportional number of cells. */
-export function cellsOf({ messages, taken, places }: Queue): readonly Cell[] {
+export function computeCells({ messages, taken, places }: Queue): readonly Cell[] {
   const stages = messages.map(({ stage }) => stage).toReversed();
-  if (places === 0 || places > ROOM) {
-    const slot = (place: number) => Math.floor((place * ROOM) / Math.max(ROOM, stages.length));
+  if (places === 0 || places > MAX_CELLS) {
+    const slot = (place: number) =>
+      Math.floor((place * MAX_CELLS) / Math.max(MAX_CELLS, stages.length));
     return stages.filter((_, place) => place === 0 || slot(place) > slot(place - 1));
   }
   const free = Array.from({ length: Math.max(0, places - taken) }, (): Cell => 'free');

@@ -1,12 +1,12 @@
 /** Captions and screen reader text for the sockets panel. */
-import { count } from '../../../../sim-core/base/numbers-in-words.ts';
-import { isFilled, type Queue, type Queued } from '../../../survey/sockets.ts';
-import type { SocketLink, SocketNow } from '../../../survey/sockets.ts';
+import { count } from '../../../../sim-core/base/format.ts';
+import { isFilled, type Queue, type QueuedMessage } from '../../../survey/sockets.ts';
+import type { SocketLink, SocketState } from '../../../survey/sockets.ts';
 
-const STAGES: readonly Queued['stage'][] = ['to be sent', 'underway', 'to be read'];
+const STAGES: readonly QueuedMessage['stage'][] = ['to be sent', 'underway', 'to be read'];
 
 /** Returns "C#1 to be sent" or "full: 4 of 4, 2 dropped". Returns '' for an idle queue. */
-export function captionOf(queue: Queue): string {
+export function formatCaption(queue: Queue): string {
   const { messages, taken, places, dropped } = queue;
   const counted = STAGES.flatMap((stage) => {
     const [first, ...others] = messages.filter((one) => one.stage === stage);
@@ -19,21 +19,21 @@ export function captionOf(queue: Queue): string {
 }
 
 /** Returns the reason that a link is down, or '' if it is connected. */
-export function standingWords({ standing }: SocketLink): string {
+export function formatLinkStatus({ standing }: SocketLink): string {
   if (standing === 'up') return '';
   return standing === 'connecting' ? 'not connected' : standing;
 }
 
 /** "From C to S: 1 to be sent, room for 1000 messages, not connected" */
-export function queueSentence(queue: Queue, link: SocketLink): string {
+export function describeQueue(queue: Queue, link: SocketLink): string {
   const { from, to, places } = queue;
   const room = places === 0 ? 'no limit' : `room for ${count(places, 'message')}`;
-  const said = [captionOf(queue) || 'empty', room, standingWords(link)];
-  return `From ${from.node} to ${to.node}: ${said.filter((one) => one !== '').join(', ')}`;
+  const parts = [formatCaption(queue) || 'empty', room, formatLinkStatus(link)];
+  return `From ${from.node} to ${to.node}: ${parts.filter((one) => one !== '').join(', ')}`;
 }
 
 /** "C/req: REQ, waiting" */
-export function socketSentence({ address, type, state }: SocketNow, dropped: number): string {
+export function describeSocket({ address, type, state }: SocketState, dropped: number): string {
   const lost = dropped === 0 ? '' : `, ${count(dropped, 'message')} dropped`;
   return `${address}: ${type}, ${state}${lost}`;
 }

@@ -1,20 +1,24 @@
 /** Sockets panel: the title and the queue cells. */
 import { describe, expect, it } from 'vitest';
 import type { OpenRun } from '../../../run/open-run.ts';
-import { handlingOf } from '../../../survey/changes.ts';
+import { findInputRange } from '../../../survey/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
-import { lastChange } from '../../../survey/field-steps.ts';
-import { lastOfQueue } from '../../../survey/socket-steps.ts';
-import { socketsAt, type Queue, type Queued } from '../../../survey/sockets.ts';
-import { cellsOf, ROOM } from './cells.ts';
-import { findingOf } from './finding.ts';
+import { findLastChange } from '../../../survey/field-steps.ts';
+import { findLastQueueChange } from '../../../survey/socket-steps.ts';
+import { socketsAt, type Queue, type QueuedMessage } from '../../../survey/sockets.ts';
+import { computeCells, MAX_CELLS } from './cells.ts';
+import { summarizeSockets } from './summary.ts';
 
 const BLOCKED = sampleRun({ scenario: 'rpc/blocked-forever', variant: 'no-time-out', seed: 5 });
 /** With this seed, the server crashes before it receives a request. */
-const SPARED = sampleRun({ scenario: 'rpc/blocked-forever', variant: 'no-time-out', seed: 11 });
+const EARLY_CRASH = sampleRun({
+  scenario: 'rpc/blocked-forever',
+  variant: 'no-time-out',
+  seed: 11,
+});
 
 it('narrates the progress of requests in its titles', () => {
-  expect(titlesOf(BLOCKED)).toMatchInlineSnapshot(`
+  expect(listTitles(BLOCKED)).toMatchInlineSnapshot(`
     [
       "C is not connected to S",
       "All queues are empty",
@@ -23,7 +27,7 @@ it('narrates the progress of requests in its titles', () => {
       "C waits for a reply that will never arrive",
     ]
   `);
-  expect(titlesOf(SPARED)).toMatchInlineSnapshot(`
+  expect(listTitles(EARLY_CRASH)).toMatchInlineSnapshot(`
     [
       "C is not connected to S",
       "All queues are empty",
@@ -45,21 +49,23 @@ it('links a queue or a socket to the step that last changed it', () => {
   const { trace, momentAt } = BLOCKED;
   const last = trace.length - 1;
   const { sockets, links } = socketsAt(trace, momentAt(last));
-  const [asker] = sockets;
-  const waits = lastChange(trace, asker!, '', last) ?? -1;
+  const [client] = sockets;
+  const waits = findLastChange(trace, client!, '', last) ?? -1;
   expect(trace.event(waits)).toMatchObject({ node: 'C', part: 'req', type: 'send' });
   const toD = links.find(({ from }) => from.node === 'D')?.queues[1];
-  expect(trace.event(lastOfQueue(trace, toD!, last) ?? -1)).toMatchObject({ type: 'reply' });
-  expect(lastChange(trace, asker!, '', -1)).toBeNull();
+  expect(trace.event(findLastQueueChange(trace, toD!, last) ?? -1)).toMatchObject({
+    type: 'reply',
+  });
+  expect(findLastChange(trace, client!, '', -1)).toBeNull();
 });
 
 describe('a queue', () => {
   it('has one cell per slot, from the sender to the receiver', () => {
-    const queue = queueOf(
+    const queue = createQueue(
       { 'to be read': 1, underway: 1, 'to be sent': 2 },
       { taken: 5, places: 7 },
     );
-    expect(cellsOf(queue)).toEqual([
+    expect(computeCells(queue)).toEqual([
       'to be sent',
       'to be sent',
       'free',
@@ -71,24 +77,27 @@ describe('a queue', () => {
   });
 
   it('shows each stage in proportion when the messages do not fit', () => {
-    const queue = queueOf({ 'to be read': 600, 'to be sent': 300 }, { taken: 900, places: 2000 });
-    const cells = cellsOf(queue);
-    expect(cells).toHaveLength(ROOM);
+    const queue = createQueue(
+      { 'to be read': 600, 'to be sent': 300 },
+      { taken: 900, places: 2000 },
+    );
+    const cells = computeCells(queue);
+    expect(cells).toHaveLength(MAX_CELLS);
     expect(cells.filter((cell) => cell === 'to be sent')).toHaveLength(4);
   });
 });
 
 /** Returns the successive distinct titles of a run. */
-function titlesOf({ trace, momentAt }: OpenRun): readonly string[] {
+function listTitles({ trace, momentAt }: OpenRun): readonly string[] {
   const titles = Array.from({ length: trace.length }, (_, event) => {
-    return findingOf(socketsAt(trace, momentAt(handlingOf(trace, event).last)));
+    return summarizeSockets(socketsAt(trace, momentAt(findInputRange(trace, event).last)));
   });
   return titles.filter((title, event) => title !== titles[event - 1]);
 }
 
-type Stages = { readonly [stage in Queued['stage']]?: number };
+type Stages = { readonly [stage in QueuedMessage['stage']]?: number };
 
-function queueOf(stages: Stages, filled: Pick<Queue, 'taken' | 'places'>) {
+function createQueue(stages: Stages, filled: Pick<Queue, 'taken' | 'places'>) {
   const messages = Object.entries(stages).flatMap(([stage, many]) =>
     Array.from({ length: many }, () => ({ stage, name: 'job', request: '' })),
   );

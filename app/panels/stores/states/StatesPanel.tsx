@@ -3,16 +3,16 @@
  * playhead.
  */
 import { useMemo, type CSSProperties } from 'react';
-import type { StatesKept } from '../../../../sim-core/trace/guide.ts';
+import type { StatesTableSpec } from '../../../../sim-core/trace/guide.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { timeWords } from '../../../../sim-core/base/time.ts';
+import { formatTime } from '../../../../sim-core/base/time.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import { handlingOf } from '../../../survey/changes.ts';
-import { lengthWords } from '../../../words/wording.ts';
-import { boxesOf, linesOf, TALL, WIDE, type Box } from './lay-out.ts';
-import { statesAt, type Slots, type StatesNow, type ThingNow } from './states-at.ts';
-import { findingOf, slotsWords } from './states-words.ts';
+import { findInputRange } from '../../../survey/changes.ts';
+import { formatDuration } from '../../../words/labels.ts';
+import { layOutBoxes, layOutLines, HEIGHT, WIDTH, type Box } from './layout.ts';
+import { computeStates, type Slots, type StatesView, type ItemView } from './states-at.ts';
+import { summarizeStates, formatSlots } from './states-words.ts';
 import beside from '../../../style/beside.module.css';
 import styles from './states.module.css';
 
@@ -20,16 +20,16 @@ export interface StatesPanelProps {
   readonly run: OpenRecording;
   /** The event at the playhead, or -1 before the first. */
   readonly event: number;
-  readonly kept: StatesKept;
+  readonly kept: StatesTableSpec;
 }
 
 export function StatesPanel({ run, event, kept }: StatesPanelProps) {
   const { trace } = run;
-  const until = event < 0 ? event : handlingOf(trace, event).last;
-  const now = useMemo(() => statesAt(run, until, kept), [run, until, kept]);
+  const until = event < 0 ? event : findInputRange(trace, event).last;
+  const now = useMemo(() => computeStates(run, until, kept), [run, until, kept]);
   return (
     <section className={beside['panel']} aria-label={kept.title}>
-      <h2>{findingOf(now, kept)}</h2>
+      <h2>{summarizeStates(now, kept)}</h2>
       <Machine trace={trace} kept={kept} now={now} />
       <div className={`${beside['told']} ${styles['told']}`}>
         <div className={styles['rooms']}>
@@ -38,9 +38,9 @@ export function StatesPanel({ run, event, kept }: StatesPanelProps) {
           ))}
         </div>
         <p className={styles['worked']}>
-          {kept.works.title}: <b>{lengthWords(now.worked)}</b>
+          {kept.works.title}: <b>{formatDuration(now.worked)}</b>
         </p>
-        {now.things.length > 0 && <Movers trace={trace} kept={kept} things={now.things} />}
+        {now.things.length > 0 && <ItemTable trace={trace} kept={kept} things={now.things} />}
       </div>
     </section>
   );
@@ -48,14 +48,14 @@ export function StatesPanel({ run, event, kept }: StatesPanelProps) {
 
 interface MachineProps {
   readonly trace: Trace;
-  readonly kept: StatesKept;
-  readonly now: StatesNow;
+  readonly kept: StatesTableSpec;
+  readonly now: StatesView;
 }
 
 function Machine({ trace, kept, now: { things } }: MachineProps) {
   return (
     <div className={`${beside['picture']} ${styles['picture']}`}>
-      <svg viewBox={`0 0 ${WIDE} ${TALL}`} aria-hidden>
+      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden>
         <defs>
           <marker
             id="moves"
@@ -69,11 +69,11 @@ function Machine({ trace, kept, now: { things } }: MachineProps) {
             <path className={styles['tip']} d="M0 0L8 4L0 8z" />
           </marker>
         </defs>
-        {linesOf(kept).map((line) => (
+        {layOutLines(kept).map((line) => (
           <path key={line} className={styles['move']} d={line} markerEnd="url(#moves)" />
         ))}
       </svg>
-      {boxesOf(kept).map((box) => (
+      {layOutBoxes(kept).map((box) => (
         <State
           key={box.state}
           trace={trace}
@@ -86,20 +86,20 @@ function Machine({ trace, kept, now: { things } }: MachineProps) {
 }
 
 /** Maximum number of items that fit in a box. */
-const MOST = 5;
+const MAX_ITEMS = 5;
 
 interface StateProps {
   readonly trace: Trace;
   readonly box: Box;
-  readonly things: readonly ThingNow[];
+  readonly things: readonly ItemView[];
 }
 
 function State({ trace, box, things }: StateProps) {
-  const shown = things.length > MOST ? things.slice(0, MOST - 1) : things;
+  const shown = things.length > MAX_ITEMS ? things.slice(0, MAX_ITEMS - 1) : things;
   return (
     <div
       className={styles['state']}
-      style={placeOf(box)}
+      style={toStyle(box)}
       data-taken={things.length > 0 || undefined}
     >
       <b>{box.state}</b>
@@ -126,7 +126,7 @@ function SlotRow({ slots }: { readonly slots: Slots }) {
   return (
     <div className={styles['slots']} role="group" aria-label={`${title} of ${node}`}>
       <p>
-        {title} of {node}: <b>{slotsWords(slots)}</b>
+        {title} of {node}: <b>{formatSlots(slots)}</b>
       </p>
       <ul>
         {taken.map(({ name, waits }, place) => (
@@ -145,14 +145,14 @@ function SlotRow({ slots }: { readonly slots: Slots }) {
   );
 }
 
-interface MoversProps {
+interface ItemTableProps {
   readonly trace: Trace;
-  readonly kept: StatesKept;
-  readonly things: readonly ThingNow[];
+  readonly kept: StatesTableSpec;
+  readonly things: readonly ItemView[];
 }
 
 /** Table of each item's last state change. */
-function Movers({ trace, kept, things }: MoversProps) {
+function ItemTable({ trace, kept, things }: ItemTableProps) {
   const [one, many] = kept.things;
   return (
     <table className={styles['movers']} aria-label={`States of ${many}`}>
@@ -172,7 +172,7 @@ function Movers({ trace, kept, things }: MoversProps) {
             <td>{by}</td>
             <td>
               <button type="button" {...jumpTo(trace, event)}>
-                {timeWords(at)}
+                {formatTime(at)}
               </button>
             </td>
           </tr>
@@ -183,7 +183,7 @@ function Movers({ trace, kept, things }: MoversProps) {
 }
 
 /** Uses percentages, because the diagram scales to the available space. */
-function placeOf({ x, y, width, height }: Box): CSSProperties {
-  const [left, top] = [`${(100 * x) / WIDE}%`, `${(100 * y) / TALL}%`];
-  return { left, top, width: `${(100 * width) / WIDE}%`, height: `${(100 * height) / TALL}%` };
+function toStyle({ x, y, width, height }: Box): CSSProperties {
+  const [left, top] = [`${(100 * x) / WIDTH}%`, `${(100 * y) / HEIGHT}%`];
+  return { left, top, width: `${(100 * width) / WIDTH}%`, height: `${(100 * height) / HEIGHT}%` };
 }

@@ -2,17 +2,17 @@
  * Data for the states panel at one moment: each item's state and the node that set it, the occupied
  * slots, and the total work time so far.
  */
-import { stated } from '../../../../sim-core/checkers/stated.ts';
-import type { SlotsKept, StatesKept } from '../../../../sim-core/trace/guide.ts';
+import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import type { SlotsSpec, StatesTableSpec } from '../../../../sim-core/trace/guide.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
-import { keepersOf } from '../../../session/tabs.ts';
-import { waitForAt } from '../../../survey/wait-graph.ts';
-import { fieldsOf } from '../../../words/words.ts';
+import { findStorageLanes } from '../../../session/tabs.ts';
+import { buildWaitGraph } from '../../../survey/wait-graph.ts';
+import { getFields } from '../../../words/format-data.ts';
 import { storeFacts } from '../../../survey/store-facts.ts';
 
 /** All times in this file are in microseconds. */
-export interface ThingNow {
+export interface ItemView {
   readonly name: string;
   readonly state: string;
   /** The node whose request set the state. */
@@ -36,56 +36,62 @@ interface Slot {
   readonly waits: boolean;
 }
 
-export interface StatesNow {
-  readonly things: readonly ThingNow[];
+export interface StatesView {
+  readonly things: readonly ItemView[];
   readonly slots: readonly Slots[];
   readonly worked: number;
 }
 
 /** @param until the last event to include, or -1 before the first */
-export function statesAt(
+export function computeStates(
   { trace, momentAt }: Pick<OpenRecording, 'trace' | 'momentAt'>,
   until: number,
-  kept: StatesKept,
-): StatesNow {
-  const { pendingRequests, currentCalls } = waitForAt(trace, until);
+  kept: StatesTableSpec,
+): StatesView {
+  const { pendingRequests, currentCalls } = buildWaitGraph(trace, until);
   const calls = currentCalls.filter(({ isDone }) => !isDone);
   const waiting = new Set([...pendingRequests, ...calls].map(({ by }) => by));
   const { nodes } = momentAt(until);
   const slots = kept.slots.flatMap((one) =>
-    keepersOf(trace, one.part).flatMap((lane): Slots[] => {
+    findStorageLanes(trace, one.part).flatMap((lane): Slots[] => {
       const node = nodes[lane];
       const part = node?.state?.parts.find(({ name }) => name === one.part);
-      return node && part && !node.down ? [slotsIn(fieldsOf(part.context), one, node.name)] : [];
+      return node && part && !node.down ? [readSlots(getFields(part.context), one, node.name)] : [];
     }),
   );
-  const marked = slots.map((one) => ({ ...one, taken: one.taken.map(waitingIn(one, waiting)) }));
+  const marked = slots.map((one) => ({ ...one, taken: one.taken.map(markWaiting(one, waiting)) }));
   return {
-    things: thingsAt(trace, until, kept),
+    things: listItems(trace, until, kept),
     slots: marked,
     worked: worked(trace, until, kept),
   };
 }
 
-function thingsAt(trace: Trace, until: number, { key: end }: StatesKept): readonly ThingNow[] {
-  const things = new Map<string, ThingNow>();
+function listItems(
+  trace: Trace,
+  until: number,
+  { key: end }: StatesTableSpec,
+): readonly ItemView[] {
+  const items = new Map<string, ItemView>();
   for (const fact of storeFacts(trace)) {
     if (fact.index > until) break;
-    const { key, value } = stated(fact, 'committed') ?? { key: '' };
+    const { key, value } = readFact(fact, 'committed') ?? { key: '' };
     if (!key.endsWith(end)) continue;
     const name = key.slice(0, -end.length);
     // `A:12` is A's twelfth request. A change within one process has no request.
     const by = fact.request.split(':')[0] || fact.node;
-    if (typeof value !== 'string') things.delete(name);
-    else things.set(name, { name, state: value, by, event: fact.index, at: fact.at });
+    if (typeof value !== 'string') items.delete(name);
+    else items.set(name, { name, state: value, by, event: fact.index, at: fact.at });
   }
-  return [...things.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  return [...items.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-function slotsIn(fields: ReturnType<typeof fieldsOf>, kept: SlotsKept, node: string): Slots {
+function readSlots(fields: ReturnType<typeof getFields>, kept: SlotsSpec, node: string): Slots {
   const names = (field: string): readonly string[] => {
     const held = fields[field];
-    return Array.isArray(held) ? held.map((one) => nameOf(fieldsOf(one)[kept.name], node)) : [];
+    return Array.isArray(held)
+      ? held.map((one) => shortenName(getFields(one)[kept.name], node))
+      : [];
   };
   return {
     node,
@@ -97,20 +103,20 @@ function slotsIn(fields: ReturnType<typeof fieldsOf>, kept: SlotsKept, node: str
 }
 
 /** In the slots of node A, shortens `A: Q1` to `Q1`. */
-function nameOf(held: unknown, node: string): string {
+function shortenName(held: unknown, node: string): string {
   const name = typeof held === 'string' ? held : '';
   return name.startsWith(`${node}: `) ? name.slice(node.length + 2) : name;
 }
 
-function waitingIn({ node }: Slots, waiting: ReadonlySet<string>) {
+function markWaiting({ node }: Slots, waiting: ReadonlySet<string>) {
   return (slot: Slot): Slot => {
     return { ...slot, waits: waiting.has(slot.name) || waiting.has(`${node}: ${slot.name}`) };
   };
 }
 
 /** Returns the total duration of all operations, including running ones. */
-function worked(trace: Trace, until: number, { works }: StatesKept): number {
-  const lanes = new Set(keepersOf(trace, works.part));
+function worked(trace: Trace, until: number, { works }: StatesTableSpec): number {
+  const lanes = new Set(findStorageLanes(trace, works.part));
   const begun = new Map<string, number>();
   let total = 0;
   for (let event = 0; event <= until; event++) {

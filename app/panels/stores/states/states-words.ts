@@ -1,9 +1,9 @@
 /** Text for the states panel. */
-import type { StatesKept } from '../../../../sim-core/trace/guide.ts';
-import type { Slots, StatesNow } from './states-at.ts';
+import type { StatesTableSpec } from '../../../../sim-core/trace/guide.ts';
+import type { Slots, StatesView } from './states-at.ts';
 
 /** Returns the diagram's title. */
-export function findingOf({ things, slots }: StatesNow, kept: StatesKept): string {
+export function summarizeStates({ things, slots }: StatesView, kept: StatesTableSpec): string {
   const [, many] = kept.things;
   const stuck = slots.find(isStuck);
   if (stuck) return `All ${stuck.title.toLowerCase()} are held by blocked ${many}`;
@@ -28,7 +28,7 @@ function isStuck({ size, taken, waiting }: Slots): boolean {
 }
 
 /** "2 of 2 taken, D waits" */
-export function slotsWords({ size, taken, waiting }: Slots): string {
+export function formatSlots({ size, taken, waiting }: Slots): string {
   const [first] = waiting;
   const queue = waiting.length === 1 ? `, ${first} waits` : `, ${waiting.length} wait`;
   return `${taken.length} of ${size} taken${waiting.length === 0 ? '' : queue}`;

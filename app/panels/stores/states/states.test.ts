@@ -3,31 +3,31 @@ import { describe, expect, it } from 'vitest';
 import { FAMILY } from '../../../../scenarios/queries/family.ts';
 import { TRANSITIONS } from '../../../../sim-core/protocols/flowkit/query-state.ts';
 import type { OpenRun } from '../../../run/open-run.ts';
-import { handlingOf } from '../../../survey/changes.ts';
+import { findInputRange } from '../../../survey/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
-import { boxesOf, linesOf, TALL, WIDE } from './lay-out.ts';
-import { statesAt } from './states-at.ts';
-import { findingOf, slotsWords } from './states-words.ts';
+import { layOutBoxes, layOutLines, HEIGHT, WIDTH } from './layout.ts';
+import { computeStates } from './states-at.ts';
+import { summarizeStates, formatSlots } from './states-words.ts';
 
 const KEPT = FAMILY.guide.keeps?.find(({ shape }) => shape === 'states');
 const STUCK = sampleRun({ scenario: 'queries/pool-deadlock', variant: 'any-order', seed: 1 });
 
 function at(run: OpenRun, event = run.trace.length - 1) {
-  return statesAt(run, event, KEPT);
+  return computeStates(run, event, KEPT);
 }
 
 it('draws FlowKit’s transitions, except those of a failed reset', () => {
-  const real = Object.values(TRANSITIONS).flatMap((ways) => Object.entries(ways));
-  const usual = real.filter((ends) => !ends.includes('reset_failed'));
-  expect(KEPT.moves.toSorted()).toEqual(usual.toSorted());
-  expect(linesOf(KEPT)).toHaveLength(usual.length);
+  const real = Object.values(TRANSITIONS).flatMap((targets) => Object.entries(targets));
+  const drawn = real.filter((ends) => !ends.includes('reset_failed'));
+  expect(KEPT.moves.toSorted()).toEqual(drawn.toSorted());
+  expect(layOutLines(KEPT)).toHaveLength(drawn.length);
 });
 
 it('fits every state in the diagram without overlap', () => {
-  const boxes = boxesOf(KEPT);
+  const boxes = layOutBoxes(KEPT);
   expect(boxes.map(({ state }) => state)).toEqual(KEPT.rows.flat());
   for (const { x, y, width, height } of boxes) {
-    expect(x >= 0 && y >= 0 && x + width <= WIDE && y + height <= TALL).toBe(true);
+    expect(x >= 0 && y >= 0 && x + width <= WIDTH && y + height <= HEIGHT).toBe(true);
     const on = boxes.filter((one) => {
       return Math.abs(one.x - x) < width && Math.abs(one.y - y) < height;
     });
@@ -38,7 +38,7 @@ it('fits every state in the diagram without overlap', () => {
 it('narrates a pool deadlock in its titles', () => {
   const { trace } = STUCK;
   const titles = Array.from({ length: trace.length }, (_, event) => {
-    return findingOf(at(STUCK, handlingOf(trace, event).last), KEPT);
+    return summarizeStates(at(STUCK, findInputRange(trace, event).last), KEPT);
   });
   expect(titles.filter((title, place) => title !== titles[place - 1])).toMatchInlineSnapshot(`
     [
@@ -55,7 +55,7 @@ it('narrates a pool deadlock in its titles', () => {
 
 it('shows the blocked slot holders and an idle database', () => {
   const { slots, things, worked } = at(STUCK);
-  expect(slots.map((one) => `${one.title}: ${slotsWords(one)}`)).toEqual([
+  expect(slots.map((one) => `${one.title}: ${formatSlots(one)}`)).toEqual([
     'Threads: 2 of 2 taken, D waits',
     'Database connections: 0 of 6 taken',
   ]);

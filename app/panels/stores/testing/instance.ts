@@ -6,9 +6,9 @@ import type { ScriptedFault } from '../../../../sim-core/kernel/script.ts';
 import { fluxClient, fluxInstance } from '../../../../sim-core/protocols/flux/index.ts';
 import { kvsModules, type KvsOptions } from '../../../../sim-core/protocols/kvs/index.ts';
 import { programPart } from '../../../../sim-core/protocols/program/index.ts';
-import { watch } from '../../../../sim-core/testing/tiny.ts';
+import { runTiny } from '../../../../sim-core/testing/tiny.ts';
 import { openMoments } from '../../../../sim-core/trace/moment.ts';
-import { spansOf } from '../../../../sim-core/trace/spans.ts';
+import { computeSpans } from '../../../../sim-core/trace/spans.ts';
 
 export interface KvsInstance {
   readonly size: number;
@@ -21,7 +21,7 @@ export interface KvsInstance {
 export type TimedCalls = Readonly<Record<number, PartCall>>;
 
 export function kvsRun({ size, options = {}, clients, script = [] }: KvsInstance) {
-  const { trace } = watch({
+  const { trace } = runTiny({
     nodes: [
       ...fluxInstance({ size, modules: (rank) => kvsModules(rank, options) }),
       ...Object.entries(clients).map(([name, [rank, calls]]) =>
@@ -34,7 +34,7 @@ export function kvsRun({ size, options = {}, clients, script = [] }: KvsInstance
     },
     script,
   });
-  const momentAt = openMoments(trace, spansOf(trace));
+  const momentAt = openMoments(trace, computeSpans(trace));
   /** Returns the last event up to a time in milliseconds, or the run's last event. */
   const by = (time?: number) => trace.lastBefore(time === undefined ? trace.ends : ms(time));
   return { trace, momentAt, by };

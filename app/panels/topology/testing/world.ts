@@ -2,22 +2,22 @@
 import type { RunSpec } from '../../../../sim-core/run/spec.ts';
 import type { OpenRun } from '../../../run/open-run.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
-import { layOutNodes, shapeFor, type StageSize } from '../layout.ts';
+import { layOutNodes, chooseShape, type StageSize } from '../layout.ts';
 import type { Stage } from '../scene.ts';
-import { talkOf } from '../talk.ts';
+import { getCommunication } from '../communication.ts';
 
 const ROOM: StageSize = { width: 600, height: 480 };
 
 export function worldAt({ trace, spans, momentAt }: OpenRun, event: number): Stage {
-  const talk = talkOf(trace, spans);
-  const layout = layOutNodes(trace.nodes, talk, shapeFor(trace.nodes, talk), ROOM);
+  const talk = getCommunication(trace, spans);
+  const layout = layOutNodes(trace.nodes, talk, chooseShape(trace.nodes, talk), ROOM);
   return { trace, spans, talk, layout, moment: momentAt(event), event };
 }
 
 const runs = new Map<string, OpenRun>();
 
 /** Returns a cached sample run of a lesson. */
-export function runOf(scenario: string, variant: string, change: Partial<RunSpec> = {}): OpenRun {
+export function getRun(scenario: string, variant: string, change: Partial<RunSpec> = {}): OpenRun {
   const key = JSON.stringify([scenario, variant, change]);
   const run = runs.get(key) ?? sampleRun({ scenario, variant, ...change });
   runs.set(key, run);

@@ -10,11 +10,11 @@
 import { fillBox, strokeBox, type Brush } from '../../../canvas/brush.ts';
 import type { Point } from '../../../canvas/geometry.ts';
 import type { Palette } from '../../../canvas/palette.ts';
-import { leasesOf } from '../../../survey/logs/leases.ts';
+import { getLeases } from '../../../survey/logs/leases.ts';
 import type { Drawing } from '../../sheet/drawing.ts';
 import { boxPath, type LegendEntry } from '../../sheet/legend-entry.ts';
-import { longestIn } from '../bands.ts';
-import { stripAt, stripUnder, writeStrips, type Strip } from './strip.ts';
+import { findVisibleIntervals } from '../bands.ts';
+import { findStripEvent, layOutStrip, paintStripLabels, type Strip } from './strip.ts';
 
 interface Leases {
   readonly leases: readonly Strip[];
@@ -22,10 +22,10 @@ interface Leases {
 
 export const leases = {
   layOut(drawing: Drawing): readonly Strip[] {
-    const { leases: all, intervals } = leasesOf(drawing.traceIndex);
-    return longestIn(drawing, intervals).flatMap((number) => {
+    const { leases: all, intervals } = getLeases(drawing.traceIndex);
+    return findVisibleIntervals(drawing, intervals).flatMap((number) => {
       const lease = all[number];
-      return lease ? (stripUnder(drawing, lease, [lease.name]) ?? []) : [];
+      return lease ? (layOutStrip(drawing, lease, [lease.name]) ?? []) : [];
     });
   },
 
@@ -37,9 +37,9 @@ export const leases = {
   },
 
   paintWords: (brush: Brush, scene: Leases, palette: Palette) =>
-    writeStrips(brush, scene.leases, palette),
+    paintStripLabels(brush, scene.leases, palette),
 
-  eventAt: (scene: Leases, point: Point) => stripAt(scene.leases, point),
+  eventAt: (scene: Leases, point: Point) => findStripEvent(scene.leases, point),
 
   legend: [
     {
@@ -47,7 +47,7 @@ export const leases = {
       label: 'holds a lease',
       swatch: [{ path: boxPath(1, 4, [24, 6], 2), color: 'accent', fill: 'accentSoft' }],
       isPresent: ({ leases: marks }) => marks.length > 0,
-      findEvents: (survey) => leasesOf(survey).leases.map(({ event }) => event),
+      findEvents: (traceIndex) => getLeases(traceIndex).leases.map(({ event }) => event),
     },
   ] satisfies readonly LegendEntry<Leases>[],
 };

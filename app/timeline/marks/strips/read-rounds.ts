@@ -8,10 +8,10 @@
 import { fillBox, strokeBox, type Brush } from '../../../canvas/brush.ts';
 import type { Point } from '../../../canvas/geometry.ts';
 import type { Palette } from '../../../canvas/palette.ts';
-import { readRoundsOf } from '../../../survey/logs/read-rounds.ts';
+import { getReadRounds } from '../../../survey/logs/read-rounds.ts';
 import type { Drawing } from '../../sheet/drawing.ts';
 import { boxPath, type LegendEntry } from '../../sheet/legend-entry.ts';
-import { stripAt, stripUnder, writeStrips, type Strip } from './strip.ts';
+import { findStripEvent, layOutStrip, paintStripLabels, type Strip } from './strip.ts';
 
 export interface ReadRoundMark extends Strip {
   readonly isAcknowledged: boolean;
@@ -22,19 +22,21 @@ interface ReadRounds {
 }
 
 /** Maximum number of rounds. The longest are kept. */
-const MOST = 200;
+const MAX_MARKS = 200;
 
 export const readRounds = {
   layOut(drawing: Drawing): readonly ReadRoundMark[] {
-    const { rounds, intervals } = readRoundsOf(drawing.traceIndex);
-    return intervals.longest({ ...drawing.plot.visible, minLength: 0 }, MOST).flatMap((number) => {
-      const { round, isAcknowledged, ...stretch } = rounds[number]!;
-      const name = `round ${round}`;
-      const isGivenUp = !isAcknowledged && stretch.until < drawing.traceIndex.trace.ends;
-      const names = isGivenUp ? [`${name}: no majority`, name] : [name];
-      const strip = stripUnder(drawing, stretch, names);
-      return strip ? { ...strip, isAcknowledged } : [];
-    });
+    const { rounds, intervals } = getReadRounds(drawing.traceIndex);
+    return intervals
+      .longest({ ...drawing.plot.visible, minLength: 0 }, MAX_MARKS)
+      .flatMap((number) => {
+        const { round, isAcknowledged, ...interval } = rounds[number]!;
+        const name = `round ${round}`;
+        const isAbandoned = !isAcknowledged && interval.until < drawing.traceIndex.trace.ends;
+        const names = isAbandoned ? [`${name}: no majority`, name] : [name];
+        const strip = layOutStrip(drawing, interval, names);
+        return strip ? { ...strip, isAcknowledged } : [];
+      });
   },
 
   paint(brush: Brush, { readRounds: marks }: ReadRounds, palette: Palette): void {
@@ -46,25 +48,25 @@ export const readRounds = {
   },
 
   paintWords: (brush: Brush, scene: ReadRounds, palette: Palette) =>
-    writeStrips(brush, scene.readRounds, palette),
+    paintStripLabels(brush, scene.readRounds, palette),
 
-  eventAt: (scene: ReadRounds, point: Point) => stripAt(scene.readRounds, point),
+  eventAt: (scene: ReadRounds, point: Point) => findStripEvent(scene.readRounds, point),
 
-  legend: [entry(true), entry(false)],
+  legend: [legendEntry(true), legendEntry(false)],
 };
 
-function entry(isAcknowledged: boolean): LegendEntry<ReadRounds> {
-  const look = isAcknowledged ? ({ fill: 'accent' } as const) : { dash: '3 2' };
-  const isSuch = (round: { readonly isAcknowledged: boolean }) =>
+function legendEntry(isAcknowledged: boolean): LegendEntry<ReadRounds> {
+  const style = isAcknowledged ? ({ fill: 'accent' } as const) : { dash: '3 2' };
+  const matches = (round: { readonly isAcknowledged: boolean }) =>
     round.isAcknowledged === isAcknowledged;
   return {
     kind: isAcknowledged ? 'round' : 'unanswered',
     label: `read round: ${isAcknowledged ? 'a' : 'no'} majority replies`,
-    swatch: [{ path: boxPath(1, 4, [24, 6], 2), color: 'accent', ...look }],
-    isPresent: (scene) => scene.readRounds.some(isSuch),
-    findEvents: (survey) =>
-      readRoundsOf(survey)
-        .rounds.filter(isSuch)
+    swatch: [{ path: boxPath(1, 4, [24, 6], 2), color: 'accent', ...style }],
+    isPresent: (scene) => scene.readRounds.some(matches),
+    findEvents: (traceIndex) =>
+      getReadRounds(traceIndex)
+        .rounds.filter(matches)
         .map(({ event }) => event),
   };
 }

@@ -12,9 +12,9 @@ import { redis } from '../../redis/index.ts';
 import { startsWork } from '../http.ts';
 import { withDependencies, type Queries } from '../queries.ts';
 import type { Action } from './api-request.ts';
-import { look, move, stateIn, submit, type Result } from './calls.ts';
+import { readState, sendEvent, parseState, submit, type Result } from './calls.ts';
 
-export interface Acting {
+export interface ActionOptions {
   /** True if a failed query is rerun like a cancelled one. False in FlowKit. */
   readonly retriesFailed: boolean;
   readonly queries: Queries;
@@ -30,7 +30,7 @@ type Memory = {
   readonly left: readonly string[];
 };
 
-const NOTHING: Memory = {
+const INITIAL_MEMORY: Memory = {
   key: '',
   action: 'poll_query',
   query: '',
@@ -44,20 +44,20 @@ function lookUpKey({ query }: Memory): string {
   return `lookup ${query}`;
 }
 
-export function action({ retriesFailed, queries }: Acting): Part {
+export function action({ retriesFailed, queries }: ActionOptions): Part {
   const toStore = ({ query }: Memory) => ({ left: withDependencies(queries, query) });
   const first = ({ left }: Memory): string => left[0] ?? '';
   const hasMore = ({ left }: Memory): boolean => left.length > 1;
-  const onwards = ({ left }: Memory) => ({ left: left.slice(1) });
+  const advance = ({ left }: Memory) => ({ left: left.slice(1) });
   const isRun = ({ action }: Memory) => action === 'run_query';
   const isMissing = (_memory: Memory, { value }: Result) => value === null;
-  const isToReset = (memory: Memory, result: Result) =>
+  const shouldReset = (memory: Memory, result: Result) =>
     isRun(memory) &&
-    (stateIn(result) === 'cancelled' || (retriesFailed && stateIn(result) === 'errored'));
-  const isToStart = (memory: Memory, result: Result) =>
-    isRun(memory) && startsWork(stateIn(result));
+    (parseState(result) === 'cancelled' || (retriesFailed && parseState(result) === 'errored'));
+  const shouldStart = (memory: Memory, result: Result) =>
+    isRun(memory) && startsWork(parseState(result));
   const part = programPart<Memory, Result>({
-    memory: NOTHING,
+    memory: INITIAL_MEMORY,
     begins: 'lookingUp',
     timers: {},
     states: {
@@ -68,32 +68,32 @@ export function action({ retriesFailed, queries }: Acting): Part {
           learns: toStore,
           go: 'queueing',
         },
-        { if: isMissing, asks: (memory) => acted(memory, 'awol'), go: 'over' },
+        { if: isMissing, asks: (memory) => reportState(memory, 'awol'), go: 'over' },
         'reading',
       ),
       reading: asks(
-        ({ query }) => look(query),
-        { if: isToReset, go: 'resetting' },
-        { if: isToStart, learns: toStore, go: 'queueing' },
-        { asks: (memory, result) => acted(memory, stateIn(result)), go: 'over' },
+        ({ query }) => readState(query),
+        { if: shouldReset, go: 'resetting' },
+        { if: shouldStart, learns: toStore, go: 'queueing' },
+        { asks: (memory, result) => reportState(memory, parseState(result)), go: 'over' },
       ),
-      resetting: asks<Memory, Result>(({ query }) => move('reset', query), 'finishingReset'),
-      finishingReset: asks<Memory, Result>(({ query }) => move('finish_resetting', query), {
+      resetting: asks<Memory, Result>(({ query }) => sendEvent('reset', query), 'finishingReset'),
+      finishingReset: asks<Memory, Result>(({ query }) => sendEvent('finish_resetting', query), {
         learns: toStore,
         go: 'queueing',
       }),
       // Dependencies are queued first.
-      queueing: asks<Memory, Result>((memory) => move('queue', first(memory)), 'submitting'),
+      queueing: asks<Memory, Result>((memory) => sendEvent('queue', first(memory)), 'submitting'),
       submitting: asks<Memory, Result>(
         (memory) => submit(first(memory)),
-        { if: hasMore, learns: onwards, go: 'queueing' },
+        { if: hasMore, learns: advance, go: 'queueing' },
         'entering',
       ),
       // The lookup entry is written last, so an identical request that arrives earlier gets its own
       // job.
       entering: asks<Memory, Result>(
         (memory) => redis({ type: 'SET', key: lookUpKey(memory), value: memory.query }),
-        { asks: (memory) => acted(memory, 'queued'), go: 'over' },
+        { asks: (memory) => reportState(memory, 'queued'), go: 'over' },
       ),
       over: {},
     },
@@ -101,6 +101,6 @@ export function action({ retriesFailed, queries }: Acting): Part {
   return { ...part, name: 'action', instances: true };
 }
 
-function acted({ key, envelope, about }: Memory, state: string): PartCall {
+function reportState({ key, envelope, about }: Memory, state: string): PartCall {
   return { part: 'server', type: 'acted', payload: { key, envelope, about, state } };
 }

@@ -13,7 +13,7 @@ import type { Part } from '../../../kernel/part.ts';
 import { programPart, type ProgramState } from '../../program/index.ts';
 import { callSocket, recvFrom, sendTo, type Received, type Sent } from '../../zeromq/index.ts';
 import type { Endpoint } from '../http.machine.ts';
-import { getAnswer, pollAnswer, RUN_ANSWER, type Known } from '../http.ts';
+import { getStatus, pollStatus, RUN_STATUS, type ReportedState } from '../http.ts';
 
 /** The names of FlowMachine's actions. */
 export type Action = 'run_query' | 'poll_query' | 'get_query_params' | 'get_sql_for_query_result';
@@ -27,7 +27,7 @@ type Memory = {
   readonly isAllowed: boolean;
 };
 
-const NOTHING: Memory = {
+const INITIAL_MEMORY: Memory = {
   key: '',
   endpoint: 'POST run',
   query: '',
@@ -37,8 +37,8 @@ const NOTHING: Memory = {
 };
 
 /** Permission to see a result depends on the query's parameters, so they are fetched first. */
-function needsLeave({ endpoint, isAllowed }: Memory, received: Received | Sent): boolean {
-  const isKnown = received.type === 'received' && stateIn(received) !== 'awol';
+function needsPermission({ endpoint, isAllowed }: Memory, received: Received | Sent): boolean {
+  const isKnown = received.type === 'received' && readState(received) !== 'awol';
   return endpoint !== 'POST run' && !isAllowed && isKnown;
 }
 
@@ -48,18 +48,18 @@ export function apiRequest(patience: Range | null): Part {
     asks: ({ key }) => recvFrom(`req#${key}`),
     on: {
       received: [
-        { if: needsLeave, learns: () => ({ isAllowed: true }), go: 'asking' },
-        { go: 'answered', asks: answer },
+        { if: needsPermission, learns: () => ({ isAllowed: true }), go: 'asking' },
+        { go: 'answered', asks: respond },
       ],
     },
     ...(patience ? { waits: { patience: 'renewing' } } : {}),
   };
   const part = programPart<Memory, Received | Sent>({
-    memory: NOTHING,
+    memory: INITIAL_MEMORY,
     begins: 'asking',
     timers: patience ? { patience } : {},
     states: {
-      asking: { asks: ask, on: { sent: 'waiting' } },
+      asking: { asks: sendAction, on: { sent: 'waiting' } },
       waiting,
       ...(patience
         ? {
@@ -67,7 +67,7 @@ export function apiRequest(patience: Range | null): Part {
               asks: [
                 ({ key }: Memory) => callSocket(`req#${key}`, 'close'),
                 ({ key }: Memory) => callSocket(`req#${key}`, 'open'),
-                ask,
+                sendAction,
               ],
               on: { sent: 'waiting' },
             },
@@ -85,23 +85,23 @@ const ACTIONS: Readonly<Record<Endpoint, Action>> = {
   'GET get': 'get_sql_for_query_result',
 };
 
-function ask({ key, endpoint, query, isAllowed, about }: Memory): PartCall {
+function sendAction({ key, endpoint, query, isAllowed, about }: Memory): PartCall {
   const as = endpoint === 'POST run' || isAllowed ? ACTIONS[endpoint] : 'get_query_params';
   return sendTo(`req#${key}`, { as, body: { query }, about });
 }
 
 /** Returns the query state in FlowMachine's reply, or `awol` for an unknown query. */
-function stateIn({ body }: Received): Known {
-  return (body as { readonly state: Known }).state;
+function readState({ body }: Received): ReportedState {
+  return (body as { readonly state: ReportedState }).state;
 }
 
-function answer({ key, endpoint, to, about }: Memory, received: Received): PartCall {
-  const state = stateIn(received);
+function respond({ key, endpoint, to, about }: Memory, received: Received): PartCall {
+  const state = readState(received);
   const status =
     endpoint === 'POST run'
-      ? RUN_ANSWER
+      ? RUN_STATUS
       : endpoint === 'GET poll'
-        ? pollAnswer(state)
-        : getAnswer(state);
+        ? pollStatus(state)
+        : getStatus(state);
   return { part: 'api', type: 'answer', payload: { key, status, to, about } };
 }

@@ -23,17 +23,17 @@ export function broker(patience: Range): Part {
     states: {
       reading: {
         asks: () => recvFrom('router'),
-        on: { received: { learns: taken, go: 'handingOut' } },
+        on: { received: { learns: storeMessage, go: 'handingOut' } },
       },
-      handingOut: { asks: handOut, on: { sent: 'waiting' } },
+      handingOut: { asks: deliver, on: { sent: 'waiting' } },
       waiting: {
         asks: () => recvFrom('req'),
-        on: { received: { asks: passBack, go: 'reading' } },
+        on: { received: { asks: forwardReply, go: 'reading' } },
         waits: { patience: 'renewing' },
       },
       // A late reply on the old socket is dropped.
       renewing: {
-        asks: [() => callSocket('req', 'close'), () => callSocket('req', 'open'), handOut],
+        asks: [() => callSocket('req', 'close'), () => callSocket('req', 'open'), deliver],
         on: { sent: 'waiting' },
       },
     },
@@ -41,14 +41,14 @@ export function broker(patience: Range): Part {
   return { ...part, name: 'broker' };
 }
 
-function taken(_memory: Memory, { as, body, envelope, about }: Received): Memory {
+function storeMessage(_memory: Memory, { as, body, envelope, about }: Received): Memory {
   return { message: { as, body, envelope, about } };
 }
 
-function handOut({ message: { as, body, about } }: Memory): PartCall {
+function deliver({ message: { as, body, about } }: Memory): PartCall {
   return sendTo('req', { as, body, about });
 }
 
-function passBack({ message: { envelope, about } }: Memory, { as, body }: Received): PartCall {
+function forwardReply({ message: { envelope, about } }: Memory, { as, body }: Received): PartCall {
   return sendTo('router', { as, body, envelope, about });
 }

@@ -4,21 +4,21 @@
 import { execute } from '../../postgres/index.ts';
 import { asks, type Path } from '../../program/index.ts';
 import { redis } from '../../redis/index.ts';
-import { hasFailed, hasMoved, move, type Result } from './calls.ts';
+import { hasFailed, wasAccepted, sendEvent, type Result } from './calls.ts';
 import type { Memory, States } from './user.ts';
 
 /**
  * Clears a result. The caller whose `reset` is accepted owns the query until it has dropped the
  * table.
  */
-export function clearing(
+export function clearStates(
   name: string,
-  queryOf: (memory: Memory) => string,
+  getQueryName: (memory: Memory) => string,
   done: readonly Path<Memory, Result>[],
 ): States {
-  const share = (memory: Memory) => {
+  const resource = (memory: Memory) => {
     return {
-      resource: `query ${queryOf(memory)}`,
+      resource: `query ${getQueryName(memory)}`,
       mode: 'exclusive',
       by: name,
       in: 'Redis',
@@ -26,55 +26,55 @@ export function clearing(
   };
   return {
     claimingReset: asks(
-      (memory) => move('reset', queryOf(memory)),
+      (memory) => sendEvent('reset', getQueryName(memory)),
       {
-        if: hasMoved,
-        states: (memory: Memory) => ({ fact: 'holds', ...share(memory) }) as const,
+        if: wasAccepted,
+        states: (memory: Memory) => ({ fact: 'holds', ...resource(memory) }) as const,
         go: 'dropping',
       },
       ...done,
     ),
     dropping: asks<Memory, Result>(
-      (memory) => execute(name, { type: 'DROP TABLE', table: queryOf(memory) }),
+      (memory) => execute(name, { type: 'DROP TABLE', table: getQueryName(memory) }),
       { if: hasFailed, go: 'done' },
       'forgetting',
     ),
     // Deletes the cache record too. Otherwise the query could not be stored again.
     forgetting: asks<Memory, Result>(
-      (memory) => execute(name, { type: 'DELETE', row: `cached ${queryOf(memory)}` }),
+      (memory) => execute(name, { type: 'DELETE', row: `cached ${getQueryName(memory)}` }),
       'letting',
     ),
     letting: asks<Memory, Result>(
-      (memory) => move('finish_resetting', queryOf(memory)),
-      ...done.map((way) => ({
-        ...way,
-        states: (memory: Memory) => ({ fact: 'releases', ...share(memory) }) as const,
+      (memory) => sendEvent('finish_resetting', getQueryName(memory)),
+      ...done.map((path) => ({
+        ...path,
+        states: (memory: Memory) => ({ fact: 'releases', ...resource(memory) }) as const,
       })),
     ),
   };
 }
 
 /** `redis_resync`: for each existing table, replays the events that lead to `completed`. */
-export function resyncing(
+export function resyncStates(
   name: string,
   all: readonly string[],
   done: readonly Path<Memory, Result>[],
 ): States {
   const first = ({ left }: Memory) => left[0] ?? '';
-  const onwards = ({ left }: Memory) => ({ left: left.slice(1) });
+  const advance = ({ left }: Memory) => ({ left: left.slice(1) });
   const isLast = ({ left }: Memory) => left.length < 2;
   const isMissing = (_memory: Memory, { value }: Result) => value !== true;
   const isLastMissing = (memory: Memory, result: Result) =>
     isLast(memory) && isMissing(memory, result);
-  const next = { learns: onwards, go: 'isItThere' };
-  const ends = done.map((way) => ({
-    ...way,
-    if: (memory: Memory, result: Result) => isLast(memory) && (way.if?.(memory, result) ?? true),
+  const next = { learns: advance, go: 'isItThere' };
+  const ends = done.map((path) => ({
+    ...path,
+    if: (memory: Memory, result: Result) => isLast(memory) && (path.if?.(memory, result) ?? true),
   }));
-  const endsMissing = done.map((way) => ({
-    ...way,
+  const endsMissing = done.map((path) => ({
+    ...path,
     if: (memory: Memory, result: Result) =>
-      isLastMissing(memory, result) && (way.if?.(memory, result) ?? true),
+      isLastMissing(memory, result) && (path.if?.(memory, result) ?? true),
   }));
   return {
     tidying: asks(() => redis({ type: 'EVAL', script: 'tidy', keys: all, args: [] }), ...done),
@@ -89,13 +89,17 @@ export function resyncing(
       'enteringQueue',
     ),
     enteringQueue: asks<Memory, Result>(
-      (memory) => move('queue', first(memory)),
+      (memory) => sendEvent('queue', first(memory)),
       'enteringExecute',
     ),
     enteringExecute: asks<Memory, Result>(
-      (memory) => move('execute', first(memory)),
+      (memory) => sendEvent('execute', first(memory)),
       'enteringFinish',
     ),
-    enteringFinish: asks<Memory, Result>((memory) => move('finish', first(memory)), ...ends, next),
+    enteringFinish: asks<Memory, Result>(
+      (memory) => sendEvent('finish', first(memory)),
+      ...ends,
+      next,
+    ),
   };
 }

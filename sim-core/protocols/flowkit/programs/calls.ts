@@ -3,7 +3,7 @@ import type { PartCall, Payload } from '../../../kernel/effects.ts';
 import type { Json } from '../../../base/json.ts';
 import { redis } from '../../redis/index.ts';
 import type { QueryEvent, QueryState } from '../query-state.ts';
-import type { Moved } from '../scripts.ts';
+import type { EventResult } from '../scripts.ts';
 
 /** Result of a call to Redis, the database or the pool. */
 export interface Result {
@@ -16,7 +16,7 @@ export interface Result {
  * @param number the caller's execution number, omitted if executions are not numbered
  * @param lease the lease that `execute` takes, in milliseconds, or null for no expiry
  */
-export function move(
+export function sendEvent(
   event: QueryEvent,
   query: string,
   number = '',
@@ -27,7 +27,7 @@ export function move(
 }
 
 /** Creates a machine object and reads the state. */
-export function look(query: string): PartCall {
+export function readState(query: string): PartCall {
   return redis({ type: 'EVAL', script: 'look', keys: [query], args: [] });
 }
 
@@ -36,15 +36,15 @@ export function submit(query: string, given: Payload = {}): PartCall {
   return { part: 'pool', type: 'submit', payload: { query, given } };
 }
 
-export function hasMoved(_memory: unknown, { value }: Result): boolean {
+export function wasAccepted(_memory: unknown, { value }: Result): boolean {
   return Array.isArray(value) && value[1] === 'accepted';
 }
 
-export function numberIn({ value }: Result): string {
-  return String((value as unknown as Moved)[2] ?? '');
+export function parseNumber({ value }: Result): string {
+  return String((value as unknown as EventResult)[2] ?? '');
 }
 
-export function stateIn({ value }: Result): QueryState {
+export function parseState({ value }: Result): QueryState {
   return (Array.isArray(value) ? value[0] : (value ?? 'known')) as QueryState;
 }
 

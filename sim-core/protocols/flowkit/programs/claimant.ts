@@ -16,7 +16,7 @@ import { redis } from '../../redis/index.ts';
 import type { Query } from '../queries.ts';
 import { hasFailed, type Result } from './calls.ts';
 
-export interface Claiming {
+export interface ClaimantOptions {
   readonly query: string;
   readonly takes: Query['takes'];
   /** The kind of lock, or null for none. */
@@ -26,7 +26,7 @@ export interface Claiming {
 }
 
 /** `rest` is the delay before starting. `poll` is the polling interval while the key is taken. */
-export type ClaimingPace = Readonly<Record<'rest' | 'poll', Range>>;
+export type ClaimantTiming = Readonly<Record<'rest' | 'poll', Range>>;
 
 type Memory = { readonly found: boolean };
 
@@ -35,8 +35,8 @@ type States = Readonly<Record<string, ProgramState<Memory, Result>>>;
 /** Name of the part that implements a query's in-process lock. */
 export const QUERY_LOCK = 'RLock';
 
-export function claimant(name: string, claiming: Claiming, timers: ClaimingPace): Part {
-  const { query, by, looksAgain } = claiming;
+export function claimant(name: string, options: ClaimantOptions, timers: ClaimantTiming): Part {
+  const { query, by, looksAgain } = options;
   const begins = () => ({ operation: 'get', key: query, args: { key: query } });
   const part = programPart<Memory, Result>({
     memory: { found: false },
@@ -47,16 +47,16 @@ export function claimant(name: string, claiming: Claiming, timers: ClaimingPace)
       connecting: asks<Memory, Result>(() => connect(name), 'looking'),
       looking: asks(
         () => execute(name, { type: 'SELECT EXISTS', table: query }),
-        { if: isThere, learns: () => ({ found: true }), go: 'committing' },
+        { if: tableExists, learns: () => ({ found: true }), go: 'committing' },
         by === null ? 'working' : 'claiming',
       ),
-      ...claimed(name, claiming, looksAgain ? 'lookingAgain' : 'working'),
+      ...lockStates(name, options, looksAgain ? 'lookingAgain' : 'working'),
       lookingAgain: asks(
         () => execute(name, { type: 'SELECT EXISTS', table: query }),
-        { if: isThere, learns: () => ({ found: true }), go: 'committing' },
+        { if: tableExists, learns: () => ({ found: true }), go: 'committing' },
         'working',
       ),
-      ...making(name, claiming),
+      ...createTableStates(name, options),
       done: {},
     },
   });
@@ -64,7 +64,7 @@ export function claimant(name: string, claiming: Claiming, timers: ClaimingPace)
 }
 
 /** States that wait until the lock is acquired or the table exists. */
-function claimed(name: string, { query, by }: Claiming, next: string): States {
+function lockStates(name: string, { query, by }: ClaimantOptions, next: string): States {
   switch (by) {
     case 'an RLock':
       return { claiming: asks(() => acquire(QUERY_LOCK), next) };
@@ -82,14 +82,14 @@ function claimed(name: string, { query, by }: Claiming, next: string): States {
         claiming: asks(
           () => redis({ type: 'SETNX', key: `running ${query}`, value: name }),
           { if: (_memory, { value }) => value === 1, go: next },
-          { states: () => share(name, query, 'wants'), go: 'waiting' },
+          { states: () => resultFact(name, query, 'wants'), go: 'waiting' },
         ),
         waiting: waits('poll', 'lookingForTable'),
         lookingForTable: asks(
           () => execute(name, { type: 'SELECT EXISTS', table: query }),
           {
-            if: isThere,
-            states: () => share(name, query, 'releases'),
+            if: tableExists,
+            states: () => resultFact(name, query, 'releases'),
             learns: () => ({ found: true }),
             go: 'committing',
           },
@@ -101,12 +101,12 @@ function claimed(name: string, { query, by }: Claiming, next: string): States {
   }
 }
 
-function share(by: string, query: string, fact: 'wants' | 'releases') {
+function resultFact(by: string, query: string, fact: 'wants' | 'releases') {
   return { fact, resource: `the result of ${query}`, mode: 'shared', by } as const;
 }
 
 /** States that create the table in a transaction. Others see it after the commit. */
-function making(name: string, { query, takes, by }: Claiming): States {
+function createTableStates(name: string, { query, takes, by }: ClaimantOptions): States {
   const isLocked = by === 'an RLock';
   const ends = ({ found }: Memory): End => {
     return { outcome: 'ok', value: found ? 'from its table' : 'worked out' };
@@ -128,7 +128,7 @@ function making(name: string, { query, takes, by }: Claiming): States {
     ),
     committing: asks<Memory, Result>(
       () => execute(name, { type: 'COMMIT' }),
-      ...(by === 'a key' ? [{ if: hasMade, go: 'removingKey' }] : []),
+      ...(by === 'a key' ? [{ if: createdTable, go: 'removingKey' }] : []),
       ...(isLocked ? ['releasing'] : [over]),
     ),
     removingKey: asks(() => redis({ type: 'DEL', key: `running ${query}` }), over),
@@ -136,10 +136,10 @@ function making(name: string, { query, takes, by }: Claiming): States {
   };
 }
 
-function hasMade({ found }: Memory): boolean {
+function createdTable({ found }: Memory): boolean {
   return !found;
 }
 
-function isThere(_memory: Memory, { value }: Result): boolean {
+function tableExists(_memory: Memory, { value }: Result): boolean {
   return value === true;
 }

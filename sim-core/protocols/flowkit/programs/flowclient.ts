@@ -11,37 +11,37 @@ import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits, type Path } from '../../program/index.ts';
 import { http } from '../http.machine.ts';
 
-export interface Asking {
+export interface FlowClientOptions {
   readonly query: string;
   /** Maximum number of attempts. */
   readonly tries: number;
 }
 
 /** Delays before the first attempt, between polls and before a retry. */
-export type AskingPace = Readonly<Record<'rest' | 'poll' | 'again', Range>>;
+export type FlowClientTiming = Readonly<Record<'rest' | 'poll' | 'again', Range>>;
 
 type Memory = { readonly tried: number };
 
-interface Answer {
+interface HttpResult {
   readonly type: 'result';
   readonly status: number;
 }
 
-export function flowclient({ query, tries }: Asking, timers: AskingPace): Part {
+export function flowclient({ query, tries }: FlowClientOptions, timers: FlowClientTiming): Part {
   const is =
     (wanted: number) =>
-    (_memory: Memory, { status }: Answer) =>
+    (_memory: Memory, { status }: HttpResult) =>
       status === wanted;
-  const mayTryAgain = ({ tried }: Memory) => tried < tries;
-  const fails: readonly Path<Memory, Answer>[] = [
-    { if: mayTryAgain, ends: failed, go: 'resting2' },
+  const canRetry = ({ tried }: Memory) => tried < tries;
+  const fails: readonly Path<Memory, HttpResult>[] = [
+    { if: canRetry, ends: failed, go: 'resting2' },
     { ends: failed, go: 'done' },
   ];
   const begins = (operation: string) => () => ({ operation, key: query, args: { key: query } });
   const learns = ({ tried }: Memory) => ({ tried: tried + 1 });
   const starts = { begins: begins('run'), learns, go: 'handingIn' };
   const accepted = () => ({ outcome: 'ok' }) as const;
-  return programPart<Memory, Answer>({
+  return programPart<Memory, HttpResult>({
     memory: { tried: 0 },
     begins: 'resting',
     timers,
@@ -70,7 +70,7 @@ export function flowclient({ query, tries }: Asking, timers: AskingPace): Part {
   });
 }
 
-function failed(_memory: Memory, { status }: Answer): End {
+function failed(_memory: Memory, { status }: HttpResult): End {
   const raised = status === 404 ? 'FileNotFoundError' : 'FlowclientConnectionError';
   return { outcome: 'fail', error: `${status} ${raised}` };
 }

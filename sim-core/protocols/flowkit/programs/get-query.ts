@@ -9,16 +9,16 @@
  */
 import type { Fact } from '../../../kernel/facts.ts';
 import { asks, waits, type Path, type ProgramState } from '../../program/index.ts';
-import { isUnderway, type QueryState } from '../query-state.ts';
-import { look, stateIn, type Result } from './calls.ts';
+import { isInProgress, type QueryState } from '../query-state.ts';
+import { readState, parseState, type Result } from './calls.ts';
 
-export type Reads = 'once' | 'separately';
+export type ReadMode = 'once' | 'separately';
 
-export interface Getting<Memory> {
+export interface GetQueryOptions<Memory> {
   /** The query whose result is needed, and the caller. */
   readonly of: (memory: Memory) => string;
   readonly by: (memory: Memory) => string;
-  readonly reads: Reads;
+  readonly reads: ReadMode;
   /** Transitions for when Redis is unreachable. */
   readonly failed?: readonly Path<Memory, Result>[];
   /** Transitions for when the table exists, and for when it does not. */
@@ -29,36 +29,36 @@ export interface Getting<Memory> {
 type States<Memory> = Readonly<Record<string, ProgramState<Memory, Result>>>;
 
 /** Returns states that start at `getting`. The timer `poll` is the polling interval. */
-export function getQuery<Memory>(getting: Getting<Memory>): States<Memory> {
-  const { of, by, reads, failed = [], found, missing } = getting;
-  const asked = (memory: Memory) => look(of(memory));
-  const says = (fact: 'awaits' | 'resumes') => (memory: Memory) => {
+export function getQuery<Memory>(options: GetQueryOptions<Memory>): States<Memory> {
+  const { of, by, reads, failed = [], found, missing } = options;
+  const read = (memory: Memory) => readState(of(memory));
+  const emitWait = (fact: 'awaits' | 'resumes') => (memory: Memory) => {
     return waitFact(fact, by(memory), of(memory));
   };
   const is =
     (...states: readonly QueryState[]) =>
     (_memory: Memory, result: Result) =>
-      states.includes(stateIn(result));
-  const isBusy = (_memory: Memory, result: Result) => isUnderway(stateIn(result));
-  const judged = [...found.map((way) => both(is('completed'), way)), ...missing];
-  const waiting = { states: says('awaits'), go: 'waiting' };
+      states.includes(parseState(result));
+  const isBusy = (_memory: Memory, result: Result) => isInProgress(parseState(result));
+  const finished = [...found.map((path) => both(is('completed'), path)), ...missing];
+  const waiting = { states: emitWait('awaits'), go: 'waiting' };
   const first: States<Memory> =
     reads === 'once'
-      ? { getting: asks(asked, ...failed, { if: isBusy, ...waiting }, ...judged) }
+      ? { getting: asks(read, ...failed, { if: isBusy, ...waiting }, ...finished) }
       : {
-          getting: asks(asked, { if: is('executing'), ...waiting }, 'isItQueued'),
-          isItQueued: asks(asked, { if: is('queued'), ...waiting }, 'isItResetting'),
-          isItResetting: asks(asked, { if: is('resetting'), ...waiting }, 'isItCompleted'),
-          isItCompleted: asks(asked, ...judged),
+          getting: asks(read, { if: is('executing'), ...waiting }, 'isItQueued'),
+          isItQueued: asks(read, { if: is('queued'), ...waiting }, 'isItResetting'),
+          isItResetting: asks(read, { if: is('resetting'), ...waiting }, 'isItCompleted'),
+          isItCompleted: asks(read, ...finished),
         };
   return {
     ...first,
     waiting: waits('poll', 'lookingAgain'),
     lookingAgain: asks(
-      asked,
+      read,
       ...failed,
       { if: isBusy, go: 'waiting' },
-      ...judged.map((way) => ({ ...way, states: alsoSays(says('resumes'), way) })),
+      ...finished.map((path) => ({ ...path, states: withFact(emitWait('resumes'), path) })),
     ),
   };
 }
@@ -68,18 +68,18 @@ function waitFact(fact: 'awaits' | 'resumes', by: string, of: string): Fact {
   return fact === 'awaits' ? { fact, request, of, by } : { fact, request, by };
 }
 
-function both<Memory>(is: Path<Memory, Result>['if'], way: Path<Memory, Result>) {
-  const { if: may } = way;
+function both<Memory>(is: Path<Memory, Result>['if'], path: Path<Memory, Result>) {
+  const { if: may } = path;
   return {
-    ...way,
+    ...path,
     if: (memory: Memory, result: Result) =>
       is?.(memory, result) === true && (may?.(memory, result) ?? true),
   };
 }
 
-function alsoSays<Memory>(
-  says: (memory: Memory) => Fact,
+function withFact<Memory>(
+  emitWait: (memory: Memory) => Fact,
   { states }: Path<Memory, Result>,
 ): (memory: Memory, result: Result) => readonly Fact[] {
-  return (memory, result) => [says(memory), ...(states ? [states(memory, result)].flat() : [])];
+  return (memory, result) => [emitWait(memory), ...(states ? [states(memory, result)].flat() : [])];
 }

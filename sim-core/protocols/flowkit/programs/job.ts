@@ -11,16 +11,24 @@ import type { PartCall } from '../../../kernel/effects.ts';
 import { connect, disconnect, execute } from '../../postgres/index.ts';
 import { asks, programPart, waits, type Path, type ProgramState } from '../../program/index.ts';
 import type { Range } from '../../../base/integers.ts';
-import { takesOf, together, type Queries, type Query } from '../queries.ts';
-import { isUnderway } from '../query-state.ts';
-import { hasFailed, hasMoved, look, move, numberIn, stateIn, type Result } from './calls.ts';
-import { getQuery, type Reads } from './get-query.ts';
+import { getDuration, addDurations, type Queries, type Query } from '../queries.ts';
+import { isInProgress } from '../query-state.ts';
+import {
+  hasFailed,
+  wasAccepted,
+  readState,
+  sendEvent,
+  parseNumber,
+  parseState,
+  type Result,
+} from './calls.ts';
+import { getQuery, type ReadMode } from './get-query.ts';
 
-export interface Working {
+export interface JobOptions {
   readonly queries: Queries;
   /** The sender of `queue`: the caller, or the job when it starts. */
   readonly queues: 'caller' | 'job';
-  readonly reads: Reads;
+  readonly reads: ReadMode;
   /** The connection for the cache record: a second one, as in FlowKit, or the job's own. */
   readonly records: 'over a second connection' | 'over its own';
   /** True if the job rebuilds its SQL for the record, which checks its dependencies again. */
@@ -48,7 +56,7 @@ type Memory = {
 
 type States = Readonly<Record<string, ProgramState<Memory, Result>>>;
 
-const NOTHING: Memory = {
+const INITIAL_MEMORY: Memory = {
   query: '',
   by: '',
   number: '',
@@ -59,24 +67,24 @@ const NOTHING: Memory = {
 };
 
 /** The polling interval and the time to build the SQL text. */
-export type WorkingPace = Readonly<Record<'poll' | 'builds', Range>>;
+export type JobTiming = Readonly<Record<'poll' | 'builds', Range>>;
 
-export function job(working: Working, { poll, builds }: WorkingPace): Part {
+export function job(options: JobOptions, { poll, builds }: JobTiming): Part {
   const part = programPart<Memory, Result>({
-    memory: NOTHING,
-    begins: working.queues === 'caller' ? 'claiming' : 'queueing',
+    memory: INITIAL_MEMORY,
+    begins: options.queues === 'caller' ? 'claiming' : 'queueing',
     timers: { poll, poll2: poll, builds },
     states: {
-      ...claiming(working),
-      ...getting(working),
-      ...storing(working),
-      over: { asks: working.lease === null ? isOver : [drop, isOver] },
+      ...claimStates(options),
+      ...dependencyStates(options),
+      ...storeStates(options),
+      over: { asks: options.lease === null ? reportJobEnded : [drop, reportJobEnded] },
     },
   });
   return { ...part, name: 'job', instances: true };
 }
 
-function isOver(): PartCall {
+function reportJobEnded(): PartCall {
   return { part: 'pool', type: 'over' };
 }
 
@@ -89,30 +97,30 @@ function drop({ query }: Memory): PartCall {
   return { part: 'keeper', type: 'drop', payload: { query } };
 }
 
-function claiming({ queries, lease }: Working): States {
+function claimStates({ queries, lease }: JobOptions): States {
   const owns = ({ query }: Memory, result: Result): Partial<Memory> => {
     const { needs = [] } = queries[query] ?? {};
-    return { number: numberIn(result), needs, takes: takesOf(queries, query) };
+    return { number: parseNumber(result), needs, takes: getDuration(queries, query) };
   };
   const keeps = lease === null ? {} : { asks: keep };
   const hasNeeds = (memory: Memory, result: Result) =>
-    hasMoved(memory, result) && (queries[memory.query]?.needs.length ?? 0) > 0;
-  const isBusy = (_memory: Memory, result: Result) => isUnderway(stateIn(result));
+    wasAccepted(memory, result) && (queries[memory.query]?.needs.length ?? 0) > 0;
+  const isBusy = (_memory: Memory, result: Result) => isInProgress(parseState(result));
   return {
-    queueing: asks<Memory, Result>(({ query }) => move('queue', query), 'claiming'),
+    queueing: asks<Memory, Result>(({ query }) => sendEvent('queue', query), 'claiming'),
     // The job builds its SQL text before it checks its dependencies.
     building: waits('builds', 'getting'),
     claiming: asks(
-      ({ query }) => move('execute', query, '', lease),
+      ({ query }) => sendEvent('execute', query, '', lease),
       { if: hasFailed, go: 'over' },
       { if: hasNeeds, learns: owns, ...keeps, go: 'building' },
-      { if: hasMoved, learns: owns, ...keeps, go: 'connecting' },
+      { if: wasAccepted, learns: owns, ...keeps, go: 'connecting' },
       { if: isBusy, go: 'awaiting' },
       'over',
     ),
     awaiting: waits('poll2', 'lookingForOwner'),
     lookingForOwner: asks<Memory, Result>(
-      ({ query }) => look(query),
+      ({ query }) => readState(query),
       { if: isBusy, go: 'awaiting' },
       'over',
     ),
@@ -120,7 +128,7 @@ function claiming({ queries, lease }: Working): States {
 }
 
 /** States that call `get_query()` for each dependency in turn. */
-function getting({ queries, reads }: Working): States {
+function dependencyStates({ queries, reads }: JobOptions): States {
   const isLast = ({ needs }: Memory) => needs.length < 2;
   const has = ({ needs: [first = '', ...rest], reads: read }: Memory): Partial<Memory> => {
     return { needs: rest, reads: [...read, first] };
@@ -129,10 +137,10 @@ function getting({ queries, reads }: Working): States {
     return {
       needs: rest,
       includes: [...memory.includes, first],
-      takes: together(takes, takesOf(queries, first)),
+      takes: addDurations(takes, getDuration(queries, first)),
     };
   };
-  const onwards = (learns: Path<Memory, Result>['learns'] & object) => [
+  const advance = (learns: Path<Memory, Result>['learns'] & object) => [
     { if: isLast, learns, go: 'connecting' },
     { learns, go: 'getting' },
   ];
@@ -140,8 +148,8 @@ function getting({ queries, reads }: Working): States {
     of: ({ needs }) => needs[0] ?? '',
     by: ({ by }) => by,
     reads,
-    found: onwards(has),
-    missing: onwards(includes),
+    found: advance(has),
+    missing: advance(includes),
   });
 }
 
@@ -149,7 +157,7 @@ function getting({ queries, reads }: Working): States {
  * States that write the table and its cache record in one transaction. Others see both after the
  * commit.
  */
-function storing({ records, buildsAgain, ifNotExists }: Working): States {
+function storeStates({ records, buildsAgain, ifNotExists }: JobOptions): States {
   const isSecond = records === 'over a second connection';
   const record = isSecond ? 'connectingAgain' : 'recording';
   const failed = { if: hasFailed, go: 'failing' };
@@ -162,7 +170,7 @@ function storing({ records, buildsAgain, ifNotExists }: Working): States {
     isItThere: asks(
       ({ by, query }) => execute(by, { type: 'SELECT EXISTS', table: query }),
       failed,
-      { if: isThere, go: 'committing' },
+      { if: tableExists, go: 'committing' },
       'running',
     ),
     running: asks(
@@ -176,11 +184,11 @@ function storing({ records, buildsAgain, ifNotExists }: Working): States {
           ...(ifNotExists ? { ifNotExists } : {}),
         }),
       failed,
-      { if: isThere, go: 'committing' },
+      { if: tableExists, go: 'committing' },
       ...(buildsAgain ? [{ if: hasRead, go: 'buildingAgain' }] : []),
       record,
     ),
-    ...(buildsAgain ? buildingAgain(record) : {}),
+    ...(buildsAgain ? rebuildStates(record) : {}),
     connectingAgain: asks<Memory, Result>(({ by }) => connect(by), 'recording'),
     recording: asks(insert, failed, isSecond ? 'givingSecondBack' : 'committing'),
     givingSecondBack: asks<Memory, Result>(({ by }) => execute(by, { type: 'COMMIT' }, true), {
@@ -193,11 +201,11 @@ function storing({ records, buildsAgain, ifNotExists }: Working): States {
       { if: hasFailed, asks: ({ by }) => disconnect(by), go: 'over' },
       'finishing',
     ),
-    finishing: asks(({ query, number }) => move('finish', query, number), {
+    finishing: asks(({ query, number }) => sendEvent('finish', query, number), {
       asks: ({ by }) => disconnect(by),
       go: 'over',
     }),
-    failing: asks(({ query, number }) => move('error', query, number), 'rollingBack'),
+    failing: asks(({ query, number }) => sendEvent('error', query, number), 'rollingBack'),
     rollingBack: asks<Memory, Result>(({ by }) => execute(by, { type: 'ROLLBACK' }), {
       asks: ({ by }) => disconnect(by),
       go: 'over',
@@ -205,7 +213,7 @@ function storing({ records, buildsAgain, ifNotExists }: Working): States {
   };
 }
 
-function isThere(_memory: Memory, { value }: Result): boolean {
+function tableExists(_memory: Memory, { value }: Result): boolean {
   return value === true;
 }
 
@@ -213,10 +221,10 @@ function isThere(_memory: Memory, { value }: Result): boolean {
  * States that rebuild the SQL text. The text names the tables that it reads, so the job checks the
  * first of them again.
  */
-function buildingAgain(next: string): States {
-  const isResetting = (_memory: Memory, result: Result) => isUnderway(stateIn(result));
+function rebuildStates(next: string): States {
+  const isResetting = (_memory: Memory, result: Result) => isInProgress(parseState(result));
   const first = ({ reads }: Memory) => reads[0] ?? '';
-  const share = (memory: Memory) => {
+  const resource = (memory: Memory) => {
     return {
       resource: `query ${first(memory)}`,
       mode: 'shared',
@@ -226,19 +234,19 @@ function buildingAgain(next: string): States {
   };
   return {
     buildingAgain: asks(
-      (memory) => look(first(memory)),
+      (memory) => readState(first(memory)),
       {
         if: isResetting,
-        states: (memory) => ({ fact: 'wants', ...share(memory) }),
+        states: (memory) => ({ fact: 'wants', ...resource(memory) }),
         go: 'waitingAgain',
       },
       next,
     ),
     waitingAgain: waits('poll', 'lookingOnceMore'),
     lookingOnceMore: asks(
-      (memory) => look(first(memory)),
+      (memory) => readState(first(memory)),
       { if: isResetting, go: 'waitingAgain' },
-      { states: (memory) => ({ fact: 'releases', ...share(memory) }), go: next },
+      { states: (memory) => ({ fact: 'releases', ...resource(memory) }), go: next },
     ),
   };
 }

@@ -14,31 +14,31 @@ import { asks, programPart, type Path } from '../../program/index.ts';
 import { redis, type Command } from '../../redis/index.ts';
 import { EVENTS, TRANSITIONS, type QueryEvent } from '../query-state.ts';
 import { eventKey, stateKey } from '../scripts.ts';
-import { move, submit, type Result } from './calls.ts';
+import { sendEvent, submit, type Result } from './calls.ts';
 
-export interface Making {
+export interface MakerOptions {
   readonly query: string;
   /** `look` only reads the query. `store` also submits it. */
   readonly does: 'look' | 'store';
-  readonly order: 'state first' | 'table first' | readonly Piece[];
+  readonly order: 'state first' | 'table first' | readonly MachinePiece[];
 }
 
 /**
  * A piece of the machine: its state, the hash for `queue` or `execute`, or the hashes for all other
  * events.
  */
-export type Piece = 'state' | 'queue' | 'execute' | 'others';
+export type MachinePiece = 'state' | 'queue' | 'execute' | 'others';
 
 type Memory = { readonly sent: number };
 
-export function maker(name: string, { query, does, order }: Making, rest: Range): Part {
+export function maker(name: string, { query, does, order }: MakerOptions, rest: Range): Part {
   const all = commandsFor(query, order);
   const key = stateKey(query);
-  const isMade = (_memory: Memory, { value }: Result) => value !== null;
+  const exists = (_memory: Memory, { value }: Result) => value !== null;
   const hasMore = ({ sent }: Memory) => sent + 1 < all.length;
   const next = ({ sent }: Memory) => ({ sent: sent + 1 });
   const over: Path<Memory, Result> = { ends: () => ({ outcome: 'ok' }), go: 'done' };
-  const onwards = does === 'store' ? { go: 'queueing' } : over;
+  const afterCreation = does === 'store' ? { go: 'queueing' } : over;
   const part = programPart<Memory, Result>({
     memory: { sent: 0 },
     begins: 'resting',
@@ -52,13 +52,13 @@ export function maker(name: string, { query, does, order }: Making, rest: Range)
           },
         },
       },
-      looking: asks(() => redis({ type: 'GET', key }), { if: isMade, ...onwards }, 'making'),
+      looking: asks(() => redis({ type: 'GET', key }), { if: exists, ...afterCreation }, 'making'),
       making: asks<Memory, Result>(
         ({ sent }) => redis(all[sent] ?? { type: 'GET', key }),
         { if: hasMore, learns: next, go: 'making' },
-        onwards,
+        afterCreation,
       ),
-      queueing: asks(() => move('queue', query), 'submitting'),
+      queueing: asks(() => sendEvent('queue', query), 'submitting'),
       // The job is submitted and reported as accepted, whatever `queue` returned.
       submitting: asks(() => submit(query), over),
       done: {},
@@ -67,20 +67,20 @@ export function maker(name: string, { query, does, order }: Making, rest: Range)
   return { ...part, name };
 }
 
-const STATE_FIRST: readonly Piece[] = ['state', 'queue', 'execute', 'others'];
-const TABLE_FIRST: readonly Piece[] = ['queue', 'execute', 'others', 'state'];
+const STATE_FIRST: readonly MachinePiece[] = ['state', 'queue', 'execute', 'others'];
+const TABLE_FIRST: readonly MachinePiece[] = ['queue', 'execute', 'others', 'state'];
 
-function commandsFor(query: string, order: Making['order']): readonly Command[] {
-  const usual = order === 'state first' ? STATE_FIRST : TABLE_FIRST;
-  return (typeof order === 'string' ? usual : order).flatMap((piece) => {
+function commandsFor(query: string, order: MakerOptions['order']): readonly Command[] {
+  const preset = order === 'state first' ? STATE_FIRST : TABLE_FIRST;
+  return (typeof order === 'string' ? preset : order).flatMap((piece) => {
     if (piece === 'state') return [{ type: 'SETNX', key: stateKey(query), value: 'known' }];
-    return EVENTS.filter((event) => pieceOf(event) === piece).flatMap((event) =>
+    return EVENTS.filter((event) => getPiece(event) === piece).flatMap((event) =>
       hashFor(query, event),
     );
   });
 }
 
-function pieceOf(event: QueryEvent): Piece {
+function getPiece(event: QueryEvent): MachinePiece {
   return event === 'queue' || event === 'execute' ? event : 'others';
 }
 
@@ -88,7 +88,7 @@ function hashFor(query: string, event: QueryEvent): readonly Command[] {
   return (
     Object.entries(TRANSITIONS[event])
       // The state `reset_failed` was added in a later version.
-      .filter((way) => !way.includes('reset_failed'))
+      .filter((transition) => !transition.includes('reset_failed'))
       .map(([field, value]) => ({ type: 'HSET', key: eventKey(query, event), field, value }))
   );
 }

@@ -16,24 +16,24 @@ import type { End } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { connect, disconnect, execute } from '../../postgres/index.ts';
 import { asks, programPart, type Path, type ProgramState } from '../../program/index.ts';
-import { takesOf, withDependencies, type Queries } from '../queries.ts';
-import { clearing, resyncing } from './cache.ts';
-import { hasFailed, look, move, stateIn, submit, type Result } from './calls.ts';
-import { getQuery, type Reads } from './get-query.ts';
+import { getDuration, withDependencies, type Queries } from '../queries.ts';
+import { clearStates, resyncStates } from './cache.ts';
+import { hasFailed, readState, sendEvent, parseState, submit, type Result } from './calls.ts';
+import { getQuery, type ReadMode } from './get-query.ts';
 
-type Doing = 'store' | 'get' | 'report' | 'cancel' | 'rerun' | 'clear' | 'tidy' | 'resync';
+type StepKind = 'store' | 'get' | 'report' | 'cancel' | 'rerun' | 'clear' | 'tidy' | 'resync';
 
 export interface Step {
-  readonly does: Doing;
+  readonly does: StepKind;
   readonly query: string;
   /** Delay after the end of the previous step. */
   readonly after: Range;
 }
 
-export interface Using {
+export interface UserOptions {
   readonly steps: readonly Step[];
   readonly queries: Queries;
-  readonly reads: Reads;
+  readonly reads: ReadMode;
   /** Controls whether a query's dependencies are stored before it. */
   readonly stores: 'dependencies first' | 'the query alone';
   /** The sender of `queue`: the user or the job. */
@@ -51,31 +51,32 @@ export type Memory = {
 export type States = Readonly<Record<string, ProgramState<Memory, Result>>>;
 
 /** @param poll the polling interval for a result that is in progress */
-export function user(name: string, using: Using, poll: Range): Part {
-  const { steps } = using;
-  const stepOf = ({ place }: Memory): Step | undefined => steps[place];
-  const after = (context: object): Range => stepOf(context as Memory)?.after ?? { low: 0, high: 0 };
-  const on = doing(name, using);
+export function user(name: string, options: UserOptions, poll: Range): Part {
+  const { steps } = options;
+  const currentStep = ({ place }: Memory): Step | undefined => steps[place];
+  const after = (context: object): Range =>
+    currentStep(context as Memory)?.after ?? { low: 0, high: 0 };
+  const on = stepStates(name, options);
   const begins = (memory: Memory) => {
-    const { does = 'get', query = '' } = stepOf(memory) ?? {};
+    const { does = 'get', query = '' } = currentStep(memory) ?? {};
     return { operation: does, key: query, args: { key: query } };
   };
-  const ways = (Object.keys(FIRST) as Doing[]).map((does) => ({
-    if: (memory: Memory) => stepOf(memory)?.does === does,
+  const paths = (Object.keys(FIRST_STATE) as StepKind[]).map((does) => ({
+    if: (memory: Memory) => currentStep(memory)?.does === does,
     learns: (memory: Memory) => ({ left: on.toStore(memory) }),
     begins,
-    go: does === 'store' && using.queues === 'job' ? 'submitting' : FIRST[does],
+    go: does === 'store' && options.queues === 'job' ? 'submitting' : FIRST_STATE[does],
   }));
   const part = programPart<Memory, Result>({
     memory: { place: 0, left: [], isOpen: false },
     begins: steps.length === 0 ? 'done' : 'resting',
     timers: { after, poll },
-    states: { resting: { waits: { after: ways } }, ...on.states, done: {} },
+    states: { resting: { waits: { after: paths } }, ...on.states, done: {} },
   });
   return name === 'program' ? part : { ...part, name };
 }
 
-const FIRST = {
+const FIRST_STATE = {
   store: 'queueing',
   get: 'getting',
   report: 'opening',
@@ -84,18 +85,18 @@ const FIRST = {
   clear: 'claimingReset',
   tidy: 'tidying',
   resync: 'emptying',
-} as const satisfies Record<Doing, string>;
+} as const satisfies Record<StepKind, string>;
 
-function doing(name: string, using: Using) {
-  const { steps, queries, stores, queues } = using;
-  const queryOf = ({ place }: Memory) => steps[place]?.query ?? '';
+function stepStates(name: string, options: UserOptions) {
+  const { steps, queries, stores, queues } = options;
+  const currentQuery = ({ place }: Memory) => steps[place]?.query ?? '';
   const first = ({ left }: Memory) => left[0] ?? '';
   const toStore = (memory: Memory) =>
     stores === 'dependencies first'
-      ? withDependencies(queries, queryOf(memory))
-      : [queryOf(memory)];
+      ? withDependencies(queries, currentQuery(memory))
+      : [currentQuery(memory)];
   const isLastStep = ({ place }: Memory) => place + 1 >= steps.length;
-  const over: Over = (ends) => [
+  const over: EndStep = (ends) => [
     { if: isLastStep, ends, go: 'done' },
     { ends, learns: ({ place }) => ({ place: place + 1 }), go: 'resting' },
   ];
@@ -104,44 +105,56 @@ function doing(name: string, using: Using) {
   const storing = queues === 'caller' ? 'queueing' : 'submitting';
   const moreToStore = ({ left }: Memory) => ({ left: left.slice(1) });
   const states: States = {
-    queueing: asks((memory) => move('queue', first(memory)), ...failing(over), 'submitting'),
+    queueing: asks(
+      (memory) => sendEvent('queue', first(memory)),
+      ...failurePaths(over),
+      'submitting',
+    ),
     // The job is submitted whatever `queue` returned.
     submitting: asks(
       (memory) => submit(first(memory)),
       { if: hasMore, learns: moreToStore, go: storing },
       ...done,
     ),
-    ...getting(name, using, { queryOf, over }),
-    cancelling: asks((memory) => move('cancel', queryOf(memory)), ...over(stateTold)),
+    ...getStates(name, options, { queryOf: currentQuery, over }),
+    cancelling: asks((memory) => sendEvent('cancel', currentQuery(memory)), ...over(endWithState)),
     // As in `run_query`, only a cancelled query is restarted.
     isItCancelled: asks(
-      (memory) => look(queryOf(memory)),
-      { if: (_memory, result) => stateIn(result) === 'cancelled', go: 'resetting' },
+      (memory) => readState(currentQuery(memory)),
+      { if: (_memory, result) => parseState(result) === 'cancelled', go: 'resetting' },
       ...done,
     ),
-    resetting: asks((memory) => move('reset', queryOf(memory)), 'finishingReset'),
-    finishingReset: asks((memory) => move('finish_resetting', queryOf(memory)), storing),
-    ...clearing(name, queryOf, done),
-    ...resyncing(name, Object.keys(queries), done),
+    resetting: asks((memory) => sendEvent('reset', currentQuery(memory)), 'finishingReset'),
+    finishingReset: asks((memory) => sendEvent('finish_resetting', currentQuery(memory)), storing),
+    ...clearStates(name, currentQuery, done),
+    ...resyncStates(name, Object.keys(queries), done),
   };
   return { states, toStore };
 }
 
 /** Builds the transitions that end a step with the given outcome. */
-type Over = (ends: (memory: Memory, result: Result) => End) => readonly Path<Memory, Result>[];
+type EndStep = (ends: (memory: Memory, result: Result) => End) => readonly Path<Memory, Result>[];
 
-interface Around {
+interface StepHelpers {
   readonly queryOf: (memory: Memory) => string;
-  readonly over: Over;
+  readonly over: EndStep;
 }
 
 /** States that read a result from its table, or compute it again if there is no table. */
-function getting(name: string, { queries, reads }: Using, { queryOf, over }: Around): States {
+function getStates(
+  name: string,
+  { queries, reads }: UserOptions,
+  { queryOf, over }: StepHelpers,
+): States {
   const isOpen = ({ isOpen }: Memory) => isOpen;
-  const letsGo = () => disconnect(name);
+  const releaseConnection = () => disconnect(name);
   const found = over(() => ({ outcome: 'ok', value: 'from its table' }));
-  const whileOpen = found.map((way) => ({ ...way, if: and(isOpen, way.if), asks: letsGo }));
-  const workedOut = over(() => ({ outcome: 'ok', value: 'worked out' }));
+  const whileOpen = found.map((path) => ({
+    ...path,
+    if: and(isOpen, path.if),
+    asks: releaseConnection,
+  }));
+  const computed = over(() => ({ outcome: 'ok', value: 'worked out' }));
   return {
     opening: asks<Memory, Result>(() => connect(name), {
       learns: () => ({ isOpen: true }),
@@ -151,35 +164,35 @@ function getting(name: string, { queries, reads }: Using, { queryOf, over }: Aro
       of: queryOf,
       by: () => name,
       reads,
-      failed: failing(over),
+      failed: failurePaths(over),
       found: [...whileOpen, ...found],
       missing: [{ if: isOpen, go: 'working' }, { go: 'connecting' }],
     }),
     connecting: asks<Memory, Result>(() => connect(name), 'working'),
     working: asks<Memory, Result>((memory) => {
       const query = queryOf(memory);
-      return execute(name, { type: 'SELECT', query, takes: takesOf(queries, query) });
+      return execute(name, { type: 'SELECT', query, takes: getDuration(queries, query) });
     }, 'givingBack'),
     givingBack: asks(
       () => execute(name, { type: 'COMMIT' }),
-      ...workedOut.map((way) => ({ ...way, asks: letsGo })),
+      ...computed.map((path) => ({ ...path, asks: releaseConnection })),
     ),
   };
 }
 
 /** Transitions that pass an exception on to the user. */
-function failing(over: Over): readonly Path<Memory, Result>[] {
+function failurePaths(over: EndStep): readonly Path<Memory, Result>[] {
   const ends = (_memory: Memory, { error }: Result): End => ({ outcome: 'fail', error });
-  return over(ends).map((way) => ({ ...way, if: and(hasFailed, way.if) }));
+  return over(ends).map((path) => ({ ...path, if: and(hasFailed, path.if) }));
 }
 
-type If = Path<Memory, Result>['if'];
+type Guard = Path<Memory, Result>['if'];
 
-function and(one: If, other: If) {
+function and(one: Guard, other: Guard) {
   return (memory: Memory, result: Result): boolean =>
     (one?.(memory, result) ?? true) && (other?.(memory, result) ?? true);
 }
 
-function stateTold(_memory: Memory, result: Result): End {
-  return { outcome: 'ok', value: stateIn(result) };
+function endWithState(_memory: Memory, result: Result): End {
+  return { outcome: 'ok', value: parseState(result) };
 }

@@ -130,7 +130,7 @@ export const SEQUENCES = `
  * Columns: the state, the status of `run`, whether `run` starts the query, and the statuses of
  * `poll` and `get`.
  */
-export const HTTP_ANSWERS = `
+export const HTTP_STATUSES = `
   awol          202 starts   404 404
   known         202 starts   404 404
   queued        202 nothing  202 202

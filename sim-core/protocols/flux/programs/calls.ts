@@ -2,7 +2,7 @@
 import type { Micros } from '../../../base/time.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, waits } from '../../program/index.ts';
-import { invoke, type Invocation } from '../asking.ts';
+import { invoke, type Invocation } from '../api.ts';
 import type { HandleResult } from '../handle.ts';
 import { connectedProgram } from './connected.ts';
 

@@ -4,16 +4,16 @@
  * retry requests that got no response.
  */
 import type { Part } from '../../../kernel/part.ts';
-import { programPart, type Asking, type Program } from '../../program/index.ts';
-import { reconnect } from '../asking.ts';
+import { programPart, type CallFactory, type Program } from '../../program/index.ts';
+import { reconnect } from '../api.ts';
 import { COMMS_ERROR } from '../handle.ts';
 import { ERRNO } from '../messages.ts';
 
-interface Typed {
+interface TypedInput {
   readonly type: string;
 }
 
-export type ConnectedProgram<Memory extends object, Input extends Typed> = Program<
+export type ConnectedProgram<Memory extends object, Input extends TypedInput> = Program<
   Memory,
   Input
 > & {
@@ -26,14 +26,14 @@ export type ConnectedProgram<Memory extends object, Input extends Typed> = Progr
    * Calls to repeat after every reconnect: subscriptions, services and lookups of missed changes.
    * Default: none.
    */
-  readonly again?: readonly Asking<Memory>[];
+  readonly again?: readonly CallFactory<Memory>[];
   /** Memory update when the connection breaks. Default: none. */
   readonly learns?: (memory: Memory) => Partial<Memory>;
   /** State that checks the outcome of an interrupted request. Default: retry the request. */
   readonly looks?: string;
 };
 
-export function connectedProgram<Memory extends object, Input extends Typed>({
+export function connectedProgram<Memory extends object, Input extends TypedInput>({
   opens,
   again = [],
   looks,
@@ -41,28 +41,30 @@ export function connectedProgram<Memory extends object, Input extends Typed>({
   ...program
 }: ConnectedProgram<Memory, Input>): Part {
   const asks = (memory: Memory) => [reconnect(), ...again.map((ask) => ask(memory))];
-  const anyway = { asks, ...(learns ? { learns } : {}) };
-  const connects = opens === undefined ? anyway : { ...anyway, go: opens };
+  const recovery = { asks, ...(learns ? { learns } : {}) };
+  const connects = opens === undefined ? recovery : { ...recovery, go: opens };
   const states = Object.entries(program.states).map(([name, state]) => {
     const isWaiting = state.asks !== undefined && Object.hasOwn(state.on ?? {}, 'result');
-    const anew = isWaiting ? { [COMMS_ERROR]: { ...anyway, go: opens ?? looks ?? name } } : {};
-    return [name, { ...state, on: { ...passesOver(state.on), ...anew } }];
+    const onCommsError = isWaiting
+      ? { [COMMS_ERROR]: { ...recovery, go: opens ?? looks ?? name } }
+      : {};
+    return [name, { ...state, on: { ...ignoreResets(state.on), ...onCommsError } }];
   });
   return programPart<Memory, Input>({
     ...program,
     states: Object.fromEntries(states) as typeof program.states,
     // Cast because no program declares this input.
-    always: { ...passesOver(program.always), [COMMS_ERROR]: connects } as object,
+    always: { ...ignoreResets(program.always), [COMMS_ERROR]: connects } as object,
   });
 }
 
 /** Ignores the ECONNRESET response that ends a watch when the connection breaks. */
-function passesOver(on: object = {}): object {
+function ignoreResets(on: object = {}): object {
   const { response, ...others } = on as { readonly response?: unknown };
   if (response === undefined) return on;
-  const ways = Array.isArray(response) ? (response as unknown[]) : [response];
+  const transitions = Array.isArray(response) ? (response as unknown[]) : [response];
   const isReset = (errnum: number | undefined) => errnum === ERRNO.ECONNRESET;
   // The guard is anonymous, because the inspector would look for a name in the program's own files.
   const reset = { if: (_: unknown, { errnum }: { errnum?: number }) => isReset(errnum) };
-  return { ...others, response: [reset, ...ways] };
+  return { ...others, response: [reset, ...transitions] };
 }

@@ -5,15 +5,15 @@
  *   beating (publishes heartbeat.pulse) --period--> beating
  */
 import type { Micros } from '../../../base/time.ts';
-import { call, chartOf } from '../../../kernel/chart.ts';
+import { call, defineMachine } from '../../../kernel/machine.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
-import { publish } from '../asking.ts';
+import { publish } from '../api.ts';
 
 export const PULSE = 'heartbeat.pulse';
 
-const chart = chartOf<Record<never, never>, { readonly type: string }>()('period');
+const heartbeatSetup = defineMachine<Record<never, never>, { readonly type: string }>()('period');
 
-const machine = chart.createMachine({
+const machine = heartbeatSetup.createMachine({
   id: 'heartbeat',
   context: {},
   initial: 'beating',

@@ -9,12 +9,12 @@
 import type { AnyStateMachine } from 'xstate';
 import { address } from '../../../base/names.ts';
 import type { Micros } from '../../../base/time.ts';
-import { call, chartOf, fact, setTimer, update, when } from '../../../kernel/chart.ts';
+import { call, defineMachine, fact, setTimer, update, when } from '../../../kernel/machine.ts';
 import type { KeyedTimer, PartCall } from '../../../kernel/effects.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import { definePart, type Part, type PartInput } from '../../../kernel/part.ts';
-import { respond, rpc, subscribe } from '../asking.ts';
-import type { ModuleRequest, Msg, Published, Response } from '../messages.ts';
+import { respond, rpc, subscribe } from '../api.ts';
+import type { ModuleRequest, Msg, PublishedEvent, Response } from '../messages.ts';
 import { PULSE } from './heartbeat.ts';
 
 export type WorkingStyle = 'inline' | 'slices' | 'asynchronous';
@@ -76,14 +76,14 @@ type Jobs = {
 };
 
 type Request = ModuleRequest<'jobs.report' | 'jobs.count' | 'worker.report'>;
-type Pulse = Published<typeof PULSE>;
+type Pulse = PublishedEvent<typeof PULSE>;
 
-const { createMachine } = chartOf<Jobs, Request | Pulse | Response>()('slice');
+const { createMachine } = defineMachine<Jobs, Request | Pulse | Response>()('slice');
 
 /** @param on transitions, by input type */
 function service(id: 'jobs' | 'worker', on: object): AnyStateMachine {
   // Cast because XState infers a machine's type from a literal, and `on` is not one.
-  return (createMachine as unknown as (chart: object) => AnyStateMachine)({
+  return (createMachine as unknown as (definition: object) => AnyStateMachine)({
     id,
     context: ({ input: { self, opened } }: { readonly input: PartInput }): Jobs => {
       const slices = Number(opened['slices'] ?? 0);
@@ -97,7 +97,7 @@ function service(id: 'jobs' | 'worker', on: object): AnyStateMachine {
 
 const jobs = {
   'jobs.count': { actions: call(count) },
-  [PULSE]: { actions: fact(hears) },
+  [PULSE]: { actions: fact(observeHeartbeat) },
 };
 
 const inline = service('jobs', { ...jobs, 'jobs.report': { actions: call(report) } });
@@ -105,20 +105,20 @@ const inline = service('jobs', { ...jobs, 'jobs.report': { actions: call(report)
 const sliced = service('jobs', {
   ...jobs,
   'jobs.report': [
-    { guard: when(isAtWork), actions: update(keep) },
-    { actions: [update(keep), setTimer(nextSlice)] },
+    { guard: when(isBusy), actions: update(addReport) },
+    { actions: [update(addReport), setTimer(nextSlice)] },
   ],
   slice: [
-    { guard: when(isUnfinished), actions: [update(goOn), setTimer(nextSlice)] },
-    { guard: when(isLast), actions: [call(reportFirst), update(finish)] },
-    { actions: [call(reportFirst), update(finish), setTimer(nextSlice)] },
+    { guard: when(isUnfinished), actions: [update(countSlice), setTimer(nextSlice)] },
+    { guard: when(isLast), actions: [call(sendFirstReport), update(finish)] },
+    { actions: [call(sendFirstReport), update(finish), setTimer(nextSlice)] },
   ],
 });
 
 const asynchronous = service('jobs', {
   ...jobs,
-  'jobs.report': { actions: [update(keep), call(handOn)] },
-  response: { actions: [call(passBack), update(forget)] },
+  'jobs.report': { actions: [update(addReport), call(delegateToWorker)] },
+  response: { actions: [call(forwardResponse), update(removeReport)] },
 });
 
 const worker = service('worker', { 'worker.report': { actions: call(report) } });
@@ -134,17 +134,17 @@ function report(_jobs: Jobs, { msg }: Request): PartCall {
 const REPORT = { report: '7 jobs, in all detail' };
 
 /** Records the heartbeat, on which a real module would do its housekeeping. */
-function hears({ self }: Jobs, { seq }: Pulse): Fact {
+function observeHeartbeat({ self }: Jobs, { seq }: Pulse): Fact {
   return { fact: 'observed', watcher: self, key: PULSE, version: seq, value: seq, response: seq };
 }
 
-function keep({ asked, open }: Jobs, { msg }: Request): Partial<Jobs> {
+function addReport({ asked, open }: Jobs, { msg }: Request): Partial<Jobs> {
   return { asked: asked + 1, open: [...open, { n: asked + 1, msg }] };
 }
 
 // Sliced variant. The reactor handles queued messages after each slice.
 
-function isAtWork({ open }: Jobs): boolean {
+function isBusy({ open }: Jobs): boolean {
   return open.length > 0;
 }
 
@@ -156,7 +156,7 @@ function isUnfinished({ left }: Jobs): boolean {
   return left > 1;
 }
 
-function goOn({ left }: Jobs): Partial<Jobs> {
+function countSlice({ left }: Jobs): Partial<Jobs> {
   return { left: left - 1 };
 }
 
@@ -164,7 +164,7 @@ function isLast({ open }: Jobs): boolean {
   return open.length === 1;
 }
 
-function reportFirst({ open: [first] }: Jobs): PartCall[] {
+function sendFirstReport({ open: [first] }: Jobs): PartCall[] {
   return first ? [respond(first.msg, { payload: REPORT })] : [];
 }
 
@@ -174,15 +174,15 @@ function finish({ slices, open }: Jobs): Partial<Jobs> {
 
 // Asynchronous variant. A worker does the work, and its response is an ordinary message.
 
-function handOn({ asked }: Jobs): PartCall {
+function delegateToWorker({ asked }: Jobs): PartCall {
   return rpc({ matchtag: asked, topic: 'worker.report' });
 }
 
-function passBack({ open }: Jobs, { matchtag, errnum, payload }: Response): PartCall[] {
+function forwardResponse({ open }: Jobs, { matchtag, errnum, payload }: Response): PartCall[] {
   const asked = open.filter(({ n }) => n === matchtag);
   return asked.map(({ msg }) => respond(msg, { errnum, payload }));
 }
 
-function forget({ open }: Jobs, { matchtag }: Response): Partial<Jobs> {
+function removeReport({ open }: Jobs, { matchtag }: Response): Partial<Jobs> {
   return { open: open.filter(({ n }) => n !== matchtag) };
 }

@@ -7,11 +7,11 @@
  *     echo.count {to}       1, 2 ... and ENODATA; EPROTO if no stream is expected
  *     echo.watch {}         a response for each event `tick`, until it is cancelled
  */
-import { call, chartOf, update, when } from '../../../kernel/chart.ts';
+import { call, defineMachine, update, when } from '../../../kernel/machine.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
-import { ERRNO, respond, senderOf, subscribe, type ModuleRequest, type Msg } from '../index.ts';
-import { has, type Published } from '../messages.ts';
+import { ERRNO, respond, getSender, subscribe, type ModuleRequest, type Msg } from '../index.ts';
+import { hasFlag, type PublishedEvent } from '../messages.ts';
 
 type Echo = {
   readonly held: readonly { readonly msg: Msg; readonly words: string }[];
@@ -27,9 +27,9 @@ type Input =
   | ModuleRequest<'echo.release' | 'echo.watch' | 'echo.disconnect'>
   | ModuleRequest<'echo.count', { readonly to: number }>
   | ModuleRequest<'echo.cancel', { readonly matchtag: number }>
-  | Published<'tick'>;
+  | PublishedEvent<'tick'>;
 
-const echo = chartOf<Echo, Input>()();
+const echo = defineMachine<Echo, Input>()();
 
 export function echoService(): Part {
   const machine = echo.createMachine({
@@ -39,15 +39,15 @@ export function echoService(): Part {
     on: {
       'echo.say': { actions: call(say) },
       'echo.hold': { actions: update(hold) },
-      'echo.release': { actions: [call(releaseAll), update(letGo)] },
+      'echo.release': { actions: [call(releaseAll), update(clearHeld)] },
       'echo.count': [
         { guard: when(isStreaming), actions: call(count) },
         { actions: call((_echo: Echo, { msg }) => respond(msg, { errnum: ERRNO.EPROTO })) },
       ],
       'echo.watch': { actions: update(watch) },
-      'echo.cancel': { actions: [call(cancelled), update(forgetOne)] },
-      'echo.disconnect': { actions: update(forgetAll) },
-      tick: { actions: call(tell) },
+      'echo.cancel': { actions: [call(respondCancelled), update(removeWatcher)] },
+      'echo.disconnect': { actions: update(removeClientWatchers) },
+      tick: { actions: call(notifyWatchers) },
     },
   });
   return definePart({ name: 'echo', machine, timers: {}, durable: [] });
@@ -65,18 +65,18 @@ function hold({ held }: Echo, { msg, words }: ModuleRequest<'echo.say' | 'echo.h
 }
 
 function releaseAll({ held }: Echo, { msg }: ModuleRequest<string>): PartCall[] {
-  const answers = held
+  const responses = held
     .toReversed()
     .map((one) => respond(one.msg, { payload: { words: one.words } }));
-  return [...answers, respond(msg)];
+  return [...responses, respond(msg)];
 }
 
-function letGo(_echo: Echo): Partial<Echo> {
+function clearHeld(_echo: Echo): Partial<Echo> {
   return { held: [] };
 }
 
 function isStreaming(_echo: Echo, { msg }: ModuleRequest<string>): boolean {
-  return has('streaming', msg);
+  return hasFlag('streaming', msg);
 }
 
 function count(
@@ -91,26 +91,26 @@ function watch({ watchers }: Echo, { msg }: ModuleRequest<string>): Partial<Echo
   return { watchers: [...watchers, msg] };
 }
 
-function tell({ watchers }: Echo): PartCall[] {
+function notifyWatchers({ watchers }: Echo): PartCall[] {
   return watchers.map((msg) => respond(msg, { payload: { tick: true } }));
 }
 
 type Cancel = ModuleRequest<'echo.cancel', { readonly matchtag: number }>;
 
-function cancelled({ watchers }: Echo, cancel: Cancel): PartCall[] {
-  const found = watchers.filter((msg) => isMeant(msg, cancel));
+function respondCancelled({ watchers }: Echo, cancel: Cancel): PartCall[] {
+  const found = watchers.filter((msg) => isCancelTarget(msg, cancel));
   return found.map((msg) => respond(msg, { errnum: ERRNO.ECANCELED }));
 }
 
-function forgetOne({ watchers }: Echo, cancel: Cancel): Partial<Echo> {
-  return { watchers: watchers.filter((msg) => !isMeant(msg, cancel)) };
+function removeWatcher({ watchers }: Echo, cancel: Cancel): Partial<Echo> {
+  return { watchers: watchers.filter((msg) => !isCancelTarget(msg, cancel)) };
 }
 
 /** A matchtag is unique only per sender (RFC 6). */
-function isMeant(msg: Msg, cancel: Cancel): boolean {
-  return msg.matchtag === cancel.matchtag && senderOf(msg) === senderOf(cancel.msg);
+function isCancelTarget(msg: Msg, cancel: Cancel): boolean {
+  return msg.matchtag === cancel.matchtag && getSender(msg) === getSender(cancel.msg);
 }
 
-function forgetAll({ watchers }: Echo, { msg }: ModuleRequest<string>): Partial<Echo> {
-  return { watchers: watchers.filter((one) => senderOf(one) !== senderOf(msg)) };
+function removeClientWatchers({ watchers }: Echo, { msg }: ModuleRequest<string>): Partial<Echo> {
+  return { watchers: watchers.filter((one) => getSender(one) !== getSender(msg)) };
 }

@@ -19,72 +19,75 @@ import type { Json } from '../../../base/json.ts';
 import { seconds } from '../../../base/time.ts';
 import type { PartCall, Payload } from '../../../kernel/effects.ts';
 import type { NodeSpec, Part } from '../../../kernel/part.ts';
-import { tellBySecond, type Chapter, type StoryWorld } from '../../../testing/chapters.ts';
+import { runStoryBySecond, type Chapter, type StoryWorld } from '../../../testing/chapters.ts';
 import { timedProgram } from '../../../testing/timed.ts';
 import {
-  askingService,
+  callingService,
   fluxClient,
   fluxInstance,
-  type AskingService,
+  type CallingServiceOptions,
   type Rpc,
   type WaitingStyle,
 } from '../index.ts';
 import { cancel, invoke, listen, reconnect, start } from '../index.ts';
 import { echoService } from './echo.ts';
-import { lineOf } from './telling.ts';
+import { formatLine } from './transcript.ts';
 
 /** Runs a story and returns the expected text of its file. */
-export function tell(story: string): string {
-  return tellBySecond(story, buildWorld, lineOf);
+export function runStory(story: string): string {
+  return runStoryBySecond(story, buildWorld, formatLine);
 }
 
 function buildWorld(chapters: readonly Chapter[]): StoryWorld {
   const bounds = { time: seconds(chapters.length + 1) };
-  return { nodes: nodesOf(chapters), links: 'ordered', bounds };
+  return { nodes: createNodes(chapters), links: 'ordered', bounds };
 }
 
-function nodesOf(chapters: readonly Chapter[]): readonly NodeSpec[] {
+function createNodes(chapters: readonly Chapter[]): readonly NodeSpec[] {
   const commands = chapters.map(({ command }) => command);
-  const [, size = '1', ...words] = first(commands, 'brokers')?.split(' ') ?? [];
+  const [, size = '1', ...words] = findCommand(commands, 'brokers')?.split(' ') ?? [];
   const clients = commands.filter((command) => command.startsWith('client '));
   return [
     ...fluxInstance({
       size: Number(size),
       noticesBreaks: !words.includes('unnoticed'),
-      modules: (rank) => modulesOf(words, rank),
+      modules: (rank) => createModules(words, rank),
     }),
     ...clients.map((command) => {
       const [, name = '', rank] = command.split(' ');
-      return fluxClient(name, { rank: Number(rank), program: scripted(name, chapters) });
+      return fluxClient(name, {
+        rank: Number(rank),
+        program: createScriptedProgram(name, chapters),
+      });
     }),
   ];
 }
 
-function first(commands: readonly string[], verb: string): string | undefined {
+function findCommand(commands: readonly string[], verb: string): string | undefined {
   return commands.find((command) => command.startsWith(`${verb} `));
 }
 
 /** @param words `echo=0,6`, `jobs=1`, `blocking` */
-function modulesOf(words: readonly string[], rank: number): readonly Part[] {
-  const ranksOf = (service: string): readonly number[] =>
+function createModules(words: readonly string[], rank: number): readonly Part[] {
+  const findRanks = (service: string): readonly number[] =>
     words
       .find((word) => word.startsWith(`${service}=`))
       ?.split('=')[1]
       ?.split(',')
       .map(Number) ?? [];
-  const waiting = WAYS.find((way) => words.includes(way)) ?? 'blocking';
-  const [jobs = -1] = ranksOf('jobs');
-  const [nodes = -1] = ranksOf('nodes');
+  const waiting = WAITING_STYLES.find((style) => words.includes(style)) ?? 'blocking';
+  const [jobs = -1] = findRanks('jobs');
+  const [nodes = -1] = findRanks('nodes');
   return [
-    ...(ranksOf('echo').includes(rank) ? [echoService()] : []),
-    ...(rank === jobs ? askingService(jobsService(nodes), waiting) : []),
-    ...(rank === nodes ? askingService(nodesService(jobs), waiting) : []),
+    ...(findRanks('echo').includes(rank) ? [echoService()] : []),
+    ...(rank === jobs ? callingService(jobsService(nodes), waiting) : []),
+    ...(rank === nodes ? callingService(nodesService(jobs), waiting) : []),
   ];
 }
 
-const WAYS: readonly WaitingStyle[] = ['blocking', 'asynchronous', 'coroutine'];
+const WAITING_STYLES: readonly WaitingStyle[] = ['blocking', 'asynchronous', 'coroutine'];
 
-function jobsService(nodeid: number): AskingService {
+function jobsService(nodeid: number): CallingServiceOptions {
   const other = { topic: 'nodes.free', nodeid };
   return {
     name: 'jobs',
@@ -95,44 +98,44 @@ function jobsService(nodeid: number): AskingService {
   };
 }
 
-function nodesService(nodeid: number): AskingService {
+function nodesService(nodeid: number): CallingServiceOptions {
   const other = { topic: 'jobs.running', nodeid };
   return { name: 'nodes', asks: 'nodes.drain', other, tells: 'nodes.free', answer: { free: 5 } };
 }
 
 /** Creates a program that executes a client's commands, each in its own second. */
-function scripted(name: string, chapters: readonly Chapter[]): Part {
+function createScriptedProgram(name: string, chapters: readonly Chapter[]): Part {
   return timedProgram(
     chapters.flatMap(({ command, from }) => {
       const own = command.split(' & ').filter((one) => one.startsWith(`${name} `));
-      return own.map((one) => ({ at: from, call: callOf(one) }));
+      return own.map((one) => ({ at: from, call: parseCall(one) }));
     }),
   );
 }
 
-function callOf(command: string): PartCall {
+function parseCall(command: string): PartCall {
   const [, verb = '', ...words] = command.split(' ');
   const [object = ''] = words;
   if (verb === 'cancel') return cancel(object);
   if (verb === 'reconnect') return reconnect();
   if (verb === 'listen') return listen(object);
-  const rpc = verb === 'publish' ? publishing(object) : rpcOf(verb, words);
+  const rpc = verb === 'publish' ? createPublishRpc(object) : parseRpc(verb, words);
   if (rpc.flags !== undefined) return start(rpc.topic, rpc);
   return invoke({ operation: rpc.topic, key: '', ...rpc });
 }
 
-function publishing(topic: string): Rpc {
+function createPublishRpc(topic: string): Rpc {
   return { topic: 'event.publish', nodeid: 0, payload: { topic, payload: {} } };
 }
 
 const FLAGS = ['streaming', 'noresponse'] as const;
 
-function rpcOf(verb: string, words: readonly string[]): Rpc {
+function parseRpc(verb: string, words: readonly string[]): Rpc {
   const [topic = '', where] = verb.split('@');
   const flags = FLAGS.filter((flag) => words.includes(flag));
   const fields = words.filter((word) => word.includes('=')).map((word) => word.split('='));
   const payload = Object.fromEntries(
-    fields.map(([field, value = '']): [string, Json] => [field ?? '', valueOf(value)]),
+    fields.map(([field, value = '']): [string, Json] => [field ?? '', parseValue(value)]),
   ) as Payload;
   const nodeid = where === 'upstream' ? where : Number(where);
   return {
@@ -143,6 +146,6 @@ function rpcOf(verb: string, words: readonly string[]): Rpc {
   };
 }
 
-function valueOf(text: string): Json {
+function parseValue(text: string): Json {
   return /^\d+$/.test(text) ? Number(text) : text;
 }

@@ -12,7 +12,7 @@ import type { PartCall } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
 import {
   connectedProgram,
-  answer,
+  respondToRequest,
   listen,
   serve,
   type HandleResult,
@@ -21,7 +21,14 @@ import {
 } from '../../flux/index.ts';
 import { asks, waits, type Path, type ProgramState } from '../../program/index.ts';
 import * as kvs from '../calls.ts';
-import { LOG, logged, LOOK, requestKey, responseKey, type Touching } from './requests.ts';
+import {
+  LOG,
+  appendToLog,
+  LOOK,
+  requestKey,
+  responseKey,
+  type RequestTrigger,
+} from './requests.ts';
 
 type Clerk = {
   /** Clients with pending requests, in order. */
@@ -34,13 +41,13 @@ type Clerk = {
   readonly looked: Msg | null;
 };
 
-type Told = Response & { readonly future: string };
-type Look = { readonly type: typeof LOOK; readonly msg?: Msg };
-type Input = HandleResult | Told | Look;
+type FutureResponse = Response & { readonly future: string };
+type Trigger = { readonly type: typeof LOOK; readonly msg?: Msg };
+type Input = HandleResult | FutureResponse | Trigger;
 type States = Readonly<Record<string, ProgramState<Clerk, Input>>>;
 
 /** @param clients clients to watch, if each has its own key */
-export function clerk(by: Touching, clients: readonly string[]): Part {
+export function clerk(by: RequestTrigger, clients: readonly string[]): Part {
   return connectedProgram<Clerk, Input>({
     memory: { todo: [], looks: [], looked: null },
     begins: 'starting',
@@ -48,51 +55,53 @@ export function clerk(by: Touching, clients: readonly string[]): Part {
     // Pending requests are found again through the log or the watches.
     learns: () => ({ todo: [], looks: by === 'event' ? [null] : [] }),
     timers: { start: { low: ms(1), high: ms(5) } },
-    states: { starting: waits('start', 'opening'), ...WAYS[by](clients) },
+    states: { starting: waits('start', 'opening'), ...STATES_BY_TRIGGER[by](clients) },
     always: {
-      response: { learns: by === 'scattered' ? hearFrom : readOn },
-      [LOOK]: { learns: called },
+      response: { learns: by === 'scattered' ? addRequest : readNewLine },
+      [LOOK]: { learns: addTrigger },
     },
   });
 }
 
-const WAYS: Readonly<Record<Touching, (clients: readonly string[]) => States>> = {
-  scattered: watchesAll,
-  'touch-point': watchesLog,
-  event: () => isTold(() => listen(LOOK), {}),
-  rpc: () => isTold(() => serve('clerk'), { asks: ({ looked }) => answerTo(looked) }),
-};
+const STATES_BY_TRIGGER: Readonly<Record<RequestTrigger, (clients: readonly string[]) => States>> =
+  {
+    scattered: watchEachKey,
+    'touch-point': watchLog,
+    event: () => readOnTrigger(() => listen(LOOK), {}),
+    rpc: () =>
+      readOnTrigger(() => serve('clerk'), { asks: ({ looked }) => respondToCaller(looked) }),
+  };
 
-function watchesAll(clients: readonly string[]): States {
-  const heard = { response: { learns: hearFrom, go: 'serving' } };
+function watchEachKey(clients: readonly string[]): States {
+  const onRequest = { response: { learns: addRequest, go: 'serving' } };
   return {
     opening: {
       asks: clients.map((name) => () => kvs.watch(name, requestKey(name), ['WAITCREATE'])),
-      on: heard,
+      on: onRequest,
     },
-    idle: { on: heard },
+    idle: { on: onRequest },
     serving: serving(respond, { learns: serveNext, go: 'idle' }),
   };
 }
 
-function watchesLog(): States {
+function watchLog(): States {
   return {
     // The existing log shows what has been served, so the clerk reads all of it before serving.
     opening: {
       asks: () => kvs.watch(LOG, LOG, ['WAITCREATE', 'WATCH_APPEND', 'WATCH_INITIAL_SENTINEL']),
       on: {
         response: [
-          { if: ({ todo }, told) => isSentinel(told) && todo.length > 0, go: 'serving' },
-          { if: (_clerk, told) => isSentinel(told), go: 'idle' },
-          { learns: readAgain },
+          { if: ({ todo }, response) => isSentinel(response) && todo.length > 0, go: 'serving' },
+          { if: (_clerk, response) => isSentinel(response), go: 'idle' },
+          { learns: replayLine },
         ],
       },
     },
     idle: {
       on: {
         response: {
-          if: (_clerk, told) => isRequest(kvs.textIn(told)),
-          learns: readOn,
+          if: (_clerk, response) => isRequest(kvs.getText(response)),
+          learns: readNewLine,
           go: 'serving',
         },
       },
@@ -102,23 +111,23 @@ function watchesLog(): States {
 }
 
 /** Creates the states of a clerk that reads the log only when triggered. */
-function isTold(open: () => PartCall, tell: Path<Clerk, HandleResult>): States {
-  const look = { [LOOK]: { learns: called, go: 'reading' } };
+function readOnTrigger(open: () => PartCall, onDone: Path<Clerk, HandleResult>): States {
+  const look = { [LOOK]: { learns: addTrigger, go: 'reading' } };
   const done: readonly Path<Clerk, HandleResult>[] = [
-    { ...tell, if: ({ looks }) => looks.length > 1, learns: hasLooked, go: 'reading' },
-    { ...tell, learns: hasLooked, go: 'idle' },
+    { ...onDone, if: ({ looks }) => looks.length > 1, learns: finishTrigger, go: 'reading' },
+    { ...onDone, learns: finishTrigger, go: 'idle' },
   ];
   const readLog = () => kvs.lookup(LOG);
-  const asRead: readonly Path<Clerk, HandleResult>[] = [
-    { if: (_clerk, { value }) => openIn(value).length > 0, learns: read, go: 'serving' },
+  const afterRead: readonly Path<Clerk, HandleResult>[] = [
+    { if: (_clerk, { value }) => findPending(value).length > 0, learns: read, go: 'serving' },
     ...done,
   ];
   return {
     opening: { asks: open, on: look },
     idle: { on: look },
-    reading: { asks: readLog, on: { result: asRead } },
+    reading: { asks: readLog, on: { result: afterRead } },
     // Events published while the clerk was disconnected are lost.
-    returning: { asks: [open, readLog], on: { result: asRead } },
+    returning: { asks: [open, readLog], on: { result: afterRead } },
     serving: serving(respondAndLog, ...done),
   };
 }
@@ -141,7 +150,7 @@ function respond({ todo: [client = ''] }: Clerk): PartCall {
 
 /** Writes the response and its log entry in one commit, so a crash cannot separate them. */
 function respondAndLog({ todo: [client = ''] }: Clerk): PartCall {
-  return kvs.commit([kvs.put(responseKey(client), 'yes'), logged(client, 'response')]);
+  return kvs.commit([kvs.put(responseKey(client), 'yes'), appendToLog(client, 'response')]);
 }
 
 function serveNext({ todo }: Clerk): Partial<Clerk> {
@@ -150,57 +159,57 @@ function serveNext({ todo }: Clerk): Partial<Clerk> {
 
 // Watch responses.
 
-function hearFrom({ todo }: Clerk, { future }: Told): Partial<Clerk> {
+function addRequest({ todo }: Clerk, { future }: FutureResponse): Partial<Clerk> {
   return { todo: [...todo, future] };
 }
 
 /** A sentinel is a watch response without text. */
-function isSentinel(told: Told): boolean {
-  return kvs.textIn(told) === '';
+function isSentinel(response: FutureResponse): boolean {
+  return kvs.getText(response) === '';
 }
 
 function isRequest(line: string): boolean {
   return line.endsWith(' request');
 }
 
-function readOn({ todo }: Clerk, told: Told): Partial<Clerk> {
-  const line = kvs.textIn(told);
-  return isRequest(line) ? { todo: [...todo, whoseIn(line)] } : {};
+function readNewLine({ todo }: Clerk, response: FutureResponse): Partial<Clerk> {
+  const line = kvs.getText(response);
+  return isRequest(line) ? { todo: [...todo, getClient(line)] } : {};
 }
 
 /** Replays a log line, so that requests served before a crash are not served again. */
-function readAgain({ todo }: Clerk, told: Told): Partial<Clerk> {
-  return { todo: openAfter(todo, kvs.textIn(told)) };
+function replayLine({ todo }: Clerk, response: FutureResponse): Partial<Clerk> {
+  return { todo: applyLogLine(todo, kvs.getText(response)) };
 }
 
-function openAfter(todo: readonly string[], line: string): readonly string[] {
-  const client = whoseIn(line);
+function applyLogLine(todo: readonly string[], line: string): readonly string[] {
+  const client = getClient(line);
   return isRequest(line) ? [...todo, client] : todo.filter((one) => one !== client);
 }
 
-function whoseIn(line: string): string {
+function getClient(line: string): string {
   return line.split(' ')[0] ?? '';
 }
 
-function openIn(log: HandleResult['value']): readonly string[] {
-  return typeof log === 'string' ? log.trim().split('\n').reduce(openAfter, []) : [];
+function findPending(log: HandleResult['value']): readonly string[] {
+  return typeof log === 'string' ? log.trim().split('\n').reduce(applyLogLine, []) : [];
 }
 
 function read(_clerk: Clerk, { value }: HandleResult): Partial<Clerk> {
-  return { todo: openIn(value) };
+  return { todo: findPending(value) };
 }
 
 // Triggers.
 
-function called({ looks }: Clerk, { msg }: Look): Partial<Clerk> {
+function addTrigger({ looks }: Clerk, { msg }: Trigger): Partial<Clerk> {
   return { looks: [...looks, msg ?? null] };
 }
 
-function hasLooked({ looks: [looked = null, ...looks] }: Clerk): Partial<Clerk> {
+function finishTrigger({ looks: [looked = null, ...looks] }: Clerk): Partial<Clerk> {
   return { todo: [], looks, looked };
 }
 
-function answerTo(call: Msg | null): PartCall {
+function respondToCaller(call: Msg | null): PartCall {
   assert(call !== null, 'the caller is waiting for a response');
-  return answer(call);
+  return respondToRequest(call);
 }

@@ -24,13 +24,13 @@ export interface Diary {
 type Memory = { readonly page: number };
 
 /** Delay before each attempt to read the key. */
-const PATIENCE = { low: 20_000, high: 20_000 };
+const RETRY_DELAY = { low: 20_000, high: 20_000 };
 
 export function diary({ key, pages, think }: Diary): Part {
   const isLast = ({ page }: Memory): boolean => page === pages;
   const next = ({ page }: Memory): Partial<Memory> => ({ page: page + 1 });
-  const isThere = ({ page }: Memory, { value }: HandleResult): boolean => value === `page ${page}`;
-  const surprised = (_memory: Memory, { value }: HandleResult): Fact => ({
+  const isStored = ({ page }: Memory, { value }: HandleResult): boolean => value === `page ${page}`;
+  const reportStored = (_memory: Memory, { value }: HandleResult): Fact => ({
     fact: 'noticed',
     about: key,
     value,
@@ -39,12 +39,12 @@ export function diary({ key, pages, think }: Diary): Part {
     memory: { page: 1 },
     begins: 'thinking',
     looks: 'waiting',
-    timers: { think: { low: 0, high: think }, patience: PATIENCE },
+    timers: { think: { low: 0, high: think }, patience: RETRY_DELAY },
     states: {
       thinking: waits('think', 'writing'),
       writing: asks(
         ({ page }) => kvs.commit([kvs.put(key, `page ${page}`)]),
-        { if: (memory, told) => told.outcome === 'ok' && isLast(memory), go: 'done' },
+        { if: (memory, result) => result.outcome === 'ok' && isLast(memory), go: 'done' },
         { if: (_memory, { outcome }) => outcome === 'ok', learns: next, go: 'thinking' },
         'waiting',
       ),
@@ -52,11 +52,11 @@ export function diary({ key, pages, think }: Diary): Part {
       looking: asks(
         () => kvs.lookup(key),
         {
-          if: (memory, told) => isThere(memory, told) && isLast(memory),
-          states: surprised,
+          if: (memory, result) => isStored(memory, result) && isLast(memory),
+          states: reportStored,
           go: 'done',
         },
-        { if: isThere, states: surprised, learns: next, go: 'thinking' },
+        { if: isStored, states: reportStored, learns: next, go: 'thinking' },
         { if: (_memory, { error }) => error === null || error === 'ENOENT', go: 'writing' },
         'waiting',
       ),

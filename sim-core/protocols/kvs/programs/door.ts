@@ -16,7 +16,7 @@ import { asks, waits, type ProgramState } from '../../program/index.ts';
 import * as kvs from '../calls.ts';
 
 export const DOOR = 'door';
-export const DOOR_AT_FIRST = { [DOOR]: 'closed' };
+export const INITIAL_DOOR = { [DOOR]: 'closed' };
 export const DOOR_STATES = ['open', 'closed'];
 
 const MOVED = 'door.moved';
@@ -34,7 +34,7 @@ export function keeper(open: Micros): Part {
       // Gives the watchman time to subscribe.
       waiting: waits('wait', 'moving'),
       moving: asks((door) => kvs.commit([kvs.put(DOOR, next(door))]), {
-        states: (door) => is(next(door)),
+        states: (door) => believes(next(door)),
         learns: ({ moves }) => ({ moves: moves + 1 }),
         go: 'telling',
       }),
@@ -54,11 +54,11 @@ function publishMoved() {
   return invoke({ topic: 'event.publish', nodeid: 0, payload, operation: 'publish', key: MOVED });
 }
 
-function is(value: string): Fact {
+function believes(value: string): Fact {
   return { fact: 'believes', about: DOOR, value };
 }
 
-export type AnswerOrder =
+export type ResponseOrder =
   /** The last response to arrive wins. */
   | 'as they come'
   /** Sends the next lookup only after the previous response. */
@@ -74,10 +74,10 @@ type Watchman = {
   readonly missed: number;
 };
 
-type Told = Response & { readonly future: string };
-type Input = Told | HandleResult | { readonly type: typeof MOVED };
+type FutureResponse = Response & { readonly future: string };
+type Input = FutureResponse | HandleResult | { readonly type: typeof MOVED };
 
-export function watchman(taking: AnswerOrder): Part {
+export function watchman(order: ResponseOrder): Part {
   return connectedProgram<Watchman, Input>({
     memory: { asked: 0, answered: 0, missed: 0 },
     begins: 'listening',
@@ -85,22 +85,22 @@ export function watchman(taking: AnswerOrder): Part {
     opens: 'returning',
     learns: ({ asked }) => ({ asked: asked + 1, missed: 0 }),
     timers: {},
-    states: taking === 'one by one' ? ONE_BY_ONE : asItGoes(taking),
+    states: order === 'one by one' ? ONE_BY_ONE : createConcurrentStates(order),
   });
 }
 
 type States = Readonly<Record<string, ProgramState<Watchman, Input>>>;
 
-function asItGoes(taking: 'as they come' | 'by number'): States {
-  const takes = {
-    states: (_memory: Watchman, told: Told) => is(kvs.textIn(told)),
-    learns: (_memory: Watchman, { future }: Told) => ({ answered: Number(future) }),
+function createConcurrentStates(order: 'as they come' | 'by number'): States {
+  const accept = {
+    states: (_memory: Watchman, response: FutureResponse) => believes(kvs.getText(response)),
+    learns: (_memory: Watchman, { future }: FutureResponse) => ({ answered: Number(future) }),
   };
-  const isNew = ({ answered }: Watchman, { future }: Told) => Number(future) > answered;
+  const isNew = ({ answered }: Watchman, { future }: FutureResponse) => Number(future) > answered;
   const look = ({ asked }: Watchman) => kvs.startLookup(String(asked), DOOR);
   const on: States[string]['on'] = {
     [MOVED]: { learns: ({ asked }) => ({ asked: asked + 1 }), asks: look },
-    response: taking === 'by number' ? { ...takes, if: isNew } : takes,
+    response: order === 'by number' ? { ...accept, if: isNew } : accept,
   };
   return {
     listening: { asks: () => listen(MOVED), on },
@@ -113,11 +113,11 @@ const whileLooking: States[string]['on'] = {
   result: [
     {
       if: ({ missed }) => missed > 0,
-      states: saw,
+      states: reportValue,
       learns: () => ({ missed: 0 }),
       go: 'looking',
     },
-    { states: saw, go: 'idle' },
+    { states: reportValue, go: 'idle' },
   ],
 };
 
@@ -128,6 +128,6 @@ const ONE_BY_ONE: States = {
   returning: { asks: [() => listen(MOVED), () => kvs.lookup(DOOR)], on: whileLooking },
 };
 
-function saw(_memory: Watchman, { value }: HandleResult): Fact {
-  return is(String(value));
+function reportValue(_memory: Watchman, { value }: HandleResult): Fact {
+  return believes(String(value));
 }

@@ -12,7 +12,7 @@ import {
   invoke,
   listen,
   type HandleResult,
-  type Published,
+  type PublishedEvent,
   type Response,
 } from '../../flux/index.ts';
 import { asks, waits, type Path, type ProgramState } from '../../program/index.ts';
@@ -29,9 +29,9 @@ const WATCHED = 'lwj.7.watched';
 const EVENTLOG = 'lwj.eventlog';
 
 /** Initial contents, after six earlier jobs. */
-export const BEFORE_THE_JOB = { [NEXT_ID]: '6', [EVENTLOG]: '6 complete\n' };
+export const INITIAL_JOBS = { [NEXT_ID]: '6', [EVENTLOG]: '6 complete\n' };
 
-export type Following =
+export type FollowStrategy =
   /** Watches the next job number, and starts a watch on that job's state in the callback. */
   | { readonly by: 'chained watches'; readonly flags: readonly WatchFlag[] }
   /** Chained watches, but the job waits until it is watched. */
@@ -59,9 +59,9 @@ export interface JobPlan {
   readonly gap: Micros;
 }
 
-export function wreck(following: Following, { states, gap }: JobPlan): Part {
-  const { by } = following;
-  const awaitsListener = by === 'events' && following.awaitsListener;
+export function wreck(strategy: FollowStrategy, { states, gap }: JobPlan): Part {
+  const { by } = strategy;
+  const awaitsListener = by === 'events' && strategy.awaitsListener;
   const change = by === 'touch-point' ? log : replace;
   const next = ({ done }: Progress) => states[done] ?? '';
   const then = gap === 0 ? 'changing' : 'pausing';
@@ -93,7 +93,7 @@ export function wreck(following: Following, { states, gap }: JobPlan): Part {
               { ...changed, go: then },
             ]),
       ),
-      locating: asks(kvs.getroot, { learns: locate, go: 'publishing' }),
+      locating: asks(kvs.getroot, { learns: saveVersion, go: 'publishing' }),
       publishing: asks(publishState, { if: isDone, go: 'over' }, then),
       over: {},
     },
@@ -108,7 +108,7 @@ function log(state: string): Op {
   return kvs.append(EVENTLOG, `7 ${state}\n`);
 }
 
-function locate(_progress: Progress, { value }: HandleResult): Partial<Progress> {
+function saveVersion(_progress: Progress, { value }: HandleResult): Partial<Progress> {
   return { version: value as Version };
 }
 
@@ -126,52 +126,59 @@ function publishState({ version }: Progress): PartCall {
 
 // JSC
 
-type Told = Response & { readonly future: string };
-type StateEvent = Published<'wreck.state', Version & { readonly jobid: number }>;
-type Nothing = Record<never, never>;
+type FutureResponse = Response & { readonly future: string };
+type StateEvent = PublishedEvent<'wreck.state', Version & { readonly jobid: number }>;
+type NoMemory = Record<never, never>;
 
 /** @param busy maximum duration of a callback, during which the others wait */
-export function jsc(following: Following, busy: Micros): Part {
-  const program = connectedProgram<Nothing, Told | StateEvent>({
+export function jsc(strategy: FollowStrategy, busy: Micros): Part {
+  const program = connectedProgram<NoMemory, FutureResponse | StateEvent>({
     memory: {},
     begins: 'waiting',
-    opens: following.by === 'events' ? 'returning' : 'waiting',
+    opens: strategy.by === 'events' ? 'returning' : 'waiting',
     timers: {},
-    states: statesOf(following),
+    states: createStates(strategy),
   });
   if (busy === 0) return program;
-  const takes = { low: 0, high: busy };
-  return { ...program, thread: 'callbacks', service: { response: takes, 'wreck.state': takes } };
+  const duration = { low: 0, high: busy };
+  return {
+    ...program,
+    thread: 'callbacks',
+    service: { response: duration, 'wreck.state': duration },
+  };
 }
 
-type States = Readonly<Record<string, ProgramState<Nothing, Told | StateEvent>>>;
+type States = Readonly<Record<string, ProgramState<NoMemory, FutureResponse | StateEvent>>>;
 
-function statesOf(following: Following): States {
-  switch (following.by) {
+function createStates(strategy: FollowStrategy): States {
+  switch (strategy.by) {
     case 'chained watches':
-      return chained([() => kvs.watch('state', STATE, following.flags)]);
+      return createChainedStates([() => kvs.watch('state', STATE, strategy.flags)]);
     case 'handshake':
-      return chained([() => kvs.watch('state', STATE, ['WAITCREATE']), isThere]);
+      return createChainedStates([
+        () => kvs.watch('state', STATE, ['WAITCREATE']),
+        confirmWatching,
+      ]);
     case 'touch-point':
       return {
         waiting: {
           asks: () => kvs.watch('events', EVENTLOG, ['WATCH_APPEND']),
-          on: { response: { if: isOfTheJob, states: hears } },
+          on: { response: { if: isAboutJob, states: reportState } },
         },
       };
     case 'events':
-      return onEvents([
+      return createEventStates([
         () => listen('wreck.state'),
-        ...(following.awaitsListener ? [isThere] : []),
+        ...(strategy.awaitsListener ? [confirmWatching] : []),
       ]);
   }
 }
 
-function onEvents(asks: readonly (() => PartCall)[]): States {
+function createEventStates(asks: readonly (() => PartCall)[]): States {
   const on: States[string]['on'] = {
     'wreck.state': { asks: (_memory, event) => kvs.startLookup(`${event.seq}`, STATE, event) },
     // The lookup after a reconnect may find no state yet.
-    response: { if: (_memory, { errnum }) => errnum === 0, states: hears },
+    response: { if: (_memory, { errnum }) => errnum === 0, states: reportState },
   };
   return {
     waiting: { asks, on },
@@ -180,38 +187,47 @@ function onEvents(asks: readonly (() => PartCall)[]): States {
   };
 }
 
-function isThere(): PartCall {
+function confirmWatching(): PartCall {
   return kvs.commit([kvs.put(WATCHED, 'yes')]);
 }
 
 /** @param follow calls to make in the callback for a new job number */
-function chained(follow: ProgramState<Nothing, Told>['asks'] & object): States {
+function createChainedStates(
+  follow: ProgramState<NoMemory, FutureResponse>['asks'] & object,
+): States {
   return {
     waiting: {
       asks: () => kvs.watch('next job', NEXT_ID, []),
-      on: { response: { if: (_memory, told) => kvs.textIn(told) === '7', go: 'following' } },
+      on: {
+        response: { if: (_memory, response) => kvs.getText(response) === '7', go: 'following' },
+      },
     },
     following: {
       asks: follow,
-      on: { response: [{ if: isOver, states: isLeftAlone, go: 'deaf' }, { states: hears }] },
+      on: {
+        response: [
+          { if: isWatchError, states: reportWatchEnd, go: 'deaf' },
+          { states: reportState },
+        ],
+      },
     },
     deaf: {},
   };
 }
 
 /** A response contains "7 running" if it is from the log, and "running" if it is from the key. */
-function isOfTheJob(_memory: Nothing, told: Told): boolean {
-  return kvs.textIn(told).startsWith('7 ');
+function isAboutJob(_memory: NoMemory, response: FutureResponse): boolean {
+  return kvs.getText(response).startsWith('7 ');
 }
 
-function hears(_memory: Nothing, told: Told): Fact {
-  return { fact: 'believes', about: JOB, value: kvs.textIn(told).split(' ').at(-1) ?? '' };
+function reportState(_memory: NoMemory, response: FutureResponse): Fact {
+  return { fact: 'believes', about: JOB, value: kvs.getText(response).split(' ').at(-1) ?? '' };
 }
 
-function isOver(_memory: Nothing, { errnum }: Told): boolean {
+function isWatchError(_memory: NoMemory, { errnum }: FutureResponse): boolean {
   return errnum !== 0;
 }
 
-function isLeftAlone(_memory: Nothing, { errnum }: Told): Fact {
+function reportWatchEnd(_memory: NoMemory, { errnum }: FutureResponse): Fact {
   return { fact: 'noticed', about: `watch of ${STATE}`, value: errorName(errnum) };
 }

@@ -13,7 +13,7 @@ import type { Op } from '../transaction.ts';
 import type { WatchFlag } from '../watch-messages.ts';
 
 export const LIMIT = 'power.limit';
-export const LIMIT_AT_FIRST = { [LIMIT]: '300' };
+export const INITIAL_LIMIT = { [LIMIT]: '300' };
 const NEW_LIMIT = '200';
 
 export function admin(after: Range): Part {
@@ -28,7 +28,7 @@ export function logger(first: Range, second: Range): Part {
   ]);
 }
 
-type Done = { readonly done: number };
+type Progress = { readonly done: number };
 
 interface TimedCommit {
   readonly op: Op;
@@ -37,9 +37,10 @@ interface TimedCommit {
 }
 
 function committer(commits: readonly TimedCommit[]): Part {
-  const isLast = ({ done }: Done) => done === commits.length - 1;
-  const after = (context: object) => commits[(context as Done).done]?.after ?? { low: 0, high: 0 };
-  return connectedProgram<Done, HandleResult>({
+  const isLast = ({ done }: Progress) => done === commits.length - 1;
+  const after = (context: object) =>
+    commits[(context as Progress).done]?.after ?? { low: 0, high: 0 };
+  return connectedProgram<Progress, HandleResult>({
     memory: { done: 0 },
     begins: 'waiting',
     timers: { after },
@@ -56,7 +57,7 @@ function committer(commits: readonly TimedCommit[]): Part {
 }
 
 /** Delay before watching again, which gives a broken path to rank 0 time to recover. */
-const PATIENCE = { low: ms(5), high: ms(10) };
+const RETRY_DELAY = { low: ms(5), high: ms(10) };
 
 /** Client that tracks the limit. It restarts a watch that ends with an error. */
 export function governor(flags: readonly WatchFlag[]): Part {
@@ -64,14 +65,14 @@ export function governor(flags: readonly WatchFlag[]): Part {
     memory: {},
     begins: 'watching',
     opens: 'watching',
-    timers: { patience: PATIENCE },
+    timers: { patience: RETRY_DELAY },
     states: {
       watching: {
         asks: () => kvs.watch(LIMIT, LIMIT, flags),
         on: {
           response: [
             { if: (_memory, { errnum }) => errnum !== 0, go: 'leftAlone' },
-            { states: (_memory, told) => is(kvs.textIn(told)) },
+            { states: (_memory, response) => believes(kvs.getText(response)) },
           ],
         },
       },
@@ -80,6 +81,6 @@ export function governor(flags: readonly WatchFlag[]): Part {
   });
 }
 
-function is(value: string): Fact {
+function believes(value: string): Fact {
   return { fact: 'believes', about: LIMIT, value };
 }

@@ -3,7 +3,7 @@
  * are either an `agent` module on every rank, or clients that may join late.
  */
 import type { Micros } from '../../../base/time.ts';
-import { call, chartOf, fact, when } from '../../../kernel/chart.ts';
+import { call, defineMachine, fact, when } from '../../../kernel/machine.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
@@ -14,7 +14,7 @@ import {
   rpc,
   subscribe,
   type HandleResult,
-  type Published,
+  type PublishedEvent,
   type Response,
 } from '../../flux/index.ts';
 import { asks, waits } from '../../program/index.ts';
@@ -34,13 +34,16 @@ export function operator(by: Announcement, think: Micros): Part {
     timers: { think: { low: 0, high: think } },
     states: {
       thinking: waits('think', 'announcing'),
-      announcing: asks(() => (by === 'event' ? publishing() : writing()), 'done'),
+      announcing: asks(
+        () => (by === 'event' ? publishAnnouncement() : writeAnnouncement()),
+        'done',
+      ),
       done: {},
     },
   });
 }
 
-function publishing(): PartCall {
+function publishAnnouncement(): PartCall {
   return invoke({
     topic: 'event.publish',
     nodeid: 0,
@@ -52,29 +55,29 @@ function publishing(): PartCall {
   });
 }
 
-function writing(): PartCall {
+function writeAnnouncement(): PartCall {
   return kvs.commit([kvs.put(MAINTENANCE, 'tonight')]);
 }
 
-type News = Published<typeof MAINTENANCE> | Response;
+type Notification = PublishedEvent<typeof MAINTENANCE> | Response;
 
 /** The key may also hold a value that means no maintenance. */
-function isNews(_state: unknown, told: Response): boolean {
-  return kvs.textIn(told) === 'tonight';
+function isAnnouncement(_state: unknown, response: Response): boolean {
+  return kvs.getText(response) === 'tonight';
 }
 
-function knows(): Fact {
+function reportKnown(): Fact {
   return { fact: 'believes', about: MAINTENANCE, value: 'tonight' };
 }
 
-const agent = chartOf<Record<never, never>, News>()();
+const agent = defineMachine<Record<never, never>, Notification>()();
 
 const listening = agent.createMachine({
   id: 'agent',
   context: {},
   entry: call(() => subscribe(MAINTENANCE)),
   initial: 'waiting',
-  states: { waiting: { on: { [MAINTENANCE]: { actions: fact(knows) } } } },
+  states: { waiting: { on: { [MAINTENANCE]: { actions: fact(reportKnown) } } } },
 });
 
 const watching = agent.createMachine({
@@ -89,7 +92,9 @@ const watching = agent.createMachine({
     }),
   ),
   initial: 'waiting',
-  states: { waiting: { on: { response: { guard: when(isNews), actions: fact(knows) } } } },
+  states: {
+    waiting: { on: { response: { guard: when(isAnnouncement), actions: fact(reportKnown) } } },
+  },
 });
 
 const common = { name: 'agent', timers: {}, durable: [] };
@@ -111,7 +116,7 @@ export function agentModule(by: Announcement): Part {
  * @param late latest time at which it starts listening
  */
 export function worker(by: Announcement, flags: readonly WatchFlag[], late: Micros): Part {
-  return connectedProgram<Record<never, never>, News>({
+  return connectedProgram<Record<never, never>, Notification>({
     memory: {},
     begins: 'away',
     opens: 'listening',
@@ -122,9 +127,9 @@ export function worker(by: Announcement, flags: readonly WatchFlag[], late: Micr
         asks: () =>
           by === 'event' ? listen(MAINTENANCE) : kvs.watch(MAINTENANCE, MAINTENANCE, flags),
         on: {
-          [MAINTENANCE]: { states: knows, go: 'knowing' },
+          [MAINTENANCE]: { states: reportKnown, go: 'knowing' },
           response: [
-            { if: isNews, states: knows, go: 'knowing' },
+            { if: isAnnouncement, states: reportKnown, go: 'knowing' },
             { if: (_memory, { errnum }) => errnum !== 0, go: 'deaf' },
           ],
         },

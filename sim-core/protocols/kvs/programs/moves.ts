@@ -11,20 +11,20 @@ import { asks, waits } from '../../program/index.ts';
 import * as kvs from '../calls.ts';
 import type { Op } from '../transaction.ts';
 
-export interface Points {
+export interface KeyLayout {
   /** True if host and port share one key. Otherwise they are in different directories. */
   readonly grouped: boolean;
   /** True if values are appended instead of replaced. */
   readonly appends: boolean;
 }
 
-interface Place {
+interface HostAndPort {
   readonly host: string;
   readonly port: string;
 }
 
 /** The initial address, followed by the addresses that the service moves to. */
-const PLACES: readonly Place[] = [
+const ADDRESSES: readonly HostAndPort[] = [
   { host: 'n1', port: '7001' },
   { host: 'n2', port: '7002' },
   { host: 'n3', port: '7003' },
@@ -34,24 +34,27 @@ const PLACES: readonly Place[] = [
 export const SERVICE = 'db';
 
 /** Returns the values to write for an address, by key. */
-function pointsOf({ host, port }: Place, { grouped }: Points): Readonly<Record<string, string>> {
+function toEntries(
+  { host, port }: HostAndPort,
+  { grouped }: KeyLayout,
+): Readonly<Record<string, string>> {
   return grouped ? { 'places.db': `${host}:${port}` } : { 'hosts.db': host, 'ports.db': port };
 }
 
-export function pointNames(points: Points): readonly string[] {
-  return Object.keys(pointsOf({ host: '', port: '' }, points));
+export function listKeys(layout: KeyLayout): readonly string[] {
+  return Object.keys(toEntries({ host: '', port: '' }, layout));
 }
 
 /** The address before the first move. */
-export const FIRST_PLACE = 'n1:7001';
+export const FIRST_ADDRESS = 'n1:7001';
 
-export function contentsAtFirst(points: Points): Readonly<Record<string, string>> {
-  const [first = { host: '', port: '' }] = PLACES;
-  const written = Object.entries(pointsOf(first, points));
-  return Object.fromEntries(written.map(([key, value]) => [key, lineOf(value, points)]));
+export function getInitialContents(layout: KeyLayout): Readonly<Record<string, string>> {
+  const [first = { host: '', port: '' }] = ADDRESSES;
+  const written = Object.entries(toEntries(first, layout));
+  return Object.fromEntries(written.map(([key, value]) => [key, formatValue(value, layout)]));
 }
 
-function lineOf(value: string, { appends }: Points): string {
+function formatValue(value: string, { appends }: KeyLayout): string {
   return appends ? `${value}\n` : value;
 }
 
@@ -60,14 +63,16 @@ function lineOf(value: string, { appends }: Points): string {
 type Moves = { readonly moves: number };
 
 /** @param gap maximum delay before each move */
-export function mover(points: Points, gap: Micros): Part {
-  const next = ({ moves }: Moves) => PLACES[moves + 1] ?? { host: '', port: '' };
+export function mover(layout: KeyLayout, gap: Micros): Part {
+  const next = ({ moves }: Moves) => ADDRESSES[moves + 1] ?? { host: '', port: '' };
   const write = ([key, value]: readonly [string, string]): Op =>
-    points.appends ? kvs.append(key, lineOf(value, points)) : kvs.put(key, value);
+    layout.appends ? kvs.append(key, formatValue(value, layout)) : kvs.put(key, value);
   const moved = {
     states: (memory: Moves) => [
-      ...Object.entries(pointsOf(next(memory), points)).map(([about, value]) => is(about, value)),
-      is(SERVICE, `${next(memory).host}:${next(memory).port}`),
+      ...Object.entries(toEntries(next(memory), layout)).map(([about, value]) =>
+        believes(about, value),
+      ),
+      believes(SERVICE, `${next(memory).host}:${next(memory).port}`),
     ],
     learns: ({ moves }: Moves) => ({ moves: moves + 1 }),
   };
@@ -79,8 +84,8 @@ export function mover(points: Points, gap: Micros): Part {
       staying: waits('gap', 'moving'),
       // Uses one commit, so that no version has the new host without the new port.
       moving: asks(
-        (memory) => kvs.commit(Object.entries(pointsOf(next(memory), points)).map(write)),
-        { ...moved, if: ({ moves }) => moves === PLACES.length - 2, go: 'settled' },
+        (memory) => kvs.commit(Object.entries(toEntries(next(memory), layout)).map(write)),
+        { ...moved, if: ({ moves }) => moves === ADDRESSES.length - 2, go: 'settled' },
         { ...moved, go: 'staying' },
       ),
       settled: {},
@@ -88,15 +93,15 @@ export function mover(points: Points, gap: Micros): Part {
   });
 }
 
-function is(about: string, value: string): Fact {
+function believes(about: string, value: string): Fact {
   return { fact: 'believes', about, value };
 }
 
 // The client.
 
 /** Last value received, by key. */
-type Known = { readonly [point: string]: string };
-type Told = Response & { readonly future: string };
+type LastValues = { readonly [point: string]: string };
+type FutureResponse = Response & { readonly future: string };
 
 export interface Follower {
   /** Maximum delay before the client starts watching. */
@@ -105,14 +110,17 @@ export interface Follower {
   readonly react: Micros;
 }
 
-export function follower(points: Points, { late, react }: Follower): Part {
-  const names = pointNames(points);
-  const flags = points.appends ? (['WATCH_APPEND'] as const) : [];
-  const hears = {
-    states: (_known: Known, told: Told) => is(told.future, lineIn(told)),
-    learns: (_known: Known, told: Told) => ({ [told.future]: lineIn(told) }),
+export function follower(layout: KeyLayout, { late, react }: Follower): Part {
+  const names = listKeys(layout);
+  const flags = layout.appends ? (['WATCH_APPEND'] as const) : [];
+  const onUpdate = {
+    states: (_known: LastValues, response: FutureResponse) =>
+      believes(response.future, getLastLine(response)),
+    learns: (_known: LastValues, response: FutureResponse) => ({
+      [response.future]: getLastLine(response),
+    }),
   };
-  return connectedProgram<Known, Told>({
+  return connectedProgram<LastValues, FutureResponse>({
     memory: {},
     begins: 'away',
     opens: 'opening',
@@ -121,17 +129,17 @@ export function follower(points: Points, { late, react }: Follower): Part {
       away: waits('late', 'opening'),
       opening: {
         asks: names.map((key) => () => kvs.watch(key, key, flags)),
-        on: { response: [{ ...hears, if: isLast(names), go: 'reacting' }, hears] },
+        on: { response: [{ ...onUpdate, if: isLast(names), go: 'reacting' }, onUpdate] },
       },
-      idle: { on: { response: { ...hears, go: 'reacting' } } },
+      idle: { on: { response: { ...onUpdate, go: 'reacting' } } },
       reacting: {
         waits: {
           react: {
-            states: (known) => is(SERVICE, names.map((key) => known[key]).join(':')),
+            states: (values) => believes(SERVICE, names.map((key) => values[key]).join(':')),
             go: 'idle',
           },
         },
-        on: { response: hears },
+        on: { response: onUpdate },
       },
     },
   });
@@ -139,11 +147,11 @@ export function follower(points: Points, { late, react }: Follower): Part {
 
 /** Returns a guard that is true if this response gives the client a value for every key. */
 function isLast(names: readonly string[]) {
-  return (known: Known, { future }: Told): boolean =>
-    names.every((name) => name === future || Object.hasOwn(known, name));
+  return (values: LastValues, { future }: FutureResponse): boolean =>
+    names.every((name) => name === future || Object.hasOwn(values, name));
 }
 
 /** Returns the last line of a response. The first response may contain several. */
-function lineIn(told: Told): string {
-  return kvs.textIn(told).split('\n').at(-1) ?? '';
+function getLastLine(response: FutureResponse): string {
+  return kvs.getText(response).split('\n').at(-1) ?? '';
 }

@@ -9,7 +9,7 @@ import type { PartCall } from '../../../kernel/effects.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
 import {
-  answer,
+  respondToRequest,
   connectedProgram,
   invoke,
   listen,
@@ -18,7 +18,7 @@ import {
   type Msg,
   type Response,
 } from '../../flux/index.ts';
-import { asks, tell, waits } from '../../program/index.ts';
+import { asks, notify, waits } from '../../program/index.ts';
 import * as kvs from '../calls.ts';
 import type { Version } from '../messages.ts';
 
@@ -27,9 +27,9 @@ export const CONFIG = 'config';
 /** The initial value and the new value. */
 export const CONFIGS = ['old', 'new'];
 const [OLD = '', NEW = ''] = CONFIGS;
-export const CONFIG_AT_FIRST = { [CONFIG]: OLD };
+export const INITIAL_CONFIG = { [CONFIG]: OLD };
 
-export type Saying =
+export type NotificationKind =
   /** Says only that something changed. */
   | 'changed'
   /** Carries the version number from the commit's response. */
@@ -48,15 +48,15 @@ const RELOAD = 'config.reload';
 /**
  * Content of a notification. The reader waits for a version number, unless it also has the root.
  */
-type Said = { readonly rootseq?: number; readonly rootref?: string };
-type Knows = {
-  readonly said: Said;
+type VersionHint = { readonly rootseq?: number; readonly rootref?: string };
+type Memory = {
+  readonly said: VersionHint;
   /** Number of repeated reads that were still stale. Default: 0. */
   readonly looks?: number;
 };
 
 export interface Writer {
-  readonly says: Saying;
+  readonly says: NotificationKind;
   /** The client to notify. */
   readonly reader: string;
   /** True if the writer reads its own write after sending the notification. */
@@ -65,7 +65,7 @@ export interface Writer {
   readonly at?: number;
 }
 
-const AFTER_WRITING: Readonly<Record<Saying, string>> = {
+const AFTER_WRITING: Readonly<Record<NotificationKind, string>> = {
   changed: 'telling',
   'version of the commit': 'telling',
   'version afterwards': 'askingVersion',
@@ -76,11 +76,11 @@ const AFTER_WRITING: Readonly<Record<Saying, string>> = {
 
 export function configWriter({ says, reader, looks, at = 0 }: Writer): Part {
   const after = looks ? 'looking' : 'over';
-  const numberOf = (_knows: Knows, { value }: HandleResult): Knows => {
-    const { rootref: _root, ...number } = versionIn(value);
+  const saveCommitVersion = (_memory: Memory, { value }: HandleResult): Memory => {
+    const { rootref: _root, ...number } = getVersionHint(value);
     return { said: says === 'version of the commit' ? number : {} };
   };
-  return connectedProgram<Knows, HandleResult>({
+  return connectedProgram<Memory, HandleResult>({
     memory: { said: {} },
     begins: 'waiting',
     timers: { wait: { low: ms(10), high: ms(20) } },
@@ -88,29 +88,29 @@ export function configWriter({ says, reader, looks, at = 0 }: Writer): Part {
       // Gives the reader time to subscribe.
       waiting: waits('wait', 'writing'),
       writing: asks(() => kvs.commit([kvs.put(CONFIG, NEW)]), {
-        states: () => is(NEW),
-        learns: numberOf,
+        states: () => believes(NEW),
+        learns: saveCommitVersion,
         go: AFTER_WRITING[says],
       }),
       askingVersion: asks(kvs.getVersion, {
-        learns: (_knows, { value }) => ({ said: { rootseq: Number(value) } }),
+        learns: (_memory, { value }) => ({ said: { rootseq: Number(value) } }),
         go: 'telling',
       }),
       askingRoot: asks(kvs.getroot, {
-        learns: (_knows, { value }) => ({ said: versionIn(value) }),
+        learns: (_memory, { value }) => ({ said: getVersionHint(value) }),
         go: 'telling',
       }),
-      telling: asks(({ said }) => tell([reader], said), after),
+      telling: asks(({ said }) => notify([reader], said), after),
       publishing: asks(publishReload, after),
       requesting: asks(() => requestReload(at), after),
-      looking: asks(() => kvs.lookup(CONFIG), { states: found, go: 'over' }),
+      looking: asks(() => kvs.lookup(CONFIG), { states: reportValue, go: 'over' }),
       over: {},
     },
   });
 }
 
 /** An error result has no version. */
-function versionIn(value: Json): Said {
+function getVersionHint(value: Json): VersionHint {
   if (value === null) return {};
   const { rootseq, rootref } = value as Version;
   return { rootseq, rootref };
@@ -128,13 +128,13 @@ function requestReload(nodeid: number): PartCall {
 /** An event, or a request that needs a response. */
 type Reload = { readonly type: typeof RELOAD; readonly msg?: Msg };
 
-type Told = ({ readonly type: 'updated' } & Said) | Reload | HandleResult | Response;
+type ReaderInput = ({ readonly type: 'updated' } & VersionHint) | Reload | HandleResult | Response;
 
 /** Name of the future for the lookup after a reconnect. */
 const MISSED = 'missed';
 
 /** Call with which the reader starts listening, by kind of notification. */
-const LISTENS: Partial<Readonly<Record<Saying, () => PartCall>>> = {
+const LISTENS: Partial<Readonly<Record<NotificationKind, () => PartCall>>> = {
   event: () => listen(RELOAD),
   request: () => serve(CONFIG),
 };
@@ -143,77 +143,83 @@ const LISTENS: Partial<Readonly<Record<Saying, () => PartCall>>> = {
  * @param again delay before a second read from the reader's own rank, which is repeated while the
  *   value is stale; null to read only once
  */
-export function configReader(says: Saying, again: Micros | null): Part {
+export function configReader(says: NotificationKind, again: Micros | null): Part {
   const listens = LISTENS[says];
-  const isOld = ({ looks = 0 }: Knows, { value }: HandleResult) =>
-    value === OLD && looks < MOST_LOOKS;
-  return connectedProgram<Knows, Told>({
+  const isOld = ({ looks = 0 }: Memory, { value }: HandleResult) =>
+    value === OLD && looks < MAX_READS;
+  return connectedProgram<Memory, ReaderInput>({
     memory: { said: {} },
     begins: 'listening',
     // The reader may have missed a notification while it was disconnected.
     again: listens ? [listens, () => kvs.startLookup(MISSED, CONFIG)] : [],
-    timers: { again: (knows) => pauseBefore((knows as Knows).looks ?? 0, again ?? 0) },
+    timers: { again: (memory) => computeBackoff((memory as Memory).looks ?? 0, again ?? 0) },
     states: {
       listening: {
         asks: listens ?? [],
         on: {
           updated: [
-            { if: (_knows, said) => isNumberOnly(said), learns: hears, go: 'waiting' },
-            { learns: hears, go: 'looking' },
+            { if: (_memory, said) => isNumberOnly(said), learns: saveHint, go: 'waiting' },
+            { learns: saveHint, go: 'looking' },
           ],
-          [RELOAD]: { asks: (_knows, { msg }) => (msg ? answer(msg) : []), go: 'looking' },
+          [RELOAD]: {
+            asks: (_memory, { msg }) => (msg ? respondToRequest(msg) : []),
+            go: 'looking',
+          },
         },
       },
       waiting: asks(({ said }) => kvs.waitVersion(said.rootseq ?? 0), 'looking'),
-      looking: asks(lookupAsSaid, { states: found, go: again === null ? 'over' : 'pausing' }),
+      looking: asks(lookupWithHint, {
+        states: reportValue,
+        go: again === null ? 'over' : 'pausing',
+      }),
       pausing: waits('again', 'lookingAgain'),
       lookingAgain: asks(
         () => kvs.lookup(CONFIG),
         {
           if: isOld,
-          states: found,
+          states: reportValue,
           learns: ({ looks = 0 }) => ({ looks: looks + 1 }),
           go: 'pausing',
         },
-        { states: found, go: 'over' },
+        { states: reportValue, go: 'over' },
       ),
       over: {},
     },
     always: {
       response: {
-        if: (_knows, { errnum }) => errnum === 0,
-        states: (_knows, told) => is(kvs.textIn(told)),
+        if: (_memory, { errnum }) => errnum === 0,
+        states: (_memory, response) => believes(kvs.getText(response)),
       },
     },
   });
 }
 
-const MOST_LOOKS = 12;
+const MAX_READS = 12;
 
 /** Returns the delay before the next read. It grows exponentially, to a few seconds in total. */
-function pauseBefore(looks: number, again: Micros): Range {
+function computeBackoff(looks: number, again: Micros): Range {
   const length = looks === 0 ? again : again + ms(1 << looks);
   return { low: length, high: length };
 }
 
-function isNumberOnly({ rootseq, rootref }: Said): boolean {
+function isNumberOnly({ rootseq, rootref }: VersionHint): boolean {
   return rootseq !== undefined && rootref === undefined;
 }
 
-function hears(_knows: Knows, { rootseq, rootref }: Said): Knows {
+function saveHint(_memory: Memory, { rootseq, rootref }: VersionHint): Memory {
   return {
     said: { ...(rootseq === undefined ? {} : { rootseq }), ...(rootref ? { rootref } : {}) },
   };
 }
 
-function lookupAsSaid({ said: { rootseq = 0, rootref } }: Knows): PartCall {
+function lookupWithHint({ said: { rootseq = 0, rootref } }: Memory): PartCall {
   return kvs.lookup(CONFIG, rootref === undefined ? undefined : { rootseq, rootref });
 }
 
-function found(_knows: Knows, { value }: HandleResult): Fact {
-  return is(String(value));
+function reportValue(_memory: Memory, { value }: HandleResult): Fact {
+  return believes(String(value));
 }
 
-function is(value: string): Fact {
+function believes(value: string): Fact {
   return { fact: 'believes', about: CONFIG, value };
 }

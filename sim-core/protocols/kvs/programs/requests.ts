@@ -10,7 +10,7 @@ import { asks, waits } from '../../program/index.ts';
 import * as kvs from '../calls.ts';
 import type { Op } from '../transaction.ts';
 
-export type Touching =
+export type RequestTrigger =
   /** Each client has its own request key, and the clerk watches all of them. */
   | 'scattered'
   /** All requests and responses are appended to one key, which the clerk watches. */
@@ -26,7 +26,7 @@ export const LOG = 'requests';
 export const LOOK = 'clerk.look';
 
 /** Maximum number of retries if the clerk does not respond. */
-const PATIENCE = 100;
+const MAX_RETRIES = 100;
 
 /** Returns the key of a client's response. */
 export function responseKey(client: string): string {
@@ -37,7 +37,7 @@ export function requestKey(client: string): string {
   return `${client}.request`;
 }
 
-export function logged(client: string, what: 'request' | 'response'): Op {
+export function appendToLog(client: string, what: 'request' | 'response'): Op {
   return kvs.append(LOG, `${client} ${what}\n`);
 }
 
@@ -45,14 +45,14 @@ export function logged(client: string, what: 'request' | 'response'): Op {
 
 export interface Requester {
   readonly name: string;
-  readonly by: Touching;
+  readonly by: RequestTrigger;
   /** Maximum delay before the request. With 0 it is sent immediately. */
   readonly think: Micros;
 }
 
 type Calls = { readonly calls: number };
 
-const AFTER_WRITING: Readonly<Record<Touching, string>> = {
+const AFTER_WRITING: Readonly<Record<RequestTrigger, string>> = {
   scattered: 'awaiting',
   'touch-point': 'awaiting',
   event: 'publishing',
@@ -60,7 +60,8 @@ const AFTER_WRITING: Readonly<Record<Touching, string>> = {
 };
 
 export function requester({ name, by, think }: Requester): Part {
-  const request = by === 'scattered' ? kvs.put(requestKey(name), 'yes') : logged(name, 'request');
+  const request =
+    by === 'scattered' ? kvs.put(requestKey(name), 'yes') : appendToLog(name, 'request');
   return connectedProgram<Calls, HandleResult>({
     memory: { calls: 0 },
     begins: think === 0 ? 'writing' : 'thinking',
@@ -68,12 +69,12 @@ export function requester({ name, by, think }: Requester): Part {
     states: {
       thinking: waits('think', 'writing'),
       writing: asks(() => kvs.commit([request]), AFTER_WRITING[by]),
-      publishing: asks(publishLook, 'awaiting'),
+      publishing: asks(publishTrigger, 'awaiting'),
       awaiting: asks(() => kvs.lookupWaitcreate(responseKey(name)), 'served'),
       calling: asks<Calls, HandleResult>(
         callClerk,
         { if: isOk, go: 'served' },
-        { if: ({ calls }) => calls === PATIENCE, go: 'unserved' },
+        { if: ({ calls }) => calls === MAX_RETRIES, go: 'unserved' },
         { learns: ({ calls }) => ({ calls: calls + 1 }), go: 'pausing' },
       ),
       // Retries if the clerk is not registered or the outcome is unknown.
@@ -84,7 +85,7 @@ export function requester({ name, by, think }: Requester): Part {
   });
 }
 
-function publishLook(): PartCall {
+function publishTrigger(): PartCall {
   const payload = { topic: LOOK, payload: {} };
   return invoke({ topic: 'event.publish', nodeid: 0, payload, operation: 'publish', key: LOOK });
 }

@@ -15,7 +15,7 @@ import type { WatchFlag } from '../watch-messages.ts';
 const DIRECTORY = 'queue';
 
 export const SETTING = 'queue.limit';
-export const SETTING_AT_FIRST = { [SETTING]: '10' };
+export const INITIAL_SETTING = { [SETTING]: '10' };
 
 /** The setting's final value. */
 export const NEW_VALUE = '20';
@@ -51,7 +51,7 @@ export function admin(change: Change, think: Micros): Part {
       thinking: waits('think', 'changing'),
       changing: asks(
         ({ done }) => kvs.commit(ops.slice(done, done + 1)),
-        { if: isLast, states: () => is(NEW_VALUE), go: 'done' },
+        { if: isLast, states: () => believes(NEW_VALUE), go: 'done' },
         { learns: ({ done }) => ({ done: done + 1 }), go: 'pausing' },
       ),
       pausing: waits('pause', 'changing'),
@@ -60,12 +60,12 @@ export function admin(change: Change, think: Micros): Part {
   });
 }
 
-function is(value: string): Fact {
+function believes(value: string): Fact {
   return { fact: 'believes', about: SETTING, value };
 }
 
 /** @param late maximum delay before the watch starts */
-export function watcherOf(flags: readonly WatchFlag[], late: Micros): Part {
+export function settingWatcher(flags: readonly WatchFlag[], late: Micros): Part {
   return connectedProgram<Record<never, never>, Response>({
     memory: {},
     begins: late === 0 ? 'watching' : 'away',
@@ -77,8 +77,8 @@ export function watcherOf(flags: readonly WatchFlag[], late: Micros): Part {
         asks: () => kvs.watch(SETTING, SETTING, flags),
         on: {
           response: [
-            { if: (_memory, { errnum }) => errnum !== 0, states: isLeftAlone, go: 'over' },
-            { states: (_memory, told) => is(kvs.textIn(told)) },
+            { if: (_memory, { errnum }) => errnum !== 0, states: reportWatchEnd, go: 'over' },
+            { states: (_memory, response) => believes(kvs.getText(response)) },
           ],
         },
       },
@@ -87,7 +87,7 @@ export function watcherOf(flags: readonly WatchFlag[], late: Micros): Part {
   });
 }
 
-type Told = HandleResult | Response;
+type Input = HandleResult | Response;
 
 /**
  * Client that changes the setting and then watches it.
@@ -95,7 +95,7 @@ type Told = HandleResult | Response;
  * @param pause maximum delay between the write and the watch
  */
 export function selfWatcher(pause: Micros): Part {
-  return connectedProgram<Record<never, never>, Told>({
+  return connectedProgram<Record<never, never>, Input>({
     memory: {},
     begins: 'waiting',
     opens: 'changing',
@@ -105,17 +105,17 @@ export function selfWatcher(pause: Micros): Part {
       waiting: waits('wait', 'changing'),
       changing: {
         asks: () => kvs.commit([kvs.put(SETTING, NEW_VALUE)]),
-        on: { result: { states: () => is(NEW_VALUE), go: 'pausing' } },
+        on: { result: { states: () => believes(NEW_VALUE), go: 'pausing' } },
       },
       pausing: waits('pause', 'watching'),
       watching: {
         asks: () => kvs.watch(SETTING, SETTING, []),
-        on: { response: { states: (_memory, told) => is(kvs.textIn(told)) } },
+        on: { response: { states: (_memory, response) => believes(kvs.getText(response)) } },
       },
     },
   });
 }
 
-function isLeftAlone(_memory: unknown, { errnum }: Response): Fact {
+function reportWatchEnd(_memory: unknown, { errnum }: Response): Fact {
   return { fact: 'noticed', about: `watch of ${SETTING}`, value: errorName(errnum) };
 }

@@ -26,19 +26,22 @@ export interface Submission {
 /** @param think maximum delay before the submission */
 export function submitter({ value, appends, flags }: Submission, think: Micros): Part {
   const op = appends ? kvs.append(SUBMITTED, `${value}\n`) : kvs.put(SUBMITTED, value);
-  return connectedProgram<Nothing, HandleResult>({
+  return connectedProgram<NoMemory, HandleResult>({
     memory: {},
     begins: think === 0 ? 'submitting' : 'thinking',
     timers: { think: { low: 0, high: think } },
     states: {
       thinking: waits('think', 'submitting'),
-      submitting: asks(() => kvs.commit([op], flags), { states: () => is(value), go: 'over' }),
+      submitting: asks(() => kvs.commit([op], flags), {
+        states: () => believes(value),
+        go: 'over',
+      }),
       over: {},
     },
   });
 }
 
-type Nothing = Record<never, never>;
+type NoMemory = Record<never, never>;
 
 /**
  * Client that repeatedly writes its running total of jobs. It does not wait for responses, because
@@ -46,39 +49,39 @@ type Nothing = Record<never, never>;
  *
  * @param step maximum time between two writes
  */
-export function counting(sums: readonly number[], step: Micros): Part {
-  const isLast = ({ done }: Counted) => done === sums.length;
-  return connectedProgram<Counted, Response & { readonly future: string }>({
+export function counter(sums: readonly number[], step: Micros): Part {
+  const isLast = ({ done }: Progress) => done === sums.length;
+  return connectedProgram<Progress, Response & { readonly future: string }>({
     memory: { done: 0 },
     begins: 'thinking',
     timers: { step: { low: 0, high: step } },
     states: {
-      thinking: { waits: { step: { learns: oneMore, go: 'writing' } } },
+      thinking: { waits: { step: { learns: advance, go: 'writing' } } },
       writing: {
         asks: ({ done }) =>
           kvs.startCommit(`${sums[done - 1]}`, kvs.put(SUBMITTED, `${sums[done - 1]}`)),
         waits: {
           step: [
             { if: isLast, go: 'over' },
-            { learns: oneMore, go: 'writing' },
+            { learns: advance, go: 'writing' },
           ],
         },
       },
       over: {},
     },
-    always: { response: { states: (_memory, { future }) => is(future) } },
+    always: { response: { states: (_memory, { future }) => believes(future) } },
   });
 }
 
-type Counted = { readonly done: number };
+type Progress = { readonly done: number };
 
-function oneMore({ done }: Counted): Counted {
+function advance({ done }: Progress): Progress {
   return { done: done + 1 };
 }
 
 /** Watches the key. After a crash it watches again, and remembers no earlier values. */
 export function scheduler(flags: readonly WatchFlag[]): Part {
-  return connectedProgram<Nothing, Response>({
+  return connectedProgram<NoMemory, Response>({
     memory: {},
     begins: 'starting',
     opens: 'watching',
@@ -87,17 +90,17 @@ export function scheduler(flags: readonly WatchFlag[]): Part {
       starting: waits('start', 'watching'),
       watching: {
         asks: () => kvs.watch('submitted', SUBMITTED, flags),
-        on: { response: { states: hears } },
+        on: { response: { states: reportValues } },
       },
     },
   });
 }
 
 /** Reports one belief per line of the response. */
-function hears(_memory: Nothing, told: Response): readonly Fact[] {
-  return kvs.textIn(told).split('\n').map(is);
+function reportValues(_memory: NoMemory, response: Response): readonly Fact[] {
+  return kvs.getText(response).split('\n').map(believes);
 }
 
-function is(value: string): Fact {
+function believes(value: string): Fact {
   return { fact: 'believes', about: SUBMITTED, value };
 }

@@ -11,7 +11,7 @@ export type Step =
   /** Reads from a saved version. */
   | { readonly do: 'get then'; readonly key: string; readonly which: number };
 
-type Plain = string | Map<string, Plain>;
+type PlainNode = string | Map<string, PlainNode>;
 
 interface Write {
   readonly do: 'put' | 'append';
@@ -20,37 +20,37 @@ interface Write {
 }
 
 /** Result of a step: a value or an error name. */
-export type Told = { readonly value: string | number | null } | { readonly error: string };
+export type StepResult = { readonly value: string | number | null } | { readonly error: string };
 
-const OK: Told = { value: null };
+const OK: StepResult = { value: null };
 
 export function plainStore() {
-  let root = new Map<string, Plain>();
+  let root = new Map<string, PlainNode>();
   let commits = 0;
-  const remembered: Map<string, Plain>[] = [];
+  const remembered: Map<string, PlainNode>[] = [];
 
-  function commit(change: (copy: Map<string, Plain>) => Told): Told {
-    const copy = copyOf(root);
-    const told = change(copy);
-    if ('error' in told) return told;
+  function commit(change: (copy: Map<string, PlainNode>) => StepResult): StepResult {
+    const copy = copyTree(root);
+    const result = change(copy);
+    if ('error' in result) return result;
     root = copy;
     commits++;
-    return told;
+    return result;
   }
-  return (step: Step): Told => {
+  return (step: Step): StepResult => {
     switch (step.do) {
       case 'put':
       case 'append':
         return commit((copy) => write(copy, step));
       case 'unlink':
         return commit((copy) => {
-          directoryOf(copy, step.key, false)?.delete(nameOf(step.key));
+          findDirectory(copy, step.key, false)?.delete(getBaseName(step.key));
           return OK;
         });
       case 'get':
         return read(root, step.key);
       case 'version':
-        remembered.push(copyOf(root));
+        remembered.push(copyTree(root));
         return { value: commits };
       case 'get then':
         return read(remembered[step.which % remembered.length] ?? root, step.key);
@@ -58,28 +58,28 @@ export function plainStore() {
   };
 }
 
-function copyOf(directory: ReadonlyMap<string, Plain>): Map<string, Plain> {
+function copyTree(directory: ReadonlyMap<string, PlainNode>): Map<string, PlainNode> {
   return new Map(
-    [...directory].map(([name, held]) => [name, held instanceof Map ? copyOf(held) : held]),
+    [...directory].map(([name, held]) => [name, held instanceof Map ? copyTree(held) : held]),
   );
 }
 
-function write(copy: Map<string, Plain>, { do: how, key, value }: Write): Told {
-  const directory = directoryOf(copy, key, true);
-  const before = directory?.get(nameOf(key));
+function write(copy: Map<string, PlainNode>, { do: how, key, value }: Write): StepResult {
+  const directory = findDirectory(copy, key, true);
+  const before = directory?.get(getBaseName(key));
   if (how === 'append' && before instanceof Map) return { error: 'EISDIR' };
-  directory?.set(nameOf(key), how === 'append' ? `${before ?? ''}${value}` : value);
+  directory?.set(getBaseName(key), how === 'append' ? `${before ?? ''}${value}` : value);
   return OK;
 }
 
-function read(root: Map<string, Plain>, key: string): Told {
-  const found = directoryOf(root, key, false)?.get(nameOf(key));
+function read(root: Map<string, PlainNode>, key: string): StepResult {
+  const found = findDirectory(root, key, false)?.get(getBaseName(key));
   if (found === undefined) return { error: 'ENOENT' };
   return found instanceof Map ? { error: 'EISDIR' } : { value: found };
 }
 
 /** Returns a key's parent directory. For a write it is created, replacing any value on the path. */
-function directoryOf(root: Map<string, Plain>, key: string, makes: boolean) {
+function findDirectory(root: Map<string, PlainNode>, key: string, create: boolean) {
   let directory = root;
   for (const name of key.split('.').slice(0, -1)) {
     const next = directory.get(name);
@@ -87,14 +87,14 @@ function directoryOf(root: Map<string, Plain>, key: string, makes: boolean) {
       directory = next;
       continue;
     }
-    if (!makes) return undefined;
-    const made = new Map<string, Plain>();
-    directory.set(name, made);
-    directory = made;
+    if (!create) return undefined;
+    const created = new Map<string, PlainNode>();
+    directory.set(name, created);
+    directory = created;
   }
   return directory;
 }
 
-function nameOf(key: string): string {
+function getBaseName(key: string): string {
   return key.split('.').at(-1) ?? '';
 }

@@ -17,7 +17,7 @@ export type StepOrWait =
   | { readonly do: 'wait for'; readonly key: string };
 
 /** @param pause maximum delay before each step */
-export function stepwise(steps: readonly StepOrWait[], pause: Micros): Part {
+export function sequentialClient(steps: readonly StepOrWait[], pause: Micros): Part {
   const isLast = ({ done }: Memory) => done === steps.length - 1;
   return programPart<Memory, HandleResult>({
     memory: { done: 0, versions: [] },
@@ -26,16 +26,16 @@ export function stepwise(steps: readonly StepOrWait[], pause: Micros): Part {
     states: {
       pausing: waits('pause', 'asking'),
       asking: asks(
-        (memory) => callFor(steps[memory.done] ?? { do: 'version' }, memory),
+        (memory) => createCall(steps[memory.done] ?? { do: 'version' }, memory),
         { if: isLast, go: 'over' },
-        { learns: oneMore, go: 'pausing' },
+        { learns: advance, go: 'pausing' },
       ),
       over: {},
     },
   });
 }
 
-function callFor(step: StepOrWait, { versions }: Memory): PartCall {
+function createCall(step: StepOrWait, { versions }: Memory): PartCall {
   switch (step.do) {
     case 'put':
       return kvs.commit([kvs.put(step.key, step.value)]);
@@ -56,7 +56,7 @@ function callFor(step: StepOrWait, { versions }: Memory): PartCall {
   }
 }
 
-function oneMore({ done, versions }: Memory, { operation, value }: HandleResult): Memory {
+function advance({ done, versions }: Memory, { operation, value }: HandleResult): Memory {
   const known = operation === 'getroot' ? [...versions, value as unknown as Version] : versions;
   return { done: done + 1, versions: known };
 }

@@ -24,7 +24,7 @@
 import { assert } from '../../../base/assert.ts';
 import { ms } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
-import { tellBySecond, type Chapter, type StoryWorld } from '../../../testing/chapters.ts';
+import { runStoryBySecond, type Chapter, type StoryWorld } from '../../../testing/chapters.ts';
 import { parseOffset } from '../../../testing/story-faults.ts';
 import { timedProgram } from '../../../testing/timed.ts';
 import {
@@ -41,11 +41,11 @@ import { kvsModules, type KvsOptions, type WatchFlag } from '../index.ts';
 import { PRIMARY } from '../messages.ts';
 import type { CommitFlag } from '../transaction.ts';
 import type { TreeObj } from '../treeobj.ts';
-import { lineOf } from './telling.ts';
+import { formatLine } from './transcript.ts';
 
 /** Runs a story and returns the expected text of its file. */
-export function tell(story: string): string {
-  return tellBySecond(story, buildWorld, lineOf);
+export function runStory(story: string): string {
+  return runStoryBySecond(story, buildWorld, formatLine);
 }
 
 function buildWorld(chapters: readonly Chapter[]): StoryWorld {
@@ -53,7 +53,7 @@ function buildWorld(chapters: readonly Chapter[]): StoryWorld {
   const instance = commands.find((command) => command.startsWith('ranks ')) ?? 'ranks 1';
   const clients = commands.filter((command) => command.startsWith('client '));
   const [, size, ...settings] = instance.split(' ');
-  const options = optionsOf(settings.filter((one) => one !== UNNOTICED));
+  const options = parseOptions(settings.filter((one) => one !== UNNOTICED));
   const noticesBreaks = !settings.includes(UNNOTICED);
   const names = clients.map((command) => command.split(' ')[1] ?? '');
   return {
@@ -65,7 +65,7 @@ function buildWorld(chapters: readonly Chapter[]): StoryWorld {
       }),
       ...clients.map((command) => {
         const [, name = '', rank] = command.split(' ');
-        const program = timedProgram(chapters.flatMap((chapter) => callsOf(name, chapter)));
+        const program = timedProgram(chapters.flatMap((chapter) => parseCalls(name, chapter)));
         return fluxClient(name, { rank: Number(rank), program });
       }),
     ],
@@ -80,7 +80,7 @@ function instant(between: { readonly from?: string; readonly to?: string }) {
   return { type: 'latency', latency: { shape: 'fixed', micros: 0 }, ...between } as const;
 }
 
-function optionsOf(settings: readonly string[]): KvsOptions {
+function parseOptions(settings: readonly string[]): KvsOptions {
   const pairs = settings.map((setting) => setting.split('=') as [string, string]);
   const { busy, behind, namespaces, ...contents } = Object.fromEntries(pairs);
   const exactly = (time: string) => ({ low: ms(Number(time)), high: ms(Number(time)) });
@@ -92,11 +92,11 @@ function optionsOf(settings: readonly string[]): KvsOptions {
   };
 }
 
-function callsOf(client: string, { command, from }: Chapter) {
+function parseCalls(client: string, { command, from }: Chapter) {
   return command.split(' & ').flatMap((one) => {
-    const [name, how = '', ...words] = one.split(' ').filter((word) => !word.startsWith('@'));
+    const [name, verb = '', ...words] = one.split(' ').filter((word) => !word.startsWith('@'));
     if (name !== client) return [];
-    return [{ at: from + parseOffset(one), call: callFor(how, words) }];
+    return [{ at: from + parseOffset(one), call: parseCall(verb, words) }];
   });
 }
 
@@ -105,7 +105,7 @@ const CALLS: Readonly<Record<string, (...words: string[]) => PartCall>> = {
   append: (key = '', value = '') => kvs.commit([kvs.append(key, value)]),
   fence: (name = '', of = '', key = '', value = '') =>
     kvs.fence(name, Number(of), [kvs.put(key, value)]),
-  link: (key = '', target = '') => kvs.commit([{ key, flags: [], dirent: linked(target) }]),
+  link: (key = '', target = '') => kvs.commit([{ key, flags: [], dirent: dirWithSymlink(target) }]),
   unlink: (key = '') => kvs.commit([kvs.unlink(key)]),
   get: (key = '') => kvs.lookup(key),
   start: (future = '', key = '') => kvs.startLookup(future, key),
@@ -114,9 +114,9 @@ const CALLS: Readonly<Record<string, (...words: string[]) => PartCall>> = {
   pause: () => kvs.pause(),
   unpause: () => kvs.unpause(),
   dropcache: () => invoke({ topic: 'kvs.dropcache', operation: 'dropcache', key: '.' }),
-  create: (namespace = '') => ofNamespace('create', namespace),
-  remove: (namespace = '') => ofNamespace('remove', namespace),
-  list: () => ofNamespace('list', '.'),
+  create: (namespace = '') => namespaceCall('create', namespace),
+  remove: (namespace = '') => namespaceCall('remove', namespace),
+  list: () => namespaceCall('list', '.'),
   watch: (key = '', ...flags) => kvs.watch(key, key, flags as WatchFlag[]),
   stream: (key = '', ...flags) =>
     start(key, {
@@ -128,29 +128,31 @@ const CALLS: Readonly<Record<string, (...words: string[]) => PartCall>> = {
   reconnect,
 };
 
-function ofNamespace(operation: string, namespace: string): PartCall {
+function namespaceCall(operation: string, namespace: string): PartCall {
   const payload = { namespace };
   return invoke({ topic: `kvs.namespace-${operation}`, payload, operation, key: namespace });
 }
 
 /** RFC 11 has symlink objects, but `TreeObj` does not. */
-function linked(target: string): TreeObj {
+function dirWithSymlink(target: string): TreeObj {
   const symlink = { type: 'symlink', data: { target } } as unknown as TreeObj;
   return { type: 'dir', data: { link: symlink } };
 }
 
-const WHERE = 'namespace=';
+const NAMESPACE_PREFIX = 'namespace=';
 
-function callFor(how: string, words: readonly string[]): PartCall {
-  const call = CALLS[how];
-  assert(call !== undefined, `the story call ${how} exists`);
-  const asked = call(...words.filter((word) => !word.startsWith(WHERE)));
-  const where = words.find((word) => word.startsWith(WHERE));
-  return where === undefined ? asked : within(where.slice(WHERE.length), asked);
+function parseCall(verb: string, words: readonly string[]): PartCall {
+  const call = CALLS[verb];
+  assert(call !== undefined, `the story call ${verb} exists`);
+  const partCall = call(...words.filter((word) => !word.startsWith(NAMESPACE_PREFIX)));
+  const where = words.find((word) => word.startsWith(NAMESPACE_PREFIX));
+  return where === undefined
+    ? partCall
+    : inNamespace(where.slice(NAMESPACE_PREFIX.length), partCall);
 }
 
 /** Returns the same call for another namespace. */
-function within(namespace: string, { payload }: PartCall): PartCall {
+function inNamespace(namespace: string, { payload }: PartCall): PartCall {
   const { invocation } = payload as unknown as { readonly invocation: Invocation };
   return invoke({ ...invocation, payload: { ...invocation.payload, namespace } });
 }

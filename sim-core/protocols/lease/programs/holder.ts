@@ -13,7 +13,7 @@ import { asks, programPart, waits, type Path, type ProgramState } from '../../pr
 import { redis } from '../../redis/index.ts';
 import { readFile, writeFile } from '../storage-client.machine.ts';
 
-export interface Holding {
+export interface HolderConfig {
   /** Lease duration in milliseconds, or null if the lock never expires. */
   readonly lease: number | null;
   /** Source of the fencing token: none, a second command, or the script that acquires the lock. */
@@ -22,7 +22,7 @@ export interface Holding {
 }
 
 /** Delays before each turn, before a retry, between read and write, and before a second command. */
-export type HoldingPace = Readonly<Record<'rest' | 'again' | 'work' | 'moment', Range>>;
+export type HolderTimings = Readonly<Record<'rest' | 'again' | 'work' | 'moment', Range>>;
 
 type Memory = {
   readonly turn: number;
@@ -39,39 +39,39 @@ interface Result {
 
 const LOCK = 'lock';
 
-export function holder(name: string, holding: Holding, timers: HoldingPace): Part {
+export function holder(name: string, holding: HolderConfig, timers: HolderTimings): Part {
   return programPart<Memory, Result>({
     memory: { turn: 0, number: 0, count: 0 },
     begins: 'resting',
     timers,
-    states: { ...withLock(name, holding), ...withFile(name), done: {} },
+    states: { ...createLockStates(name, holding), ...createFileStates(name), done: {} },
   });
 }
 
 type States = Readonly<Record<string, ProgramState<Memory, Result>>>;
 
 /** States that acquire the lock and its token, and release the lock. */
-function withLock(name: string, { lease, numbered, turns }: Holding): States {
-  const isNumbered = numbered === 'with the lock';
+function createLockStates(name: string, { lease, numbered, turns }: HolderConfig): States {
+  const hasAtomicToken = numbered === 'with the lock';
   const PX = lease === null ? {} : { PX: lease };
   const args = [name, String(lease)];
   const take = () =>
-    isNumbered
+    hasAtomicToken
       ? redis({ type: 'EVAL', script: 'take with number', keys: [LOCK, 'counter'], args })
       : redis({ type: 'SET', key: LOCK, value: name, NX: true, ...PX });
-  const gets: Path<Memory, Result> = isNumbered
-    ? { states: (...told) => [says('holds', name)(), believes(...told)], learns: learnsNumber }
-    : { states: says('holds', name) };
+  const gets: Path<Memory, Result> = hasAtomicToken
+    ? { states: (...input) => [lockFact('holds', name)(), tokenFact(...input)], learns: storeToken }
+    : { states: lockFact('holds', name) };
   const removeOwn = () =>
     redis({ type: 'EVAL', script: 'delete if mine', keys: [LOCK], args: [name] });
   return {
     resting: {
       waits: {
         rest: {
-          states: says('wants', name),
+          states: lockFact('wants', name),
           learns: ({ turn }) => ({ turn: turn + 1 }),
           begins: (memory) => {
-            const request = aboutOf(name, memory);
+            const request = getRequestId(name, memory);
             return { operation: 'add', key: 'file', args: { by: 1 }, request };
           },
           go: 'taking',
@@ -80,14 +80,14 @@ function withLock(name: string, { lease, numbered, turns }: Holding): States {
     },
     taking: asks(
       take,
-      { if: isRefused, go: 'waiting' },
+      { if: isRejected, go: 'waiting' },
       { ...gets, go: numbered === 'in a second command' ? 'locked' : 'reading' },
     ),
     waiting: waits('again', 'taking'),
     locked: waits('moment', 'numbering'),
     numbering: asks(() => redis({ type: 'INCR', key: 'counter' }), {
-      states: believes,
-      learns: learnsNumber,
+      states: tokenFact,
+      learns: storeToken,
       go: 'reading',
     }),
     releasing: asks<Memory, Result>(
@@ -99,19 +99,19 @@ function withLock(name: string, { lease, numbered, turns }: Holding): States {
 }
 
 /** States that read and write the file while the process believes that it holds the lock. */
-function withFile(name: string): States {
+function createFileStates(name: string): States {
   return {
     reading: asks<Memory, Result>(
-      (memory) => readFile(memory.number, aboutOf(name, memory)),
-      { if: isRefused, go: 'turnedAway' },
+      (memory) => readFile(memory.number, getRequestId(name, memory)),
+      { if: isRejected, go: 'turnedAway' },
       { learns: (_memory, { value }) => ({ count: Number(value) }), go: 'thinking' },
     ),
     thinking: waits('work', 'writing'),
     writing: asks<Memory, Result>(
-      (memory) => writeFile(memory.number, aboutOf(name, memory), memory.count + 1),
-      { if: isRefused, go: 'turnedAway' },
+      (memory) => writeFile(memory.number, getRequestId(name, memory), memory.count + 1),
+      { if: isRejected, go: 'turnedAway' },
       {
-        states: says('releases', name),
+        states: lockFact('releases', name),
         ends: ({ count }) => ({ outcome: 'ok', value: count + 1 }),
         go: 'releasing',
       },
@@ -119,7 +119,7 @@ function withFile(name: string): States {
     turnedAway: {
       waits: {
         moment: {
-          states: says('releases', name),
+          states: lockFact('releases', name),
           ends: () => ({ outcome: 'fail', error: 'number too low' }),
           go: 'releasing',
         },
@@ -128,22 +128,22 @@ function withFile(name: string): States {
   };
 }
 
-function aboutOf(name: string, { turn }: Memory): string {
+function getRequestId(name: string, { turn }: Memory): string {
   return `${name}#${turn}`;
 }
 
-function says(fact: 'wants' | 'holds' | 'releases', by: string) {
+function lockFact(fact: 'wants' | 'holds' | 'releases', by: string) {
   return (): Fact => ({ fact, resource: LOCK, mode: 'exclusive', by });
 }
 
-function believes(_memory: Memory, { value }: Result): Fact {
+function tokenFact(_memory: Memory, { value }: Result): Fact {
   return { fact: 'believes', about: 'number', value: Number(value) };
 }
 
-function learnsNumber(_memory: Memory, { value }: Result): Partial<Memory> {
+function storeToken(_memory: Memory, { value }: Result): Partial<Memory> {
   return { number: Number(value) };
 }
 
-function isRefused(_memory: Memory, { value, error }: Result): boolean {
+function isRejected(_memory: Memory, { value, error }: Result): boolean {
   return value === null || error !== '';
 }

@@ -13,7 +13,7 @@ import { waits } from '../../program/index.ts';
 import { acquire, release } from '../calls.ts';
 import { blocksFor, thread } from './thread.ts';
 
-export interface Nesting {
+export interface NestingConfig {
   readonly lock: string;
   /** Number of times the thread acquires and releases the lock. */
   readonly acquires: 1 | 2;
@@ -21,12 +21,12 @@ export interface Nesting {
 }
 
 /** Delays before the thread starts and while it works. */
-export type NestingPace = Readonly<Record<'rest' | 'work', Range>>;
+export type NestingTimings = Readonly<Record<'rest' | 'work', Range>>;
 
-export function nested(
+export function nestedThread(
   name: string,
-  { lock, acquires, releases }: Nesting,
-  timers: NestingPace,
+  { lock, acquires, releases }: NestingConfig,
+  timers: NestingTimings,
 ): Part {
   return thread<object>(name, {
     memory: {},

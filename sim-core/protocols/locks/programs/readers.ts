@@ -8,9 +8,9 @@ import type { Begin, End } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, waits, type Path, type ProgramState } from '../../program/index.ts';
 import { acquire, release } from '../calls.ts';
-import { blocksFor, read, thread, write, type Told } from './thread.ts';
+import { blocksFor, read, thread, write, type CallResult } from './thread.ts';
 
-export interface Sharing {
+export interface SharingConfig {
   /** Name of the lock, or null if the threads take no lock. */
   readonly lock: string | null;
   readonly file: string;
@@ -18,17 +18,17 @@ export interface Sharing {
 }
 
 /** Delays before each turn and between the two lines. */
-export type SharingPace = Readonly<Record<'rest' | 'line', Range>>;
+export type SharingTimings = Readonly<Record<'rest' | 'line', Range>>;
 
 type Memory = { readonly turn: number; readonly first: Json; readonly second: Json };
 
-const NOTHING: Memory = { turn: 0, first: null, second: null };
+const INITIAL_MEMORY: Memory = { turn: 0, first: null, second: null };
 
-export function reader(name: string, sharing: Sharing, timers: SharingPace): Part {
-  const { states, leaves } = turn('read', 'reading', sharing, readWords);
+export function reader(name: string, sharing: SharingConfig, timers: SharingTimings): Part {
+  const { states, leaves } = turn('read', 'reading', sharing, readResult);
   const { file } = sharing;
   return thread<Memory>(name, {
-    memory: NOTHING,
+    memory: INITIAL_MEMORY,
     begins: 'resting',
     timers,
     states: {
@@ -40,9 +40,9 @@ export function reader(name: string, sharing: Sharing, timers: SharingPace): Par
       readingOn: waits('line', 'readingTheEnd'),
       readingTheEnd: asks(
         () => read(file, 'second'),
-        ...leaves.map((way) => ({
-          ...way,
-          learns: (_memory: Memory, { value }: Told) => ({ second: value }),
+        ...leaves.map((path) => ({
+          ...path,
+          learns: (_memory: Memory, { value }: CallResult) => ({ second: value }),
         })),
       ),
     },
@@ -50,12 +50,12 @@ export function reader(name: string, sharing: Sharing, timers: SharingPace): Par
 }
 
 /** Writes a unique value to both lines, such as `W.2` in the second turn of W. */
-export function writer(name: string, sharing: Sharing, timers: SharingPace): Part {
+export function writer(name: string, sharing: SharingConfig, timers: SharingTimings): Part {
   const { states, leaves } = turn('write', 'writing', sharing, () => ({ outcome: 'ok' }));
   const { file } = sharing;
   const word = ({ turn }: Memory) => `${name}.${turn}`;
   return thread<Memory>(name, {
-    memory: NOTHING,
+    memory: INITIAL_MEMORY,
     begins: 'resting',
     timers,
     states: {
@@ -68,27 +68,27 @@ export function writer(name: string, sharing: Sharing, timers: SharingPace): Par
 }
 
 interface Turn {
-  readonly states: Readonly<Record<string, ProgramState<Memory, Told>>>;
+  readonly states: Readonly<Record<string, ProgramState<Memory, CallResult>>>;
   /** Transitions to take after the last line is read or written. */
-  readonly leaves: readonly Path<Memory, Told>[];
+  readonly leaves: readonly Path<Memory, CallResult>[];
 }
 
 /** Creates the states of one turn: rest, acquire the lock, read or write, and release the lock. */
 function turn(
-  what: 'read' | 'write',
+  operation: 'read' | 'write',
   first: string,
-  { lock, turns }: Sharing,
+  { lock, turns }: SharingConfig,
   end: (memory: Memory) => End,
 ): Turn {
-  const begins = (): Begin => ({ operation: what, key: 'file', args: {} });
+  const begins = (): Begin => ({ operation, key: 'file', args: {} });
   const learns = ({ turn }: Memory) => ({ turn: turn + 1 });
   const resting = { waits: { rest: { learns, begins, go: lock === null ? first : 'acquiring' } } };
-  const over: readonly Path<Memory, Told>[] = [
+  const over: readonly Path<Memory, CallResult>[] = [
     { if: ({ turn }) => turn >= turns, ends: end, go: 'done' },
     { ends: end, go: 'resting' },
   ];
   if (lock === null) return { states: { resting, done: {} }, leaves: over };
-  const call = acquire(lock, what === 'read' ? 'acquire_read' : 'acquire_write');
+  const call = acquire(lock, operation === 'read' ? 'acquire_read' : 'acquire_write');
   return {
     states: {
       resting,
@@ -101,6 +101,6 @@ function turn(
 }
 
 /** Returns both lines, such as `W.1 W.1`. They differ after a torn read. */
-function readWords({ first, second }: Memory): End {
+function readResult({ first, second }: Memory): End {
   return { outcome: 'ok', value: `${String(first)} ${String(second)}` };
 }

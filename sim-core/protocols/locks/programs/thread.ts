@@ -3,19 +3,25 @@ import type { Json } from '../../../base/json.ts';
 import type { Part } from '../../../kernel/part.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import { asks, programPart, type Program, type Target } from '../../program/index.ts';
-import type { Loaded } from '../memory.machine.ts';
-import type { Result } from '../messages.ts';
+import type { MemoryResult } from '../memory.machine.ts';
+import type { LockResult } from '../messages.ts';
 
 /** Result of a call to a lock or to shared memory. */
-export type Told = Result & Loaded;
+export type CallResult = LockResult & MemoryResult;
 
-export function thread<Memory extends object>(name: string, program: Program<Memory, Told>): Part {
+export function thread<Memory extends object>(
+  name: string,
+  program: Program<Memory, CallResult>,
+): Part {
   return { ...programPart(program), name, thread: name };
 }
 
 /** A call that blocks the thread until it gets the lock. */
-export function blocksFor<Memory>(call: PartCall, ...ways: readonly Target<Memory, Told>[]) {
-  return { ...asks(() => call, ...ways), blocks: true } as const;
+export function blocksFor<Memory>(
+  call: PartCall,
+  ...targets: readonly Target<Memory, CallResult>[]
+) {
+  return { ...asks(() => call, ...targets), blocks: true } as const;
 }
 
 export function read(memory: string, place: string): PartCall {

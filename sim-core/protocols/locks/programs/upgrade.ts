@@ -12,9 +12,9 @@ import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, waits } from '../../program/index.ts';
 import { acquire, release } from '../calls.ts';
-import { blocksFor, read, thread, write, type Told } from './thread.ts';
+import { blocksFor, read, thread, write, type CallResult } from './thread.ts';
 
-export interface Upgrading {
+export interface UpgradeConfig {
   readonly lock: string;
   readonly counter: string;
   /** The thread either promotes its read lock, or releases it and then requests the write lock. */
@@ -22,22 +22,26 @@ export interface Upgrading {
 }
 
 /** Delays before the thread starts, while it computes, while it writes, and before a retry. */
-export type UpgradingPace = Readonly<Record<'rest' | 'think' | 'change' | 'again', Range>>;
+export type UpgradeTimings = Readonly<Record<'rest' | 'think' | 'change' | 'again', Range>>;
 
 type Memory = { readonly count: number };
 
-const PLACE = 'count';
+const LOCATION = 'count';
 
-export function upgrade(name: string, upgrading: Upgrading, timers: UpgradingPace): Part {
+export function upgradeThread(
+  name: string,
+  upgrading: UpgradeConfig,
+  timers: UpgradeTimings,
+): Part {
   const { lock, counter, by } = upgrading;
   const request = `${name}#1`;
-  const isRefused = (_memory: Memory, { acquired }: Told) => !acquired;
-  const sawCount = (_memory: Memory, { version }: Told): Fact => {
-    return { fact: 'read', key: PLACE, version, store: counter, for: request };
+  const isRejected = (_memory: Memory, { acquired }: CallResult) => !acquired;
+  const readFact = (_memory: Memory, { version }: CallResult): Fact => {
+    return { fact: 'read', key: LOCATION, version, store: counter, for: request };
   };
-  const wrote = ({ count }: Memory, { version }: Told): Fact => {
+  const commitFact = ({ count }: Memory, { version }: CallResult): Fact => {
     const value = count + 1;
-    return { fact: 'committed', key: PLACE, version, value, store: counter, for: request };
+    return { fact: 'committed', key: LOCATION, version, value, store: counter, for: request };
   };
   return thread<Memory>(name, {
     memory: { count: 0 },
@@ -47,29 +51,29 @@ export function upgrade(name: string, upgrading: Upgrading, timers: UpgradingPac
       resting: {
         waits: {
           rest: {
-            begins: () => ({ operation: 'add', key: PLACE, args: { by: 1 }, request }),
+            begins: () => ({ operation: 'add', key: LOCATION, args: { by: 1 }, request }),
             go: 'acquiring',
           },
         },
       },
       acquiring: blocksFor(acquire(lock, 'acquire_read'), 'reading'),
-      reading: asks(() => read(counter, PLACE), {
-        states: sawCount,
+      reading: asks(() => read(counter, LOCATION), {
+        states: readFact,
         learns: (_memory, { value }) => ({ count: Number(value) }),
         go: 'thinking',
       }),
       thinking: waits('think', by === 'promote' ? 'promoting' : 'lettingGo'),
       promoting: blocksFor<Memory>(
         acquire(lock, 'promote'),
-        { if: isRefused, go: 'lettingGo' },
+        { if: isRejected, go: 'lettingGo' },
         'writing',
       ),
       lettingGo: blocksFor(release(lock), by === 'promote' ? 'refused' : 'acquiringToWrite'),
       refused: waits('again', 'acquiring'),
       acquiringToWrite: blocksFor(acquire(lock, 'acquire_write'), 'writing'),
       writing: waits('change', 'storing'),
-      storing: asks(({ count }) => write(counter, PLACE, count + 1), {
-        states: wrote,
+      storing: asks(({ count }) => write(counter, LOCATION, count + 1), {
+        states: commitFact,
         go: 'leaving',
       }),
       leaving: blocksFor<Memory>(release(lock), {

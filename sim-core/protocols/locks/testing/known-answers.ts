@@ -9,7 +9,7 @@ export interface Sequence {
 }
 
 /** Parses a table in which each sequence has a name followed by one line of columns per call. */
-export function sequencesIn(table: string): readonly Sequence[] {
+export function parseSequences(table: string): readonly Sequence[] {
   return table
     .split(/\n(?= {2}\S)/)
     .filter((text) => text.trim() !== '')

@@ -1,7 +1,7 @@
 /**
  * Lock test harness. Threads of one process call a lock in sequence, and the results are recorded.
  */
-import { WaitFor } from '../../../checkers/waiting/wait-for.ts';
+import { WaitForGraph } from '../../../checkers/waiting/wait-for.ts';
 import type { TraceEvent } from '../../../kernel/event.ts';
 import { defineNode } from '../../../kernel/part.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
@@ -15,51 +15,51 @@ export interface Step {
   readonly call: PartCall;
 }
 
-export interface Reached {
+export interface LockSnapshot {
   readonly lock: Lock;
   /** Results returned in this step, by thread. */
-  readonly results: readonly (readonly [thread: string, result: Told])[];
-  readonly waits: WaitFor;
+  readonly results: readonly (readonly [thread: string, result: CallResult])[];
+  readonly waits: WaitForGraph;
 }
 
-interface Told {
+interface CallResult {
   readonly acquired: boolean;
   readonly error: string;
 }
 
 /** Milliseconds between steps: long enough for all threads to settle and all timeouts to fire. */
-const APART = 100;
+const STEP_INTERVAL = 100;
 
 /** Runs the steps and returns a snapshot after each. */
-export function reachedBy(kind: LockKind, steps: readonly Step[]): readonly Reached[] {
+export function runSteps(kind: LockKind, steps: readonly Step[]): readonly LockSnapshot[] {
   const names = [...new Set(steps.map(({ thread }) => thread))];
   const threads = names.map((name) => {
-    const acts = steps.flatMap(({ thread, call }, place) =>
-      thread === name ? [[APART * (place + 1), call] as const] : [],
+    const acts = steps.flatMap(({ thread, call }, index) =>
+      thread === name ? [[STEP_INTERVAL * (index + 1), call] as const] : [],
     );
     return { ...acting(acts), name, thread: name };
   });
   const states: { step: number; lock: Lock }[] = [];
   const process = defineNode('process', '', [...threads, lock('it', kind)]);
-  const ends = APART * (steps.length + 1);
+  const ends = STEP_INTERVAL * (steps.length + 1);
   const events = playNodes([process], [], ends, (step, { parts }) => {
     const part = parts.find(({ name }) => name === 'it');
     if (part) states.push({ step, lock: part.context as unknown as Lock });
   });
-  return steps.map((_step, place) => {
-    const [from, until] = [APART * 1000 * (place + 1), APART * 1000 * (place + 2)];
+  return steps.map((_step, index) => {
+    const [from, until] = [STEP_INTERVAL * 1000 * (index + 1), STEP_INTERVAL * 1000 * (index + 2)];
     const before = events.filter(({ at }) => at < until);
-    const waits = new WaitFor();
+    const waits = new WaitForGraph();
     for (const event of before) waits.see(event);
     return {
       lock: states.findLast(({ step }) => step < before.length)!.lock,
-      results: before.filter(({ at }) => at >= from).flatMap(resultIn),
+      results: before.filter(({ at }) => at >= from).flatMap(extractResult),
       waits,
     };
   });
 }
 
-function resultIn({ kind, type, peerPart, data }: TraceEvent) {
+function extractResult({ kind, type, peerPart, data }: TraceEvent) {
   if (kind !== 'call' || type !== 'result') return [];
-  return [[peerPart, data as unknown as Told] as const];
+  return [[peerPart, data as unknown as CallResult] as const];
 }

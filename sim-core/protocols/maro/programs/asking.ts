@@ -27,11 +27,11 @@ import {
   type Result,
 } from '../calls.ts';
 
-export type Manner = 'send' | 'serve one' | 'serve until quiet';
+export type WaitStrategy = 'send' | 'serve one' | 'serve until quiet';
 
-export interface Asking {
+export interface AskingOptions {
   readonly other: NodeId;
-  readonly manner: Manner;
+  readonly manner: WaitStrategy;
   /** Time spent working before sending the request. */
   readonly before: Range;
   /** Time spent processing a request. */
@@ -42,10 +42,10 @@ type Memory = { readonly message: Message | null; readonly ids: Json };
 type State = ProgramState<Memory, Result>;
 
 /** Receive timeouts: a quick check for queued messages, and the silence that counts as idle. */
-const AT_ONCE = ms(1);
-const QUIET = ms(50);
+const POLL_TIMEOUT = ms(1);
+const IDLE_TIMEOUT = ms(50);
 
-export function asking({ other, manner, before, work }: Asking): Part {
+export function asking({ other, manner, before, work }: AskingOptions): Part {
   const question = { tag: 'question', destination: other } as const;
   return programPart<Memory, Result>({
     memory: { message: null, ids: null },
@@ -55,59 +55,62 @@ export function asking({ other, manner, before, work }: Asking): Part {
       joining: asks(makeProxy, 'working'),
       working: { waits: { before: manner === 'send' ? 'looking' : 'sending' } },
       ...(manner === 'send'
-        ? waiting(() => send(question))
-        : collectingLater(() => isend(question), manner)),
-      serving: asks(() => receive(), { learns: taken, go: 'thinking' }),
-      thinking: { waits: { work: { states: executed, go: 'answering' } } },
-      answering: asks(answer, 'serving'),
+        ? blockingStates(() => send(question))
+        : nonBlockingStates(() => isend(question), manner)),
+      serving: asks(() => receive(), { learns: storeMessage, go: 'thinking' }),
+      thinking: { waits: { work: { states: executedFact, go: 'answering' } } },
+      answering: asks(sendReply, 'serving'),
     },
   });
 }
 
 /** States for `send`. The program serves any queued requests before it sends its own. */
-function waiting(ask: () => PartCall): Readonly<Record<string, State>> {
+function blockingStates(ask: () => PartCall): Readonly<Record<string, State>> {
   return {
     looking: asks(
-      () => receive(AT_ONCE),
+      () => receive(POLL_TIMEOUT),
       { if: isQuiet, go: 'asking' },
-      { learns: taken, go: 'thinkingFirst' },
+      { learns: storeMessage, go: 'thinkingFirst' },
     ),
-    thinkingFirst: { waits: { work: { states: executed, go: 'answeringFirst' } } },
-    answeringFirst: asks(answer, 'looking'),
+    thinkingFirst: { waits: { work: { states: executedFact, go: 'answeringFirst' } } },
+    answeringFirst: asks(sendReply, 'looking'),
     asking: asks(ask, 'serving'),
   };
 }
 
 /** States for `isend`. The program serves its peer before it waits for its own reply. */
-function collectingLater(ask: () => PartCall, manner: Manner): Readonly<Record<string, State>> {
+function nonBlockingStates(
+  ask: () => PartCall,
+  manner: WaitStrategy,
+): Readonly<Record<string, State>> {
   const isOne = manner === 'serve one';
   return {
-    sending: asks(ask, { learns: noted, go: 'hearing' }),
+    sending: asks(ask, { learns: storeIds, go: 'hearing' }),
     hearing: asks(
-      () => receive(isOne ? 0 : QUIET),
+      () => receive(isOne ? 0 : IDLE_TIMEOUT),
       { if: isQuiet, go: 'collecting' },
       { if: isReply, go: 'hearing' },
-      { learns: taken, go: 'thinkingMeanwhile' },
+      { learns: storeMessage, go: 'thinkingMeanwhile' },
     ),
-    thinkingMeanwhile: { waits: { work: { states: executed, go: 'answeringMeanwhile' } } },
-    answeringMeanwhile: asks(answer, isOne ? 'collecting' : 'hearing'),
+    thinkingMeanwhile: { waits: { work: { states: executedFact, go: 'answeringMeanwhile' } } },
+    answeringMeanwhile: asks(sendReply, isOne ? 'collecting' : 'hearing'),
     collecting: asks(({ ids }: Memory) => receiveById(ids), 'serving'),
   };
 }
 
-function taken(_memory: Memory, { value }: Result): Partial<Memory> {
+function storeMessage(_memory: Memory, { value }: Result): Partial<Memory> {
   return { message: value as Message };
 }
 
-function noted(_memory: Memory, { value }: Result): Partial<Memory> {
+function storeIds(_memory: Memory, { value }: Result): Partial<Memory> {
   return { ids: value };
 }
 
-function executed({ message }: Memory): Fact {
+function executedFact({ message }: Memory): Fact {
   return { fact: 'executed', request: message?.session_id ?? '' };
 }
 
-function answer({ message }: Memory): PartCall {
+function sendReply({ message }: Memory): PartCall {
   return reply(message as Message, { tag: 'answer' });
 }
 

@@ -13,7 +13,7 @@ import type { AnyStateMachine } from 'xstate';
 import type { Range } from '../../../base/integers.ts';
 import type { Batch } from '../../../conditions/register-table.ts';
 import type { Micros } from '../../../base/time.ts';
-import { begin, call, chartOf, end, fact, update, when } from '../../../kernel/chart.ts';
+import { begin, call, defineMachine, end, fact, update, when } from '../../../kernel/machine.ts';
 import type { Begin, PartCall } from '../../../kernel/effects.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
@@ -28,7 +28,7 @@ import {
   type Result,
 } from '../calls.ts';
 
-export interface Dispatching {
+export interface DispatchOptions {
   /** Time that a handler spends on a batch. */
   readonly work: Range;
   /** Calls to make before the first read, and the delay before them. */
@@ -44,10 +44,10 @@ export interface Dispatching {
    */
   readonly catches?: boolean;
   /** Calls that a handler makes, in order, after its work. */
-  readonly calls?: (handled: Handled) => readonly PartCall[];
+  readonly calls?: (handled: HandlerInput) => readonly PartCall[];
 }
 
-interface Handled {
+interface HandlerInput {
   readonly handler: string;
   readonly messages: readonly Message[];
   /** Number of batches handled before this one. */
@@ -61,11 +61,11 @@ type Loop = {
   readonly handled: number;
 };
 
-const { createMachine } = chartOf<Loop, Result>()('work', 'start');
+const { createMachine } = defineMachine<Loop, Result>()('work', 'start');
 
-export function dispatching(how: Dispatching): Part {
-  const { work, first = [], calls = () => [], catches = false, breaks, starts = 0 } = how;
-  const typeError = (_loop: Loop, { value }: Result): boolean =>
+export function dispatching(options: DispatchOptions): Part {
+  const { work, first = [], calls = () => [], catches = false, breaks, starts = 0 } = options;
+  const raisesTypeError = (_loop: Loop, { value }: Result): boolean =>
     breaks === 'at a message' ||
     (breaks === 'at an event' && (value as readonly unknown[]).length > 0);
   const onError = catches ? 'receiving' : 'failed';
@@ -78,7 +78,7 @@ export function dispatching(how: Dispatching): Part {
   };
   // The cast is needed because the type is inferred from a literal and does not know the rules
   // above.
-  const machine = (createMachine as unknown as (chart: object) => AnyStateMachine)({
+  const machine = (createMachine as unknown as (config: object) => AnyStateMachine)({
     id: 'loop',
     context: { message: null, batches: [], todo: [], handled: 0 },
     initial: 'joining',
@@ -88,7 +88,7 @@ export function dispatching(how: Dispatching): Part {
         entry: call(registerAll),
         on: {
           result: [
-            { guard: when(fails), target: 'failed', actions: fact(noticed) },
+            { guard: when(isError), target: 'failed', actions: fact(reportError) },
             { target: starts > 0 ? 'starting' : 'acting', actions: update(start) },
           ],
         },
@@ -96,14 +96,14 @@ export function dispatching(how: Dispatching): Part {
       ...(starts > 0 ? { starting: { after: { start: 'acting' } } } : {}),
       acting: {
         always: [
-          { guard: when(hasToCall), target: 'calling' },
-          { guard: when(hasBatch), target: 'handling', actions: begin(handling) },
+          { guard: when(hasPendingCall), target: 'calling' },
+          { guard: when(hasBatch), target: 'handling', actions: begin(handlerOperation) },
           { target: 'receiving' },
         ],
       },
       calling: {
-        entry: call(next),
-        on: { result: { target: 'acting', actions: update(called) } },
+        entry: call(nextCall),
+        on: { result: { target: 'acting', actions: update(popCall) } },
       },
       handling: {
         after: {
@@ -115,15 +115,15 @@ export function dispatching(how: Dispatching): Part {
       },
       receiving: {
         entry: call(() => receive()),
-        on: { result: { target: 'pushing', actions: update(taken) } },
+        on: { result: { target: 'pushing', actions: update(storeMessage) } },
       },
       pushing: {
-        entry: call(pushed),
+        entry: call(pushToTable),
         on: {
           result: [
-            { guard: when(fails), target: onError, actions: fact(noticed) },
-            { guard: when(typeError), target: 'failed' },
-            { target: 'acting', actions: update(toHandle) },
+            { guard: when(isError), target: onError, actions: fact(reportError) },
+            { guard: when(raisesTypeError), target: 'failed' },
+            { target: 'acting', actions: update(storeBatches) },
           ],
         },
       },
@@ -134,24 +134,24 @@ export function dispatching(how: Dispatching): Part {
   return definePart({ name: 'program', machine, timers, durable: [] });
 }
 
-function fails(_loop: Loop, { error }: Result): boolean {
+function isError(_loop: Loop, { error }: Result): boolean {
   return error !== '';
 }
 
 /** Reports an exception before the process exits. */
-function noticed(_loop: Loop, { error, code }: Result): Fact {
+function reportError(_loop: Loop, { error, code }: Result): Fact {
   return { fact: 'noticed', about: TABLE_ERROR, value: code === 0 ? error : `${error} ${code}` };
 }
 
-function hasToCall({ todo }: Loop): boolean {
+function hasPendingCall({ todo }: Loop): boolean {
   return todo.length > 0;
 }
 
-function next({ todo }: Loop): readonly PartCall[] {
+function nextCall({ todo }: Loop): readonly PartCall[] {
   return todo.slice(0, 1);
 }
 
-function called({ todo }: Loop): Partial<Loop> {
+function popCall({ todo }: Loop): Partial<Loop> {
   return { todo: todo.slice(1) };
 }
 
@@ -160,21 +160,21 @@ function hasBatch({ batches }: Loop): boolean {
 }
 
 /** Describes a handler call as an operation, with the messages that it receives. */
-function handling({ batches: [batch] }: Loop): Begin {
+function handlerOperation({ batches: [batch] }: Loop): Begin {
   const messages = (batch?.messages ?? []).map(({ source, tag, message_id: id, payload }) => {
     return { source, tag, id, payload };
   });
   return { operation: batch?.name ?? '', key: '', args: { messages } };
 }
 
-function taken(_loop: Loop, { value }: Result): Partial<Loop> {
+function storeMessage(_loop: Loop, { value }: Result): Partial<Loop> {
   return { message: value as Message };
 }
 
-function pushed({ message }: Loop): PartCall {
+function pushToTable({ message }: Loop): PartCall {
   return pushMessage(message as Message);
 }
 
-function toHandle(_loop: Loop, { value }: Result): Partial<Loop> {
+function storeBatches(_loop: Loop, { value }: Result): Partial<Loop> {
   return { batches: value as unknown as readonly Batch<Message>[] };
 }

@@ -13,7 +13,7 @@ import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart } from '../../program/index.ts';
 import { ibroadcast, makeProxy, receive, type Message, type Result } from '../calls.ts';
 
-export interface Greeting {
+export interface GreetingOptions {
   readonly starts: Range;
   /** Number of workers to wait for. */
   readonly workers: number;
@@ -24,11 +24,11 @@ export interface Greeting {
 type Memory = { readonly there: readonly string[] };
 
 /** Time to wait for replies before repeating the hello. */
-const PATIENCE = ms(200);
+const HELLO_TIMEOUT = ms(200);
 
-export function greeting({ starts, workers, tells }: Greeting): Part {
+export function greeting({ starts, workers, tells }: GreetingOptions): Part {
   const hello = { component_type: 'worker', tag: 'hello', session_type: 'notification' } as const;
-  const withThis = ({ there }: Memory, { value }: Result): readonly string[] => {
+  const addSender = ({ there }: Memory, { value }: Result): readonly string[] => {
     const name = String((value as Message).payload);
     return there.includes(name) ? there : [...there, name];
   };
@@ -41,10 +41,10 @@ export function greeting({ starts, workers, tells }: Greeting): Part {
       joining: asks(makeProxy, 'greeting'),
       greeting: asks(() => ibroadcast(hello), 'hearing'),
       hearing: asks<Memory, Result>(
-        () => receive(PATIENCE),
+        () => receive(HELLO_TIMEOUT),
         { if: (_memory, { value }) => value === null, go: 'greeting' },
-        { if: (memory, result) => withThis(memory, result).length === workers, go: 'telling' },
-        { learns: (memory, result) => ({ there: withThis(memory, result) }), go: 'hearing' },
+        { if: (memory, result) => addSender(memory, result).length === workers, go: 'telling' },
+        { learns: (memory, result) => ({ there: addSender(memory, result) }), go: 'hearing' },
       ),
       telling: asks(() => tells(), 'done'),
       done: {},

@@ -18,13 +18,13 @@ import { programPart, type Path, type ProgramState } from '../../program/index.t
 import { makeProxy, type Result } from '../calls.ts';
 
 /** Return values of the steps so far, by step name. */
-export type Known = { readonly [step: string]: Json };
+export type StepResults = { readonly [step: string]: Json };
 
-export type Step = ((known: Known) => PartCall) | Pause | Repeated;
+export type Step = ((results: StepResults) => PartCall) | Pause | RepeatedCall;
 
 /** A call that is repeated until its result satisfies `until`. */
-interface Repeated {
-  readonly calls: (known: Known) => PartCall;
+interface RepeatedCall {
+  readonly calls: (results: StepResults) => PartCall;
   readonly until: (value: Json) => boolean;
 }
 
@@ -46,21 +46,21 @@ export function works(lasts: Range, on: string): Pause {
  * Creates the program, which stops at the first failed call. It first creates its proxy, unless a
  * step does so.
  */
-export function inOrder(given: { readonly [name: string]: Step }): Part {
-  const makesOne = Object.values(given).includes(makeProxy);
+export function inOrder(steps: { readonly [name: string]: Step }): Part {
+  const createsProxy = Object.values(steps).includes(makeProxy);
   const all: { readonly [name: string]: Step } = {
-    ...(makesOne ? {} : { joining: makeProxy }),
-    ...given,
+    ...(createsProxy ? {} : { joining: makeProxy }),
+    ...steps,
   };
   const after = [...Object.keys(all), 'done'];
-  const states = Object.entries<Step>(all).map(([name, step], place) => {
-    const next = after[place + 1] ?? 'done';
-    return [name, stateOf(name, step, { go: next, ...begun(all[next]) })];
+  const states = Object.entries<Step>(all).map(([name, step], index) => {
+    const next = after[index + 1] ?? 'done';
+    return [name, createState(name, step, { go: next, ...beginWork(all[next]) })];
   });
   const timers = Object.entries(all).flatMap(([name, step]) =>
     'lasts' in step ? [[name, step.lasts]] : [],
   );
-  return programPart<Known, Result>({
+  return programPart<StepResults, Result>({
     memory: {},
     begins: after[0] ?? 'done',
     timers: Object.fromEntries(timers) as Record<string, Range>,
@@ -68,24 +68,26 @@ export function inOrder(given: { readonly [name: string]: Step }): Part {
   });
 }
 
-type Way = Pick<Path<Known, { readonly type: string }>, 'go' | 'begins'>;
+type NextStep = Pick<Path<StepResults, { readonly type: string }>, 'go' | 'begins'>;
 
 /** Starts a `work` operation on entering a step that is work. */
-function begun(step: Step | undefined): Omit<Way, 'go'> {
+function beginWork(step: Step | undefined): Omit<NextStep, 'go'> {
   if (step === undefined || !('lasts' in step) || step.on === undefined) return {};
   const { on } = step;
   return { begins: () => ({ operation: 'work', key: on, args: {} }) };
 }
 
-function stateOf(name: string, step: Step, next: Way): ProgramState<Known, Result> {
+function createState(name: string, step: Step, next: NextStep): ProgramState<StepResults, Result> {
   if (typeof step === 'function' || 'calls' in step) {
     const { calls, until } = typeof step === 'function' ? { calls: step, until: null } : step;
     return {
-      asks: (known) => calls(known),
+      asks: (results) => calls(results),
       on: {
         result: [
           { if: (_known, { error }) => error !== '', go: 'failed' },
-          ...(until ? [{ if: (_known: Known, { value }: Result) => !until(value), go: name }] : []),
+          ...(until
+            ? [{ if: (_known: StepResults, { value }: Result) => !until(value), go: name }]
+            : []),
           { learns: (_known, { value }) => ({ [name]: value }), ...next },
         ],
       },

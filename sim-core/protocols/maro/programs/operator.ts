@@ -3,13 +3,13 @@
  * process is left alone.
  */
 import type { Range } from '../../../base/integers.ts';
-import { call, chartOf, when } from '../../../kernel/chart.ts';
+import { call, defineMachine, when } from '../../../kernel/machine.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
 import { terminate } from '../calls.ts';
 
 type Operator = { readonly lives: number };
 
-const { createMachine } = chartOf<Operator, { readonly type: 'result' }>()('runs');
+const { createMachine } = defineMachine<Operator, { readonly type: 'result' }>()('runs');
 
 const operator = createMachine({
   id: 'operator',

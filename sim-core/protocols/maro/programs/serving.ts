@@ -17,7 +17,7 @@ import {
   type Result,
 } from '../calls.ts';
 
-export interface Serving {
+export interface ServingOptions {
   readonly work: Range;
   /** True if the worker acknowledges a task before working on it. */
   readonly acknowledges?: boolean;
@@ -38,47 +38,51 @@ export interface Serving {
 type Memory = { readonly message: Message | null };
 type State = ProgramState<Memory, Result>;
 
-export function serving(how: Serving): Part {
-  const { work, acknowledges = false, answers = () => true, stopsAt = '', first } = how;
-  const isAnswered = ({ message }: Memory) => message !== null && answers(message);
+export function serving(options: ServingOptions): Part {
+  const { work, acknowledges = false, answers = () => true, stopsAt = '', first } = options;
+  const shouldReply = ({ message }: Memory) => message !== null && answers(message);
   const isStop = (_memory: Memory, { value }: Result) => (value as Message).tag === stopsAt;
-  const over = { ends: () => ({ outcome: 'ok' }) as const };
-  const answer = answering(how.answer ?? (() => ({ tag: 'done' })));
+  const endWork = { ends: () => ({ outcome: 'ok' }) as const };
+  const answer = createReplyCall(options.answer ?? (() => ({ tag: 'done' })));
   return programPart<Memory, Result>({
     memory: { message: null },
-    begins: how.starts ? 'starting' : 'joining',
+    begins: options.starts ? 'starting' : 'joining',
     timers: {
       work,
-      ...(how.packs ? { packs: how.packs } : {}),
-      ...(how.starts ? { start: how.starts } : {}),
+      ...(options.packs ? { packs: options.packs } : {}),
+      ...(options.starts ? { start: options.starts } : {}),
       ...(first ? { first: first.after } : {}),
     },
     states: {
-      ...(how.starts ? { starting: { waits: { start: 'joining' } } } : {}),
-      joining: asks(makeProxy, { if: fails, go: 'failed' }, first ? 'preparing' : 'receiving'),
+      ...(options.starts ? { starting: { waits: { start: 'joining' } } } : {}),
+      joining: asks(makeProxy, { if: isError, go: 'failed' }, first ? 'preparing' : 'receiving'),
       ...(first
         ? {
             preparing: { waits: { first: 'calling' } },
-            calling: asks(() => first.calls(), { if: fails, go: 'failed' }, 'receiving'),
+            calling: asks(() => first.calls(), { if: isError, go: 'failed' }, 'receiving'),
           }
         : {}),
       receiving: asks(
         () => receive(),
-        { if: fails, go: 'failed' },
-        { if: isStop, learns: taken, go: 'checkingOut' },
-        { learns: taken, begins: task, go: acknowledges ? 'acknowledging' : 'working' },
+        { if: isError, go: 'failed' },
+        { if: isStop, learns: storeMessage, go: 'checkingOut' },
+        {
+          learns: storeMessage,
+          begins: workOperation,
+          go: acknowledges ? 'acknowledging' : 'working',
+        },
       ),
-      ...(acknowledges ? { acknowledging: confirming } : {}),
+      ...(acknowledges ? { acknowledging: acknowledge } : {}),
       working: {
         waits: {
           work: [
-            { if: isAnswered, ...over, go: how.packs ? 'packing' : 'replying' },
-            { ...over, go: 'receiving' },
+            { if: shouldReply, ...endWork, go: options.packs ? 'packing' : 'replying' },
+            { ...endWork, go: 'receiving' },
           ],
         },
       },
-      ...(how.packs ? { packing: { waits: { packs: 'replying' } } } : {}),
-      replying: asks(answer, { if: fails, go: 'failed' }, 'receiving'),
+      ...(options.packs ? { packing: { waits: { packs: 'replying' } } } : {}),
+      replying: asks(answer, { if: isError, go: 'failed' }, 'receiving'),
       checkingOut: asks(checkOut, 'stopped'),
       stopped: {},
       failed: {},
@@ -90,19 +94,19 @@ export function serving(how: Serving): Part {
  * Acknowledges a task. `reply` may mutate the message, so the worker continues with the mutated
  * one.
  */
-const confirming: State = asks(
+const acknowledge: State = asks(
   ({ message }: Memory) => reply(message as Message, { ack_reply: true }),
-  { if: fails, go: 'failed' },
+  { if: isError, go: 'failed' },
   { learns: (_memory: Memory, { message }: Result) => ({ message }), go: 'working' },
 );
 
-function answering(answerTo: (message: Message) => Reply) {
+function createReplyCall(createReply: (message: Message) => Reply) {
   return function answer({ message }: Memory): PartCall {
-    return reply(message as Message, answerTo(message as Message));
+    return reply(message as Message, createReply(message as Message));
   };
 }
 
-function fails(_memory: Memory, { error }: Result): boolean {
+function isError(_memory: Memory, { error }: Result): boolean {
   return error !== '';
 }
 
@@ -112,11 +116,11 @@ function checkOut({ message }: Memory): PartCall {
   return isend({ tag: 'check_out', destination, payload: '', session_type: 'notification' });
 }
 
-function taken(_memory: Memory, { value }: Result): Memory {
+function storeMessage(_memory: Memory, { value }: Result): Memory {
   return { message: value as Message };
 }
 
-function task(_memory: Memory, { value }: Result) {
+function workOperation(_memory: Memory, { value }: Result) {
   const { tag, source, payload, session_id: request } = value as Message;
   const isNamed = typeof payload === 'string' || typeof payload === 'number';
   const key = isNamed ? `${typeof payload === 'number' ? `${tag} ` : ''}${payload}` : tag;

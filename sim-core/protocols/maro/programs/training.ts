@@ -6,7 +6,7 @@ import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart } from '../../program/index.ts';
 import { isend, makeProxy, type Result } from '../calls.ts';
 
-export interface Training {
+export interface TrainingOptions {
   readonly master: NodeId;
   /** Number of updates to send, and the time spent on each. */
   readonly updates: number;
@@ -15,21 +15,25 @@ export interface Training {
 
 type Memory = { readonly sent: number };
 
-export function training({ master: destination, updates, work }: Training): Part {
+export function training({ master: destination, updates, work }: TrainingOptions): Part {
   const update = ({ sent }: Memory): PartCall =>
     isend({ tag: 'update', destination, payload: sent + 1, session_type: 'notification' });
-  const begun = ({ sent }: Memory) => ({ operation: 'work', key: `step ${sent + 1}`, args: {} });
+  const workOperation = ({ sent }: Memory) => ({
+    operation: 'work',
+    key: `step ${sent + 1}`,
+    args: {},
+  });
   return programPart<Memory, Result>({
     memory: { sent: 0 },
     begins: 'joining',
     timers: { work },
     states: {
-      joining: asks(makeProxy, { begins: begun, go: 'training' }),
+      joining: asks(makeProxy, { begins: workOperation, go: 'training' }),
       training: { waits: { work: { ends: () => ({ outcome: 'ok' }), go: 'sending' } } },
       sending: asks<Memory, Result>(
         update,
         { if: ({ sent }) => sent + 1 === updates, go: 'done' },
-        { learns: ({ sent }) => ({ sent: sent + 1 }), begins: begun, go: 'training' },
+        { learns: ({ sent }) => ({ sent: sent + 1 }), begins: workOperation, go: 'training' },
       ),
       done: {},
     },

@@ -2,13 +2,13 @@
  * Test program that calls its proxy at given times and stores the messages that it gets back. A
  * second reply therefore uses the message as the first reply left it.
  */
-import { call, chartOf, setTimer, update } from '../../../kernel/chart.ts';
+import { call, defineMachine, setTimer, update } from '../../../kernel/machine.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
 import { makeProxy, type Message, type Result } from '../calls.ts';
 
 /** A call and its time in microseconds. `about` names a message by the ID that it arrived with. */
-export interface Act {
+export interface TimedCall {
   readonly at: number;
   readonly about?: string;
   readonly asks: (message: Message) => PartCall;
@@ -20,8 +20,8 @@ type Caller = {
   readonly held: { readonly [name: string]: Message };
 };
 
-export function caller(acts: readonly Act[]): Part {
-  const { createMachine } = chartOf<Caller, Result | { readonly type: 'act' }>()();
+export function caller(acts: readonly TimedCall[]): Part {
+  const { createMachine } = defineMachine<Caller, Result | { readonly type: 'act' }>()();
   const acting = ({ next, held }: Caller): readonly PartCall[] => {
     const act = acts[next];
     return act ? [act.asks(held[act.about ?? ''] as Message)] : [];

@@ -12,7 +12,7 @@ import * as calls from '../calls.ts';
 import { component } from '../index.ts';
 import type { Message, SessionStage, SessionType, Version } from '../messages.ts';
 import type { Proxy } from '../proxy.ts';
-import { caller, type Act } from './caller.ts';
+import { caller, type TimedCall } from './caller.ts';
 
 export interface Step {
   readonly arrives?: string;
@@ -35,14 +35,14 @@ const SELF = 'master_1';
 const WORKERS = ['worker_1', 'worker_2', 'worker_3'];
 
 /** Milliseconds between steps. Longer than any timeout in a case. */
-const PACE = 200;
+const STEP_INTERVAL = 200;
 
 /** @returns one result per call, in the file's format */
-export function answersTo(steps: readonly Step[], version: Version): readonly object[] {
-  const names = new Names(steps, version);
-  const timed = steps.map((step, place) => ({ step, at: (place + 1) * PACE }));
-  const acts = timed.flatMap(({ step, at }): Act[] =>
-    step.call === undefined ? [] : [{ at: ms(at), ...callIn(step, names) }],
+export function runCase(steps: readonly Step[], version: Version): readonly object[] {
+  const names = new SessionNames(steps, version);
+  const timed = steps.map((step, index) => ({ step, at: (index + 1) * STEP_INTERVAL }));
+  const acts = timed.flatMap(({ step, at }): TimedCall[] =>
+    step.call === undefined ? [] : [{ at: ms(at), ...toCall(step, names) }],
   );
   const timeout = version === 'v0.1' ? (steps.find((step) => step.timeout)?.timeout ?? 0) : 0;
   const master = component(SELF, {
@@ -54,30 +54,30 @@ export function answersTo(steps: readonly Step[], version: Version): readonly ob
     receive_timeout: ms(timeout),
     runs: [caller(acts)],
   });
-  const seen: Seen[] = [];
+  const snapshots: Snapshot[] = [];
   const events = playNodes(
-    [master, postOf(timed, names), ...WORKERS.map((name) => defineNode(name, 'workers', []))],
+    [master, createSender(timed, names), ...WORKERS.map((name) => defineNode(name, 'workers', []))],
     [],
-    (steps.length + 2) * PACE,
+    (steps.length + 2) * STEP_INTERVAL,
     (event, { name, parts }) => {
-      if (name === SELF) seen.push({ event, ...readingOf(parts) });
+      if (name === SELF) snapshots.push({ event, ...takeSnapshot(parts) });
     },
   );
   const times = timed.map(({ at }) => ms(at));
-  return new Telling(events, seen, names).report(acts, times);
+  return new ResultReporter(events, snapshots, names).report(acts, times);
 }
 
 /** The master's state after a step: its proxy and the unread messages in its socket. */
-interface Seen {
+interface Snapshot {
   readonly event: number;
   readonly proxy: Proxy | null;
   readonly queue: readonly Message[];
 }
 
-function readingOf(parts: readonly PartReading[]): Omit<Seen, 'event'> {
-  const contextOf = (name: string) => parts.find((part) => part.name.startsWith(name))?.context;
-  const socketNow = contextOf('unicast_receiver') as Partial<Socket> | undefined;
-  const proxy = (contextOf('proxy') as unknown as Proxy | undefined) ?? null;
+function takeSnapshot(parts: readonly PartReading[]): Omit<Snapshot, 'event'> {
+  const getContext = (name: string) => parts.find((part) => part.name.startsWith(name))?.context;
+  const socketNow = getContext('unicast_receiver') as Partial<Socket> | undefined;
+  const proxy = (getContext('proxy') as unknown as Proxy | undefined) ?? null;
   const waiting = (socketNow?.pipes ?? []).flatMap(({ inbox = [] }) => inbox);
   return { proxy, queue: waiting.map(({ body }) => body as Message) };
 }
@@ -87,7 +87,7 @@ interface Socket {
 }
 
 /** Maps s1, s2 ... to the proxy's session IDs, in the order in which the calls will open them. */
-class Names {
+class SessionNames {
   private readonly real: readonly string[];
   private readonly messages = new Map<string, Message>();
 
@@ -110,8 +110,8 @@ class Names {
   }
 
   toShortName(session: string): string {
-    const place = this.real.indexOf(session);
-    return place < 0 ? session : `s${place + 1}`;
+    const index = this.real.indexOf(session);
+    return index < 0 ? session : `s${index + 1}`;
   }
 
   messageIn(step: Step): Message {
@@ -131,13 +131,13 @@ class Names {
   }
 }
 
-interface Timed {
+interface TimedStep {
   readonly step: Step;
   readonly at: number;
 }
 
 /** Creates a node that sends the case's messages over one connection, so they are read in order. */
-function postOf(timed: readonly Timed[], names: Names): NodeSpec {
+function createSender(timed: readonly TimedStep[], names: SessionNames): NodeSpec {
   const acts = timed
     .filter(({ step }) => step.arrives !== undefined)
     .map(({ step, at }) => {
@@ -149,7 +149,7 @@ function postOf(timed: readonly Timed[], names: Names): NodeSpec {
   return defineNode('post', 'workers', [acting(acts), out]);
 }
 
-function callIn(step: Step, names: Names): Omit<Act, 'at'> {
+function toCall(step: Step, names: SessionNames): Omit<TimedCall, 'at'> {
   const { call = '', to = [], type: session_type = 'task', message = '' } = step;
   const timeout = ms(step.timeout ?? 0);
   const job = { tag: 'job', session_type } as const;
@@ -161,59 +161,59 @@ function callIn(step: Step, names: Names): Omit<Act, 'at'> {
   const all = {
     send: () => calls.send({ ...job, destination: first }, timeout),
     isend: () => calls.isend({ ...job, destination: first }),
-    scatter: () => calls.scatter({ ...job, destination_payload_list: listIn(to) }),
-    iscatter: () => calls.iscatter({ ...job, destination_payload_list: listIn(to) }),
+    scatter: () => calls.scatter({ ...job, destination_payload_list: toPayloadList(to) }),
+    iscatter: () => calls.iscatter({ ...job, destination_payload_list: toPayloadList(to) }),
     broadcast: () => calls.broadcast({ ...job, component_type: 'worker' }),
     ibroadcast: () => calls.ibroadcast({ ...job, component_type: 'worker' }),
     receive: () => calls.receive(),
-    receive_by_id: () => calls.receiveById(idsIn(step, names), timeout),
+    receive_by_id: () => calls.receiveById(toSessionIds(step, names), timeout),
     reply: (one: Message) => calls.reply(one, { ...given, ack_reply: step.ack ?? false }),
     forward: (one: Message) => calls.forward(one, first, given),
   };
   return { about: message, asks: all[call as keyof typeof all] };
 }
 
-function listIn(to: string | readonly string[]) {
+function toPayloadList(to: string | readonly string[]) {
   return [to].flat().map((peer) => [peer, {}] as const);
 }
 
-function idsIn({ ids = [] }: Step, names: Names) {
+function toSessionIds({ ids = [] }: Step, names: SessionNames) {
   if (ids === null) return null;
   return typeof ids === 'string' ? names.session(ids) : ids.map((id) => names.session(id));
 }
 
 /** Reports the outcome of each call, up to the next step. */
-class Telling {
+class ResultReporter {
   constructor(
     private readonly events: readonly TraceEvent[],
-    private readonly seen: readonly Seen[],
-    private readonly names: Names,
+    private readonly snapshots: readonly Snapshot[],
+    private readonly names: SessionNames,
   ) {}
 
-  report(acts: readonly Act[], times: readonly number[]): readonly object[] {
-    const answers: object[] = [];
+  report(acts: readonly TimedCall[], times: readonly number[]): readonly object[] {
+    const results: object[] = [];
     for (const { at } of acts) {
       const until = times.find((time) => time > at) ?? Infinity;
-      const answer = this.reportCall(this.events.filter((one) => one.at >= at && one.at < until));
-      answers.push(answer);
-      if ('waits' in answer || 'exit' in answer) break;
+      const result = this.reportCall(this.events.filter((one) => one.at >= at && one.at < until));
+      results.push(result);
+      if ('waits' in result || 'exit' in result) break;
     }
-    return answers;
+    return results;
   }
 
   private reportCall(events: readonly TraceEvent[]): object {
     const own = events.filter(({ node }) => node === SELF);
     const result = own.find(({ kind, type }) => kind === 'call' && type === 'result');
     const exit = own.find(({ kind }) => kind === 'crash');
-    const last = this.seen.findLast(({ event }) => event <= (events.at(-1)?.index ?? 0));
+    const last = this.snapshots.findLast(({ event }) => event <= (events.at(-1)?.index ?? 0));
     if (exit) return { exit: (exit.data as { exit: number }).exit, ...this.sentIn(own) };
     if (!result) return { waits: true, ...this.heldIn(last), ...this.leftIn(last) };
     const { value, error, code } = result.data as unknown as calls.Result;
     if (error !== '') {
       return { error, ...(code ? { code } : {}), ...this.sentIn(own), ...this.leftIn(last) };
     }
-    const answers = own.some(({ type }) => type === 'reply' || type === 'forward');
-    const sends = answers ? this.sentIn(own) : {};
+    const results = own.some(({ type }) => type === 'reply' || type === 'forward');
+    const sends = results ? this.sentIn(own) : {};
     return { returns: this.toShortName(value), ...sends, ...this.leftIn(last) };
   }
 
@@ -242,12 +242,12 @@ class Telling {
     };
   }
 
-  private heldIn(last: Seen | undefined): object {
+  private heldIn(last: Snapshot | undefined): object {
     const holds = (last?.proxy?.call?.replies ?? []).map(({ message_id }) => message_id);
     return { ...(holds.length > 0 ? { holds } : {}), ...(last?.proxy?.deaf ? { deaf: true } : {}) };
   }
 
-  private leftIn(last: Seen | undefined): object {
+  private leftIn(last: Snapshot | undefined): object {
     const { proxy = null, queue = [] } = last ?? {};
     const cache = Object.entries(proxy?.cache ?? {}).map(([session, messages]) => [
       this.names.toShortName(session),

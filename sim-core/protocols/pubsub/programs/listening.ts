@@ -18,7 +18,7 @@ import { closeSubscriber, openSubscriber, receive } from '../calls.ts';
 import type { Result } from '../messages.ts';
 import { NEWS } from './publishing.ts';
 
-interface Told {
+interface ControlMessage {
   /** `stop` comes from the monitor or from the main thread. */
   readonly type: 'stop' | 'ended' | 'terminated';
 }
@@ -26,9 +26,9 @@ interface Told {
 type Memory = { readonly hasToStop: boolean };
 
 /** Time spent on a message before the loop checks for other work. */
-const MOMENT = ms(1);
+const PROCESSING_TIME = ms(1);
 
-export interface Loop {
+export interface LoopOptions {
   /** Receive timeout in microseconds, or null to block forever. */
   readonly timeout: Micros | null;
   /** The part to notify when the loop has ended. */
@@ -36,11 +36,11 @@ export interface Loop {
 }
 
 /** The receive loop. It checks the stop flag after each receive. */
-export function loop({ timeout, notifies }: Loop): Part {
-  return programPart<Memory, Result | Told>({
+export function loop({ timeout, notifies }: LoopOptions): Part {
+  return programPart<Memory, Result | ControlMessage>({
     memory: { hasToStop: false },
     begins: 'opening',
-    timers: { moment: { low: MOMENT, high: MOMENT } },
+    timers: { moment: { low: PROCESSING_TIME, high: PROCESSING_TIME } },
     states: {
       opening: asks(openSubscriber, 'receiving'),
       receiving: asks(
@@ -48,7 +48,7 @@ export function loop({ timeout, notifies }: Loop): Part {
         { if: isTerminated, go: 'closing' },
         'looking',
       ),
-      looking: { waits: { moment: [{ if: isToldToStop, go: 'closing' }, 'receiving'] } },
+      looking: { waits: { moment: [{ if: isStopRequested, go: 'closing' }, 'receiving'] } },
       closing: asks(closeSubscriber, {
         asks: () => ({ part: notifies, type: 'ended' }),
         go: 'over',
@@ -63,14 +63,14 @@ function isTerminated(_memory: Memory, { error }: Result): boolean {
   return error === 'ETERM';
 }
 
-function isToldToStop({ hasToStop }: Memory): boolean {
+function isStopRequested({ hasToStop }: Memory): boolean {
   return hasToStop;
 }
 
 /** The main thread, for variants in which the loop has its own thread. */
 export function main(ends: 'by a flag' | 'with the context'): Part {
-  const joining = { blocks: true, on: { ended: { asks: tellHealth, go: 'over' } } } as const;
-  return programPart<Record<never, never>, Told>({
+  const joining = { blocks: true, on: { ended: { asks: notifyHealth, go: 'over' } } } as const;
+  return programPart<Record<never, never>, ControlMessage>({
     memory: {},
     begins: 'running',
     timers: {},
@@ -78,26 +78,26 @@ export function main(ends: 'by a flag' | 'with the context'): Part {
       ends === 'by a flag'
         ? {
             running: { on: { stop: 'joining' } },
-            joining: { ...joining, asks: tellLoop },
+            joining: { ...joining, asks: stopLoop },
             over: {},
           }
         : {
             running: { on: { stop: 'terminating' } },
-            terminating: { blocks: true, asks: endContext, on: { terminated: 'joining' } },
+            terminating: { blocks: true, asks: terminateContext, on: { terminated: 'joining' } },
             joining,
             over: {},
           },
   });
 }
 
-function endContext(): PartCall {
+function terminateContext(): PartCall {
   return callSocket(NEWS, 'term');
 }
 
-function tellLoop(): PartCall {
+function stopLoop(): PartCall {
   return { part: 'loop', type: 'stop' };
 }
 
-function tellHealth(): PartCall {
+function notifyHealth(): PartCall {
   return { part: 'health', type: 'ended' };
 }

@@ -55,10 +55,10 @@ export const HELLO = 'hello';
 export const READY = 'ready';
 
 /** Time to wait for requests before publishing hello again. */
-const HELLO_AGAIN = ms(20);
+const HELLO_INTERVAL = ms(20);
 
 export function publishing({ handshake, subscribers, start, news, gap }: Publishing): Part {
-  const areThere = ({ there }: Memory) => there + 1 === subscribers;
+  const isLastSubscriber = ({ there }: Memory) => there + 1 === subscribers;
   const isLast = ({ said }: Memory) => said + 1 === news;
   return programPart<Memory, Input>({
     memory: { there: 0, said: 0 },
@@ -72,8 +72,8 @@ export function publishing({ handshake, subscribers, start, news, gap }: Publish
     },
     states: {
       starting: waits('start', 'opening'),
-      opening: asks(openPublisher, FIRST[handshake.by]),
-      ...handshakeBy(handshake, areThere),
+      opening: asks(openPublisher, FIRST_STATE[handshake.by]),
+      ...createHandshakeStates(handshake, isLastSubscriber),
       publishing: asks(
         publishNext,
         { if: isLast, go: 'over' },
@@ -91,19 +91,22 @@ function publishNext({ said }: Memory): PartCall {
 
 // The first state of each handshake.
 
-const FIRST: Readonly<Record<Handshake['by'], string>> = {
+const FIRST_STATE: Readonly<Record<Handshake['by'], string>> = {
   sleep: 'sleeping',
   requests: 'awaiting',
   hello: 'greeting',
   subscriptions: 'counting',
 };
 
-function handshakeBy({ by }: Handshake, areThere: (memory: Memory) => boolean): States {
-  const last = { if: areThere, go: 'publishing' };
-  const countOn = ({ there }: Memory) => ({ there: there + 1 });
+function createHandshakeStates(
+  { by }: Handshake,
+  isLastSubscriber: (memory: Memory) => boolean,
+): States {
+  const last = { if: isLastSubscriber, go: 'publishing' };
+  const countSubscriber = ({ there }: Memory) => ({ there: there + 1 });
   const welcoming: States[string] = {
     asks: () => sendTo(READY, { as: 'welcome', body: '' }),
-    on: { sent: [last, { learns: countOn, go: 'awaiting' }] },
+    on: { sent: [last, { learns: countSubscriber, go: 'awaiting' }] },
   };
   switch (by) {
     case 'sleep':
@@ -117,16 +120,18 @@ function handshakeBy({ by }: Handshake, areThere: (memory: Memory) => boolean): 
       return {
         greeting: asks(() => publish(HELLO), 'awaiting'),
         awaiting: {
-          asks: () => recvFrom(READY, { timeout: HELLO_AGAIN }),
-          on: { received: [{ if: isOver, go: 'greeting' }, 'welcoming'] },
+          asks: () => recvFrom(READY, { timeout: HELLO_INTERVAL }),
+          on: { received: [{ if: isTimedOut, go: 'greeting' }, 'welcoming'] },
         },
         welcoming,
       };
     case 'subscriptions':
-      return { counting: asks(nextSubscription, last, { learns: countOn, go: 'counting' }) };
+      return {
+        counting: asks(nextSubscription, last, { learns: countSubscriber, go: 'counting' }),
+      };
   }
 }
 
-function isOver(_memory: Memory, { error }: Received): boolean {
+function isTimedOut(_memory: Memory, { error }: Received): boolean {
   return error === 'EAGAIN';
 }

@@ -11,10 +11,10 @@ import {
 } from './claims.ts';
 import {
   appliedTwice,
-  committedWhileWalledOff,
-  itIsForgotten,
-  itsClientIsToldNothing,
-  itsClientWasNotToldOk,
+  committedInMinority,
+  minorityEntryDeleted,
+  minorityClientGetsNoReply,
+  minorityClientNotAcked,
   refusedByOwnLock,
 } from './client-claims.ts';
 import {
@@ -30,7 +30,7 @@ import {
   splitVote,
   twoLeadersInATerm,
 } from './election-claims.ts';
-import { judged, type Said } from '../../../testing/told.ts';
+import { judgeEvents, type EventBuilder } from '../../../testing/event-builder.ts';
 import {
   appends,
   applies,
@@ -40,18 +40,18 @@ import {
   executes,
   installs,
   leads,
-  resigns,
+  stepsDown,
   notices,
-  stands,
+  campaigns,
   truncates,
-  wallFalls,
-  wallRises,
-} from '../testing/told.ts';
+  partitionHeals,
+  partitionStarts,
+} from '../testing/trace-events.ts';
 
 type Row = [
   name: string,
   claim: Claim,
-  story: readonly Said[],
+  story: readonly EventBuilder[],
   premises: number,
   witness?: number[],
 ];
@@ -70,7 +70,7 @@ const overwritten = [
 ];
 
 /** Like `overwritten`, but S2 has x when it wins. */
-const kept = [
+const preserved = [
   leads('S1', 1),
   appends('S1', '1/1 x'),
   appends('S2', '1/1 x'),
@@ -81,9 +81,9 @@ const kept = [
 ];
 
 /** S1 accepts x while partitioned. */
-const walledOff = [
+const inMinority = [
   leads('S1', 1), // 0
-  wallRises(), // 1
+  partitionStarts(), // 1
   calls('A#1', 'write', { value: 'x' }), // 2
   appends('S1', '1/1 x'), // 3
 ];
@@ -95,11 +95,11 @@ const committed = [leads('S1', 1), appends('S1', '1/1 x'), applies('S1', '1/1 x'
 describe('it holds that', () => {
   it.each<Row>([
     ['each term has one leader', electionSafety(), [leads('S1', 1), leads('S2', 2)], 2],
-    ['a leader appends', leaderAppendOnly(), kept, 2],
+    ['a leader appends', leaderAppendOnly(), preserved, 2],
     [
       'a deposed leader may truncate its log',
       leaderAppendOnly(),
-      [leads('S1', 1), appends('S1', '1/1 x'), resigns('S1', 1), truncates('S1', 1)],
+      [leads('S1', 1), appends('S1', '1/1 x'), stepsDown('S1', 1), truncates('S1', 1)],
       1,
     ],
     [
@@ -108,14 +108,14 @@ describe('it holds that', () => {
       [leads('S1', 1), appends('S1', '1/1 x'), crashes('S1'), truncates('S1', 1)],
       1,
     ],
-    ['logs match', logMatching(), kept, 1],
+    ['logs match', logMatching(), preserved, 1],
     [
       'logs may differ where their terms differ',
       logMatching(),
       [appends('S1', '1/1 x'), appends('S2', '1/2 y'), truncates('S1', 1), appends('S1', '1/2 y')],
       1,
     ],
-    ['later leaders have all committed entries', leaderCompleteness(), kept, 1],
+    ['later leaders have all committed entries', leaderCompleteness(), preserved, 1],
     [
       'a later leader may have the entry in a snapshot',
       leaderCompleteness(),
@@ -128,23 +128,23 @@ describe('it holds that', () => {
       [appends('S1', '1/1 x'), leads('S1', 3), applies('S1', '1/1 x'), leads('S2', 2)],
       0,
     ],
-    ['all servers apply the same entries', stateMachineSafety(), kept, 1],
-    ['there is a leader', oneLeader(), [stands('S1', 1), leads('S1', 1)], 1, [1]],
-    ['there is no leader', noLeader(), [stands('S1', 1), stands('S1', 2)], 2],
-    ['elections are held', electionsAreHeld(), [stands('S1', 1), stands('S1', 2)], 2, [0, 1]],
+    ['all servers apply the same entries', stateMachineSafety(), preserved, 1],
+    ['there is a leader', oneLeader(), [campaigns('S1', 1), leads('S1', 1)], 1, [1]],
+    ['there is no leader', noLeader(), [campaigns('S1', 1), campaigns('S1', 2)], 2],
+    ['elections are held', electionsAreHeld(), [campaigns('S1', 1), campaigns('S1', 2)], 2, [0, 1]],
     [
       'a contested term that is won is not split',
       splitVote(),
-      [stands('S1', 1), stands('S2', 1), leads('S1', 1), stands('S3', 2)],
+      [campaigns('S1', 1), campaigns('S2', 1), leads('S1', 1), campaigns('S3', 2)],
       2,
     ],
     [
       'a term with one candidate, or one still in progress, is not split',
       splitVote(),
-      [stands('S1', 1), stands('S1', 2), stands('S2', 2)],
+      [campaigns('S1', 1), campaigns('S1', 2), campaigns('S2', 2)],
       2,
     ],
-    ['a command commits', aCommandCommits(), kept, 1, [3]],
+    ['a command commits', aCommandCommits(), preserved, 1, [3]],
     [
       'a command gets a reply after a crash',
       stillAnswers(),
@@ -166,8 +166,8 @@ describe('it holds that', () => {
     ],
     [
       'an entry accepted before the partition need not be deleted',
-      itIsForgotten('S1'),
-      [leads('S1', 1), appends('S1', '1/1 x'), wallRises(), wallFalls()],
+      minorityEntryDeleted('S1'),
+      [leads('S1', 1), appends('S1', '1/1 x'), partitionStarts(), partitionHeals()],
       0,
     ],
     [
@@ -185,7 +185,7 @@ describe('it holds that', () => {
     [
       'acknowledged commands survive',
       committedEntryLost(),
-      [...kept.slice(0, 4), executes('S1', 'A#1'), ends('A#1'), ...kept.slice(4)],
+      [...preserved.slice(0, 4), executes('S1', 'A#1'), ends('A#1'), ...preserved.slice(4)],
       1,
     ],
     [
@@ -196,27 +196,27 @@ describe('it holds that', () => {
     ],
     [
       'the minority commits nothing',
-      committedWhileWalledOff('S1'),
-      [...walledOff, wallFalls(), applies('S1', '1/1 x')],
+      committedInMinority('S1'),
+      [...inMinority, partitionHeals(), applies('S1', '1/1 x')],
       1,
     ],
     [
       'the minority’s entry is deleted',
-      itIsForgotten('S1'),
-      [...walledOff, wallFalls(), truncates('S1', 1)],
+      minorityEntryDeleted('S1'),
+      [...inMinority, partitionHeals(), truncates('S1', 1)],
       1,
       [3, 5],
     ],
     [
       'the minority’s client gets no ack before the partition heals',
-      itsClientWasNotToldOk('A'),
-      [...walledOff, wallFalls(), ends('A#1')],
+      minorityClientNotAcked('A'),
+      [...inMinority, partitionHeals(), ends('A#1')],
       1,
     ],
     [
       'the minority’s client is redirected',
-      itsClientIsToldNothing('A'),
-      [...walledOff, notices('A', 'leader')],
+      minorityClientGetsNoReply('A'),
+      [...inMinority, notices('A', 'leader')],
       1,
       [2, 4],
     ],
@@ -234,7 +234,7 @@ describe('it holds that', () => {
     ],
   ])('%s', (...row) => {
     const [, claim, story, premises, witness = []] = row;
-    expect(judged(claim, story)).toMatchObject({ outcome: 'holds', premises, witness });
+    expect(judgeEvents(claim, story)).toMatchObject({ outcome: 'holds', premises, witness });
   });
 });
 
@@ -299,13 +299,13 @@ describe('it is violated that', () => {
       [2, 3],
     ],
     ['all servers apply the same entries', stateMachineSafety(), overwritten, 1, [3, 8]],
-    ['there is a leader', oneLeader(), [stands('S1', 1)], 0, []],
-    ['there is no leader', noLeader(), [stands('S1', 1), leads('S1', 1)], 1, [1]],
+    ['there is a leader', oneLeader(), [campaigns('S1', 1)], 0, []],
+    ['there is no leader', noLeader(), [campaigns('S1', 1), leads('S1', 1)], 1, [1]],
     ['elections are held', electionsAreHeld(), [leads('S1', 1)], 0, []],
     [
       'no vote is split',
       splitVote(),
-      [stands('S1', 1), stands('S2', 1), stands('S3', 2), leads('S3', 2)],
+      [campaigns('S1', 1), campaigns('S2', 1), campaigns('S3', 2), leads('S3', 2)],
       2,
       [0, 1, 2],
     ],
@@ -327,36 +327,36 @@ describe('it is violated that', () => {
     ],
     [
       'the minority commits nothing',
-      committedWhileWalledOff('S1'),
-      [...walledOff, applies('S2', '1/1 x')],
+      committedInMinority('S1'),
+      [...inMinority, applies('S2', '1/1 x')],
       1,
       [1, 3, 4],
     ],
     [
       'the minority’s entry is deleted: it is committed after all',
-      itIsForgotten('S1'),
-      [...walledOff, wallFalls(), applies('S2', '1/1 x')],
+      minorityEntryDeleted('S1'),
+      [...inMinority, partitionHeals(), applies('S2', '1/1 x')],
       1,
       [3, 5],
     ],
     [
       'the minority’s entry is deleted: it is still in the log',
-      itIsForgotten('S1'),
-      walledOff,
+      minorityEntryDeleted('S1'),
+      inMinority,
       1,
       [3],
     ],
     [
       'the minority’s client gets no ack before the partition heals',
-      itsClientWasNotToldOk('A'),
-      [...walledOff, ends('A#1')],
+      minorityClientNotAcked('A'),
+      [...inMinority, ends('A#1')],
       1,
       [2, 4],
     ],
     [
       'the minority’s client gets some reply',
-      itsClientIsToldNothing('A'),
-      [...walledOff, ends('A#1', '?'), wallFalls(), ends('A#1')],
+      minorityClientGetsNoReply('A'),
+      [...inMinority, ends('A#1', '?'), partitionHeals(), ends('A#1')],
       1,
       [2, 5],
     ],
@@ -378,7 +378,7 @@ describe('it is violated that', () => {
     const [, claim, story, premises, witness = []] = row;
     // If the violation is that something never happened, the witness is the last event.
     const seen = witness.length > 0 ? witness : [story.length - 1];
-    expect(judged(claim, story)).toMatchObject({
+    expect(judgeEvents(claim, story)).toMatchObject({
       outcome: 'violated',
       premises: Math.max(1, premises),
       witness: seen,
@@ -390,8 +390,8 @@ describe('it is unknown', () => {
   it.each([oneLeader(), electionsAreHeld(), aCommandCommits()])(
     'whether $name may still hold if the run was cut short',
     (claim) => {
-      expect(judged(claim, [], true).outcome).toBe('unknown');
-      expect(judged(claim, [], false).outcome).toBe('violated');
+      expect(judgeEvents(claim, [], true).outcome).toBe('unknown');
+      expect(judgeEvents(claim, [], false).outcome).toBe('violated');
     },
   );
 });
@@ -400,23 +400,23 @@ describe('a claim', () => {
   it.each([
     ...safety(),
     stillAnswers(),
-    itIsForgotten('S1'),
+    minorityEntryDeleted('S1'),
     noLeader(),
     splitVote(),
     committedEntryOverwritten(),
     committedEntryLost(),
-    committedWhileWalledOff('S1'),
-    itsClientWasNotToldOk('A'),
-    itsClientIsToldNothing('A'),
+    committedInMinority('S1'),
+    minorityClientNotAcked('A'),
+    minorityClientGetsNoReply('A'),
     appliedTwice(),
     refusedByOwnLock(),
   ])('that holds vacuously reports no premises: $name', (claim) => {
-    expect(judged(claim, [])).toMatchObject({ outcome: 'holds', premises: 0 });
+    expect(judgeEvents(claim, [])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 
   it('keeps no state between runs', () => {
     const claim = electionSafety();
-    judged(claim, [leads('S1', 1)]);
-    expect(judged(claim, [leads('S2', 1)]).outcome).toBe('holds');
+    judgeEvents(claim, [leads('S1', 1)]);
+    expect(judgeEvents(claim, [leads('S2', 1)]).outcome).toBe('holds');
   });
 });

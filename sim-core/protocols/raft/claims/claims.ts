@@ -9,11 +9,16 @@ import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type Monitor,
 } from '../../../checkers/claim.ts';
-import { byKey, inAnyOrder, keptUntil, keysOf } from '../../../checkers/kept.ts';
+import {
+  projectMap,
+  countValues,
+  stateUntilDecided,
+  toKeySet,
+} from '../../../checkers/monitor-state.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   ELECTION_SAFETY,
@@ -23,9 +28,9 @@ import {
   STATE_MACHINE_SAFETY,
 } from './claim-words.ts';
 import { COMMIT_EVENTS, Commits, type CommittedEntry } from './commits.ts';
-import { entriesOf, hasEntry, keptOf, LOG_FACTS, Logs, type Branch } from './logs.ts';
-import { count } from '../../../base/numbers-in-words.ts';
-import { entryWords, isFact, numberOf } from './stated.ts';
+import { listEntries, hasEntry, serializeLog, LOG_FACTS, Logs, type Branch } from './logs.ts';
+import { count } from '../../../base/format.ts';
+import { describeEntry, isFact, getNumber } from './facts.ts';
 
 /** The safety properties that every correct Raft server must satisfy. */
 export function safety(): readonly Claim[] {
@@ -38,7 +43,7 @@ export function safety(): readonly Claim[] {
   ];
 }
 
-export function electionSafety(words: ClaimWords = ELECTION_SAFETY): Claim {
+export function electionSafety(words: ClaimInfo = ELECTION_SAFETY): Claim {
   return { ...words, memory: { eventKinds: ['leads'] }, monitor: () => new ElectionSafety() };
 }
 
@@ -51,7 +56,7 @@ class ElectionSafety implements Monitor {
   see(event: TraceEvent): void {
     if (!isFact(event, 'leads')) return;
     this.wins++;
-    const term = numberOf(event, 'term');
+    const term = getNumber(event, 'term');
     const first = this.winners.get(term);
     if (!first) this.winners.set(term, { node: event.node, event: event.index });
     else if (first.node !== event.node) {
@@ -61,9 +66,9 @@ class ElectionSafety implements Monitor {
   }
 
   state(): Json {
-    return keptUntil(
+    return stateUntilDecided(
       this.broken,
-      byKey(this.winners, ({ node }) => node),
+      projectMap(this.winners, ({ node }) => node),
     );
   }
 
@@ -108,7 +113,7 @@ class LeaderAppendOnly implements Monitor {
   }
 
   state(): Json {
-    return keptUntil(this.broken, [this.logs, keysOf(this.leaders)]);
+    return stateUntilDecided(this.broken, [this.logs, toKeySet(this.leaders)]);
   }
 
   verdict(): Judgement {
@@ -119,7 +124,7 @@ class LeaderAppendOnly implements Monitor {
   }
 
   private lead(event: TraceEvent): void {
-    this.leaders.set(event.node, { term: numberOf(event, 'term'), event: event.index });
+    this.leaders.set(event.node, { term: getNumber(event, 'term'), event: event.index });
   }
 }
 
@@ -143,19 +148,19 @@ class LogMatching implements Monitor {
     this.logs.see(event);
     if (event.type !== 'appended') return;
     const { node, index } = event;
-    const place = `${numberOf(event, 'index')} ${numberOf(event, 'term')}`;
+    const position = `${getNumber(event, 'index')} ${getNumber(event, 'term')}`;
     const log = this.logs.of(node);
-    const first = this.known.get(place);
+    const first = this.known.get(position);
     if (!first) {
-      this.known.set(place, { log, node, event: index });
+      this.known.set(position, { log, node, event: index });
       return;
     }
     this.compared++;
-    if (first.log !== log) this.broken ??= differ(event, first);
+    if (first.log !== log) this.broken ??= reportMismatch(event, first);
   }
 
   state(): Json {
-    return keptUntil(this.broken, this.logs);
+    return stateUntilDecided(this.broken, this.logs);
   }
 
   verdict(): Judgement {
@@ -166,12 +171,15 @@ class LogMatching implements Monitor {
   }
 }
 
-function differ(event: TraceEvent, first: { log: Branch; node: NodeId; event: number }): Judgement {
+function reportMismatch(
+  event: TraceEvent,
+  first: { log: Branch; node: NodeId; event: number },
+): Judgement {
   const logs =
     event.node === first.node
       ? `${event.node} has had`
       : `${first.node} and ${event.node} both have`;
-  const sentence = `${logs} an ${entryWords(event)}, but the logs differ up to that entry.`;
+  const sentence = `${logs} an ${describeEntry(event)}, but the logs differ up to that entry.`;
   return violated(sentence, [first.event, event.index]);
 }
 
@@ -184,7 +192,7 @@ export function leaderCompleteness(): Claim {
 }
 
 /** An election win, with the winner's log at that time. */
-interface Win {
+interface ElectionWin {
   readonly term: number;
   readonly node: NodeId;
   readonly event: number;
@@ -198,7 +206,7 @@ interface Win {
 class LeaderCompleteness implements Monitor {
   private readonly logs = new Logs();
   private readonly commits = new Commits();
-  private readonly wins: Win[] = [];
+  private readonly wins: ElectionWin[] = [];
   private compared = 0;
   private broken: Judgement | null = null;
 
@@ -209,14 +217,14 @@ class LeaderCompleteness implements Monitor {
     if (isFact(event, 'leads')) this.win(event);
     if (commit) {
       for (const win of this.wins) {
-        if (win.term > commit.committedIn) this.hold(win, commit, isIn(win.log, commit));
+        if (win.term > commit.committedIn) this.hold(win, commit, hasCommit(win.log, commit));
       }
     }
   }
 
   state(): Json {
-    const wins = inAnyOrder(this.wins.map(({ term, log }) => [term, keptOf(log)]));
-    return keptUntil(this.broken, [this.logs, this.commits, wins]);
+    const wins = countValues(this.wins.map(({ term, log }) => [term, serializeLog(log)]));
+    return stateUntilDecided(this.broken, [this.logs, this.commits, wins]);
   }
 
   verdict(): Judgement {
@@ -228,16 +236,16 @@ class LeaderCompleteness implements Monitor {
 
   private win(event: TraceEvent): void {
     const { node, index } = event;
-    const term = numberOf(event, 'term');
+    const term = getNumber(event, 'term');
     const win = { term, node, event: index, log: this.logs.of(node) };
-    const texts = new Set(entriesOf(win.log).map(({ text }) => text));
+    const texts = new Set(listEntries(win.log).map(({ text }) => text));
     for (const commit of this.commits.all) {
       if (commit.committedIn < term) this.hold(win, commit, texts.has(commit.text));
     }
     this.wins.push(win);
   }
 
-  private hold({ term, node, event }: Win, commit: CommittedEntry, has: boolean): void {
+  private hold({ term, node, event }: ElectionWin, commit: CommittedEntry, has: boolean): void {
     this.compared++;
     if (has) return;
     const what = `entry ${commit.index} of term ${commit.term}, which ${commit.node} had applied`;
@@ -246,7 +254,7 @@ class LeaderCompleteness implements Monitor {
   }
 }
 
-function isIn(log: Branch, { index, text }: CommittedEntry): boolean {
+function hasCommit(log: Branch, { index, text }: CommittedEntry): boolean {
   return hasEntry(log, index, text);
 }
 
@@ -260,31 +268,31 @@ export function stateMachineSafety(): Claim {
 
 class StateMachineSafety implements Monitor {
   /** The first entry applied at each index, with its server and event. */
-  private readonly first = new Map<number, Applied>();
+  private readonly first = new Map<number, AppliedEntry>();
   private compared = 0;
   private broken: Judgement | null = null;
 
   see(event: TraceEvent): void {
     if (!isFact(event, 'applied')) return;
     const { node, text } = event;
-    const place = numberOf(event, 'index');
-    const first = this.first.get(place);
+    const position = getNumber(event, 'index');
+    const first = this.first.get(position);
     if (!first) {
-      const term = numberOf(event, 'term');
-      this.first.set(place, { node, text, term, event: event.index });
+      const term = getNumber(event, 'term');
+      this.first.set(position, { node, text, term, event: event.index });
       return;
     }
     this.compared++;
     if (first.text === text) return;
-    const one = `${first.node} applied entry ${place} of term ${first.term}`;
-    const sentence = `${one}, but ${node} applied ${entryWords(event)}.`;
+    const one = `${first.node} applied entry ${position} of term ${first.term}`;
+    const sentence = `${one}, but ${node} applied ${describeEntry(event)}.`;
     this.broken ??= violated(sentence, [first.event, event.index]);
   }
 
   state(): Json {
-    return keptUntil(
+    return stateUntilDecided(
       this.broken,
-      byKey(this.first, ({ text }) => text),
+      projectMap(this.first, ({ text }) => text),
     );
   }
 
@@ -296,7 +304,7 @@ class StateMachineSafety implements Monitor {
   }
 }
 
-interface Applied {
+interface AppliedEntry {
   readonly node: NodeId;
   readonly text: string;
   readonly term: number;

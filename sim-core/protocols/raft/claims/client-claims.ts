@@ -10,29 +10,34 @@ import {
   type RunEnd,
 } from '../../../checkers/claim.ts';
 import { executedAtMostOnce } from '../../../checkers/exactly-once.ts';
-import { gatherHistory, type HistoryOperation } from '../../../checkers/history.ts';
-import { asData, byKey, keptUntil, keysOf } from '../../../checkers/kept.ts';
-import { notYet } from '../../../checkers/progress/eventually.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../../checkers/history.ts';
+import {
+  serializeState,
+  projectMap,
+  stateUntilDecided,
+  toKeySet,
+} from '../../../checkers/monitor-state.ts';
+import { judgeMissing } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   APPLIED_TWICE,
-  COMMITTED_WHILE_WALLED_OFF,
-  IT_IS_FORGOTTEN,
-  ITS_CLIENT_IS_TOLD_NOTHING,
-  ITS_CLIENT_WAS_NOT_TOLD_OK,
+  COMMITTED_IN_MINORITY,
+  MINORITY_ENTRY_DELETED,
+  MINORITY_CLIENT_GETS_NO_REPLY,
+  MINORITY_CLIENT_NOT_ACKED,
   REFUSED_BY_OWN_LOCK,
 } from './claim-words.ts';
 import { LOG_FACTS, Logs } from './logs.ts';
-import { count } from '../../../base/numbers-in-words.ts';
-import { entryWords, isCommand, isFact } from './stated.ts';
+import { count } from '../../../base/format.ts';
+import { describeEntry, isCommand, isFact } from './facts.ts';
 
-const WALLS = ['partition', 'heal'] as const;
+const PARTITION_EVENTS = ['partition', 'heal'] as const;
 
 /**
  * Tracks the events at which the run's first partition started and healed. Each is -1 until it
  * happens.
  */
-class Wall {
+class PartitionTracker {
   started = -1;
   healed = -1;
 
@@ -51,37 +56,37 @@ class Wall {
 }
 
 /** @param leader the leader on the minority side of the partition */
-export function committedWhileWalledOff(leader: NodeId): Claim {
+export function committedInMinority(leader: NodeId): Claim {
   return {
-    ...COMMITTED_WHILE_WALLED_OFF,
-    memory: { eventKinds: [...WALLS, 'appended', 'applied'] },
+    ...COMMITTED_IN_MINORITY,
+    memory: { eventKinds: [...PARTITION_EVENTS, 'appended', 'applied'] },
     monitor() {
-      const wall = new Wall();
+      const partition = new PartitionTracker();
       const accepted = new Map<string, number>();
       let broken: Judgement | null = null;
       return {
         see(event) {
-          wall.see(event);
-          if (!wall.isActive || !isFact(event, event.type)) return;
+          partition.see(event);
+          if (!partition.isActive || !isFact(event, event.type)) return;
           if (isAccepted(event, leader)) accepted.set(event.text, event.index);
           const from = accepted.get(event.text);
           if (event.type !== 'applied' || from === undefined) return;
-          const sentence = `${event.node} applied ${entryWords(event)} during the partition.`;
-          broken ??= violated(sentence, [wall.started, from, event.index], accepted.size);
+          const sentence = `${event.node} applied ${describeEntry(event)} during the partition.`;
+          broken ??= violated(sentence, [partition.started, from, event.index], accepted.size);
         },
-        state: () => keptUntil(broken, [wall, keysOf(accepted)]),
-        verdict: () => broken ?? holds(acceptedWords(leader, accepted.size), accepted.size),
+        state: () => stateUntilDecided(broken, [partition, toKeySet(accepted)]),
+        verdict: () => broken ?? holds(describeAccepted(leader, accepted.size), accepted.size),
       };
     },
   };
 }
 
-function acceptedWords(leader: NodeId, accepted: number): string {
-  if (accepted === 0) return acceptedNothing(leader);
+function describeAccepted(leader: NodeId, accepted: number): string {
+  if (accepted === 0) return describeNoneAccepted(leader);
   return `${leader} accepted ${count(accepted, 'command')} while partitioned and committed none.`;
 }
 
-function acceptedNothing(leader: NodeId): string {
+function describeNoneAccepted(leader: NodeId): string {
   return `${leader} accepted nothing while partitioned.`;
 }
 
@@ -89,16 +94,16 @@ function isAccepted(event: TraceEvent, leader: NodeId): boolean {
   return event.type === 'appended' && event.node === leader && isCommand(event);
 }
 
-export function itIsForgotten(leader: NodeId): Claim {
+export function minorityEntryDeleted(leader: NodeId): Claim {
   return {
-    ...IT_IS_FORGOTTEN,
-    memory: { eventKinds: [...WALLS, ...LOG_FACTS, 'applied'] },
-    monitor: () => new ItIsForgotten(leader),
+    ...MINORITY_ENTRY_DELETED,
+    memory: { eventKinds: [...PARTITION_EVENTS, ...LOG_FACTS, 'applied'] },
+    monitor: () => new MinorityEntryDeleted(leader),
   };
 }
 
-class ItIsForgotten implements Monitor {
-  private readonly partition = new Wall();
+class MinorityEntryDeleted implements Monitor {
+  private readonly partition = new PartitionTracker();
   private readonly logs = new Logs();
   /** Entries accepted during the partition, with the events that appended and deleted them. */
   private readonly accepted = new Map<string, { readonly event: number; deleted: number }>();
@@ -117,31 +122,31 @@ class ItIsForgotten implements Monitor {
       this.accepted.set(event.text, { event: event.index, deleted: -1 });
     }
     if (event.type === 'applied' && this.accepted.has(event.text)) {
-      const words = `${event.node} applied ${entryWords(event)} after all.`;
+      const words = `${event.node} applied ${describeEntry(event)} after all.`;
       this.applied ??= { words, event: event.index };
     }
   }
 
   state(): Json {
     if (this.applied) return 'violated';
-    const accepted = byKey(this.accepted, ({ deleted }) => deleted >= 0);
-    return asData([this.partition, this.logs, accepted]);
+    const accepted = projectMap(this.accepted, ({ deleted }) => deleted >= 0);
+    return serializeState([this.partition, this.logs, accepted]);
   }
 
   verdict(run: RunEnd): Judgement {
     const accepted = [...this.accepted.values()];
-    const places = accepted.map(({ event }) => event);
+    const appends = accepted.map(({ event }) => event);
     if (this.applied) {
-      const witness = [...places, this.applied.event].sort((a, b) => a - b);
+      const witness = [...appends, this.applied.event].sort((a, b) => a - b);
       return violated(this.applied.words, witness, accepted.length);
     }
-    if (accepted.length === 0) return holds(acceptedNothing(this.leader), 0);
+    if (accepted.length === 0) return holds(describeNoneAccepted(this.leader), 0);
     const deletions = accepted.map(({ deleted }) => deleted);
     if (deletions.includes(-1)) {
       const sentence = `${this.leader} still has an entry that it accepted while partitioned.`;
-      return notYet(sentence, run, { witness: places, premises: accepted.length });
+      return judgeMissing(sentence, run, { witness: appends, premises: accepted.length });
     }
-    const witness = [...new Set([...places, ...deletions])].sort((a, b) => a - b);
+    const witness = [...new Set([...appends, ...deletions])].sort((a, b) => a - b);
     const sentence = `${this.leader} deleted the entries that it accepted while partitioned.`;
     return holds(sentence, accepted.length, witness);
   }
@@ -153,17 +158,17 @@ class ItIsForgotten implements Monitor {
 }
 
 /** @param client the client on the minority side of the partition */
-export function itsClientWasNotToldOk(client: NodeId): Claim {
+export function minorityClientNotAcked(client: NodeId): Claim {
   return {
-    ...ITS_CLIENT_WAS_NOT_TOLD_OK,
-    memory: { eventKinds: [...WALLS, 'begin', 'end', 'noticed'] },
+    ...MINORITY_CLIENT_NOT_ACKED,
+    memory: { eventKinds: [...PARTITION_EVENTS, 'begin', 'end', 'noticed'] },
     monitor() {
-      const behind = new Behind(client);
+      const tracker = new MinorityClient(client);
       return {
-        see: (event) => behind.see(event),
-        state: () => behind.state(),
+        see: (event) => tracker.see(event),
+        state: () => tracker.state(),
         verdict() {
-          const { calls, ok } = behind;
+          const { calls, ok } = tracker;
           if (ok) return violated(`${client} got an ack during the partition.`, ok, calls);
           const sent = `${client} sent ${count(calls, 'command')} during the partition`;
           return holds(`${sent} and got no ack before it healed.`, calls);
@@ -173,17 +178,17 @@ export function itsClientWasNotToldOk(client: NodeId): Claim {
   };
 }
 
-export function itsClientIsToldNothing(client: NodeId): Claim {
+export function minorityClientGetsNoReply(client: NodeId): Claim {
   return {
-    ...ITS_CLIENT_IS_TOLD_NOTHING,
-    memory: { eventKinds: [...WALLS, 'begin', 'end', 'noticed'], isAboutTheEnd: true },
+    ...MINORITY_CLIENT_GETS_NO_REPLY,
+    memory: { eventKinds: [...PARTITION_EVENTS, 'begin', 'end', 'noticed'], isAboutTheEnd: true },
     monitor() {
-      const behind = new Behind(client);
+      const tracker = new MinorityClient(client);
       return {
-        see: (event) => behind.see(event),
-        state: () => behind.state(),
+        see: (event) => tracker.see(event),
+        state: () => tracker.state(),
         verdict() {
-          const { calls, replied, begun, until } = behind;
+          const { calls, replied, begun, until } = tracker;
           const nothing = `${client} sent a command and waited for the rest of the partition.`;
           if (calls > 0 && !replied)
             return violated(nothing, [begun, until].filter(isEvent), calls);
@@ -204,14 +209,14 @@ function isEvent(index: number): boolean {
 }
 
 /** Tracks the requests and replies of the minority's client during the partition. */
-class Behind {
+class MinorityClient {
   calls = 0;
   /** The event at which the first call began. */
   begun = -1;
   /** Witnesses: a call with its ack, and a call with any reply. */
   ok: readonly number[] | null = null;
   replied: readonly number[] | undefined;
-  private readonly partition = new Wall();
+  private readonly partition = new PartitionTracker();
   private readonly open = new Map<string, number>();
 
   constructor(private readonly client: NodeId) {}
@@ -232,12 +237,12 @@ class Behind {
   }
 
   state(): Json {
-    return asData([
+    return serializeState([
       this.partition,
       this.calls > 0,
       this.ok !== null,
       this.replied !== undefined,
-      keysOf(this.open),
+      toKeySet(this.open),
     ]);
   }
 
@@ -258,35 +263,35 @@ export function refusedByOwnLock(): Claim {
     ...REFUSED_BY_OWN_LOCK,
     memory: { eventKinds: ['begin', 'end'] },
     monitor() {
-      const history = gatherHistory();
-      let asked = 0;
+      const history = createHistoryRecorder();
+      let responses = 0;
       let broken: Judgement | null = null;
       return {
         see(event) {
           const operation = history.see(event);
           if (operation?.name !== 'acquire' || operation.outcome !== 'ok') return;
-          asked++;
-          if (isOwnRefusal(operation)) broken ??= refusedWords(operation);
+          responses++;
+          if (isSelfLockout(operation)) broken ??= reportLockout(operation);
         },
-        state: () => keptUntil(broken, history),
+        state: () => stateUntilDecided(broken, history),
         verdict() {
-          if (broken) return { ...broken, premises: asked };
+          if (broken) return { ...broken, premises: responses };
           const sentence =
-            `${count(asked, 'response')} to lock requests, and no client was locked out by ` +
+            `${count(responses, 'response')} to lock requests, and no client was locked out by ` +
             'itself.';
-          return holds(asked ? sentence : 'No lock request got a response.', asked);
+          return holds(responses ? sentence : 'No lock request got a response.', responses);
         },
       };
     },
   };
 }
 
-function isOwnRefusal({ args, value }: HistoryOperation): boolean {
-  const answer = value as { readonly granted?: Json; readonly owner?: Json } | null;
-  return answer?.granted === false && answer.owner === args['owner'];
+function isSelfLockout({ args, value }: HistoryOperation): boolean {
+  const response = value as { readonly granted?: Json; readonly owner?: Json } | null;
+  return response?.granted === false && response.owner === args['owner'];
 }
 
-function refusedWords({ node, args, begun, ended }: HistoryOperation): Judgement {
+function reportLockout({ node, args, begun, ended }: HistoryOperation): Judgement {
   const sentence = `${node} was denied the lock because ${String(args['owner'])} holds it.`;
   return violated(sentence, [begun, ended]);
 }

@@ -9,9 +9,9 @@ import {
   type Monitor,
   type RunEnd,
 } from '../../../checkers/claim.ts';
-import { asData, keptUntil, keysOf } from '../../../checkers/kept.ts';
-import { atEach } from '../../../checkers/look.ts';
-import { eventually, notYet } from '../../../checkers/progress/eventually.ts';
+import { serializeState, stateUntilDecided, toKeySet } from '../../../checkers/monitor-state.ts';
+import { statelessObserver } from '../../../checkers/observer.ts';
+import { eventually, judgeMissing } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   A_COMMAND_COMMITS,
@@ -20,21 +20,21 @@ import {
   STILL_ANSWERS,
 } from './claim-words.ts';
 import { COMMIT_EVENTS, Commits, type CommittedEntry } from './commits.ts';
-import { entriesOf, LOG_FACTS, Logs } from './logs.ts';
-import { count } from '../../../base/numbers-in-words.ts';
-import { entryWords, fieldOf, isCommand, isFact, numberOf } from './stated.ts';
+import { listEntries, LOG_FACTS, Logs } from './logs.ts';
+import { count } from '../../../base/format.ts';
+import { describeEntry, getField, isCommand, isFact, getNumber } from './facts.ts';
 
 export function aCommandCommits(): Claim {
   return eventually(
     A_COMMAND_COMMITS,
-    atEach(['applied'], commits),
+    statelessObserver(['applied'], commits),
     'No client’s command was ever committed.',
   );
 }
 
 function commits(event: TraceEvent): Judgement | null {
   if (!isFact(event, 'applied') || !isCommand(event)) return null;
-  const sentence = `${event.node} applied a client’s command: ${entryWords(event)}.`;
+  const sentence = `${event.node} applied a client’s command: ${describeEntry(event)}.`;
   return holds(sentence, 1, [event.index]);
 }
 
@@ -66,7 +66,7 @@ class StillAnswers implements Monitor {
   }
 
   state(): Json {
-    return asData([this.clients, this.sent, this.lastCrash !== null, this.found !== null]);
+    return serializeState([this.clients, this.sent, this.lastCrash !== null, this.found !== null]);
   }
 
   verdict(run: RunEnd): Judgement {
@@ -75,7 +75,7 @@ class StillAnswers implements Monitor {
     if (this.found) return this.found;
     if (this.sent.size === 0) return holds(`No command was sent after ${node} crashed.`, 0);
     const sentence = `No new command got a reply after ${node} crashed.`;
-    return notYet(sentence, run, { witness: [event], premises: this.sent.size });
+    return judgeMissing(sentence, run, { witness: [event], premises: this.sent.size });
   }
 
   /** A crashed client does not count as a server crash, and no longer waits for a reply. */
@@ -118,7 +118,7 @@ class CommittedEntryOverwritten implements Monitor {
   }
 
   state(): Json {
-    return keptUntil(this.broken, [this.logs, this.commits, this.cut]);
+    return stateUntilDecided(this.broken, [this.logs, this.commits, this.cut]);
   }
 
   verdict(): Judgement {
@@ -129,13 +129,13 @@ class CommittedEntryOverwritten implements Monitor {
   }
 
   private compare(event: TraceEvent): void {
-    const place = `${event.node} ${numberOf(event, 'index')}`;
-    const before = this.cut.get(place);
-    this.cut.delete(place);
+    const position = `${event.node} ${getNumber(event, 'index')}`;
+    const before = this.cut.get(position);
+    this.cut.delete(position);
     const commit = before === undefined ? undefined : this.commits.of(before);
     if (!commit || commit.text === event.text) return;
     const was = `${commit.node} had applied entry ${commit.index} of term ${commit.term}`;
-    const sentence = `${was}; ${event.node} replaces it with ${entryWords(event)}.`;
+    const sentence = `${was}; ${event.node} replaces it with ${describeEntry(event)}.`;
     this.broken ??= violated(sentence, [commit.event, event.index]);
   }
 }
@@ -173,7 +173,7 @@ class CommittedEntryLost implements Monitor {
 
   state(): Json {
     const { logs, commits, applied, entries, answered } = this;
-    return keptUntil(this.broken, [logs, commits, applied, entries, keysOf(answered)]);
+    return stateUntilDecided(this.broken, [logs, commits, applied, entries, toKeySet(answered)]);
   }
 
   verdict(): Judgement {
@@ -184,7 +184,7 @@ class CommittedEntryLost implements Monitor {
   }
 
   private recordExecution(event: TraceEvent): void {
-    const request = String(fieldOf(event, 'request'));
+    const request = String(getField(event, 'request'));
     const entry = this.applied.get(event.node);
     if (entry === undefined) return;
     const entries = this.entries.get(request) ?? new Set();
@@ -192,9 +192,9 @@ class CommittedEntryLost implements Monitor {
   }
 
   private checkLeader(event: TraceEvent): void {
-    const term = numberOf(event, 'term');
-    const log = new Set(entriesOf(this.logs.of(event.node)).map(({ text }) => text));
-    for (const [request, told] of this.answered) {
+    const term = getNumber(event, 'term');
+    const log = new Set(listEntries(this.logs.of(event.node)).map(({ text }) => text));
+    for (const [request, ack] of this.answered) {
       const entries = [...(this.entries.get(request) ?? [])];
       const commits = entries.map((entry) => this.commits.of(entry)).filter(isEarlier(term));
       if (commits.length === 0) continue;
@@ -202,10 +202,10 @@ class CommittedEntryLost implements Monitor {
       if (commits.some(({ text }) => log.has(text))) continue;
       const what = `${request}, which had been acknowledged`;
       const sentence = `${event.node} is leader in term ${term} without the command ${what}.`;
-      const [{ event: commit } = { event: told }] = commits;
+      const [{ event: commit } = { event: ack }] = commits;
       this.broken ??= violated(
         sentence,
-        [commit, told, event.index].sort((a, b) => a - b),
+        [commit, ack, event.index].sort((a, b) => a - b),
       );
     }
   }

@@ -4,9 +4,9 @@
  */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
-import { asData, byKey } from '../../../checkers/kept.ts';
+import { serializeState, projectMap } from '../../../checkers/monitor-state.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { isFact, numberOf } from './stated.ts';
+import { isFact, getNumber } from './facts.ts';
 
 export interface CommittedEntry {
   readonly index: number;
@@ -33,12 +33,12 @@ export class Commits {
   /** Processes an event. Returns the entry that it committed, or null. */
   see(event: TraceEvent): CommittedEntry | null {
     if (event.kind === 'crash') this.led.delete(event.node);
-    if (isFact(event, 'leads')) this.lead(event.node, numberOf(event, 'term'));
+    if (isFact(event, 'leads')) this.lead(event.node, getNumber(event, 'term'));
     if (!isFact(event, 'applied') || this.byText.has(event.text)) return null;
     const { node, text, index } = event;
     const commit: CommittedEntry = {
-      index: numberOf(event, 'index'),
-      term: numberOf(event, 'term'),
+      index: getNumber(event, 'index'),
+      term: getNumber(event, 'term'),
       committedIn: this.led.get(node) ?? this.newest,
       text,
       node,
@@ -61,8 +61,8 @@ export class Commits {
   }
 
   state(): Json {
-    const commits = byKey(this.byText, ({ committedIn }) => committedIn);
-    return asData([commits, this.led, this.newest]);
+    const commits = projectMap(this.byText, ({ committedIn }) => committedIn);
+    return serializeState([commits, this.led, this.newest]);
   }
 
   private lead(node: NodeId, term: number): void {

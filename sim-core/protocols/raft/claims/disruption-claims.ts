@@ -4,8 +4,8 @@
  */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
-import { count } from '../../../base/numbers-in-words.ts';
-import { timeWords, type Micros } from '../../../base/time.ts';
+import { count } from '../../../base/format.ts';
+import { formatTime, type Micros } from '../../../base/time.ts';
 import {
   holds,
   violated,
@@ -14,19 +14,19 @@ import {
   type Monitor,
   type RunEnd,
 } from '../../../checkers/claim.ts';
-import { byKey, keptUntil, keysOf } from '../../../checkers/kept.ts';
+import { projectMap, stateUntilDecided, toKeySet } from '../../../checkers/monitor-state.ts';
 import type { Measure } from '../../../checkers/measure.ts';
 import { NEEDS_TIME } from '../../../checkers/memory.ts';
-import { notYet } from '../../../checkers/progress/eventually.ts';
+import { judgeMissing } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   COMMITS_WITH_BROKEN_CONNECTIONS,
   HEALTHY_LEADER_DEPOSED,
-  LEADS_FOR_EVER_WITHOUT_A_MAJORITY,
+  LEADS_FOREVER_WITHOUT_A_MAJORITY,
   NEW_LEADERS,
   NO_LEADER_LASTS,
 } from './claim-words.ts';
-import { fieldOf, isFact, numberOf } from './stated.ts';
+import { getField, isFact, getNumber } from './facts.ts';
 
 /** @param disturber the server that lost contact with the leader or was removed */
 export function healthyLeaderDeposed(disturber: NodeId): Claim {
@@ -37,16 +37,16 @@ export function healthyLeaderDeposed(disturber: NodeId): Claim {
   };
 }
 
-interface Stated {
+interface TermEvent {
   readonly node: NodeId;
   readonly term: number;
   readonly event: number;
 }
 
 class HealthyLeaderDeposed implements Monitor {
-  private leader: Stated | null = null;
+  private leader: TermEvent | null = null;
   /** The latest election that each server started. */
-  private readonly stood = new Map<NodeId, Stated>();
+  private readonly stood = new Map<NodeId, TermEvent>();
   private led = 0;
   private broken: Judgement | null = null;
 
@@ -56,10 +56,10 @@ class HealthyLeaderDeposed implements Monitor {
     if (event.kind === 'crash' && event.node === this.leader?.node) this.leader = null;
     if (event.kind !== 'fact') return;
     const { node, index } = event;
-    const stated = { node, term: numberOf(event, 'term'), event: index };
-    if (event.type === 'stands') this.stood.set(node, stated);
+    const termEvent = { node, term: getNumber(event, 'term'), event: index };
+    if (event.type === 'stands') this.stood.set(node, termEvent);
     if (event.type === 'leads' && node !== this.disturber) {
-      this.leader = stated;
+      this.leader = termEvent;
       this.led++;
     }
     if (event.type === 'resigns' && node === this.leader?.node) this.resign(this.leader, index);
@@ -67,7 +67,11 @@ class HealthyLeaderDeposed implements Monitor {
 
   state(): Json {
     const { broken, leader, stood } = this;
-    return keptUntil(broken, [leader?.node, leader?.term, byKey(stood, ({ term }) => term)]);
+    return stateUntilDecided(broken, [
+      leader?.node,
+      leader?.term,
+      projectMap(stood, ({ term }) => term),
+    ]);
   }
 
   verdict(): Judgement {
@@ -77,7 +81,7 @@ class HealthyLeaderDeposed implements Monitor {
   }
 
   /** The deposal counts only if the disruptive server was the only candidate. */
-  private resign(leader: Stated, event: number): void {
+  private resign(leader: TermEvent, event: number): void {
     this.leader = null;
     const later = [...this.stood.values()].filter(({ term }) => leader.term < term);
     const [by, ...others] = later;
@@ -155,22 +159,22 @@ export function newLeaders(): Measure {
 }
 
 /** @param longer a duration that no commit exceeds, even in the worst case */
-export function leadsForEverWithoutAMajority(longer: Micros): Claim {
+export function leadsForeverWithoutAMajority(longer: Micros): Claim {
   return {
-    ...LEADS_FOR_EVER_WITHOUT_A_MAJORITY,
+    ...LEADS_FOREVER_WITHOUT_A_MAJORITY,
     memory: NEEDS_TIME,
-    monitor: () => new LeadsForEver(longer),
+    monitor: () => new LeadsForever(longer),
   };
 }
 
-interface Leadership extends Stated {
+interface Leadership extends TermEvent {
   /**
    * The event that appended each of the leader's uncommitted entries, by entry text, oldest first.
    */
   readonly open: Map<string, TraceEvent>;
 }
 
-class LeadsForEver implements Monitor {
+class LeadsForever implements Monitor {
   private readonly leaders = new Map<NodeId, Leadership>();
   private led = 0;
   private last = 0;
@@ -187,7 +191,7 @@ class LeadsForEver implements Monitor {
       this.led++;
       this.leaders.set(node, {
         node,
-        term: numberOf(event, 'term'),
+        term: getNumber(event, 'term'),
         event: index,
         open: new Map(),
       });
@@ -201,7 +205,7 @@ class LeadsForEver implements Monitor {
       const [oldest] = open.values();
       const waited = oldest ? this.last - oldest.at : 0;
       if (!oldest || waited <= this.longer) continue;
-      const since = `${timeWords(waited)} for entry ${numberOf(oldest, 'index')}`;
+      const since = `${formatTime(waited)} for entry ${getNumber(oldest, 'index')}`;
       const sentence = `${node} is still leader at the end and has waited ${since}.`;
       return violated(sentence, [event, oldest.index], this.led);
     }
@@ -213,11 +217,11 @@ export function commitsWithBrokenConnections(): Claim {
   return {
     ...COMMITS_WITH_BROKEN_CONNECTIONS,
     memory: { eventKinds: ['partition', 'begin', 'executed'] },
-    monitor: () => new Commits(),
+    monitor: () => new CommitsWithBrokenConnections(),
   };
 }
 
-class Commits implements Monitor {
+class CommitsWithBrokenConnections implements Monitor {
   private broke: number | null = null;
   private readonly sent = new Map<string, number>();
   private found: Judgement | null = null;
@@ -231,7 +235,7 @@ class Commits implements Monitor {
     }
     if (kind === 'begin' && this.broke !== null) this.sent.set(request, index);
     if (!isFact(event, 'executed')) return;
-    const begun = this.sent.get(String(fieldOf(event, 'request')));
+    const begun = this.sent.get(String(getField(event, 'request')));
     if (begun === undefined) return;
     this.found ??= holds(
       `${event.node} executed a command that was sent after the links broke.`,
@@ -241,7 +245,7 @@ class Commits implements Monitor {
   }
 
   state(): Json {
-    return keptUntil(this.found, [this.broke !== null, keysOf(this.sent)]);
+    return stateUntilDecided(this.found, [this.broke !== null, toKeySet(this.sent)]);
   }
 
   verdict(run: RunEnd): Judgement {
@@ -249,6 +253,6 @@ class Commits implements Monitor {
     if (this.sent.size === 0) return holds('No command was sent after a link broke.', 0);
     const [first = 0] = this.sent.values();
     const sentence = `${count(this.sent.size, 'command')} sent after the break, none executed.`;
-    return notYet(sentence, run, { witness: [first], premises: this.sent.size });
+    return judgeMissing(sentence, run, { witness: [first], premises: this.sent.size });
   }
 }

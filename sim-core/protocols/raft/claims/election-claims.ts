@@ -7,9 +7,9 @@ import {
   type Judgement,
   type Monitor,
 } from '../../../checkers/claim.ts';
-import { asData, byKey, keptUntil } from '../../../checkers/kept.ts';
-import { atEach } from '../../../checkers/look.ts';
-import { eventually, notYet } from '../../../checkers/progress/eventually.ts';
+import { serializeState, projectMap, stateUntilDecided } from '../../../checkers/monitor-state.ts';
+import { statelessObserver } from '../../../checkers/observer.ts';
+import { eventually, judgeMissing } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   ELECTIONS_ARE_HELD,
@@ -19,8 +19,8 @@ import {
   TWO_LEADERS_IN_A_TERM,
 } from './claim-words.ts';
 import { electionSafety } from './claims.ts';
-import { count } from '../../../base/numbers-in-words.ts';
-import { isFact, numberOf } from './stated.ts';
+import { count } from '../../../base/format.ts';
+import { isFact, getNumber } from './facts.ts';
 
 /** Election Safety, under the name used by the lesson that violates it. */
 export function twoLeadersInATerm(): Claim {
@@ -29,8 +29,8 @@ export function twoLeadersInATerm(): Claim {
 
 export function oneLeader(): Claim {
   const wins = (event: TraceEvent) =>
-    isFact(event, 'leads') ? holds(winWords(event), 1, [event.index]) : null;
-  return eventually(ONE_LEADER, atEach(['leads'], wins), 'There was no leader.');
+    isFact(event, 'leads') ? holds(describeWin(event), 1, [event.index]) : null;
+  return eventually(ONE_LEADER, statelessObserver(['leads'], wins), 'There was no leader.');
 }
 
 export function noLeader(): Claim {
@@ -42,10 +42,10 @@ export function noLeader(): Claim {
       const terms = new Set<number>();
       return {
         see(event) {
-          if (isFact(event, 'stands')) terms.add(numberOf(event, 'term'));
-          if (isFact(event, 'leads')) broken ??= violated(winWords(event), [event.index]);
+          if (isFact(event, 'stands')) terms.add(getNumber(event, 'term'));
+          if (isFact(event, 'leads')) broken ??= violated(describeWin(event), [event.index]);
         },
-        state: () => keptUntil(broken, null),
+        state: () => stateUntilDecided(broken, null),
         verdict: () =>
           broken ?? holds(`No server won any of ${count(terms.size, 'term')}.`, terms.size),
       };
@@ -53,8 +53,8 @@ export function noLeader(): Claim {
   };
 }
 
-function winWords(event: TraceEvent): string {
-  return `${event.node} is leader in term ${numberOf(event, 'term')}.`;
+function describeWin(event: TraceEvent): string {
+  return `${event.node} is leader in term ${getNumber(event, 'term')}.`;
 }
 
 export function electionsAreHeld(): Claim {
@@ -66,13 +66,13 @@ export function electionsAreHeld(): Claim {
       return {
         see(event) {
           if (!isFact(event, 'stands')) return;
-          const term = numberOf(event, 'term');
+          const term = getNumber(event, 'term');
           if (!held.has(term)) held.set(term, event.index);
         },
         state: () => held.size > 0,
         verdict(run) {
           const sentence = `There were candidates in ${count(held.size, 'term')}.`;
-          if (held.size === 0) return notYet(sentence, run);
+          if (held.size === 0) return judgeMissing(sentence, run);
           return holds(sentence, held.size, [...held.values()]);
         },
       };
@@ -99,13 +99,13 @@ class SplitVote implements Monitor {
 
   see(event: TraceEvent): void {
     if (event.kind !== 'fact') return;
-    const term = numberOf(event, 'term');
+    const term = getNumber(event, 'term');
     if (event.type === 'leads') this.won.add(term);
     if (event.type === 'stands') this.stood.set(term, [...this.candidates(term), event.index]);
   }
 
   state(): Json {
-    return asData([byKey(this.stood, ({ length }) => length > 1), this.won]);
+    return serializeState([projectMap(this.stood, ({ length }) => length > 1), this.won]);
   }
 
   verdict(): Judgement {

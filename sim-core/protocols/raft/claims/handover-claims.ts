@@ -2,35 +2,35 @@
  * Claims and measures about a change of leader: the time without a leader, and how long clients
  * wait.
  */
-import { timeWords } from '../../../base/time.ts';
+import { formatTime } from '../../../base/time.ts';
 import { violated, type Claim } from '../../../checkers/claim.ts';
 import { firstBreach } from '../../../checkers/first-breach.ts';
 import { longestWait, type Measure } from '../../../checkers/measure.ts';
-import { aboutTime } from '../../../checkers/memory.ts';
-import { stated } from '../../../checkers/stated.ts';
+import { timeDependent } from '../../../checkers/memory.ts';
+import { readFact } from '../../../checkers/stated.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { LONGEST_WAIT, NO_LEADER_FOR_LONG } from './claim-words.ts';
 
 /** The claim's 100 ms, in microseconds. */
-const LONG = 100_000;
+const MAX_GAP = 100_000;
 
 export function noLeaderForLong(): Claim {
-  return aboutTime(
+  return timeDependent(
     firstBreach(NO_LEADER_FOR_LONG, 'The next leader was elected within 100 ms', () => {
       const leading = new Set<string>();
       /** The event in which the last leader crashed or stepped down. */
       let before: TraceEvent | null = null;
       return (event) => {
         const { kind, node, at } = event;
-        const ceases = kind === 'crash' || stated(event, 'resigns') !== null;
+        const ceases = kind === 'crash' || readFact(event, 'resigns') !== null;
         if (ceases && leading.delete(node)) before = event;
-        if (!stated(event, 'leads')) return null;
+        if (!readFact(event, 'leads')) return null;
         const [isFirst, isAlone] = [before === null && leading.size === 0, leading.size === 0];
         leading.add(node);
         if (isFirst) return null;
-        if (!isAlone || before === null || at - before.at < LONG) return 'fine';
-        const until = `${before.node} was leader until ${timeWords(before.at)}`;
-        const sentence = `${until}, and the next leader, ${node}, was elected at ${timeWords(at)}.`;
+        if (!isAlone || before === null || at - before.at < MAX_GAP) return 'fine';
+        const until = `${before.node} was leader until ${formatTime(before.at)}`;
+        const sentence = `${until}, and the next leader, ${node}, was elected at ${formatTime(at)}.`;
         return violated(sentence, [before.index, event.index]);
       };
     }),
@@ -41,7 +41,7 @@ export function noLeaderForLong(): Claim {
  * Measures a client's longest wait, ignoring the time before the first election.
  * @param client the client whose commands are measured
  */
-export function longestWaitOf(client: string): Measure {
+export function longestClientWait(client: string): Measure {
   return {
     ...LONGEST_WAIT,
     gauge() {
@@ -49,7 +49,7 @@ export function longestWaitOf(client: string): Measure {
       const waits = longestWait(LONGEST_WAIT, ({ node }) => node === client).gauge();
       return {
         see(event) {
-          hasLed ||= stated(event, 'leads') !== null;
+          hasLed ||= readFact(event, 'leads') !== null;
           if (hasLed) waits.see(event);
         },
         value: () => waits.value(),

@@ -2,14 +2,14 @@
  * Claims about jobs whose progress and results are in the log. Raft knows nothing about jobs, so
  * the monitors replay the log, executing each command once, to find what is recorded.
  */
-import { eachOf } from '../../../base/numbers-in-words.ts';
+import { formatEach } from '../../../base/format.ts';
 import { holds, violated, type Claim } from '../../../checkers/claim.ts';
 import { firstBreach } from '../../../checkers/first-breach.ts';
-import { asData, keysOf } from '../../../checkers/kept.ts';
-import type { Look } from '../../../checkers/look.ts';
+import { serializeState, toKeySet } from '../../../checkers/monitor-state.ts';
+import type { Observer } from '../../../checkers/observer.ts';
 import type { Measure } from '../../../checkers/measure.ts';
-import { notYet } from '../../../checkers/progress/eventually.ts';
-import { inOrder, stated } from '../../../checkers/stated.ts';
+import { judgeMissing } from '../../../checkers/progress/eventually.ts';
+import { toWitness, readFact } from '../../../checkers/stated.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   NO_JOB_IS_LOST,
@@ -17,19 +17,19 @@ import {
   EXECUTED_TWICE,
   STEPS_REDONE,
 } from './claim-words.ts';
-import type { Accepted, Claimed, JobCommand } from '../jobs/jobs.ts';
+import type { AcceptResponse, ClaimResponse, JobCommand } from '../jobs/jobs.ts';
 import type { Command } from '../messages.ts';
 import type { StateMachine } from '../state-machine.ts';
 
 export function executedTwice(): Claim {
-  const fine = (times: number) => `${eachOf(times, 'step', 'done once')}.`;
+  const fine = (times: number) => `${formatEach(times, 'step', 'done once')}.`;
   return firstBreach(EXECUTED_TWICE, fine, () => {
     const first = new Map<string, TraceEvent>();
     return {
       eventKinds: ['executed'],
-      state: () => keysOf(first),
+      state: () => toKeySet(first),
       see(event) {
-        const step = stepIn(event);
+        const step = getStep(event);
         if (step === null) return null;
         const earlier = first.get(step);
         if (!earlier) first.set(step, event);
@@ -46,15 +46,15 @@ export function executedTwice(): Claim {
 ): Claim {
   return firstBreach(
     RESULT_RECORDED_TWICE,
-    (times) => `${eachOf(times, 'result', 'the only one of its job')}.`,
+    (times) => `${formatEach(times, 'result', 'the only one of its job')}.`,
     () => {
-      const carriedOut = commandsOf(machine);
+      const replay = replayCommands(machine);
       const first = new Map<string, { readonly client: string; readonly event: number }>();
       return {
         eventKinds: ['applied'],
-        state: () => [carriedOut.state(), keysOf(first)],
+        state: () => [replay.state(), toKeySet(first)],
         see(event) {
-          const done = carriedOut.see(event);
+          const done = replay.see(event);
           if (!done || !isRecorded(done)) return null;
           const { job, client } = done;
           const known = first.get(job);
@@ -75,26 +75,26 @@ export function executedTwice(): Claim {
     ...NO_JOB_IS_LOST,
     memory: { eventKinds: ['applied'] },
     monitor() {
-      const carriedOut = commandsOf(machine);
+      const replay = replayCommands(machine);
       const added = new Map<string, number>();
       const results = new Map<string, number>();
       return {
         see(event) {
-          const done = carriedOut.see(event);
+          const done = replay.see(event);
           if (done?.command.op === 'add') added.set(done.job, event.index);
           if (done && isRecorded(done)) results.set(done.job, event.index);
         },
-        state: () => asData([carriedOut.state(), keysOf(added), keysOf(results)]),
+        state: () => serializeState([replay.state(), toKeySet(added), toKeySet(results)]),
         verdict(run) {
           const missing = [...added.keys()].filter((job) => !results.has(job));
-          if (added.size === 0) return notYet('No job was submitted.', run);
-          const witness = inOrder([...added.values(), ...results.values()]);
+          if (added.size === 0) return judgeMissing('No job was submitted.', run);
+          const witness = toWitness([...added.values(), ...results.values()]);
           const premises = added.size;
           if (missing.length === 0) {
-            return holds(`${eachOf(premises, 'job', 'finished')}.`, premises, witness);
+            return holds(`${formatEach(premises, 'job', 'finished')}.`, premises, witness);
           }
           const sentence = `${missing.join(', ')} never got a result.`;
-          return notYet(sentence, run, { witness, premises });
+          return judgeMissing(sentence, run, { witness, premises });
         },
       };
     },
@@ -106,30 +106,31 @@ export function stepsRedone(machine: StateMachine): Measure {
   return {
     ...STEPS_REDONE,
     gauge() {
-      const carriedOut = commandsOf(machine);
+      const replay = replayCommands(machine);
       const seen = new Set<string>();
       let redone = 0;
-      let hasMoved = false;
+      let isReassigned = false;
       return {
         see(event) {
-          const { command, response } = carriedOut.see(event) ?? {};
-          if (command?.op === 'claim') hasMoved ||= ((response as Claimed).assignment ?? 0) > 1;
-          const step = stepIn(event);
+          const { command, response } = replay.see(event) ?? {};
+          if (command?.op === 'claim')
+            isReassigned ||= ((response as ClaimResponse).assignment ?? 0) > 1;
+          const step = getStep(event);
           if (step !== null && seen.has(step)) redone++;
           if (step !== null) seen.add(step);
         },
-        value: () => (hasMoved ? redone : null),
+        value: () => (isReassigned ? redone : null),
       };
     },
   };
 }
 
 /** Returns the step that a worker executed, or null. Commands that servers execute are ignored. */
-function stepIn(event: TraceEvent): string | null {
-  return event.part === 'work' ? (stated(event, 'executed')?.request ?? null) : null;
+function getStep(event: TraceEvent): string | null {
+  return event.part === 'work' ? (readFact(event, 'executed')?.request ?? null) : null;
 }
 
-interface CarriedOut {
+interface ExecutedCommand {
   readonly command: JobCommand;
   readonly response: unknown;
   /** Empty if the command names no job. */
@@ -137,15 +138,15 @@ interface CarriedOut {
   readonly client: string;
 }
 
-function isRecorded({ command, response }: CarriedOut): boolean {
-  return command.op === 'finish' && (response as Accepted).accepted;
+function isRecorded({ command, response }: ExecutedCommand): boolean {
+  return command.op === 'finish' && (response as AcceptResponse).accepted;
 }
 
 /**
  * Replays the log. For an event that executes a command for the first time, returns the command and
  * its response.
  */
-function commandsOf(machine: StateMachine): Look<CarriedOut | null> {
+function replayCommands(machine: StateMachine): Observer<ExecutedCommand | null> {
   let state = machine.initial;
   let last = 0;
   const known = new Map<string, number>();
@@ -153,21 +154,21 @@ function commandsOf(machine: StateMachine): Look<CarriedOut | null> {
     eventKinds: ['applied'],
     state: () => [state, last, known],
     see(event) {
-      const applied = stated(event, 'applied');
+      const applied = readFact(event, 'applied');
       // Every server applies every entry, so only the first to do so counts.
       if (!applied || applied.index <= last) return null;
       last = applied.index;
-      const asked = applied.command as Command | null; // Log entries have this shape.
-      if (!asked || asked.sequenceNum <= (known.get(asked.clientId) ?? 0)) return null;
-      known.set(asked.clientId, asked.sequenceNum);
-      const [next, response] = machine.apply(state, asked.command);
+      const logged = applied.command as Command | null; // Log entries have this shape.
+      if (!logged || logged.sequenceNum <= (known.get(logged.clientId) ?? 0)) return null;
+      known.set(logged.clientId, logged.sequenceNum);
+      const [next, response] = machine.apply(state, logged.command);
       state = next;
-      const command = asked.command as JobCommand;
+      const command = logged.command as JobCommand;
       return {
         command,
         response,
         job: 'job' in command ? command.job : '',
-        client: asked.clientId,
+        client: logged.clientId,
       };
     },
   };

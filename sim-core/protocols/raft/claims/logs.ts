@@ -9,9 +9,9 @@
  */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
-import { asData, byKey } from '../../../checkers/kept.ts';
+import { serializeState, projectMap } from '../../../checkers/monitor-state.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { isFact, numberOf } from './stated.ts';
+import { isFact, getNumber } from './facts.ts';
 
 /** A log prefix: one entry, linked to all entries before it. */
 export interface Branch {
@@ -31,7 +31,7 @@ const NOTHING: RemovedEntries = [];
 export const LOG_FACTS = ['appended', 'truncated', 'installed'] as const;
 
 export class Logs {
-  private readonly empty: Branch = branchOf(0, '', null);
+  private readonly empty: Branch = createBranch(0, '', null);
   private readonly ends = new Map<NodeId, Branch>();
   /** The first entry that any log had at each index and term. */
   private readonly known = new Map<string, Branch>();
@@ -50,34 +50,34 @@ export class Logs {
 
   /** Processes a server's fact. Returns the entries that it removed from the log. */
   see(event: TraceEvent): RemovedEntries {
-    if (isFact(event, 'truncated')) return this.cut(event.node, numberOf(event, 'index'));
+    if (isFact(event, 'truncated')) return this.cut(event.node, getNumber(event, 'index'));
     if (isFact(event, 'installed')) return this.install(event);
     return isFact(event, 'appended') ? this.put(event) : NOTHING;
   }
 
   state(): Json {
-    const ends = byKey(this.ends, (end) => (end.index > 0 ? keptOf(end) : undefined));
-    return asData([ends, byKey(this.known, keptOf)]);
+    const ends = projectMap(this.ends, (end) => (end.index > 0 ? serializeLog(end) : undefined));
+    return serializeState([ends, projectMap(this.known, serializeLog)]);
   }
 
   /** Treats a snapshot as if the entries that it covers had arrived one by one. */
   private install(event: TraceEvent): RemovedEntries {
-    const branch = this.known.get(placeOf(event));
+    const branch = this.known.get(getEntryKey(event));
     if (!branch) return NOTHING;
-    const before = entriesOf(this.of(event.node));
+    const before = listEntries(this.of(event.node));
     this.ends.set(event.node, branch);
     return before.filter(({ index, text }) => !hasEntry(branch, index, text));
   }
 
   private put(event: TraceEvent): RemovedEntries {
-    const index = numberOf(event, 'index');
+    const index = getNumber(event, 'index');
     const removed = this.cut(event.node, index);
     const before = this.of(event.node);
     const known = before.next.get(event.text);
-    const branch = known ?? branchOf(index, event.text, before);
+    const branch = known ?? createBranch(index, event.text, before);
     if (!known) before.next.set(event.text, branch);
-    const place = placeOf(event);
-    if (!this.known.has(place)) this.known.set(place, branch);
+    const key = getEntryKey(event);
+    if (!this.known.has(key)) this.known.set(key, branch);
     this.ends.set(event.node, branch);
     return removed;
   }
@@ -101,21 +101,21 @@ export function hasEntry(log: Branch, index: number, text: string): boolean {
 }
 
 /** Returns every entry of a log, last first. */
-export function entriesOf(log: Branch): readonly Branch[] {
+export function listEntries(log: Branch): readonly Branch[] {
   const entries: Branch[] = [];
   for (let at: Branch | null = log; at !== null && at.index > 0; at = at.before) entries.push(at);
   return entries;
 }
 
 /** Returns a log as JSON. */
-export function keptOf(log: Branch): Json {
-  return entriesOf(log).map(({ text }) => text);
+export function serializeLog(log: Branch): Json {
+  return listEntries(log).map(({ text }) => text);
 }
 
-function placeOf(event: TraceEvent): string {
-  return `${numberOf(event, 'index')} ${numberOf(event, 'term')}`;
+function getEntryKey(event: TraceEvent): string {
+  return `${getNumber(event, 'index')} ${getNumber(event, 'term')}`;
 }
 
-function branchOf(index: number, text: string, before: Branch | null): Branch {
+function createBranch(index: number, text: string, before: Branch | null): Branch {
   return { index, text, before, next: new Map() };
 }

@@ -4,8 +4,8 @@
  */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
-import { count } from '../../../base/numbers-in-words.ts';
-import { timeWords } from '../../../base/time.ts';
+import { count } from '../../../base/format.ts';
+import { formatTime } from '../../../base/time.ts';
 import {
   holds,
   violated,
@@ -14,13 +14,13 @@ import {
   type Monitor,
   type RunEnd,
 } from '../../../checkers/claim.ts';
-import { keptUntil, keysOf } from '../../../checkers/kept.ts';
-import { notYet } from '../../../checkers/progress/eventually.ts';
+import { stateUntilDecided, toKeySet } from '../../../checkers/monitor-state.ts';
+import { judgeMissing } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { COMMITTED_ON_BOTH_SIDES, NOTHING_COMMITS_MEANWHILE } from './claim-words.ts';
 import { COMMIT_EVENTS, Commits } from './commits.ts';
 import { hasEntry, LOG_FACTS, Logs } from './logs.ts';
-import { entryWords, fieldOf, isCommand } from './stated.ts';
+import { describeEntry, getField, isCommand } from './facts.ts';
 
 export function committedOnBothSides(): Claim {
   return {
@@ -33,25 +33,25 @@ export function committedOnBothSides(): Claim {
 /** The first server to apply an entry has committed it. Later applications are not new commits. */
 class CommittedOnBothSides implements Monitor {
   private readonly commits = new Commits();
-  private partition: StandingWall | null = null;
+  private partition: ActivePartition | null = null;
   /** Commands that were appended during a partition. */
   private readonly taken = new Set<string>();
   private broken: Judgement | null = null;
 
   see(event: TraceEvent): void {
     if (event.kind === 'partition')
-      this.partition = { started: event.index, sides: sidesOf(event) };
+      this.partition = { started: event.index, sides: getSides(event) };
     if (event.kind === 'heal') this.partition = null;
     if (event.kind !== 'fact' && event.kind !== 'crash') return;
     const isCommitted = this.commits.see(event) !== null;
-    if (!this.partition || !isOfClient(event)) return;
+    if (!this.partition || !isClientCommand(event)) return;
     if (event.type === 'appended') this.taken.add(event.text);
     if (isCommitted) this.commit(event, this.partition);
   }
 
   state(): Json {
     const sides = this.partition?.sides.map(({ nodes, first }) => [new Set(nodes), first !== null]);
-    return keptUntil(this.broken, [this.commits, sides]);
+    return stateUntilDecided(this.broken, [this.commits, sides]);
   }
 
   verdict(): Judgement {
@@ -63,31 +63,31 @@ class CommittedOnBothSides implements Monitor {
     return holds(taken ? sentence : 'No server accepted a command during a partition.', taken);
   }
 
-  private commit(event: TraceEvent, { started, sides }: StandingWall): void {
+  private commit(event: TraceEvent, { started, sides }: ActivePartition): void {
     const side = sides.find(({ nodes }) => nodes.includes(event.node));
     if (!side) return;
     side.first ??= event;
     const first = sides.find((one) => one !== side && one.first)?.first;
     if (!first) return;
-    const one = `${first.node} committed ${entryWords(first)}`;
-    const sentence = `${one}, and ${event.node} committed ${entryWords(event)} on the other side.`;
+    const one = `${first.node} committed ${describeEntry(first)}`;
+    const sentence = `${one}, and ${event.node} committed ${describeEntry(event)} on the other side.`;
     this.broken ??= violated(sentence, [started, first.index, event.index]);
   }
 }
 
-interface StandingWall {
+interface ActivePartition {
   readonly started: number;
   readonly sides: readonly { readonly nodes: readonly NodeId[]; first: TraceEvent | null }[];
 }
 
-function sidesOf(event: TraceEvent): StandingWall['sides'] {
-  const groups = (fieldOf(event, 'groups') ?? []) as readonly (readonly NodeId[])[];
+function getSides(event: TraceEvent): ActivePartition['sides'] {
+  const groups = (getField(event, 'groups') ?? []) as readonly (readonly NodeId[])[];
   return groups.map((nodes) => ({ nodes, first: null }));
 }
 
 /** True for a client's command. Operator requests are in the log too, but do not count. */
-function isOfClient(event: TraceEvent): boolean {
-  return isCommand(event) && fieldOf(event, 'configuration') === null;
+function isClientCommand(event: TraceEvent): boolean {
+  return isCommand(event) && getField(event, 'configuration') === null;
 }
 
 export function nothingCommitsMeanwhile(): Claim {
@@ -117,21 +117,21 @@ class NothingCommitsMeanwhile implements Monitor {
   private broken: Judgement | null = null;
 
   see(event: TraceEvent): void {
-    if (event.kind === 'begin' && this.newServer === null) this.add(newServerOf(event));
+    if (event.kind === 'begin' && this.newServer === null) this.add(getNewServer(event));
     if (event.kind !== 'fact' && event.kind !== 'crash') return;
     this.logs.see(event);
     const commit = this.commits.see(event);
     const { newServer } = this;
     if (event.kind === 'crash' && event.node !== newServer && this.isBehind()) this.crash ??= event;
-    if (event.type === 'appended' && isOfClient(event)) this.take(event);
+    if (event.type === 'appended' && isClientCommand(event)) this.take(event);
     if (commit) this.commit(event, commit.index);
   }
 
   state(): Json {
     const { commits, logs, newServer, lacked, committed, crash, without } = this;
-    const entries = [keysOf(this.taken), this.open];
+    const entries = [toKeySet(this.taken), this.open];
     const since = [newServer, lacked, committed, crash !== null, without > 0];
-    return keptUntil(this.broken, [commits, logs, since, entries]);
+    return stateUntilDecided(this.broken, [commits, logs, since, entries]);
   }
 
   verdict(run: RunEnd): Judgement {
@@ -142,7 +142,7 @@ class NothingCommitsMeanwhile implements Monitor {
     const done = `With ${crash.node} down, ${words} committed without ${this.newServer ?? ''}.`;
     if (without > 0 || open.size === 0) return holds(done, without);
     const sentence = `No command was committed after ${crash.node} crashed.`;
-    return notYet(sentence, run, { witness: [crash.index], premises: open.size });
+    return judgeMissing(sentence, run, { witness: [crash.index], premises: open.size });
   }
 
   private add(newServer: NodeId | null): void {
@@ -168,7 +168,7 @@ class NothingCommitsMeanwhile implements Monitor {
     const taken = this.taken.get(event.text) ?? event;
     if (!hasEntry(this.logs.of(newServer), index, event.text)) this.without++;
     else {
-      const time = timeWords(event.at - taken.at);
+      const time = formatTime(event.at - taken.at);
       const sentence = `${crash.node} crashed, and a command waited ${time} for ${newServer}.`;
       const witness = [crash.index, taken.index, event.index].sort((a, b) => a - b);
       this.broken ??= violated(sentence, witness);
@@ -176,7 +176,7 @@ class NothingCommitsMeanwhile implements Monitor {
   }
 }
 
-function newServerOf(event: TraceEvent): NodeId | null {
-  const args = fieldOf(event, 'args') as { readonly newServer?: NodeId } | null;
+function getNewServer(event: TraceEvent): NodeId | null {
+  const args = getField(event, 'args') as { readonly newServer?: NodeId } | null;
   return args?.newServer ?? null;
 }

@@ -1,9 +1,9 @@
 /** Claim about stale reads: a read must reflect every write acknowledged before it began. */
-import { count } from '../../../base/numbers-in-words.ts';
-import { aboutHistory } from '../../../checkers/about-history.ts';
+import { count } from '../../../base/format.ts';
+import { historyClaim } from '../../../checkers/history-claim.ts';
 import { holds, violated, type Claim, type Judgement } from '../../../checkers/claim.ts';
 import type { HistoryOperation } from '../../../checkers/history.ts';
-import { shown } from '../../../checkers/models/shown.ts';
+import { formatValue } from '../../../checkers/models/format-value.ts';
 import { READ_OLDER_THAN_ACKNOWLEDGED } from './claim-words.ts';
 
 /**
@@ -11,8 +11,8 @@ import { READ_OLDER_THAN_ACKNOWLEDGED } from './claim-words.ts';
  * log.
  */
 export function readOlderThanAcknowledged(): Claim {
-  const { monitor } = aboutHistory(READ_OLDER_THAN_ACKNOWLEDGED, judgeAttempts);
-  return aboutHistory(READ_OLDER_THAN_ACKNOWLEDGED, judge, {
+  const { monitor } = historyClaim(READ_OLDER_THAN_ACKNOWLEDGED, judgeAttempts);
+  return historyClaim(READ_OLDER_THAN_ACKNOWLEDGED, judge, {
     eventKinds: ['begin', 'end'],
     monitor,
   });
@@ -24,7 +24,7 @@ export function readOlderThanAcknowledged(): Claim {
  */
 function judgeAttempts(operations: readonly HistoryOperation[]): Judgement {
   const writes = operations.filter(({ name }) => name === 'write');
-  const attempts = operations.filter((one) => one.name === 'read' && newestBefore(one, writes));
+  const attempts = operations.filter((one) => one.name === 'read' && findNewestWrite(one, writes));
   return { ...judge(operations), premises: attempts.length };
 }
 
@@ -32,22 +32,22 @@ function judge(operations: readonly HistoryOperation[]): Judgement {
   const writes = operations.filter(({ name }) => name === 'write');
   const reads = operations.filter(({ name, outcome }) => name === 'read' && outcome === 'ok');
   const pairs = reads.flatMap((read) => {
-    const newest = newestBefore(read, writes);
+    const newest = findNewestWrite(read, writes);
     return newest ? [{ read, newest }] : [];
   });
-  const broken = pairs.find(({ read, newest }) => isOlder(read, newest, writes));
+  const broken = pairs.find(({ read, newest }) => isStale(read, newest, writes));
   if (!broken)
     return holds(`${count(pairs.length, 'read')} after a write, none stale.`, pairs.length);
   const { read, newest } = broken;
   const sentence =
-    `${newest.node}’s write of ${shown(newest.args['value'] ?? null)} was acknowledged. Then ` +
-    `${read.node} read ${shown(read.value)}.`;
+    `${newest.node}’s write of ${formatValue(newest.args['value'] ?? null)} was acknowledged. ` +
+    `Then ${read.node} read ${formatValue(read.value)}.`;
   const witness = [newest.begun, newest.ended, read.begun, read.ended];
   return violated(sentence, witness, pairs.length);
 }
 
 /** Returns the latest-starting write among those acknowledged before this read began. */
-function newestBefore(
+function findNewestWrite(
   read: HistoryOperation,
   writes: readonly HistoryOperation[],
 ): HistoryOperation | undefined {
@@ -55,7 +55,7 @@ function newestBefore(
 }
 
 /** True if every write of the value that was read ended before the newest write began. */
-function isOlder(
+function isStale(
   { value }: HistoryOperation,
   newest: HistoryOperation,
   writes: readonly HistoryOperation[],

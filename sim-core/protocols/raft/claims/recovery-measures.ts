@@ -2,30 +2,30 @@
 import type { NodeId } from '../../../base/names.ts';
 import type { Measure } from '../../../checkers/measure.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { APPLIED_AGAIN, UNTIL_THE_LOG_IS_BACK } from './claim-words.ts';
+import { APPLIED_AGAIN, LOG_RECOVERY_TIME } from './claim-words.ts';
 import { Logs } from './logs.ts';
-import { isFact, numberOf } from './stated.ts';
+import { isFact, getNumber } from './facts.ts';
 
 /**
  * Time until the server or its replacement has as many entries as were committed at the crash.
- * @param places the server itself and its possible replacements
+ * @param successors the server itself and its possible replacements
  */
-export function untilTheLogIsBack(server: NodeId, places: readonly NodeId[]): Measure {
+export function logRecoveryTime(server: NodeId, successors: readonly NodeId[]): Measure {
   return {
-    ...UNTIL_THE_LOG_IS_BACK,
+    ...LOG_RECOVERY_TIME,
     gauge() {
-      const death = new Death(server);
+      const crash = new FirstCrash(server);
       const logs = new Logs();
-      let back: number | null = null;
+      let elapsed: number | null = null;
       return {
         see(event) {
-          death.see(event);
+          crash.see(event);
           if (event.kind !== 'fact') return;
           logs.see(event);
-          if (death.at === null || back !== null || !places.includes(event.node)) return;
-          if (logs.of(event.node).index >= death.committed) back = event.at - death.at;
+          if (crash.at === null || elapsed !== null || !successors.includes(event.node)) return;
+          if (logs.of(event.node).index >= crash.committed) elapsed = event.at - crash.at;
         },
-        value: () => back,
+        value: () => elapsed,
       };
     },
   };
@@ -34,27 +34,27 @@ export function untilTheLogIsBack(server: NodeId, places: readonly NodeId[]): Me
 /**
  * Counts replayed entries that were committed before the crash. A snapshot reduces their number.
  */
-export function appliedAgain(server: NodeId, places: readonly NodeId[]): Measure {
+export function appliedAgain(server: NodeId, successors: readonly NodeId[]): Measure {
   return {
     ...APPLIED_AGAIN,
     gauge() {
-      const death = new Death(server);
+      const crash = new FirstCrash(server);
       let times = 0;
       return {
         see(event) {
-          death.see(event);
-          if (death.at === null || !isFact(event, 'applied') || !places.includes(event.node))
+          crash.see(event);
+          if (crash.at === null || !isFact(event, 'applied') || !successors.includes(event.node))
             return;
-          if (numberOf(event, 'index') <= death.committed) times++;
+          if (getNumber(event, 'index') <= crash.committed) times++;
         },
-        value: () => (death.at === null ? null : times),
+        value: () => (crash.at === null ? null : times),
       };
     },
   };
 }
 
 /** Tracks a server's first crash and the number of entries committed by then. */
-class Death {
+class FirstCrash {
   at: number | null = null;
   committed = 0;
 
@@ -64,6 +64,6 @@ class Death {
     if (this.at !== null) return;
     if (event.kind === 'crash' && event.node === this.server) this.at = event.at;
     if (!isFact(event, 'applied')) return;
-    this.committed = Math.max(this.committed, numberOf(event, 'index'));
+    this.committed = Math.max(this.committed, getNumber(event, 'index'));
   }
 }

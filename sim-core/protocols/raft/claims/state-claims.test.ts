@@ -1,20 +1,20 @@
 /** The claim about replicated state, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
-import { judged } from '../../../testing/told.ts';
+import { judgeEvents } from '../../../testing/event-builder.ts';
 import { sameLogOtherState } from './state-claims.ts';
-import { appends, becomes, installs, truncates } from '../testing/told.ts';
+import { appends, becomes, installs, truncates } from '../testing/trace-events.ts';
 
 describe('same-log-other-state', () => {
   const [one, two] = ['S1', 'S2'].map((name) => [appends(name, '1/1 x'), becomes(name, 1, 5)]);
 
   it('holds if the same log produces the same state', () => {
-    const verdict = judged(sameLogOtherState(), [...one, ...two]);
+    const verdict = judgeEvents(sameLogOtherState(), [...one, ...two]);
     expect(verdict).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 
   it('is violated if the states differ, and names both', () => {
-    const told = [...one, appends('S2', '1/1 x'), becomes('S2', 1, 6)];
-    expect(judged(sameLogOtherState(), told)).toMatchObject({
+    const trace = [...one, appends('S2', '1/1 x'), becomes('S2', 1, 6)];
+    expect(judgeEvents(sameLogOtherState(), trace)).toMatchObject({
       outcome: 'violated',
       sentence: 'S1 and S2 have the same log, but after entry 1 they have 5 and 6.',
       witness: [1, 3],
@@ -22,19 +22,22 @@ describe('same-log-other-state', () => {
   });
 
   it('allows different states after different logs', () => {
-    const told = [...one, appends('S2', '1/2 y'), becomes('S2', 1, 6)];
-    expect(judged(sameLogOtherState(), told)).toMatchObject({ outcome: 'holds', premises: 0 });
+    const trace = [...one, appends('S2', '1/2 y'), becomes('S2', 1, 6)];
+    expect(judgeEvents(sameLogOtherState(), trace)).toMatchObject({
+      outcome: 'holds',
+      premises: 0,
+    });
   });
 
   it('compares a server with itself when it replays its log', () => {
-    const told = [...one, truncates('S1', 2), becomes('S1', 1, 6)];
-    expect(judged(sameLogOtherState(), told).sentence).toBe(
+    const trace = [...one, truncates('S1', 2), becomes('S1', 1, 6)];
+    expect(judgeEvents(sameLogOtherState(), trace).sentence).toBe(
       'S1 applied the same log twice, but after entry 1 it had 5 and 6.',
     );
   });
 
   it('treats the entries that a snapshot covers as part of the log', () => {
-    const told = [
+    const trace = [
       ...one,
       appends('S1', '2/1 y'),
       becomes('S1', 2, 7),
@@ -42,6 +45,6 @@ describe('same-log-other-state', () => {
       appends('S2', '2/1 y'),
       becomes('S2', 2, 8),
     ];
-    expect(judged(sameLogOtherState(), told).witness).toEqual([3, 6]);
+    expect(judgeEvents(sameLogOtherState(), trace).witness).toEqual([3, 6]);
   });
 });

@@ -1,7 +1,7 @@
 /** Claim about replicated state: servers with the same log are in the same state. */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
-import { count } from '../../../base/numbers-in-words.ts';
+import { count } from '../../../base/format.ts';
 import {
   holds,
   violated,
@@ -9,11 +9,11 @@ import {
   type Judgement,
   type Monitor,
 } from '../../../checkers/claim.ts';
-import { inAnyOrder, keptUntil } from '../../../checkers/kept.ts';
+import { countValues, stateUntilDecided } from '../../../checkers/monitor-state.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { SAME_LOG_OTHER_STATE } from './claim-words.ts';
-import { keptOf, LOG_FACTS, Logs, type Branch } from './logs.ts';
-import { fieldOf, isFact, numberOf } from './stated.ts';
+import { serializeLog, LOG_FACTS, Logs, type Branch } from './logs.ts';
+import { getField, isFact, getNumber } from './facts.ts';
 
 export function sameLogOtherState(): Claim {
   return {
@@ -24,7 +24,7 @@ export function sameLogOtherState(): Claim {
 }
 
 /** The state that a server reported after applying an entry. */
-interface Said {
+interface ReportedState {
   readonly node: NodeId;
   readonly state: string;
   readonly event: number;
@@ -33,7 +33,7 @@ interface Said {
 class SameLogOtherState implements Monitor {
   private readonly logs = new Logs();
   /** The first state reported after each log prefix. */
-  private readonly first = new Map<Branch, Said>();
+  private readonly first = new Map<Branch, ReportedState>();
   private compared = 0;
   private broken: Judgement | null = null;
 
@@ -42,22 +42,22 @@ class SameLogOtherState implements Monitor {
     this.logs.see(event);
     if (!isFact(event, 'became')) return;
     const { node, index } = event;
-    const place = numberOf(event, 'index');
-    const log = this.logs.upTo(node, place);
+    const position = getNumber(event, 'index');
+    const log = this.logs.upTo(node, position);
     if (log === null) return;
-    const said = { node, state: JSON.stringify(fieldOf(event, 'state')), event: index };
+    const reported = { node, state: JSON.stringify(getField(event, 'state')), event: index };
     const first = this.first.get(log);
     if (!first) {
-      this.first.set(log, said);
+      this.first.set(log, reported);
       return;
     }
     this.compared++;
-    if (first.state !== said.state) this.broken ??= differ(place, first, said);
+    if (first.state !== reported.state) this.broken ??= reportDivergence(position, first, reported);
   }
 
   state(): Json {
-    const said = [...this.first].map(([log, { state }]) => [keptOf(log), state]);
-    return keptUntil(this.broken, [this.logs, inAnyOrder(said)]);
+    const reported = [...this.first].map(([log, { state }]) => [serializeLog(log), state]);
+    return stateUntilDecided(this.broken, [this.logs, countValues(reported)]);
   }
 
   verdict(): Judgement {
@@ -72,10 +72,10 @@ class SameLogOtherState implements Monitor {
  * Reports two different states. Both may come from one server that replayed its log after a
  * restart.
  */
-function differ(place: number, first: Said, last: Said): Judgement {
+function reportDivergence(position: number, first: ReportedState, last: ReportedState): Judgement {
   const sentence =
     first.node === last.node
-      ? `${last.node} applied the same log twice, but after entry ${place} it had`
-      : `${first.node} and ${last.node} have the same log, but after entry ${place} they have`;
+      ? `${last.node} applied the same log twice, but after entry ${position} it had`
+      : `${first.node} and ${last.node} have the same log, but after entry ${position} they have`;
   return violated(`${sentence} ${first.state} and ${last.state}.`, [first.event, last.event]);
 }

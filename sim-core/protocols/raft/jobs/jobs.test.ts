@@ -12,25 +12,25 @@ const finish = (assignment: number, result: string) =>
   ({ op: 'finish', job: 'J1', assignment, result }) as const;
 
 /** W1 has done four steps when it is suspected, and W2 gets the job. */
-const handedOn = [add, claims('W1'), progress(1, 4), suspect('W1'), claims('W2')];
+const reassigned = [add, claims('W1'), progress(1, 4), suspect('W1'), claims('W2')];
 
 describe('a job', () => {
   it('is assigned to one worker, and reassigned when that worker is suspected', () => {
-    expect(answers([add, claims('W1'), claims('W2')]).at(-1)).toEqual({ job: null });
-    expect(answers(handedOn).slice(-2)).toEqual([
+    expect(getResponses([add, claims('W1'), claims('W2')]).at(-1)).toEqual({ job: null });
+    expect(getResponses(reassigned).slice(-2)).toEqual([
       { reopened: ['J1'] },
       { job: 'J1', assignment: 2, step: 4 },
     ]);
   });
 
   it('is returned to a worker that restarts and claims again', () => {
-    const again = answers([add, claims('W1'), progress(1, 4), claims('W1')]).at(-1);
+    const again = getResponses([add, claims('W1'), progress(1, 4), claims('W1')]).at(-1);
     expect(again).toEqual({ job: 'J1', assignment: 2, step: 4 });
   });
 
   it('is submitted once and stays finished', () => {
     const after = [add, claims('W1'), finish(1, 'a'), add, suspect('W1'), claims('W2')];
-    expect(answers(after).slice(-3)).toEqual([
+    expect(getResponses(after).slice(-3)).toEqual([
       { accepted: false },
       { reopened: [] },
       { job: null },
@@ -40,8 +40,8 @@ describe('a job', () => {
 
 describe('a worker that has lost its job', () => {
   it('has its progress and its result rejected', () => {
-    const late = [...handedOn, progress(1, 5), finish(1, 'a'), finish(2, 'b'), finish(2, 'c')];
-    expect(answers(late).slice(-4)).toEqual([
+    const late = [...reassigned, progress(1, 5), finish(1, 'a'), finish(2, 'b'), finish(2, 'c')];
+    expect(getResponses(late).slice(-4)).toEqual([
       { accepted: false },
       { accepted: false },
       { accepted: true },
@@ -51,8 +51,8 @@ describe('a worker that has lost its job', () => {
   });
 
   it('is accepted if fencing is off', () => {
-    const late = [...handedOn, finish(2, 'b'), finish(1, 'a')];
-    expect(answers(late, { fences: false }).slice(-2)).toEqual([
+    const late = [...reassigned, finish(2, 'b'), finish(1, 'a')];
+    expect(getResponses(late, { fences: false }).slice(-2)).toEqual([
       { accepted: true },
       { accepted: true },
     ]);
@@ -60,21 +60,21 @@ describe('a worker that has lost its job', () => {
   });
 });
 
-function carriedOut(commands: readonly JobCommand[], options: JobOptions) {
+function execute(commands: readonly JobCommand[], options: JobOptions) {
   const machine = jobs(options);
   let state = machine.initial;
   const given = commands.map((command): Json => {
-    const [next, answer] = machine.apply(state, command);
+    const [next, response] = machine.apply(state, command);
     state = next;
-    return answer;
+    return response;
   });
   return { state, given };
 }
 
-function answers(commands: readonly JobCommand[], options: JobOptions = {}) {
-  return carriedOut(commands, options).given;
+function getResponses(commands: readonly JobCommand[], options: JobOptions = {}) {
+  return execute(commands, options).given;
 }
 
 function stateAfter(commands: readonly JobCommand[], options: JobOptions = {}) {
-  return carriedOut(commands, options).state;
+  return execute(commands, options).state;
 }

@@ -43,17 +43,17 @@ export type JobCommand =
   | { readonly op: 'suspect'; readonly worker: NodeId };
 
 /** Response to `claim`: the assigned job and its last reported step. */
-export type Claimed = {
+export type ClaimResponse = {
   readonly job: string | null;
   readonly assignment?: number;
   readonly step?: number;
 };
 
 /** Response to `add`, `progress` and `finish`. */
-export type Accepted = { readonly accepted: boolean };
+export type AcceptResponse = { readonly accepted: boolean };
 
 /** Response to `suspect`. */
-export type Reopened = { readonly reopened: readonly string[] };
+export type SuspectResponse = { readonly reopened: readonly string[] };
 
 export interface JobOptions {
   /**
@@ -65,10 +65,10 @@ export interface JobOptions {
 
 export function jobs({ fences = true }: JobOptions = {}): StateMachine {
   /** Applies a worker's report unless it is fenced off. */
-  function report(state: Jobs, name: string, assignment: number, news: Partial<Job>) {
+  function report(state: Jobs, name: string, assignment: number, update: Partial<Job>) {
     const job = state[name];
-    const isHeeded = job && (!fences || (job.assignment === assignment && isUnfinished(job)));
-    return isHeeded ? change(state, name, news) : refused(state);
+    const isAccepted = job && (!fences || (job.assignment === assignment && isUnfinished(job)));
+    return isAccepted ? change(state, name, update) : reject(state);
   }
 
   return {
@@ -78,7 +78,7 @@ export function jobs({ fences = true }: JobOptions = {}): StateMachine {
       const [state, command] = [before as Jobs, given as JobCommand];
       switch (command.op) {
         case 'add':
-          return state[command.job] ? refused(state) : change(state, command.job, NEW);
+          return state[command.job] ? reject(state) : change(state, command.job, NEW);
         case 'claim':
           return claim(state, command.worker);
         case 'progress':
@@ -100,11 +100,11 @@ function isUnfinished({ result }: Job): boolean {
   return result === null;
 }
 
-function change(state: Jobs, name: string, news: Partial<Job>): readonly [Jobs, Accepted] {
-  return [{ ...state, [name]: { ...(state[name] ?? NEW), ...news } }, { accepted: true }];
+function change(state: Jobs, name: string, update: Partial<Job>): readonly [Jobs, AcceptResponse] {
+  return [{ ...state, [name]: { ...(state[name] ?? NEW), ...update } }, { accepted: true }];
 }
 
-function refused(state: Jobs): readonly [Jobs, Accepted] {
+function reject(state: Jobs): readonly [Jobs, AcceptResponse] {
   return [state, { accepted: false }];
 }
 
@@ -112,7 +112,7 @@ function refused(state: Jobs): readonly [Jobs, Accepted] {
  * Assigns a job. A worker that claims is idle, so it may get back the job that it had before a
  * crash.
  */
-function claim(state: Jobs, worker: NodeId): readonly [Jobs, Claimed] {
+function claim(state: Jobs, worker: NodeId): readonly [Jobs, ClaimResponse] {
   const found = Object.entries(state).find(([, job]) => {
     return isUnfinished(job) && (job.worker === null || job.worker === worker);
   });
@@ -123,7 +123,7 @@ function claim(state: Jobs, worker: NodeId): readonly [Jobs, Claimed] {
   return [next, { job: name, assignment, step }];
 }
 
-function suspect(state: Jobs, worker: NodeId): readonly [Jobs, Reopened] {
+function suspect(state: Jobs, worker: NodeId): readonly [Jobs, SuspectResponse] {
   const reopened = Object.entries(state)
     .filter(([, job]) => isUnfinished(job) && job.worker === worker)
     .map(([name]) => name);

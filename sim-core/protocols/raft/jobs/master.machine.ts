@@ -9,10 +9,18 @@
  *                                         answered: another worker is notified of the work
  */
 import { address, type NodeId } from '../../../base/names.ts';
-import { call, chartOf, fact, send, setTimer, update, when } from '../../../kernel/chart.ts';
+import {
+  call,
+  defineMachine,
+  fact,
+  send,
+  setTimer,
+  update,
+  when,
+} from '../../../kernel/machine.ts';
 import type { KeyedTimer, Outgoing, PartCall } from '../../../kernel/effects.ts';
 import type { Fact } from '../../../kernel/facts.ts';
-import type { JobCommand, Reopened } from './jobs.ts';
+import type { JobCommand, SuspectResponse } from './jobs.ts';
 
 export interface MasterProgram {
   readonly job: string;
@@ -25,42 +33,45 @@ export type Master = {
   readonly suspected: readonly NodeId[];
 };
 
-interface Answered {
+interface ReplyEvent {
   readonly type: 'answered';
   readonly command: JobCommand;
   readonly response: object;
 }
 
-interface Alive {
+interface Heartbeat {
   readonly type: 'alive';
   readonly from: NodeId;
 }
 
-interface Silence {
+interface SilenceTimeout {
   readonly type: 'silence';
   readonly key: NodeId;
 }
 
-const master = chartOf<Master, Answered | Alive | Silence>()('begin');
+const master = defineMachine<Master, ReplyEvent | Heartbeat | SilenceTimeout>()('begin');
 
-export function masterChart({ job, workers }: MasterProgram) {
+export function masterMachine({ job, workers }: MasterProgram) {
   const next = ({ suspected }: Master) => workers.filter((one) => !suspected.includes(one))[0];
-  const hasNext = (context: Master, { command, response }: Answered) => {
+  const hasNext = (context: Master, { command, response }: ReplyEvent) => {
     return next(context) !== undefined && (command.op === 'add' || isReopened(response));
   };
-  const tell = (context: Master): Outgoing => {
+  const notifyWorker = (context: Master): Outgoing => {
     return { to: address(next(context) ?? '', 'work'), type: 'work' };
   };
-  const listen = (context: Master): KeyedTimer => ({ name: 'silence', key: next(context) ?? '' });
-  const add = (): PartCall => ask({ op: 'add', job });
+  const watchNext = (context: Master): KeyedTimer => ({
+    name: 'silence',
+    key: next(context) ?? '',
+  });
+  const add = (): PartCall => submit({ op: 'add', job });
   return master.createMachine({
     id: 'master',
     context: { suspected: [] },
     initial: 'starting',
     on: {
-      alive: { actions: [update(trust), setTimer(listenTo)] },
-      silence: { actions: [fact(silent), update(distrust), call(suspect)] },
-      answered: { guard: when(hasNext), actions: [send(tell), setTimer(listen)] },
+      alive: { actions: [update(clearSuspicion), setTimer(watchWorker)] },
+      silence: { actions: [fact(noticedSilence), update(markSuspected), call(suspect)] },
+      answered: { guard: when(hasNext), actions: [send(notifyWorker), setTimer(watchNext)] },
     },
     states: {
       starting: { after: { begin: { target: 'watching', actions: call(add) } } },
@@ -69,30 +80,30 @@ export function masterChart({ job, workers }: MasterProgram) {
   });
 }
 
-function ask(command: JobCommand): PartCall {
+function submit(command: JobCommand): PartCall {
   return { part: 'client', type: 'command', payload: { command } };
 }
 
 function isReopened(response: object): boolean {
-  return 'reopened' in response && (response as Reopened).reopened.length > 0;
+  return 'reopened' in response && (response as SuspectResponse).reopened.length > 0;
 }
 
-function listenTo(_master: Master, { from }: Alive): KeyedTimer {
+function watchWorker(_master: Master, { from }: Heartbeat): KeyedTimer {
   return { name: 'silence', key: from };
 }
 
-function trust({ suspected }: Master, { from }: Alive): Partial<Master> {
+function clearSuspicion({ suspected }: Master, { from }: Heartbeat): Partial<Master> {
   return { suspected: suspected.filter((one) => one !== from) };
 }
 
-function silent(_master: Master, { key }: Silence): Fact {
+function noticedSilence(_master: Master, { key }: SilenceTimeout): Fact {
   return { fact: 'noticed', about: key, value: 'silent' };
 }
 
-function distrust({ suspected }: Master, { key }: Silence): Partial<Master> {
+function markSuspected({ suspected }: Master, { key }: SilenceTimeout): Partial<Master> {
   return { suspected: [...suspected.filter((one) => one !== key), key] };
 }
 
-function suspect(_master: Master, { key }: Silence): PartCall {
-  return ask({ op: 'suspect', worker: key });
+function suspect(_master: Master, { key }: SilenceTimeout): PartCall {
+  return submit({ op: 'suspect', worker: key });
 }

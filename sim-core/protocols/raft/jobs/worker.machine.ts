@@ -10,11 +10,19 @@
  * In every state it sends periodic `alive` heartbeats, so that the Master does not suspect it.
  */
 import { address, type NodeId } from '../../../base/names.ts';
-import { call, chartOf, fact, send, setTimer, update, when } from '../../../kernel/chart.ts';
+import {
+  call,
+  defineMachine,
+  fact,
+  send,
+  setTimer,
+  update,
+  when,
+} from '../../../kernel/machine.ts';
 import type { Outgoing, PartCall } from '../../../kernel/effects.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import type { PartInput } from '../../../kernel/part.ts';
-import type { Accepted, Claimed, JobCommand } from './jobs.ts';
+import type { AcceptResponse, ClaimResponse, JobCommand } from './jobs.ts';
 
 export interface WorkerProgram {
   /** The node that receives the worker's heartbeats. */
@@ -36,31 +44,31 @@ export type Worker = {
   readonly step: number;
 };
 
-interface Answered {
+interface ReplyEvent {
   readonly type: 'answered';
   readonly command: JobCommand;
-  readonly response: Claimed | Accepted;
+  readonly response: ClaimResponse | AcceptResponse;
 }
 
-type Input = Answered | { readonly type: 'work' | 'alive' };
+type Input = ReplyEvent | { readonly type: 'work' | 'alive' };
 
-const worker = chartOf<Worker, Input>()('step');
+const worker = defineMachine<Worker, Input>()('step');
 
 const awaitAlive = setTimer(() => ({ name: 'alive', key: '' }));
 
-export function workerChart({ master, steps, reportsEvery }: WorkerProgram) {
-  const sayAlive = send((): Outgoing => ({ to: address(master, 'master'), type: 'alive' }));
+export function workerMachine({ master, steps, reportsEvery }: WorkerProgram) {
+  const sendHeartbeat = send((): Outgoing => ({ to: address(master, 'master'), type: 'alive' }));
   const isLast = ({ step }: Worker) => step + 1 === steps;
   const progress = ({ job, assignment, step }: Worker) =>
     reportsEvery > 0 && step % reportsEvery === 0
-      ? [ask({ op: 'progress', job, assignment, step })]
+      ? [submit({ op: 'progress', job, assignment, step })]
       : [];
   return worker.createMachine({
     id: 'worker',
     context: ({ input }) => initialWorker(input),
     initial: 'starting',
     entry: awaitAlive,
-    on: { alive: { actions: [awaitAlive, sayAlive] } },
+    on: { alive: { actions: [awaitAlive, sendHeartbeat] } },
     states: {
       starting: { always: [{ guard: when(isBack), target: 'claiming' }, { target: 'idle' }] },
       idle: { on: { work: 'claiming' } },
@@ -68,30 +76,34 @@ export function workerChart({ master, steps, reportsEvery }: WorkerProgram) {
         entry: call(claim),
         on: {
           answered: [
-            { guard: when(isGiven), target: 'working', actions: update(takeUp) },
-            { guard: when(isAnswerTo('claim')), target: 'idle' },
+            { guard: when(isAssigned), target: 'working', actions: update(startJob) },
+            { guard: when(isReplyTo('claim')), target: 'idle' },
           ],
         },
       },
       working: {
         after: {
           step: [
-            { guard: when(isLast), target: 'finishing', actions: [update(goOn), fact(done)] },
+            {
+              guard: when(isLast),
+              target: 'finishing',
+              actions: [update(advanceStep), fact(executedStep)],
+            },
             {
               target: 'working',
               reenter: true,
-              actions: [update(goOn), fact(done), call(progress)],
+              actions: [update(advanceStep), fact(executedStep), call(progress)],
             },
           ],
         },
-        on: { answered: { guard: when(isRefused), target: 'claiming', actions: fact(lostIt) } },
+        on: { answered: { guard: when(isRejected), target: 'claiming', actions: fact(lostJob) } },
       },
       finishing: {
         entry: call(finish),
         on: {
           answered: [
-            { guard: when(isFinishRefused), target: 'claiming', actions: fact(lostIt) },
-            { guard: when(isAnswerTo('finish')), target: 'claiming' },
+            { guard: when(isFinishRejected), target: 'claiming', actions: fact(lostJob) },
+            { guard: when(isReplyTo('finish')), target: 'claiming' },
           ],
         },
       },
@@ -104,16 +116,16 @@ function stepName(job: string, step: number): string {
   return `step ${step} of ${job}`;
 }
 
-function ask(command: JobCommand): PartCall {
+function submit(command: JobCommand): PartCall {
   return { part: 'client', type: 'command', payload: { command } };
 }
 
 function claim({ self }: Worker): PartCall {
-  return ask({ op: 'claim', worker: self });
+  return submit({ op: 'claim', worker: self });
 }
 
 function finish({ self, job, assignment }: Worker): PartCall {
-  return ask({ op: 'finish', job, assignment, result: `by ${self}` });
+  return submit({ op: 'finish', job, assignment, result: `by ${self}` });
 }
 
 function isBack({ isBack }: Worker): boolean {
@@ -121,36 +133,37 @@ function isBack({ isBack }: Worker): boolean {
 }
 
 /** Replies arrive in command order, so the reply to an earlier report may still be pending. */
-function isAnswerTo(op: JobCommand['op']) {
-  return (_worker: Worker, { command }: Answered) => command.op === op;
+function isReplyTo(op: JobCommand['op']) {
+  return (_worker: Worker, { command }: ReplyEvent) => command.op === op;
 }
 
-function isGiven(_worker: Worker, { command, response }: Answered): boolean {
+function isAssigned(_worker: Worker, { command, response }: ReplyEvent): boolean {
   return command.op === 'claim' && 'job' in response && response.job !== null;
 }
 
-function isRefused(_worker: Worker, { response }: Answered): boolean {
+function isRejected(_worker: Worker, { response }: ReplyEvent): boolean {
   return 'accepted' in response && !response.accepted;
 }
 
-function isFinishRefused(worker: Worker, answered: Answered): boolean {
-  return answered.command.op === 'finish' && isRefused(worker, answered);
+function isFinishRejected(worker: Worker, reply: ReplyEvent): boolean {
+  return reply.command.op === 'finish' && isRejected(worker, reply);
 }
 
-function takeUp(_worker: Worker, { response }: Answered): Partial<Worker> {
-  const { job, assignment = 0, step = 0 } = response as Claimed; // This is the response to `claim`.
+function startJob(_worker: Worker, { response }: ReplyEvent): Partial<Worker> {
+  // This is the response to `claim`.
+  const { job, assignment = 0, step = 0 } = response as ClaimResponse;
   return { job: job ?? '', assignment, step };
 }
 
-function goOn({ step }: Worker): Partial<Worker> {
+function advanceStep({ step }: Worker): Partial<Worker> {
   return { step: step + 1 };
 }
 
-function done({ job, step }: Worker): Fact {
+function executedStep({ job, step }: Worker): Fact {
   return { fact: 'executed', request: stepName(job, step) };
 }
 
-function lostIt({ job }: Worker): Fact {
+function lostJob({ job }: Worker): Fact {
   return { fact: 'noticed', about: job, value: 'given to another worker' };
 }
 

@@ -4,12 +4,12 @@ import type { NodeId } from '../../../base/names.ts';
 import type { Micros } from '../../../base/time.ts';
 import { defineNode, definePart, type NodeSpec } from '../../../kernel/part.ts';
 import { raftLibrary, type LibraryOptions } from '../index.ts';
-import { masterChart, type MasterProgram } from './master.machine.ts';
-import { workerChart, type WorkerProgram } from './worker.machine.ts';
+import { masterMachine, type MasterProgram } from './master.machine.ts';
+import { workerMachine, type WorkerProgram } from './worker.machine.ts';
 
-type Asks = Pick<LibraryOptions, 'servers' | 'patience'>;
+type ConnectionOptions = Pick<LibraryOptions, 'servers' | 'patience'>;
 
-export interface WorkerOptions extends WorkerProgram, Asks {
+export interface WorkerOptions extends WorkerProgram, ConnectionOptions {
   /** Duration of a step. */
   readonly step: Range;
   /** Interval of the worker's heartbeats. */
@@ -18,13 +18,13 @@ export interface WorkerOptions extends WorkerProgram, Asks {
 
 /** A worker node with the parts `work` and `client`. */
 export function worker(name: NodeId, { step, alive, ...options }: WorkerOptions): NodeSpec {
-  const machine = workerChart(options);
+  const machine = workerMachine(options);
   const timers = { step, alive: { low: alive, high: alive } };
   const work = definePart({ name: 'work', machine, timers, durable: [] });
   return defineNode(name, 'workers', [work, raftLibrary({ ...options, key: 'jobs' })]);
 }
 
-export interface MasterOptions extends MasterProgram, Asks {
+export interface MasterOptions extends MasterProgram, ConnectionOptions {
   /** Time at which the Master submits its job. */
   readonly begins: Range;
   /** Time without a heartbeat after which a worker is suspected. */
@@ -33,7 +33,7 @@ export interface MasterOptions extends MasterProgram, Asks {
 
 /** A Master node with the parts `master` and `client`. */
 export function master(name: NodeId, { begins, silence, ...options }: MasterOptions): NodeSpec {
-  const machine = masterChart(options);
+  const machine = masterMachine(options);
   const timers = { begin: begins, silence: { low: silence, high: silence } };
   const part = definePart({ name: 'master', machine, timers, durable: [] });
   return defineNode(name, 'clients', [part, raftLibrary({ ...options, key: 'jobs' })]);

@@ -3,18 +3,18 @@
  * numbered object, and steps are memoized.
  */
 import { assert } from '../../../base/assert.ts';
-import { canonical, type Loose } from '../../../base/json.ts';
+import { canonical, type LooseJson } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
 import type { Micros } from '../../../base/time.ts';
 import type { Payload } from '../../../kernel/effects.ts';
 import type { NodeSpec, Part } from '../../../kernel/part.ts';
-import { standardStepper, type ChartState, type Input } from '../../../kernel/stepper.ts';
-import { messagesOf, type Post } from './messages-of.ts';
-import { NOTHING_SEEN, observe, type Seen, type Step } from './observer.ts';
+import { standardStepper, type MachineState, type Input } from '../../../kernel/stepper.ts';
+import { getMessages, type Envelope } from './outgoing.ts';
+import { NO_OBSERVATIONS, observe, type Observations, type Step } from './observer.ts';
 
 /** A message or timer, a crash with a restart, or the advance of one server's clock. */
 export type Move =
-  | Post
+  | Envelope
   | { readonly to: NodeId; readonly restart: 'with its disk' | 'empty' }
   | { readonly to: NodeId; readonly passes: Micros };
 
@@ -22,51 +22,54 @@ export type Numbered<T> = T & { readonly id: number };
 
 export interface ServerState {
   readonly name: NodeId;
-  readonly machineState: ChartState;
+  readonly machineState: MachineState;
   readonly disk: Payload | null;
   /** The server's monotonic clock. */
   readonly steady: Micros;
 }
 
-export interface Moved {
+export interface MoveResult {
   readonly server: Numbered<ServerState>;
   /** Messages to other servers. */
   readonly sent: readonly Numbered<Move>[];
   /** Returns the observations after this move, given those before it. */
-  see(seen: Numbered<Seen>): Numbered<Seen>;
+  see(seen: Numbered<Observations>): Numbered<Observations>;
 }
 
 export class Moves {
-  readonly nothingSeen: Numbered<Seen>;
+  readonly nothingSeen: Numbered<Observations>;
   private readonly stepper = standardStepper();
   private readonly parts: ReadonlyMap<NodeId, Part | undefined>;
-  private readonly moves = new Numbers<Move>();
-  private readonly states = new Numbers<ServerState>();
-  private readonly observations = new Numbers<Seen>();
+  private readonly moves = new Interner<Move>();
+  private readonly states = new Interner<ServerState>();
+  private readonly observations = new Interner<Observations>();
   /** Memoized results, indexed by the ids of the server state and the move. */
-  private readonly made: Moved[][] = [];
+  private readonly made: MoveResult[][] = [];
 
   constructor(servers: readonly NodeSpec[]) {
     this.parts = new Map(servers.map(({ name, parts }) => [name, parts[0]]));
-    this.nothingSeen = this.observations.of(NOTHING_SEEN, NOTHING_SEEN);
+    this.nothingSeen = this.observations.of(NO_OBSERVATIONS, NO_OBSERVATIONS);
   }
 
   number(move: Move): Numbered<Move> {
-    return this.moves.of(move, move as Loose); // An input has no field that is undefined.
+    return this.moves.of(move, move as LooseJson); // An input has no field that is undefined.
   }
 
   start(name: NodeId, disk: Payload | null): Numbered<ServerState> {
-    const told = { self: { node: name, part: 'raft' }, peers: [], key: '', opened: {} };
-    const { state } = this.stepper.start(this.getPart(name).machine, { ...told, restored: disk });
+    const partInput = { self: { node: name, part: 'raft' }, peers: [], key: '', opened: {} };
+    const { state } = this.stepper.start(this.getPart(name).machine, {
+      ...partInput,
+      restored: disk,
+    });
     return this.internState({ name, machineState: state, disk, steady: 0 });
   }
 
-  make(server: Numbered<ServerState>, move: Numbered<Move>): Moved {
+  make(server: Numbered<ServerState>, move: Numbered<Move>): MoveResult {
     const known = (this.made[server.id] ??= []);
     return (known[move.id] ??= this.compute(server, move));
   }
 
-  private compute(server: ServerState, move: Move): Moved {
+  private compute(server: ServerState, move: Move): MoveResult {
     if ('input' in move) return this.take(server, move.input);
     const { name, disk, steady } = server;
     const next =
@@ -76,14 +79,14 @@ export class Moves {
     return { server: next, sent: [], see: (seen) => seen };
   }
 
-  private take(server: ServerState, taken: Input): Moved {
+  private take(server: ServerState, taken: Input): MoveResult {
     const { name, machineState: before, steady } = server;
     const { machine, durable } = this.getPart(name);
     const input = { ...taken, steady };
     const { state: after, effects } = this.stepper.step(machine, before, input);
     const persists = effects.some(({ type }) => type === 'persist');
-    const posts = effects.flatMap((effect) => messagesOf(effect, name, input));
-    const disk = persists ? diskOf(after, durable) : server.disk;
+    const posts = effects.flatMap((effect) => getMessages(effect, name, input));
+    const disk = persists ? getDurableFields(after, durable) : server.disk;
     return {
       server: this.internState({ name, machineState: after, disk, steady }),
       sent: posts.filter(({ to }) => this.parts.has(to)).map((post) => this.number(post)),
@@ -91,8 +94,8 @@ export class Moves {
     };
   }
 
-  private observer(step: Step): Moved['see'] {
-    const known: Numbered<Seen>[] = [];
+  private observer(step: Step): MoveResult['see'] {
+    const known: Numbered<Observations>[] = [];
     return (before) => {
       if (known[before.id] === undefined) {
         const { id: _, ...seen } = { ...before, ...observe(before, step) };
@@ -115,15 +118,15 @@ export class Moves {
 }
 
 /** Returns what a `persist` in this state writes. */
-export function diskOf({ context }: ChartState, durable: readonly string[]): Payload {
+export function getDurableFields({ context }: MachineState, durable: readonly string[]): Payload {
   return Object.fromEntries(durable.map((field) => [field, context[field] ?? null]));
 }
 
-class Numbers<T extends object> {
+class Interner<T extends object> {
   private readonly known = new Map<string, Numbered<T>>();
 
   /** @param what the data that identifies the value */
-  of(value: T, what: Loose): Numbered<T> {
+  of(value: T, what: LooseJson): Numbered<T> {
     const text = canonical(what);
     const numbered = this.known.get(text) ?? { ...value, id: this.known.size };
     this.known.set(text, numbered);

@@ -3,17 +3,17 @@
  * the guarantees that clients rely on. Observations are immutable values, so that a search can
  * backtrack.
  */
-import { canonical, type Json, type Loose } from '../../../base/json.ts';
+import { canonical, type Json, type LooseJson } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
 import type { Effect } from '../../../kernel/effects.ts';
 import type { Fact } from '../../../kernel/facts.ts';
-import type { ChartState, Input } from '../../../kernel/stepper.ts';
+import type { MachineState, Input } from '../../../kernel/stepper.ts';
 import { entriesFrom } from '../log.ts';
 import type { LogEntry } from '../messages.ts';
 import type { Server } from '../server.ts';
-import { messagesOf, type Post } from './messages-of.ts';
+import { getMessages, type Envelope } from './outgoing.ts';
 
-export type Seen = {
+export type Observations = {
   /** The leader of each term. */
   readonly leaders: { readonly [term: number]: NodeId };
   /**
@@ -32,7 +32,7 @@ export type Seen = {
   readonly broken: string | null;
 };
 
-export const NOTHING_SEEN: Seen = {
+export const NO_OBSERVATIONS: Observations = {
   leaders: {},
   committed: [],
   states: {},
@@ -44,9 +44,9 @@ export const NOTHING_SEEN: Seen = {
 
 /** One server's handling of one input. */
 export interface Step {
-  readonly before: ChartState;
+  readonly before: MachineState;
   readonly input: Input;
-  readonly after: ChartState;
+  readonly after: MachineState;
   readonly effects: readonly Effect[];
 }
 
@@ -54,39 +54,41 @@ export interface Step {
  * Assumes that a client receives a reply at once, which is the earliest that a later read could
  * start.
  */
-export function observe(before: Seen, step: Step): Seen {
-  const server = serverOf(step.after);
-  let seen = asked(before, step.input);
-  if (!onlyAppends(step)) seen = broken(seen, `Leader Append-Only: ${server.self}`);
+export function observe(before: Observations, step: Step): Observations {
+  const server = getServer(step.after);
+  let seen = observeRequest(before, step.input);
+  if (!onlyAppends(step)) seen = withViolation(seen, `Leader Append-Only: ${server.self}`);
   let index = 0;
   for (const effect of step.effects) {
     for (const fact of effect.type === 'fact' ? effect.params : []) {
       if (fact.fact === 'applied') ({ index } = fact);
-      seen = stated(seen, server, fact, index);
+      seen = observeFact(seen, server, fact, index);
     }
-    for (const post of messagesOf(effect, server.self, step.input)) {
-      seen = answered(seen, server, post);
+    for (const post of getMessages(effect, server.self, step.input)) {
+      seen = observeReply(seen, server, post);
     }
   }
   return seen;
 }
 
 /** Checks the properties that compare several servers at one moment. */
-export function compare(seen: Seen, charts: readonly ChartState[]): Seen {
-  const servers = charts.map(serverOf);
-  const leaders = charts.filter(({ value }) => value === 'leader').map(serverOf);
+export function compare(seen: Observations, machines: readonly MachineState[]): Observations {
+  const servers = machines.map(getServer);
+  const leaders = machines.filter(({ value }) => value === 'leader').map(getServer);
   const [first] = [
-    ...leaders.flatMap((leader) => lacking(seen, leader)),
-    ...servers.flatMap((one, place) => servers.slice(place + 1).flatMap((b) => differing(one, b))),
+    ...leaders.flatMap((leader) => checkCompleteness(seen, leader)),
+    ...servers.flatMap((one, position) =>
+      servers.slice(position + 1).flatMap((b) => checkLogMatching(one, b)),
+    ),
   ];
-  return first === undefined ? seen : broken(seen, first);
+  return first === undefined ? seen : withViolation(seen, first);
 }
 
-function serverOf(chart: ChartState): Server {
-  return chart.context as Server; // The state belongs to a Raft server.
+function getServer(machine: MachineState): Server {
+  return machine.context as Server; // The state belongs to a Raft server.
 }
 
-function asked(seen: Seen, { type, request = '' }: Input): Seen {
+function observeRequest(seen: Observations, { type, request = '' }: Input): Observations {
   const { commands, queries, ackedIndex } = seen;
   if (request in commands || request in queries) return seen;
   if (type === 'ClientRequest') return { ...seen, commands: { ...commands, [request]: null } };
@@ -97,84 +99,95 @@ function asked(seen: Seen, { type, request = '' }: Input): Seen {
 
 function onlyAppends({ before, after }: Step): boolean {
   if (before.value !== 'leader' || after.value !== 'leader') return true;
-  const [old, now] = [serverOf(before), serverOf(after)];
-  return old.log.every((entry, i) => has(now, old.firstIndex + i, entry));
+  const [old, now] = [getServer(before), getServer(after)];
+  return old.log.every((entry, i) => hasEntry(now, old.firstIndex + i, entry));
 }
 
 /** @param index the index of the entry that the server applied last */
-function stated(seen: Seen, { self, currentTerm }: Server, fact: Fact, index: number): Seen {
+function observeFact(
+  seen: Observations,
+  { self, currentTerm }: Server,
+  fact: Fact,
+  index: number,
+): Observations {
   const { leaders, committed, states, commands } = seen;
   switch (fact.fact) {
     case 'leads': {
       const { term } = fact;
       const known = leaders[term];
       if (known === undefined) return { ...seen, leaders: { ...leaders, [term]: self } };
-      return known === self ? seen : broken(seen, `Election Safety: ${known} and ${self}`);
+      return known === self ? seen : withViolation(seen, `Election Safety: ${known} and ${self}`);
     }
     case 'applied': {
       const { fact: _, index: __, ...fields } = fact;
       const entry = fields as LogEntry; // `applying.ts` emits this shape.
       const known = committed[index - 1];
       if (!known) return { ...seen, committed: [...committed, { entry, term: currentTerm }] };
-      return same(known.entry, entry) ? seen : broken(seen, `State Machine Safety: at ${index}`);
+      return isEqual(known.entry, entry)
+        ? seen
+        : withViolation(seen, `State Machine Safety: at ${index}`);
     }
     case 'became':
       if (!(index in states)) return { ...seen, states: { ...states, [index]: fact.state } };
-      return same(states[index], fact.state) ? seen : broken(seen, `Same state: ${self}`);
+      return isEqual(states[index], fact.state) ? seen : withViolation(seen, `Same state: ${self}`);
     case 'executed': {
       const { request } = fact;
       const known = commands[request] ?? null;
       if (known === null) return { ...seen, commands: { ...commands, [request]: index } };
-      return known === index ? seen : broken(seen, `Once only: ${request}`);
+      return known === index ? seen : withViolation(seen, `Once only: ${request}`);
     }
     default:
       return seen;
   }
 }
 
-function answered(seen: Seen, { self, lastApplied }: Server, { input }: Post): Seen {
+function observeReply(
+  seen: Observations,
+  { self, lastApplied }: Server,
+  { input }: Envelope,
+): Observations {
   const { type, status, request = '' } = input;
   if (type !== 'ClientReply' || status !== 'OK') return seen;
-  const least = seen.queries[request];
-  if (least !== undefined) {
-    const sentence = `Reads: ${self} answers as of ${lastApplied}, after ${least}`;
+  const minIndex = seen.queries[request];
+  if (minIndex !== undefined) {
+    const message = `Reads: ${self} answers as of ${lastApplied}, after ${minIndex}`;
     const read = seen.committed.slice(0, lastApplied).findLastIndex(({ entry }) => entry.command);
-    return least <= lastApplied ? toldOf(seen, read + 1) : broken(seen, sentence);
+    return minIndex <= lastApplied ? withAckedIndex(seen, read + 1) : withViolation(seen, message);
   }
   if (!(request in seen.commands)) return seen;
   const index = seen.commands[request] ?? null;
-  if (index === null) return broken(seen, `Answers: ${request} was not executed`);
-  return toldOf(seen, index);
+  if (index === null) return withViolation(seen, `Answers: ${request} was not executed`);
+  return withAckedIndex(seen, index);
 }
 
-function toldOf(seen: Seen, index: number): Seen {
+function withAckedIndex(seen: Observations, index: number): Observations {
   return index <= seen.ackedIndex ? seen : { ...seen, ackedIndex: index };
 }
 
-function lacking({ committed }: Seen, leader: Server): readonly string[] {
-  const place = committed.findIndex(({ entry, term }, i) => {
-    return term < leader.currentTerm && !has(leader, i + 1, entry);
+function checkCompleteness({ committed }: Observations, leader: Server): readonly string[] {
+  const position = committed.findIndex(({ entry, term }, i) => {
+    return term < leader.currentTerm && !hasEntry(leader, i + 1, entry);
   });
-  return place < 0 ? [] : [`Leader Completeness: ${leader.self} lacks ${place + 1}`];
+  return position < 0 ? [] : [`Leader Completeness: ${leader.self} lacks ${position + 1}`];
 }
 
-function differing(a: Server, b: Server): readonly string[] {
+function checkLogMatching(a: Server, b: Server): readonly string[] {
   const from = Math.max(a.firstIndex, b.firstIndex);
   const [one, other] = [entriesFrom(a, from), entriesFrom(b, from)];
   const last = one.findLastIndex((entry, i) => entry.term === other[i]?.term);
-  const agree = one.slice(0, last + 1).every((entry, i) => same(entry, other[i]));
+  const agree = one.slice(0, last + 1).every((entry, i) => isEqual(entry, other[i]));
   return agree ? [] : [`Log Matching: ${a.self} and ${b.self} up to ${from + last}`];
 }
 
 /** True if the entry is in the server's log or covered by its snapshot. */
-function has({ log, firstIndex }: Server, index: number, entry: LogEntry): boolean {
-  return index < firstIndex || same(entry, log[index - firstIndex]);
+function hasEntry({ log, firstIndex }: Server, index: number, entry: LogEntry): boolean {
+  return index < firstIndex || isEqual(entry, log[index - firstIndex]);
 }
 
-function broken(seen: Seen, sentence: string): Seen {
-  return seen.broken === null ? { ...seen, broken: sentence } : seen;
+function withViolation(seen: Observations, message: string): Observations {
+  return seen.broken === null ? { ...seen, broken: message } : seen;
 }
 
-function same(a: Loose | undefined, b: Loose | undefined): boolean {
+function isEqual(a: LooseJson | undefined, b: LooseJson | undefined): boolean {
   return a === b || canonical(a ?? null) === canonical(b ?? null);
 }

@@ -8,7 +8,7 @@ import { standardStepper, type Input } from '../../../kernel/stepper.ts';
 import { raftServer, register, type RaftOptions } from '../index.ts';
 import type { Server } from '../server.ts';
 
-export interface Driven {
+export interface DrivenServer {
   /** Handles an input and returns its effects. */
   take(input: Input): readonly Effect[];
   readonly server: Server;
@@ -17,7 +17,10 @@ export interface Driven {
 }
 
 /** Starts S1 of three servers with the given disk contents. */
-export function startServer(options: Partial<RaftOptions>, disk: Payload | null = null): Driven {
+export function startServer(
+  options: Partial<RaftOptions>,
+  disk: Payload | null = null,
+): DrivenServer {
   const [part] = raftServer('S1', {
     servers: ['S1', 'S2', 'S3'],
     electionTimeout: { low: ms(150), high: ms(300) },
@@ -53,15 +56,15 @@ export function startServer(options: Partial<RaftOptions>, disk: Payload | null 
 }
 
 /** Returns S1 as leader of S2 and S3 in term 1, with its no-op committed. */
-export function leading(options: Partial<RaftOptions>): Driven {
+export function startLeader(options: Partial<RaftOptions>): DrivenServer {
   const driven = startServer(options);
   elect(driven);
-  answer(driven, { matchIndex: 1, round: driven.server.reading?.round });
+  acknowledge(driven, { matchIndex: 1, round: driven.server.reading?.round });
   return driven;
 }
 
 /** Fires the server's election timer and delivers S2's vote. */
-export function elect(driven: Driven): void {
+export function elect(driven: DrivenServer): void {
   driven.take({ type: 'electionTimeout', key: '' });
   const term = driven.server.currentTerm;
   driven.take({ type: 'PreVoteReply', from: 'S2', term, nextTerm: term + 1, voteGranted: true });
@@ -69,7 +72,7 @@ export function elect(driven: Driven): void {
   driven.take({ type: 'RequestVoteReply', ...won });
 }
 
-interface Accepted {
+interface AckFields {
   readonly from?: string;
   readonly term?: number;
   readonly matchIndex: number;
@@ -77,26 +80,26 @@ interface Accepted {
 }
 
 /** Delivers a successful AppendEntries reply, by default from S2. */
-export function answer(driven: Driven, accepted: Accepted): readonly Effect[] {
-  const usual = { from: 'S2', term: 1, success: true, conflict: null };
-  return driven.take({ type: 'AppendEntriesReply', ...usual, ...accepted });
+export function acknowledge(driven: DrivenServer, accepted: AckFields): readonly Effect[] {
+  const defaults = { from: 'S2', term: 1, success: true, conflict: null };
+  return driven.take({ type: 'AppendEntriesReply', ...defaults, ...accepted });
 }
 
 /** Returns the replies to clients. */
-export function told(effects: readonly Effect[]): readonly Sent[] {
+export function clientReplies(effects: readonly Effect[]): readonly SentMessage[] {
   return sentBy(effects).filter(({ type }) => type === 'ClientReply');
 }
 
 /** Returns all sent messages and replies, in order. */
-export function sentBy(effects: readonly Effect[]): readonly Sent[] {
-  return effects.flatMap((effect): readonly Sent[] => {
+export function sentBy(effects: readonly Effect[]): readonly SentMessage[] {
+  return effects.flatMap((effect): readonly SentMessage[] => {
     if (effect.type === 'send') return effect.params;
     if (effect.type !== 'reply') return [];
     return [effect.params].flat().map((reply) => ({ to: '', ...reply }));
   });
 }
 
-interface Sent {
+interface SentMessage {
   readonly to: string;
   readonly type: string;
   readonly payload?: Payload;

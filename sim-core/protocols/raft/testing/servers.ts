@@ -1,5 +1,5 @@
 /** Hand-written servers and messages for tests of the rules. */
-import { configurationOf } from '../configuration.ts';
+import { createConfiguration } from '../configuration.ts';
 import type { AppendEntries, AppendEntriesReply, Delivered, LogEntry } from '../messages.ts';
 import type { Server } from '../server.ts';
 
@@ -7,7 +7,7 @@ import type { Server } from '../server.ts';
 export function server(fields: Partial<Server> = {}): Server {
   return {
     self: 'S1',
-    configuration: configurationOf(['S1', 'S2', 'S3']),
+    configuration: createConfiguration(['S1', 'S2', 'S3']),
     currentTerm: 0,
     votedFor: null,
     log: [],
@@ -60,6 +60,6 @@ export function appendEntries(
 
 /** Returns a successful reply from S2 in term 3. */
 export function reply(fields: Partial<Delivered<AppendEntriesReply>>) {
-  const said = { term: 3, success: true, matchIndex: 0, conflict: null } as const;
-  return { type: 'AppendEntriesReply', from: 'S2', request: '', ...said, ...fields } as const;
+  const defaults = { term: 3, success: true, matchIndex: 0, conflict: null } as const;
+  return { type: 'AppendEntriesReply', from: 'S2', request: '', ...defaults, ...fields } as const;
 }

@@ -15,7 +15,7 @@ import type { Range } from '../../../base/integers.ts';
 import type { Json } from '../../../base/json.ts';
 import { ms } from '../../../base/time.ts';
 import type { NodeSpec } from '../../../kernel/part.ts';
-import { tellByRun, type Chapter, type StoryWorld } from '../../../testing/chapters.ts';
+import { runStoryByCommand, type Chapter, type StoryWorld } from '../../../testing/chapters.ts';
 import {
   counter,
   lock,
@@ -25,60 +25,65 @@ import {
   type ClientOptions,
   type RaftOptions,
 } from '../index.ts';
-import { standing, teller } from './telling.ts';
+import { describeServers, createEventFormatter } from './story-output.ts';
 
 /** Runs a story and returns the text that its file should have. */
-export function tell(story: string): string {
-  return tellByRun(story, buildWorld, teller(), standing);
+export function runRaftStory(story: string): string {
+  return runStoryByCommand(story, buildWorld, createEventFormatter(), describeServers);
 }
 
 function buildWorld(chapters: readonly Chapter[]): StoryWorld {
-  return { nodes: nodesOf(chapters), links: 'unordered' };
+  return { nodes: createNodes(chapters), links: 'unordered' };
 }
 
-function nodesOf(chapters: readonly Chapter[]): NodeSpec[] {
+function createNodes(chapters: readonly Chapter[]): NodeSpec[] {
   const words = chapters.map(({ command }) => command.split(' '));
-  const waits = words.find(([verb]) => verb === 'servers')?.slice(1) ?? [];
+  const timeouts = words.find(([verb]) => verb === 'servers')?.slice(1) ?? [];
   const options = words.find(([verb]) => verb === 'options')?.slice(1) ?? [];
-  const servers = waits.map((wait) => wait.split('=')[0] ?? '');
-  const optionOf = (name: string) =>
+  const servers = timeouts.map((timeout) => timeout.split('=')[0] ?? '');
+  const getOption = (name: string) =>
     options.find((one) => one.startsWith(`${name}=`))?.slice(name.length + 1);
   const client: Client = {
     servers,
-    patience: ms(Number(optionOf('patience') ?? 100)),
-    queries: optionOf('reads') !== undefined,
-    registers: optionOf('sessionTimeout') !== undefined,
+    patience: ms(Number(getOption('patience') ?? 100)),
+    queries: getOption('reads') !== undefined,
+    registers: getOption('sessionTimeout') !== undefined,
   };
-  const usual = { servers, heartbeat: ms(50), ...optionsOf(options) };
+  const shared = { servers, heartbeat: ms(50), ...parseOptions(options) };
   return [
-    ...waits.map((wait) => {
-      const [name = '', range = ''] = wait.split('=');
-      return raftServer(name, { ...usual, electionTimeout: rangeOf(range) });
+    ...timeouts.map((timeout) => {
+      const [name = '', range = ''] = timeout.split('=');
+      return raftServer(name, { ...shared, electionTimeout: parseRange(range) });
     }),
-    ...chapters.flatMap((chapter) => clientOf(client, chapter)),
+    ...chapters.flatMap((chapter) => createClient(client, chapter)),
   ];
 }
 
-function rangeOf(text: string): Range {
+function parseRange(text: string): Range {
   const [low = '0', high = low] = text.split('-');
   return { low: ms(Number(low)), high: ms(Number(high)) };
 }
 
 const MACHINES = { register, counter, lock };
 
-interface Given {
+interface StoryOptions {
   readonly machine?: keyof typeof MACHINES;
   readonly patience?: string;
 }
 
-function optionsOf(words: readonly string[]): Partial<RaftOptions> & Pick<RaftOptions, 'machine'> {
+function parseOptions(
+  words: readonly string[],
+): Partial<RaftOptions> & Pick<RaftOptions, 'machine'> {
   const given = Object.fromEntries(words.map((word) => word.split('=')));
-  const { machine = 'register', patience: _clients, ...rest } = given as Given;
-  const values = Object.entries(rest).map(([name, value]) => [name, valueOf(name, String(value))]);
+  const { machine = 'register', patience: _clients, ...rest } = given as StoryOptions;
+  const values = Object.entries(rest).map(([name, value]) => [
+    name,
+    parseValue(name, String(value)),
+  ]);
   return { ...Object.fromEntries(values), machine: MACHINES[machine]() };
 }
 
-function valueOf(name: string, value: string): unknown {
+function parseValue(name: string, value: string): unknown {
   if (value === 'yes' || value === 'no') return value === 'yes';
   if (name === 'members') return value.split(',');
   if (!/^\d+$/.test(value)) return value;
@@ -87,13 +92,17 @@ function valueOf(name: string, value: string): unknown {
 
 type Client = Pick<ClientOptions, 'servers' | 'patience' | 'queries' | 'registers'>;
 
-function clientOf(who: Client, { command, from }: Chapter): NodeSpec[] {
+function createClient(defaults: Client, { command, from }: Chapter): NodeSpec[] {
   const [caller = '', op = '', argument] = command.split(' ');
-  const [name = '', asked = ''] = caller.split('@');
+  const [name = '', firstServer = ''] = caller.split('@');
   if (!/^[CO]\d$/.test(name)) return [];
-  const servers = [...new Set([asked, ...who.servers])].filter((server) => server !== '');
+  const servers = [...new Set([firstServer, ...defaults.servers])].filter(
+    (server) => server !== '',
+  );
   const think = { low: from, high: from };
-  return [raftClient(name, { ...who, servers, commands: [commandOf(op, argument)], think })];
+  return [
+    raftClient(name, { ...defaults, servers, commands: [parseCommand(op, argument)], think }),
+  ];
 }
 
 const ARGUMENTS: Readonly<Record<string, string>> = {
@@ -107,7 +116,7 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   TransferLeadership: 'target',
 };
 
-function commandOf(op: string, argument: string | undefined): Json {
+function parseCommand(op: string, argument: string | undefined): Json {
   const field = ARGUMENTS[op];
   if (field === undefined || argument === undefined) return { op };
   return { op, [field]: /^\d+$/.test(argument) ? Number(argument) : argument };

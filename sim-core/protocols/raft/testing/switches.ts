@@ -46,50 +46,55 @@ export const SWITCHES: readonly Switch[] = [
 /** The index of the chosen value for each switch. */
 export type Setting = readonly number[];
 
-export function optionsOf(setting: Setting): Options {
-  return Object.assign({}, ...SWITCHES.map(({ values }, place) => values[setting[place] ?? 0]));
+export function getSettingOptions(setting: Setting): Options {
+  return Object.assign({}, ...SWITCHES.map(({ values }, index) => values[setting[index] ?? 0]));
 }
 
 /** Returns settings that cover every pair of values of every two switches at least once. */
 export function everyPair(): readonly Setting[] {
-  const open = new Set(pairsOf(SWITCHES.map(({ values }) => values.length)));
+  const open = new Set(getAllPairs(SWITCHES.map(({ values }) => values.length)));
   const settings: Setting[] = [];
   while (open.size > 0) {
     const [first = ''] = open;
-    const setting = SWITCHES.reduce((so: readonly number[], { values }, place) => {
-      const given = wayIn(first, place);
-      const choices = given === null ? values.map((_, way) => way) : [given];
-      const news = (way: number) =>
-        so.filter((other, before) => open.has(pair(before, other, place, way))).length;
-      return [...so, choices.reduce((best, way) => (news(best) < news(way) ? way : best))];
+    const setting = SWITCHES.reduce((chosen: readonly number[], { values }, index) => {
+      const given = findValue(first, index);
+      const choices = given === null ? values.map((_, value) => value) : [given];
+      const countNewPairs = (value: number) =>
+        chosen.filter((other, before) => open.has(pair(before, other, index, value))).length;
+      return [
+        ...chosen,
+        choices.reduce((best, value) =>
+          countNewPairs(best) < countNewPairs(value) ? value : best,
+        ),
+      ];
     }, []);
     settings.push(setting);
-    for (const one of pairsIn(setting)) open.delete(one);
+    for (const one of getCoveredPairs(setting)) open.delete(one);
   }
   return settings;
 }
 
-function pair(place: number, way: number, other: number, otherWay: number): string {
-  return `${place}=${way} ${other}=${otherWay}`;
+function pair(index: number, value: number, other: number, otherValue: number): string {
+  return `${index}=${value} ${other}=${otherValue}`;
 }
 
-function wayIn(text: string, place: number): number | null {
-  const found = text.split(' ').find((one) => one.startsWith(`${place}=`));
+function findValue(text: string, index: number): number | null {
+  const found = text.split(' ').find((one) => one.startsWith(`${index}=`));
   return found === undefined ? null : Number(found.split('=')[1]);
 }
 
-function pairsIn(setting: Setting): string[] {
-  return setting.flatMap((way, place) =>
-    setting.slice(0, place).map((earlier, before) => pair(before, earlier, place, way)),
+function getCoveredPairs(setting: Setting): string[] {
+  return setting.flatMap((value, index) =>
+    setting.slice(0, index).map((earlier, before) => pair(before, earlier, index, value)),
   );
 }
 
-function pairsOf(counts: readonly number[]): string[] {
+function getAllPairs(counts: readonly number[]): string[] {
   const upTo = (count: number) => Array.from({ length: count }, (_, n) => n);
-  return counts.flatMap((count, place) =>
-    upTo(place).flatMap((before) =>
+  return counts.flatMap((count, index) =>
+    upTo(index).flatMap((before) =>
       upTo(counts[before] ?? 0).flatMap((earlier) =>
-        upTo(count).map((way) => pair(before, earlier, place, way)),
+        upTo(count).map((value) => pair(before, earlier, index, value)),
       ),
     ),
   );

@@ -7,24 +7,24 @@
  * A run ends with an error message at the first violation that `observer.ts` finds.
  */
 import { assert } from '../../../base/assert.ts';
-import { below } from '../../../base/integers.ts';
-import { keyedLuck } from '../../../base/luck.ts';
+import { uniformBelow } from '../../../base/integers.ts';
+import { keyedRng } from '../../../base/rng.ts';
 import type { NodeId } from '../../../base/names.ts';
 import { ms } from '../../../base/time.ts';
 import type { Effect, Payload } from '../../../kernel/effects.ts';
 import type { PartInput } from '../../../kernel/part.ts';
 import {
   standardStepper,
-  type ChartState,
+  type MachineState,
   type Input,
   type Stepper,
 } from '../../../kernel/stepper.ts';
 import { counter, raftServer, type RaftOptions } from '../index.ts';
-import { messagesOf, type Post } from './messages-of.ts';
-import { diskOf } from './moves.ts';
-import { compare, NOTHING_SEEN, observe, type Seen } from './observer.ts';
+import { getMessages, type Envelope } from './outgoing.ts';
+import { getDurableFields } from './moves.ts';
+import { compare, NO_OBSERVATIONS, observe, type Observations } from './observer.ts';
 
-export interface Untimed {
+export interface UntimedOptions {
   readonly seed: number;
   readonly steps: number;
   readonly servers: number;
@@ -41,19 +41,19 @@ export interface UntimedResult {
   readonly terms: number;
 }
 
-export function runUntimed({ seed, steps, ...how }: Untimed): UntimedResult {
-  const luck = keyedLuck(seed);
+export function runUntimed({ seed, steps, ...config }: UntimedOptions): UntimedResult {
+  const rng = keyedRng(seed);
   let draws = 0;
-  const draw = (count: number) => below(count, luck.u32('untimed', '', draws++));
-  const world = newWorld(how);
+  const draw = (count: number) => uniformBelow(count, rng.u32('untimed', '', draws++));
+  const world = newWorld(config);
   for (const node of world.nodes) start(world, node, Infinity);
   const frequencies = drawFrequencies(draw);
   for (let step = 0; step < steps && world.seen.broken === null; step++) {
     const { leaders } = world.seen;
-    something(world, frequencies, draw);
+    randomStep(world, frequencies, draw);
     if (step % 64 !== 0 && leaders === world.seen.leaders) continue;
-    const charts = world.nodes.flatMap(({ machineState }) => machineState ?? []);
-    world.seen = compare(world.seen, charts);
+    const machines = world.nodes.flatMap(({ machineState }) => machineState ?? []);
+    world.seen = compare(world.seen, machines);
   }
   const { broken, committed, leaders } = world.seen;
   return { broken, committed: committed.length, terms: Object.keys(leaders).length };
@@ -63,7 +63,7 @@ interface Node {
   readonly name: NodeId;
   readonly machine: ReturnType<typeof raftServer>['parts'][number]['machine'];
   readonly durable: readonly string[];
-  machineState: ChartState | null;
+  machineState: MachineState | null;
   disk: Payload | null;
   /** The key of each running timer, by name. */
   readonly timers: Map<string, string>;
@@ -72,7 +72,7 @@ interface Node {
 interface World {
   readonly nodes: readonly Node[];
   readonly stepper: Stepper;
-  readonly inFlight: Post[];
+  readonly inFlight: Envelope[];
   /** Number of sequence numbers that clients have used. */
   requests: number;
   readonly options: Partial<RaftOptions>;
@@ -81,14 +81,14 @@ interface World {
   readonly registrations: Set<string>;
   /** The monotonic clock of every server. It advances with each input. */
   now: number;
-  seen: Seen;
+  seen: Observations;
 }
 
-const MESSAGES = 60;
+const MAX_IN_FLIGHT = 60;
 
-function newWorld(how: Omit<Untimed, 'seed' | 'steps'>): World {
-  const servers = Array.from({ length: how.servers }, (_, i) => `S${i + 1}`);
-  const options = untimedOptions(servers, how.options);
+function newWorld(config: Omit<UntimedOptions, 'seed' | 'steps'>): World {
+  const servers = Array.from({ length: config.servers }, (_, i) => `S${i + 1}`);
+  const options = untimedOptions(servers, config.options);
   const nodes = servers.map((name): Node => {
     const [part] = raftServer(name, options).parts;
     assert(part !== undefined, 'a server has one part');
@@ -97,14 +97,14 @@ function newWorld(how: Omit<Untimed, 'seed' | 'steps'>): World {
   });
   return {
     nodes,
-    stepper: how.stepper ?? standardStepper(),
+    stepper: config.stepper ?? standardStepper(),
     inFlight: [],
     requests: 0,
-    options: how.options,
+    options: config.options,
     session: null,
     registrations: new Set(),
     now: 0,
-    seen: NOTHING_SEEN,
+    seen: NO_OBSERVATIONS,
   };
 }
 
@@ -146,19 +146,19 @@ function drawFrequencies(draw: Draw): Frequencies {
 }
 
 /** Performs one random step, most often a message delivery. */
-function something(world: World, frequencies: Frequencies, draw: Draw): void {
+function randomStep(world: World, frequencies: Frequencies, draw: Draw): void {
   const node = world.nodes[draw(world.nodes.length)]!;
   const cut = draw(60) === 0 ? draw(8) : Infinity;
-  let what = draw(100);
-  if ((what -= frequencies.heartbeat) < 0) return fire(world, node, 'heartbeat', cut);
-  if ((what -= frequencies.election) < 0) {
+  let roll = draw(100);
+  if ((roll -= frequencies.heartbeat) < 0) return fire(world, node, 'heartbeat', cut);
+  if ((roll -= frequencies.election) < 0) {
     return fire(world, node, 'electionTimeout', cut);
   }
-  if ((what -= frequencies.others) < 0) {
-    return fire(world, node, OTHERS[draw(OTHERS.length)] ?? '', cut);
+  if ((roll -= frequencies.others) < 0) {
+    return fire(world, node, OTHER_TIMERS[draw(OTHER_TIMERS.length)] ?? '', cut);
   }
-  if ((what -= frequencies.request) < 0) return request(world, node, { draw, cut });
-  if ((what -= frequencies.crash) < 0) return crash(world, node);
+  if ((roll -= frequencies.request) < 0) return request(world, node, { draw, cut });
+  if ((roll -= frequencies.crash) < 0) return crash(world, node);
   deliver(world, frequencies, { draw, cut });
 }
 
@@ -166,7 +166,7 @@ function something(world: World, frequencies: Frequencies, draw: Draw): void {
  * Timers of optional features, which do nothing if the feature is off. The leader timeout is the
  * most frequent.
  */
-const OTHERS = [
+const OTHER_TIMERS = [
   'quorumTimeout',
   'roundTimeout',
   'transferTimeout',
@@ -177,54 +177,58 @@ const OTHERS = [
   'leaderTimeout',
 ];
 
-interface How {
+interface StepOptions {
   readonly draw: Draw;
   /** Number of effects after which the server crashes. */
   readonly cut: number;
 }
 
 /** Delivers a random message in flight. The message may be lost, or kept to be delivered again. */
-function deliver(world: World, { loss, duplication }: Frequencies, { draw, cut }: How): void {
+function deliver(
+  world: World,
+  { loss, duplication }: Frequencies,
+  { draw, cut }: StepOptions,
+): void {
   const { inFlight } = world;
   if (inFlight.length === 0) return;
-  const place = draw(inFlight.length);
-  const { to, input } = inFlight[place]!;
-  if (duplication <= draw(100)) inFlight.splice(place, 1);
+  const index = draw(inFlight.length);
+  const { to, input } = inFlight[index]!;
+  if (duplication <= draw(100)) inFlight.splice(index, 1);
   const node = world.nodes.find(({ name }) => name === to);
-  if (node && loss <= draw(100)) take(world, node, input, cut);
+  if (node && loss <= draw(100)) handleInput(world, node, input, cut);
 }
 
 function fire(world: World, node: Node, type: string, cut: number): void {
   const key = node.timers.get(type);
-  if (node.timers.delete(type)) take(world, node, { type, key: key ?? '' }, cut);
+  if (node.timers.delete(type)) handleInput(world, node, { type, key: key ?? '' }, cut);
 }
 
-function request(world: World, node: Node, { draw, cut }: How): void {
+function request(world: World, node: Node, { draw, cut }: StepOptions): void {
   const sequenceNum = ++world.requests;
   const id = `C1#${sequenceNum}`;
   const { options, nodes } = world;
-  const asked = { clientId: 'C1', sequenceNum, from: 'C1', request: id };
+  const base = { clientId: 'C1', sequenceNum, from: 'C1', request: id };
   const kind = draw(4);
   if (options.sessionTimeout !== undefined && (world.session === null || draw(16) === 0)) {
-    const registration = { ...asked, command: { op: 'RegisterClient' } };
+    const registration = { ...base, command: { op: 'RegisterClient' } };
     world.registrations.add(id);
-    return take(world, node, { type: 'RegisterClient', ...registration }, cut);
+    return handleInput(world, node, { type: 'RegisterClient', ...registration }, cut);
   }
   const server = nodes[draw(nodes.length)]?.name ?? '';
   if (kind === 0 && options.reads) {
-    return take(world, node, { type: 'ClientQuery', ...asked, query: { op: 'read' } }, cut);
+    return handleInput(world, node, { type: 'ClientQuery', ...base, query: { op: 'read' } }, cut);
   }
   if (kind === 1 && options.changes) {
     const [type, field] = CHANGES[draw(CHANGES.length)] ?? CHANGES[0];
-    return take(world, node, { type, ...asked, command: { op: type, [field]: server } }, cut);
+    return handleInput(world, node, { type, ...base, command: { op: type, [field]: server } }, cut);
   }
   if (kind === 2 && options.transfers) {
     const command = { op: 'TransferLeadership', target: server };
-    return take(world, node, { type: 'TransferLeadership', ...asked, command }, cut);
+    return handleInput(world, node, { type: 'TransferLeadership', ...base, command }, cut);
   }
   const { session } = world;
   const command = { command: { op: 'add', by: 1 }, ...(session === null ? {} : { session }) };
-  take(world, node, { type: 'ClientRequest', ...asked, ...command }, cut);
+  handleInput(world, node, { type: 'ClientRequest', ...base, ...command }, cut);
 }
 
 const CHANGES = [
@@ -234,7 +238,7 @@ const CHANGES = [
 ] as const;
 
 /** The client receives each reply at once. */
-function hear(world: World, { request: id = '', status, response }: Input): void {
+function receiveReply(world: World, { request: id = '', status, response }: Input): void {
   if (status === 'OK' && world.registrations.has(id)) world.session = Number(response);
 }
 
@@ -245,20 +249,20 @@ function crash(world: World, node: Node): void {
 }
 
 function start(world: World, node: Node, cut: number): void {
-  const told: PartInput = {
+  const partInput: PartInput = {
     self: { node: node.name, part: 'raft' },
     peers: world.nodes.map(({ name }) => name),
     restored: node.disk,
     key: '',
     opened: {},
   };
-  const { state, effects } = world.stepper.start(node.machine, told);
+  const { state, effects } = world.stepper.start(node.machine, partInput);
   node.machineState = state;
-  carryOut(world, node, { type: '' }, effects.slice(0, cut));
+  runEffects(world, node, { type: '' }, effects.slice(0, cut));
 }
 
 /** Runs a step and its first `cut` effects. If any effects remain, the server crashes. */
-function take(world: World, node: Node, input: Input, cut: number): void {
+function handleInput(world: World, node: Node, input: Input, cut: number): void {
   if (!node.machineState) return;
   const before = node.machineState;
   world.now += ms(1);
@@ -267,23 +271,23 @@ function take(world: World, node: Node, input: Input, cut: number): void {
   node.machineState = state;
   const done = effects.slice(0, cut);
   world.seen = observe(world.seen, { before, input, after: state, effects: done });
-  carryOut(world, node, input, done);
+  runEffects(world, node, input, done);
   if (cut < effects.length) crash(world, node);
 }
 
-function carryOut(world: World, node: Node, input: Input, effects: readonly Effect[]): void {
+function runEffects(world: World, node: Node, input: Input, effects: readonly Effect[]): void {
   for (const effect of effects) {
     if (effect.type === 'setTimer') node.timers.set(effect.params.name, effect.params.key);
     if (effect.type === 'clearTimer') node.timers.delete(effect.params.name);
     if (effect.type === 'persist' && node.machineState)
-      node.disk = diskOf(node.machineState, node.durable);
-    for (const message of messagesOf(effect, node.name, input)) post(world, message);
+      node.disk = getDurableFields(node.machineState, node.durable);
+    for (const message of getMessages(effect, node.name, input)) post(world, message);
   }
 }
 
 /** Sends a message. The oldest is dropped if too many are in flight. */
-function post(world: World, message: Post): void {
-  if (message.to === 'C1') return hear(world, message.input);
+function post(world: World, message: Envelope): void {
+  if (message.to === 'C1') return receiveReply(world, message.input);
   world.inFlight.push(message);
-  if (world.inFlight.length > MESSAGES) world.inFlight.shift();
+  if (world.inFlight.length > MAX_IN_FLIGHT) world.inFlight.shift();
 }

@@ -22,7 +22,7 @@ export interface KnownAnswers {
 /**
  * Parses a table of faults, each followed by its outcomes: `3 to 4  written advice: normal, ...`
  */
-export function rowsOf(table: string, wanted: readonly string[]): KnownAnswers[] {
+export function parseRows(table: string, wanted: readonly string[]): KnownAnswers[] {
   const rows: KnownAnswers[] = [];
   let fault = '';
   for (const line of table.split('\n')) {

@@ -5,10 +5,10 @@
  *     4 to 3   D leaves them              a job takes A 200 ms, B 300, C 250, D 200
  */
 import type { Claim } from '../../../checkers/claim.ts';
-import { judge } from '../../../checkers/claim.ts';
-import { stated } from '../../../checkers/stated.ts';
+import { createMonitors } from '../../../checkers/claim.ts';
+import { readFact } from '../../../checkers/stated.ts';
 import { ms } from '../../../base/time.ts';
-import { keyedLuck } from '../../../base/luck.ts';
+import { keyedRng } from '../../../base/rng.ts';
 import type { TraceEvent } from '../../../kernel/event.ts';
 import type { NodeReading, Recorder } from '../../../kernel/recorder.ts';
 import { runWorld } from '../../../kernel/run-world.ts';
@@ -39,23 +39,23 @@ const DATAGRAMS: Network = {
   rules: [{ type: 'latency', latency: { shape: 'fixed', micros: ms(5) } }],
 };
 
-export const USUAL: Omit<RingOptions, 'members' | 'to'> = {
+export const DEFAULT_OPTIONS: Omit<RingOptions, 'members' | 'to'> = {
   jobs: JOBS,
   resize: exactly(500),
   work: { A: exactly(200), B: exactly(300), C: exactly(250), D: exactly(200) },
 };
 
-export function resized(
+export function runResize(
   change: Change,
   options: Partial<RingOptions> = {},
-  more: More = {},
-): Resized {
-  const nodes = ring({ ...USUAL, ...CHANGES[change], ...options });
+  worldOptions: WorldOptions = {},
+): ResizeRun {
+  const nodes = ring({ ...DEFAULT_OPTIONS, ...CHANGES[change], ...options });
   const events: TraceEvent[] = [];
   const states = new Map<string, string>();
   const recorder: Recorder = {
     event: (event) => void events.push(event),
-    settled: (_step, { name, parts }) => void states.set(name, chartState(parts)),
+    settled: (_step, { name, parts }) => void states.set(name, getMachineState(parts)),
   };
   runWorld({
     nodes,
@@ -64,28 +64,28 @@ export function resized(
     script: [],
     interventions: [],
     bounds: BOUNDS,
-    choices: keyedLuck(1),
+    choices: keyedRng(1),
     stepper: standardStepper(),
-    ...more,
+    ...worldOptions,
     recorder,
   });
   return { events, states };
 }
 
 /** Returns the state of the Master or member part, or `dead` if the node is down. */
-function chartState(parts: NodeReading['parts']): string {
+function getMachineState(parts: NodeReading['parts']): string {
   const value = parts.find(({ name }) => name === 'master' || name === 'member')?.value ?? null;
   return value === null ? 'dead' : String(value);
 }
 
-export interface Resized {
+export interface ResizeRun {
   readonly events: readonly TraceEvent[];
   /** Final state of each node. */
   readonly states: ReadonlyMap<string, string>;
 }
 
 /** Options of a run other than its nodes. */
-export type More = Partial<
+export type WorldOptions = Partial<
   Pick<WorldSpec, 'network' | 'script' | 'interventions' | 'ends' | 'choices'>
 >;
 
@@ -94,39 +94,41 @@ export function exactly(time: number) {
   return { low: ms(time), high: ms(time) };
 }
 
-export function outcomeOf(watched: Resized, change: Change, jobs = JOBS): string {
-  const { events, states } = watched;
-  const stateOf = (name: string) => states.get(name) ?? 'dead';
-  const isAtWork = (name: string) => stateOf(name) === 'working' || stateOf(name) === 'idle';
-  const working = Object.keys(USUAL.work).filter(isAtWork);
+export function summarizeOutcome(resize: ResizeRun, change: Change, jobs = JOBS): string {
+  const { events, states } = resize;
+  const getState = (name: string) => states.get(name) ?? 'dead';
+  const isWorking = (name: string) => getState(name) === 'working' || getState(name) === 'idle';
+  const working = Object.keys(DEFAULT_OPTIONS.work).filter(isWorking);
   const wanted: readonly string[] = CHANGES[change].to;
-  const standing = wanted.filter((name) => !isAtWork(name) && stateOf(name) !== 'dead');
-  const times = timesRun(events, jobs);
-  const seen = SEEN.filter(([claim]) => isViolated(watched, claim)).map(([, words]) => words);
+  const stopped = wanted.filter((name) => !isWorking(name) && getState(name) !== 'dead');
+  const times = countJobRuns(events, jobs);
+  const violations = CLAIM_LABELS.filter(([claim]) => isViolated(resize, claim)).map(
+    ([, words]) => words,
+  );
   return [
-    masterWords(watched),
+    describeMaster(resize),
     `${working.join('') || 'none'} work`,
-    ...(standing.length > 0 ? [`${standing.join('')} stopped`] : []),
-    ...listed('never', times, (run) => run === 0),
-    ...listed('twice', times, (run) => run > 1),
-    ...seen,
+    ...(stopped.length > 0 ? [`${stopped.join('')} stopped`] : []),
+    ...formatJobList('never', times, (run) => run === 0),
+    ...formatJobList('twice', times, (run) => run > 1),
+    ...violations,
   ].join(', ');
 }
 
-const SEEN: readonly (readonly [Claim, string])[] = [
+const CLAIM_LABELS: readonly (readonly [Claim, string])[] = [
   [stoppedBeforePhase2(), 'early 2'],
   [resumedMeetsUnsynchronised(), 'early 3'],
   [syncToBelowDone(), 'low cut'],
   [twoMemberListsAtWork(), 'two lists'],
 ];
 
-function isViolated({ events }: Resized, claim: Claim): boolean {
-  const judged = judge([claim]);
+function isViolated({ events }: ResizeRun, claim: Claim): boolean {
+  const judged = createMonitors([claim]);
   for (const event of events) judged.see(event);
   return judged.verdicts({ events: events.length, cut: false })[0]?.outcome === 'violated';
 }
 
-function masterWords({ states }: Resized): string {
+function describeMaster({ states }: ResizeRun): string {
   const all = ['Master', 'Deputy'].map((name) => states.get(name) ?? 'dead');
   const state = all.find((one) => one !== 'dead' && one !== 'deputy') ?? 'dead';
   const phase = { stopping: 1, cutting: 2, releasing: 3 }[state];
@@ -134,18 +136,18 @@ function masterWords({ states }: Resized): string {
 }
 
 /** Returns the number of times each job ran, starting with job 1. */
-export function timesRun(events: Resized['events'], jobs: number): readonly number[] {
+export function countJobRuns(events: ResizeRun['events'], jobs: number): readonly number[] {
   const times = Array.from({ length: jobs }, () => 0);
   for (const event of events) {
-    const job = jobNumber(stated(event, 'executed')?.request);
+    const job = jobNumber(readFact(event, 'executed')?.request);
     if (job > 0) times[job - 1] = (times[job - 1] ?? 0) + 1;
   }
   return times;
 }
 
 /** Formats a list such as "never 8 10-24". Three or more consecutive jobs become a range. */
-function listed(word: string, times: readonly number[], isMeant: (run: number) => boolean) {
-  const jobs = times.flatMap((run, place) => (isMeant(run) ? [place + 1] : []));
+function formatJobList(word: string, times: readonly number[], matches: (run: number) => boolean) {
+  const jobs = times.flatMap((run, index) => (matches(run) ? [index + 1] : []));
   const words: string[] = [];
   for (let from = 0; from < jobs.length;) {
     let upTo = from;

@@ -3,35 +3,38 @@
  * reordered or duplicated, a node crashes and may restart, or the network partitions for a while.
  */
 import type { Choices } from '../../../base/choices.ts';
-import { between } from '../../../base/integers.ts';
-import { keyedLuck } from '../../../base/luck.ts';
+import { uniformBetween } from '../../../base/integers.ts';
+import { keyedRng } from '../../../base/rng.ts';
 import { ms } from '../../../base/time.ts';
 import type { Intervention } from '../../../kernel/interventions.ts';
 import { at, type ScriptedFault } from '../../../kernel/script.ts';
 import { crash, heal, partition, restart } from '../../../network/faults.ts';
 import type { Network } from '../../../network/rules.ts';
 import type { RingOptions } from '../index.ts';
-import { exactly, type Change, type More } from './outcome.ts';
+import { exactly, type Change, type WorldOptions } from './outcome.ts';
 
 export interface RandomRun {
   readonly change: Change;
   readonly options: Partial<RingOptions>;
-  readonly worldOptions: More;
+  readonly worldOptions: WorldOptions;
   /** Nodes that crashed and never restart. */
   readonly dead: readonly string[];
   readonly description: string;
 }
 
 export function randomRun(seed: number): RandomRun {
-  const choices = keyedLuck(seed);
-  const draw = drawing(choices);
+  const choices = keyedRng(seed);
+  const draw = createSampler(choices);
   const change = draw.one('change', ['3 to 4', '4 to 3'] as const);
   const isReplicated = draw.number('record', 2) === 0;
   const ordered = draw.number('links', 2) === 0;
   const repairs = isReplicated ? { deputies: ['Deputy'], record: ['R1', 'R2', 'R3'] } : {};
   const nodes = isReplicated ? ['Master', 'Deputy', 'R1', 'R2', 'R3'] : [];
   const faults = Array.from({ length: 1 + draw.number('faults', 2) }, (_, n) =>
-    faultOf(drawing(keyedLuck(seed * 10 + n + 1)), { mortal: [...'ABCD', ...nodes], ordered }),
+    pickFault(createSampler(keyedRng(seed * 10 + n + 1)), {
+      mortal: [...'ABCD', ...nodes],
+      ordered,
+    }),
   );
   const network: Network = {
     links: ordered ? 'ordered' : 'unordered',
@@ -59,33 +62,33 @@ export function randomRun(seed: number): RandomRun {
   };
 }
 
-interface Drawn {
+interface RandomFault {
   readonly description: string;
   readonly script?: readonly ScriptedFault[];
   readonly interventions?: readonly Intervention[];
   readonly dead?: readonly string[];
 }
 
-type Draw = ReturnType<typeof drawing>;
+type Sampler = ReturnType<typeof createSampler>;
 
-function drawing(choices: Choices) {
+function createSampler(choices: Choices) {
   const number = (what: string, below: number) =>
-    between({ low: 0, high: below - 1 }, choices.u32('fault', what, 0));
+    uniformBetween({ low: 0, high: below - 1 }, choices.u32('fault', what, 0));
   return {
     number,
     one: <T>(what: string, of: readonly T[]): T => of[number(what, of.length)]!,
   };
 }
 
-function faultOf(
-  draw: Draw,
+function pickFault(
+  draw: Sampler,
   { mortal, ordered }: { readonly mortal: readonly string[]; readonly ordered: boolean },
-): Drawn {
+): RandomFault {
   const when = 350 + draw.number('when', 2500);
   const node = draw.one('node', mortal);
   switch (draw.one('kind', ['message', 'message', 'death', 'outage', 'wall', 'wall'] as const)) {
     case 'message':
-      return messageFault(draw, ordered);
+      return pickMessageFault(draw, ordered);
     case 'death':
       return {
         description: `${node} crashes at ${when}`,
@@ -93,33 +96,33 @@ function faultOf(
         script: [at(ms(when), crash(node))],
       };
     case 'outage': {
-      const back = when + 1 + draw.number('back', 3000);
+      const restartsAt = when + 1 + draw.number('back', 3000);
       return {
-        description: `${node} is down from ${when} to ${back}`,
-        script: [at(ms(when), crash(node)), at(ms(back), restart(node))],
+        description: `${node} is down from ${when} to ${restartsAt}`,
+        script: [at(ms(when), crash(node)), at(ms(restartsAt), restart(node))],
       };
     }
     default: {
       const all = mortal.includes('Master') ? mortal : [...mortal, 'Master', 'Record'];
       const some = all.filter((one) => draw.number(`side of ${one}`, 2) === 0);
       const others = all.filter((one) => !some.includes(one));
-      const falls = when + 1 + draw.number('falls', 4000);
+      const healsAt = when + 1 + draw.number('falls', 4000);
       return {
-        description: `a partition from ${when} to ${falls}: ${some.join(' ')} | ${others.join(' ')}`,
-        script: [at(ms(when), partition(some, others)), at(ms(falls), heal())],
+        description: `a partition from ${when} to ${healsAt}: ${some.join(' ')} | ${others.join(' ')}`,
+        script: [at(ms(when), partition(some, others)), at(ms(healsAt), heal())],
       };
     }
   }
 }
 
 /** Picks a fault for a SYNC (including health checks) or a result message. */
-function messageFault(draw: Draw, ordered: boolean): Drawn {
+function pickMessageFault(draw: Sampler, ordered: boolean): RandomFault {
   const member = draw.one('member', [...'ABCD']);
   const isReport = draw.number('report', 4) === 0;
-  const isAnswer = draw.number('answer', 2) === 0;
-  const type = isReport ? (isAnswer ? 'ClientReply' : 'ClientRequest') : 'SYNC';
+  const isReply = draw.number('answer', 2) === 0;
+  const type = isReport ? (isReply ? 'ClientReply' : 'ClientRequest') : 'SYNC';
   const other = isReport ? 'Record' : 'Master';
-  const [from, to] = isAnswer === isReport ? [other, member] : [member, other];
+  const [from, to] = isReply === isReport ? [other, member] : [member, other];
   const name = { from, to, type, n: draw.number('n', 16), copy: 0 };
   const words = `${type} ${name.n} from ${from} to ${to}`;
   const by = draw.number('by', 3000);

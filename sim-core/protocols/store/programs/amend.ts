@@ -6,7 +6,7 @@ import type { Micros } from '../../../base/time.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreResult } from '../messages.ts';
-import { invoke, isOk } from './asking.ts';
+import { invoke, isOk } from './calls.ts';
 
 export interface Amendment {
   readonly alias: string;
@@ -30,7 +30,7 @@ export function amend({ alias, from, to, start, think }: Amendment): Part {
     timers: { start: { low: 0, high: start }, think: { low: 0, high: think } },
     states: {
       resting: waits('start', 'reading'),
-      reading: asks(get, { if: isOk, learns: saw, go: 'thinking' }, 'reading'),
+      reading: asks(get, { if: isOk, learns: storeValue, go: 'thinking' }, 'reading'),
       thinking: waits('think', 'writing'),
       writing: asks(write, { if: isOk, go: 'done' }, 'writing'),
       done: {},
@@ -38,6 +38,6 @@ export function amend({ alias, from, to, start, think }: Amendment): Part {
   });
 }
 
-function saw(_memory: Memory, { content }: StoreResult): Partial<Memory> {
+function storeValue(_memory: Memory, { content }: StoreResult): Partial<Memory> {
   return { seen: content ?? '' };
 }

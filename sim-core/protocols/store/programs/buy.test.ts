@@ -1,21 +1,21 @@
 /** Tests that the time of a buyer's decision does not depend on how it polls. */
 import { expect, it } from 'vitest';
 import { ms } from '../../../base/time.ts';
-import { runBuilt } from '../../../run/run.ts';
+import { runCluster } from '../../../run/run.ts';
 import { storeClient, storeServer } from '../index.ts';
-import { buy, type BuyingHow } from './buy.ts';
+import { buy, type BuyStrategy } from './buy.ts';
 
 it('decides at the same time however often it polls', () => {
-  const moments = [1, 2, 3, 4, 5].map((seed) => decides(seed, 'as last seen', 50));
+  const moments = [1, 2, 3, 4, 5].map((seed) => getDecisionTime(seed, 'as last seen', 50));
   expect(new Set(moments).size).toBe(5);
-  for (const [place, moment] of moments.entries()) {
-    expect(decides(place + 1, 'as last seen', 10)).toBe(moment);
-    expect(decides(place + 1, 'after another look', 50)).toBe(moment);
-    expect(decides(place + 1, 'compare_and_swap', 50)).toBe(moment);
+  for (const [index, moment] of moments.entries()) {
+    expect(getDecisionTime(index + 1, 'as last seen', 10)).toBe(moment);
+    expect(getDecisionTime(index + 1, 'after another look', 50)).toBe(moment);
+    expect(getDecisionTime(index + 1, 'compare_and_swap', 50)).toBe(moment);
   }
 });
 
-function decides(seed: number, how: BuyingHow, poll: number): number {
+function getDecisionTime(seed: number, how: BuyStrategy, poll: number): number {
   const program = buy({ alias: 'offer', how, poll: ms(poll), decide: ms(200) });
   const nodes = [storeClient('A', 'server', [program]), storeServer('server', { offer: '501' })];
   const built = {
@@ -29,6 +29,6 @@ function decides(seed: number, how: BuyingHow, poll: number): number {
   const event = ({ kind, type, at }: { kind: string; type: string; at: number }) => {
     if (kind === 'timerFired' && type === 'decide') moment = at;
   };
-  runBuilt(built, spec, { recorder: { event } });
+  runCluster(built, spec, { recorder: { event } });
   return moment;
 }

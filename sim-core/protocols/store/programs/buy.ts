@@ -3,26 +3,26 @@ import type { Micros } from '../../../base/time.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
-import { invoke, isOk } from './asking.ts';
+import { invoke, isOk } from './calls.ts';
 
 export interface Purchase {
   readonly alias: string;
-  readonly how: BuyingHow;
+  readonly how: BuyStrategy;
   /** Delay between a reply and the next poll. */
   readonly poll: Micros;
   /** Maximum time from the start to the decision to buy, independent of polling. */
   readonly decide: Micros;
 }
 
-export type BuyingHow = 'as last seen' | 'after another look' | 'compare_and_swap';
+export type BuyStrategy = 'as last seen' | 'after another look' | 'compare_and_swap';
 
 type Memory = { readonly price: string; readonly decided: boolean };
 
 export function buy({ alias, how, poll, decide }: Purchase): Part {
-  const look = () => invoke({ type: 'get', alias });
-  const take = ({ price }: Memory) => invoke(requestOf(price));
+  const read = () => invoke({ type: 'get', alias });
+  const order = ({ price }: Memory) => invoke(createRequest(price));
 
-  function requestOf(price: string): StoreRequest {
+  function createRequest(price: string): StoreRequest {
     const content = `sold at ${price}`;
     if (how !== 'compare_and_swap') return { type: 'update', alias, content };
     return { type: 'compare_and_swap', alias, content, comparand: price };
@@ -35,20 +35,20 @@ export function buy({ alias, how, poll, decide }: Purchase): Part {
     begins: 'looking',
     timers: { poll: { low: poll, high: poll }, decide: { low: 0, high: decide } },
     runs: ['decide'],
-    always: { decide: { learns: decides } },
+    always: { decide: { learns: markDecided } },
     states: {
       looking: asks(
-        look,
-        { if: hasDecided, learns: saw, go: decided },
-        { if: isOk, learns: saw, go: 'watching' },
+        read,
+        { if: hasDecided, learns: storePrice, go: decided },
+        { if: isOk, learns: storePrice, go: 'watching' },
         'looking',
       ),
       watching: { waits: { poll: 'looking' }, on: { decide: decided } },
-      checking: asks(look, { if: isOk, learns: saw, go: 'buying' }, 'checking'),
+      checking: asks(read, { if: isOk, learns: storePrice, go: 'buying' }, 'checking'),
       buying: asks(
-        take,
+        order,
         { if: isOk, go: 'done' },
-        { if: hasChanged, learns: saw, go: 'buying' }, // Retry at the returned price.
+        { if: hasChanged, learns: storePrice, go: 'buying' }, // Retry at the returned price.
         'buying',
       ),
       done: {},
@@ -57,7 +57,7 @@ export function buy({ alias, how, poll, decide }: Purchase): Part {
 }
 
 /** Records a decision made while a read is in flight. The purchase waits for that reply. */
-function decides(): Partial<Memory> {
+function markDecided(): Partial<Memory> {
   return { decided: true };
 }
 
@@ -65,7 +65,7 @@ function hasDecided(memory: Memory, result: StoreResult): boolean {
   return memory.decided && isOk(memory, result);
 }
 
-function saw(_memory: Memory, { content }: StoreResult): Partial<Memory> {
+function storePrice(_memory: Memory, { content }: StoreResult): Partial<Memory> {
   return { price: content ?? '' };
 }
 

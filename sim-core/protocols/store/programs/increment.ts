@@ -5,7 +5,7 @@ import type { Part } from '../../../kernel/part.ts';
 import { acquire, release } from '../../locks/index.ts';
 import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
-import { invoke, isOk } from './asking.ts';
+import { invoke, isOk } from './calls.ts';
 
 /** `get_update` is an atomic swap. It only reveals a lost update and does not prevent it. */
 export type Increment = 'update' | 'get_update' | 'compare_and_swap';
@@ -18,16 +18,16 @@ type Memory = {
 /** @param mutex an optional process-local lock to hold while reading and writing */
 export function increment(alias: string, how: Increment, think: Micros, mutex?: string): Part {
   const get = () => invoke({ type: 'get', alias });
-  const write = ({ seen }: Memory) => invoke(requestOf(seen ?? '0'));
+  const write = ({ seen }: Memory) => invoke(createRequest(seen ?? '0'));
 
-  function requestOf(seen: string): StoreRequest {
+  function createRequest(seen: string): StoreRequest {
     const content = String(Number(seen) + 1);
     if (how === 'compare_and_swap') return { type: how, alias, content, comparand: seen };
     return { type: how, alias, content };
   }
 
   /** `get_update` returns the old value. If it differs from the one read, an update was lost. */
-  function compared({ seen }: Memory, { content }: StoreResult): readonly Fact[] {
+  function detectLostUpdate({ seen }: Memory, { content }: StoreResult): readonly Fact[] {
     const other = how === 'get_update' && content !== seen;
     return other ? [{ fact: 'noticed', about: alias, value: content }] : [];
   }
@@ -46,11 +46,11 @@ export function increment(alias: string, how: Increment, think: Micros, mutex?: 
     states: {
       thinking: waits('think', guarded ? 'locking' : 'reading'),
       ...locking,
-      reading: asks(get, { if: isOk, learns: saw, go: 'writing' }, failed),
+      reading: asks(get, { if: isOk, learns: storeValue, go: 'writing' }, failed),
       writing: asks(
         write,
-        { if: isOk, states: compared, go: done },
-        { if: isUnmatched, learns: saw, go: 'writing' }, // Retry with the returned value.
+        { if: isOk, states: detectLostUpdate, go: done },
+        { if: isUnmatched, learns: storeValue, go: 'writing' }, // Retry with the returned value.
         failed,
       ),
       done: {},
@@ -59,7 +59,7 @@ export function increment(alias: string, how: Increment, think: Micros, mutex?: 
   });
 }
 
-function saw(_memory: Memory, { content }: StoreResult): Partial<Memory> {
+function storeValue(_memory: Memory, { content }: StoreResult): Partial<Memory> {
   return { seen: content };
 }
 

@@ -13,9 +13,9 @@ import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits, type Path } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
-import { invoke, isOk, isUnknown } from './asking.ts';
+import { invoke, isOk, isUnknown } from './calls.ts';
 
-export interface Locking {
+export interface LockOptions {
   /** Key of the lock entry. */
   readonly alias: string;
   /** Prefix of the stored value. The turn number is appended, so every value is unique. */
@@ -32,7 +32,7 @@ export interface Locking {
 }
 
 /** Durations before requesting the lock, while holding it, and before a retry. */
-export type LockPace = Readonly<Record<'rest' | 'work' | 'again', Range>>;
+export type LockTiming = Readonly<Record<'rest' | 'work' | 'again', Range>>;
 
 type Memory = {
   /** The current turn, from 1. `refused` counts the rejections in this turn. */
@@ -40,41 +40,41 @@ type Memory = {
   readonly refused: number;
 };
 
-export function lock(locking: Locking, pace: LockPace): Part {
+export function lock(locking: LockOptions, timing: LockTiming): Part {
   const { alias, turns, tries, expires } = locking;
-  const tokenOf = ({ turn }: Memory) => `${locking.token}${turn}`;
-  const says = (fact: 'wants' | 'holds' | 'releases') => (): Fact => {
+  const getToken = ({ turn }: Memory) => `${locking.token}${turn}`;
+  const lockFact = (fact: 'wants' | 'holds' | 'releases') => (): Fact => {
     return { fact, resource: alias, mode: 'exclusive' };
   };
 
   function put(memory: Memory) {
-    const content = tokenOf(memory);
+    const content = getToken(memory);
     return invoke({ type: 'put', alias, content, ...(expires ? { expires } : {}) });
   }
 
   function remove(memory: Memory) {
     const plain: StoreRequest = { type: 'remove', alias };
     if (locking.release === 'remove') return invoke(plain);
-    return invoke({ type: 'remove_if', alias, comparand: tokenOf(memory) });
+    return invoke({ type: 'remove_if', alias, comparand: getToken(memory) });
   }
 
   const get = () => invoke({ type: 'get', alias });
-  const has: Path<Memory, StoreResult> = { states: says('holds'), go: 'working' };
-  const isMine = (memory: Memory, { content }: StoreResult) => content === tokenOf(memory);
-  const mayAskAgain = ({ refused }: Memory) => refused + 1 < tries;
-  const refused = [{ if: mayAskAgain, learns: countsRefusal, go: 'waiting' }, 'gaveUp'];
-  const silence = { if: isUnknown, go: locking.onSilence === 'look' ? 'looking' : 'taking' };
+  const has: Path<Memory, StoreResult> = { states: lockFact('holds'), go: 'working' };
+  const isMine = (memory: Memory, { content }: StoreResult) => content === getToken(memory);
+  const canRetry = ({ refused }: Memory) => refused + 1 < tries;
+  const refused = [{ if: canRetry, learns: countRejection, go: 'waiting' }, 'gaveUp'];
+  const onTimeout = { if: isUnknown, go: locking.onSilence === 'look' ? 'looking' : 'taking' };
 
   return programPart<Memory, StoreResult>({
     memory: { turn: 1, refused: 0 },
     begins: 'resting',
-    timers: pace,
+    timers: timing,
     states: {
-      resting: { waits: { rest: { states: says('wants'), go: 'taking' } } },
-      taking: asks(put, { ...has, if: isOk }, silence, ...refused),
-      looking: asks(get, { ...has, if: isMine }, silence, { if: isOk, go: 'waiting' }, 'taking'),
+      resting: { waits: { rest: { states: lockFact('wants'), go: 'taking' } } },
+      taking: asks(put, { ...has, if: isOk }, onTimeout, ...refused),
+      looking: asks(get, { ...has, if: isMine }, onTimeout, { if: isOk, go: 'waiting' }, 'taking'),
       waiting: waits('again', 'taking'),
-      working: { waits: { work: { states: says('releases'), go: 'releasing' } } },
+      working: { waits: { work: { states: lockFact('releases'), go: 'releasing' } } },
       releasing: asks(
         remove,
         { if: isUnknown, go: 'releasing' },
@@ -87,7 +87,7 @@ export function lock(locking: Locking, pace: LockPace): Part {
   });
 }
 
-function countsRefusal({ refused }: Memory): Partial<Memory> {
+function countRejection({ refused }: Memory): Partial<Memory> {
   return { refused: refused + 1 };
 }
 

@@ -7,7 +7,7 @@ import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
-import { invoke, isOk, isUnknown } from './asking.ts';
+import { invoke, isOk, isUnknown } from './calls.ts';
 
 export interface LookAndTake {
   readonly alias: string;

@@ -6,10 +6,10 @@ import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
-import { invoke, isOk, isUnknown } from './asking.ts';
+import { invoke, isOk, isUnknown } from './calls.ts';
 
 /** Splits a mailbox's content into letters. An empty or missing mailbox has none. */
-export function lettersIn(content: string | null): readonly string[] {
+export function parseLetters(content: string | null): readonly string[] {
   return content === null || content === '' ? [] : content.split(', ');
 }
 
@@ -20,13 +20,13 @@ type Memory = {
 
 /** Appends a letter despite concurrent changes, by retrying rejected swaps. */
 export function post(alias: string, letter: string, start: Micros): Part {
-  const look = () => invoke({ type: 'get', alias });
+  const get = () => invoke({ type: 'get', alias });
   const add = ({ seen }: Memory) => {
     if (seen === null) return invoke({ type: 'put', alias, content: letter });
-    const content = [...lettersIn(seen), letter].join(', ');
+    const content = [...parseLetters(seen), letter].join(', ');
     return invoke({ type: 'compare_and_swap', alias, content, comparand: seen });
   };
-  const isIn = (_: Memory, { content }: StoreResult) => lettersIn(content).includes(letter);
+  const hasLetter = (_: Memory, { content }: StoreResult) => parseLetters(content).includes(letter);
   const posted = (): Fact => ({ fact: 'believes', about: alias, value: letter });
 
   return programPart<Memory, StoreResult>({
@@ -37,10 +37,10 @@ export function post(alias: string, letter: string, start: Micros): Part {
       writing: waits('start', 'looking'),
       // After a timeout the letter may already be in the box.
       looking: asks(
-        look,
-        { if: isIn, states: posted, go: 'posted' },
+        get,
+        { if: hasLetter, states: posted, go: 'posted' },
         { if: isUnknown, go: 'looking' },
-        { learns: sees, go: 'adding' },
+        { learns: storeContent, go: 'adding' },
       ),
       adding: asks(add, { if: isOk, states: posted, go: 'posted' }, 'looking'),
       posted: {},
@@ -49,19 +49,19 @@ export function post(alias: string, letter: string, start: Micros): Part {
 }
 
 /** The calls that empty the box: one call, or two with time for reading in between. */
-export type Emptying = 'get_update' | 'get_remove' | 'get, update' | 'get, remove_if';
+export type EmptyStrategy = 'get_update' | 'get_remove' | 'get, update' | 'get, remove_if';
 
 export function empty(
   alias: string,
-  how: Emptying,
+  how: EmptyStrategy,
   { start, read }: { readonly start: Micros; readonly read: Micros },
 ): Part {
-  const [first, second] = callsOf(alias, how);
+  const [first, second] = getRequests(alias, how);
   const take = () => invoke(first);
   const clear = ({ seen }: Memory) => invoke(second?.(seen ?? '') ?? first);
   const isDone = () => second === null;
   // The box may already have been emptied by a call whose reply was lost.
-  const isThere = (_: unknown, { error }: StoreResult) => error !== 'unmatched_content';
+  const isEmptied = (_: unknown, { error }: StoreResult) => error !== 'unmatched_content';
 
   return programPart<Memory, StoreResult>({
     memory: { seen: null },
@@ -72,15 +72,15 @@ export function empty(
       looking: asks(
         take,
         { if: isUnknown, go: 'looking' },
-        { if: isDone, learns: sees, go: 'done' },
-        { if: isOk, learns: sees, go: 'reading' },
+        { if: isDone, learns: storeContent, go: 'done' },
+        { if: isOk, learns: storeContent, go: 'reading' },
         'done',
       ),
       reading: waits('read', 'clearing'),
       clearing: asks(
         clear,
         { if: isUnknown, go: 'clearing' },
-        { if: isThere, go: 'done' },
+        { if: isEmptied, go: 'done' },
         'looking',
       ),
       done: {},
@@ -88,11 +88,14 @@ export function empty(
   });
 }
 
-type Second = (seen: string) => StoreRequest;
+type SecondRequest = (seen: string) => StoreRequest;
 
-function callsOf(alias: string, how: Emptying): readonly [StoreRequest, Second | null] {
-  const clear: Second = () => ({ type: 'update', alias, content: '' });
-  const clearIf: Second = (seen) => ({ type: 'remove_if', alias, comparand: seen });
+function getRequests(
+  alias: string,
+  how: EmptyStrategy,
+): readonly [StoreRequest, SecondRequest | null] {
+  const clear: SecondRequest = () => ({ type: 'update', alias, content: '' });
+  const clearIf: SecondRequest = (seen) => ({ type: 'remove_if', alias, comparand: seen });
   switch (how) {
     case 'get_update':
       return [{ type: 'get_update', alias, content: '' }, null];
@@ -105,6 +108,6 @@ function callsOf(alias: string, how: Emptying): readonly [StoreRequest, Second |
   }
 }
 
-function sees(_memory: Memory, { content }: StoreResult): Partial<Memory> {
+function storeContent(_memory: Memory, { content }: StoreResult): Partial<Memory> {
   return { seen: content };
 }

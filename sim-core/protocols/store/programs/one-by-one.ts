@@ -4,14 +4,14 @@ import type { PartCall } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreResult } from '../messages.ts';
-import { isUnknown } from './asking.ts';
+import { isUnknown } from './calls.ts';
 
 type Memory = {
   /** Number of completed calls. */
   readonly made: number;
 };
 
-export interface Manner {
+export interface SequenceOptions {
   /** Maximum delay before the program starts. */
   readonly think: Micros;
   /** Reaction to a timeout: make the next call, or retry this one. */
@@ -19,14 +19,14 @@ export interface Manner {
 }
 
 /** @param calls at least one call, each of which returns a `result` */
-export function oneByOne(calls: readonly PartCall[], { think, onSilence }: Manner): Part {
+export function oneByOne(calls: readonly PartCall[], { think, onSilence }: SequenceOptions): Part {
   const next = ({ made }: Memory) => calls[made]!;
   const isLast = ({ made }: Memory) => made + 1 === calls.length;
   const calling = asks<Memory, StoreResult>(
     next,
     ...(onSilence === 'call again' ? [{ if: isUnknown, go: 'calling' }] : []),
     { if: isLast, go: 'done' },
-    { learns: goesOn, go: 'calling' },
+    { learns: countCall, go: 'calling' },
   );
 
   return programPart<Memory, StoreResult>({
@@ -41,6 +41,6 @@ export function oneByOne(calls: readonly PartCall[], { think, onSilence }: Manne
   });
 }
 
-function goesOn({ made }: Memory): Partial<Memory> {
+function countCall({ made }: Memory): Partial<Memory> {
   return { made: made + 1 };
 }

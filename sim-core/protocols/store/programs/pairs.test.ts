@@ -1,7 +1,7 @@
 /** Tests each pair protocol in every interleaving of the reader's and writer's calls. */
 import { describe, expect, it } from 'vitest';
 import * as pairs from './pairs.ts';
-import type { Pair, PairWay } from './pairs.ts';
+import type { Pair, PairProtocol } from './pairs.ts';
 
 const ROUNDS = ['roadster', 'racer', 'cruiser'];
 
@@ -13,8 +13,8 @@ describe('over all interleavings of the calls', () => {
     ['a version before and after', pairs.versionBeforeAndAfter, { torn: 0 }],
     ['aliases and a pointer', pairs.aliasesThenPointer, { orders: 20, torn: 0, doubted: 0 }],
     ['one entry', pairs.oneEntry, { orders: 2, torn: 0, doubted: 0 }],
-  ])('%s has the expected number of torn pairs', (_, way, found) => {
-    expect(everyOrder(way, 1)).toMatchObject(found);
+  ])('%s has the expected number of torn pairs', (_, protocol, counts) => {
+    expect(countInterleavings(protocol, 1)).toMatchObject(counts);
   });
 
   it.each([
@@ -22,39 +22,39 @@ describe('over all interleavings of the calls', () => {
     ['a version before and after', pairs.versionBeforeAndAfter],
     ['aliases and a pointer', pairs.aliasesThenPointer],
     ['one entry', pairs.oneEntry],
-  ])('%s tears no pair in three rounds', (_, way) => {
-    const found = everyOrder(way, 3);
-    expect(found.torn).toBe(0);
-    expect(found.orders).toBeGreaterThan(found.doubted);
+  ])('%s tears no pair in three rounds', (_, protocol) => {
+    const counts = countInterleavings(protocol, 3);
+    expect(counts.torn).toBe(0);
+    expect(counts.orders).toBeGreaterThan(counts.doubted);
   });
 });
 
-interface Found {
+interface Counts {
   orders: number;
   torn: number;
   doubted: number;
 }
 
 /** Enumerates the interleavings of one writer and one single-pass reader on a plain map. */
-function everyOrder(way: PairWay, rounds: number): Found {
-  const writes = ROUNDS.slice(0, rounds).flatMap((content, n) => way.writes(content, n + 1));
-  const found: Found = { orders: 0, torn: 0, doubted: 0 };
-  go({ ...way.contents('tourer') }, 0, []);
-  return found;
+function countInterleavings(protocol: PairProtocol, rounds: number): Counts {
+  const writes = ROUNDS.slice(0, rounds).flatMap((content, n) => protocol.writes(content, n + 1));
+  const counts: Counts = { orders: 0, torn: 0, doubted: 0 };
+  go({ ...protocol.contents('tourer') }, 0, []);
+  return counts;
 
   function go(entries: Record<string, string>, written: number, seen: readonly string[]): void {
-    const alias = way.reads.next(seen);
+    const alias = protocol.reads.next(seen);
     const write = writes[written];
     if (alias !== null) go(entries, written, [...seen, entries[alias] ?? '']);
     if (write && 'content' in write) {
       go({ ...entries, [write.alias]: write.content }, written + 1, seen);
     }
-    if (alias === null && !write) count(way.reads.pair(seen));
+    if (alias === null && !write) count(protocol.reads.pair(seen));
   }
 
   function count(pair: Pair | null): void {
-    found.orders++;
-    if (pair === null) found.doubted++;
-    else if (pair[0] !== pair[1]) found.torn++;
+    counts.orders++;
+    if (pair === null) counts.doubted++;
+    else if (pair[0] !== pair[1]) counts.torn++;
   }
 }

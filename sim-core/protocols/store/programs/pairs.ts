@@ -7,17 +7,17 @@ import type { StoreRequest } from '../messages.ts';
 
 export type Pair = readonly [car: string, motorbike: string];
 
-export interface PairWay {
+export interface PairProtocol {
   /** Initial entries. Both halves are `first`. */
   contents(first: string): Readonly<Record<string, string>>;
   /** The requests of round `n` (from 1), which set both halves to `content`. */
   writes(content: string, n: number): readonly StoreRequest[];
-  readonly reads: Reading;
+  readonly reads: ReaderRules;
   /** True if the writer notifies the reader at the end of a round. */
   readonly told?: boolean;
 }
 
-interface Reading {
+interface ReaderRules {
   /** Returns the next alias to read given the values so far, or null when done. */
   next(seen: readonly string[]): string | null;
   /** Returns the pair in the values read, or null if the reader must start again. */
@@ -30,7 +30,7 @@ const twoUpdates = (content: string): readonly StoreRequest[] => [
 ];
 
 /** Reads both halves and accepts them unchecked. */
-export const naive: PairWay = {
+export const naive: PairProtocol = {
   contents: (first) => ({ car: first, motorbike: first }),
   writes: twoUpdates,
   reads: {
@@ -40,7 +40,7 @@ export const naive: PairWay = {
 };
 
 /** "Client B may try again later." The reader must be able to recognise a valid pair. */
-export const untilTheyMatch: PairWay = {
+export const untilTheyMatch: PairProtocol = {
   ...naive,
   reads: {
     ...naive.reads,
@@ -49,7 +49,7 @@ export const untilTheyMatch: PairWay = {
 };
 
 /** Plausible but wrong. The version is unchanged during a round as well as between rounds. */
-export const versionLast: PairWay = {
+export const versionLast: PairProtocol = {
   contents: (first) => ({ ...naive.contents(first), version: '0' }),
   writes: (content, n) => [
     ...twoUpdates(content),
@@ -63,7 +63,7 @@ export const versionLast: PairWay = {
 };
 
 /** The version is odd during a write, as in the Linux kernel's sequence lock. */
-export const versionBeforeAndAfter: PairWay = {
+export const versionBeforeAndAfter: PairProtocol = {
   contents: versionLast.contents,
   writes: (content, n) => [
     { type: 'update', alias: 'version', content: String(2 * n - 1) },
@@ -77,7 +77,7 @@ export const versionBeforeAndAfter: PairWay = {
 };
 
 /** Pairs are immutable, and one entry points to the newest. */
-export const aliasesThenPointer: PairWay = {
+export const aliasesThenPointer: PairProtocol = {
   contents: (first) => ({ 'car 0': first, 'motorbike 0': first, newest: '0' }),
   writes: (content, n) => [
     { type: 'put', alias: `car ${n}`, content },
@@ -94,7 +94,7 @@ export const aliasesThenPointer: PairWay = {
 };
 
 /** "If you always need to update several entries, why have several entries?" */
-export const oneEntry: PairWay = {
+export const oneEntry: PairProtocol = {
   contents: (first) => ({ vehicles: `${first}, ${first}` }),
   writes: (content) => [{ type: 'update', alias: 'vehicles', content: `${content}, ${content}` }],
   reads: {
@@ -107,7 +107,7 @@ export const oneEntry: PairWay = {
 };
 
 /** "Shouldn't client B query the entry only once it knows they have been updated?" */
-export const onceToldSo: PairWay = { ...naive, told: true };
+export const afterNotification: PairProtocol = { ...naive, told: true };
 
 function inOrder(...aliases: readonly string[]) {
   return (seen: readonly string[]): string | null => aliases[seen.length] ?? null;

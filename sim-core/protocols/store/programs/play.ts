@@ -34,11 +34,11 @@ export function play({ alias, afterConflict, think, show }: Player): Part {
   const close = () => ask({ type: 'close_stream' });
   const seek = ({ shown }: Memory) => ask({ type: 'set_stream_offset', offset: shown.length });
 
-  const thatIsIt = (memory: Memory, { content }: StreamResult): Fact => {
+  const filmComplete = (memory: Memory, { content }: StreamResult): Fact => {
     return { fact: 'believes', about: alias, value: memory.shown + (content ?? '') };
   };
   const isGone = (): Fact => ({ fact: 'noticed', about: alias, value: null });
-  const goesOn = afterConflict === 'goes on where it was';
+  const resumes = afterConflict === 'goes on where it was';
 
   return programPart<Memory, StreamResult>({
     memory: { shown: '' },
@@ -49,14 +49,14 @@ export function play({ alias, afterConflict, think, show }: Player): Part {
       opening: asks(open, { if: isOk, go: 'reading' }, 'done'),
       reading: asks(
         get,
-        { if: isAtEnd, states: thatIsIt, learns: add, go: 'closing' },
+        { if: isAtEnd, states: filmComplete, learns: add, go: 'closing' },
         { if: isOk, learns: add, go: 'showing' },
         { if: isUnknown, go: 'reading' },
         { states: isGone, go: afterConflict === 'stops' ? 'closing' : 'closingForAnother' },
       ),
       showing: waits('show', 'reading'),
       closing: asks(close, 'done'),
-      closingForAnother: asks(close, goesOn ? 'reopening' : { learns: forget, go: 'opening' }),
+      closingForAnother: asks(close, resumes ? 'reopening' : { learns: forget, go: 'opening' }),
       reopening: asks(open, { if: isOk, go: 'seeking' }, 'done'),
       seeking: asks(seek, { if: isOk, go: 'reading' }, 'closing'),
       done: {},

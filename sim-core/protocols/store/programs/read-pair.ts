@@ -5,11 +5,11 @@ import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreResult } from '../messages.ts';
-import { invoke } from './asking.ts';
-import { backingOff, inVain, type Patience } from './backing-off.ts';
-import type { PairWay } from './pairs.ts';
+import { invoke } from './calls.ts';
+import { backoffTimer, countFailure, type BackoffState } from './backoff.ts';
+import type { PairProtocol } from './pairs.ts';
 
-type Memory = Patience & {
+type Memory = BackoffState & {
   /** Values read in the current attempt. */
   readonly seen: readonly string[];
 };
@@ -17,39 +17,42 @@ type Memory = Patience & {
 /** The `about` field of facts about the pair. */
 export const THE_PAIR = 'car and motorbike';
 
-export interface Times {
+export interface ReaderTiming {
   /** Maximum delay before the program starts, unless it waits for a notification. */
   readonly think: Micros;
   /** Maximum delay before reading again. It backs off after many failed attempts. */
   readonly again: Micros;
 }
 
-export function readPair({ reads, told = false }: PairWay, { think, again }: Times): Part {
+export function readPair(
+  { reads, told = false }: PairProtocol,
+  { think, again }: ReaderTiming,
+): Part {
   const get = ({ seen }: Memory): PartCall => {
     return invoke({ type: 'get', alias: reads.next(seen) ?? '' });
   };
   const wantsMore = (memory: Memory, result: StoreResult) =>
-    reads.next(withThis(memory, result)) !== null;
+    reads.next(withResult(memory, result)) !== null;
   const trusts = (memory: Memory, result: StoreResult) =>
-    reads.pair(withThis(memory, result)) !== null;
+    reads.pair(withResult(memory, result)) !== null;
   const believes = (memory: Memory, result: StoreResult): Fact => {
-    return { fact: 'believes', about: THE_PAIR, value: reads.pair(withThis(memory, result)) };
+    return { fact: 'believes', about: THE_PAIR, value: reads.pair(withResult(memory, result)) };
   };
 
   return programPart<Memory, StoreResult | { readonly type: 'updated' }>({
     memory: { seen: [] },
     begins: told ? 'listening' : 'thinking',
-    timers: { think: { low: 0, high: think }, again: backingOff(again) },
+    timers: { think: { low: 0, high: think }, again: backoffTimer(again) },
     states: {
       listening: { on: { updated: 'reading' } },
       thinking: waits('think', 'reading'),
       reading: asks(
         get,
         // A failed read is not the same as an empty value, so the program starts again.
-        { if: hasNothing, learns: forgets, go: 'waiting' },
-        { if: wantsMore, learns: sees, go: 'reading' },
-        { if: trusts, states: believes, learns: sees, go: 'done' },
-        { states: doubts, learns: forgets, go: 'waiting' },
+        { if: hasFailed, learns: discardValues, go: 'waiting' },
+        { if: wantsMore, learns: storeValue, go: 'reading' },
+        { if: trusts, states: believes, learns: storeValue, go: 'done' },
+        { states: mismatchNoticed, learns: discardValues, go: 'waiting' },
       ),
       waiting: waits('again', 'reading'),
       done: {},
@@ -57,22 +60,22 @@ export function readPair({ reads, told = false }: PairWay, { think, again }: Tim
   });
 }
 
-function hasNothing(_memory: Memory, { outcome }: StoreResult): boolean {
+function hasFailed(_memory: Memory, { outcome }: StoreResult): boolean {
   return outcome !== 'ok';
 }
 
-function withThis({ seen }: Memory, { content }: StoreResult): readonly string[] {
+function withResult({ seen }: Memory, { content }: StoreResult): readonly string[] {
   return [...seen, content ?? ''];
 }
 
-function sees(memory: Memory, result: StoreResult): Partial<Memory> {
-  return { seen: withThis(memory, result) };
+function storeValue(memory: Memory, result: StoreResult): Partial<Memory> {
+  return { seen: withResult(memory, result) };
 }
 
-function forgets(memory: Memory): Partial<Memory> {
-  return { seen: [], ...inVain(memory) };
+function discardValues(memory: Memory): Partial<Memory> {
+  return { seen: [], ...countFailure(memory) };
 }
 
-function doubts(memory: Memory, result: StoreResult): Fact {
-  return { fact: 'noticed', about: THE_PAIR, value: withThis(memory, result) };
+function mismatchNoticed(memory: Memory, result: StoreResult): Fact {
+  return { fact: 'noticed', about: THE_PAIR, value: withResult(memory, result) };
 }

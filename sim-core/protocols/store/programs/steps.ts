@@ -11,10 +11,10 @@ import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
-import { invoke } from './asking.ts';
+import { invoke } from './calls.ts';
 
 export interface Step {
-  request(seen: Seen): StoreRequest;
+  request(seen: ReadValues): StoreRequest;
   /** The step repeats until it has this outcome. If omitted, any outcome leads to the next step. */
   readonly until?: 'ok' | 'fail';
   /** Facts to record before the request and after the step succeeds. */
@@ -23,9 +23,9 @@ export interface Step {
 }
 
 /** The value that this client last read for each alias, or '' if there was none. */
-export type Seen = { readonly [alias: string]: string };
+export type ReadValues = { readonly [alias: string]: string };
 
-export interface StepPace {
+export interface StepTiming {
   /** Delays before the first step and before a retry. */
   readonly think: Range;
   readonly again: Range;
@@ -38,7 +38,7 @@ type Memory = {
   readonly taken: number;
   /** Number of failed attempts at the current step. */
   readonly vain: number;
-  readonly seen: Seen;
+  readonly seen: ReadValues;
 };
 
 /**
@@ -47,18 +47,20 @@ type Memory = {
  */
 export function takeSteps(
   steps: readonly Step[],
-  { think, again, tries }: StepPace,
-  ends: (seen: Seen) => readonly Fact[] = () => [],
+  { think, again, tries }: StepTiming,
+  ends: (seen: ReadValues) => readonly Fact[] = () => [],
 ): Part {
   const current = ({ taken }: Memory) => steps[taken];
   const isLast = ({ taken }: Memory) => taken + 1 === steps.length;
-  const isInVain = (memory: Memory, { outcome }: StoreResult) =>
+  const needsRetry = (memory: Memory, { outcome }: StoreResult) =>
     (current(memory)?.until ?? outcome) !== outcome;
   const givesUp = (memory: Memory, result: StoreResult) =>
-    isInVain(memory, result) && memory.vain + 1 >= tries;
+    needsRetry(memory, result) && memory.vain + 1 >= tries;
   const after = (memory: Memory, result: StoreResult): readonly Fact[] => [
-    ...listed(current(memory)?.after),
-    ...(isLast(memory) ? ends(withThis(memory, result)) : listed(steps[memory.taken + 1]?.before)),
+    ...toList(current(memory)?.after),
+    ...(isLast(memory)
+      ? ends(withResult(memory, result))
+      : toList(steps[memory.taken + 1]?.before)),
   ];
 
   return programPart<Memory, StoreResult>({
@@ -66,13 +68,13 @@ export function takeSteps(
     begins: 'thinking',
     timers: { think, again },
     states: {
-      thinking: { waits: { think: { states: () => listed(steps[0]?.before), go: 'stepping' } } },
+      thinking: { waits: { think: { states: () => toList(steps[0]?.before), go: 'stepping' } } },
       stepping: asks(
         (memory) => invoke(current(memory)?.request(memory.seen) ?? { type: 'get', alias: '' }),
         { if: givesUp, go: 'gaveUp' },
-        { if: isInVain, learns: ({ vain }) => ({ vain: vain + 1 }), go: 'waiting' },
-        { if: isLast, states: after, learns: goesOn, go: 'done' },
-        { states: after, learns: goesOn, go: 'stepping' },
+        { if: needsRetry, learns: ({ vain }) => ({ vain: vain + 1 }), go: 'waiting' },
+        { if: isLast, states: after, learns: nextStep, go: 'done' },
+        { states: after, learns: nextStep, go: 'stepping' },
       ),
       waiting: waits('again', 'stepping'),
       done: {},
@@ -80,18 +82,18 @@ export function takeSteps(
     },
   });
 
-  function withThis(memory: Memory, { content }: StoreResult): Seen {
+  function withResult(memory: Memory, { content }: StoreResult): ReadValues {
     const request = current(memory)?.request(memory.seen);
     return request?.type === 'get'
       ? { ...memory.seen, [request.alias]: content ?? '' }
       : memory.seen;
   }
 
-  function goesOn(memory: Memory, result: StoreResult): Partial<Memory> {
-    return { taken: memory.taken + 1, vain: 0, seen: withThis(memory, result) };
+  function nextStep(memory: Memory, result: StoreResult): Partial<Memory> {
+    return { taken: memory.taken + 1, vain: 0, seen: withResult(memory, result) };
   }
 }
 
-function listed(fact: Fact | undefined): readonly Fact[] {
+function toList(fact: Fact | undefined): readonly Fact[] {
   return fact ? [fact] : [];
 }

@@ -6,7 +6,7 @@ import type { Micros } from '../../../base/time.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { programPart, waits, type Target } from '../../program/index.ts';
 import type { StoreResult } from '../messages.ts';
-import { invoke } from './asking.ts';
+import { invoke } from './calls.ts';
 
 export interface Ticker {
   readonly alias: string;
@@ -27,7 +27,7 @@ type Memory = {
   readonly read: string | null;
 };
 
-export function tick({ alias, prices, waits: isPatient, think, gap }: Ticker): Part {
+export function tick({ alias, prices, waits: isSynchronous, think, gap }: Ticker): Part {
   const last = prices.length - 1;
   const write = ({ price }: Memory) =>
     invoke({ type: 'update', alias, content: prices[price] ?? '' });
@@ -42,7 +42,7 @@ export function tick({ alias, prices, waits: isPatient, think, gap }: Ticker): P
     timers: { think: { low: 0, high: think }, gap: { low: 0, high: gap } },
     states: {
       thinking: waits('think', last === 0 ? 'writingLast' : 'writing'),
-      writing: isPatient
+      writing: isSynchronous
         ? { asks: write, on: { result: { learns: count, go: 'resting' } } }
         : { asks: write, waits: { gap: onwards }, on: { result: { learns: count } } },
       resting: { waits: { gap: onwards } },

@@ -9,7 +9,7 @@ import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
-import { invoke, isOk } from './asking.ts';
+import { invoke, isOk } from './calls.ts';
 
 /** The call that a client writes with. */
 export type Write =
@@ -27,7 +27,7 @@ export interface WriteThenRead {
 }
 
 /** Maximum delays before the program starts and before it reads back. */
-export interface Pace {
+export interface Timing {
   readonly think: Micros;
   readonly pause: Micros;
   /** Fixed delay added to `pause`. The default is 0. */
@@ -41,13 +41,13 @@ type Memory = {
   readonly read: string | null;
 };
 
-export function writeThenRead({ alias, content, write, ...pace }: WriteThenRead & Pace): Part {
-  const { think, pause, rest = 0 } = pace;
-  const looksFirst = write.type === 'get, then compare_and_swap';
+export function writeThenRead({ alias, content, write, ...timing }: WriteThenRead & Timing): Part {
+  const { think, pause, rest = 0 } = timing;
+  const readsFirst = write.type === 'get, then compare_and_swap';
   const get = () => invoke({ type: 'get', alias });
-  const writeIt = ({ seen }: Memory) => invoke(requestOf(seen));
+  const writeIt = ({ seen }: Memory) => invoke(createRequest(seen));
 
-  function requestOf(seen: string | null): StoreRequest {
+  function createRequest(seen: string | null): StoreRequest {
     switch (write.type) {
       case 'put':
       case 'update':
@@ -61,7 +61,10 @@ export function writeThenRead({ alias, content, write, ...pace }: WriteThenRead 
     }
   }
 
-  function learned(_memory: Memory, { outcome, content: returned }: StoreResult): readonly Fact[] {
+  function writeOutcome(
+    _memory: Memory,
+    { outcome, content: returned }: StoreResult,
+  ): readonly Fact[] {
     if (outcome === 'ok') return [{ fact: 'believes', about: alias, value: content }];
     return outcome === 'fail' ? [{ fact: 'noticed', about: alias, value: returned }] : [];
   }
@@ -71,9 +74,9 @@ export function writeThenRead({ alias, content, write, ...pace }: WriteThenRead 
     begins: 'thinking',
     timers: { think: { low: 0, high: think }, pause: { low: rest, high: rest + pause } },
     states: {
-      thinking: waits('think', looksFirst ? 'looking' : 'writing'),
-      looking: asks(get, { if: isOk, learns: sawFirst, go: 'writing' }, 'pausing'),
-      writing: asks(writeIt, { states: learned, go: 'pausing' }),
+      thinking: waits('think', readsFirst ? 'looking' : 'writing'),
+      looking: asks(get, { if: isOk, learns: storeFirstRead, go: 'writing' }, 'pausing'),
+      writing: asks(writeIt, { states: writeOutcome, go: 'pausing' }),
       pausing: waits('pause', 'reading'),
       reading: asks(get, { if: isOk, learns: readBack, go: 'done' }, 'done'),
       done: {},
@@ -81,7 +84,7 @@ export function writeThenRead({ alias, content, write, ...pace }: WriteThenRead 
   });
 }
 
-function sawFirst(_memory: Memory, { content }: StoreResult): Partial<Memory> {
+function storeFirstRead(_memory: Memory, { content }: StoreResult): Partial<Memory> {
   return { seen: content };
 }
 

@@ -15,36 +15,36 @@
 import type { Range } from '../../../base/integers.ts';
 import { ms } from '../../../base/time.ts';
 import type { NodeSpec } from '../../../kernel/part.ts';
-import { tellByRun, type Chapter, type StoryWorld } from '../../../testing/chapters.ts';
+import { runStoryByCommand, type Chapter, type StoryWorld } from '../../../testing/chapters.ts';
 import { hiveClient, hiveNode, type HiveOptions } from '../hive.ts';
-import { errands, type Errand } from '../programs/errands.ts';
-import { lineOf, standing } from './hive-telling.ts';
+import { scriptedCalls, type ScriptedCall } from '../programs/scripted-calls.ts';
+import { formatHiveEvent, formatNodeStates } from './hive-format.ts';
 
 /** Runs a story and returns the text that its file should contain. */
-export function tellOfHive(story: string): string {
-  return tellByRun(story, buildWorld, lineOf, standing);
+export function runHiveStory(story: string): string {
+  return runStoryByCommand(story, buildWorld, formatHiveEvent, formatNodeStates);
 }
 
 function buildWorld(chapters: readonly Chapter[]): StoryWorld {
-  return { nodes: nodesOf(chapters), links: 'ordered' };
+  return { nodes: createNodes(chapters), links: 'ordered' };
 }
 
-function nodesOf(chapters: readonly Chapter[]): NodeSpec[] {
+function createNodes(chapters: readonly Chapter[]): NodeSpec[] {
   const wordsAfter = (verb: string) =>
     chapters.flatMap(({ command }) =>
       command.startsWith(verb) ? command.split(' ').slice(1) : [],
     );
-  const founders = wordsAfter('hive ').map(pairOf);
-  const newcomers = chapters.flatMap(newcomerOf);
-  const options = Object.fromEntries(wordsAfter('options ').map(pairOf));
+  const founders = wordsAfter('hive ').map(parsePair);
+  const newcomers = chapters.flatMap(parseNewcomer);
+  const options = Object.fromEntries(wordsAfter('options ').map(parsePair));
   const hive: HiveOptions = {
     founders: founders.map(([name]) => name),
-    ids: Object.fromEntries([...founders, ...newcomers.map(({ node }) => node)].map(idOfPair)),
-    contents: Object.fromEntries(wordsAfter('holds ').map(pairOf)),
+    ids: Object.fromEntries([...founders, ...newcomers.map(({ node }) => node)].map(parseId)),
+    contents: Object.fromEntries(wordsAfter('holds ').map(parsePair)),
     stabilization: { least: ms(1000), most: ms(1000) },
     ...(options['replication'] ? { replication: Number(options['replication']) } : {}),
     byMajority: options['writes'] === 'majority',
-    leaves: Object.fromEntries(chapters.flatMap(leaverOf)),
+    leaves: Object.fromEntries(chapters.flatMap(parseLeaver)),
     migration: MIGRATIONS[options['migration'] ?? 'join'] ?? 'join, then pull',
   };
   return [
@@ -52,7 +52,7 @@ function nodesOf(chapters: readonly Chapter[]): NodeSpec[] {
     ...newcomers.map(({ node: [name], contact, from }) => {
       return hiveNode(name, hive, { contact, joins: { low: from, high: from } });
     }),
-    ...chapters.flatMap(clientOf),
+    ...chapters.flatMap(parseClient),
   ];
 }
 
@@ -63,31 +63,31 @@ const MIGRATIONS: Readonly<Record<string, NonNullable<HiveOptions['migration']>>
   refuse: 'join, refuse, pull',
 };
 
-function pairOf(text: string): [string, string] {
+function parsePair(text: string): [string, string] {
   const [name = '', value = ''] = text.split('=');
   return [name, value];
 }
 
-function idOfPair([name, id]: readonly [string, string]): [string, number] {
+function parseId([name, id]: readonly [string, string]): [string, number] {
   return [name, Number(id)];
 }
 
-function newcomerOf({ command, from }: Chapter) {
+function parseNewcomer({ command, from }: Chapter) {
   const found = /^(\w+=\d+) joins by (\w+)$/.exec(command);
-  return found ? [{ node: pairOf(found[1] ?? ''), contact: found[2] ?? '', from }] : [];
+  return found ? [{ node: parsePair(found[1] ?? ''), contact: found[2] ?? '', from }] : [];
 }
 
-function leaverOf({ command, from }: Chapter): [string, Range][] {
+function parseLeaver({ command, from }: Chapter): [string, Range][] {
   const found = /^(\w+) leaves$/.exec(command);
   return found ? [[found[1] ?? '', { low: from, high: from }]] : [];
 }
 
-function clientOf({ command, from }: Chapter): NodeSpec[] {
+function parseClient({ command, from }: Chapter): NodeSpec[] {
   const found = /^([A-Z]) (\w+)(?: (\w+))?(?: (\w+))? by (\w+)$/.exec(command);
   if (!found) return [];
   const [, name = '', type = '', alias, content, node = ''] = found;
   const fields = { ...(alias ? { alias } : {}), ...(content ? { content } : {}) };
-  const request = { type, ...fields } as Errand['request'];
-  const program = errands([{ after: { low: from, high: from }, request }]);
+  const request = { type, ...fields } as ScriptedCall['request'];
+  const program = scriptedCalls([{ after: { low: from, high: from }, request }]);
   return [hiveClient(name, program, { nodes: [node] })];
 }

@@ -22,15 +22,15 @@ import { timedProgram, type TimedCall } from '../../../testing/timed.ts';
 import { transcript } from '../../../trace/transcript.ts';
 import type { OperationName, StoreRequest } from '../messages.ts';
 import { playingClient, storeServer } from '../index.ts';
-import { invoke } from '../programs/asking.ts';
+import { invoke } from '../programs/calls.ts';
 import type { StreamResult } from '../stream.machine.ts';
 
 /** Runs a story and returns the text that its file should contain. */
-export function tell(story: string): string {
+export function runStory(story: string): string {
   const chapters = parseChapters(story, () => SLOT);
-  const lines = happenings(chapters);
+  const lines = getTranscript(chapters);
   return formatChapters(chapters, (chapter) =>
-    askedIn(chapter).length === 0 ? ['ok'] : lines.flatMap((line) => within(line, chapter)),
+    parseCalls(chapter).length === 0 ? ['ok'] : lines.flatMap((line) => within(line, chapter)),
   );
 }
 
@@ -42,16 +42,16 @@ const SLOT = seconds(120);
 const NOISE = / program: | store: \w+ store=/;
 
 /** Runs the story and returns the lines of its transcript. */
-function happenings(chapters: readonly Chapter[]): string[] {
+function getTranscript(chapters: readonly Chapter[]): string[] {
   const contents = chapters.flatMap(({ command }) =>
-    command.startsWith('server') ? contentsOf(command) : [],
+    command.startsWith('server') ? parseContents(command) : [],
   );
-  const asked = chapters.flatMap(askedIn);
-  const clients = [...new Set(asked.map(({ client }) => client))];
+  const clientCalls = chapters.flatMap(parseCalls);
+  const clients = [...new Set(clientCalls.map(({ client }) => client))];
   const { trace } = playChapters(chapters, {
     nodes: [
       storeServer('server', Object.fromEntries(contents)),
-      ...clients.map((client) => scripted(client, asked)),
+      ...clients.map((client) => scripted(client, clientCalls)),
     ],
     links: 'unordered',
     delayUnit: seconds(1),
@@ -70,34 +70,36 @@ function within(line: string, { from }: Chapter): string[] {
   return [(since / 1000).toFixed(3).padStart(10) + line.trimStart().slice(time.length)];
 }
 
-function contentsOf(command: string): [string, string][] {
+function parseContents(command: string): [string, string][] {
   return command
     .split(' ')
     .slice(1)
     .map((entry) => entry.split('=') as [string, string]);
 }
 
-interface Asked extends TimedCall {
+interface ClientCall extends TimedCall {
   readonly client: string;
 }
 
-function askedIn({ command, from }: Chapter): Asked[] {
+function parseCalls({ command, from }: Chapter): ClientCall[] {
   return command.split(' & ').flatMap((one) => {
     const [client = '', type = '', ...words] = one.split(' ');
     if (!/^[A-Z]$/.test(client)) return [];
-    const call = type.includes('stream') ? ofStream(type, words) : ofStore(type, words);
+    const call = type.includes('stream')
+      ? parseStreamCall(type, words)
+      : parseStoreCall(type, words);
     return [{ client, at: from, call }];
   });
 }
 
-function ofStore(type: string, [alias, content, comparand]: readonly string[]): PartCall {
+function parseStoreCall(type: string, [alias, content, comparand]: readonly string[]): PartCall {
   const last = type === 'remove_if' ? { comparand: content } : { content, comparand };
   const fields = Object.entries({ alias, ...last }).filter(([, value]) => value !== undefined);
   return invoke({ type: type as OperationName, ...Object.fromEntries(fields) } as StoreRequest);
 }
 
 /** The only argument is the alias for `open_stream`, or else the offset. */
-function ofStream(type: string, [word]: readonly string[]): PartCall {
+function parseStreamCall(type: string, [word]: readonly string[]): PartCall {
   if (word === undefined) return { part: 'stream', type };
   return {
     part: 'stream',
@@ -107,12 +109,12 @@ function ofStream(type: string, [word]: readonly string[]): PartCall {
 }
 
 /** Creates a client that makes calls at the given times through the real client library. */
-function scripted(name: string, asked: readonly Asked[]): NodeSpec {
-  const calls = asked.filter(({ client }) => client === name);
+function scripted(name: string, clientCalls: readonly ClientCall[]): NodeSpec {
+  const calls = clientCalls.filter(({ client }) => client === name);
   const streams = calls.some(({ call }) => call.part === 'stream');
   return defineNode(name, 'clients', [
     timedProgram(calls, describeStreamResult),
-    ...(streams ? ['stream', 'store'] : ['store']).map(partCalled),
+    ...(streams ? ['stream', 'store'] : ['store']).map(findPart),
   ]);
 }
 
@@ -124,7 +126,7 @@ function describeStreamResult(result: Input): string {
 }
 
 /** Returns a real client's part by name: its library or its stream handle. */
-function partCalled(wanted: string): Part {
+function findPart(wanted: string): Part {
   const film = { alias: '', afterConflict: 'stops', think: 0, show: 0, bufferSize: 6 } as const;
   const part = playingClient('A', 'server', film).parts.find(({ name }) => name === wanted);
   if (!part) throw new Error(`a client has no part named ${wanted}`);

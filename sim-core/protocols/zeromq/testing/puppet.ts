@@ -7,9 +7,9 @@
  *       puppet('S', [socket('rep', 'REP')], [[9, recvFrom('rep')]]),
  *     ])
  */
-import { keyedLuck } from '../../../base/luck.ts';
+import { keyedRng } from '../../../base/rng.ts';
 import { ms } from '../../../base/time.ts';
-import { call, chartOf, setTimer, update } from '../../../kernel/chart.ts';
+import { call, defineMachine, setTimer, update } from '../../../kernel/machine.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../../kernel/part.ts';
 import type { Recorder } from '../../../kernel/recorder.ts';
@@ -24,7 +24,7 @@ export type Act = readonly [at: number, asked: PartCall];
 
 type Puppet = { readonly acts: readonly Act[]; readonly next: number };
 
-const { createMachine } = chartOf<Puppet, { readonly type: 'act' }>()('act');
+const { createMachine } = defineMachine<Puppet, { readonly type: 'act' }>()('act');
 
 export function puppet(name: string, parts: readonly Part[], acts: readonly Act[]): NodeSpec {
   return defineNode(name, 'puppets', [acting(acts), ...parts]);
@@ -37,7 +37,7 @@ export function acting(acts: readonly Act[]): Part {
     context: { acts, next: 0 },
     entry: acts.length > 0 ? [setTimer(act)] : [],
     on: {
-      act: { actions: [call(theNext), update(count), setTimer(act)] },
+      act: { actions: [call(nextCall), update(count), setTimer(act)] },
     },
   });
   const timers = { act: (context: object) => untilNext(context as Puppet) };
@@ -55,9 +55,9 @@ function untilNext({ acts, next }: Puppet) {
   return { low: micros, high: micros };
 }
 
-function theNext({ acts, next }: Puppet): readonly PartCall[] {
-  const [, asked] = acts[next] ?? [0, null];
-  return asked ? [asked] : [];
+function nextCall({ acts, next }: Puppet): readonly PartCall[] {
+  const [, request] = acts[next] ?? [0, null];
+  return request ? [request] : [];
 }
 
 function count({ next }: Puppet): Partial<Puppet> {
@@ -65,7 +65,7 @@ function count({ next }: Puppet): Partial<Puppet> {
 }
 
 /** The result of a puppet's call: `sent` or `received`, with its error or body. */
-interface Told {
+interface CallResult {
   readonly at: number;
   readonly node: string;
   readonly type: string;
@@ -75,7 +75,7 @@ interface Told {
 }
 
 export interface Play {
-  readonly told: readonly Told[];
+  readonly told: readonly CallResult[];
   readonly events: readonly TraceEvent[];
 }
 
@@ -85,7 +85,7 @@ export function play(
   ends = 20_000,
 ): Play {
   const events = playNodes(nodes, script, ends);
-  return { events, told: events.filter(isTold).map(toldBy) };
+  return { events, told: events.filter(isCallResult).map(toCallResult) };
 }
 
 /**
@@ -110,18 +110,18 @@ export function playNodes(
     interventions: [],
     bounds: BOUNDS,
     ends: ms(ends),
-    choices: keyedLuck(1),
+    choices: keyedRng(1),
     stepper: standardStepper(),
     recorder: { event: (event) => void events.push(event), ...(settled && { settled }) },
   });
   return events;
 }
 
-function isTold({ kind, peerPart }: TraceEvent): boolean {
+function isCallResult({ kind, peerPart }: TraceEvent): boolean {
   return kind === 'call' && peerPart === 'program';
 }
 
-function toldBy({ at, node, type, data }: TraceEvent): Told {
-  const { error = '', body = null, envelope = [] } = data as Partial<Told>;
+function toCallResult({ at, node, type, data }: TraceEvent): CallResult {
+  const { error = '', body = null, envelope = [] } = data as Partial<CallResult>;
   return { at: at / 1000, node, type, error, body, envelope };
 }

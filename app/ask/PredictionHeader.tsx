@@ -1,0 +1,34 @@
+/** Header of the prediction view. It does not reveal the outcome. */
+import type { Lesson } from '../../sim-core/run/lesson.ts';
+import { Breadcrumb } from '../controls/Breadcrumb.tsx';
+import { ScreenIcon } from '../controls/icons.tsx';
+import { ThemeSwitch } from '../controls/ThemeSwitch.tsx';
+import { themeTitle } from '../session/themes.ts';
+import { present } from '../session/presenting.ts';
+import controls from '../style/controls.module.css';
+import styles from './ask.module.css';
+import { findLessonPosition } from '../session/next-lesson.ts';
+
+export function PredictionHeader({ lesson }: { readonly lesson: Lesson }) {
+  const { number, of } = findLessonPosition(lesson.id);
+  return (
+    <header className={styles['head']}>
+      <Breadcrumb>
+        <a href="#/">{themeTitle(lesson.theme)}</a>
+      </Breadcrumb>
+      <h1>{lesson.title}</h1>
+      <span className={styles['space']} />
+      <p className={styles['step']}>{`Lesson ${number} of ${of}`}</p>
+      <button
+        type="button"
+        className={controls['icon']}
+        aria-label="Present"
+        title="Present on a projector"
+        onClick={() => present(true)}
+      >
+        <ScreenIcon />
+      </button>
+      <ThemeSwitch />
+    </header>
+  );
+}

@@ -1,0 +1,97 @@
+/**
+ * Prediction view of a lesson. The question is above the diagram, and the run is stopped before the
+ * deciding event. After the user answers, the outcome replaces the question.
+ */
+import { useEffect, useState, type ReactNode } from 'react';
+import { AfterDiagram } from '../controls/AfterDiagram.tsx';
+import { lazyComponent } from '../controls/lazy-component.tsx';
+import { Section } from '../failures/Section.tsx';
+import { Banners } from '../panels/notices/Banners.tsx';
+import { Diagram } from '../picture/Diagram.tsx';
+import type { QuestionState } from '../run/question-state.ts';
+import type { OpenRun } from '../run/open-run.ts';
+import controls from '../style/controls.module.css';
+import { stripMarkup } from '../words/strip-markup.ts';
+import styles from './ask.module.css';
+import { PredictionHeader } from './PredictionHeader.tsx';
+import { listenForPredictionKeys } from './keys.ts';
+import { Question } from './Question.tsx';
+
+/** These components load while the user thinks. */
+const AnswerReveal = lazyComponent(
+  async () => (await import('./AnswerReveal.tsx')).AnswerReveal,
+  null,
+);
+const NextSteps = lazyComponent(async () => (await import('./NextSteps.tsx')).NextSteps, null);
+const OutcomeRate = lazyComponent(async () => (await import('./OutcomeRate.tsx')).OutcomeRate);
+
+/** Display mode: full page, embedded in a frame, or projected. */
+export type DisplayMode = 'whole' | 'framed' | 'large';
+
+export interface PredictionViewProps {
+  /** The run up to the current point. */
+  readonly run: OpenRun;
+  readonly asking: QuestionState;
+  readonly way: DisplayMode;
+  /** Playback controls. */
+  readonly transport: ReactNode;
+}
+
+export function PredictionView({ run, asking, way, transport }: PredictionViewProps) {
+  const { isRevealed, whole } = asking;
+  const [rateRequest, setRateRequest] = useState<RateRequest | null>(null);
+  useEffect(listenForPredictionKeys, []);
+  return (
+    <div className={styles['room']} data-way={way}>
+      {way === 'whole' && <PredictionHeader lesson={run.lesson} />}
+      <Banners />
+      <main className={styles['main']}>
+        <Section name="The question" about={asking}>
+          {isRevealed ? <AnswerReveal asking={asking} /> : <Question asking={asking} way={way} />}
+        </Section>
+        {rateRequest === null ? (
+          <Section name="The diagram" about={run}>
+            <Diagram run={run} />
+          </Section>
+        ) : (
+          <Section name="The outcome rate" about={whole}>
+            <OutcomeRate
+              asking={asking}
+              guess={rateRequest.guess}
+              onClose={() => setRateRequest(null)}
+            />
+          </Section>
+        )}
+      </main>
+      <footer className={styles['foot']}>
+        {(way === 'framed' || (way === 'whole' && !isRevealed)) && transport}
+        {isRevealed && way !== 'framed' && (
+          <NextSteps
+            asking={asking}
+            way={way}
+            isRateShown={rateRequest !== null}
+            onShowRate={(guess) => setRateRequest({ guess })}
+          />
+        )}
+      </footer>
+      <p className={controls['hidden']} role="status">
+        <AfterDiagram>
+          <span>{stripMarkup(getAnnouncement(asking))}</span>
+        </AfterDiagram>
+      </p>
+    </div>
+  );
+}
+
+/** State of the open outcome-rate view. */
+interface RateRequest {
+  /** The user's guess out of 100 runs, or null if there is none. */
+  readonly guess: number | null;
+}
+
+/** Returns the screen-reader text: the question, then nothing during playback, then the outcome. */
+function getAnnouncement({ question, given, isRevealed }: QuestionState): string {
+  const { happened, because } = question.answer;
+  if (isRevealed) return `${happened} ${because}`;
+  return given ? '' : question.text;
+}

@@ -1,0 +1,73 @@
+/**
+ * Idle period detection. Finds gaps between events that would dwarf everything else. Without
+ * breaks, a client that waits a minute for a reply lost in a partition would make the rest of the
+ * run unreadable.
+ */
+import type { Break } from './axis.ts';
+
+/** Idle periods must total at least this multiple of the remaining time. */
+const MIN_IDLE_RATIO = 12;
+/** Maximum number of breaks. They should be the exception. */
+const MAX_BREAKS = 6;
+
+export interface IdlePeriods {
+  /** Idle periods in time order. */
+  readonly quiet: readonly Break[];
+  /** Smallest gap between consecutive events. */
+  readonly minGap: number;
+}
+
+/** @param times event times, in order */
+export function findIdlePeriods(times: Uint32Array, ends: number): IdlePeriods {
+  const { longest, count, minGap } = findGaps(times, ends);
+  let quiet = 0;
+  let busy = times.at(-1) ?? 0;
+  for (let taken = 0; taken < MAX_BREAKS && taken < count / 3; taken++) {
+    const gap = longest[taken];
+    if (!gap || busy === 0) break;
+    quiet += duration(gap);
+    busy -= duration(gap);
+    const next = longest[taken + 1];
+    const apart = !next || duration(gap) > 4 * duration(next);
+    if (apart && quiet > MIN_IDLE_RATIO * busy) {
+      return { minGap, quiet: longest.slice(0, taken + 1).sort((a, b) => a.from - b.from) };
+    }
+  }
+  return { minGap, quiet: [] };
+}
+
+interface Gaps {
+  /** The longest gaps, longest first and then earliest first. Holds only as many as can matter. */
+  readonly longest: readonly Break[];
+  readonly count: number;
+  readonly minGap: number;
+}
+
+/** Collects the non-zero gaps between consecutive events. */
+function findGaps(times: Uint32Array, ends: number): Gaps {
+  const longest: Break[] = [];
+  let least = ends;
+  let count = 0;
+  let from = 0;
+  for (const until of times) {
+    if (until <= from) continue;
+    count++;
+    const length = until - from;
+    if (length < least) least = length;
+    const last = longest[MAX_BREAKS];
+    if (!last || length > duration(last)) insert(longest, { from, until });
+    from = until;
+  }
+  return { longest, count, minGap: least };
+}
+
+function insert(longest: Break[], gap: Break): void {
+  let index = Math.min(longest.length, MAX_BREAKS);
+  while (index > 0 && duration(longest[index - 1] ?? gap) < duration(gap)) index--;
+  longest.splice(index, 0, gap);
+  longest.length = Math.min(longest.length, MAX_BREAKS + 1);
+}
+
+function duration({ from, until }: Break): number {
+  return until - from;
+}

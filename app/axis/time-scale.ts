@@ -1,0 +1,93 @@
+/**
+ * Time scales. A scale converts times and events to positions in axis units, and back. No other
+ * code needs to know which axis is in use.
+ *
+ *     physical   linear in time, except that an idle period that would dwarf everything else
+ *                becomes a break
+ *     logical    events evenly spaced in order
+ *     warped     compressed time, with more space where there are more events
+ *
+ *     the events     ●●─●──●●                                    ●●─●
+ *     physical       ●●─●──●●──//──●●─●
+ *     logical        ●──●──●──●──●──●──●──●
+ *     warped         ●─●──●──●─●─────────●─●──●
+ */
+import { bisector } from 'd3-array';
+import { scaleLinear, type ScaleLinear } from 'd3-scale';
+import type { Axis, Break, TimeScale, TimedRun } from './axis.ts';
+import { memoize } from '../page/memoize.ts';
+import { createLogicalScale } from './logical.ts';
+import { findIdlePeriods } from './idle-periods.ts';
+import { createWarpedScale } from './warped.ts';
+
+/** Width of a break, as a fraction of the run's total non-idle time. */
+const BREAK_FRACTION = 0.14;
+
+/** Minimum span of a view. At this zoom a microsecond is about as wide as a finger. */
+const MIN_SPAN = 50;
+/** Minimum span in multiples of the smallest gap between events. All events are then well apart. */
+const MIN_SPAN_IN_GAPS = 3;
+
+const NO_TIMES = new Uint32Array();
+
+const cache = new WeakMap<TimedRun, Map<Axis, TimeScale>>();
+
+export function getTimeScale(trace: TimedRun, axis: Axis = 'physical'): TimeScale {
+  const scales = memoize(cache, trace, () => new Map<Axis, TimeScale>());
+  return memoize(scales, axis, () => SCALE_FACTORIES[axis](trace));
+}
+
+const SCALE_FACTORIES: Readonly<Record<Axis, (trace: TimedRun) => TimeScale>> = {
+  physical: createPhysicalScale,
+  logical: createLogicalScale,
+  warped: createWarpedScale,
+};
+
+function createPhysicalScale({ data, length, ends }: TimedRun): TimeScale {
+  const times = data.at.subarray(0, length);
+  const { quiet, minGap } = findIdlePeriods(times, ends);
+  const shortest = Math.max(MIN_SPAN, MIN_SPAN_IN_GAPS * minGap);
+  return { ...createScaleWithBreaks(ends, quiet, times), minSpan: shortest };
+}
+
+/**
+ * Creates a physical scale that shortens the given idle periods.
+ * @param times event times, in order
+ */
+export function createScaleWithBreaks(
+  ends: number,
+  breaks: readonly Break[],
+  times: Uint32Array = NO_TIMES,
+): TimeScale {
+  const scale = buildLinearScale(ends, breaks);
+  const byPosition = bisector(scale);
+  return {
+    axis: 'physical',
+    ends,
+    breaks,
+    minSpan: MIN_SPAN,
+    toAxis: scale,
+    at: scale.invert,
+    position: (event) => scale(times[event] ?? ends),
+    firstEvent: (length) => byPosition.left(times, length),
+  };
+}
+
+/** Builds a scale that is linear before the run, between breaks and after the last break. */
+function buildLinearScale(ends: number, breaks: readonly Break[]): ScaleLinear<number, number> {
+  if (breaks.length === 0) return scaleLinear();
+  const quiet = breaks.reduce((sum, { from, until }) => sum + until - from, 0);
+  const length = ((ends - quiet) * BREAK_FRACTION) / Math.sqrt(breaks.length);
+  const domain = [-ends, 0];
+  const range = [-ends, 0];
+  const add = (at: number, by: number): void => {
+    domain.push(at);
+    range.push((range.at(-1) ?? 0) + by);
+  };
+  for (const { from, until } of breaks) {
+    add(from, from - (domain.at(-1) ?? 0));
+    add(until, length);
+  }
+  add(2 * ends, 2 * ends - (domain.at(-1) ?? 0));
+  return scaleLinear(domain, range);
+}

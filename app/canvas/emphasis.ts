@@ -1,0 +1,5 @@
+/** Mark emphasis and opacity. */
+/** Emphasis of a mark: `lit` is highlighted as evidence, and `dim` is irrelevant to it. */
+export type Emphasis = 'plain' | 'lit' | 'dim';
+
+export const OPACITY: Readonly<Record<Emphasis, number>> = { plain: 1, lit: 1, dim: 0.28 };

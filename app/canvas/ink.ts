@@ -1,5 +1,0 @@
-/** Mark emphasis and opacity. */
-/** Emphasis of a mark: `lit` is highlighted as evidence, and `dim` is irrelevant to it. */
-export type Weight = 'plain' | 'lit' | 'dim';
-
-export const INK: Readonly<Record<Weight, number>> = { plain: 1, lit: 1, dim: 0.28 };

@@ -1,0 +1,31 @@
+/** Diagram of a run, or of two runs when comparing. */
+import { lazy, Suspense } from 'react';
+import { useStore } from 'zustand';
+import { load } from '../page/loads.ts';
+import { PendingLoad } from '../page/PendingLoad.tsx';
+import { OverlayBoundary } from '../failures/Section.tsx';
+import { Diagram } from '../picture/Diagram.tsx';
+import { stopComparing } from '../session/comparison.ts';
+import { current } from '../session/current.ts';
+import type { OpenRun } from '../run/open-run.ts';
+
+const Compare = lazy(load(() => import('./Compare.tsx')));
+
+export function Diagrams({ run }: { readonly run: OpenRun }) {
+  const compares = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
+  if (!compares) return <Diagram run={run} />;
+  return (
+    <OverlayBoundary instead={<Diagram run={run} />} onFail={stopComparing}>
+      <Suspense
+        fallback={
+          <>
+            <Diagram run={run} />
+            <PendingLoad />
+          </>
+        }
+      >
+        <Compare run={run} />
+      </Suspense>
+    </OverlayBoundary>
+  );
+}

@@ -1,0 +1,39 @@
+/**
+ * Lazy-loaded components that render as soon as their code arrives. `React.lazy` delays a component
+ * by 300 ms if it resolves soon after another, which on a first visit affects all of them.
+ */
+import { useEffect, useState, type ComponentType, type ReactNode } from 'react';
+import { load, trackPending } from '../page/loads.ts';
+import { Fetching } from './Fetching.tsx';
+
+type LoadResult<Props> = { readonly part: ComponentType<Props> } | { readonly thrown: unknown };
+
+/** @param fallback rendered while the component loads */
+export function lazyComponent<Props extends object>(
+  fetch: () => Promise<ComponentType<Props>>,
+  fallback: ReactNode = <Fetching />,
+): ComponentType<Props> {
+  const get = load(fetch);
+  let cached: LoadResult<Props> | null = null;
+  return function LazyComponent(props: Props) {
+    const [result, setResult] = useState(cached);
+    useEffect(() => {
+      if (result) return;
+      // The page is not idle until the component mounts. Its key handlers are not active yet.
+      const release = trackPending();
+      const finish = (loaded: LoadResult<Props>): void => {
+        if ('part' in loaded) cached = loaded;
+        setResult(loaded);
+      };
+      get().then(
+        (part) => finish({ part }),
+        (thrown: unknown) => finish({ thrown }),
+      );
+      return release;
+    }, [result]);
+    if (!result) return <>{fallback}</>;
+    // The enclosing section reports the load failure.
+    if ('thrown' in result) throw result.thrown;
+    return <result.part {...props} />;
+  };
+}

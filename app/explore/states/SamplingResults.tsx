@@ -1,0 +1,52 @@
+/** Sampling as an alternative to model checking. It covers the full lesson but proves nothing. */
+import { formatNumber } from '../../../sim-core/base/format.ts';
+import { describeCoverageLimits } from '../../../sim-core/run/coverage.ts';
+import type { RunSpec } from '../../../sim-core/run/spec.ts';
+import controls from '../../style/controls.module.css';
+import { labLink } from '../target.ts';
+import { Progress } from '../Finding.tsx';
+import { getSampleResults, markObservations, countRuns } from './results.ts';
+import { findSelectedResult, ResultView, formatStatus, type CheckSubject } from './ResultView.tsx';
+import { Threads } from './Shape.tsx';
+import { SEEDS, useTallies } from './use-tallies.ts';
+
+export interface SamplingResultsProps {
+  readonly spec: RunSpec;
+  readonly subject: CheckSubject;
+  readonly onStop: () => void;
+}
+
+export function SamplingResults({ spec, subject, onStop }: SamplingResultsProps) {
+  const { tallies, isRunning, trouble, stop } = useTallies(spec);
+  const answers = markObservations(getSampleResults(tallies), subject.observations);
+  const first = findSelectedResult(subject, answers);
+  const limits = first?.is === 'never' ? `${describeCoverageLimits(first.footing)} ` : '';
+  return (
+    <>
+      {isRunning && (
+        <Progress
+          label={`${formatNumber(countRuns(tallies))} of ${formatNumber(SEEDS)} runs`}
+          fraction={countRuns(tallies) / SEEDS}
+          onStop={() => {
+            stop();
+            onStop();
+          }}
+        />
+      )}
+      <p role="status" className={controls['hidden']}>
+        {isRunning ? '' : formatStatus(subject, answers)}
+      </p>
+      {trouble !== null && <p role="alert">{trouble}</p>}
+      <ResultView
+        subject={subject}
+        answers={answers}
+        isRunning={isRunning}
+        shape={<Threads />}
+        caption={`${limits}These runs use the full lesson and its own faults.`}
+        renderLink={({ claim, seed }) =>
+          seed !== null && <a href={labLink({ ...spec, seed }, { claim })}>{`Open seed ${seed}`}</a>
+        }
+      />
+    </>
+  );
+}

@@ -1,0 +1,135 @@
+/** Progress and results of a state-space search. */
+import { useState } from 'react';
+import { count } from '../../../sim-core/base/format.ts';
+import { MISSED_BY_SEARCH, type SearchReport } from '../../../sim-core/explore/states/report.ts';
+import { describeBudgets } from '../../../sim-core/run/budgets.ts';
+import { describeCoverageLimits } from '../../../sim-core/run/coverage.ts';
+import controls from '../../style/controls.module.css';
+import type {
+  ModelSummary,
+  SearchRequest,
+  CounterexampleRun,
+} from '../../worker/search-messages.ts';
+import { Progress } from '../Finding.tsx';
+import { ShortRunView } from '../shortest/ShortRunView.tsx';
+import { useSearch } from '../shortest/use-search.ts';
+import { getSearchResults, describeEnd, getCoverage, listAssumptions } from './results.ts';
+import { markObservations, describeProgress, listCaveats } from './results.ts';
+import { findSelectedResult, ResultView, formatStatus, type CheckSubject } from './ResultView.tsx';
+import { Shape } from './Shape.tsx';
+import styles from './states.module.css';
+
+export interface SearchResultsProps {
+  readonly search: SearchRequest<'states'>;
+  readonly configuration: ModelSummary;
+  readonly subject: CheckSubject;
+  readonly onStop: () => void;
+  readonly onSeeds: () => void;
+}
+
+export function SearchResults({
+  search,
+  configuration,
+  subject,
+  onStop,
+  onSeeds,
+}: SearchResultsProps) {
+  const { found, is, trouble, stop } = useSearch<'states'>(search);
+  const { report, milliseconds = 0, violations = [] } = found;
+  const [chosen, choose] = useState<string | null>(null);
+  const answers = markObservations(report ? getSearchResults(report) : [], subject.observations);
+  const first = findSelectedResult(subject, answers);
+  const claim = chosen ?? (first?.is === 'violated' ? first.claim : null);
+  const shown = violations.find((one) => one.claim === claim);
+  const isRunning = is === 'running';
+  return (
+    <>
+      {isRunning && (
+        <Progress
+          label={report ? describeProgress(report, milliseconds) : 'Starting the search.'}
+          fraction={report?.expected ? Math.min(1, report.states / report.expected) : null}
+          onStop={() => {
+            stop();
+            onStop();
+          }}
+        />
+      )}
+      <p role="status" className={controls['hidden']}>
+        {isRunning ? '' : formatStatus(subject, answers)}
+      </p>
+      {trouble !== null && <p role="alert">{trouble}</p>}
+      {report && (
+        <ResultView
+          subject={subject}
+          answers={answers}
+          isRunning={isRunning}
+          shape={<Shape report={report} answer={first} isGrowing={isRunning} />}
+          caption={formatCaption(report, configuration)}
+          renderLink={(answer) => (
+            <button
+              type="button"
+              className={controls['link']}
+              aria-pressed={answer.claim === claim}
+              onClick={() => choose(answer.claim)}
+            >
+              Minimal counterexample
+            </button>
+          )}
+        />
+      )}
+      {report && !isRunning && <End report={report} onSeeds={onSeeds} />}
+      {report && shown && <Violation short={shown} report={report} configuration={configuration} />}
+    </>
+  );
+}
+
+const PLUS_SCRIPT = ', plus the scripted faults';
+
+/** Explains why the search ended, and offers sampling, which goes deeper and includes time. */
+function End({ report, onSeeds }: { readonly report: SearchReport; readonly onSeeds: () => void }) {
+  const { reach, findings } = report;
+  const isCut = reach !== 'all' && reach !== 'violation';
+  const words = describeEnd(report);
+  if (!isCut && findings.every(({ outcome }) => outcome !== 'not judged')) {
+    return words === '' ? null : <p className={styles['end']}>{words}</p>;
+  }
+  return (
+    <p className={styles['end']}>
+      {`${words} Sampling ${isCut ? 'goes deeper' : 'checks every claim'} but proves less. `}
+      <button type="button" className={controls['link']} onClick={onSeeds}>
+        Sample seeds
+      </button>
+    </p>
+  );
+}
+
+function formatCaption(report: SearchReport, configuration: ModelSummary): string {
+  const assumptions = [...listAssumptions(configuration), ...listCaveats(report)];
+  return [describeCoverageLimits(getCoverage(report)), ...assumptions].join(' ');
+}
+
+interface ViolationProps extends Pick<SearchResultsProps, 'configuration'> {
+  readonly short: CounterexampleRun;
+  readonly report: SearchReport;
+}
+
+/**
+ * The full lesson may have a shorter counterexample: it has other nodes, and its runs need not
+ * terminate.
+ */
+function Violation({ short, report, configuration }: ViolationProps) {
+  const finding = report.findings.find(({ claim }) => claim === short.claim);
+  if (finding?.outcome === 'violated' && finding.missedBySearch) {
+    return <ShortRunView short={short} caption={MISSED_BY_SEARCH} />;
+  }
+  const of = configuration.isSmallest ? ' in the minimal model' : '';
+  const ends = finding?.outcome === 'violated' && finding.atRest ? ' among terminating runs' : '';
+  const budgets = `${describeBudgets(report.budgets)}${configuration.hasScript ? PLUS_SCRIPT : ''}`;
+  const caption = (
+    <>
+      <strong>{`Minimal counterexample${of}${ends}: ${count(short.steps.length, 'step')}.`}</strong>
+      {` No shorter run exists within these budgets: ${budgets}.`}
+    </>
+  );
+  return <ShortRunView short={short} caption={caption} />;
+}

@@ -1,0 +1,39 @@
+/** Subject of the Explore page: a run and one of its claims. */
+import { assert } from '../../sim-core/base/assert.ts';
+import { writeLink, type LinkView } from '../../sim-core/run/link.ts';
+import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { OpenRun } from '../run/open-run.ts';
+import { findMainClaim } from '../run/race-rates.ts';
+import { findFailedClaim } from '../run/race.ts';
+import type { DisplayVerdict } from '../words/tone.ts';
+
+export interface ExploreTarget {
+  readonly run: OpenRun;
+  /** This run's verdict on the selected claim. */
+  readonly verdict: DisplayVerdict;
+}
+
+/** Returns the verdicts of the lesson's claims in the lesson's order, without `run-is-bounded`. */
+export function getLessonVerdicts({ lesson, verdicts }: OpenRun): readonly DisplayVerdict[] {
+  return lesson.claims.flatMap(({ name }) => verdicts.filter(({ claim }) => claim === name));
+}
+
+/**
+ * @param asked the claim that the user chose. Defaults to a claim that the run violates, then to
+ *   the claim at stake in its variant, then to one at stake in another variant.
+ */
+export function selectVerdict(run: OpenRun, asked: string | null): DisplayVerdict {
+  const { lesson, variant } = run;
+  const verdicts = getLessonVerdicts(run);
+  const stakes = [variant, ...lesson.variants].map((one) => findMainClaim(lesson, one));
+  const [verdict = verdicts[0]] = [asked, findFailedClaim(run), ...stakes].flatMap((name) =>
+    verdicts.filter(({ claim }) => claim === name),
+  );
+  assert(verdict !== undefined, 'a variant must have at least one claim');
+  return verdict;
+}
+
+/** Returns an `href` that opens a run in the lab. */
+export function labLink(spec: RunSpec, view: LinkView = {}): string {
+  return writeLink({ spec, view });
+}

@@ -1,0 +1,18 @@
+/**
+ * Errors outside any section. They are shown in a banner above the run, and the page keeps working.
+ */
+import { createStore } from 'zustand/vanilla';
+
+export interface PageErrorState {
+  readonly error: Error | null;
+}
+
+export const pageError = createStore<PageErrorState>(() => ({ error: null }));
+
+export function reportPageError(thrown: unknown): void {
+  pageError.setState({ error: thrown instanceof Error ? thrown : new Error(String(thrown)) });
+}
+
+export function dismissPageError(): void {
+  pageError.setState({ error: null });
+}

@@ -1,0 +1,52 @@
+/** Diagram overlays: chips for the selected tool and the previous run, and context menus. */
+import { lazy, Suspense, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { load } from '../page/loads.ts';
+import { PendingLoad } from '../page/PendingLoad.tsx';
+import { OverlayBoundary } from '../failures/Section.tsx';
+import { player } from '../session/player.ts';
+import { current } from '../session/current.ts';
+import { hasSpec, isEditable, type OpenRecording } from '../run/open-run.ts';
+import { PreviousRunChip } from '../editing/PreviousRunChip.tsx';
+import { ToolHint } from '../editing/ToolHint.tsx';
+import { editorStore, getOpenMenu, showCommands } from '../editing/editor-state.ts';
+import styles from './over-picture.module.css';
+
+const EditMenu = lazy(load(() => import('../editing/EditMenu.tsx')));
+const Commands = lazy(load(() => import('./keys/Commands.tsx')));
+
+export interface DiagramOverlayProps {
+  readonly run: OpenRecording;
+  readonly children: ReactNode;
+}
+
+export function DiagramOverlay({ run, children }: DiagramOverlayProps) {
+  const drawn = useStore(player, ({ show }) => show === 'timeline');
+  const alone = useStore(current, ({ comparedSpec }) => comparedSpec === null);
+  return (
+    <div className={styles['over']}>
+      <div className={styles['chips']}>
+        {isEditable(run) && <ToolHint />}
+        {drawn && alone && hasSpec(run) && <PreviousRunChip run={run} />}
+      </div>
+      {children}
+    </div>
+  );
+}
+
+/** Renders the context menu and the command palette, wherever in the lab they were opened. */
+export function EditMenus({ run }: { readonly run: OpenRecording }) {
+  const menu = useStore(editorStore, (state) => (isEditable(run) ? getOpenMenu(state, run) : null));
+  const commands = useStore(editorStore, (state) => state.commands);
+  return (
+    <OverlayBoundary
+      about={menu ?? commands}
+      onFail={() => editorStore.setState(showCommands(false))}
+    >
+      <Suspense fallback={<PendingLoad />}>
+        {menu && <EditMenu key={`${menu.at.x} ${menu.at.y}`} menu={menu} />}
+        {commands && <Commands run={run} />}
+      </Suspense>
+    </OverlayBoundary>
+  );
+}

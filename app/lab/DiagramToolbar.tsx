@@ -1,0 +1,109 @@
+/**
+ * Diagram toolbar: view, time axis and editing tools. It is one row at every width. Controls that
+ * do not fit move into menus.
+ */
+import { lazy, useRef, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { load } from '../page/loads.ts';
+import { CompareMenu } from '../compare/CompareMenu.tsx';
+import { EditToolbar } from '../editing/EditToolbar.tsx';
+import { editorStore } from '../editing/editor-state.ts';
+import { EditMenus } from './DiagramOverlay.tsx';
+import { player, setAxis, setViewKind } from '../session/player.ts';
+import { Segments } from '../controls/Segments.tsx';
+import { useSize } from '../page/use-size.ts';
+import { AfterDiagram } from '../controls/AfterDiagram.tsx';
+import { BarMenu } from './BarMenu.tsx';
+import { leaveFocus } from '../page/leave-focus.ts';
+import { hasSpec, isEditable, type OpenRecording } from '../run/open-run.ts';
+import styles from './picture-bar.module.css';
+
+const VIEW_LABELS = { timeline: 'Timeline', topology: 'Topology' } as const;
+const AXIS_LABELS = { physical: 'Time', logical: 'Logical', warped: 'Compressed' } as const;
+const AXIS_HINTS = {
+  physical: 'Real time: an arrow’s slope shows its latency',
+  logical: 'Logical time: events are evenly spaced',
+  warped: 'Compressed time: rescaled so that labels fit',
+} as const;
+
+/** Minimum toolbar width, in CSS pixels, at which each control is shown inline. */
+const MIN_WIDTH = { axis: 840, tools: 660, show: 480 } as const;
+/** Extra width of the panel buttons when both are at the start and have text labels. */
+const LABEL_WIDTH = 70;
+
+const LanesList = lazy(load(() => import('./LanesList.tsx')));
+
+export interface DiagramToolbarProps {
+  readonly run: OpenRecording;
+  /** The side panels' buttons, at the two ends of the toolbar. */
+  readonly start: ReactNode;
+  readonly end: ReactNode;
+}
+
+export function DiagramToolbar({ run, start, end }: DiagramToolbarProps) {
+  const box = useRef<HTMLDivElement>(null);
+  const width = (useSize(box)?.width ?? 0) - (end ? 0 : LABEL_WIDTH);
+  const drawn = useStore(player, (state) => state.show === 'timeline');
+  const arranged = useStore(player, ({ lanes }) => lanes !== null);
+  const hasTool = useStore(editorStore, ({ tool }) => tool !== null);
+  const lanes = <LanesList run={run} />;
+  const edited = isEditable(run) ? run : null;
+  return (
+    <div className={styles['bar']} role="toolbar" aria-label="Diagram" ref={box}>
+      <AfterDiagram>
+        {start}
+        {width >= MIN_WIDTH.show && <ViewSwitch />}
+        {width >= MIN_WIDTH.axis && drawn && (
+          <>
+            <AxisSwitch />
+            <BarMenu name="Lanes" highlighted={arranged}>
+              {lanes}
+            </BarMenu>
+          </>
+        )}
+        {width < MIN_WIDTH.axis && (drawn || width < MIN_WIDTH.show) && (
+          <BarMenu name="View" highlighted={arranged}>
+            {width < MIN_WIDTH.show && <ViewSwitch />}
+            {drawn && <AxisSwitch />}
+            {drawn && lanes}
+          </BarMenu>
+        )}
+        {edited && width >= MIN_WIDTH.tools && <EditToolbar run={edited} />}
+        {edited && width < MIN_WIDTH.tools && (
+          <BarMenu name="Tools" highlighted={hasTool} closesOnChoice>
+            <EditToolbar run={edited} named />
+          </BarMenu>
+        )}
+        <EditMenus run={run} />
+        <span className={styles['space']} />
+        {hasSpec(run) && <CompareMenu run={run} />}
+        {end}
+      </AfterDiagram>
+    </div>
+  );
+}
+
+function ViewSwitch() {
+  return (
+    <Segments
+      name="Diagram"
+      words={VIEW_LABELS}
+      value={useStore(player, (state) => state.show)}
+      onChange={(chosen) => player.setState(setViewKind(chosen))}
+      onMouseDown={leaveFocus}
+    />
+  );
+}
+
+function AxisSwitch() {
+  return (
+    <Segments
+      name="Axis"
+      words={AXIS_LABELS}
+      hints={AXIS_HINTS}
+      value={useStore(player, (state) => state.axis)}
+      onChange={(chosen) => player.setState(setAxis(chosen))}
+      onMouseDown={leaveFocus}
+    />
+  );
+}

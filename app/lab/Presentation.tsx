@@ -1,0 +1,94 @@
+/** Presentation mode: the diagram, with the current story step below it. */
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { lazyComponent } from '../controls/lazy-component.tsx';
+import { Section } from '../failures/Section.tsx';
+import { keyName } from '../page/key-name.ts';
+import { Prose } from '../panels/story/Prose.tsx';
+import { Diagram } from '../picture/Diagram.tsx';
+import type { OpenRun } from '../run/open-run.ts';
+import { togglePlay } from '../session/navigate.ts';
+import { player } from '../session/player.ts';
+import { present } from '../session/presenting.ts';
+import { stepAt, stepInStory, getStorySteps } from '../session/story-steps.ts';
+import { hasChangingMembers } from '../survey/logs/members.ts';
+import controls from '../style/controls.module.css';
+import styles from './presented.module.css';
+
+const Majorities = lazyComponent(
+  async () => (await import('../panels/majorities/MajoritiesPanel.tsx')).ProjectedMajorities,
+  null,
+);
+
+export function Presentation({ run }: { readonly run: OpenRun }) {
+  useEffect(startPresentingKeys, []);
+  const now = useStore(player, (state) => stepAt(run, state));
+  const steps = getStorySteps(run);
+  const number = now ? steps.indexOf(now) + 1 : 0;
+  return (
+    <div className={styles['presented']}>
+      <h1>{run.lesson.question}</h1>
+      <main>
+        <Section name="The diagram" about={run}>
+          <Diagram run={run} />
+        </Section>
+        {hasChangingMembers(run.trace) && (
+          <Section name="The majorities" about={run}>
+            <Majorities run={run} />
+          </Section>
+        )}
+      </main>
+      <footer>
+        <p role="status">{now ? <Prose text={now.text} /> : <span>{run.variant.title}</span>}</p>
+        <Steps number={number} of={steps.length} />
+      </footer>
+    </div>
+  );
+}
+
+function Steps({ number, of }: { readonly number: number; readonly of: number }) {
+  return (
+    <div role="group" aria-label="Steps of the story" className={styles['steps']}>
+      <button
+        type="button"
+        className={controls['button']}
+        disabled={number === 0}
+        onClick={() => stepInStory(-1)}
+      >
+        Back
+      </button>
+      <span>{`${number} / ${of}`}</span>
+      <button type="button" className={controls['primary']} onClick={() => stepInStory(1)}>
+        Next step
+      </button>
+      <button type="button" className={controls['button']} onClick={() => present(false)}>
+        End
+      </button>
+    </div>
+  );
+}
+
+const KEYS: Readonly<Record<string, () => void>> = {
+  n: () => stepInStory(1),
+  pagedown: () => stepInStory(1),
+  arrowright: () => stepInStory(1),
+  pageup: () => stepInStory(-1),
+  arrowleft: () => stepInStory(-1),
+  ' ': togglePlay,
+  escape: () => present(false),
+};
+
+/** Handles the standard slide and clicker keys until the returned function is called. */
+function startPresentingKeys(): () => void {
+  const listening = new AbortController();
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const name = keyName(event);
+    const isPressed = name === ' ' && event.target instanceof HTMLButtonElement;
+    const act = isPressed ? undefined : KEYS[name];
+    if (!act) return;
+    event.preventDefault();
+    act();
+  };
+  addEventListener('keydown', onKeyDown, { signal: listening.signal });
+  return () => listening.abort();
+}

@@ -1,0 +1,44 @@
+/** Help content: how to read the diagram, and the keyboard shortcuts. Loaded on first use. */
+import { Example } from '../../timeline/Example.tsx';
+import { lazyComponent } from '../../controls/lazy-component.tsx';
+import { openExample } from './example.ts';
+import { KEYS, type Key } from './keys.ts';
+import styles from './help.module.css';
+import controls from '../../style/controls.module.css';
+
+const ExampleDiagram = lazyComponent(async () => {
+  const { trace, spans } = await openExample();
+  const isArrival = (event: number) => trace.kind(event) === 'deliver';
+  const selection = [...Array(trace.length).keys()].findIndex(isArrival);
+  return () => <Example trace={trace} spans={spans} selection={selection} />;
+});
+
+/** @param keys the shortcuts that apply here */
+export function HelpContent({ keys = KEYS }: { readonly keys?: readonly Key[] }) {
+  return (
+    <>
+      <h3 className={controls['heading']}>How to read the diagram</h3>
+      <ExampleDiagram />
+      <p className={styles['words']}>
+        The legend below the diagram explains every visible mark. Drag to pan, scroll or pinch to
+        zoom, and click an event to select it. The tables below the diagram contain the same
+        information.
+      </p>
+      <h3 className={controls['heading']}>Keyboard shortcuts</h3>
+      <dl className={styles['keys']}>
+        {keys.map(({ shown, words }) => (
+          <div key={shown}>
+            <dt>
+              <kbd>{shown}</kbd>
+            </dt>
+            <dd>{words}</dd>
+          </div>
+        ))}
+      </dl>
+      <p className={styles['words']}>
+        On a non-Latin keyboard, such as Greek or Cyrillic, press the key in the position of the
+        English letter. Type symbols such as [ as you normally do.
+      </p>
+    </>
+  );
+}

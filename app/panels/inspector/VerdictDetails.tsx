@@ -1,0 +1,77 @@
+/** Details of the selected verdict: the claim, its outcome in this run, and the witness. */
+import { useStore } from 'zustand';
+import { CounterexampleButton } from '../verdicts/ExploreButton.tsx';
+import { ToneIcon } from '../verdicts/VerdictChip.tsx';
+import { goTo, player } from '../../session/player.ts';
+import { describeCorrectStore, LINEARIZABLE, describeVerdict } from '../../words/claim-words.ts';
+import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
+import { lazyComponent } from '../../controls/lazy-component.tsx';
+import { Timestamp } from '../../controls/Timestamp.tsx';
+import { Orders } from './Orders.tsx';
+import { describeEvent } from '../../words/sentences.ts';
+import styles from './inspector.module.css';
+import controls from '../../style/controls.module.css';
+
+const Nevers = lazyComponent(
+  async () => (await import('../verdicts/SafetyClaims.tsx')).SafetyClaims,
+  null,
+);
+
+export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
+  const { claims, trace, verdicts } = run;
+  const claim = useStore(player, (state) => state.claim);
+  const selected = useStore(player, (state) => state.selected);
+  const verdict = verdicts.find((one) => one.claim === claim);
+  if (!verdict) return null;
+  const { tone, sentence, witness, evidence } = verdict;
+  const words = describeVerdict(verdict);
+  const innocent = describeCorrectStore(verdicts);
+  const worst = verdicts[0];
+  const claimed = claims.find(({ name }) => name === claim);
+  return (
+    <section aria-label="Verdict" className={styles['judged']} data-tone={tone}>
+      <h2>
+        <ToneIcon tone={tone} /> {words}
+      </h2>
+      {claimed && (
+        <p className={styles['claim']}>
+          {CLAIM_PREFIXES[claimed.kind]} {claimed.sentence}
+        </p>
+      )}
+      {sentence !== `${words}.` && <p className={styles['sentence']}>{sentence}</p>}
+      {innocent !== null && LINEARIZABLE.test(verdict.claim) && worst && (
+        <p className={styles['sentence']}>
+          {innocent}. {describeVerdict(worst)}.
+        </p>
+      )}
+      {tone === 'violated' && claimed && hasSpec(run) && (
+        <p className={styles['further']}>
+          <CounterexampleButton claim={verdict.claim} />
+        </p>
+      )}
+      {evidence && <Orders run={run} verdict={verdict} />}
+      {witness.length > 0 && <h3 className={controls['heading']}>Witness</h3>}
+      <ul className={styles['causes']}>
+        {witness.map((event) => (
+          <li key={event}>
+            <button
+              type="button"
+              className={styles['cause']}
+              aria-current={event === selected || undefined}
+              onClick={() => player.setState(goTo(event, trace))}
+            >
+              <Timestamp at={trace.at(event)} /> {describeEvent(trace.event(event))}
+            </button>
+          </li>
+        ))}
+      </ul>
+      {verdict.outcome === 'holds' && hasSpec(run) && <Nevers run={run} claims={[verdict.claim]} />}
+    </section>
+  );
+}
+
+const CLAIM_PREFIXES = {
+  never: 'This should never happen:',
+  always: 'This should always hold:',
+  eventually: 'This should happen:',
+} as const;

@@ -1,0 +1,27 @@
+/** Rules that a step ran, and the choice of which one to show first. */
+import type { StateDiagram, ExplainedStep } from '../../../../sim-core/run/inspect-machines.ts';
+import type { RuleUse } from '../source/find-rule.ts';
+import { findState } from './machine-text.ts';
+
+/** Lists each microstep's guards, then its transition actions, then its entry actions. */
+export function listRuleUses(
+  { root, transitions }: StateDiagram,
+  steps: readonly ExplainedStep[],
+): readonly RuleUse[] {
+  const microsteps = steps.flatMap(({ microsteps }) => microsteps);
+  return microsteps.flatMap(({ transitions: numbers, entered }) => {
+    const taken = numbers.flatMap((number) => transitions[number] ?? []);
+    const guards = taken.map(({ guard }) => ({ verb: 'when', rule: guard ?? '' }));
+    const entries = entered.flatMap((path) => findState(root, path)?.entry ?? []);
+    const acts = [...taken.flatMap((turn) => turn.actions), ...entries];
+    const done = acts.map(({ does, rule }) => ({ verb: does, rule }));
+    return [...guards, ...done].filter(({ rule }) => rule !== '');
+  });
+}
+
+/** Prefers a context update, then any other action, then a guard. */
+export function pickDefaultRule(uses: readonly RuleUse[]): RuleUse | null {
+  const [changed] = uses.filter(({ verb }) => verb === 'update');
+  const [did] = uses.filter(({ verb }) => verb !== 'when');
+  return changed ?? did ?? uses[0] ?? null;
+}

@@ -1,0 +1,72 @@
+/**
+ * Checks that the inspector draws every state machine of every lesson and finds its rules' source.
+ */
+import ELK from 'elkjs';
+import { describe, expect, it } from 'vitest';
+import { SCENARIOS } from '../../../scenarios/all.ts';
+import { listMachines, type StateDiagram } from '../../../sim-core/run/inspect-machines.ts';
+import { buildCluster } from '../../../sim-core/run/run.ts';
+import { formatMachine, formatTransition } from './chart/machine-text.ts';
+import { buildGraph, buildScene } from './chart/graph.ts';
+import { findRule, type RuleUse } from './source/find-rule.ts';
+import { loadProtocolFiles } from './source/protocol-files.ts';
+
+const elk = new ELK();
+
+/** Lessons share most of their state machines, so each distinct one is laid out once. */
+const drawn = new Set<string>();
+
+describe.each(SCENARIOS)('$lesson.id', (scenario) => {
+  const machines = new Map(
+    scenario.lesson.variants
+      .flatMap(({ id }) => listMachines(buildCluster(scenario, { variant: id, parameters: {} })))
+      .map(({ picture }) => [JSON.stringify(picture), picture]),
+  );
+
+  it('has every named rule in its family’s source files', async () => {
+    const files = await loadProtocolFiles(scenario.family.protocols);
+    for (const picture of machines.values()) {
+      for (const use of listRules(picture)) {
+        const found = findRule(picture, use, files);
+        const written = found?.lines[found.line - found.first] ?? '';
+        expect(written, `${use.verb}(${use.rule})`).toMatch(new RegExp(`\\b${use.rule}\\b`));
+      }
+    }
+  });
+
+  it('shows every transition in the text, the overview and the detailed view', async () => {
+    for (const [key, picture] of machines) {
+      if (drawn.has(key)) continue;
+      const text = formatMachine(picture);
+      expect(
+        picture.transitions.map(formatTransition).filter((turn) => !text.includes(turn)),
+      ).toEqual([]);
+      for (const detail of ['afar', 'near'] as const) {
+        const scene = buildScene(picture, detail, await elk.layout(buildGraph(picture, detail)));
+        const labels = [
+          ...scene.arrows.flatMap(({ arrow, label }) => (arrow && label ? arrow.labels : [])),
+          ...scene.boxes.flatMap(({ box }) => box.rows),
+        ];
+        const shown = new Set(labels.flatMap(({ turns }) => turns));
+        const missing = picture.transitions.filter((_, number) => !shown.has(number));
+        expect(missing, `${picture.part}, ${detail}`).toEqual([]);
+      }
+      drawn.add(key);
+    }
+  });
+});
+
+function listRules({ root, transitions }: StateDiagram): readonly RuleUse[] {
+  const states = [root, ...root.states];
+  const stateActions = states.flatMap(({ initialActions, entry, exit }) => [
+    ...initialActions,
+    ...entry,
+    ...exit,
+  ]);
+  const acts = [...stateActions, ...transitions.flatMap((turn) => turn.actions)];
+  const uses = [
+    ...acts.map(({ does, rule }) => ({ verb: does, rule })),
+    ...transitions.map(({ guard }) => ({ verb: 'when', rule: guard ?? '' })),
+  ];
+  return uses.filter(({ rule }) => rule !== '');
+}

@@ -1,0 +1,73 @@
+/** Screen-reader announcement of the selected event, or of a new run's verdict. */
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { describeEdit } from '../../editing/announce-edit.ts';
+import { getDiagramSettings } from '../../run/diagram-settings.ts';
+import { describeValueChange } from '../../survey/lane-values.ts';
+import { getTraceIndex } from '../../survey/trace-index.ts';
+import { describeEventFully } from '../../words/sentences.ts';
+import { player } from '../../session/player.ts';
+import { current } from '../../session/current.ts';
+import {
+  describeCorrectStore,
+  describeSolution,
+  describeVerdictFully,
+} from '../../words/claim-words.ts';
+import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
+
+export function Announcement({ run }: { readonly run: OpenRecording }) {
+  const selected = useStore(player, ({ selected: event, playing }) => (playing ? null : event));
+  const claim = useStore(player, (state) => state.claim);
+  const before = useStore(current, (state) => state.before);
+  const isNew = useIsNew(run, selected, claim);
+  return (
+    <span>
+      {isNew && before && hasSpec(run)
+        ? describeEdit(before, run)
+        : describeSelection(run, isNew ? null : selected, claim)}
+    </span>
+  );
+}
+
+function describeSelection(
+  run: OpenRecording,
+  selected: number | null,
+  claim: string | null,
+): string {
+  const { trace, verdicts } = run;
+  const verdict = verdicts.find((one) => one.claim === claim);
+  if (verdict && (selected === null || selected === verdict.witness.at(-1))) {
+    return describeVerdictFully(verdict);
+  }
+  if (selected !== null && selected < trace.length) {
+    // Same text as in the events table.
+    const now = describeValueChange(
+      getTraceIndex(trace, run.spans),
+      getDiagramSettings(run, false),
+      selected,
+    );
+    return describeEventFully(trace.event(selected)).replace(/\.?$/, `${now}.`);
+  }
+  return describeOutcome(run);
+}
+
+/** True until the user selects something in a new run. The verdict is announced until then. */
+function useIsNew(run: OpenRecording, selected: number | null, claim: string | null): boolean {
+  const [arrival, setArrival] = useState({ run, selected, claim });
+  if (arrival.run !== run) setArrival({ run, selected, claim });
+  return arrival.run !== run || (arrival.selected === selected && arrival.claim === claim);
+}
+
+function describeOutcome(run: OpenRecording): string {
+  const { verdicts, title } = run;
+  const worst = verdicts[0];
+  const innocent = describeCorrectStore(verdicts);
+  const sentences = [
+    worst && describeVerdictFully(worst),
+    innocent && `${innocent}.`,
+    describeSolution(run),
+  ];
+  const outcome = sentences.filter(Boolean).join(' ');
+  const what = hasSpec(run) ? `${run.variant.title}, seed ${run.spec.seed}` : title;
+  return `${what}. ${outcome}`;
+}

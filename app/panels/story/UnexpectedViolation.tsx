@@ -1,0 +1,21 @@
+/** Warning for a run that violates a claim that its lesson expects to hold. */
+import type { OpenRun } from '../../run/open-run.ts';
+import { findUnexpectedViolations } from '../../run/race.ts';
+import { formatMarkLabel } from '../../words/claim-words.ts';
+import { Prose } from './Prose.tsx';
+import styles from './story.module.css';
+
+/** Shown before the lesson's text, which describes only the lesson's own runs. */
+export function UnexpectedViolation({ run }: { readonly run: OpenRun }) {
+  const broken = findUnexpectedViolations(run).map(formatMarkLabel);
+  const isEdited = run.spec.interventions.length > 0;
+  const what = `something that the lesson says never happens: *${broken.join('*, *')}*.`;
+  return (
+    <p className={styles['broken']}>
+      <Prose
+        text={isEdited ? `You edited this run, and it shows ${what}` : `This run shows ${what}`}
+      />{' '}
+      The text below describes other runs.
+    </p>
+  );
+}

@@ -1,0 +1,29 @@
+/** Selection of the verdicts that summarise a run. */
+import { describeVerdict } from '../../words/claim-words.ts';
+import { isMarked, type DisplayVerdict } from '../../words/tone.ts';
+
+/**
+ * Returns all violations, or else the most severe conflict outcome, plus one claim that holds.
+ *
+ * Next to a violation, that claim is an `always` claim if possible. Otherwise it is the first that
+ * the lesson lists. Unexercised claims and verdicts that another one subsumes are omitted.
+ */
+export function selectKeyVerdicts(verdicts: readonly DisplayVerdict[]): readonly DisplayVerdict[] {
+  const violated = verdicts.filter(({ tone }) => tone === 'violated');
+  const worst = verdicts.find((verdict) => verdict.tone !== 'holds' && isMarked(verdict));
+  const distinct = violated.filter((one) => !violated.some((other) => isMoreSpecific(other, one)));
+  const failures = distinct.length > 0 || !worst ? distinct : [worst];
+  const holding = verdicts.filter(({ tone, premises }) => tone === 'holds' && premises > 0);
+  const invariant = failures.length > 0 && holding.find(({ kind }) => kind === 'always');
+  const held = invariant || holding[0];
+  return held ? [...failures, held] : failures;
+}
+
+/**
+ * True if `verdict` subsumes `than`: “An update was lost, and no client was told” and “An update
+ * was lost”, about the same update.
+ */
+function isMoreSpecific(verdict: DisplayVerdict, than: DisplayVerdict): boolean {
+  const [words, fewer] = [describeVerdict(verdict), describeVerdict(than)];
+  return verdict.sentence === than.sentence && words !== fewer && words.startsWith(fewer);
+}

@@ -1,0 +1,64 @@
+/** The user's arrangement of nodes. It is kept per variant while the page is open. */
+import { createStore } from 'zustand/vanilla';
+import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
+import type { Point } from '../../canvas/geometry.ts';
+import type { Layout, StageSize, LayoutShape } from './layout.ts';
+
+export interface NodeArrangement {
+  /** Null selects the default shape for the run. */
+  readonly shape: LayoutShape | null;
+  /** Positions by node, as fractions of the area, so that they survive a window resize. */
+  readonly moved: Readonly<Record<string, Point>>;
+}
+
+const DEFAULT_ARRANGEMENT: NodeArrangement = { shape: null, moved: {} };
+
+export const arrangements = createStore<Readonly<Record<string, NodeArrangement>>>(() => ({}));
+
+/** Runs of one variant have the same nodes. */
+export function getArrangementKey(run: OpenRecording): string {
+  return hasSpec(run) ? `${run.spec.scenario}?${run.spec.variant}` : run.title;
+}
+
+export function getArrangement(
+  all: Readonly<Record<string, NodeArrangement>>,
+  key: string,
+): NodeArrangement {
+  return all[key] ?? DEFAULT_ARRANGEMENT;
+}
+
+/** Changing the shape discards the moved positions. */
+export function setShape(key: string, shape: LayoutShape | null): void {
+  arrangements.setState({ [key]: { shape, moved: {} } });
+}
+
+export function moveNode(key: string, node: string, to: Point, { width, height }: StageSize): void {
+  const toFraction = (value: number, whole: number) => Math.max(0, Math.min(1, value / whole));
+  arrangements.setState((all) => {
+    const { shape, moved } = getArrangement(all, key);
+    const at = { x: toFraction(to.x, width), y: toFraction(to.y, height) };
+    return { [key]: { shape, moved: { ...moved, [node]: at } } };
+  });
+}
+
+/** Applies the user's positions, and keeps the nodes fully visible. */
+export function withMoved(
+  layout: Layout,
+  names: readonly string[],
+  moved: NodeArrangement['moved'],
+): Layout {
+  if (Object.keys(moved).length === 0) return layout;
+  const { size, room } = layout;
+  const clamp = (value: number, low: number, high: number) =>
+    Math.max(low, Math.min(Math.max(low, high), value));
+  const at = layout.at.map((before, lane) => {
+    const put = moved[names[lane] ?? ''];
+    if (!put) return before;
+    const { radius } = size;
+    return {
+      x: clamp(put.x * room.width, radius + 8, room.width - radius - 8),
+      y: clamp(put.y * room.height, size.above, room.height - size.below),
+    };
+  });
+  return { ...layout, at };
+}

@@ -1,0 +1,89 @@
+/**
+ * Communication summary of a whole run, computed once: message counts per pair of nodes, callers,
+ * inbox lengths, losses and timer durations.
+ */
+import type { MessageSpan, Spans } from '../../../sim-core/trace/spans.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { getFields } from '../../words/format-data.ts';
+import { countUpTo } from '../../axis/steps.ts';
+import { memoize } from '../../page/memoize.ts';
+
+export interface Communication {
+  /** Every pair of lanes that exchanged a message, the lower lane first. */
+  readonly pairs: readonly LanePair[];
+  /** Lanes that call operations. */
+  readonly callers: ReadonlySet<number>;
+  /** Lost messages, in order of loss. */
+  readonly lost: readonly MessageSpan[];
+  /** The loss events, in the same order. */
+  readonly lostBy: readonly number[];
+  /** Longest duration in microseconds, by `part/timer`. */
+  readonly longest: ReadonlyMap<string, number>;
+  /** Returns the number of inputs queued at a node just after an event. */
+  waiting(lane: number, event: number): number;
+}
+
+export interface LanePair {
+  readonly lanes: readonly [number, number];
+  readonly messages: number;
+}
+
+const cache = new WeakMap<Spans, Communication>();
+
+export function getCommunication(trace: Trace, spans: Spans): Communication {
+  return memoize(cache, spans, () => computeCommunication(trace, spans));
+}
+
+function computeCommunication(trace: Trace, spans: Spans): Communication {
+  const lost = spans.messages.filter(({ fate }) => fate === 'lost');
+  lost.sort((a, b) => a.until - b.until);
+  return {
+    pairs: countPairs(trace, spans),
+    callers: new Set(spans.operations.map(({ lane }) => lane)),
+    lost,
+    lostBy: lost.map(({ until }) => until),
+    longest: findLongestTimers(trace, spans),
+    waiting: indexInboxes(trace),
+  };
+}
+
+function countPairs(trace: Trace, { messages: journeys }: Spans): LanePair[] {
+  const count = trace.nodes.length;
+  const messages = new Map<number, number>();
+  for (const { sent } of journeys) {
+    const [lane, peer] = [trace.lane(sent), trace.peerLane(sent)];
+    if (lane < 0 || peer < 0 || lane === peer) continue;
+    const key = Math.min(lane, peer) * count + Math.max(lane, peer);
+    messages.set(key, (messages.get(key) ?? 0) + 1);
+  }
+  return [...messages.entries()]
+    .sort(([a], [b]) => a - b)
+    .map(([key, sent]) => ({ lanes: [Math.floor(key / count), key % count], messages: sent }));
+}
+
+function findLongestTimers(trace: Trace, { timers }: Spans): Map<string, number> {
+  const longest = new Map<string, number>();
+  for (const { set, name } of timers) {
+    const { length } = getFields(trace.event(set).data);
+    if (typeof length === 'number') longest.set(name, Math.max(longest.get(name) ?? 0, length));
+  }
+  return longest;
+}
+
+/** An input counts as queued only if it is handled later than it arrived. */
+function indexInboxes(trace: Trace): Communication['waiting'] {
+  const arrived = trace.nodes.map((): number[] => []);
+  const taken = trace.nodes.map((): number[] => []);
+  for (let index = 0; index < trace.length; index++) {
+    const kind = trace.kind(index);
+    if (kind !== 'step' && kind !== 'take') continue;
+    const [cause, lane] = [trace.cause(index), trace.lane(index)];
+    if (cause < 0 || trace.kind(cause) !== 'deliver' || trace.at(cause) === trace.at(index))
+      continue;
+    arrived[lane]?.push(cause);
+    taken[lane]?.push(index);
+  }
+  for (const events of arrived) events.sort((a, b) => a - b);
+  return (lane, event) =>
+    countUpTo(arrived[lane] ?? [], event) - countUpTo(taken[lane] ?? [], event);
+}

@@ -1,0 +1,125 @@
+/**
+ * Message curves between nodes, and a message's progress along its curve. Messages keep to the
+ * right, so that opposite directions do not collide. A curve bends around any node in between.
+ */
+import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { between, distance, type Point } from '../../canvas/geometry.ts';
+
+/** A quadratic curve from rim to rim, with the control point `over`. */
+export interface LinkCurve {
+  readonly start: Point;
+  readonly over: Point;
+  readonly end: Point;
+}
+
+/** Offset of each direction from the link's centre line. */
+const KEEP_RIGHT = 4;
+
+/** Gap between a node's rim and the ends of a curve, which leaves room for the timer rings. */
+const RIM = 12;
+
+/**
+ * @param bend the curve's offset to the left, seen from a to b, as a fraction of the distance
+ */
+export function curveBetween(a: Point, b: Point, radius: number, bend: number): LinkCurve {
+  const whole = Math.max(1, distance(a, b));
+  const ahead = { x: (b.x - a.x) / whole, y: (b.y - a.y) / whole };
+  const right = { x: -ahead.y, y: ahead.x };
+  const middle = between(a, b, 0.5);
+  const over = shift(middle, right, KEEP_RIGHT - bend * whole);
+  const rim = Math.min(radius + RIM, whole / 2);
+  const leave = moveTowards(a, over, rim);
+  const arrive = moveTowards(b, over, rim);
+  const side = bend === 0 ? KEEP_RIGHT : 0;
+  return { start: shift(leave, right, side), over, end: shift(arrive, right, side) };
+}
+
+/** Returns the link itself, from centre to centre. It lies under both directions. */
+export function linkBetween(a: Point, b: Point, bend: number): LinkCurve {
+  const middle = between(a, b, 0.5);
+  return { start: a, over: shift(middle, { x: a.y - b.y, y: b.x - a.x }, -bend), end: b };
+}
+
+export function pointOn({ start, over, end }: LinkCurve, fraction: number): Point {
+  return between(between(start, over, fraction), between(over, end, fraction), fraction);
+}
+
+/** Returns the direction of travel, in radians. */
+export function headingOn({ start, over, end }: LinkCurve, fraction: number): number {
+  const [a, b] = [between(start, over, fraction), between(over, end, fraction)];
+  return Math.atan2(b.y - a.y, b.x - a.x);
+}
+
+/** Final progress of a message that is lost, or still in flight when the run ends. */
+export const NEARLY = 0.72;
+
+/**
+ * Returns a message's progress, from 0 at the sender's rim to 1 at the receiver's. A delayed
+ * message slows down near the end, as in the space-time diagram. Progress never decreases.
+ *
+ * @param stopAt the progress at which an event stopped the message
+ */
+export function getProgress(
+  trace: Trace,
+  span: MessageSpan,
+  at: number,
+  stopAt: (event: number) => number,
+): number {
+  const { delays, fate } = span;
+  let [from, passed] = [trace.at(span.from) as number, 0];
+  for (const delay of delays) {
+    const [until, fraction] = [trace.at(delay), Math.max(passed, stopAt(delay))];
+    if (at < until) return interpolate([from, until], at, [passed, fraction]);
+    [from, passed] = [until, fraction];
+  }
+  const until = span.until < 0 ? trace.ends : trace.at(span.until);
+  const end = fate === 'lost' ? stopAt(span.until) : fate === 'delivered' ? 1 : NEARLY;
+  return interpolate([from, until], at, [passed, Math.max(passed, end)]);
+}
+
+type Interval = readonly [from: number, until: number];
+
+function interpolate([from, until]: Interval, at: number, [a, b]: Interval): number {
+  if (until <= from) return at < until ? a : b;
+  return a + (b - a) * Math.max(0, Math.min(1, (at - from) / (until - from)));
+}
+
+/** Bends to try, smallest first. */
+const BENDS = [0, 0.16, -0.16, 0.3, -0.3, 0.45, -0.45] as const;
+
+/** With more nodes, all links are straight. */
+const MAX_NODES_WITH_BENDS = 16;
+
+/**
+ * Returns the smallest bend that avoids all other nodes, or else the one with the most clearance.
+ */
+export function chooseBend(at: readonly Point[], a: number, b: number, radius: number): number {
+  const [from, to] = [at[a], at[b]];
+  if (!from || !to || at.length > MAX_NODES_WITH_BENDS) return 0;
+  const others = at.filter((_, lane) => lane !== a && lane !== b);
+  let [best, most] = [0, -Infinity];
+  for (const bend of BENDS) {
+    const clear = getClearance(curveBetween(from, to, radius, bend), others);
+    if (clear > radius + RIM) return bend;
+    if (clear > most) [best, most] = [bend, clear];
+  }
+  return best;
+}
+
+function getClearance(curve: LinkCurve, others: readonly Point[]): number {
+  let least = Infinity;
+  for (let fraction = 0.1; fraction < 1; fraction += 0.1) {
+    const point = pointOn(curve, fraction);
+    for (const other of others) least = Math.min(least, distance(point, other));
+  }
+  return least;
+}
+
+function shift({ x, y }: Point, { x: dx, y: dy }: Point, by: number): Point {
+  return { x: x + dx * by, y: y + dy * by };
+}
+
+function moveTowards(from: Point, to: Point, by: number): Point {
+  return between(from, to, by / Math.max(1, distance(from, to)));
+}

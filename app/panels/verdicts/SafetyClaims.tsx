@@ -1,0 +1,83 @@
+/** Safety claims that are expected to hold in this variant, each with its coverage. */
+import {
+  describeCoverageLimits,
+  isVacuous,
+  type Coverage,
+} from '../../../sim-core/run/coverage.ts';
+import { UntestedIcon } from '../../controls/icons.tsx';
+import type { OpenRun } from '../../run/open-run.ts';
+import controls from '../../style/controls.module.css';
+import { formatClaimName } from '../../words/claim-words.ts';
+import { describeCheckedClaim } from '../../words/coverage-words.ts';
+import type { DisplayVerdict } from '../../words/tone.ts';
+import { CoverageIcon } from './CoverageIcon.tsx';
+import styles from './nevers.module.css';
+import { useCoverage } from './use-coverage.ts';
+
+export interface SafetyClaimsProps {
+  readonly run: OpenRun;
+  /**
+   * Claim names. Claims that this run violates or that the variant does not guarantee are omitted.
+   */
+  readonly claims: readonly string[];
+}
+
+export function SafetyClaims({ run, claims }: SafetyClaimsProps) {
+  const coverages = useCoverage(run.spec);
+  const rows = run.verdicts.flatMap((verdict) => {
+    const footing = claims.includes(verdict.claim) && coverages[verdict.claim];
+    return footing && verdict.outcome !== 'violated' ? [{ verdict, footing }] : [];
+  });
+  if (rows.length === 0) return null;
+  return (
+    <>
+      <h3 className={controls['heading']}>Beyond this run</h3>
+      {rows.map(({ verdict, footing }) => (
+        <SafetyClaim key={verdict.claim} verdict={verdict} footing={footing} />
+      ))}
+    </>
+  );
+}
+
+const ON_RECORD =
+  'This result was stored by an earlier search. To check the current code, open Explore and ' +
+  'use “Model checking”.';
+
+function SafetyClaim({
+  verdict,
+  footing,
+}: {
+  readonly verdict: DisplayVerdict;
+  readonly footing: Coverage;
+}) {
+  const isSampled = footing.on === 'seeds';
+  if (isVacuous(footing)) {
+    return (
+      <details className={styles['never']} data-exercised="false">
+        <summary>
+          <UntestedIcon />
+          <span>
+            {`${formatClaimName(verdict)}: `}
+            <strong>not exercised.</strong> <u>Why?</u>
+          </span>
+        </summary>
+        <p>{describeCoverageLimits(footing)}</p>
+      </details>
+    );
+  }
+  return (
+    <details className={styles['never']}>
+      <summary>
+        <CoverageIcon on={footing.on} />
+        <span>
+          {`${formatClaimName(verdict)}: `}
+          <strong>{describeCheckedClaim(footing, verdict.kind)}</strong>
+          {isSampled ? '. ' : ' in the minimal model (on record). '}
+          <u>{isSampled ? 'Why only sampled?' : 'Within which budgets?'}</u>
+        </span>
+      </summary>
+      {!isSampled && <p>{ON_RECORD}</p>}
+      <p>{describeCoverageLimits(footing)}</p>
+    </details>
+  );
+}

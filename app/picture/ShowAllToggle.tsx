@@ -1,0 +1,23 @@
+/** Toggle that shows background traffic at full strength. */
+import { useStore } from 'zustand';
+import { player, toggleAll } from '../session/player.ts';
+import styles from './diagram.module.css';
+
+export function ShowAllToggle() {
+  const all = useStore(player, (state) => state.all);
+  return (
+    <button
+      type="button"
+      className={styles['everything']}
+      aria-pressed={all}
+      aria-description={DESCRIPTION}
+      title={DESCRIPTION}
+      onClick={() => player.setState(toggleAll)}
+    >
+      Show all
+    </button>
+  );
+}
+
+const DESCRIPTION =
+  'Messages that this lesson is not about are dimmed. Turn this on to show them normally.';

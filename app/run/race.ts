@@ -1,0 +1,69 @@
+/**
+ * Race detection for lessons. Decides whether a run shows the behaviour that its lesson is about.
+ */
+import type { ClaimInfo, Verdict } from '../../sim-core/checkers/claim.ts';
+import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
+import { findMainClaim } from './race-rates.ts';
+import type { LocatedBeat } from '../worker/messages.ts';
+import type { OpenRun } from './open-run.ts';
+
+interface CheckedRun {
+  readonly lesson: Lesson;
+  readonly variant: Variant;
+  readonly verdicts: readonly Verdict[];
+  readonly beats: readonly LocatedBeat[];
+}
+
+/** True if the race occurred. If no claim depends on the seed, true once the story has begun. */
+export function hasRaceOccurred({ lesson, variant, verdicts, beats }: CheckedRun): boolean {
+  const race = findRaceClaims(lesson, variant);
+  if (race.length === 0) return beats.some(({ event }) => event >= 0);
+  return race.some(({ name, conflict }) => {
+    const raceOutcome = conflict?.when ?? 'violated';
+    return verdicts.some(({ claim, outcome }) => claim === name && outcome === raceOutcome);
+  });
+}
+
+/**
+ * Returns the lesson's closing sentence for a run in which the race did not occur, or else null.
+ * Also returns null after an edit, because the lesson's explanation may no longer apply.
+ */
+export function explainNoRace(run: CheckedRun & Pick<OpenRun, 'spec'>): string | null {
+  const isChanged = run.spec.interventions.length > 0;
+  return isChanged || hasRaceOccurred(run) ? null : (run.variant.otherwise ?? null);
+}
+
+/** Returns the safety claims that depend on the seed or, if there are none, all claims that do. */
+function findRaceClaims({ claims }: Lesson, { expect }: Variant): readonly ClaimInfo[] {
+  const seedDependent = claims.filter(({ name }) => expect[name]?.is === 'sometimes');
+  const safety = seedDependent.filter(({ kind }) => kind !== 'eventually');
+  return safety.length > 0 ? safety : seedDependent;
+}
+
+/** Returns the most severe of the lesson's claims that the run violates, or null. */
+export function findFailedClaim({ lesson, verdicts }: OpenRun): string | null {
+  const listed = lesson.claims.map(({ name }) => name);
+  const failed = verdicts.find(({ claim, tone }) => tone === 'violated' && listed.includes(claim));
+  return failed?.claim ?? null;
+}
+
+/** Returns the violations of claims that should hold in every run. Only edits can cause them. */
+export function findUnexpectedViolations({
+  variant,
+  verdicts,
+}: Pick<CheckedRun, 'variant' | 'verdicts'>): readonly Verdict[] {
+  return verdicts.filter(({ claim, outcome }) => {
+    return outcome === 'violated' && variant.expect[claim]?.is === 'holds';
+  });
+}
+
+/**
+ * Returns a variant without this race for comparison, or null if this variant has no race. A
+ * variant that violates a different claim is the last resort.
+ */
+export function findSafeVariant({ lesson, variant }: Pick<CheckedRun, 'lesson' | 'variant'>) {
+  const mainClaim = findMainClaim(lesson, variant);
+  if (mainClaim === null) return null;
+  const safe = lesson.variants.filter(({ expect }) => expect[mainClaim]?.is === 'holds');
+  return safe.find((one) => findMainClaim(lesson, one) === null) ?? safe[0] ?? null;
+}

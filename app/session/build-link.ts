@@ -1,0 +1,143 @@
+/** Link generation. A link restores exactly what is on the screen. */
+import { writeLink, type Link, type LinkView, type ParsedLink } from '../../sim-core/run/link.ts';
+import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
+import type { Trace } from '../../sim-core/trace/trace.ts';
+import { isSameData } from '../page/merge.ts';
+import { currentEvent, START, type Player } from './player.ts';
+import { getActiveTab } from './tabs.ts';
+import { current } from './current.ts';
+import type { OpenRun } from '../run/open-run.ts';
+import { toExploreHash } from './routes.ts';
+import { presenting } from './presenting.ts';
+import { theme } from '../controls/theme.ts';
+import { isDefaultArrangement, writeArrangement } from '../run/arrangement.ts';
+
+export function buildLink(run: OpenRun, state: Player, embed = false): Link {
+  const { spec, fingerprint, trace } = run;
+  const { selected, view, cone, all, claim, speed, axis, lanes, show, find, order } = state;
+  const display = {
+    ...(embed ? { embed, ...themeField() } : {}),
+    ...(presenting.getState().on ? { present: true } : {}),
+  };
+  const base = { spec, fingerprint, format: ENGINE_FORMAT };
+  // The URL must not reveal the answer to an open question.
+  if (isAnswerHidden()) return { ...base, view: { ...display, ask: true } };
+  return {
+    ...base,
+    view: {
+      ...playheadFields(state, trace),
+      ...(selected === null ? {} : { selected }),
+      ...(view === null ? {} : wholeMicros(view)),
+      ...tabField(state, trace),
+      ...(cone ? {} : { cone }),
+      ...(all ? { all } : {}),
+      ...(claim === null ? {} : { claim }),
+      ...(speed === 1 ? {} : { speed }),
+      ...(axis === START.axis ? {} : { axis }),
+      ...(lanes === null || isDefaultArrangement(lanes, trace)
+        ? {}
+        : { lanes: writeArrangement(lanes) }),
+      ...(show === START.show ? {} : { show }),
+      ...(find === '' ? {} : { find }),
+      ...(claim === null || order === 0 ? {} : { order }),
+      ...display,
+      ...challengeField(),
+      ...comparisonFields(state),
+    },
+  };
+}
+
+function challengeField(): Pick<LinkView, 'challenge'> {
+  const { challenge } = current.getState();
+  return challenge === null ? {} : { challenge };
+}
+
+function isAnswerHidden(): boolean {
+  const { asking } = current.getState();
+  return asking !== null && !asking.isRevealed;
+}
+
+/** Omits the tab if it is the run's default. */
+function tabField(state: Player, trace: Trace): Pick<LinkView, 'tab'> {
+  const tab = getActiveTab(state, trace);
+  return tab === getActiveTab({ ...state, tab: null }, trace) ? {} : { tab };
+}
+
+/** Keeps a theme that the embedding page has set. */
+function themeField(): Pick<LinkView, 'theme'> {
+  const { fixed } = theme.getState();
+  return fixed === null ? {} : { theme: fixed };
+}
+
+/** Returns the URL fragment, including the `#`. */
+export function buildHash(run: OpenRun, state: Player, embed = false): string {
+  const link = buildLink(run, state, embed);
+  return writeLink(link.view.ask ? withoutAnswer(link, run) : link);
+}
+
+/**
+ * Returns the fragment for the address bar. It keeps an outdated link, so that reload and Back show
+ * its notices again.
+ */
+export function buildAddressBarHash(run: OpenRun, state: Player, embed: boolean): string {
+  const outdated = findOutdatedLink(run);
+  if (!outdated) return buildHash(run, state, embed);
+  const { view } = buildLink(run, state, embed);
+  const link = { ...outdated, view };
+  return writeLink(view.ask ? { ...link, ...withoutAnswer(link, run) } : link);
+}
+
+/** Returns the fragment for Explore, which uses only the claim from the view state. */
+export function buildExploreHash(run: OpenRun, { claim }: Player): string {
+  const { spec, fingerprint } = run;
+  const link = findOutdatedLink(run) ?? { spec, fingerprint, format: ENGINE_FORMAT };
+  return toExploreHash(writeLink({ ...link, view: claim === null ? {} : { claim } }));
+}
+
+/** The outdated link that opened this run, with its own fingerprint and all of its edits. */
+function findOutdatedLink({ spec }: OpenRun): Link | null {
+  const { outdated } = current.getState();
+  if (!outdated || !isSameData(outdated.spec, spec)) return null;
+  const { link } = outdated;
+  // A question may have set parameters that the link does not name.
+  return { ...link, spec: { ...spec, interventions: link.spec.interventions } };
+}
+
+/** Omits the default variant and seed, because a variant's name may reveal the outcome. */
+function withoutAnswer({ spec, view }: Link, { lesson }: OpenRun): ParsedLink {
+  const { scenario, parameters, interventions, variant, seed } = spec;
+  const isFirst = variant === lesson.variants[0]?.id && seed === lesson.seed;
+  const named = isFirst ? {} : { variant, seed };
+  return { spec: { scenario, parameters, interventions, ...named }, view };
+}
+
+/** Returns the full URL for sharing. */
+export function toFullUrl(hash: string): string {
+  return `${location.origin}${location.pathname}${location.search}${hash}`;
+}
+
+/** Returns the compared run and the comparison's view state. */
+function comparisonFields({ apart, viewThere, under }: Player): Pick<LinkView, 'against'> {
+  const { comparedSpec } = current.getState();
+  if (!comparedSpec) return {};
+  return {
+    against: {
+      ...comparedSpec,
+      ...(apart ? { apart } : {}),
+      ...(apart && viewThere ? wholeMicros(viewThere) : {}),
+      ...(under ? { under } : {}),
+    },
+  };
+}
+
+/** Identifies the playhead by its event, or by its time if it is between events. */
+function playheadFields(state: Player, trace: Trace): Pick<LinkView, 'at' | 'time'> {
+  const at = currentEvent(state, trace);
+  const time = Math.floor(state.at);
+  return at >= 0 && trace.at(at) === time ? { at } : { time };
+}
+
+/** Rounds to whole microseconds. The margin before time 0 is dropped to avoid a minus sign. */
+function wholeMicros({ from, until }: NonNullable<Player['view']>) {
+  return { from: Math.max(0, Math.round(from)), until: Math.round(until) };
+}

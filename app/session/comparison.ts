@@ -1,0 +1,123 @@
+/**
+ * Run comparison. The compared run is stored as its differences from the active run, so that a new
+ * seed or edit applies to both.
+ */
+import type { ComparedRun } from '../../sim-core/run/schema.ts';
+import type { RunSpec } from '../../sim-core/run/spec.ts';
+import { player, START, type PlayerChange } from './player.ts';
+import { requestRun, type PendingRequest } from './client.ts';
+import { applyCourseHiding } from './course.ts';
+import { addNotices, reportRunFailure, current, showProblem } from './current.ts';
+import { NO_HISTORY, type EditHistory } from './history.ts';
+import type { RunPayload } from '../worker/messages.ts';
+import { openRun, type OpenRun, hasSpec } from '../run/open-run.ts';
+
+/** The fields in which the compared run differs from the active run. */
+export type ComparedSpec = Pick<ComparedRun, 'variant' | 'seed' | 'interventions'>;
+
+export function resolveComparedSpec(spec: RunSpec, beside: ComparedSpec): RunSpec {
+  return { ...spec, ...beside };
+}
+
+/** Always includes the variant, so that the result is never empty. */
+export function diffSpecs(spec: RunSpec, other: RunSpec): ComparedSpec {
+  const { variant, seed, interventions } = other;
+  const sameEdits = JSON.stringify(interventions) === JSON.stringify(spec.interventions);
+  return {
+    variant,
+    ...(seed === spec.seed ? {} : { seed }),
+    ...(sameEdits ? {} : { interventions }),
+  };
+}
+
+/** If the new run is the compared run, the two runs swap. */
+export function nextComparedSpec(
+  spec: RunSpec,
+  beside: ComparedSpec,
+  previous: RunSpec,
+): ComparedSpec {
+  const other = resolveComparedSpec(spec, beside);
+  const isSame = other.variant === spec.variant && other.seed === spec.seed;
+  return isSame && beside.interventions === undefined ? diffSpecs(spec, previous) : beside;
+}
+
+/** Resolves when the compared run has loaded or an error is shown. */
+export async function compareWith(beside: ComparedSpec): Promise<void> {
+  // The light cone is off by default, because a comparison highlights differences.
+  player.setState({ ...DEFAULT_VIEW, cone: false, show: 'timeline' });
+  current.setState({ comparedSpec: beside });
+  await loadComparedRun();
+}
+
+export function stopComparing(): void {
+  player.setState({ ...DEFAULT_VIEW, cone: START.cone });
+  current.setState({ comparedSpec: null });
+  void loadComparedRun();
+}
+
+/** Recomputes the compared run, if a comparison is active. */
+export async function loadComparedRun(): Promise<void> {
+  pendingRequest?.stop();
+  pendingRequest = null;
+  const { run, comparedSpec, against } = current.getState();
+  if (against) current.setState({ against: null });
+  if (!run || !comparedSpec || !hasSpec(run)) return;
+  const request = requestRun(resolveComparedSpec(run.spec, comparedSpec));
+  pendingRequest = request;
+  try {
+    const response = await request.answer;
+    pendingRequest = null;
+    const skipped = response.ok ? response.value.skipped : [];
+    current.setState(addNotices(skipped?.map((notice) => `In the compared run: ${notice}`)));
+    if (response.ok) current.setState({ against: openRun(applyCourseHiding(response.value)) });
+    else
+      current.setState({
+        ...showProblem({ sentence: response.error, links: [] })(),
+        comparedSpec: null,
+      });
+  } catch (error) {
+    reportRunFailure(error);
+  }
+}
+
+/**
+ * Makes the compared run the active one, which the user inspects, steps through and edits.
+ * @param selected an event of the compared run
+ */
+export function swapRuns(selected: number | null): void {
+  const { run, against, history } = current.getState();
+  if (!run || !against || !hasSpec(run)) return;
+  histories.set(run, history);
+  player.setState(swapViews(against, selected));
+  current.setState({
+    run: against,
+    against: run,
+    comparedSpec: diffSpecs(against.spec, run.spec),
+    history: histories.get(against) ?? NO_HISTORY,
+    previousRun: null,
+    before: null,
+    replay: null,
+  });
+}
+
+/** View state for a single run, and at the start of a comparison. */
+const DEFAULT_VIEW = { apart: false, viewThere: null, under: false } as const;
+
+let pendingRequest: PendingRequest<RunPayload> | null = null;
+
+/** Edit history of each run while the other run is active. */
+const histories = new WeakMap<OpenRun, EditHistory>();
+
+function swapViews({ verdicts }: OpenRun, selected: number | null): PlayerChange {
+  return ({ at, apart, view, viewThere, under, claim }) => ({
+    selected,
+    causes: [],
+    stepped: null,
+    pauseAt: null,
+    at: Math.floor(at),
+    ...(apart ? { view: viewThere, viewThere: view } : {}),
+    under: !under,
+    claim: verdicts.some((verdict) => verdict.claim === claim) ? claim : null,
+    order: 0,
+  });
+}

@@ -1,0 +1,26 @@
+/** Routes other than runs, such as `#/challenges?level=2`. */
+
+export type PageName = 'gallery' | 'lab' | 'explore' | 'challenges' | 'teach';
+
+/** A route with its query string, without the question mark. */
+export interface PageRoute {
+  readonly place: PageName;
+  readonly query: string;
+}
+
+/** Returns null for the URL of a run or of the gallery. */
+export function parsePageRoute(hash: string): PageRoute | null {
+  const [, name, query = ''] = /^#?\/(challenges|teach)\/?(?:\?(.*))?$/s.exec(hash) ?? [];
+  return name === 'challenges' || name === 'teach' ? { place: name, query } : null;
+}
+
+/** Turns a run's link into its Explore link: `#/explore/raft/election?seed=7`. */
+export function toExploreHash(link: string): string {
+  return link.replace('#/', '#/explore/');
+}
+
+/** Extracts the run's link from an Explore link. Returns null for other links. */
+export function parseExploreHash(hash: string): string | null {
+  const [, link] = /^#?\/explore(\/[^/?]+\/[^/?].*)$/s.exec(hash) ?? [];
+  return link === undefined ? null : `#${link}`;
+}

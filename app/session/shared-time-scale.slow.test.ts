@@ -1,0 +1,93 @@
+/** Property tests of the shared time scale of two runs. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { isSilent } from '../../sim-core/trace/event.ts';
+import { START } from './player.ts';
+import { SAME } from '../run/comparison.ts';
+import type { OpenRun } from '../run/open-run.ts';
+import { sampleRun } from '../testing/sample-run.ts';
+import { getRunPair, type RunPair, type HalfName } from './pair.ts';
+import { getMergedRun, sharedTimeScale } from './shared-time-scale.ts';
+import { AXES, type Axis } from '../axis/axis.ts';
+
+const HALVES = ['upper', 'lower'] as const;
+
+describe.each(AXES)('the %s axis of two runs', (axis) => {
+  it('gives a time the same position in both runs, and is monotonic', () => {
+    fc.assert(
+      fc.property(pairs, (pair) => {
+        const [above, below] = HALVES.map((half) => sharedTimeScale(pair, half, axis));
+        const times = [...getMergedRun(pair).data.at];
+        const positions = times.map((at) => above!.toAxis(at));
+        expect(times.map((at) => below!.toAxis(at))).toEqual(positions);
+        expect(positions).toEqual([...positions].sort((a, b) => a - b));
+        expect(above!.ends).toBe(Math.max(pair.upper.trace.ends, pair.lower.trace.ends));
+      }),
+      few,
+    );
+  });
+
+  it('keeps events in order, and aligns identical events', () => {
+    fc.assert(
+      fc.property(pairs, (pair) => {
+        const [above, below] = HALVES.map((half) => positionsOn(pair, half, axis));
+        for (const positions of [above!, below!]) {
+          expect(positions).toEqual([...positions].sort((a, b) => a - b));
+        }
+        const same = [...pair.comparison.pairs.entries()].filter(
+          ([event, counterpart]) => counterpart >= 0 && pair.comparison.differsA[event] === SAME,
+        );
+        const loud = same.filter(([event]) => !isSilent(pair.upper.trace.kind(event)));
+        expect(loud.map(([, counterpart]) => below![counterpart])).toEqual(
+          loud.map(([event]) => above![event]),
+        );
+      }),
+      few,
+    );
+  });
+
+  it('finds the first event at or after a position', () => {
+    fc.assert(
+      fc.property(pairs, fc.nat(), (pair, choice) => {
+        for (const half of HALVES) {
+          const scale = sharedTimeScale(pair, half, axis);
+          const positions = positionsOn(pair, half, axis);
+          const at = positions[choice % positions.length]!;
+          expect(scale.firstEvent(at)).toBe(positions.findIndex((one) => one >= at));
+        }
+      }),
+      few,
+    );
+  });
+});
+
+const few = { numRuns: 8 };
+
+/** Caches the runs, which the tests of all axes share. */
+const cache = new Map<string, OpenRun>();
+
+function getRun(variant: string, seed: number): OpenRun {
+  const name = `${variant} ${seed}`;
+  const run = cache.get(name) ?? sampleRun({ variant, seed });
+  cache.set(name, run);
+  return run;
+}
+
+/** Two variants with the same seed, or one variant with two seeds. */
+const pairs: fc.Arbitrary<RunPair> = fc
+  .tuple(
+    fc.constantFrom('both-put', 'both-update', 'compare-and-swap'),
+    fc.constantFrom('both-put', 'both-update'),
+    fc.nat(3),
+    fc.nat(3),
+  )
+  .map(([one, other, seed, otherSeed]) => {
+    const run = getRun(one, seed);
+    return getRunPair({ run, against: getRun(other, one === other ? otherSeed : seed) }, START)!;
+  });
+
+function positionsOn(pair: RunPair, half: HalfName, axis: Axis): readonly number[] {
+  const scale = sharedTimeScale(pair, half, axis);
+  const { trace }: OpenRun = pair[half];
+  return Array.from({ length: trace.length }, (_, event) => scale.position(event));
+}

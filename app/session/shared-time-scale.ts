@@ -1,0 +1,70 @@
+/**
+ * Shared time scale for two compared runs. It is built from the events of both, so a given time has
+ * the same position in both diagrams. An interval is idle only if it is idle in both runs, and the
+ * axis extends to the end of the longer run. Simultaneous counterparts count as one event.
+ */
+import type { TraceData } from '../../sim-core/trace/columns.ts';
+import type { Trace } from '../../sim-core/trace/trace.ts';
+import { memoize } from '../page/memoize.ts';
+import { before } from '../axis/intervals.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
+import type { RunPair, HalfName } from './pair.ts';
+import type { Axis, TimeScale, TimedRun } from '../axis/axis.ts';
+
+/** The events of two runs, merged for the time axis. */
+export interface MergedRun extends TimedRun {
+  /** For each run, maps an event to its index in the merged sequence. */
+  readonly numbers: Readonly<Record<HalfName, Uint32Array>>;
+}
+
+const cache = new WeakMap<RunPair['comparison'], MergedRun>();
+
+export function getMergedRun({
+  upper,
+  lower,
+  comparison,
+  back,
+}: Omit<RunPair, 'looked'>): MergedRun {
+  return memoize(cache, comparison, () => merge(upper.trace, lower.trace, comparison.pairs, back));
+}
+
+/** Returns one run's time scale on the shared axis. */
+export function sharedTimeScale(
+  pair: Omit<RunPair, 'looked'>,
+  half: HalfName,
+  axis: Axis,
+): TimeScale {
+  const merged = getMergedRun(pair);
+  const numbers = merged.numbers[half];
+  const whole = getTimeScale(merged, axis);
+  return {
+    ...whole,
+    position: (event) => whole.position(numbers[event] ?? merged.length),
+    firstEvent: (shown) => before(numbers, whole.firstEvent(shown)),
+  };
+}
+
+function merge(a: Trace, b: Trace, pairs: Int32Array, back: Int32Array): MergedRun {
+  const capacity = a.length + b.length;
+  const [at, kind] = [new Uint32Array(capacity), new Uint8Array(capacity)];
+  const numbers = { upper: new Uint32Array(a.length), lower: new Uint32Array(b.length) };
+  let [i, j, length] = [0, 0, 0];
+  const take = (data: TraceData, event: number): void => {
+    at[length] = data.at[event] ?? 0;
+    kind[length] = data.kind[event] ?? 0;
+  };
+  while (i < a.length || j < b.length) {
+    const order = j >= b.length ? -1 : i >= a.length ? 1 : a.at(i) - b.at(j);
+    const both = order === 0 && pairs[i] === j;
+    // Among simultaneous events, one with no counterpart ahead in the other run goes first.
+    const first =
+      both || order < 0 || (order === 0 && !((pairs[i] ?? -1) > j && (back[j] ?? -1) < i));
+    if (first) take(a.data, i);
+    else take(b.data, j);
+    if (first) numbers.upper[i++] = length;
+    if (both || !first) numbers.lower[j++] = length;
+    length++;
+  }
+  const data = { at: at.subarray(0, length), kind: kind.subarray(0, length) };
+  return { data, length, ends: Math.max(a.ends, b.ends), numbers };
+}

@@ -1,0 +1,103 @@
+/** Image tab of the Share dialog. Exports the diagram as SVG or PNG. */
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { player } from '../session/player.ts';
+import { current } from '../session/current.ts';
+import { type OpenRecording, getFileNameParts } from '../run/open-run.ts';
+import { useTheme, type ColourTheme } from '../controls/theme.ts';
+import { Choice } from './Choice.tsx';
+import { readPalette } from './colors.ts';
+import { ImagePreview } from './ImagePreview.tsx';
+import { createComparisonImage } from './comparison-image.ts';
+import type { RunImage, ImageOptions } from './image.ts';
+import { copyPng, renderPng, SCALES, renderSvg, type Scale } from './render.ts';
+import { fileName, save } from '../page/save.ts';
+import styles from './share.module.css';
+import controls from '../style/controls.module.css';
+
+const RANGE_LABELS = { screen: 'This view', run: 'The whole run' } as const;
+const THEME_LABELS = { light: 'Light', dark: 'Dark' } as const;
+
+export function ImageTab({ run }: { readonly run: OpenRecording }) {
+  const page = useTheme();
+  const [theme, setTheme] = useState<ColourTheme>(page);
+  const [choice, setChoice] = useState<ImageOptions>({ of: 'screen', title: true, legend: true });
+  const against = useStore(current, (state) => state.against);
+  const picture = useMemo(
+    () => createComparisonImage(run, against, player.getState(), choice),
+    [run, against, choice],
+  );
+  const colors = useMemo(() => readPalette(theme), [theme]);
+  const check = (what: 'title' | 'legend', label: string) => (
+    <label className={styles['check']}>
+      <input
+        type="checkbox"
+        checked={choice[what]}
+        onChange={() => setChoice({ ...choice, [what]: !choice[what] })}
+      />
+      {label}
+    </label>
+  );
+  return (
+    <>
+      <div className={styles['choices']}>
+        <Choice
+          name="Shows"
+          words={RANGE_LABELS}
+          value={choice.of}
+          onChange={(of) => setChoice({ ...choice, of })}
+        />
+        <Choice name="Theme" words={THEME_LABELS} value={theme} onChange={setTheme} />
+        {check('title', 'Title')}
+        {check('legend', 'Legend')}
+      </div>
+      <ImagePreview picture={picture} colors={colors} />
+      <ExportButtons run={run} picture={picture} colors={colors} />
+    </>
+  );
+}
+
+interface ExportButtonsProps {
+  readonly run: OpenRecording;
+  readonly picture: RunImage;
+  readonly colors: ReturnType<typeof readPalette>;
+}
+
+function ExportButtons({ run, picture, colors }: ExportButtonsProps) {
+  const [scale, setScale] = useState<Scale>('twice');
+  const [status, setStatus] = useState('');
+  const saveSvg = () => {
+    save(
+      fileName(getFileNameParts(run), 'svg'),
+      new Blob([renderSvg(picture, colors)], { type: 'image/svg+xml' }),
+    );
+    setStatus('Downloaded the SVG.');
+  };
+  const savePng = async () => {
+    const png = await renderPng(picture, colors, scale);
+    if (png) save(fileName(getFileNameParts(run), 'png'), png);
+    setStatus(png ? 'Downloaded the PNG.' : 'This browser cannot create an image of that size.');
+  };
+  const copy = async () => {
+    const done = await copyPng(picture, colors, scale);
+    setStatus(done ? 'Copied the image.' : 'The browser blocked copying the image.');
+  };
+  const { button } = controls;
+  return (
+    <div className={styles['choices']}>
+      <button type="button" className={button} onClick={saveSvg}>
+        Download SVG
+      </button>
+      <button type="button" className={button} onClick={() => void savePng()}>
+        Download PNG
+      </button>
+      <button type="button" className={button} onClick={() => void copy()}>
+        Copy PNG
+      </button>
+      <Choice name="PNG size" words={SCALES} value={scale} onChange={setScale} />
+      <span role="status" className={styles['hint']}>
+        {status}
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,50 @@
+/** Exported images, with and without title and legend. */
+import { expect, it } from 'vitest';
+import { START } from '../session/player.ts';
+import { sampleRun } from '../testing/sample-run.ts';
+import { palette } from '../canvas/palette.ts';
+import { createImage } from './image.ts';
+import { renderSvg } from './render.ts';
+import { placeLegend } from './swatches.ts';
+
+const run = sampleRun({ seed: 1 });
+const colors = fallbackPalette();
+
+it('contains the nodes, calls, title and legend as text', () => {
+  const svg = svg1({ of: 'run', title: true, legend: true });
+  for (const words of ['A', 'server', 'B', 'Put versus update: both update', 'message', 'reply']) {
+    expect(svg).toContain(`>${words}</text>`);
+  }
+  expect(svg).toContain(`fingerprint ${run.fingerprint}`);
+});
+
+it('is shorter without title and legend', () => {
+  const whole = createImage(run, START, { of: 'run', title: true, legend: true });
+  const bare = createImage(run, START, { of: 'run', title: false, legend: false });
+  expect(bare.height).toBeLessThan(whole.height - 60);
+  expect(svg1({ of: 'run', title: false, legend: false })).not.toContain('>request</text>');
+});
+
+it('shows the visible range or the whole run', () => {
+  const state = { ...START, view: { from: 40_000, until: 60_000 } };
+  const seen = svg1({ of: 'screen', title: false, legend: false }, state);
+  expect(seen).toContain('>50 ms</text>');
+  expect(seen).not.toContain('>90 ms</text>');
+  expect(svg1({ of: 'run', title: false, legend: false }, state)).toContain('>90 ms</text>');
+});
+
+it('wraps the legend when it does not fit', () => {
+  const item = { kind: 'request', words: 'request', tone: null } as const;
+  const placed = placeLegend(Array(20).fill(item), 400);
+  expect(placed.every(({ x }) => x < 400)).toBe(true);
+  expect(new Set(placed.map(({ y }) => y)).size).toBeGreaterThan(3);
+});
+
+function svg1(choice: Parameters<typeof createImage>[2], state = START): string {
+  return renderSvg(createImage(run, state, choice), colors);
+}
+
+/** There is no style sheet in this test, so each colour is its own name. */
+function fallbackPalette(): ReturnType<typeof palette> {
+  return new Proxy({} as ReturnType<typeof palette>, { get: (_none, name) => String(name) });
+}

@@ -1,0 +1,83 @@
+/** Causes of an event, and counts of the events in its light cone. */
+import { lightCone, relation } from '../../sim-core/trace/causality.ts';
+import { isInTransit, type EventKind } from '../../sim-core/trace/event.ts';
+import type { Trace } from '../../sim-core/trace/trace.ts';
+import { isShown } from '../axis/steps.ts';
+import { findInputSteps } from './changes.ts';
+
+/** The immediate predecessors of an event. Each is null if there is none. */
+export interface Causes {
+  /** The event that caused it. */
+  readonly cause: number | null;
+  /**
+   * For a message from another node, the receiver's previous event, which determines the effect.
+   */
+  readonly before: number | null;
+}
+
+/** Skips bookkeeping events unless they are shown. */
+export function findCauses(trace: Trace, event: number, all: boolean): Causes {
+  let cause = getDirectCause(trace, event);
+  while (cause >= 0 && !isShown(trace.kind(cause), all) && trace.cause(cause) >= 0) {
+    cause = trace.cause(cause);
+  }
+  if (cause < 0) return { cause: null, before: null };
+  const isRemote = trace.lane(cause) !== trace.lane(event) && !isInTransit(trace.kind(event));
+  return { cause, before: isRemote ? findPreviousVisible(trace, event, all) : null };
+}
+
+/** A cancelled timer records the step that set it, but the cause is the step that cancelled it. */
+function getDirectCause(trace: Trace, event: number): number {
+  if (trace.kind(event) !== 'timerCancelled') return trace.cause(event);
+  return findInputSteps(trace, event).findLast((step) => step < event) ?? trace.cause(event);
+}
+
+/** Returns the previous visible event on the same lane. */
+function findPreviousVisible(trace: Trace, event: number, all: boolean): number | null {
+  for (let index = event - 1; index >= 0; index--) {
+    if (trace.lane(index) !== trace.lane(event) || isInTransit(trace.kind(index))) continue;
+    if (isShown(trace.kind(index), all)) return index;
+  }
+  return null;
+}
+
+/** Explains an event that has no cause. */
+export function describeNoCause(kind: EventKind): string {
+  switch (kind) {
+    case 'bound':
+      return 'No event caused this. A run stops at its limits, even if events are pending.';
+    default:
+      return FAULTS.has(kind)
+        ? 'No event caused this. It comes from the scenario’s script or from an edit.'
+        : 'No earlier event caused this.';
+  }
+}
+
+const FAULTS: ReadonlySet<EventKind> = new Set<EventKind>([
+  ...(['partition', 'heal', 'clog', 'unclog', 'weather', 'linkDown', 'liveness'] as const),
+  ...(['crash', 'restart', 'pause', 'resume', 'clock', 'slowSync'] as const),
+]);
+
+export interface ConeCounts {
+  readonly past: number;
+  readonly future: number;
+  readonly concurrent: number;
+}
+
+/**
+ * Counts the events of `among` that are in the event's causal past, in its future, or concurrent.
+ * @param cause the direct cause, which counts even if it is not in `among`
+ */
+export function countCone(
+  trace: Trace,
+  event: number,
+  among: readonly number[],
+  cause: number | null = null,
+): ConeCounts {
+  const cone = lightCone(trace, event);
+  const counts = { past: cause === null ? 0 : 1, future: 0, concurrent: 0, self: 0 };
+  for (const other of among) {
+    if (other !== cause) counts[relation(trace, cone, event, other)]++;
+  }
+  return counts;
+}

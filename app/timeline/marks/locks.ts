@@ -1,0 +1,161 @@
+/**
+ * Locks. The lock's lane shows its holders, with the waiters below it.
+ *
+ *     ──▐ A ▌▐ R1 R2 ▌───▐ B ▌──   the lane of the lock
+ *           B waits ▨▨▨▨▨
+ */
+import { fillBox, hatch, strokeBox, drawLabel, type Brush } from '../../canvas/brush.ts';
+import type { Box, Label } from '../../canvas/geometry.ts';
+import type { Palette } from '../../canvas/palette.ts';
+import { findFirst, textWidth } from '../../canvas/label-placer.ts';
+import { getResources, type HoldInterval, type WaitInterval } from '../../survey/resources.ts';
+import type { Drawing } from '../sheet/drawing.ts';
+import { BAR, boxPath, type LegendEntry } from '../sheet/legend-entry.ts';
+import type { Row } from '../sheet/plot.ts';
+import { intervalBox, findVisibleIntervals } from './bands.ts';
+
+export interface LockMarks {
+  readonly holdings: readonly LockHoldMark[];
+  readonly queue: readonly LockWaitMark[];
+}
+
+export interface LockHoldMark extends Box {
+  readonly event: number;
+  readonly isShared: boolean;
+  readonly label: Label | null;
+}
+
+export interface LockWaitMark extends Box {
+  readonly event: number;
+  readonly label: Label | null;
+}
+
+interface LockLayer {
+  readonly holdings: LockMarks;
+}
+
+export const holdings = {
+  layOut(drawing: Drawing): LockMarks {
+    const { traceIndex } = drawing;
+    const resources = getResources(traceIndex);
+    const held = findVisibleIntervals(drawing, resources.holdingIntervals).flatMap((number) => {
+      const holding = resources.holdings[number];
+      return holding ? (layOutHold(drawing, holding) ?? []) : [];
+    });
+    const queue = findVisibleIntervals(drawing, resources.queueingIntervals).flatMap((number) => {
+      const queueing = resources.queueings[number];
+      return queueing ? (layOutWait(drawing, queueing) ?? []) : [];
+    });
+    return { holdings: held, queue };
+  },
+
+  /** An exclusive hold has an outline, and a shared hold has none. */
+  paint(brush: Brush, { holdings: { holdings, queue } }: LockLayer, palette: Palette): void {
+    for (const box of holdings) {
+      fillBox(brush, box, palette.accentSoft, 2);
+      if (!box.isShared) strokeBox(brush, box, { color: palette.accent, width: 1.4 }, 2);
+    }
+    for (const box of queue) {
+      brush.globalAlpha = 0.5;
+      hatch(brush, box, { color: palette.soft, width: 1 }, 4);
+      brush.globalAlpha = 1;
+      strokeBox(brush, box, { color: palette.soft, width: 1 }, 2);
+    }
+  },
+
+  paintWords(brush: Brush, { holdings: { holdings, queue } }: LockLayer, palette: Palette): void {
+    for (const { label } of holdings)
+      drawLabel(brush, label, { face: 'words', color: palette.ink });
+    const style = { face: 'words', color: palette.soft, halo: palette.paper } as const;
+    for (const { label } of queue) drawLabel(brush, label, style);
+  },
+
+  eventAt({ holdings: { holdings, queue } }: LockLayer, { x, y }: { x: number; y: number }) {
+    const isAt = ({ left, right, top, bottom }: Box) =>
+      left <= x && x <= right && top <= y && y <= bottom;
+    return (queue.find(isAt) ?? holdings.find(isAt))?.event ?? null;
+  },
+
+  legend: [
+    {
+      kind: 'alone',
+      label: 'exclusive lock',
+      swatch: [{ path: BAR, color: 'accent', fill: 'accentSoft' }],
+      isPresent: ({ holdings: { holdings } }) => holdings.some(({ isShared }) => !isShared),
+      findEvents: (traceIndex) =>
+        toEvents(getResources(traceIndex).holdings.filter((one) => !one.isShared)),
+    },
+    {
+      kind: 'shares',
+      label: 'shared lock',
+      swatch: [{ path: BAR, fill: 'accentSoft', width: 0 }],
+      isPresent: ({ holdings: { holdings } }) => holdings.some(({ isShared }) => isShared),
+      findEvents: (traceIndex) =>
+        toEvents(getResources(traceIndex).holdings.filter((one) => one.isShared)),
+    },
+    {
+      kind: 'queue',
+      label: 'waiting for lock',
+      swatch: [
+        { path: boxPath(1, 4, [24, 6], 2), color: 'soft' },
+        { path: 'M4 10l4-6M9 10l4-6M14 10l4-6M19 10l4-6', color: 'soft', width: 1 },
+      ],
+      isPresent: ({ holdings: { queue } }) => queue.length > 0,
+      findEvents: (traceIndex) => toEvents(getResources(traceIndex).queueings),
+    },
+  ] satisfies readonly LegendEntry<LockLayer>[],
+};
+
+function toEvents(intervals: readonly { readonly event: number }[]): readonly number[] {
+  return intervals.map(({ event }) => event);
+}
+
+/**
+ * Returns null if the node's parts share one row, because their locks would overlap. A lock held by
+ * the node itself is always drawn.
+ */
+function findRow({ plot, traceIndex }: Drawing, event: number, by: string): Row | null {
+  const row = plot.rowOf(event);
+  if (!row || row.folded) return null;
+  const strands = traceIndex.tracks.filter(({ lane }) => lane === row.lane).length;
+  return row.strand === null && strands > 1 && by !== row.name ? null : row;
+}
+
+function layOutHold(drawing: Drawing, holding: HoldInterval): LockHoldMark | null {
+  const { event, isShared, holders } = holding;
+  const by = holders.join(' ');
+  const row = findRow(drawing, event, by);
+  if (!row) return null;
+  const box = intervalBox(drawing, row, holding);
+  // Omit the holder's name on its own lane.
+  const label = by === row.name ? null : placeLabel(drawing, box, by);
+  return { ...box, event, isShared, label };
+}
+
+/** Places the label after the dots at the start of the hold, if it fits. */
+function placeLabel({ placer, furniture }: Drawing, box: Box, text: string): Label | null {
+  if (furniture !== 'whole') return null;
+  const y = (box.top + box.bottom) / 2;
+  return findFirst([7, 15, 23, 31, 43, 55], (offset) => {
+    const x = box.left + offset;
+    const ends = x + textWidth(text, 'words') + 4;
+    return ends > box.right ? null : placer.place(text, 'words', { x, y, align: 'left' });
+  });
+}
+
+const WAIT_HEIGHT = 6;
+const PITCH = 9;
+/** Maximum number of stacked waiters. More would overlap the next lane. */
+const MAX_SLOTS = 3;
+
+function layOutWait(drawing: Drawing, queueing: WaitInterval): LockWaitMark | null {
+  const row = findRow(drawing, queueing.event, '');
+  if (!row || queueing.slot >= MAX_SLOTS) return null;
+  const { left, right, bottom } = intervalBox(drawing, row, queueing);
+  const top = bottom + 3 + queueing.slot * PITCH;
+  const box = { left, right, top, bottom: top + WAIT_HEIGHT };
+  const spot = { x: left - 4, y: top + WAIT_HEIGHT / 2, align: 'right' } as const;
+  const label =
+    drawing.furniture === 'whole' ? drawing.placer.place(queueing.by, 'words', spot) : null;
+  return { ...box, event: queueing.event, label };
+}

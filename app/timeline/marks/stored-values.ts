@@ -1,0 +1,142 @@
+/**
+ * Stored values, drawn along a node's lane when the lesson names them as important:
+ *
+ *     ──┃ car = roadster   ┃ car = sedan     an edge marks each change
+ *
+ * Equal values have the same tint on all lanes. Lanes that are coloured by term get only edges and
+ * labels.
+ */
+import { fillBox, strokeBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
+import type { Palette } from '../../canvas/palette.ts';
+import { findFirst, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
+import { getLaneValues, type ValueInterval } from '../../survey/lane-values.ts';
+import type { Drawing } from '../sheet/drawing.ts';
+import { BAR, type LegendEntry } from '../sheet/legend-entry.ts';
+import type { Row } from '../sheet/plot.ts';
+import { intervalBox, findVisibleIntervals } from './bands.ts';
+
+export interface StoredValueMark extends Box {
+  readonly text: string;
+  /** Index of the tint, or null if the lane is coloured by term. */
+  readonly look: number | null;
+  readonly label: Label | null;
+}
+
+interface StoredValueLayer {
+  readonly held: readonly StoredValueMark[];
+}
+
+export const held = {
+  layOut(drawing: Drawing): readonly StoredValueMark[] {
+    const { stays, intervals } = getLaneValues(drawing.traceIndex, drawing.picture);
+    return findVisibleIntervals(drawing, intervals).flatMap((number) => {
+      const interval = stays[number];
+      return interval ? layOutValue(drawing, interval) : [];
+    });
+  },
+
+  paint(brush: Brush, { held }: StoredValueLayer, palette: Palette): void {
+    for (const { look, ...box } of held) {
+      if (look !== null) fillBox(brush, box, palette[TINTS[look % TINTS.length] ?? 'paper']);
+    }
+  },
+
+  /** Paints the edges over the state bands. */
+  paintEdges(brush: Brush, { held }: StoredValueLayer, palette: Palette): void {
+    for (const { look, ...box } of held) {
+      const { left, top, bottom } = box;
+      if (look !== null) strokeBox(brush, box, { color: palette.faint, width: 1 });
+      strokePath(brush, line(left, top - 1, left, bottom + 1), { color: palette.ink, width: 2 });
+    }
+  },
+
+  paintWords(brush: Brush, { held }: StoredValueLayer, palette: Palette): void {
+    for (const { label, top } of held) {
+      const halo = label && label.y < top ? { halo: palette.paper } : {};
+      drawLabel(brush, label, { face: 'value', color: palette.ink, ...halo });
+    }
+  },
+
+  /** Returns the value under the pointer, because its label may be shortened or omitted. */
+  wordsAt({ held }: StoredValueLayer, { x, y }: Point): string | null {
+    const found = held.find(({ left, right, top, bottom }) => {
+      return left <= x && x <= right && top <= y && y <= bottom;
+    });
+    return found?.text ?? null;
+  },
+
+  legend: [
+    {
+      kind: 'held',
+      label: 'stored value',
+      swatch: [
+        { path: BAR, color: 'faint', fill: 'term4Soft', width: 1 },
+        { path: 'M2 1v12', color: 'ink', width: 2 },
+      ],
+      isPresent: ({ held }) => held.length > 0,
+      findEvents: (traceIndex, { picture }) =>
+        getLaneValues(traceIndex, picture).stays.map(({ step }) => step),
+    },
+  ] satisfies readonly LegendEntry<StoredValueLayer>[],
+};
+
+/** The first value has the lane's colour. Each later value has a distinct tint. */
+const TINTS = ['lane', 'term4Soft', 'term0Soft', 'term3Soft', 'term2Soft', 'term5Soft'] as const;
+
+function layOutValue(drawing: Drawing, interval: ValueInterval): StoredValueMark[] {
+  const rows = drawing.plot
+    .rowsOf(interval.lane)
+    .filter(({ strand }) => strand === interval.strand);
+  return rows.map((row): StoredValueMark => {
+    const box = heighten(intervalBox(drawing, row, interval), row, drawing.plot.barScale);
+    const { text, look } = interval;
+    return { ...box, text, look, label: placeLabel(drawing, row, box, interval) };
+  });
+}
+
+/** The band is slightly taller than its lane, as far as the bars above it allow. */
+const HEIGHT = { by: 1.35, least: 13 } as const;
+
+function heighten(box: Box, { y, half, folded }: Row, squeeze: number): Box {
+  if (folded) return box;
+  const halfHeight = Math.max(half, Math.min(half * HEIGHT.by, HEIGHT.least * squeeze));
+  return { ...box, top: y - halfHeight, bottom: y + halfHeight };
+}
+
+const PADDING = 8;
+/** Number of positions to try for a label, from left to right. Dots may be in the way. */
+const MAX_TRIES = 24;
+const STEP = 9;
+
+function placeLabel(
+  { plot, placer, furniture }: Drawing,
+  row: Row,
+  box: Box,
+  { text, brief }: ValueInterval,
+): Label | null {
+  if (furniture !== 'whole' || row.folded) return null;
+  const left = Math.max(box.left, plot.area.left) + PADDING;
+  const right = Math.min(box.right, plot.area.right) - 2;
+  const y = (box.top + box.bottom) / 2;
+  const within = (words: string): Label | null => {
+    const last = right - textWidth(words, 'value');
+    for (let x = left, tries = 0; x <= last && tries < MAX_TRIES; x += STEP, tries++) {
+      const label = placer.place(words, 'value', { x, y, align: 'left' });
+      if (label) return label;
+    }
+    return null;
+  };
+  const over = (words: string): Label | null => {
+    const y = box.top - LINE_HEIGHT / 2 - 1;
+    const last = right - textWidth(words, 'value');
+    // A tag and its label may occupy the start of the band.
+    for (let x = left - PADDING, tries = 0; x <= last && tries < MAX_TRIES; x += STEP, tries++) {
+      const label = placer.place(words, 'value', { x, y, align: 'left' });
+      if (label) return label;
+    }
+    return null;
+  };
+  const words = [...new Set([text, brief])].filter((one) => one !== '');
+  return findFirst(words, within) ?? findFirst(words, over);
+}

@@ -1,0 +1,41 @@
+/** Memoizes the diagram's display state, so that its identity changes only when a field does. */
+import { useMemo } from 'react';
+import type { DisplayState } from './sheet/drawing.ts';
+import type { TimelineProps } from './props.ts';
+
+const NONE: readonly never[] = [];
+
+export function useDisplayState(props: TimelineProps): DisplayState {
+  const { selection, cone, verdicts, witness, tone, order, previousRun, differs } = props;
+  const { causes = NONE, races = NONE, decided = null, picture = null } = props;
+  return useMemo(
+    () => ({
+      selection,
+      cone,
+      verdicts,
+      witness,
+      tone,
+      order,
+      causes,
+      previousRun,
+      differs,
+      decided,
+      races,
+      picture,
+    }),
+    [
+      selection,
+      cone,
+      verdicts,
+      witness,
+      tone,
+      order,
+      causes,
+      previousRun,
+      differs,
+      decided,
+      races,
+      picture,
+    ],
+  );
+}

@@ -1,4 +1,0 @@
-/** Removes inline markup from a text, for accessible names and screen readers. */
-export function unmarked(text: string): string {
-  return text.replace(/[`*]/g, '');
-}

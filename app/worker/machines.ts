@@ -1,0 +1,38 @@
+/**
+ * State machine requests. The page gets machines as plain data: their structure, and the
+ * transitions that a selected step took.
+ */
+import type { Result } from '../../sim-core/base/result.ts';
+import { listMachines, explainSteps } from '../../sim-core/run/inspect-machines.ts';
+import { prepareRun } from '../../sim-core/run/prepare.ts';
+import type { Scenario } from '../../sim-core/run/scenario.ts';
+import { parseSpec } from '../../sim-core/run/schema.ts';
+import type { WorkerRequest, WorkerResponse } from './messages.ts';
+
+type MachinesRequest = Extract<WorkerRequest, { ask: 'charts' }>;
+type StepsRequest = Extract<WorkerRequest, { ask: 'steps' }>;
+
+export function describeMachines(
+  scenarios: readonly Scenario[],
+  { id, spec }: MachinesRequest,
+): WorkerResponse {
+  const prepared = prepare(scenarios, spec);
+  if (!prepared.ok) return { tell: 'wrong', id, error: prepared.error };
+  return { tell: 'charts', id, charts: listMachines(prepared.value.built) };
+}
+
+export function describeSteps(
+  scenarios: readonly Scenario[],
+  { id, spec, events }: StepsRequest,
+): WorkerResponse {
+  const prepared = prepare(scenarios, spec);
+  if (!prepared.ok) return { tell: 'wrong', id, error: prepared.error };
+  const { built, spec: complete } = prepared.value;
+  return { tell: 'steps', id, steps: explainSteps(built, complete, events) };
+}
+
+/** Validates the spec like one from a link. Every spec from the page is untrusted. */
+function prepare(scenarios: readonly Scenario[], spec: StepsRequest['spec']) {
+  const parsed: Result<Parameters<typeof prepareRun>[1]> = parseSpec(spec);
+  return parsed.ok ? prepareRun(scenarios, parsed.value) : parsed;
+}

@@ -1,0 +1,106 @@
+/**
+ * Simulation of the run that the page displays. Records it, checks its claims and locates its story
+ * beats.
+ */
+import { ok, type Result } from '../../sim-core/base/result.ts';
+import { assert } from '../../sim-core/base/assert.ts';
+import { freezeStepper, freezeRecorder } from '../../sim-core/kernel/frozen.ts';
+import type { Recorder } from '../../sim-core/kernel/recorder.ts';
+import { standardStepper } from '../../sim-core/kernel/stepper.ts';
+import { needsIntervention, watchGoal } from '../../sim-core/run/goal.ts';
+import type { Beat } from '../../sim-core/run/lesson.ts';
+import { prepareRun } from '../../sim-core/run/prepare.ts';
+import { recordRunHistory } from '../../sim-core/run/run-history.ts';
+import { withQuestionParameters, poseQuestion } from '../../sim-core/run/question.ts';
+import { getParameters, runCluster } from '../../sim-core/run/run.ts';
+import { parseSpec } from '../../sim-core/run/schema.ts';
+import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { PartialSpec } from '../../sim-core/run/schema.ts';
+import type { RunSpec } from '../../sim-core/run/spec.ts';
+import { describeSteps } from '../../sim-core/run/describe-steps.ts';
+import { findSteps } from '../../sim-core/run/steps.ts';
+import { watchStory } from '../../sim-core/run/story.ts';
+import { describeNotApplied } from '../../sim-core/run/describe-fault.ts';
+import type { TraceData } from '../../sim-core/trace/columns.ts';
+import { openTrace } from '../../sim-core/trace/trace.ts';
+import type { LocatedBeat, RunPayload } from './messages.ts';
+
+/** Validates the spec like one from a link, because a script on the page can request anything. */
+export function buildRunPayload(
+  scenarios: readonly Scenario[],
+  requested: RunSpec,
+  asks = false,
+): Result<RunPayload> {
+  const parsed = parseSpec(requested);
+  if (!parsed.ok) return parsed;
+  const question = asks ? findQuestion(scenarios, parsed.value) : undefined;
+  const prepared = prepareRun(scenarios, withQuestionParameters(question, parsed.value));
+  if (!prepared.ok) return prepared;
+  const { scenario, spec, built, skipped } = prepared.value;
+  const story = getStory(scenario, spec.variant);
+  const watch = watchStory(story);
+  const goal = findSteps(spec) ? null : watchGoal(scenario.lesson, spec);
+  const reader = question && recordRunHistory();
+  const watcher: Recorder = {
+    event(event, entered) {
+      watch.see(event, entered);
+      reader?.event(event, entered);
+      goal?.see(event, entered);
+    },
+  };
+  const result = runCluster(built, spec, {
+    record: true,
+    // In development, shared data is frozen so that a write to it throws at its source.
+    ...(import.meta.env.DEV
+      ? { stepper: freezeStepper(standardStepper()), recorder: freezeRecorder(watcher) }
+      : { recorder: watcher }),
+  });
+  assert(result.trace !== null, 'a recorded run must have a trace');
+  const trace = { ...result.trace, ...(scenario.family && { guide: scenario.family.guide }) };
+  const beatEvents = watch.found(result.verdicts);
+  const { verdicts, measured } = result;
+  const parameters = getParameters(scenario, spec);
+  const played = reader?.played({ variant: spec.variant, parameters, verdicts, measured });
+  return ok({
+    lesson: scenario.lesson,
+    spec,
+    fingerprint: result.fingerprint,
+    verdicts: result.verdicts,
+    measured: result.measured,
+    trace,
+    beats:
+      stepsAsBeats(trace, spec) ??
+      story.map(({ text }, beat) => ({ text, event: beatEvents[beat] ?? -1 })),
+    protocols: scenario.family?.protocols ?? [],
+    links: built.network.links,
+    solved:
+      goal?.isReached(result.verdicts) === true && needsIntervention(scenario.lesson, built, spec),
+    notApplied: result.notApplied.map(describeNotApplied),
+    ...(skipped.length > 0 && { skipped: skipped.map(({ sentence }) => sentence) }),
+    question: question && played ? poseQuestion(question, played) : null,
+  });
+}
+
+/** Returns the lesson's question, unless the run has edits or a text parameter. */
+function findQuestion(
+  scenarios: readonly Scenario[],
+  { scenario: id, interventions, parameters }: PartialSpec,
+) {
+  const isTyped = Object.values(parameters).some((value) => typeof value === 'string');
+  if (interventions.length > 0 || isTyped) return undefined;
+  return scenarios.find(({ lesson }) => lesson.id === id)?.question;
+}
+
+/**
+ * A lesson's story applies only to its script. A run defined by steps uses the steps as its story.
+ */
+function stepsAsBeats(trace: TraceData, spec: RunSpec): LocatedBeat[] | null {
+  const steps = findSteps(spec)?.steps;
+  if (!steps) return null;
+  const described = describeSteps(openTrace(trace), steps.length);
+  return described.map(({ sentence, event }) => ({ text: `${sentence}.`, event }));
+}
+
+function getStory({ lesson }: Scenario, variant: string): readonly Beat[] {
+  return lesson.variants.find(({ id }) => id === variant)?.story ?? [];
+}

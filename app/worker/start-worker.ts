@@ -1,0 +1,36 @@
+/**
+ * Worker startup. This file is small because it is part of the page's first script. The worker can
+ * then simulate the linked run while the page is still loading.
+ */
+
+let earlyWorker: Worker | null = null;
+
+/** True if a sandbox gives the page an opaque origin, which prevents it from starting a worker. */
+export function isWorkerForbidden(): boolean {
+  return globalThis.origin === 'null';
+}
+
+/**
+ * @param link the first run that the page will request, or '' if unknown. It is passed as the
+ *   worker's name, because a message would wait until the page has loaded.
+ */
+export function startWorker(link: string): void {
+  if (isWorkerForbidden()) return;
+  const worker = makeWorker(link);
+  earlyWorker = worker;
+  // The error event fires only once. If the page is not listening yet, it will try a new worker.
+  worker.addEventListener('error', () => {
+    if (earlyWorker === worker) earlyWorker = null;
+  });
+}
+
+/** Returns the worker that was started early, and a new worker on each later call. */
+export function nextWorker(): Worker {
+  const worker = earlyWorker ?? makeWorker('');
+  earlyWorker = null;
+  return worker;
+}
+
+function makeWorker(name: string): Worker {
+  return new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name });
+}

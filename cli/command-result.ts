@@ -1,0 +1,24 @@
+/** The result of a command: standard output, error messages and exit code. */
+export interface CommandResult {
+  /** Text for standard output; '' for none. */
+  readonly out: string;
+  /** Messages for standard error. */
+  readonly errors: readonly string[];
+  readonly exit: ExitCode;
+}
+
+/** 0: success. 1: a check failed. 2: invalid input, a run that was cut off, or no verdict. */
+export type ExitCode = 0 | 1 | 2;
+
+export function commandResult(out: string, exit: ExitCode = 0): CommandResult {
+  return { out, errors: [], exit };
+}
+
+/** Rejects invalid input with an error message and exit code 2. */
+export function inputError(message: string): CommandResult {
+  return { out: '', errors: [message], exit: 2 };
+}
+
+export function toJson(value: unknown): string {
+  return JSON.stringify(value, null, 2);
+}

@@ -1,0 +1,69 @@
+/**
+ * Result of a soak with a fixed number of tasks. Each machine runs its numbered tasks in order
+ * until one fails. Every task before the first failure has therefore run, on one machine or on
+ * many, and the result covers only those tasks and that failure.
+ *
+ * The tasks are in `scripts/soak`, which is not in the package, so a shard carries all the text.
+ */
+import { commandResult, toJson, type CommandResult } from './command-result.ts';
+import type { ShardWork } from './shard-file.ts';
+
+export type SoakWork = ShardWork<SoakPlan, SoakProgress>;
+
+export interface SoakPlan {
+  readonly seed: number;
+  readonly stages: readonly PlannedStage[];
+}
+
+export interface PlannedStage {
+  readonly name: string;
+  /**
+   * Number of runs, or for some stages of tasks. With the seed, it determines the stage's tasks.
+   */
+  readonly size: number;
+  /**
+   * The message if all tasks pass. A placeholder such as `{runs}` is replaced by that count's sum.
+   */
+  readonly sentence: string;
+}
+
+/** Progress of one machine. */
+export interface SoakProgress {
+  /** Counts from this machine's tasks, per stage. */
+  readonly counts: readonly Counts[];
+  /** This machine's first failed task. Tasks are numbered across all stages. */
+  readonly wrong: { readonly stage: number; readonly task: number; readonly text: string } | null;
+}
+
+export type Counts = { readonly [what: string]: number };
+
+export function reportSoak(
+  plan: SoakPlan,
+  machines: readonly SoakProgress[],
+  isJson: boolean,
+): CommandResult {
+  const [first = null] = machines
+    .flatMap(({ wrong }) => wrong ?? [])
+    .toSorted((a, b) => a.task - b.task);
+  const stages = plan.stages.slice(0, first?.stage).map((stage, index) => {
+    const counts = machines.map((one) => one.counts[index] ?? {}).reduce(addCounts, {});
+    return { name: stage.name, sentence: describeStage(stage, counts) };
+  });
+  const wrong = first?.text ?? null;
+  const lines = [describeSeed(plan), ...stages.map(({ sentence }) => sentence), wrong ?? []].flat();
+  const out = isJson ? toJson({ seed: plan.seed, stages, wrong }) : lines.join('\n');
+  return commandResult(out, wrong === null ? 0 : 1);
+}
+
+export function describeSeed({ seed }: SoakPlan): string {
+  return `seed ${seed}`;
+}
+
+export function describeStage({ sentence }: PlannedStage, counts: Counts): string {
+  return sentence.replace(/\{(\w+)\}/g, (_, what: string) => String(counts[what] ?? 0));
+}
+
+export function addCounts(a: Counts, b: Counts): Counts {
+  const names = Object.keys({ ...a, ...b });
+  return Object.fromEntries(names.map((what) => [what, (a[what] ?? 0) + (b[what] ?? 0)]));
+}

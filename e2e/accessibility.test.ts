@@ -1,0 +1,104 @@
+/** Accessibility. axe reports no violations on any route, in either theme, wide or narrow. */
+import { expect, type Page } from '@playwright/test';
+import { findAxeViolations } from './axe.ts';
+import { waitForIdle, open, test } from './page-actions.ts';
+
+const LAB = '#/store/put-versus-update?seed=1';
+
+/** A's update is executed a second time, after B's, so the history is not linearizable. */
+const LATE_COPY =
+  '#/store/put-versus-update?variant=both-update&seed=2' +
+  '&x=2.i45WSiktyMlMTixJVdJRcgTi4tSistQiIKO0IAUsaqBjEKsDVJeak1iJW42hjqEBEMTGAgA';
+
+/** Routes to check. */
+const ROUTES: Readonly<Record<string, string>> = {
+  'the gallery': '',
+  'the lab': LAB,
+  'a selected event with its cone': `${LAB}&selected=68&cone&claim=silent-conflict`,
+  'a linearizable history': `${LAB}&claim=store-is-linearizable`,
+  'a non-linearizable history': `${LATE_COPY}&claim=store-is-linearizable`,
+  'the table of events': `${LAB}&tab=events`,
+  'the table of states': `${LAB}&tab=state`,
+  'the table of operations': `${LAB}&tab=operations`,
+  'the table of verdicts': `${LAB}&tab=verdicts`,
+  'the topology': `${LAB}&show=topology`,
+  'a comparison': `${LAB}&with-variant=both-put`,
+  'a long run, zoomed to its story': '#/raft/forgotten-vote',
+  'an invalid link': '#/store/nothing',
+  'an embedded run': `${LAB}&embed`,
+  'an invalid embedded link': '#/store/nothing?embed',
+};
+
+/** State panels. These links open the panel even on a phone. */
+const STORES = [
+  '#/store/migration-hole?tab=store',
+  '#/kvs/watch-chaining?tab=store',
+  '#/rpc/blocked-forever?tab=store',
+  '#/ring/resize?tab=store',
+  '#/queries/pool-deadlock?tab=store',
+  '#/proxy/and-or?tab=store',
+  '#/locks/lock-order?tab=waits',
+];
+
+/** Dialogs that open over the lab. */
+const OVERLAYS = ['Share', 'Help', 'Parameters', 'Compare'];
+
+/**
+ * Two of the four combinations are enough, because colours do not depend on the width and sizes do
+ * not depend on the theme.
+ */
+const DISPLAYS = [
+  { colorScheme: 'light', viewport: { width: 1440, height: 900 }, hasTouch: false },
+  { colorScheme: 'dark', viewport: { width: 390, height: 844 }, hasTouch: true },
+] as const;
+
+test('the lab passes axe, dark and wide', { tag: '@smoke' }, async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await open(page, LAB);
+  await expectNoAxeViolations(page);
+});
+
+for (const display of DISPLAYS) {
+  const { width } = display.viewport;
+  test.describe(`${display.colorScheme}, ${width} pixels wide`, () => {
+    test.use(display);
+
+    test('every route passes axe and fits the window', async ({ page }) => {
+      await open(page);
+      for (const [name, hash] of Object.entries(ROUTES)) {
+        await test.step(name, async () => {
+          await page.evaluate((to) => void (location.hash = to), hash);
+          await expectNoAxeViolations(page);
+          const overflow = await page.evaluate((viewportWidth) => {
+            return document.documentElement.scrollWidth - viewportWidth;
+          }, width);
+          expect(overflow).toBeLessThanOrEqual(0);
+        });
+      }
+    });
+
+    test('the state panels pass axe', async ({ page }) => {
+      for (const hash of STORES) {
+        await open(page, hash);
+        await expectNoAxeViolations(page, 'footer');
+      }
+    });
+
+    test('the lab’s dialogs pass axe', async ({ page }) => {
+      await open(page, LAB);
+      const folded = width < 1080 ? ['Story', 'Inspector', 'View', 'Tools'] : ['Lanes'];
+      for (const name of [...OVERLAYS, ...folded]) {
+        await page.getByRole('button', { name, exact: true }).click();
+        await expect(page.getByRole('dialog')).toBeVisible();
+        await expectNoAxeViolations(page);
+        await page.keyboard.press('Escape');
+        await expect(page.getByRole('dialog')).toBeHidden();
+      }
+    });
+  });
+}
+
+async function expectNoAxeViolations(page: Page, within = 'html'): Promise<void> {
+  await waitForIdle(page);
+  expect(await findAxeViolations(page, within)).toEqual([]);
+}

@@ -1,0 +1,75 @@
+/** Bundle size. The scripts needed for the first render are small and contain no state machines. */
+import { expect, test } from '@playwright/test';
+import { readdirSync, readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
+
+/** In kB (1,000 bytes), gzipped. */
+const MAX_KB = 250;
+/** The cards have their own limit, because only they grow with the number of lessons. */
+const MAX_CARDS_KB = 60;
+
+for (const route of ['gallery', 'lab']) {
+  test(`the ${route} first loads at most 250 kB of JavaScript`, { tag: '@smoke' }, () => {
+    const size = getGzipSize(findInitialScripts(route).filter((file) => !isCards(file)));
+    expect(size).toBeGreaterThan(100);
+    expect(size).toBeLessThanOrEqual(MAX_KB);
+  });
+}
+
+test('the cards of all lessons are one file, with a limit of its own', () => {
+  const cards = findInitialScripts('gallery').filter(isCards);
+  expect(cards).toHaveLength(1);
+  expect(getGzipSize(cards)).toBeLessThanOrEqual(MAX_CARDS_KB);
+});
+
+test('a worker that shows one family loads none of the others', () => {
+  const families = readdirSync('dist/assets').filter((file) => /^scenarios-.*\.js$/.test(file));
+  expect(families.length).toBeGreaterThan(2);
+  const worker = read(assets().find((file) => file.includes('/worker-')) ?? '');
+  expect(worker).not.toMatch(/import\s*["'`{][^;]*scenarios-/);
+});
+
+test('XState is bundled only with the worker, which runs the state machines', () => {
+  for (const script of findInitialScripts('lab')) expect(read(script)).not.toContain('xstate.');
+  expect(read(assets().find((file) => file.includes('/worker-')) ?? '')).toContain('xstate.');
+});
+
+interface Chunk {
+  readonly file: string;
+  readonly name?: string;
+  readonly isEntry?: boolean;
+  readonly imports?: readonly string[];
+  readonly assets?: readonly string[];
+}
+
+/**
+ * Returns the files of the entry script, the page and the route, with everything that they import.
+ */
+function findInitialScripts(route: string): string[] {
+  const chunks = manifest();
+  const isFirst = ({ isEntry, name = '' }: Chunk) => isEntry || ['page', route].includes(name);
+  const keys = new Set(Object.keys(chunks).filter((key) => chunks[key] && isFirst(chunks[key])));
+  for (const key of keys) for (const each of chunks[key]?.imports ?? []) keys.add(each);
+  const files = [...keys].map((key) => chunks[key]?.file ?? '');
+  return [...new Set(files)].filter((file) => file.endsWith('.js'));
+}
+
+function isCards(file: string): boolean {
+  return file.includes('/cards-');
+}
+
+function getGzipSize(files: readonly string[]): number {
+  return files.reduce((sum, file) => sum + gzipSync(read(file)).length, 0) / 1000;
+}
+
+function assets(): string[] {
+  return Object.values(manifest()).flatMap((chunk) => chunk.assets ?? []);
+}
+
+function manifest(): Readonly<Record<string, Chunk>> {
+  return JSON.parse(read('.vite/manifest.json')) as Record<string, Chunk>;
+}
+
+function read(file: string): string {
+  return readFileSync(`dist/${file}`, 'utf8');
+}

@@ -1,0 +1,63 @@
+/**
+ * Inspector sweep. Opens the inspector on real events of every lesson, and then goes to the end of
+ * the run. Each distinct statechart of the lessons' first variants is drawn. With
+ * `LIGHTCONE_CHARTS=all`, which the soak test sets, every statechart of every variant is drawn.
+ */
+import { expect, type Page } from '@playwright/test';
+import { getCatalogue, openLink, getState } from './automation.ts';
+import { runScript } from './node.ts';
+import { waitForIdle, currentRow, inspector, open, test } from './page-actions.ts';
+
+interface SampledRun {
+  readonly scenario: string;
+  readonly variant: string;
+  readonly seed: number;
+  readonly steps: readonly SampledStep[];
+}
+
+interface SampledStep {
+  readonly event: number;
+  readonly node: string;
+  readonly part: string;
+}
+
+const args = process.env['LIGHTCONE_CHARTS'] === 'all' ? ['all'] : [];
+
+test('every lesson shows its inspector and statecharts, and goes to its end', async ({ page }) => {
+  test.slow();
+  const runs = await runScript<SampledRun[]>('scripts/machine-steps.ts', ...args);
+  await open(page);
+  const lessons = (await getCatalogue(page)).map(({ id }) => id);
+  expect(new Set(runs.map(({ scenario }) => scenario))).toEqual(new Set(lessons));
+  for (const run of runs) await test.step(run.scenario, () => inspectRun(page, run));
+});
+
+async function inspectRun(page: Page, run: SampledRun): Promise<void> {
+  const { scenario, variant, seed, steps } = run;
+  // Use the canonical form of the link. Otherwise the page would wait to rewrite it.
+  const lesson = `#/${scenario}?variant=${variant}&seed=${seed}`;
+  expect(steps, lesson).not.toEqual([]);
+  for (const { event, node, part } of steps) {
+    const link = `${lesson}&at=${event}&tab=events&all`;
+    await openLink(page, link);
+    await currentRow(page).click();
+    await waitForIdle(page);
+    const tab = inspector(page).getByRole('tab', { name: part, exact: true });
+    if (await tab.isVisible()) await tab.click();
+    const statechart = inspector(page).getByRole('img', {
+      name: `State machine of ${node}’s ${part}: in`,
+    });
+    await expectNoFailure(page, link);
+    await expect(statechart, link).toBeVisible();
+    expect((await getState(page)).selected, link).toBe(event);
+  }
+  await page.getByRole('button', { name: 'To end', exact: true }).click();
+  await expectNoFailure(page, `${lesson}, at its end`);
+}
+
+/** A failed section shows an alert, and a crashed page has no diagram. */
+async function expectNoFailure(page: Page, link: string): Promise<void> {
+  await waitForIdle(page);
+  expect(await page.getByRole('alert').allInnerTexts(), link).toEqual([]);
+  await expect(page.getByRole('img', { name: /^Space-time/ }), link).toBeVisible();
+}

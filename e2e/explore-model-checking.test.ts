@@ -1,0 +1,88 @@
+/** Explore. Shrinks a long failing run to a few steps, and then model-checks the fix. */
+import { expect, type Page } from '@playwright/test';
+import { runCli } from './node.ts';
+import { waitForIdle, open, test, verdict } from './page-actions.ts';
+
+const LESSON = 'proxy/fast-worker';
+
+test('a failing run is shrunk, and its fix model-checked', { tag: '@smoke' }, async ({ page }) => {
+  const fromCli = runCli<{ readonly states: number }>('explore', LESSON, '--variant', 'senders');
+  await open(page, `#/${LESSON}?seed=3`);
+  await page.getByRole('button', { name: 'Minimal counterexample' }).first().click();
+
+  const shortest = section(page, 'The shortest run');
+  await expect(shortest.getByRole('heading')).toHaveText(
+    /^The failing run has 446 events\. \w+\ssteps are enough\.$/,
+  );
+  const steps = await shortest.getByRole('list', { name: 'Steps' }).getByRole('listitem').count();
+  expect(steps).toBeLessThan(30);
+  await expect(shortest.getByRole('img', { name: `Diagram of ${steps} steps` })).toBeVisible();
+
+  const orders = section(page, 'Other orders');
+  await expect(orders.getByRole('heading', { level: 2 })).toHaveText(
+    /could have been reordered\. \d+ changes? the verdict\.$/,
+  );
+  await expect(orders.getByRole('link').first()).toBeVisible();
+
+  const checker = section(page, 'All states');
+  await checker.getByRole('combobox', { name: 'Variant to check' }).selectOption('senders');
+  await checker.getByRole('button', { name: 'Run the model checker' }).click();
+  const result = checker.getByRole('heading', {
+    name: /^Never happens \(model-checked, [\d,]+ states\)$/,
+  });
+  await expect(result).toBeVisible();
+  expect(Number((await result.innerText()).replace(/\D/g, ''))).toBe((await fromCli).states);
+  await expect(checker.getByRole('img', { name: /^A closed shape/ })).toBeVisible();
+
+  await shortest.getByRole('link', { name: 'Open as a run' }).click();
+  await waitForIdle(page);
+  await expect(
+    verdict(page, 'The handler was called before all workers had replied'),
+  ).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Witness' })).toBeVisible();
+  // Leaving Explore ends its workers. Only the lab's worker remains.
+  await expect.poll(() => page.workers().length).toBeLessThanOrEqual(1);
+});
+
+test('a vacuous claim is not green, and an observation is not red', async ({ page }) => {
+  await open(page, '#/explore/store/counter?variant=compare-and-swap&seed=3');
+  const checker = section(page, 'All states');
+  const claims = checker.getByRole('list', { name: 'Claims' });
+  await checker.getByRole('button', { name: 'Run the model checker' }).click();
+  await expect(
+    checker.getByRole('heading', { name: /^Never happens \(model-checked, \d+ states\)$/ }),
+  ).toBeVisible();
+  await expect(claims).toContainText(
+    'a conflicting call is rejected: does not happen in some runs',
+  );
+  await expect(claims).not.toContainText('violated');
+
+  await open(
+    page,
+    '#/explore/store/counter?variant=compare-and-swap&seed=3&claim=conflict-refused',
+  );
+  await expect(
+    page.getByRole('img', { name: /^Probability that it does not happen/ }),
+  ).toBeVisible();
+
+  await open(page, '#/explore/kvs/two-caches?seed=1&claim=append-stream-is-a-prefix');
+  await expect(page.getByRole('img', { name: 'Not exercised in these runs' })).toBeVisible();
+  await checker.getByRole('button', { name: 'Run the model checker' }).click();
+  await expect(checker.getByRole('heading', { name: 'Not exercised', exact: true })).toBeVisible();
+});
+
+test('the lab shows how the safety claims of a fix were checked', async ({ page }) => {
+  await open(page, `#/${LESSON}?variant=senders&seed=3`);
+  const never = page.getByText(/^never happens \(model-checked, \d+ states\)$/).first();
+  await expect(page.getByText('(on record)').first()).toBeVisible();
+  await never.click();
+  await expect(page.getByText(/^Budgets: no crash, no message loss/).first()).toBeVisible();
+  await open(page, '#/store/split-ring?variant=quorum&seed=2');
+  await expect(
+    page.getByText(/^(?:never happened|always held) \(sampled, 200 seeds\)$/).first(),
+  ).toBeVisible();
+});
+
+function section(page: Page, name: string) {
+  return page.getByRole('region', { name });
+}

@@ -1,0 +1,168 @@
+/** Hosting. The page works under any path of any host, and from `npm start`. */
+import { expect, test as plain } from '@playwright/test';
+import { spawn } from 'node:child_process';
+import { createServer, type Server } from 'node:http';
+import { readFileSync } from 'node:fs';
+import { cp, mkdtemp, readFile, rm, symlink } from 'node:fs/promises';
+import { once } from 'node:events';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { extname, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { stripVTControlCharacters } from 'node:util';
+import { getFingerprint, test } from './page-actions.ts';
+
+const RACE = '#/store/put-versus-update?seed=1';
+
+test('the build works under a subpath', { tag: '@smoke' }, async ({ page }) => {
+  const server = await serve('dist', '/courses/2026/lightcone/');
+  try {
+    const { port } = server.address() as AddressInfo;
+    await page.goto(`http://127.0.0.1:${port}/courses/2026/lightcone/${RACE}`);
+    await getFingerprint(page);
+    await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
+    expect(await page.evaluate(() => document.fonts.check('16px "Inter Variable"'))).toBe(true);
+  } finally {
+    server.close();
+  }
+});
+
+plain('a page opened from disk explains what to do', async ({ page }) => {
+  await page.goto(pathToFileURL('dist/index.html').href);
+  await expect(page.getByRole('heading', { name: 'Lightcone has not started' })).toBeVisible();
+  await expect(page.getByRole('listitem').first()).toContainText(/as a local file\..* npm start/s);
+});
+
+test('two copies on one host install as two apps', () => {
+  const manifest = JSON.parse(readFileSync('dist/manifest.webmanifest', 'utf8')) as WebManifest;
+  const apps = ['a', 'b'].map((course) =>
+    getAppId(manifest, `https://host.test/courses/${course}/`),
+  );
+  expect(apps).toEqual(['https://host.test/courses/a/', 'https://host.test/courses/b/']);
+});
+
+interface WebManifest {
+  readonly id?: string;
+  readonly start_url: string;
+}
+
+/**
+ * Returns the id by which a browser identifies an installed app. An `id` is relative to the host,
+ * not to the manifest.
+ */
+function getAppId({ id, start_url }: WebManifest, folder: string): string {
+  const start = new URL(start_url, folder);
+  return id === undefined ? start.href : new URL(id, start.origin).href;
+}
+
+test('npm start builds and serves the page, on the next port if one is taken', async ({ page }) => {
+  const folder = await copySources();
+  const blocker = createServer().listen(0, 'localhost');
+  await once(blocker, 'listening');
+  const { port } = blocker.address() as AddressInfo;
+  const server = await startNpmServer(folder, 'start', '--', '--port', String(port));
+  try {
+    expect(Number(new URL(server.address).port)).toBeGreaterThan(port);
+    await page.goto(server.address);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(/What do you want/);
+    // The production build has a handful of files, whereas the dev server serves hundreds.
+    const files = await page.evaluate(() => performance.getEntriesByType('resource').length);
+    expect(files).toBeLessThan(50);
+    // Leave the page, so that pending requests do not fail when the server stops.
+    await page.goto('about:blank');
+  } finally {
+    const output = await server.interrupt();
+    expect(output).not.toMatch(/npm err/i);
+    blocker.close();
+    await rm(folder, { recursive: true });
+  }
+});
+
+test('npm run dev serves the sources', async ({ page }) => {
+  const server = await startNpmServer('.', 'run', 'dev');
+  try {
+    await page.goto(server.address);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(/What do you want/);
+    // Leave the page, which would otherwise try to reconnect to the stopped dev server.
+    await page.goto('about:blank');
+  } finally {
+    await server.interrupt();
+  }
+});
+
+/**
+ * Copies the sources to a temporary folder, so that a new build does not overwrite the one that the
+ * other tests use.
+ */
+async function copySources(): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'lightcone-start-'));
+  const folders = ['app', 'cli', 'package', 'public', 'scenarios', 'scripts', 'sim-core'];
+  const files = ['index.html', 'lightcone.js', 'package.json', 'package-lock.json'];
+  const settings = ['vite.config.ts', 'tsconfig.json', 'tsconfig.base.json'];
+  for (const name of [...folders, ...files, ...settings]) {
+    await cp(name, join(folder, name), { recursive: true });
+  }
+  await symlink(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
+  return folder;
+}
+
+interface NpmServer {
+  /** The first URL that the server printed. */
+  readonly address: string;
+  /** Sends SIGINT as Ctrl-C does, waits for the exit, and returns all output. */
+  interrupt(): Promise<string>;
+}
+
+async function startNpmServer(cwd: string, ...args: readonly string[]): Promise<NpmServer> {
+  const child = spawn('npm', args, {
+    cwd,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    detached: true,
+    shell: process.platform === 'win32',
+  });
+  let output = '';
+  const address = await new Promise<string>((onAddress, onFailure) => {
+    const listen = (chunk: Buffer) => {
+      output += stripVTControlCharacters(chunk.toString());
+      const printed = /http:\/\/[\w.:]+\//.exec(output)?.[0];
+      if (printed !== undefined) onAddress(printed);
+    };
+    child.stdout.on('data', listen);
+    child.stderr.on('data', listen);
+    child.on('close', () => onFailure(new Error(`No address was printed: ${output}`)));
+  });
+  return {
+    address,
+    async interrupt() {
+      const ended = once(child, 'close');
+      process.kill(-(child.pid ?? 0), 'SIGINT');
+      await ended;
+      return output;
+    },
+  };
+}
+
+/** Starts a plain file server. Like a static host, it knows nothing about the app. */
+async function serve(folder: string, base: string): Promise<Server> {
+  const server = createServer((request, response) => {
+    const path = new URL(request.url ?? '/', 'http://host').pathname;
+    const name = path === base ? 'index.html' : path.replace(base, '');
+    readFile(join(folder, name)).then(
+      (content) => response.setHeader('content-type', TYPES[extname(name)] ?? '').end(content),
+      () => response.writeHead(404).end(),
+    );
+  });
+  server.listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  return server;
+}
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.svg': 'image/svg+xml',
+  '.png': 'image/png',
+  '.woff2': 'font/woff2',
+  '.webmanifest': 'application/manifest+json',
+};

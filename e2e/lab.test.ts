@@ -1,0 +1,306 @@
+/** The main workflow. A user finds a race, inspects it, changes it and shares it. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { getCatalogue, openLink, getState } from './automation.ts';
+import {
+  waitForIdle,
+  currentRow,
+  getFingerprint,
+  inspector,
+  collectBrowserErrors,
+  open,
+  pauseClock,
+  getShareLink,
+  test,
+  verdict,
+} from './page-actions.ts';
+
+const RACE = '#/store/put-versus-update?variant=both-update&seed=1&tab=events';
+
+test('a user goes from the gallery to a race', { tag: '@smoke' }, async ({ page }) => {
+  await open(page);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+    'What do you want to understand?',
+  );
+  await page.getByRole('link', { name: 'Put versus update' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Put versus update');
+  await page.getByRole('button', { name: 'Show me', exact: true }).click();
+  await expect(page.getByRole('radio', { name: 'both update' })).toBeChecked();
+  await expect(verdict(page, 'silent conflict')).toBeVisible();
+  await expect(
+    page.getByRole('img', { name: /^Space-time diagram of A, server, B/ }),
+  ).toBeVisible();
+  await expect(
+    page
+      .getByRole('list', { name: 'Legend' })
+      .getByRole('listitem')
+      .filter({ hasText: 'violated' }),
+  ).toBeVisible();
+});
+
+test('a user searches the gallery', async ({ page }) => {
+  await open(page);
+  await page.getByRole('searchbox', { name: 'Search lessons' }).fill('store/counter');
+  await expect(page.getByRole('status').filter({ hasText: '1 lesson' })).toBeAttached();
+  await expect(page.getByRole('link', { name: 'A counter' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Put versus update' })).toBeHidden();
+});
+
+test('a user steps through a run, and scrubs back', async ({ page }) => {
+  await open(page, RACE);
+  await page.getByRole('button', { name: 'To start' }).click();
+  const first = await currentRow(page).textContent();
+  await page.getByRole('button', { name: 'Step forward' }).click();
+  await page.getByRole('button', { name: 'Step forward' }).click();
+  const third = await currentRow(page).textContent();
+  expect(third).not.toBe(first);
+  await page.getByRole('button', { name: 'To end' }).click();
+  await expect(currentRow(page)).toContainText('A’s get returned roadster');
+  await page.getByRole('button', { name: 'Step back' }).click();
+  await expect(currentRow(page)).toContainText('A received reply (content roadster) from server');
+  const slider = page.getByRole('slider', { name: 'Time' });
+  const before = Number(await slider.getAttribute('aria-valuenow'));
+  await dragLeft(page, slider, 400);
+  expect(Number(await slider.getAttribute('aria-valuenow'))).toBeLessThan(before - 20_000);
+});
+
+test('a user plays a run to its end', async ({ page }) => {
+  await page.clock.install();
+  await open(page, RACE);
+  await pauseClock(page);
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '4×' });
+  await page.getByRole('button', { name: 'Play again' }).click();
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  await expect(page.locator('body[data-idle]')).toBeHidden();
+  await page.clock.resume();
+  await expect(page.getByRole('button', { name: 'Play again' })).toBeVisible();
+  await waitForIdle(page);
+});
+
+test.describe('with motion', () => {
+  test.use({ contextOptions: { reducedMotion: 'no-preference' } });
+
+  test('a run plays on the first visit, and can be paused', async ({ page }) => {
+    await page.clock.install();
+    await pauseClock(page);
+    await page.goto('./#/store/put-versus-update?variant=both-update&seed=1');
+    await advanceUntilMoved(page);
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await page.clock.resume();
+    await waitForIdle(page);
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  });
+});
+
+test('a user follows a verdict to its witness and its causes', async ({ page }) => {
+  await open(page, RACE);
+  await verdict(page, 'silent conflict').click();
+  await expect(
+    inspector(page).getByRole('paragraph').filter({ hasText: 'B’s get returned roadster' }),
+  ).toBeVisible();
+  await expect(inspector(page).getByText(/^25 events could have caused it$/)).toBeVisible();
+  await expect(
+    page.getByRole('listitem').filter({ hasText: 'past: possible causes' }),
+  ).not.toHaveCount(0);
+  await inspector(page)
+    .getByRole('button', { name: /B received reply/ })
+    .click();
+  await inspector(page)
+    .getByRole('button', { name: /server sent reply/ })
+    .click();
+  await expect(currentRow(page)).toContainText('server sent reply (content roadster) to B');
+});
+
+test('a user selects an event in the table, and sees its light cone', async ({ page }) => {
+  await open(page, RACE);
+  await page.getByRole('combobox', { name: 'Search events' }).fill('A sent update');
+  const row = page
+    .getByRole('grid', { name: 'Events' })
+    .getByRole('row', { name: /A sent update/ });
+  await row.click();
+  await expect(inspector(page).getByRole('heading', { name: 'Selected event' })).toBeVisible();
+  const withCone = await page.getByRole('img', { name: /^Space-time/ }).screenshot();
+  await inspector(page).getByRole('checkbox', { name: 'Show the light cone' }).uncheck();
+  await waitForIdle(page);
+  const plain = await page.getByRole('img', { name: /^Space-time/ }).screenshot();
+  expect(withCone.equals(plain)).toBe(false);
+});
+
+test('a user switches the variant with the same seed, and goes back', async ({ page }) => {
+  await open(page, RACE);
+  const before = await getFingerprint(page);
+  await page.getByRole('radio', { name: 'both put' }).click();
+  await expect(verdict(page, 'silent conflict')).toBeHidden();
+  expect(await getFingerprint(page)).not.toBe(before);
+  await expect(page.getByRole('textbox', { name: 'seed' })).toHaveValue('1');
+  await page.goBack();
+  await expect(page.getByRole('radio', { name: 'both update' })).toBeChecked();
+  expect(await getFingerprint(page)).toBe(before);
+});
+
+test('a user tries another seed', async ({ page }) => {
+  await open(page, RACE);
+  const before = await getFingerprint(page);
+  await page.getByRole('button', { name: 'New seed' }).click();
+  await expect(page.getByRole('textbox', { name: 'seed' })).not.toHaveValue('1');
+  expect(await getFingerprint(page)).not.toBe(before);
+  await page.getByRole('textbox', { name: 'seed' }).fill('1');
+  await page.getByRole('textbox', { name: 'seed' }).press('Enter');
+  expect(await getFingerprint(page)).toBe(before);
+});
+
+test('a user resets a connection at a message, and undoes it', async ({ page }) => {
+  await open(page, `${RACE}&selected=45`);
+  const before = await getFingerprint(page);
+  await page.getByRole('combobox', { name: 'Search events' }).fill('A sent update');
+  await page.getByRole('row', { name: /A sent update/ }).click();
+  await inspector(page).getByRole('button', { name: 'Reset the connection here' }).click();
+  const edits = page.getByRole('region', { name: 'Your interventions' });
+  await expect(edits.getByRole('listitem')).toHaveCount(1);
+  expect(await getFingerprint(page)).not.toBe(before);
+  await expect(page.getByRole('listitem').filter({ hasText: /lost/ })).not.toHaveCount(0);
+  await edits.getByRole('button', { name: 'Undo' }).click();
+  expect(await getFingerprint(page)).toBe(before);
+});
+
+test('another user opens a shared link and sees the same view', async ({ page, browser }) => {
+  await open(page, RACE);
+  await page.getByRole('radio', { name: 'A put, B update' }).click();
+  await waitForIdle(page);
+  await page.getByRole('combobox', { name: 'Search events' }).fill('server sent');
+  await page
+    .getByRole('row', { name: /server sent/ })
+    .first()
+    .click();
+  await inspector(page).getByRole('button', { name: 'Delay by 10 ms' }).click();
+  await page.getByRole('region', { name: 'Your interventions' }).waitFor();
+  await waitForIdle(page);
+  await page.getByRole('img', { name: /^Space-time/ }).focus();
+  await page.keyboard.press('w');
+  await page.keyboard.press('w');
+  await page.getByRole('checkbox', { name: 'Show all events' }).check();
+  await inspector(page).getByRole('checkbox', { name: 'Show the light cone' }).uncheck();
+  await dragLeft(page, page.getByRole('slider', { name: 'Time' }), 3);
+  const link = await getShareLink(page);
+
+  const context = await browser.newContext();
+  const browserErrors = collectBrowserErrors(context);
+  const other = await context.newPage();
+  await other.goto(link);
+  expect(await getFingerprint(other)).toBe(await getFingerprint(page));
+  await expect(other.getByText('replayed exactly')).toBeVisible();
+  await expect(currentRow(other)).toBeVisible();
+  expect(link).toMatch(/&time=\d+&.*&cone=off&all&/);
+  expect(await getState(other)).toEqual(await getState(page));
+  await expect(other.getByRole('checkbox', { name: 'Show all events' })).toBeChecked();
+  await expect(
+    inspector(other).getByRole('checkbox', { name: 'Show the light cone' }),
+  ).not.toBeChecked();
+  // Dragging leaves the window at fractions of a microsecond, but a link stores whole microseconds.
+  // Reload, so that both pages use the link's values.
+  await page.reload();
+  const [here, there] = [await screenshotDiagram(page), await screenshotDiagram(other)];
+  expect(there.equals(here), 'the diagrams are the same, pixel by pixel').toBe(true);
+  expect(browserErrors).toEqual([]);
+  await context.close();
+});
+
+test('a link reports that its run has changed since it was shared', async ({ page }) => {
+  await open(page, RACE);
+  const { hash } = new URL(await getShareLink(page));
+  await open(page, hash.replace(/fp=[0-9a-f]{16}/, 'fp=0123456789abcdef'));
+  await expect(page.getByRole('alert')).toContainText('the lesson has changed since');
+  await open(page);
+  await open(page, `${RACE}&fp=0123456789abcdef&v=999`);
+  await expect(page.getByRole('alert')).toContainText('the engine has changed since');
+});
+
+test('an embedded run has the diagram, playback controls and a link out', async ({ page }) => {
+  await open(page, `${RACE}&embed`);
+  await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Playback' })).toBeVisible();
+  await expect(page.getByRole('tablist')).toBeHidden();
+  const labLink = page.getByRole('link', { name: /Open in Lightcone/ });
+  await expect(labLink).toHaveAttribute('href', /#\/store\/put-versus-update\?/);
+  await expect(labLink).not.toHaveAttribute('href', /embed/);
+});
+
+test('the link out of an embed points to the current moment, also by keyboard', async ({
+  page,
+}) => {
+  await page.clock.install();
+  await open(page, `${RACE}&embed`);
+  await pauseClock(page);
+  await page.getByRole('button', { name: 'Play again' }).click();
+  const labLink = page.getByRole('link', { name: /Open in Lightcone/ });
+  const initialHref = await labLink.getAttribute('href');
+  await advanceUntilMoved(page);
+  await labLink.focus();
+  await expect(labLink).not.toHaveAttribute('href', initialHref ?? '');
+});
+
+test('an embed stays embedded when its state is read and opened again', async ({ page }) => {
+  await open(page, `${RACE}&embed`);
+  const { link } = await getState(page);
+  expect(link).toMatch(/&embed(&|$)/);
+  await openLink(page, link);
+  await expect(page.getByRole('link', { name: /Open in Lightcone/ })).toBeVisible();
+});
+
+test('a script can open the link that is already open', { tag: '@smoke' }, async ({ page }) => {
+  await open(page, '#/');
+  await openLink(page, '#/');
+  expect((await getState(page)).place).toBe('gallery');
+  await openLink(page, RACE);
+  const { link, fingerprint } = await getState(page);
+  await openLink(page, link);
+  expect(await getState(page)).toMatchObject({ place: 'lab', link, fingerprint });
+});
+
+test('the catalogue has exactly the documented fields', async ({ page }) => {
+  await open(page);
+  const [first] = await getCatalogue(page);
+  expect(Object.keys(first ?? {})).toEqual([
+    'id',
+    'title',
+    'theme',
+    'source',
+    'seed',
+    'variants',
+    'parameters',
+    'claims',
+  ]);
+});
+
+test('playback stops when the user goes to the gallery', async ({ page }) => {
+  await open(page, RACE);
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '0.25×' });
+  await page.getByRole('button', { name: 'Play again' }).click();
+  await page.getByRole('link', { name: 'Lightcone' }).click();
+  await waitForIdle(page);
+  expect(await getState(page)).toMatchObject({ place: 'gallery', playing: false });
+});
+
+/** Advances the paused clock in small steps until the playhead has left the start. */
+async function advanceUntilMoved(page: Page): Promise<void> {
+  const slider = page.getByRole('slider', { name: 'Time' });
+  const advance = async () => {
+    await page.clock.runFor(100);
+    return (await slider.isVisible()) ? Number(await slider.getAttribute('aria-valuenow')) : 0;
+  };
+  await expect.poll(advance, { intervals: [10] }).toBeGreaterThan(0);
+}
+
+async function dragLeft(page: Page, handle: Locator, by: number): Promise<void> {
+  const { x = 0, y = 0, width = 0, height = 0 } = (await handle.boundingBox()) ?? {};
+  const middle = { x: x + width / 2, y: y + height / 2 };
+  await page.mouse.move(middle.x, middle.y);
+  await page.mouse.down();
+  await page.mouse.move(middle.x - by, middle.y, { steps: 5 });
+  await page.mouse.up();
+  await waitForIdle(page);
+}
+
+async function screenshotDiagram(page: Page): Promise<Buffer> {
+  await waitForIdle(page);
+  return page.getByRole('img', { name: /^Space-time/ }).screenshot();
+}

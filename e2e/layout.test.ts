@@ -1,0 +1,234 @@
+/**
+ * Layout of the lab. Covers collapsing and resizing panels, small screens, and empty and error
+ * states.
+ */
+import { expect, test as plain, type Page } from '@playwright/test';
+import { getState } from './automation.ts';
+import { waitForIdle, inspector, open, test, verdict } from './page-actions.ts';
+
+const LAB = '#/store/put-versus-update?seed=1';
+const LONG = '#/raft/forgotten-vote?seed=1';
+
+test('panels collapse and resize by key and mouse, and keep their layout', async ({ page }) => {
+  await open(page, LAB);
+  const edge = page.getByRole('separator', { name: 'Width of the inspector' });
+  const before = await getInspectorWidth(page);
+  await edge.focus();
+  await page.keyboard.press('Shift+ArrowLeft');
+  await page.keyboard.press('ArrowLeft');
+  expect(await getInspectorWidth(page)).toBe(before + 80);
+  await dragBy(page, 'Width of the inspector', { x: 50, y: 0 });
+  expect(await getInspectorWidth(page)).toBe(before + 30);
+
+  await page.getByRole('button', { name: 'Story', exact: true }).click();
+  await expect(page.getByRole('complementary', { name: 'Story' })).toBeHidden();
+  await expect(entries(page)).toBeVisible();
+  await page.getByRole('button', { name: 'Tables', exact: true }).click();
+  await expect(entries(page)).toBeHidden();
+  await page.reload();
+  await waitForIdle(page);
+  expect(await getInspectorWidth(page)).toBe(before + 30);
+  await expect(page.getByRole('complementary', { name: 'Story' })).toBeHidden();
+
+  await page.getByRole('tab', { name: 'Verdicts' }).click();
+  await expect(page.getByRole('grid', { name: 'Verdicts' })).toBeVisible();
+  await edge.dblclick();
+  expect(await getInspectorWidth(page)).toBe(before);
+  await edge.focus();
+  await page.keyboard.press('Enter');
+  await expect(inspector(page)).toBeHidden();
+  await page.keyboard.press('/');
+  await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
+});
+
+test('a long run opens zoomed to its story, and one key shows all of it', async ({ page }) => {
+  await open(page, LONG);
+  await expect(verdict(page, /Two servers were leader in one term/)).toBeVisible();
+  expect(await getState(page)).toMatchObject({ playing: false });
+  expect((await getState(page)).link).toMatch(/&from=\d+&until=\d+/);
+  await page.keyboard.press('f');
+  expect((await getState(page)).link).not.toContain('&from=');
+});
+
+test('no control is cut off at any window width', async ({ page }) => {
+  await open(page, '#/store/put-versus-update?seed=1');
+  for (const width of [320, 390, 600, 760, 900, 1080, 1100, 1280, 1366, 1440, 1920]) {
+    await page.setViewportSize({ width, height: 800 });
+    await expect.poll(() => findClippedControls(page), `${width} pixels wide`).toEqual([]);
+    await expect(page.getByRole('button', { name: 'Compare', exact: true })).toBeInViewport();
+  }
+});
+
+/** Measures all controls in one call, because a toolbar is laid out again when it gains room. */
+function findClippedControls(page: Page): Promise<(string | null)[]> {
+  return page.evaluate(() => {
+    const controls = document.querySelectorAll(
+      'header :is(button, select, a), [role=toolbar] button',
+    );
+    return Array.from(controls).flatMap((control) => {
+      const { left, right } = control.getBoundingClientRect();
+      const bar = control.closest('[role=toolbar], header')!.getBoundingClientRect();
+      return left < bar.left || right > bar.right ? [control.textContent] : [];
+    });
+  });
+}
+
+test('in a short window, a button or a key opens tables', { tag: '@smoke' }, async ({ page }) => {
+  await page.setViewportSize({ width: 960, height: 520 });
+  await open(page, LAB);
+  await expect(entries(page)).toBeHidden();
+  const fold = page.getByRole('button', { name: 'Tables', exact: true });
+  await fold.click();
+  await expect(entries(page)).toBeVisible();
+  await fold.click();
+  await expect(entries(page)).toBeHidden();
+  await page.keyboard.press('/');
+  await expect(page.getByRole('combobox', { name: 'Search events' })).toBeFocused();
+  await expect(page.getByRole('grid', { name: 'Events' })).toBeInViewport();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('controls stay in place when the variant or seed changes', async ({ page }) => {
+    await open(page, LAB);
+    const newSeed = page.getByRole('button', { name: 'New seed' });
+    const box = await newSeed.boundingBox();
+    await page.getByRole('combobox', { name: 'Variant' }).selectOption('compare-and-swap');
+    await expect(verdict(page, 'a conflicting call is rejected')).toBeVisible();
+    await newSeed.tap();
+    await page.getByRole('combobox', { name: 'Variant' }).selectOption('both put');
+    await waitForIdle(page);
+    expect(await newSeed.boundingBox()).toEqual(box);
+  });
+
+  test('the axis and the topology are behind one button', async ({ page }) => {
+    await open(page, LAB);
+    await page.getByRole('button', { name: 'View', exact: true }).tap();
+    await page.getByRole('radio', { name: 'Logical' }).tap();
+    await waitForIdle(page);
+    expect((await getState(page)).link).toContain('&axis=logical');
+    await page.getByRole('radio', { name: 'Topology' }).tap();
+    await expect(page.getByRole('region', { name: 'Topology' })).toBeVisible();
+  });
+
+  test('the diagram fills most of the screen, and the rest is a tap away', async ({ page }) => {
+    await open(page, LAB);
+    const diagram = page.getByRole('img', { name: /^Space-time/ });
+    expect((await diagram.boundingBox())?.height).toBeGreaterThan(844 * 0.5);
+    await expect(page.getByRole('grid', { name: 'Events' })).toBeHidden();
+    await page.getByRole('tab', { name: 'Events' }).tap();
+    await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
+    await page.getByRole('button', { name: 'Story', exact: true }).tap();
+    const story = page.getByRole('dialog', { name: 'Story' });
+    await expect(story).toContainText('Who owns it?');
+    await story.getByRole('button', { name: 'Close' }).tap();
+    await expect(page.getByRole('button', { name: 'Story', exact: true })).toBeFocused();
+    await page.getByRole('button', { name: 'Story', exact: true }).tap();
+    await story.getByRole('button', { name: /A client’s write succeeds/ }).tap();
+    await expect(story).toBeHidden();
+    expect((await getState(page)).selected).not.toBeNull();
+  });
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('no field is so small that Safari would zoom the page', async ({ page }) => {
+    await open(page);
+    const sizes = await getFieldFontSizes(page);
+    await open(page, `${LAB}&tab=events`);
+    sizes.push(...(await getFieldFontSizes(page)));
+    await page.getByRole('button', { name: 'Parameters' }).tap();
+    sizes.push(...(await getFieldFontSizes(page)));
+    expect(sizes.length).toBeGreaterThan(4);
+    expect(Math.min(...sizes)).toBeGreaterThanOrEqual(16);
+  });
+});
+
+/** Returns the font sizes of the form fields, in pixels. */
+function getFieldFontSizes(page: Page): Promise<number[]> {
+  return page
+    .locator('input:not([type=checkbox], [type=file]), select, textarea')
+    .evaluateAll((fields) => fields.map((field) => parseFloat(getComputedStyle(field).fontSize)));
+}
+
+test('a search without results says so, and offers to show all lessons', async ({ page }) => {
+  await open(page);
+  await page.getByRole('searchbox', { name: 'Search lessons' }).fill('no such word');
+  await expect(page.getByText('No lesson matches “no such word”.')).toBeVisible();
+  await page.getByRole('button', { name: 'Show all lessons' }).click();
+  await expect(page.getByRole('link', { name: 'A counter' })).toBeVisible();
+});
+
+test('without a canvas, the lab shows a notice and the tables still work', async ({ page }) => {
+  await page.addInitScript(() => {
+    HTMLCanvasElement.prototype.getContext = () => null;
+  });
+  await open(page, LAB);
+  await expect(
+    page.getByText('The diagram needs canvas, which this browser does not provide.'),
+  ).toBeVisible();
+  await expect(entries(page)).toBeVisible();
+  await page.getByRole('tab', { name: 'Events' }).click();
+  await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
+});
+
+test('a worker crash is reported as a bug in Lightcone', async ({ page, browserErrors }) => {
+  await page.route(/worker-.*\.js$/, (route) =>
+    route.fulfill({ contentType: 'text/javascript', body: 'throw new Error("no memory left");' }),
+  );
+  await page.goto(`./${LAB}`);
+  await expect(page.getByRole('alert')).toContainText('Lightcone hit an internal error');
+  await expect(page.getByRole('alert')).toContainText('no memory left');
+  await expect(page.getByRole('link', { name: 'See all lessons' })).toBeVisible();
+  // The browser also logs the error, once for the first worker and once for the retry.
+  expect(browserErrors.length).toBeLessThanOrEqual(2);
+  (browserErrors as string[]).length = 0;
+});
+
+test('a component that fails to load is reported, and the link is kept', async ({
+  page,
+  browserErrors,
+}) => {
+  await open(page, LAB);
+  await page.route(/Topology-.*\.js$/, (route) => route.abort());
+  await page.getByRole('radio', { name: 'Topology' }).click();
+  await expect(page.getByRole('alert')).toContainText('failed to load');
+  await page.unroute(/Topology-.*\.js$/);
+  await page.getByRole('button', { name: 'Reload the page' }).click();
+  await expect(page.getByRole('region', { name: 'Topology' })).toBeVisible();
+  // The browser is expected to log the error too.
+  (browserErrors as string[]).length = 0;
+});
+
+// Uses the plain fixture, because failed requests are expected when scripts cannot run.
+plain.describe('without JavaScript', () => {
+  plain.use({ javaScriptEnabled: false });
+
+  plain('the page says what it needs, and why', async ({ page }) => {
+    await page.goto('./');
+    await expect(page.getByRole('heading', { name: 'Lightcone' })).toBeVisible();
+    await expect(page.getByText(/so it needs JavaScript/)).toBeVisible();
+  });
+});
+
+/** The table that is open by default. */
+function entries(page: Page) {
+  return page.getByRole('table', { name: 'Entries of the store' });
+}
+
+async function getInspectorWidth(page: Page): Promise<number> {
+  await waitForIdle(page);
+  return (await inspector(page).boundingBox())?.width ?? 0;
+}
+
+async function dragBy(page: Page, name: string, by: { readonly x: number; readonly y: number }) {
+  const box = await page.getByRole('separator', { name }).boundingBox();
+  const from = { x: (box?.x ?? 0) + 5, y: (box?.y ?? 0) + 60 };
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(from.x + by.x, from.y + by.y, { steps: 4 });
+  await page.mouse.up();
+  await waitForIdle(page);
+}

@@ -1,0 +1,107 @@
+/**
+ * Shared fixture and helpers. They open a URL, wait until the page is idle, and fail the test on
+ * any browser error. Elements are found by role and name, and `data-idle` is the only signal to
+ * wait for.
+ */
+import { expect, test as base, type BrowserContext, type Page } from '@playwright/test';
+
+/** A test that fails if a page logged an error, threw one, or violated its security policy. */
+export const test = base.extend<{ browserErrors: readonly string[] }>({
+  browserErrors: [
+    async ({ context }, use) => {
+      const browserErrors = collectBrowserErrors(context);
+      await use(browserErrors);
+      expect(browserErrors).toEqual([]);
+      for (const page of context.pages()) expect(await findBareTextNodes(page)).toEqual([]);
+    },
+    { auto: true },
+  ],
+});
+
+/**
+ * Returns the text nodes that React manages directly because they have siblings and no element of
+ * their own. A browser's translator would replace them and break React. See
+ * `app/jsx/jsx-runtime.ts`.
+ */
+function findBareTextNodes(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => {
+    const walker = document.createTreeWalker(document, NodeFilter.SHOW_TEXT);
+    const bare: string[] = [];
+    for (let text = walker.nextNode(); text; text = walker.nextNode()) {
+      const isReactOwned = Object.keys(text).some((key) => key.startsWith('__reactFiber'));
+      if (isReactOwned && text.textContent?.trim()) bare.push(text.textContent);
+    }
+    return bare;
+  });
+}
+
+/**
+ * Collects errors, warnings and failed requests. Call it for a context that a test opens itself.
+ */
+export function collectBrowserErrors(context: BrowserContext): readonly string[] {
+  const browserErrors: string[] = [];
+  context.on('console', (message) => {
+    if (['error', 'warning'].includes(message.type())) browserErrors.push(message.text());
+  });
+  context.on('weberror', (error) => browserErrors.push(String(error.error())));
+  context.on('requestfailed', (request) => {
+    // Navigating away aborts pending requests, such as the one for the icon.
+    if (request.failure()?.errorText === 'net::ERR_ABORTED') return;
+    browserErrors.push(`request failed: ${request.url()}`);
+  });
+  return browserErrors;
+}
+
+/** Opens a route such as `#/store/counter?seed=7`, relative to the site root. */
+export async function open(page: Page, hash = ''): Promise<void> {
+  await page.goto(`./${hash}`);
+  await waitForIdle(page);
+}
+
+/** Waits until nothing is computing, loading or animating. */
+export async function waitForIdle(page: Page): Promise<void> {
+  await expect(page.locator('body[data-idle]')).toBeAttached();
+}
+
+/**
+ * Stops the page's timers and animation frames, so that no time passes while a slow machine gets to
+ * the next step. Call `page.clock.install()` before the page loads.
+ */
+export async function pauseClock(page: Page): Promise<void> {
+  // The clock keeps running until the call arrives, and it rejects a time that has passed by then.
+  const anHourLater = await page.evaluate(() => Date.now() + 3_600_000);
+  await page.clock.pauseAt(anHourLater);
+}
+
+/** Returns the fingerprint of the displayed run. */
+export async function getFingerprint(page: Page): Promise<string> {
+  await waitForIdle(page);
+  const body = page.locator('body');
+  await expect(body).toHaveAttribute('data-fingerprint', /^[0-9a-f]{16}$/);
+  return (await body.getAttribute('data-fingerprint')) ?? '';
+}
+
+/** The selected row of the table of events. */
+export function currentRow(page: Page) {
+  return page.getByRole('grid', { name: 'Events' }).getByRole('row', { selected: true });
+}
+
+export function verdict(page: Page, text: string | RegExp) {
+  const name = typeof text === 'string' ? new RegExp(`^Verdict: .*${text}`) : text;
+  return page.getByRole('banner').getByRole('button', { name });
+}
+
+export function inspector(page: Page) {
+  return page.getByRole('complementary', { name: 'Inspector' });
+}
+
+/** Returns the link to the current view from the share dialog. */
+export async function getShareLink(page: Page): Promise<string> {
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const dialog = page.getByRole('dialog', { name: 'Share this run' });
+  const link = await dialog.getByRole('textbox', { name: 'Link' }).inputValue();
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await expect(dialog).toBeHidden();
+  await waitForIdle(page);
+  return link;
+}

@@ -1,0 +1,161 @@
+/**
+ * Links to a moment in a run. The page shows that moment however the link was sent and wherever it
+ * is opened.
+ */
+import { expect, type Page } from '@playwright/test';
+import { getState } from './automation.ts';
+import { waitForIdle, open, pauseClock, test, verdict } from './page-actions.ts';
+
+const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
+const LONG = '#/raft/forgotten-vote?seed=1';
+const MANY_STEPS = '#/raft/figure-8?variant=counts-old-terms';
+
+for (const reducedMotion of ['reduce', 'no-preference'] as const) {
+  test.describe(reducedMotion === 'reduce' ? 'with reduced motion' : 'with motion', () => {
+    test.use({ contextOptions: { reducedMotion } });
+
+    test('a link to an event or a verdict shows when it happened', async ({ page }) => {
+      await open(page, `${RACE}&selected=45`);
+      expect(await getState(page)).toMatchObject({ event: 45, selected: 45, playing: false });
+      await open(page, `${RACE}&claim=silent-conflict`);
+      const linked = await getState(page);
+      await verdict(page, 'silent conflict').click();
+      expect(await getState(page)).toMatchObject({ event: linked.event, at: linked.at });
+    });
+  });
+}
+
+test('a link mangled by a mail program shows the same moment', async ({ page }) => {
+  const link = `${RACE}&at=45`;
+  for (const mailed of [
+    `#${encodeURIComponent(link.slice(1))}`,
+    link.replace('?', '%3F').replaceAll('=', '%3D').replaceAll('&', '%26'),
+    link.replaceAll('&', '&amp;'),
+    `${link}&utm_source=mail&mc_cid=0a1b&mc_eid=UNIQID&_hsmi=9`,
+    `${link}).`,
+  ]) {
+    await open(page, '#/');
+    await open(page, mailed);
+    expect(await getState(page), mailed).toMatchObject({ event: 45, problem: null });
+  }
+});
+
+test('a reload keeps the visible interval, even if the playhead is outside it', async ({
+  page,
+}) => {
+  await open(page, `${RACE}&time=10500&from=30000&until=50000`);
+  await page.reload();
+  await waitForIdle(page);
+  expect(parseWindow((await getState(page)).link)).toEqual({ from: 30_000, until: 50_000 });
+});
+
+test.describe('on a short screen', () => {
+  test.use({ viewport: { width: 1280, height: 720 } });
+
+  test('the story scrolls to the current step and follows the playhead', async ({ page }) => {
+    await open(page, MANY_STEPS);
+    const steps = story(page).getByRole('list').first().getByRole('button');
+    await expect(story(page).getByRole('heading', { level: 2 })).toBeInViewport();
+    await steps.last().click();
+    const { link } = await getState(page);
+    await open(page, '#/');
+    await page.goto(link);
+    await waitForIdle(page);
+    await expect(currentStep(page)).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('Home');
+    for (let presses = 0; presses < 60; presses++) await page.keyboard.press('ArrowRight');
+    await expect(currentStep(page)).toBeInViewport({ ratio: 1 });
+  });
+
+  test('the story stays put if the user has scrolled it', async ({ page }) => {
+    await open(page, `${MANY_STEPS}&at=0`);
+    const turn = story(page).getByRole('heading', { name: 'Your turn' });
+    await turn.scrollIntoViewIfNeeded();
+    await page.keyboard.press('End');
+    await waitForIdle(page);
+    await expect(turn).toBeInViewport();
+  });
+});
+
+test.describe('in a background tab, which gets no animation frames', () => {
+  test.use({ contextOptions: { reducedMotion: 'no-preference' } });
+
+  test('playback starts when the tab becomes visible', async ({ page }) => {
+    await page.clock.install({ time: 0 });
+    await page.goto('./');
+    await pauseClock(page);
+    await page.evaluate((hash) => void (location.hash = hash), RACE);
+    const slider = page.getByRole('slider', { name: 'Time' });
+    await expect(slider).toHaveAttribute('aria-valuenow', '0');
+    await page.clock.fastForward(600_000);
+    await page.clock.runFor(100);
+    const { at, playing } = await getState(page);
+    expect(playing).toBe(true);
+    expect(at).toBeLessThan(2_000);
+  });
+
+  test('a link to a moment shows that moment', async ({ page }) => {
+    await page.clock.install({ time: 0 });
+    await page.goto('./');
+    await pauseClock(page);
+    await page.evaluate((hash) => void (location.hash = hash), `${RACE}&at=45`);
+    await expect(page.getByRole('slider', { name: 'Time' })).toBeAttached();
+    await page.clock.fastForward(600_000);
+    expect(await getState(page)).toMatchObject({ event: 45, playing: false });
+  });
+});
+
+test('the view follows the playhead when the slider moves', async ({ page }) => {
+  await open(page, `${LONG}&at=20&from=0&until=50000`);
+  const box = (await page.getByRole('slider', { name: 'Time' }).boundingBox())!;
+  await page.mouse.click(box.x + 300, box.y + box.height / 2);
+  await waitForIdle(page);
+  const { at, link } = await getState(page);
+  expect(at).toBeGreaterThan(50_000);
+  expect(parseWindow(link).until).toBeGreaterThanOrEqual(at);
+});
+
+test('playing clears the verdict’s witness and the selection', async ({ page }) => {
+  await page.clock.install();
+  await open(page, RACE);
+  await verdict(page, 'silent conflict').click();
+  await pauseClock(page);
+  expect((await getState(page)).link).toMatch(/&selected=\d+.*&claim=silent-conflict/);
+  await page.getByRole('button', { name: /^Play/ }).click();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  expect((await getState(page)).link).not.toMatch(/selected=|claim=/);
+});
+
+for (const reducedMotion of ['reduce', 'no-preference'] as const) {
+  test.describe(`opening a related variant, motion: ${reducedMotion}`, () => {
+    test.use({ contextOptions: { reducedMotion }, viewport: { width: 1280, height: 560 } });
+
+    test('starts at the beginning of its story and of its run', async ({ page }) => {
+      await page.clock.install();
+      await open(page, `${RACE}&speed=0.25&at=68&claim=silent-conflict`);
+      await pauseClock(page);
+      await story(page)
+        .getByRole('button', { name: /^See “both put” with/ })
+        .click();
+      await expect(page.getByRole('radio', { name: 'both put' })).toBeChecked();
+      const { at, playing, link } = await getState(page);
+      expect(at).toBeLessThan(20_000);
+      expect(playing).toBe(reducedMotion === 'no-preference');
+      expect(link).not.toContain('claim=');
+      await expect(story(page).getByRole('heading', { level: 2 })).toBeInViewport();
+    });
+  });
+}
+
+function story(page: Page) {
+  return page.getByRole('complementary', { name: 'Story' });
+}
+
+function currentStep(page: Page) {
+  return story(page).locator('[aria-current="step"]');
+}
+
+function parseWindow(link: string): { readonly from: number; readonly until: number } {
+  const [, from, until] = /&from=(\d+)&until=(\d+)/.exec(link) ?? [];
+  return { from: Number(from), until: Number(until) };
+}

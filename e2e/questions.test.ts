@@ -1,0 +1,155 @@
+/**
+ * Lesson questions. Every lesson goes from its question to a sample of 100 runs, and nothing on the
+ * page reveals the answer early.
+ */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { getCatalogue, openLink } from './automation.ts';
+import { waitForIdle, open, test, verdict } from './page-actions.ts';
+
+test('every lesson asks a question, takes an answer, and samples 100 runs', async ({ page }) => {
+  test.slow();
+  await open(page);
+  const lessons = (await getCatalogue(page)).map(({ id }) => id);
+  const counted: string[] = [];
+  for (const id of lessons) {
+    await test.step(id, async () => {
+      await openLink(page, `#/${id}?ask`);
+      await answerQuestion(page, id);
+      await expect(page.getByRole('button', { name: 'Open your run' })).toBeVisible();
+      // Not every question has a "How often?".
+      if (!(await page.getByRole('button', { name: 'Run 100' }).isVisible())) return;
+      counted.push(id);
+      const runs = await countHundredRuns(page);
+      await openLink(page, (await runs.nth(7).getAttribute('href')) ?? '');
+      await expect(verdict(page, /^Verdict/)).toBeVisible();
+    });
+  }
+  const families = (ids: string[]) => new Set(ids.map((id) => id.split('/')[0]));
+  expect(families(counted)).toEqual(families(lessons));
+});
+
+test('a lesson asks, then samples runs that open in tabs', { tag: '@smoke' }, async ({ page }) => {
+  await open(page, '#/store/counter');
+  await answerQuestion(page, 'store/counter');
+  const runs = await countHundredRuns(page);
+  const opened = page.waitForEvent('popup');
+  await runs.nth(7).click();
+  await expect(verdict(await opened, /^Verdict/)).toBeVisible();
+});
+
+test('a number key picks a choice, and Page Down does not reveal the answer', async ({ page }) => {
+  await open(page, '#/store/put-versus-update');
+  await page.keyboard.press('2');
+  await expect(page.getByRole('radio', { name: 'sedan' })).toBeChecked();
+  await page.keyboard.press('PageDown');
+  await page.getByRole('button', { name: 'think so' }).click();
+  await waitForIdle(page);
+  await expect(page.getByRole('region', { name: 'What happened' })).toContainText(
+    'You chose this.',
+  );
+});
+
+test('“Show me” skips the question in this lesson and in later ones', async ({ page }) => {
+  await open(page, '#/store/put-versus-update');
+  await page.getByRole('button', { name: 'Show me', exact: true }).click();
+  await expect(verdict(page, 'silent')).toBeVisible();
+  await open(page, '#/store/counter');
+  await expect(verdict(page, /^Verdict/)).toBeVisible();
+  await page.getByRole('link', { name: 'Predict it first' }).click();
+  await expect(page.getByRole('group', { name: 'How sure are you?' })).toBeVisible();
+});
+
+test('a question survives a reload, and a link to a specific run skips it', async ({ page }) => {
+  await open(page, '#/store/put-versus-update');
+  expect(page.url()).toMatch(/#\/store\/put-versus-update\?ask$/);
+  await page.reload();
+  await waitForIdle(page);
+  await expect(page.getByRole('button', { name: 'Show me', exact: true })).toBeVisible();
+  await open(page, '#/store/put-versus-update?variant=both-update&seed=19');
+  await expect(page.getByRole('complementary', { name: 'Story' })).toContainText('A reads sedan');
+});
+
+test('a presented lesson asks, then steps through', { tag: '@smoke' }, async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, '#/store/put-versus-update');
+  await page.getByRole('button', { name: 'Present' }).click();
+  await expect(page.getByText('Show of hands.')).toBeVisible();
+  expect(await getSmallestFontSize(page)).toBeGreaterThanOrEqual(16);
+  await page.keyboard.press('PageDown');
+  await waitForIdle(page);
+  await expect(page.getByRole('heading', { level: 2 })).toHaveText('A read sedan.');
+  await page.keyboard.press('PageDown');
+  const steps = page.getByRole('group', { name: 'Steps of the story' });
+  await expect(steps).toContainText('1 / 3');
+  await page.keyboard.press('PageDown');
+  await expect(steps).toContainText('2 / 3');
+  await page.keyboard.press('PageUp');
+  await expect(steps).toContainText('1 / 3');
+  expect(await getSmallestFontSize(page)).toBeGreaterThanOrEqual(16);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('complementary', { name: 'Story' })).toBeVisible();
+});
+
+/** Picks the first choice, and checks that the page did not reveal the answer before. */
+async function answerQuestion(page: Page, lesson: string): Promise<void> {
+  await expect(page.getByRole('heading', { level: 2 })).toContainText('?');
+  const before = await getAllPageText(page);
+  await page.getByRole('radio').first().check();
+  await page.getByRole('button', { name: 'sure', exact: true }).click();
+  await waitForIdle(page);
+  const reveal = page.getByRole('region', { name: 'What happened' });
+  await expect(reveal).toContainText(/You chose this|This happened/);
+  // Omit the choices, which were visible all along.
+  const answer = (await reveal.locator('h2, p').allInnerTexts()).filter(
+    (text) => !/You chose|This happened/.test(text),
+  );
+  const secrets = [...answer, ...(await getVerdictTexts(page, lesson))];
+  const revealed = secrets.filter((text) => before.includes(text));
+  expect.soft(revealed, `${lesson} reveals its answer`).toEqual([]);
+}
+
+/** Guesses 30 of 100, waits for the count, and returns the links to the runs. */
+async function countHundredRuns(page: Page): Promise<Locator> {
+  await page.getByRole('slider', { name: /How often/ }).fill('30');
+  await page.getByRole('button', { name: 'Run 100' }).click();
+  await waitForIdle(page);
+  await expect(page.getByRole('heading', { name: /^\d+ of \d+\. .* 30/ })).toBeVisible();
+  const runs = page.getByRole('group', { name: /runs, each a link$/ }).getByRole('link');
+  expect.soft(await runs.count(), page.url()).toBeGreaterThan(60);
+  return runs;
+}
+
+/** Returns the smallest font size of any visible text, in screen pixels. */
+function getSmallestFontSize(page: Page): Promise<number> {
+  return page.evaluate(() => {
+    const sizes = [...document.querySelectorAll('body *')].flatMap((element) => {
+      const isText = [...element.childNodes].some(
+        (one) => one.nodeType === 3 && one.nodeValue?.trim(),
+      );
+      const { width, height } = element.getBoundingClientRect();
+      if (!isText || width < 2 || height < 2) return [];
+      const zoom = 'currentCSSZoom' in element ? Number(element.currentCSSZoom) : 1;
+      return [parseFloat(getComputedStyle(element).fontSize) * zoom];
+    });
+    return Math.min(...sizes);
+  });
+}
+
+/** Returns the page's text, accessibility tree, HTML, title and URL. */
+async function getAllPageText(page: Page): Promise<string> {
+  const body = page.locator('body');
+  const hidden = await body.evaluate((element) => element.outerHTML);
+  const tree = await body.ariaSnapshot();
+  return [await body.innerText(), tree, hidden, await page.title(), page.url()].join('\n');
+}
+
+/** Returns the run's verdict texts, as the automation API reports them. */
+function getVerdictTexts(page: Page, scenario: string): Promise<readonly string[]> {
+  return page.evaluate(async (id) => {
+    const { lightcone } = window as unknown as {
+      lightcone: { run(spec: object): Promise<{ verdicts: { sentence: string }[] }> };
+    };
+    const { verdicts } = await lightcone.run({ scenario: id });
+    return verdicts.map(({ sentence }) => sentence);
+  }, scenario);
+}

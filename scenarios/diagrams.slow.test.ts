@@ -1,0 +1,38 @@
+/** Diagram hints. The messages and values that a lesson highlights must occur in its runs. */
+import { describe, expect, it } from 'vitest';
+import { run } from '../sim-core/run/run.ts';
+import type { Scenario } from '../sim-core/run/scenario.ts';
+import { findValueIntervals } from '../sim-core/trace/value-intervals.ts';
+import { SCENARIOS } from './all.ts';
+
+const withHints = SCENARIOS.filter(({ lesson }) => lesson.picture);
+
+describe.each(withHints)('$lesson.id', (scenario) => {
+  const { messages = [], holds = [] } = scenario.lesson.picture ?? {};
+
+  it('has the highlighted messages and the values shown on its lanes', () => {
+    const [first = '', ...others] = scenario.lesson.variants.map(({ id }) => id);
+    const own = recordRun(scenario, first);
+    const hasMessages = messages.every((type) => own.types.includes(type));
+    const hasValues = holds.every((held) => findValueIntervals(own, held).length > 0);
+    // A few lessons highlight something that occurs only in another variant.
+    const more =
+      hasMessages && hasValues ? [] : others.map((variant) => recordRun(scenario, variant));
+    const traces = [own, ...more];
+    const types = traces.flatMap((data) => data.types);
+    expect(types).toEqual(expect.arrayContaining([...messages]));
+    for (const held of holds) {
+      const texts = traces
+        .flatMap((data) => findValueIntervals(data, held))
+        .map(({ text }) => text);
+      expect(texts.length, held.path.join('.')).toBeGreaterThan(0);
+      // The text must fit beside the others on a lane.
+      for (const text of texts) expect(text.length, text).toBeLessThanOrEqual(28);
+    }
+  });
+});
+
+function recordRun({ lesson, ...scenario }: Scenario, variant: string) {
+  const spec = { scenario: lesson.id, variant, parameters: {}, interventions: [] };
+  return run({ lesson, ...scenario }, { ...spec, seed: lesson.seed }, { record: true }).trace!;
+}

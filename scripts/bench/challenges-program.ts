@@ -1,0 +1,45 @@
+/**
+ * Grading benchmark: CPU time of the slowest first grading of a challenge. A solution is the worst
+ * case, because it is tried on every seed and in every order. A manually played challenge costs one
+ * run.
+ */
+import { loadAllChallenges } from '../../scenarios/challenges/load.ts';
+import { gradeAttempt } from '../../sim-core/teaching/grade.ts';
+import { cpuStopwatch, printFigures } from './figure.ts';
+
+const SOLUTIONS: Readonly<Record<string, object>> = {
+  'order/where-the-lock-goes': { tiles: ['lock', 'get', 'update', 'unlock'] },
+  'order/tidy-up': { tiles: ['car', 'motorbike', 'newest'] },
+  'order/read-backwards': { tiles: ['done', 'car', 'motorbike', 'begun'] },
+  'order/key-and-effect': { tiles: ['look', 'both', 'answer'] },
+  'order/state-last': { tiles: ['queue', 'execute', 'state'] },
+  'repair/refused-and-now': { switches: { does: 'both' } },
+  'repair/ready-when-you-are': { switches: { does: 'in-band' } },
+  'repair/three-switches': {
+    switches: { expires: 'late', release: 'remove_if', onSilence: 'look' },
+  },
+  'repair/one-behind': { switches: { does: 'fresh' } },
+  'repair/one-more-thread': { switches: { does: 'first' } },
+  'predict/slow-people': { guesses: { counter: 2, seat: 95 } },
+  'predict/one-more-server': { guesses: { four: 'no', six: 'no' } },
+  'predict/only-by-waiting': {
+    guesses: {
+      ways: ['both-update', 'a-put-b-update', 'a-update-b-put', 'get-then-compare-and-swap'],
+    },
+  },
+  'predict/one-more-client': { guesses: { answered: '2' } },
+  'predict/sixty-per-cent': { guesses: { five: '3', four: '2', one: 'never' } },
+};
+
+const seconds = (await loadAllChallenges()).map((challenge) => {
+  const { id, play } = challenge.card;
+  const attempt = play.by === 'hand' ? { link: play.start } : SOLUTIONS[id];
+  const elapsed = cpuStopwatch();
+  const graded = gradeAttempt([challenge], { challenge: id, ...attempt });
+  if (!graded.ok || (play.by !== 'hand' && !graded.value.solved)) {
+    throw new Error(`The benchmark needs a solution for ${id}.`);
+  }
+  return elapsed();
+});
+
+printFigures({ 'challenges.grading.slowestCpuSeconds': Math.max(...seconds) });

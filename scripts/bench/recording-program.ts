@@ -1,0 +1,19 @@
+/** Benchmark of reading a recording, and of checking histories, of about the maximum size. */
+import { JUDGE_LARGE } from '../../sim-core/testing/large-histories.ts';
+import { largeRecording, openRecording } from '../../sim-core/testing/recording-file.ts';
+import { cpuStopwatch, printFigures } from './figure.ts';
+
+const text = largeRecording();
+const elapsed = cpuStopwatch();
+openRecording(text);
+printFigures({
+  'recording.largest.cpuSeconds': elapsed(),
+  'recording.largest.peakGigabytes': process.resourceUsage().maxRSS / 1e6,
+});
+
+const seconds = Object.values(JUDGE_LARGE).map((judge) => {
+  const judging = cpuStopwatch();
+  judge();
+  return judging();
+});
+printFigures({ 'checkers.largestHistory.slowestCpuSeconds': Math.max(...seconds) });

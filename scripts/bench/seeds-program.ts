@@ -1,0 +1,74 @@
+/**
+ * Race detection and seed sweep benchmark. It swaps the racing pairs of a run of about 300 events
+ * from a cold start. It then times 10,000 seeds of the slowest lesson on two threads, each of which
+ * runs this file.
+ */
+import { once } from 'node:events';
+import { isMainThread, parentPort, Worker } from 'node:worker_threads';
+import { SCENARIOS } from '../../scenarios/all.ts';
+import { exploreRaces } from '../../sim-core/explore/races.ts';
+import { createSeedSampler } from '../../sim-core/explore/seeds.ts';
+import { runToCompletion } from '../../sim-core/explore/stepwise.ts';
+import type { SeedRange } from '../../sim-core/explore/tally.ts';
+import { prepareRun, type PreparedRun } from '../../sim-core/run/prepare.ts';
+import { run } from '../../sim-core/run/run.ts';
+import { cpuStopwatch, printFigures, type Figures } from './figure.ts';
+
+/** The slowest race detection among the lessons' runs of 250 to 350 events. */
+const RACED = { scenario: 'ring/resize', variant: 'as-written' };
+/** Its runs have about 11,000 events. Half of all variants have fewer than 350. */
+const SLOWEST = { scenario: 'ring/jobs', variant: 'on-raft' };
+/** Seeds per thread. The warm-up counts once, and the sample is scaled to the remaining seeds. */
+const SEEDS = { all: 5000, warmUp: 100, sample: 400 };
+
+if (isMainThread) {
+  printFigures(benchRaces());
+  printFigures(await benchSeeds());
+} else {
+  const { scenario, spec, built } = prepare(SLOWEST);
+  const endings = createSeedSampler(scenario, spec, built.claims[0]?.name ?? '');
+  if (!endings.ok) throw new Error(endings.error);
+  parentPort?.on('message', (seeds: SeedRange) => {
+    endings.value(seeds);
+    parentPort?.postMessage('done');
+  });
+}
+
+function benchRaces(): Figures {
+  const { scenario, spec } = prepare(RACED);
+  const started = performance.now();
+  const { races } = runToCompletion(exploreRaces(scenario, spec));
+  return {
+    'explore.pairs.seconds': (performance.now() - started) / 1000,
+    'explore.pairs.pairs': races,
+    'explore.pairs.eventsOfTheRun': run(scenario, spec).events,
+  };
+}
+
+async function benchSeeds(): Promise<Figures> {
+  const threads = [0, 1].map(() => new Worker(new URL(import.meta.url)));
+  const warmUp = await timeSeeds(threads, 0, SEEDS.warmUp);
+  const sample = await timeSeeds(threads, SEEDS.warmUp, SEEDS.sample);
+  await Promise.all(threads.map((thread) => thread.terminate()));
+  const scale = (SEEDS.all - SEEDS.warmUp) / SEEDS.sample;
+  return {
+    'explore.tenThousandSeeds.slowest.seconds': warmUp.seconds + scale * sample.seconds,
+    'explore.tenThousandSeeds.slowest.cpuSeconds': warmUp.cpuSeconds + scale * sample.cpuSeconds,
+  };
+}
+
+async function timeSeeds(threads: readonly Worker[], skipped: number, count: number) {
+  const [started, cpuSeconds] = [performance.now(), cpuStopwatch()];
+  threads.forEach((thread, n) => {
+    const before = n * SEEDS.all + skipped;
+    thread.postMessage({ first: before + 1, last: before + count } satisfies SeedRange);
+  });
+  await Promise.all(threads.map((thread) => once(thread, 'message')));
+  return { seconds: (performance.now() - started) / 1000, cpuSeconds: cpuSeconds() };
+}
+
+function prepare(named: typeof SLOWEST): PreparedRun {
+  const found = prepareRun(SCENARIOS, { ...named, parameters: {}, interventions: [] });
+  if (!found.ok) throw new Error(found.error);
+  return found.value;
+}

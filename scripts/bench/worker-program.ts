@@ -1,0 +1,35 @@
+/**
+ * Worker script of `benchWorker`, for a browser or Node. For each message it model checks a
+ * three-server Raft election, in chunks as the page does.
+ */
+import { inChunks, STATES_PER_BATCH } from '../../app/worker/chunks.ts';
+import { DEFAULT_SEARCH_BYTES } from '../../app/worker/search-messages.ts';
+import { election } from '../../scenarios/models/election.ts';
+import type { SearchReport } from '../../sim-core/explore/states/report.ts';
+import { searchStates } from '../../sim-core/explore/states/search.ts';
+
+interface Port {
+  postMessage(message: unknown): void;
+  addEventListener(type: 'message', listener: () => void): void;
+}
+
+/** Posts the reports, and then the number of distinct states per second. */
+export function serve(port: Port): void {
+  port.addEventListener('message', () => {
+    port.postMessage(measureElection((report) => port.postMessage(report)));
+  });
+}
+
+/**
+ * Returns distinct states per second, from building the state machines to the last report.
+ * @param onReport receives the report of each chunk
+ */
+function measureElection(onReport: (report: SearchReport) => void): number {
+  const began = performance.now();
+  const config = election.build(election.variants[0].id, 3);
+  const search = searchStates(config, { mostBytes: DEFAULT_SEARCH_BYTES });
+  for (const _ of inChunks(() => search.advance(STATES_PER_BATCH))) onReport(search.report());
+  const { reach, states } = search.report();
+  if (reach !== 'all') throw new Error('The search did not finish.');
+  return (1000 * states) / (performance.now() - began);
+}

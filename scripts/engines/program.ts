@@ -1,0 +1,44 @@
+/**
+ * Test program that every engine runs: all scenarios, as one script without imports. Arguments and
+ * results are JSON strings, which every browser driver supports.
+ */
+import { assert } from '../../sim-core/base/assert.ts';
+import { run } from '../../sim-core/run/run.ts';
+import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { TraceEvent } from '../../sim-core/trace/event.ts';
+import { SCENARIOS } from '../../scenarios/all.ts';
+import type { RunFingerprint } from './specs.ts';
+
+export interface EngineProgram {
+  /** @param specs a list of specs, as JSON */
+  fingerprints(specs: string): string;
+  /** Every event of one run. @param spec as JSON */
+  events(spec: string): string;
+}
+
+const api: EngineProgram = {
+  fingerprints(text) {
+    const specs = JSON.parse(text) as RunSpec[];
+    return JSON.stringify(specs.map(runFingerprinted));
+  },
+  events(text) {
+    const spec = JSON.parse(text) as RunSpec;
+    const events: TraceEvent[] = [];
+    run(getScenario(spec), spec, { recorder: { event: (event) => void events.push(event) } });
+    return JSON.stringify(events);
+  },
+};
+
+Object.assign(globalThis, { program: api });
+
+function runFingerprinted(spec: RunSpec): RunFingerprint {
+  const { fingerprint, events } = run(getScenario(spec), spec);
+  return { spec, fingerprint, events };
+}
+
+function getScenario(spec: RunSpec): Scenario {
+  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === spec.scenario);
+  assert(scenario !== undefined, `there is a scenario ${spec.scenario}`);
+  return scenario;
+}

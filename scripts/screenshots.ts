@@ -1,0 +1,96 @@
+/**
+ * Screenshots (`npm run screenshots`). Regenerates the images in the docs, the social card and the
+ * icons from the current page. Review them before you commit.
+ */
+import { chromium, type Browser } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { createServer } from 'vite';
+import { BROWSER_ARGS, findBrowser } from './browser.ts';
+import { ROOT } from './command.ts';
+
+const LESSON = '#/store/put-versus-update?variant=both-update';
+
+/** The edits of the link in docs/lessons.md: duplicate A's update, and delay the copy by 10 ms. */
+const LATE_COPY =
+  readFileSync(join(ROOT, 'docs/lessons.md'), 'utf8').match(/&(x=2\.[\w-]+)/)?.[1] ?? '';
+
+const SCREENSHOTS: Readonly<Record<string, string>> = {
+  /** The event at which A reads a value that it did not write, with its past light cone. */
+  'docs/lab.png': `${LESSON}&seed=19&at=68&selected=68&cone`,
+  /** The longest linearizable prefix, and the call that cannot follow it. */
+  'docs/verdict.png': `${LESSON}&seed=2&at=78&claim=store-is-linearizable&${LATE_COPY}`,
+};
+
+/** Icon width in pixels, and the fraction that the drawing fills. A mask may crop 20% per side. */
+const ICONS: Readonly<Record<string, readonly [across: number, share: number]>> = {
+  'public/apple-touch-icon.png': [180, 0.72],
+  'public/icon-192.png': [192, 0.84],
+  'public/icon-512.png': [512, 0.84],
+  'public/icon-maskable-512.png': [512, 0.56],
+};
+
+/** The top of the gallery, enlarged by 25% because it is mostly seen as a thumbnail. */
+const CARD = { width: 960, height: 504, scale: 1.25 } as const;
+
+/** The card is a static image, so hide the buttons and centre the rest. */
+const CARD_STYLE = `
+  header button, main > :not(:first-child) { display: none !important; }
+  main { display: grid; align-content: center; min-height: 400px; padding-block: 0 !important; }
+`;
+
+const { path, sentence } = await findBrowser();
+process.stdout.write(`${sentence.replace('Browser tests use', 'Screenshots use')}\n`);
+if (path === null) process.exitCode = 1;
+else await takeAll(path);
+
+async function takeAll(executablePath: string): Promise<void> {
+  const server = await createServer({ root: ROOT, server: { host: '127.0.0.1', port: 0 } });
+  await server.listen();
+  const browser = await chromium.launch({ executablePath, args: BROWSER_ARGS });
+  const address = server.resolvedUrls?.local[0] ?? '';
+  try {
+    await takeScreenshots(browser, address);
+    await takeCard(browser, address);
+    await takeIcons(browser);
+  } finally {
+    await browser.close();
+    await server.close();
+  }
+}
+
+async function takeScreenshots(browser: Browser, address: string): Promise<void> {
+  const page = await browser.newPage({
+    viewport: { width: 1440, height: 860 },
+    deviceScaleFactor: 2,
+    reducedMotion: 'reduce',
+  });
+  for (const [file, link] of Object.entries(SCREENSHOTS)) {
+    await page.goto('about:blank');
+    await page.goto(new URL(link, address).href);
+    await page.locator('body[data-idle][data-fingerprint]').waitFor();
+    await page.screenshot({ path: join(ROOT, file) });
+  }
+}
+
+async function takeCard(browser: Browser, address: string): Promise<void> {
+  const { scale, ...viewport } = CARD;
+  const page = await browser.newPage({ viewport, deviceScaleFactor: scale, bypassCSP: true });
+  await page.goto(address);
+  await page.locator('body[data-idle]').waitFor();
+  await page.screenshot({ path: join(ROOT, 'public/social-card.png'), style: CARD_STYLE });
+}
+
+async function takeIcons(browser: Browser): Promise<void> {
+  const drawing = readFileSync(join(ROOT, 'public/favicon.svg'), 'utf8');
+  for (const [icon, [size, fraction]] of Object.entries(ICONS)) {
+    const page = await browser.newPage({ viewport: { width: size, height: size } });
+    const middle = 'display: grid; place-items: center; margin: 0; height: 100vh';
+    await page.setContent(
+      `<body style="${middle}; background: #fbfaf7"><div style="width: ${fraction * size}px">` +
+        `${drawing}</div></body>`,
+    );
+    await page.screenshot({ path: join(ROOT, icon) });
+    await page.close();
+  }
+}

@@ -1,0 +1,114 @@
+/** Command-line options of `npm run soak`. */
+import { parseNumber, readArguments, type Arguments } from '../../cli/arguments.ts';
+import { SHARD_OPTIONS, parseSharding, type Sharding } from '../../cli/shard-file.ts';
+import { MAX_SEED } from '../../sim-core/base/rng.ts';
+import { formatList } from '../../sim-core/base/format.ts';
+import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import { selectLessons } from '../../sim-core/run/select-lessons.ts';
+import type { Scenario } from '../../sim-core/run/scenario.ts';
+
+const STAGES = ['charts', 'states', 'seeds', 'orders', 'walks', 'runs'] as const;
+export type StageName = (typeof STAGES)[number];
+
+export interface SoakOptions {
+  /** Duration, or null if the soak has a fixed number of runs. */
+  readonly minutes: number | null;
+  readonly runs: number;
+  readonly seed: number;
+  /** Number of seeds to check first for each variant. */
+  readonly each: number;
+  readonly stages: readonly StageName[];
+  /** Number of runs with random faults for each variant whose claims must hold under all faults. */
+  readonly faultRuns: number;
+  /** The lessons that `--faults` applies to. */
+  readonly lessons: readonly Scenario[];
+  readonly sharding: Sharding | null;
+  readonly isJson: boolean;
+}
+
+const DEFAULT_MINUTES = 5;
+const DEFAULT_RUNS = 10_000;
+const MAX_MINUTES = 100_000;
+const MAX = { runs: 100_000_000, seed: MAX_SEED, each: 1_000_000, faults: 1_000_000 };
+
+/** @param now the default seed, unless the run count is fixed and the seed must be reproducible */
+export function parseSoakOptions(
+  args: readonly string[],
+  scenarios: readonly Scenario[],
+  now: number,
+): Result<SoakOptions> {
+  const options = ['minutes', 'only', ...Object.keys(MAX), ...SHARD_OPTIONS];
+  // `--struck` is the deprecated name of `--faults`.
+  const current = args.map((arg) => arg.replace(/^--struck(?==|$)/, '--faults'));
+  const read = readArguments(current, { switches: ['json'], values: options });
+  if (!read.ok) return read;
+  const { names, values, switches } = read.value;
+  const problem = validateOptions(read.value);
+  if (problem !== null) return err(problem);
+  const number = (option: string, fallback: number) => Number(values.get(option) ?? fallback);
+  const [faultRuns, each] = [number('faults', 0), number('each', 0)];
+  if (names.length > 0 && faultRuns === 0)
+    return err('Lesson names can be used only with --faults.');
+  const named = selectLessons(
+    names,
+    scenarios.map(({ lesson }) => lesson),
+  );
+  if (!named.ok) return named;
+  const stages = selectStages(values.get('only'), each);
+  if (!stages.ok) return stages;
+  const sharding = parseSharding(read.value);
+  if (!sharding.ok) return sharding;
+  const isCounted = findCountOption(read.value) !== undefined;
+  return ok({
+    minutes: isCounted || faultRuns > 0 ? null : number('minutes', DEFAULT_MINUTES),
+    runs: number('runs', DEFAULT_RUNS),
+    seed: number('seed', isCounted ? 1 : now % (MAX_SEED + 1)),
+    each,
+    faultRuns,
+    stages: stages.value,
+    sharding: sharding.value,
+    lessons: scenarios.filter(({ lesson }) => named.value.includes(lesson)),
+    isJson: switches.has('json'),
+  });
+}
+
+/** Returns the first option that requires a fixed number of runs. */
+function findCountOption({ values, switches }: Arguments): string | undefined {
+  return ['shard', 'runs', 'only', 'json'].find((one) => values.has(one) || switches.has(one));
+}
+
+function validateOptions(typed: Arguments): string | null {
+  const { values } = typed;
+  for (const [option, max] of Object.entries(MAX)) {
+    const number = parseNumber(values.get(option) ?? '0');
+    if (typeof number !== 'number' || number < 0 || max < number) {
+      return `--${option} should be a whole number from 0 to ${max}.`;
+    }
+  }
+  if (values.has('faults') && (values.has('only') || values.has('runs'))) {
+    return '--faults cannot be combined with --only or --runs.';
+  }
+  if (!values.has('minutes')) return null;
+  const minutes = Number(values.get('minutes'));
+  if (!(minutes > 0 && minutes <= MAX_MINUTES)) return '--minutes should be a number above 0.';
+  const counting = findCountOption(typed);
+  if (counting === undefined) return null;
+  const why = 'Machines differ in speed';
+  return `${why}, so --${counting} needs a fixed count. Use --runs instead of --minutes.`;
+}
+
+function selectStages(only: string | undefined, each: number): Result<readonly StageName[]> {
+  if (only === undefined) {
+    return ok(STAGES.filter((name) => each > 0 || (name !== 'seeds' && name !== 'orders')));
+  }
+  const typed = new Set(only.split(','));
+  const stages = STAGES.filter((name) => typed.has(name));
+  if (stages.length < typed.size) {
+    return err(
+      `--only takes a comma-separated list of stages. The stages are ${formatList(STAGES)}.`,
+    );
+  }
+  return typed.has('seeds') && each === 0
+    ? err('The seeds stage needs a seed count, such as --each 200.')
+    : ok(stages);
+}

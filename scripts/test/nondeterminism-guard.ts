@@ -1,0 +1,22 @@
+/**
+ * Nondeterminism guard, loaded before every test file. Clocks and random number generators throw
+ * while a state machine is stepped. Types and lint already ban them in our sources, and this
+ * catches indirect calls, for example through a package. Other code, including the test runner, is
+ * unaffected.
+ */
+import { sep } from 'node:path';
+import { interceptNondeterminism } from '../../cli/nondeterminism.ts';
+
+/** The file that steps state machines. It is on the stack of everything that a rule calls. */
+const STEPPER = ['sim-core', 'kernel', 'stepper.ts'].join(sep);
+
+/** Test files in one process share globals, so only the first installs the guard. */
+const INSTALLED = Symbol.for('lightcone.poisoned');
+
+if (!(INSTALLED in globalThis)) {
+  Object.defineProperty(globalThis, INSTALLED, { value: true });
+  interceptNondeterminism(({ name, stack }) => {
+    if (!stack.some((call) => call.getFileName()?.endsWith(STEPPER))) return;
+    throw new Error(`${name} was called during a state machine step.`);
+  });
+}

@@ -1,0 +1,388 @@
+/**
+ * Import table: which folders may import which. Any import that is not listed is forbidden, and
+ * adding one is a design decision. Type imports count. Files of the same row may import each other.
+ */
+import type { Finding } from './finding.ts';
+import { isSource, isTest } from './finding.ts';
+import { parseImports, type Import } from './imports.ts';
+
+/** The engine folders that the page may import: base types, runs, traces, verdicts and teaching. */
+const ENGINE = [
+  'sim-core/base',
+  'sim-core/run',
+  'sim-core/trace',
+  'sim-core/checkers',
+  'sim-core/teaching',
+];
+
+/** Generic page infrastructure, unrelated to runs. */
+const PAGE_BASE = ['app/page', 'app/style', 'app/failures', 'react', 'zustand'];
+
+/** A run's data and its wording. */
+const RUN = ['app/words', 'app/axis', 'app/survey', 'app/run'];
+
+/** Imports allowed for a panel, which shows information about the open run beside the diagram. */
+const PANEL = [...ENGINE, ...PAGE_BASE, ...RUN, 'app/controls', 'app/session', 'radix-ui'];
+
+/**
+ * A file belongs to the row that is the longest prefix of its path. An entry is a row, a file or a
+ * package. An entry that ends in `/*` matches every row below it.
+ */
+export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
+  'sim-core/base': ['jsonc-parser'],
+  'sim-core/network': ['sim-core/base'],
+  'sim-core/kernel': ['sim-core/base', 'sim-core/network', 'xstate'],
+  'sim-core/trace': ['sim-core/base', 'sim-core/kernel'],
+  'sim-core/checkers': ['sim-core/base', 'sim-core/trace'],
+  'sim-core/conditions': ['sim-core/base'],
+  'sim-core/protocols': [
+    'sim-core/base',
+    'sim-core/conditions',
+    'sim-core/kernel',
+    'sim-core/trace',
+    'sim-core/checkers',
+    'xstate',
+  ],
+  'sim-core/run': [
+    'sim-core/base',
+    'sim-core/network',
+    'sim-core/kernel',
+    'sim-core/trace',
+    'sim-core/checkers',
+    'zod',
+    'fflate',
+  ],
+  'sim-core/explore': [
+    'sim-core/base',
+    'sim-core/kernel',
+    'sim-core/trace',
+    'sim-core/checkers',
+    'sim-core/run',
+  ],
+  'sim-core/teaching': [
+    'sim-core/base',
+    'sim-core/kernel',
+    'sim-core/trace',
+    'sim-core/checkers',
+    'sim-core/run',
+    'sim-core/explore',
+    'zod',
+    'fflate',
+  ],
+  'sim-core/exchange': ['sim-core/base', 'sim-core/trace', 'sim-core/checkers', 'sim-core/run'],
+  scenarios: [
+    'sim-core/base',
+    'sim-core/network',
+    'sim-core/kernel',
+    'sim-core/trace',
+    'sim-core/checkers',
+    'sim-core/run',
+    'sim-core/protocols',
+    'sim-core/conditions',
+    'sim-core/explore',
+    'sim-core/teaching',
+  ],
+
+  // The page, lowest layer first. Layers below `session` do not know which run is open.
+
+  // JSX runtime. It wraps each text node that has siblings in its own element.
+  'app/jsx': ['react'],
+  // Browser services: the animation frame loop, lazy loading, sizes, focus, keys and storage.
+  'app/page': ['react', 'zustand'],
+  // Colours and button styles.
+  'app/style': [],
+  // Error boundaries, which confine a failure to its section.
+  'app/failures': ['app/page', 'app/style', 'react', 'react-error-boundary', 'zustand'],
+  // Generic controls: dialogs, menus, collapsible sections, icons and the theme.
+  'app/controls': [...PAGE_BASE, 'sim-core/base', 'radix-ui'],
+  // Tables with keyboard navigation, selection and copying, for thousands of rows.
+  'app/controls/grid': [...PAGE_BASE, 'sim-core/base', 'app/controls'],
+  // The worker, which executes and checks runs and describes state machines. See `messages.ts`.
+  'app/worker': ['sim-core/*', 'scenarios'],
+  // Wording of events, messages, claims and verdicts.
+  'app/words': ENGINE,
+  // Mapping between time and x: axes, idle intervals, the visible window and stepping.
+  'app/axis': ['sim-core/trace', 'app/page', 'd3-array', 'd3-scale'],
+  // Trace index, computed once: intervals, states, requests and the owner of each event.
+  'app/survey': [...ENGINE, 'app/page', 'app/words', 'app/axis'],
+  // The page's representation of a run, and comparison of two runs.
+  'app/run': [
+    ...ENGINE,
+    'sim-core/exchange',
+    'app/page',
+    'app/words',
+    'app/axis',
+    'app/worker/messages.ts',
+  ],
+  // Canvas drawing: brush, palette, geometry, label placement and layers.
+  'app/canvas': [...PAGE_BASE, 'sim-core/base', 'app/words'],
+  // Plot area: positions of lanes and times, and the input to each mark's layout.
+  'app/timeline/sheet': [...ENGINE, ...RUN, 'app/page', 'app/canvas'],
+  // Marks, one per file, each with its layout, painting and legend entry.
+  'app/timeline/marks': [
+    ...ENGINE,
+    ...RUN,
+    'app/page',
+    'app/canvas',
+    'app/timeline/sheet',
+    'd3-array',
+  ],
+  // The space-time diagram: `scene.ts` lists the marks, `layout.ts` is pure, `paint.ts` paints.
+  'app/timeline': [
+    ...ENGINE,
+    ...RUN,
+    ...PAGE_BASE,
+    'app/canvas',
+    'app/timeline/sheet',
+    'app/timeline/marks',
+    'radix-ui',
+    'd3-selection',
+    'd3-zoom',
+  ],
+  // The open run: worker, URL, undo, the compared run and the user's view.
+  'app/session': [
+    ...ENGINE,
+    ...RUN,
+    ...PAGE_BASE,
+    'app/controls',
+    'app/worker/messages.ts',
+    'app/worker/start-worker.ts',
+    'scenarios/cards.ts',
+    'sim-core/exchange',
+    'sim-core/explore',
+  ],
+  // The edits available at a position in a run, as interventions.
+  'app/editing/offers': [...ENGINE, ...RUN, 'app/session', 'app/timeline'],
+  // Editing tools, menus, the list of edits and the previous run.
+  'app/editing': [...PANEL, 'app/timeline', 'app/timeline/sheet', 'app/editing/offers'],
+  // The diagram of the open run.
+  'app/picture': [...PANEL, 'app/timeline', 'app/editing', 'app/editing/offers'],
+  // Verdict summary.
+  'app/panels/verdicts': PANEL,
+  // Notices above the run, and screen reader announcements.
+  'app/panels/notices': [...PANEL, 'app/editing'],
+  // The lesson, and its story in this run.
+  'app/panels/story': [...PANEL, 'app/panels/verdicts', 'app/worker/messages.ts'],
+  // Event inspector: message, state machine, rule and causes.
+  'app/panels/inspector': [...PANEL, 'app/panels/verdicts', 'app/editing', 'elkjs'],
+  // Stored data at the playhead.
+  'app/panels/stores': [...PANEL, 'sim-core/conditions'],
+  // Wait-for graph at the playhead.
+  'app/panels/waits': PANEL,
+  // Nodes and links at the playhead, and replicated logs.
+  'app/panels/topology': [...PANEL, 'app/canvas', 'app/timeline', 'app/editing'],
+  // Quorum membership at the playhead.
+  'app/panels/majorities': [...PANEL, 'app/canvas', 'app/panels/topology'],
+  // Searchable tables of events, states, operations and verdicts.
+  'app/panels/tables': [
+    ...PANEL,
+    'app/controls/grid',
+    'app/editing',
+    'app/panels/majorities',
+    'app/panels/stores',
+    'app/panels/verdicts',
+    'app/panels/waits',
+  ],
+  // Two runs on one axis, and where they diverge.
+  'app/compare': [
+    ...PANEL,
+    'app/timeline/sheet',
+    'app/editing/offers',
+    'app/picture',
+    'app/panels/verdicts',
+  ],
+  // Sharing as links, files, images and embedded frames.
+  'app/share': [
+    ...PANEL,
+    'app/canvas',
+    'sim-core/exchange',
+    'app/timeline',
+    'app/timeline/sheet',
+    'app/timeline/marks',
+  ],
+  // The gallery of lessons.
+  'app/gallery': [
+    ...PANEL,
+    'app/timeline',
+    'app/panels/notices',
+    'app/share',
+    'scenarios/cards.ts',
+  ],
+  // A lesson's question, its answer and the outcome rate.
+  'app/ask': [
+    ...PANEL,
+    'app/panels/notices',
+    'app/panels/story',
+    'app/picture',
+    'app/panels/verdicts',
+    'scenarios/cards.ts',
+    'd3-array',
+    'd3-scale',
+    'sim-core/explore',
+  ],
+  // Courses, packs and student submissions.
+  'app/teach': [
+    'scenarios/courses/all.ts',
+    ...PANEL,
+    'app/panels/notices',
+    'app/panels/story',
+    'app/share',
+    'app/worker/messages.ts',
+    'scenarios/cards.ts',
+    'scenarios/challenges/all.ts',
+  ],
+  // Challenges (cause, fix, order or predict) and their results.
+  'app/challenges': [
+    ...PANEL,
+    'app/panels/notices',
+    'app/panels/story',
+    'app/timeline',
+    'app/picture',
+    'app/worker/messages.ts',
+    'scenarios/cards.ts',
+    'scenarios/challenges/all.ts',
+    'app/teach',
+  ],
+  // Exploration: minimal counterexamples, races, other seeds and model checking.
+  'app/explore': [
+    ...PANEL,
+    'app/canvas',
+    'app/timeline',
+    'app/timeline/sheet',
+    'app/timeline/marks',
+    'app/panels/notices',
+    'app/panels/verdicts',
+    'app/worker/messages.ts',
+    'sim-core/explore',
+    'app/worker/start-worker.ts',
+    'app/worker/search-messages.ts',
+    'app/share',
+    'd3-array',
+    'd3-scale',
+  ],
+  // Keyboard shortcuts, the command palette and panel visibility.
+  'app/lab/keys': [
+    ...PANEL,
+    'app/timeline',
+    'app/editing',
+    'app/editing/offers',
+    'cmdk',
+    'react-dom',
+  ],
+  // Variant, seed and parameters.
+  'app/lab/header': [...PANEL, 'app/panels/verdicts', 'app/share', 'app/lab/keys'],
+  // The lab, which arranges everything around the diagram.
+  'app/lab': [
+    ...PANEL,
+    'app/timeline',
+    'app/editing',
+    'app/picture',
+    'app/panels/*',
+    'app/compare',
+    'app/share',
+    'app/lab/keys',
+    'app/lab/header',
+    'app/ask',
+    'app/challenges',
+  ],
+  // `window.lightcone` and the data attributes of `<body>`.
+  'app/automation': [
+    ...ENGINE,
+    ...PAGE_BASE,
+    'app/controls',
+    'app/run',
+    'app/session',
+    'scenarios/cards.ts',
+  ],
+  // The page's entry point.
+  app: [
+    ...PAGE_BASE,
+    'app/session',
+    'app/share',
+    'app/gallery',
+    'app/lab',
+    'app/automation',
+    'app/ask',
+    'app/challenges',
+    'app/teach',
+    'app/explore',
+    'app/run',
+    'app/controls',
+    'app/worker/start-worker.ts',
+    'react-dom',
+    'react-error-boundary',
+    '@fontsource-variable/inter',
+    '@fontsource-variable/jetbrains-mono',
+  ],
+
+  cli: ['sim-core/*', 'scenarios', 'node:', 'package.json', 'csv-parse', 'entities'],
+  // The public API, which runs in Node and in browsers.
+  package: ['sim-core/*', 'scenarios'],
+  'package/playwright': ['cli/page-server.ts', '@playwright/test'],
+  e2e: ['node:', '@playwright/test', '@axe-core/playwright'],
+  scripts: [
+    'sim-core/*',
+    'sim-core/testing/large-histories.ts',
+    'sim-core/testing/learned.ts',
+    'sim-core/testing/recording-file.ts',
+    'sim-core/testing/walk.ts',
+    'scenarios',
+    'app/*',
+    'cli/command-result.ts',
+    'cli/arguments.ts',
+    'cli/shard-file.ts',
+    'cli/soak-result.ts',
+    'cli/available-cores.ts',
+    'cli/nondeterminism.ts',
+    'node:',
+    'oxfmt',
+    'vite',
+    'vitest',
+    'fast-check',
+    '@playwright/test',
+    'puppeteer-core',
+  ],
+};
+
+export function checkImports(path: string, source: string): readonly Finding[] {
+  if (!isSource(path) || isTest(path) || !path.includes('/')) return [];
+  const row = findRow(path);
+  if (row === null)
+    return [{ path, line: 0, sentence: 'its folder has no row in the import table' }];
+  return parseImports(path, source)
+    .filter((each) => !mayImport(path, row, each))
+    .map((each) => ({ path, line: each.line, sentence: describeViolation(row, each) }));
+}
+
+function findRow(path: string): string | null {
+  const rows = Object.keys(IMPORT_TABLE).filter((row) => isUnder(path, row));
+  return rows.toSorted((a, b) => b.length - a.length)[0] ?? null;
+}
+
+/** Each folder of `app` needs its own row. The row `app` covers only the files directly in it. */
+function isUnder(path: string, row: string): boolean {
+  return row === 'app' ? /^app\/[^/]+$/.test(path) : path.startsWith(`${row}/`);
+}
+
+function mayImport(path: string, row: string, each: Import): boolean {
+  const allowed = IMPORT_TABLE[row] ?? [];
+  if (each.isPackage) return allowed.includes(each.target);
+  if (row === 'sim-core/protocols' && !respectsProtocolBoundary(path, each.target)) return false;
+  if (allowed.includes(each.target)) return true;
+  const target = findRow(each.target);
+  if (target === null) return false;
+  if (target === row || allowed.includes(target)) return true;
+  return allowed.some((entry) => entry.endsWith('/*') && target.startsWith(entry.slice(0, -1)));
+}
+
+/** A protocol may import only the entry point of another protocol. */
+function respectsProtocolBoundary(path: string, target: string): boolean {
+  const protocol = /^sim-core\/protocols\/[^/]+\//;
+  const own = protocol.exec(path)?.[0];
+  const other = protocol.exec(target)?.[0];
+  return other === undefined || other === own || target === `${other}index.ts`;
+}
+
+function describeViolation(row: string, { specifier, typesOnly }: Import): string {
+  return `${row} may not import ${specifier}${typesOnly ? ' (type imports count)' : ''}`;
+}

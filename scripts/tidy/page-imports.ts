@@ -1,0 +1,39 @@
+/**
+ * Check of the page's transitive imports, ignoring types. The page must not load state machines,
+ * because only the worker runs them and they would delay the first diagram.
+ */
+import type { Finding } from './finding.ts';
+import { isSource, isTest } from './finding.ts';
+import { parseImports } from './imports.ts';
+import type { File } from './repository.ts';
+
+/** The page's entry point. */
+export const PAGE = 'app/main.tsx';
+
+/** Modules that the page must not load. It may load only a protocol's claim and measure wording. */
+const FORBIDDEN = [
+  /^xstate$/,
+  /^sim-core\/protocols\/(?!\w+\/(?:claims\/)?(?:[\w-]+-)?(?:claim|measure)-words\.ts$)/,
+  /^scenarios\/all\.ts$/,
+];
+
+/** Returns one finding per forbidden module, with the import chain that leads to it. */
+export function checkPageImports(files: readonly File[], entry: string = PAGE): readonly Finding[] {
+  const sources = new Map(files.map(({ path, source }) => [path, source]));
+  const cameFrom = new Map<string, string | null>([[entry, null]]);
+  for (const path of cameFrom.keys()) {
+    if (!isSource(path) || isTest(path)) continue;
+    for (const each of parseImports(path, sources.get(path) ?? '')) {
+      if (!each.typesOnly && !cameFrom.has(each.target)) cameFrom.set(each.target, path);
+    }
+  }
+  return [...cameFrom.keys()]
+    .filter((target) => FORBIDDEN.some((pattern) => pattern.test(target)))
+    .map((target) => ({ path: entry, line: 0, sentence: describeChain(target, cameFrom) }));
+}
+
+function describeChain(target: string, cameFrom: ReadonlyMap<string, string | null>): string {
+  const chain = [target];
+  for (let at = cameFrom.get(target); at; at = cameFrom.get(at)) chain.unshift(at);
+  return `the page loads ${target}: ${chain.join(' -> ')}`;
+}

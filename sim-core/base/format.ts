@@ -1,0 +1,28 @@
+/** Formatting of counts, numbers and lists in English. */
+
+/** "1 call", "2 calls", "3 entries". */
+export function count(number: number, noun: string): string {
+  if (number === 1) return `1 ${noun}`;
+  return `${number} ${noun.replace(/([^aeiou])y$/, '$1ie')}s`;
+}
+
+/** "1 job, given to a worker", "3 jobs, each given to a worker". */
+export function formatEach(number: number, noun: string, phrase: string): string {
+  return `${count(number, noun)}, ${number === 1 ? '' : 'each '}${phrase}`;
+}
+
+/** "once", "twice", "3 times". */
+export function formatTimes(times: number): string {
+  return ['never', 'once', 'twice'][times] ?? `${times} times`;
+}
+
+/** "A", "A and B", "A, B and C". */
+export function formatList(names: readonly string[]): string {
+  const last = names.at(-1) ?? '';
+  return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;
+}
+
+/** Formats 3412 as "3,412". */
+export function formatNumber(number: number): string {
+  return String(number).replace(/\B(?=(\d{3})+$)/g, ',');
+}

@@ -1,0 +1,53 @@
+/**
+ * Monitor state as JSON. Maps and sets become objects, which discards their insertion order. This
+ * also works when nodes are renamed, because the model checker sorts the keys again.
+ */
+import { toMultiset, type Json } from '../base/json.ts';
+import type { Judgement } from './claim.ts';
+import { findStateMethod } from './deprecated-fields.ts';
+
+type Key = string | number;
+
+/** JSON, maps and sets of it, and objects with a `state()` method. */
+export type MonitorState =
+  | Json
+  | undefined
+  | ReadonlySet<Key>
+  | ReadonlyMap<Key, MonitorState>
+  | readonly MonitorState[]
+  | { state(): Json }
+  | { readonly [field: string]: MonitorState };
+
+export function serializeState(value: MonitorState): Json {
+  if (typeof value !== 'object' || value === null) return value ?? null;
+  if (Array.isArray(value)) return value.map(serializeState);
+  if (value instanceof Set) return Object.fromEntries([...value].map((key) => [key, true]));
+  const readState = findStateMethod(value as { state?(): Json });
+  if (readState) return readState();
+  const entries: [Key, MonitorState][] = value instanceof Map ? [...value] : Object.entries(value);
+  return Object.fromEntries(entries.map(([key, one]) => [key, serializeState(one)]));
+}
+
+/** State of a monitor whose first judgement is final. After that, only the outcome matters. */
+export function stateUntilDecided(judgement: Judgement | null, value: MonitorState): Json {
+  return judgement ? judgement.outcome : serializeState(value);
+}
+
+/** Maps each value to its relevant part, and drops the entries for which that is undefined. */
+export function projectMap<K extends Key, Value>(
+  map: ReadonlyMap<K, Value>,
+  project: (value: Value, key: K) => MonitorState,
+): MonitorState {
+  const entries = [...map].map(([key, value]) => [key, project(value, key)] as const);
+  return new Map(entries.filter(([, kept]) => kept !== undefined));
+}
+
+/** Returns the keys of a map whose values are irrelevant. @public */
+export function toKeySet(map: ReadonlyMap<Key, unknown>): MonitorState {
+  return new Set(map.keys());
+}
+
+/** Converts a list to a multiset: the count of each value, keyed by its canonical text. */
+export function countValues(values: Iterable<MonitorState>): Json {
+  return toMultiset([...values].map(serializeState));
+}

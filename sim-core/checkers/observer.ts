@@ -1,0 +1,47 @@
+/** Observers. A claim factory such as `firstBreach` wraps an observer in a monitor. */
+import type { TraceEvent } from '../trace/event.ts';
+import type { Claim, Judgement, Monitor } from './claim.ts';
+import { findStateMethod, getEventKinds } from './deprecated-fields.ts';
+import { stateUntilDecided, type MonitorState } from './monitor-state.ts';
+import type { ClaimMemory } from './memory.ts';
+
+export interface Observer<Result> {
+  /** The event kinds that the observer needs. It ignores all others. */
+  readonly eventKinds: ClaimMemory['eventKinds'];
+  /** Returns everything that it has seen that can affect later results. */
+  state(): MonitorState;
+  readonly see: (event: TraceEvent) => Result;
+}
+
+/** Creates an observer for one run. A claim made from a bare function has no memory. */
+export type ObserverFactory<Result> = () => Observer<Result> | ((event: TraceEvent) => Result);
+
+/** Creates a stateless observer, which checks each event by itself. */
+export function statelessObserver<Result>(
+  eventKinds: ClaimMemory['eventKinds'],
+  see: (event: TraceEvent) => Result,
+): () => Observer<Result> {
+  return () => ({ eventKinds, state: () => null, see });
+}
+
+/** Returns the memory of a claim that uses this observer. */
+export function getObserverMemory(createObserver: ObserverFactory<unknown>): Pick<Claim, 'memory'> {
+  const observer = createObserver();
+  return typeof observer === 'function' ? {} : { memory: { eventKinds: getEventKinds(observer) } };
+}
+
+/**
+ * Creates the observer for one run, and returns its methods for use in a monitor.
+ * @param getJudgement returns the final judgement, once there is one
+ */
+export function startObserver<Result>(
+  createObserver: ObserverFactory<Result>,
+  getJudgement: () => Judgement | null,
+): Pick<Observer<Result>, 'see'> & Pick<Monitor, 'state'> {
+  const observer = createObserver();
+  if (typeof observer === 'function') return { see: observer };
+  // An outside family may omit `state()`. The model checker then keeps the list of events.
+  const readState = findStateMethod(observer);
+  if (!readState) return { see: observer.see };
+  return { see: observer.see, state: () => stateUntilDecided(getJudgement(), readState()) };
+}

@@ -1,0 +1,52 @@
+/** Watch guarantees as claims. Each claim checks all watchers of a run against one guarantee. */
+import { holds, violated, type Claim, type ClaimInfo } from '../claim.ts';
+import { count } from '../../base/format.ts';
+import type { ClaimMemory } from '../memory.ts';
+import type { WatchGuarantee } from './violation.ts';
+import { checkWatches, countPremises } from './check.ts';
+import { createWatchRecorder, serializeRecord } from './record.ts';
+
+export function watchGuarantee(info: ClaimInfo, guarantee: WatchGuarantee): Claim {
+  const { noun, suffix } = MESSAGES[guarantee];
+  return {
+    ...info,
+    memory: FINAL_GUARANTEES.includes(guarantee) ? MEMORY : { ...MEMORY, isAboutTheEnd: true },
+    monitor() {
+      const { record, see } = createWatchRecorder();
+      return {
+        see,
+        state: () => serializeRecord(record),
+        verdict() {
+          const [first] = checkWatches(record, [guarantee]);
+          const premises = countPremises(record, guarantee);
+          if (first) return violated(first.sentence, first.witness, Math.max(1, premises));
+          if (premises === 0) return holds('No watcher received an event that this applies to.', 0);
+          return holds(`${count(premises, noun)}${suffix}.`, premises);
+        },
+      };
+    },
+  };
+}
+
+const MEMORY: ClaimMemory = { eventKinds: ['committed', 'watches', 'observed', 'bookmarked'] };
+
+/** A commit that is reported later cannot undo a violation of these guarantees. */
+const FINAL_GUARANTEES: readonly WatchGuarantee[] = ['ordered', 'unique', 'filter'];
+
+/** The counted noun and the rest of the verdict: "3 changes received, none of them twice". */
+interface SuccessMessage {
+  readonly noun: string;
+  readonly suffix: string;
+}
+
+const MESSAGES: Readonly<Record<WatchGuarantee, SuccessMessage>> = {
+  ordered: { noun: 'change', suffix: ' received, never an older one after a newer one' },
+  unique: { noun: 'change', suffix: ' received, none of them twice' },
+  reliable: { noun: 'event', suffix: ' received, with no gaps' },
+  atomic: { noun: 'change', suffix: ' received, each with its whole transaction' },
+  resumable: { noun: 'start', suffix: ' of a watch, always at the requested version' },
+  bookmarkable: { noun: 'bookmark', suffix: ' received, with no earlier change outstanding' },
+  filter: { noun: 'change', suffix: ' received, all matching the watch' },
+  'previous value': { noun: 'change', suffix: ' received with the correct previous value' },
+  'is create': { noun: 'change', suffix: ' received with the correct create flag' },
+};

@@ -1,0 +1,167 @@
+/**
+ * Minimal counterexample of a failing run. Shrinking first finds a short run. A state search to one
+ * step less then proves that no shorter run exists within its budgets, finds one, or gives up.
+ */
+import { count, formatNumber } from '../base/format.ts';
+import { ok, type Result } from '../base/result.ts';
+import { describeBudgets } from '../run/budgets.ts';
+import { run } from '../run/run.ts';
+import type { Scenario } from '../run/scenario.ts';
+import type { RunSpec, Step } from '../run/spec.ts';
+import { findSteps, withSteps } from '../run/steps.ts';
+import {
+  startShrinking,
+  type ShrinkOptions,
+  type ShrinkTask,
+  type ShrinkReport,
+} from './shrink.ts';
+import { findSafeVariants } from './shrink/safe-variants.ts';
+import type { Search, SearchReport } from './states/report.ts';
+import { findUnbudgetedFaults, searchShorter } from './states/shorter.ts';
+
+export interface MinimizeOptions extends ShrinkOptions {
+  /**
+   * Approximate state limit of the search. Defaults to `DEFAULT_STATES`, and 0 skips the search.
+   */
+  readonly states?: number;
+  /** Memory limit of the search. */
+  readonly mostBytes?: number;
+}
+
+export const DEFAULT_STATES = 200_000;
+
+/** Plain data, so a worker can post it. */
+export interface MinimizeReport extends ShrinkReport {
+  readonly stage: 'shrinking' | 'searching' | 'done';
+  /** Null during shrinking, and if the search is skipped. */
+  readonly search: SearchReport | null;
+  /** True if no shorter run violates the claim within the search's budgets. */
+  readonly isProven: boolean;
+  /** True if the search stopped at its state limit or its memory limit. */
+  readonly isGivenUp: boolean;
+  /** A description of what is known about shorter runs. Empty until the work is done. */
+  readonly shorter: string;
+}
+
+export interface MinimizeTask {
+  /** Works for a few milliseconds. Returns false when done. */
+  advance(): boolean;
+  report(): MinimizeReport;
+}
+
+const STATES_PER_ADVANCE = 500;
+
+/** Returns the same errors as `startShrinking`. */
+export function startMinimizing(
+  scenario: Scenario,
+  spec: RunSpec,
+  options: MinimizeOptions = {},
+): Result<MinimizeTask> {
+  const started = startShrinking(scenario, spec, options);
+  return started.ok ? ok(new Minimizer(scenario, started.value, options)) : started;
+}
+
+type Conclusion = Pick<MinimizeReport, 'shorter'> & Partial<MinimizeReport>;
+
+class Minimizer implements MinimizeTask {
+  private search: Search | null = null;
+  private conclusion: Conclusion | null = null;
+
+  constructor(
+    private readonly scenario: Scenario,
+    private readonly shrinking: ShrinkTask,
+    private readonly options: MinimizeOptions,
+  ) {}
+
+  advance(): boolean {
+    const { scenario, shrinking, search, options } = this;
+    const { states = DEFAULT_STATES } = options;
+    if (this.conclusion) return false;
+    if (search) {
+      if (search.advance(STATES_PER_ADVANCE) && search.report().states < states) return true;
+      this.conclusion = conclude(scenario, shrinking.report(), search.report());
+    } else if (!shrinking.advance()) {
+      const { spec, claim, limit } = shrinking.report();
+      if (limit !== null) this.conclusion = { shorter: limit };
+      else if (states === 0)
+        this.conclusion = { shorter: 'The search for a shorter run was skipped.' };
+      else this.search = searchShorter(scenario, spec, claim, options);
+    }
+    return this.conclusion === null;
+  }
+
+  report(): MinimizeReport {
+    const { shrinking, search, conclusion } = this;
+    return {
+      ...shrinking.report(),
+      stage: conclusion ? 'done' : search ? 'searching' : 'shrinking',
+      search: search?.report() ?? null,
+      isProven: false,
+      isGivenUp: false,
+      shorter: '',
+      ...conclusion,
+    };
+  }
+}
+
+function conclude(scenario: Scenario, shrunk: ShrinkReport, search: SearchReport): Conclusion {
+  const { reach, depth, states, budgets, hasReadings } = search;
+  const finding = search.findings.find(({ claim }) => claim === shrunk.claim);
+  if (finding?.outcome === 'not judged')
+    return { shorter: `${MAY_BE_SHORTER} Model checking does not apply: ${lower(finding.why)}` };
+  const tried = `${formatNumber(states)} states`;
+  const readings = hasReadings
+    ? ' Only one value was tried for each clock reading and random choice.'
+    : '';
+  const faults = shrunk.steps.flatMap((step) => ('fault' in step ? [step.fault] : []));
+  const otherFaults =
+    findUnbudgetedFaults(faults).length > 0 ? ', plus the other faults of this run' : '';
+  const within = `within these budgets: ${describeBudgets(budgets)}${otherFaults}.${readings}`;
+  if (finding?.outcome === 'violated')
+    return acceptShorter(scenario, shrunk, finding.steps, within);
+  if (reach === 'all' || reach === 'depth') {
+    return {
+      isProven: true,
+      shorter: `No shorter run exists ${within} The search covered ${tried}.`,
+    };
+  }
+  const none = `No counterexample has ${count(depth, 'step')} or fewer ${within}`;
+  const stop = reach === 'memory' ? 'ran out of memory' : 'gave up';
+  return {
+    isGivenUp: true,
+    shorter: `${MAY_BE_SHORTER} The search ${stop} after ${tried}. ${none}`,
+  };
+}
+
+const MAY_BE_SHORTER = 'There may be a shorter run.';
+
+function lower(sentence: string): string {
+  return sentence.charAt(0).toLowerCase() + sentence.slice(1);
+}
+
+/** Accepts the search's untimed counterexample only if it shows the same failure in a timed run. */
+function acceptShorter(
+  scenario: Scenario,
+  { spec: original, claim }: ShrinkReport,
+  steps: readonly Step[],
+  within: string,
+): Conclusion {
+  const spec = withSteps(original, steps, findSteps(original)?.smallest ? { smallest: true } : {});
+  const { verdicts, events, notApplied } = run(scenario, spec);
+  const found = `The search found a sequence of ${count(steps.length, 'step')}`;
+  const isViolated = verdicts.some((one) => one.claim === claim && one.outcome === 'violated');
+  if (!isViolated || notApplied.some((one) => one.do === 'steps')) {
+    return {
+      shorter: `${MAY_BE_SHORTER} ${found}, but it does not violate the claim in a timed run.`,
+    };
+  }
+  const safeVariant = findSafeVariants(scenario, original, claim).find(({ passes }) => {
+    return passes(original) && !passes(spec);
+  });
+  if (safeVariant) {
+    const reason = `it also violates the claim in the variant ${safeVariant.variant}`;
+    return { shorter: `${found}, but that is a different failure: ${reason}.` };
+  }
+  const shorter = `The search found this run, and no shorter one exists ${within}`;
+  return { spec, steps, events, keptEvents: [], isProven: true, shorter };
+}

@@ -1,0 +1,45 @@
+/** Readability ranking of failing runs. */
+import type { Step } from '../../kernel/interventions.ts';
+import { findSteps } from '../../run/steps.ts';
+import type { Failure, TracedStep } from './trials.ts';
+
+/**
+ * Prefers a run that ends with its last step, then fewer steps, fewer faults, and fewer switches
+ * between nodes.
+ */
+export function isMoreReadable(one: Failure, other: Failure): boolean {
+  const [own, others] = [computeCosts(one), computeCosts(other)];
+  // Node switches do not justify changing the seed, because the first seed is that of the user's
+  // own run.
+  if (one.spec.seed !== other.spec.seed) own.pop();
+  const differences = own.map((cost, index) => cost - (others[index] ?? 0));
+  return (differences.find((by) => by !== 0) ?? 0) < 0;
+}
+
+function computeCosts({ spec, pieces }: Failure): number[] {
+  const faults = pieces.filter(({ step }) => isPerturbed(step)).length;
+  return [findSteps(spec)?.goesOn ? 1 : 0, pieces.length, faults, countNodeSwitches(pieces)];
+}
+
+/** True if the step is a fault, or forces a delivery outcome or a time. */
+export function isPerturbed(step: Step): boolean {
+  return 'fault' in step || 'fate' in step || 'at' in step;
+}
+
+export function countNodeSwitches(pieces: readonly TracedStep[]): number {
+  const nodes = pieces.map(({ step }) => getStepNode(step));
+  return nodes.filter((node, index) => index > 0 && node !== nodes[index - 1]).length;
+}
+
+/** Returns the node that the step happens on, or '' for the network. */
+export function getStepNode(step: Step): string {
+  if ('fault' in step) return 'node' in step.fault ? step.fault.node : '';
+  const [, receiver, own] = NODE.exec(step.take) ?? [];
+  return receiver ?? own ?? '';
+}
+
+/**
+ * Matches the node in `A>B:put#0~0`, `B/store/timeout@ 0`, `served B/store:put 0`, `synced B 0` and
+ * `respawn B`.
+ */
+const NODE = /^[^/<>]+>([^:]+):|^(?:served |synced |call |respawn )?([^/<>]+?)(?:\/| \d+$|$)/;

@@ -1,0 +1,44 @@
+/**
+ * Safe variants: the variants in which the lesson expects a claim to hold. They serve as a control.
+ * Steps that also violate the claim there rely on delays that the lesson's network never has, and
+ * not on the bug in the variant being shrunk.
+ */
+import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
+import { standardStepper } from '../../kernel/stepper.ts';
+import { buildCluster, runCluster } from '../../run/run.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import type { RunSpec } from '../../run/spec.ts';
+import { findSteps } from '../../run/steps.ts';
+import { isSafe } from '../check-interleavings.ts';
+
+export interface SafeVariant {
+  readonly variant: string;
+  /** True if the claim is not violated when this variant follows the spec's steps loosely. */
+  readonly passes: (spec: RunSpec) => boolean;
+}
+
+/** Variants that are expected to satisfy all their safety claims come first. */
+export function findSafeVariants(scenario: Scenario, spec: RunSpec, claim: string): SafeVariant[] {
+  const others = scenario.lesson.variants.filter(({ id, expect }) => {
+    const isAvailable = !findSteps(spec)?.smallest || scenario.smallest?.(id);
+    return id !== spec.variant && expect[claim]?.is === 'holds' && isAvailable;
+  });
+  const rank = ({ id }: { readonly id: string }) => (isSafe(scenario.lesson, id) ? 0 : 1);
+  return others
+    .sort((a, b) => rank(a) - rank(b))
+    .flatMap(({ id: variant }) => {
+      const all = buildCluster(scenario, { ...spec, variant });
+      const cluster = { ...all, claims: all.claims.filter(({ name }) => name === claim) };
+      const options = {
+        fuzzySteps: true,
+        skipFingerprint: true,
+        stepper: memoizeStepper(standardStepper()),
+      };
+      const passes = (steps: RunSpec): boolean => {
+        return (
+          runCluster(cluster, { ...steps, variant }, options).verdicts[0]?.outcome !== 'violated'
+        );
+      };
+      return cluster.claims.length > 0 ? [{ variant, passes }] : [];
+    });
+}

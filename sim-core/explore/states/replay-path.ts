@@ -1,0 +1,78 @@
+/**
+ * Replay of a path through the state space as a real run. States omit the sequence numbers of
+ * messages and timers, but a run's steps are named by them. A fresh world therefore follows the
+ * path and supplies the names. A violation is shown as this step-driven run, with the claim's own
+ * verdict.
+ */
+import { assert } from '../../base/assert.ts';
+import { createMonitors, type Claim, type Verdict } from '../../checkers/claim.ts';
+import { closeOperations } from '../../kernel/emit.ts';
+import type { ScheduledChoice } from '../../kernel/scheduler.ts';
+import { getActionName } from '../../kernel/perform.ts';
+import { standardStepper, type Stepper } from '../../kernel/stepper.ts';
+import type { World } from '../../kernel/world.ts';
+import type { MinimalModel } from '../../run/scenario.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { identifyAction, type Move } from './moves.ts';
+import { toAction, executeAction, createUntimedWorld } from './untimed-world.ts';
+
+export interface PathReplay {
+  readonly steps: readonly ScheduledChoice[];
+  /** The world after the last step. */
+  readonly world: World;
+  /** Ends the run there. `cut`: the run could have continued. */
+  verdicts(cut?: boolean): readonly Verdict[];
+}
+
+export interface ReplayOptions {
+  readonly seed: number;
+  readonly claims?: readonly Claim[];
+  readonly stepper?: Stepper;
+  readonly onEvent?: (event: TraceEvent) => void;
+}
+
+export function replayPath(
+  config: MinimalModel,
+  path: readonly Move[],
+  options: ReplayOptions,
+): PathReplay {
+  const { seed, claims = [], stepper = standardStepper(), onEvent } = options;
+  const monitors = createMonitors(claims);
+  const event = (one: TraceEvent): void => {
+    monitors.see(one);
+    onEvent?.(one);
+  };
+  const world = createUntimedWorld(config, { seed, stepper, recorder: { event } });
+  const steps = path.flatMap((move, index) => {
+    // If the model keeps messages, a message that arrives again later must leave a copy.
+    const arrivesAgain = () => path.slice(index + 1).some(({ text }) => text === move.text);
+    const isKept = config.messages === 'kept' && 'fate' in move.does && arrivesAgain();
+    const { events } = world;
+    const step = executeMove(world, isKept ? { ...move, does: { fate: 'duplicate' } } : move);
+    // A scripted fault that does not apply is not a step. Neither is work for a crashed node.
+    return world.events > events ? [step] : [];
+  });
+  const verdicts = (cut = false) => {
+    if (!cut) closeOperations(world);
+    return monitors.verdicts({ events: world.events, cut });
+  };
+  return { steps, world, verdicts };
+}
+
+/** Executes a move. Among equal messages, it takes the one that was sent first. */
+function executeMove(world: World, { does, text }: Move): ScheduledChoice {
+  if ('fault' in does) {
+    executeAction(world, toAction(does.fault));
+    return does;
+  }
+  const pending = world.queue.pending().sort((a, b) => a.seq - b.seq || a.copy - b.copy);
+  const entry = pending.find(({ action }) => identifyAction(action) === text);
+  assert(entry !== undefined, 'every move on a path must be possible in a real run');
+  const { action } = entry;
+  const fate = 'fate' in does ? does.fate : 'deliver';
+  const take = getActionName(action);
+  world.queue.remove(entry);
+  executeAction(world, action, fate);
+  if (action.happens === 'fault') return { fault: action.fault };
+  return fate === 'deliver' ? { take } : { take, fate };
+}

@@ -1,0 +1,106 @@
+/**
+ * Sharded, depth-bounded search. Every machine searches the first depths, and then continues from
+ * its own subset of the states there. Runs from two shards can reach the same state, so each shard
+ * reports a 64-bit hash per state, and the merge counts each hash once. Only this count relies on
+ * hashes. With ten million states, a collision occurs in 3 of a million searches.
+ */
+import { assert } from '../../base/assert.ts';
+import { toFinding, type ClaimStatus } from './findings.ts';
+import type { Reach, SearchResult } from './report.ts';
+import { HashSet } from './rows.ts';
+import type { StateSearch } from './search.ts';
+import { combineHashes } from './values.ts';
+
+/** The result of one shard, as plain data. */
+export interface ShardResult extends Pick<SearchResult, SharedField> {
+  /** For each completed depth, 16 hexadecimal digits per state that was first reached there. */
+  readonly names: readonly string[];
+  readonly claims: readonly ClaimStatus[];
+}
+
+type SharedField = 'reach' | 'budgets' | 'seed' | 'hasReadings' | 'hasPrompt';
+
+/** @param search a finished search */
+export function toShardResult(search: StateSearch): ShardResult {
+  const { reach, budgets, seed, hasReadings, hasPrompt, widths } = search.report();
+  assert(reach !== 'under way', "the shard's search must have finished");
+  const { rows, space } = search;
+  const all: string[] = [];
+  rows.forEach(({ values, length }) => {
+    const pieces = [...values.subarray(0, length)].map((value) => space.values.hash64(value));
+    all.push(combineHashes(pieces).map(hex).join(''));
+  });
+  const names = widths.map((width) => all.splice(0, width).join(''));
+  return { reach, budgets, seed, hasReadings, hasPrompt, names, claims: search.findings.known };
+}
+
+/**
+ * Merges shards into the result that one machine with enough memory would give. If a shard ran out
+ * of memory, the result covers the depths that all shards completed.
+ * @param parts all shards of one search
+ */
+export function mergeShards(parts: readonly ShardResult[]): SearchResult {
+  const [first] = parts;
+  assert(first !== undefined, 'there must be at least one shard');
+  const full = parts.filter(({ reach }) => reach === 'memory').map(({ names }) => names.length);
+  const depths = Math.min(Math.max(...parts.map(({ names }) => names.length)), ...full);
+  const widths = countStatesByDepth(parts, depths);
+  const isAll = widths.includes(0) || parts.every(({ reach }) => reach === 'all');
+  const reach: Reach = isAll ? 'all' : full.length > 0 ? 'memory' : 'depth';
+  const nonEmpty = widths.filter((width) => width > 0);
+  return {
+    reach,
+    budgets: first.budgets,
+    seed: first.seed,
+    isSymmetric: false,
+    states: nonEmpty.reduce((sum, width) => sum + width, 0),
+    depth: nonEmpty.length - 1,
+    widths: nonEmpty,
+    hasReadings: parts.some(({ hasReadings }) => hasReadings),
+    hasPrompt: first.hasPrompt,
+    findings: first.claims.map((own, index) => {
+      const all = parts.map(({ claims }) => claims[index] ?? own);
+      return toFinding(
+        all.reduce((one, other) => mergeStatus(one, other, depths), { ...own, violation: null }),
+      );
+    }),
+  };
+}
+
+function countStatesByDepth(parts: readonly ShardResult[], depths: number): number[] {
+  const states = new HashSet();
+  return Array.from({ length: depths }, (_, depth) => {
+    const before = states.count;
+    for (const names of parts.map((part) => part.names[depth] ?? '')) {
+      const half = (at: number) => parseInt(names.slice(at, at + 8), 16);
+      for (let at = 0; at < names.length; at += 16) states.add([half(at), half(at + 8)]);
+    }
+    return states.count - before;
+  });
+}
+
+/** @param depths number of depths that all shards completed; longer runs are ignored */
+function mergeStatus(one: ClaimStatus, other: ClaimStatus, depths: number): ClaimStatus {
+  const [a, b] = [one.violation, other.violation];
+  const rests = Math.min(one.restsAfter ?? Infinity, other.restsAfter ?? Infinity);
+  const isBetter = b !== null && b.moves.length < depths && (!a || isBefore(b.moves, a.moves));
+  return {
+    ...one,
+    restsAfter: rests < depths ? rests : null,
+    hasSeenEvent: one.hasSeenEvent || other.hasSeenEvent,
+    hasMetPremise: one.hasMetPremise || other.hasMetPremise,
+    isUnknown: one.isUnknown || other.isUnknown,
+    violation: isBetter ? b : a,
+  };
+}
+
+/** True if an unsharded search would have reached this path first. */
+function isBefore(moves: readonly number[], others: readonly number[]): boolean {
+  if (moves.length !== others.length) return moves.length < others.length;
+  const index = moves.findIndex((move, i) => move !== others[i]);
+  return (moves[index] ?? 0) < (others[index] ?? 0);
+}
+
+function hex(half: number): string {
+  return (half >>> 0).toString(16).padStart(8, '0');
+}

@@ -1,0 +1,306 @@
+/**
+ * A fast path for flat state machines, which most are. XState is general and spends most of its
+ * time computing exit and entry sets. A flat transition exits and enters at most one state, so it
+ * reduces to running guards, assignments and effect parameters in order:
+ *
+ *     exit of the old state, actions of the transition, entry of the new one; then `always`,
+ *     until none is taken
+ *
+ * Everything else falls back to XState: nested, parallel and final states, raised inputs, named
+ * guards, `and`, `or`, `not` and `stateIn`, re-entering the root, and any rule that throws. Falling
+ * back mid-step is safe because rules are pure. Tests compare the fast path with the reference
+ * stepper.
+ */
+import type { AnyStateMachine, AnyStateNode } from 'xstate';
+import { EFFECT_ACTIONS } from './machine.ts';
+import type { Effect } from './effects.ts';
+import type { MachineState, Input, StepResult } from './stepper.ts';
+
+/** Returns the step's result, or null (with no side effects) if XState must take the step. */
+export type FastPath = (state: MachineState, input: Input) => StepResult | null;
+
+/** Converts an XState action to an effect. */
+type Translate = (action: { readonly type: string; readonly params: unknown }) => Effect | null;
+
+interface Args {
+  readonly context: object;
+  readonly event: Input;
+}
+
+type Rule<Out> = (args: Args) => Out;
+
+interface FlatTransition {
+  /** Null if there is no guard, or if the transition falls back to XState (see `actions`). */
+  readonly guard: Rule<boolean> | null;
+  /** Null means fall back to XState. */
+  readonly actions: readonly FlatAction[] | null;
+  /** The target state, or null if the state does not change. */
+  readonly enters: string | null;
+}
+
+/** An assignment, an effect with computed parameters, or a constant effect. */
+type FlatAction =
+  | { readonly assign: Rule<object> }
+  | { readonly type: string; readonly params: Rule<unknown> | null }
+  | { readonly effect: Effect };
+
+interface FlatState {
+  readonly transitions: ReadonlyMap<string, readonly FlatTransition[]>;
+  /** Wildcard transitions, for input types that have none of their own. */
+  readonly wildcard: readonly FlatTransition[];
+  readonly always: readonly FlatTransition[];
+  /** Null means fall back to XState. */
+  readonly entry: readonly FlatAction[] | null;
+  readonly exit: readonly FlatAction[] | null;
+  /** The snapshot fields for this state. */
+  readonly snapshotFields: Pick<MachineState, 'value' | '_nodes' | 'tags'>;
+}
+
+/** XState's wildcard input type. */
+const ANY = '*';
+
+const NO_EFFECTS: readonly Effect[] = [];
+
+/** Compiles the fast path for a flat machine. Returns null for any other machine. */
+export function compileFastPath(machine: AnyStateMachine, translate: Translate): FastPath | null {
+  const { root } = machine;
+  const states = Object.values<AnyStateNode>(root.states as Record<string, AnyStateNode>);
+  if ((root.type !== 'compound' && root.type !== 'atomic') || hasWildcards(root)) return null;
+  if (states.some((state) => state.type !== 'atomic' || hasWildcards(state))) return null;
+  if (Number.isFinite(machine.options?.maxIterations)) return null;
+  const compileActions = (actions: readonly unknown[]) =>
+    allOrNull(actions.map((one) => compileAction(one, machine, translate)));
+  const leaves = new Map(
+    states.map((state) => [state.key, compileState(state, root, compileActions)]),
+  );
+  const only = states.length === 0 ? compileState(root, root, compileActions) : null;
+  const flatMachine = { leaves, translate };
+  return (state, input) => {
+    const leaf = only ?? leaves.get(state.value as string);
+    if (leaf === undefined) return null;
+    try {
+      return new FastStep(flatMachine, leaf, state, input).step();
+    } catch {
+      // The rule may need `self` or `spawn`, which only XState passes. A real error recurs there.
+      return null;
+    }
+  };
+}
+
+interface FlatMachine {
+  readonly leaves: ReadonlyMap<string, FlatState>;
+  readonly translate: Translate;
+}
+
+/**
+ * Builds the next snapshot. The fields are listed explicitly because spreading an object this large
+ * takes ten times as long.
+ */
+function nextSnapshot(
+  state: MachineState,
+  { value, _nodes, tags }: FlatState['snapshotFields'],
+  context: unknown,
+) {
+  const { status, output, error, machine, children, historyValue } = state;
+  const { matches, hasTag, can, getMeta, toJSON } = state;
+  return {
+    status,
+    output,
+    error,
+    machine,
+    context,
+    _nodes,
+    value,
+    tags,
+    children,
+    historyValue,
+    matches,
+    hasTag,
+    can,
+    getMeta,
+    toJSON,
+  } as MachineState;
+}
+
+/** A step in progress. */
+class FastStep {
+  private readonly effects: Effect[] = [];
+  private args: Args;
+
+  constructor(
+    private readonly flatMachine: FlatMachine,
+    private leaf: FlatState,
+    private readonly state: MachineState,
+    private readonly input: Input,
+  ) {
+    this.args = { context: state.context, event: input };
+  }
+
+  step(): StepResult | null {
+    const { leaf: before, args: initialArgs, input, state, effects } = this;
+    const first = selectTransition(
+      before.transitions.get(input.type) ?? before.wildcard,
+      initialArgs,
+    );
+    if (first !== null && !this.take(first)) return null;
+    for (;;) {
+      const next = selectTransition(this.leaf.always, this.args);
+      if (next === null) break;
+      const { leaf, args } = this;
+      if (!this.take(next)) return null;
+      // An eventless transition that changes nothing would loop forever. XState takes it once.
+      if (this.leaf === leaf && this.args === args) break;
+    }
+    const { leaf, args } = this;
+    if (leaf === before && args === initialArgs) {
+      return { state, effects: effects.length === 0 ? NO_EFFECTS : effects };
+    }
+    return {
+      state: nextSnapshot(state, leaf === before ? state : leaf.snapshotFields, args.context),
+      effects,
+    };
+  }
+
+  /** Returns false if the transition must fall back to XState. */
+  private take({ actions, enters }: FlatTransition): boolean {
+    if (enters === null) return this.act(actions);
+    const target = this.flatMachine.leaves.get(enters);
+    if (target === undefined || !this.act(this.leaf.exit) || !this.act(actions)) return false;
+    this.leaf = target;
+    return this.act(target.entry);
+  }
+
+  private act(flatActions: readonly FlatAction[] | null): boolean {
+    if (flatActions === null) return false;
+    for (const act of flatActions) {
+      if ('assign' in act) {
+        const context = { ...this.args.context, ...act.assign(this.args) };
+        this.args = { context, event: this.input };
+      } else if ('effect' in act) {
+        this.effects.push(act.effect);
+      } else {
+        const params = act.params === null ? undefined : act.params(this.args);
+        const effect = this.flatMachine.translate({ type: act.type, params });
+        if (effect) this.effects.push(effect);
+      }
+    }
+    return true;
+  }
+}
+
+/** Returns the first enabled transition. */
+function selectTransition(
+  candidates: readonly FlatTransition[],
+  args: Args,
+): FlatTransition | null {
+  for (const transition of candidates)
+    if (transition.guard === null || transition.guard(args)) return transition;
+  return null;
+}
+
+type CompileActions = (actions: readonly unknown[]) => readonly FlatAction[] | null;
+
+/**
+ * A state's own transitions take priority over the root's. Within each, named inputs take priority
+ * over the wildcard.
+ */
+function compileState(
+  state: AnyStateNode,
+  root: AnyStateNode,
+  compileActions: CompileActions,
+): FlatState {
+  const nodes = state === root ? [root] : [state, root];
+  const transition = (definition: Definition) =>
+    compileTransition(definition, root, compileActions);
+  const transitionsFor = (type: string): readonly FlatTransition[] =>
+    nodes.flatMap(({ transitions }) =>
+      [...new Set([type, ANY])].flatMap((one) => (transitions.get(one) ?? []).map(transition)),
+    );
+  const types = new Set(nodes.flatMap(({ transitions }) => [...transitions.keys()]));
+  return {
+    transitions: new Map([...types].map((type) => [type, transitionsFor(type)])),
+    wildcard: transitionsFor(ANY),
+    always: nodes.flatMap(({ always = [] }) => always).map(transition),
+    entry: compileActions(state.entry),
+    exit: compileActions(state.exit),
+    snapshotFields: {
+      value: state.key,
+      _nodes: nodes.toReversed(),
+      tags: new Set(nodes.toReversed().flatMap(({ tags }) => tags)),
+    },
+  };
+}
+
+type Definition = NonNullable<AnyStateNode['always']>[number];
+
+function compileTransition(
+  definition: Definition,
+  root: AnyStateNode,
+  compileActions: CompileActions,
+): FlatTransition {
+  const { guard, target, source, reenter, actions } = definition;
+  // XState's built-in guards must not be called directly. XState evaluates their `check`.
+  const isRule = typeof guard === 'function' && !('check' in guard);
+  const isPlain = guard === undefined || isRule;
+  const [firstTarget, another] = target ?? [];
+  // A self-transition does not exit the state unless it has `reenter`.
+  const enters =
+    firstTarget === undefined || (firstTarget === source && !reenter) ? null : firstTarget.key;
+  const hasSimpleTarget =
+    another === undefined && !(source === root && reenter) && firstTarget !== root;
+  return {
+    guard: isRule ? (guard as unknown as Rule<boolean>) : null,
+    actions: isPlain && hasSimpleTarget ? compileActions(actions) : null,
+    enters,
+  };
+}
+
+function compileAction(
+  action: unknown,
+  machine: AnyStateMachine,
+  translate: Translate,
+): FlatAction | null {
+  const { actions, delays } = machine.implementations;
+  const { type, assignment, params, event, id, delay, sendId } = action as {
+    readonly type?: string;
+    readonly assignment?: unknown;
+    readonly params?: unknown;
+    readonly event?: unknown;
+    readonly id?: unknown;
+    readonly delay?: unknown;
+    readonly sendId?: unknown;
+  };
+  if (type === 'xstate.assign') {
+    return typeof assignment === 'function' ? { assign: assignment as Rule<object> } : null;
+  }
+  // The entry and exit actions that XState generates for `after`.
+  if (type === 'xstate.raise' && isAfterId(id) && typeof event === 'object') {
+    const isFixed = typeof (typeof delay === 'string' ? delays[delay] : delay) === 'number';
+    return isFixed ? constantAction(translate({ type, params: { event, id, delay } })) : null;
+  }
+  if (type === 'xstate.cancel' && isAfterId(sendId)) {
+    return constantAction(translate({ type, params: { sendId } }));
+  }
+  const isEffect = (EFFECT_ACTIONS as readonly (string | undefined)[]).includes(type);
+  if (!isEffect || type === undefined || typeof action !== 'object') return null;
+  // `setup` or `provide` has bound the effect's name to one of XState's own actions.
+  if ('resolve' in (actions[type] ?? {})) return null;
+  if (params === undefined) return { type, params: null };
+  return typeof params === 'function' ? { type, params: params as Rule<unknown> } : null;
+}
+
+function isAfterId(id: unknown): boolean {
+  return typeof id === 'string' && id.startsWith('xstate.after.');
+}
+
+function constantAction(effect: Effect | null): FlatAction | null {
+  return effect && { effect };
+}
+
+function allOrNull(flatActions: readonly (FlatAction | null)[]): readonly FlatAction[] | null {
+  return flatActions.every((act) => act !== null) ? flatActions : null;
+}
+
+function hasWildcards(state: AnyStateNode): boolean {
+  return [...state.transitions.keys()].some((type) => type !== ANY && type.includes('*'));
+}

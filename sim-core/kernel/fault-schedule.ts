@@ -1,0 +1,231 @@
+/**
+ * Fault scheduling. It combines the scenario's script, the faults that swarms drew and the user's
+ * interventions. Each is added to the event queue at a fixed time or when an event triggers it.
+ * `inject-fault.ts` applies the faults.
+ */
+import { isDrawHit } from '../base/integers.ts';
+import { canonical, type LooseJson } from '../base/json.ts';
+import type { NodeId } from '../base/names.ts';
+import { later, START, type Instant, type Micros } from '../base/time.ts';
+import { THAT_NODE, THAT_PEER, type Fault } from '../network/faults.ts';
+import type { Rule } from '../network/rules.ts';
+import type { TraceEvent } from './event.ts';
+import type { TimedIntervention } from './perform.ts';
+import type { Intervention } from './interventions.ts';
+import { ACTION_CLASS } from './scheduler.ts';
+import { isNextMatch, countRequiredMatches } from './pattern.ts';
+import type { Recorder } from './recorder.ts';
+import type { CrashAfter, ScriptedFault, TimedFault, TriggeredFault } from './script.ts';
+import type { World, WorldSpec } from './world.ts';
+
+/** The faults and interventions of a run, with their progress. */
+export interface FaultSchedule {
+  readonly timed: readonly (TimedFault & Origin)[];
+  readonly triggers: readonly Trigger[];
+  readonly boundaries: readonly PendingCrash[];
+  readonly collisions: readonly Extract<Intervention, { readonly do: 'collide' }>[];
+  readonly timedInterventions: readonly TimedIntervention['intervention'][];
+  /** Triggers that fired in the current step. Their faults are scheduled when it ends. */
+  readonly due: { readonly trigger: Trigger; readonly event: TraceEvent }[];
+  /** Interventions that took effect. */
+  readonly acted: Set<Intervention>;
+  /** Number of draws so far for each kind of random fault. */
+  readonly drawn: Map<string, number>;
+  /** Wraps a recorder so that the triggers also see every event. */
+  wrapRecorder(recorder: Recorder | null): Recorder | null;
+}
+
+interface Origin {
+  readonly by: Intervention | null;
+}
+
+interface Trigger extends Origin {
+  readonly script: TriggeredFault;
+  /** Pattern matches since the trigger last fired. */
+  counted: number;
+  /** Number of times that it may still fire. */
+  remaining: number;
+  /** Canonical text of its pattern and fault. */
+  readonly signature: string;
+  /** The RNG key. The next field is the RNG counter. */
+  key: string;
+  draws: number;
+}
+
+export interface PendingCrash extends Origin {
+  readonly script: CrashAfter;
+  /** Number of matching effects so far. */
+  seen: number;
+}
+
+export function newFaultSchedule(spec: WorldSpec, drawn: readonly TimedFault[]): FaultSchedule {
+  const own = [...spec.script, ...drawn].map((script) => ({ script, by: null }));
+  const interventions = spec.interventions.flatMap(toScriptedFaults);
+  const all = [...own, ...interventions];
+  const triggers = all.flatMap(({ script, by }) =>
+    'when' in script ? [newTrigger(script, by)] : [],
+  );
+  triggers.forEach((trigger, index) => {
+    // Identical triggers get distinct RNG keys.
+    const duplicates = triggers
+      .slice(0, index)
+      .filter(({ signature }) => signature === trigger.signature).length;
+    if (duplicates > 0) trigger.key = `${trigger.signature} again ${duplicates}`;
+  });
+  const due: FaultSchedule['due'] = [];
+  return {
+    timed: all.flatMap(({ script, by }) => ('at' in script ? [{ ...script, by }] : [])),
+    triggers,
+    boundaries: all.flatMap(({ script, by }) =>
+      'crashAfter' in script ? [{ script, by, seen: 0 }] : [],
+    ),
+    collisions: spec.interventions.flatMap((one) => (one.do === 'collide' ? [one] : [])),
+    timedInterventions: spec.interventions.flatMap((one) =>
+      one.do === 'hurry' || one.do === 'deliver' ? [one] : [],
+    ),
+    due,
+    // A swarm always counts as having taken effect.
+    acted: new Set(spec.interventions.filter((one) => one.do === 'swarm')),
+    drawn: new Map(),
+    wrapRecorder: (recorder) =>
+      triggers.length === 0 ? recorder : withTriggers(recorder, triggers, due),
+  };
+}
+
+function toScriptedFaults(
+  one: Intervention,
+): { readonly script: ScriptedFault; readonly by: Intervention }[] {
+  switch (one.do) {
+    case 'fault':
+      return [{ script: { at: one.at, fault: one.fault }, by: one }];
+    case 'when':
+    case 'crashAfter':
+      return [{ script: one, by: one }];
+    default:
+      return [];
+  }
+}
+
+function newTrigger(script: TriggeredFault, by: Intervention | null): Trigger {
+  const signature = canonical({ when: script.when, fault: script.fault } as unknown as LooseJson);
+  return {
+    script,
+    by,
+    counted: 0,
+    remaining: script.times ?? 1,
+    signature,
+    key: signature,
+    draws: 0,
+  };
+}
+
+/** Forwards every event to the recorder and matches it against the triggers. */
+function withTriggers(
+  recorder: Recorder | null,
+  triggers: readonly Trigger[],
+  due: FaultSchedule['due'],
+): Recorder {
+  return {
+    ...recorder,
+    event(event, entered) {
+      recorder?.event(event, entered);
+      for (const trigger of triggers) {
+        const { when } = trigger.script;
+        if (trigger.remaining <= 0 || !isNextMatch(when, trigger.counted, event, entered)) continue;
+        if (++trigger.counted < countRequiredMatches(when)) continue;
+        trigger.remaining--;
+        trigger.counted = 0;
+        due.push({ trigger, event });
+      }
+    },
+  };
+}
+
+/** Schedules the timed faults and timed interventions. */
+export function scheduleScript(world: World): void {
+  const { timed, timedInterventions } = world.faultSchedule;
+  timed.forEach(({ at, fault, by }, n) => {
+    scheduleFault(world, { fault, by, cause: -1, at: later(START, at), n, name: `fault ${n}` });
+  });
+  timedInterventions.forEach((intervention, n) => {
+    const what: TimedIntervention = {
+      happens: 'intervention',
+      intervention,
+      name: `intervention ${n}`,
+    };
+    world.queue.add({
+      ...FAULT_ENTRY,
+      at: later(START, intervention.at),
+      seq: timed.length + n,
+      action: what,
+    });
+  });
+}
+
+const FAULT_ENTRY = {
+  class: ACTION_CLASS.fault,
+  target: 0,
+  source: 0,
+  copy: 0,
+  name: '',
+  cancelled: false,
+};
+
+/** Schedules the faults that the last step triggered. */
+export function scheduleTriggered(world: World): void {
+  for (const { trigger, event } of world.faultSchedule.due.splice(0)) {
+    const { script, by, key } = trigger;
+    const { chance, after = 0 } = script;
+    const n = trigger.draws++;
+    if (chance && !isDrawHit(chance, world.choices.u32('when', key, n))) continue;
+    const fault = resolvePlaceholders(script.fault, event);
+    const at = later(world.now, after);
+    scheduleFault(world, { fault, by, cause: event.index, at, n, name: `${key} ${n}` });
+  }
+}
+
+interface FaultPlan extends Origin {
+  readonly fault: Fault;
+  readonly cause: number;
+  readonly at: Instant;
+  readonly n: number;
+  readonly name: string;
+}
+
+export function scheduleFault(world: World, { fault, by, cause, at, n, name }: FaultPlan): void {
+  world.queue.add({
+    ...FAULT_ENTRY,
+    at,
+    seq: n,
+    name,
+    action: { happens: 'fault', fault, by, cause, name },
+    cancelled: false,
+  });
+}
+
+/** Replaces `THAT_NODE` and `THAT_PEER` with the nodes of the triggering event. */
+function resolvePlaceholders(fault: Fault, { node, peer }: TraceEvent): Fault {
+  const name = (one: NodeId): NodeId => (one === THAT_NODE ? node : one === THAT_PEER ? peer : one);
+  return rename(fault, name) as Fault;
+}
+
+function rename(data: unknown, name: (one: NodeId) => NodeId): unknown {
+  if (typeof data === 'string') return name(data);
+  if (Array.isArray(data)) return data.map((item: unknown) => rename(item, name));
+  if (typeof data !== 'object' || data === null) return data;
+  return Object.fromEntries(
+    Object.entries(data).map(([field, value]) => [field, rename(value, name)]),
+  );
+}
+
+/** Schedules the removal of a swarm's network rules. */
+export function scheduleSwarmEnd(
+  world: World,
+  { rules, until }: { readonly rules: readonly Rule[]; readonly until: Micros },
+  n: number,
+): void {
+  if (rules.length === 0) return;
+  const seq = world.faultSchedule.timed.length + world.faultSchedule.timedInterventions.length + n;
+  const what = { happens: 'swarmEnd', rules, name: `swarm end ${n}` } as const;
+  world.queue.add({ ...FAULT_ENTRY, at: later(START, until), seq, action: what });
+}

@@ -1,0 +1,201 @@
+/**
+ * The DSL for state machines: thin wrappers over XState's `assign`, guards and parameterised
+ * actions. A rule is a pure function of (context, input), and these helpers attach it to a
+ * transition.
+ *
+ *   const raft = defineMachine<Server, Input>()('electionTimeout');
+ *   on: { RequestVote: { guard: when(mayVoteFor), actions: [update(vote), send(grantVote)] } }
+ *
+ * XState still narrows input types through the helpers, so using a rule with the wrong message type
+ * does not compile.
+ */
+import { assign, setup, type EventObject, type MachineContext } from 'xstate';
+import type {
+  Begin,
+  Broadcast,
+  Close,
+  End,
+  Forward,
+  KeyedTimer,
+  Open,
+  Outgoing,
+  PartCall,
+  ReplyEffect,
+} from './effects.ts';
+import type { Fact } from './facts.ts';
+import type { PartInput } from './part.ts';
+
+/** Actions that request an effect. The kernel recognises them by name. */
+export const EFFECT_ACTIONS = [
+  'send',
+  'broadcast',
+  'reply',
+  'forward',
+  'call',
+  'open',
+  'close',
+  'setTimer',
+  'clearTimer',
+  'persist',
+  'begin',
+  'end',
+  'fact',
+  'note',
+  'exit',
+] as const;
+
+/**
+ * Returns XState's `setup` for a state machine with this context, these inputs and these timers.
+ * Every delay gets the placeholder length 1, because XState fires an unknown delay immediately. The
+ * kernel ignores that number and draws the duration from the part's `timers`. @public
+ */
+export function defineMachine<Context extends MachineContext, Input extends EventObject>() {
+  return <const Timer extends string = never>(...timers: readonly Timer[]) =>
+    setup({
+      types: { context: {} as Context, events: {} as Input, input: {} as PartInput },
+      delays: Object.fromEntries(timers.map((name) => [name, 1])) as Record<Timer, number>,
+      actions: {
+        send: (_args, _outbox: readonly Outgoing[]) => {},
+        broadcast: (_args, _outbox: Broadcast) => {},
+        reply: (_args, _replies: ReplyEffect | readonly ReplyEffect[]) => {},
+        forward: (_args, _message: Forward) => {},
+        call: (_args, _calls: PartCall | readonly PartCall[]) => {},
+        open: (_args, _instance: Open) => {},
+        close: (_args, _instance: Close) => {},
+        setTimer: (_args, _timer: KeyedTimer) => {},
+        clearTimer: (_args, _timer: KeyedTimer) => {},
+        persist: () => {},
+        begin: (_args, _operation: Begin) => {},
+        end: (_args, _end: End) => {},
+        fact: (_args, _facts: readonly Fact[]) => {},
+        note: (_args, _text: string) => {},
+        exit: (_args, _code: number) => {},
+      },
+    });
+}
+
+type Rule<Context, Input, Out> = (context: Context, input: Input) => Out;
+
+interface Args<Context, Input> {
+  readonly context: Context;
+  readonly event: Input;
+}
+
+/** Any rule, for code that needs only its name. */
+export type AnyRule = (...args: never[]) => unknown;
+
+/** Returns the rule wrapped by a guard, an assignment or an effect's parameters, or null. */
+export function getWrappedRule(wrapper: unknown): AnyRule | null {
+  return typeof wrapper === 'function' ? ((wrapper as { rule?: AnyRule }).rule ?? null) : null;
+}
+
+/** Attaches a rule to its XState wrapper, so that the state diagram can show its name. */
+function attachRule<Wrapper extends object>(wrapper: Wrapper, rule: AnyRule): Wrapper {
+  return Object.assign(wrapper, { rule });
+}
+
+/** A guard. The transition is taken if the rule returns true. @public */
+export function when<C, I>(rule: Rule<C, I, boolean>) {
+  return attachRule(({ context, event }: Args<C, I>): boolean => rule(context, event), rule);
+}
+
+/**
+ * Assigns the context fields that the rule returns. XState types an assign by the machine's whole
+ * input union, so the result is cast to just the rule's context and input. @public
+ */
+export function update<C extends MachineContext, I extends EventObject>(
+  rule: Rule<C, I, Partial<C>>,
+) {
+  const assignment = attachRule(({ context, event }: Args<C, I>) => rule(context, event), rule);
+  const action = assign<C, I, undefined, I, never>(assignment);
+  return action as unknown as (args: Args<C, I>) => void;
+}
+
+/** Sends the messages that the rule returns (zero or more). @public */
+export function send<C, I>(rule: Rule<C, I, Outgoing | readonly Outgoing[]>) {
+  return effect('send', (context: C, input: I) => toList(rule(context, input)), rule);
+}
+
+/** @public */
+export function broadcast<C, I>(rule: Rule<C, I, Broadcast>) {
+  return effect('broadcast', rule);
+}
+
+/** Replies to the sender of the current input, or to zero or more parked requests. @public */
+export function reply<C, I>(rule: Rule<C, I, ReplyEffect | readonly ReplyEffect[]>) {
+  return effect('reply', rule);
+}
+
+/** Forwards an input. The receiver replies to the original sender. @public */
+export function forward<C, I>(rule: Rule<C, I, Forward>) {
+  return effect('forward', rule);
+}
+
+/** Passes zero or more inputs to other parts of this node, in order. @public */
+export function call<C, I>(rule: Rule<C, I, PartCall | readonly PartCall[]>) {
+  return effect('call', rule);
+}
+
+/** Opens an instance of a part of this node. @public */
+export function open<C, I>(rule: Rule<C, I, Open>) {
+  return effect('open', rule);
+}
+
+/** Closes an instance of a part of this node, which may be the caller itself. @public */
+export function close<C, I>(rule: Rule<C, I, Close>) {
+  return effect('close', rule);
+}
+
+/** Sets or restarts a keyed timer. The part's `timers` give its duration. @public */
+export function setTimer<C, I>(rule: Rule<C, I, KeyedTimer>) {
+  return effect('setTimer', rule);
+}
+
+/** @public */
+export function clearTimer<C, I>(rule: Rule<C, I, KeyedTimer>) {
+  return effect('clearTimer', rule);
+}
+
+/** Writes the durable fields to disk. Later effects wait until the write is synced. @public */
+export function persist() {
+  return { type: 'persist' } as const;
+}
+
+/** @public */
+export function begin<C, I>(rule: Rule<C, I, Begin>) {
+  return effect('begin', rule);
+}
+
+/** @public */
+export function end<C, I>(rule: Rule<C, I, End>) {
+  return effect('end', rule);
+}
+
+/** Records the facts that the rule returns (zero or more). @public */
+export function fact<C, I>(rule: Rule<C, I, Fact | readonly Fact[]>) {
+  return effect('fact', (context: C, input: I) => toList(rule(context, input)), rule);
+}
+
+/** Records a note for the user. No code reads notes. @public */
+export function note<C, I>(rule: Rule<C, I, string>) {
+  return effect('note', rule);
+}
+
+/** Exits the node's process with this exit code. Later effects do not run. @public */
+export function exit<C, I>(rule: Rule<C, I, number>) {
+  return effect('exit', rule);
+}
+
+/** @param original the original rule, if `rule` is only a wrapper around it */
+function effect<const Name extends string, C, I, Params>(
+  type: Name,
+  rule: Rule<C, I, Params>,
+  original: AnyRule = rule,
+) {
+  const params = ({ context, event }: Args<C, I>): Params => rule(context, event);
+  return { type, params: attachRule(params, original) };
+}
+
+function toList<T>(value: T | readonly T[]): readonly T[] {
+  return Array.isArray(value) ? value : [value as T];
+}

@@ -1,0 +1,38 @@
+/** Recording of node states, and of parts that block their threads. */
+import { draftForPart, record, setData } from './emit.ts';
+import type { NodeReading, PartReading } from './recorder.ts';
+import { isBlocking, readState } from './stepper.ts';
+import { armedTimers, timerLabel } from './timers.ts';
+import type { NodeState, PartState, World } from './world.ts';
+
+/** Records the node's state after this event. */
+export function recordNodeState(world: World, event: number, node: NodeState): void {
+  world.recorder?.settled?.(event, readNode(node));
+}
+
+/** Records a `blocked` or `unblocked` event if the part entered or left a blocking state. */
+export function recordBlocking(world: World, part: PartState, step: number): void {
+  const { snapshot } = part;
+  const { blocking } = part.thread;
+  const index = blocking.findIndex((one) => one.part === part);
+  const blocks = snapshot !== null && isBlocking(snapshot);
+  if (blocks === index >= 0) return;
+  const event = draftForPart(part, world, blocks ? 'blocked' : 'unblocked', '');
+  event.cause = blocking[index]?.event ?? step;
+  if (blocks) setData(event, { state: readState(snapshot).value });
+  const recorded = record(world, event);
+  if (blocks) blocking.push({ part, event: recorded });
+  else blocking.splice(index, 1);
+}
+
+function readNode({ name, parts }: NodeState): NodeReading {
+  const timers = (): string[] => parts.flatMap((part) => armedTimers(part).map(timerLabel));
+  return { name, parts: parts.flatMap(readPart), timers };
+}
+
+/** For a part that is not running, returns only its disk image. */
+function readPart({ name, snapshot, durable }: PartState): PartReading[] {
+  if (!snapshot) return durable === null ? [] : [{ name, value: null, context: {}, durable }];
+  const { value, context } = readState(snapshot);
+  return [{ name, value, context, durable }];
+}

@@ -1,0 +1,156 @@
+/**
+ * Claims about notifications. One client goes through states and another follows it. Both report
+ * their views in `believes` facts, so the claims do not depend on the notification mechanism.
+ */
+import type { Json } from '../../base/json.ts';
+import { count } from '../../base/format.ts';
+import {
+  holds,
+  violated,
+  type Claim,
+  type ClaimInfo,
+  type Judgement,
+  type RunEnd,
+} from '../../checkers/claim.ts';
+import { stateUntilDecided } from '../../checkers/monitor-state.ts';
+import { checkedAtEnd } from '../../checkers/memory.ts';
+import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import {
+  EVERY_STATE_IN_ORDER,
+  HEARS_THE_END,
+  REACHES_THE_END,
+  STATES_MISSED,
+  WATCH_ENDED,
+} from './claim-words.ts';
+
+export interface FollowedJob {
+  /** Subject of the states, such as `job 7`. */
+  readonly about: string;
+  /** The client that changes the state. `follower` is the client to be notified. */
+  readonly maker: string;
+  readonly follower: string;
+  readonly states: readonly string[];
+}
+
+interface StateReport {
+  readonly value: Json;
+  readonly event: number;
+}
+
+/** States that were written, and states that the follower saw. */
+interface StateHistory {
+  readonly written: readonly StateReport[];
+  readonly seen: readonly StateReport[];
+}
+
+export function statesMissed(followed: FollowedJob): Claim {
+  const { follower, about } = followed;
+  return checkedAtEnd(
+    onStateHistory(STATES_MISSED, followed, ({ written, seen }, run) => {
+      const missed = written.filter(({ value }) => !seen.some((one) => one.value === value));
+      const [first] = missed;
+      if (!first)
+        return holds(`${follower} saw ${count(written.length, 'state')}.`, written.length);
+      const names = missed.map(({ value }) => String(value)).join(', ');
+      const next = seen.find(({ event }) => event > first.event);
+      const witness = toWitness([
+        ...missed.map(({ event }) => event),
+        ...(next ? [next.event] : []),
+      ]);
+      const sentence = `${follower} never saw that ${about} was ${names}.`;
+      return judgeMissing(sentence, run, { witness, premises: written.length });
+    }),
+  );
+}
+
+export function everyStateInOrder(followed: FollowedJob): Claim {
+  const { follower } = followed;
+  return checkedAtEnd(
+    onStateHistory(EVERY_STATE_IN_ORDER, followed, ({ written, seen }, run) => {
+      const index = seen.findIndex(({ value }, index) => value !== written[index]?.value);
+      const [wrong, expected] = [seen[index], written[index] ?? written[seen.length]];
+      if (!wrong && seen.length === written.length) {
+        return holds(`${follower} saw ${count(seen.length, 'state')}, in order.`, seen.length);
+      }
+      const [got, want] = [String(wrong?.value ?? 'nothing'), String(expected?.value ?? 'nothing')];
+      const witness = toWitness([wrong, expected].flatMap((one) => (one ? [one.event] : [])));
+      const sentence = `${follower} saw ${got} instead of ${want}.`;
+      if (wrong) return violated(sentence, witness, written.length);
+      return judgeMissing(sentence, run, { witness, premises: written.length });
+    }),
+  );
+}
+
+export function hearsTheEnd(followed: FollowedJob): Claim {
+  const { follower, about, states } = followed;
+  const last = states.at(-1) ?? '';
+  return onStateHistory(HEARS_THE_END, followed, ({ seen }, run) => {
+    const found = seen.find(({ value }) => value === last);
+    if (found) return holds(`${follower} knows that ${about} is ${last}.`, 1, [found.event]);
+    return judgeMissing(`${follower} never saw that ${about} is ${last}.`, run, { premises: 1 });
+  });
+}
+
+export function reachesTheEnd(followed: FollowedJob): Claim {
+  const { about, states } = followed;
+  return onStateHistory(REACHES_THE_END, followed, ({ written }, run) => {
+    const witness = written.map(({ event }) => event);
+    if (written.length === states.length) {
+      return holds(`${about} went through ${count(written.length, 'state')}.`, 1, witness);
+    }
+    return judgeMissing(`${about} never reached its final state.`, run, { premises: 1, witness });
+  });
+}
+
+function onStateHistory(
+  info: ClaimInfo,
+  { about, maker, follower }: FollowedJob,
+  verdict: (news: StateHistory, run: RunEnd) => Judgement,
+): Claim {
+  return {
+    ...info,
+    memory: { eventKinds: ['believes'] },
+    monitor() {
+      const [made, heard]: [StateReport[], StateReport[]] = [[], []];
+      return {
+        see(event) {
+          const belief = readFact(event, 'believes');
+          if (belief?.about !== about) return;
+          const report = { value: belief.value, event: event.index };
+          if (event.node === maker) made.push(report);
+          if (event.node === follower) heard.push(report);
+        },
+        state: () => [made, heard].map((all) => all.map(({ value }) => value)),
+        verdict: (run) => verdict({ written: made, seen: heard }, run),
+      };
+    },
+  };
+}
+
+/** Violated when a client reports, in a `noticed` fact, the error that ended its watch. */
+export function watchEnded(): Claim {
+  return {
+    ...WATCH_ENDED,
+    memory: { eventKinds: ['watches', 'noticed'] },
+    monitor() {
+      let watches = 0;
+      let ended: Judgement | null = null;
+      return {
+        see(event: TraceEvent) {
+          if (readFact(event, 'watches')) watches++;
+          const noticed = readFact(event, 'noticed');
+          if (!noticed?.about.startsWith(WATCH_OF)) return;
+          const sentence = `${event.node}'s ${noticed.about} ended with ${String(noticed.value)}.`;
+          ended ??= violated(sentence, [event.index]);
+        },
+        state: () => stateUntilDecided(ended, null),
+        verdict: () => ended ?? holds(`No watch ended (${watches} started).`, watches),
+      };
+    },
+  };
+}
+
+/** Prefix of `about` in the facts that report the end of a watch. */
+const WATCH_OF = 'watch of ';

@@ -1,0 +1,27 @@
+/** Claims about check-then-act clients, which read an entry, think, and then write it. */
+import { holds, violated, type Claim } from '../../checkers/claim.ts';
+import { mutualExclusion } from '../../checkers/waiting/mutual-exclusion.ts';
+import { count } from '../../base/format.ts';
+import { refusedByOwnPut } from './reply-claims.ts';
+import { BOOKED_TWICE, FOOLED, REFUSED_BY_OWN_BOOKING } from './check-then-act-claim-words.ts';
+import { aboutLosses } from './update-claims.ts';
+
+/** The ABA problem. The content equals what the client read, but the store's version differs. */
+export function fooled(): Claim {
+  return aboutLosses(FOOLED, ({ losses, writes }) => {
+    const first = losses[0];
+    if (!first) return holds(`${count(writes, 'swap')}, each on the version read.`, writes);
+    const { writer, key, version, witness } = first;
+    const changed = `${writer} swapped version ${version - 1} of ${key}`;
+    const sentence = `${changed}, but had read an older version with the same value.`;
+    return violated(sentence, witness, writes);
+  });
+}
+
+export function bookedTwice(): Claim {
+  return mutualExclusion(BOOKED_TWICE, 'The seat was booked');
+}
+
+export function refusedByOwnBooking(): Claim {
+  return refusedByOwnPut(REFUSED_BY_OWN_BOOKING);
+}

@@ -1,0 +1,49 @@
+/**
+ * Coverage of a safety claim: exhaustive, depth-bounded or sampled. The three must never be
+ * confused.
+ */
+import { formatNumber } from '../base/format.ts';
+import { describeBudgets, type Budgets } from './budgets.ts';
+
+export type Coverage =
+  /** Exhaustive: every reachable state of the minimal model was checked, within the budgets. */
+  | ({ readonly on: 'all states' } & SearchExtent)
+  /** Depth-bounded: longer runs were not checked. */
+  | ({ readonly on: 'depth'; readonly depth: number } & SearchExtent)
+  /**
+   * Sampled: a violation may still be possible. `why` explains why the claim was not model-checked.
+   */
+  | { readonly on: 'seeds'; readonly seeds: number; readonly why: string };
+
+interface SearchExtent {
+  readonly states: number;
+  readonly budgets: Budgets;
+  /** Further assumptions of the model, as sentences. */
+  readonly besides?: readonly string[];
+  /** The result was stored by an earlier search, and the code may have changed since. */
+  readonly onRecord?: true;
+  /** The claim's premise never occurred, so the search proves nothing about it. */
+  readonly exercised?: false;
+}
+
+/** Returns "in all 4,172 states", "up to depth 15" or "in 10,000 seeds". */
+export function describeCoverage(coverage: Coverage): string {
+  if (coverage.on === 'all states') return `in all ${formatNumber(coverage.states)} states`;
+  if (coverage.on === 'depth') return `up to depth ${formatNumber(coverage.depth)}`;
+  return `in ${formatNumber(coverage.seeds)} seeds`;
+}
+
+export function isVacuous(coverage: Coverage): boolean {
+  return coverage.on !== 'seeds' && coverage.exercised === false;
+}
+
+/** Describes the limits of the coverage, in full sentences. */
+export function describeCoverageLimits(coverage: Coverage): string {
+  if (coverage.on === 'seeds') return coverage.why;
+  const budgets = [
+    `Budgets: ${describeBudgets(coverage.budgets)}.`,
+    ...(coverage.besides ?? []),
+  ].join(' ');
+  if (coverage.on === 'all states') return budgets;
+  return `${budgets} Checked ${formatNumber(coverage.states)} states. Longer runs were not checked.`;
+}

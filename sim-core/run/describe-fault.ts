@@ -1,0 +1,248 @@
+/**
+ * Short descriptions of faults, interventions and timers, for lists, tables and error messages.
+ * They have no initial capital or full stop. The caller adds both if a description stands alone.
+ */
+import { unreachable } from '../base/assert.ts';
+import type { NodeId } from '../base/names.ts';
+import { count } from '../base/format.ts';
+import { formatTime, type Micros } from '../base/time.ts';
+import type { Intervention, Step, Steps, TimerName } from '../kernel/interventions.ts';
+import type { ScriptedFault } from '../kernel/script.ts';
+import { FROZEN_CLOCK_PPM, type Fault } from '../network/faults.ts';
+import { describeMessage } from '../network/interventions.ts';
+import type { LinkFilter } from '../network/rules.ts';
+import type { RandomPartition, Partition } from '../network/partitions.ts';
+import type { DisplayNames } from '../trace/guide.ts';
+import { displayTimer } from '../trace/display-message.ts';
+import { describePattern, describeNode } from './describe-pattern.ts';
+import { formatListOrNone } from './resolve.ts';
+import { describeRule, formatRange, formatRatio } from './describe-rule.ts';
+
+/** "S1 crashes", "a partition between S1, S2 and S3, S4, S5" */
+export function describeFault(fault: Fault): string {
+  switch (fault.type) {
+    case 'partition':
+      return describePartition(fault.wall);
+    case 'heal':
+      return 'all partitions heal';
+    case 'clog':
+      return `${describeLinks(fault)} are held`;
+    case 'unclog':
+      return `${describeLinks(fault)} are released`;
+    case 'swizzle':
+      return (
+        `${formatListOrNone(fault.nodes)} are clogged in turn, within ` +
+        `${formatTime(fault.over)}`
+      );
+    case 'reset':
+      return `the connection between ${fault.between.map(describeNode).join(' and ')} breaks`;
+    case 'weather':
+      return describeConditions(fault.rules.map(describeRule));
+    case 'liveness':
+      return (
+        `${formatListOrNone(fault.core.map(describeNode))} recover, and all other faults become ` +
+        'permanent'
+      );
+    default:
+      return describeNodeFault(fault);
+  }
+}
+
+/** "drop put 1 from A to server", "S1 crashes at 400 ms" */
+export function describeIntervention(one: Intervention, words?: DisplayNames): string {
+  switch (one.do) {
+    case 'drop':
+    case 'duplicate':
+      return `${one.do} ${describeMessage(one)}`;
+    case 'delay':
+      return `delay ${describeMessage(one)} by ${formatTime(one.by)}`;
+    case 'deliver':
+      return `deliver ${describeMessage(one)} at ${formatTime(one.at)}`;
+    case 'last':
+      return `deliver ${describeMessage(one)} last`;
+    case 'loseReplies':
+      return (
+        `drop every reply${one.to === undefined ? '' : ` to ${one.to}`} ` +
+        `${describeInterval(one)}`
+      );
+    case 'hurry':
+      return `${describeTimer(one, words)} fires at ${formatTime(one.at)}`;
+    case 'collide':
+      return (
+        `${one.timers.map((timer) => describeTimer(timer, words)).join(' and ')} fire at the ` +
+        'same time'
+      );
+    case 'swarm':
+      return describeSwarm(one);
+    case 'steps':
+      return describeStepList(one);
+    case 'fault':
+    case 'when':
+    case 'crashAfter':
+      return describeScripted(one);
+    default:
+      return unreachable(one);
+  }
+}
+
+/** "S1 crashes at 400 ms", "that node crashes 1 ms after the 2nd fact leads" */
+export function describeScripted(scripted: ScriptedFault): string {
+  if ('at' in scripted) return `${describeFault(scripted.fault)} at ${formatTime(scripted.at)}`;
+  if ('crashAfter' in scripted) {
+    const { node, part, effect, n } = scripted.crashAfter;
+    const when = `just after effect “${effect}” ${n + 1} of its ${part}`;
+    return `${node} crashes ${when}${describeUnsynced(scripted.unsynced)}`;
+  }
+  const { when, fault, after = 0, chance, times = 1 } = scripted;
+  const later = after === 0 ? 'at' : `${formatTime(after)} after`;
+  const probability = chance ? `, with probability ${formatRatio(chance)}` : '';
+  const repeats = times > 1 ? `, up to ${times} times` : '';
+  return `${describeFault(fault)} ${later} ${describePattern(when)}${probability}${repeats}`;
+}
+
+/**
+ * "S2’s electionTimeout", followed by a number if it is not the first time that the timer was set.
+ */
+export function describeTimer({ node, timer, n }: TimerName, words?: DisplayNames): string {
+  return `${describeNode(node)}’s ${displayTimer(timer, words)}${n === 0 ? '' : ` ${n + 1}`}`;
+}
+
+/** Capitalises a description, unless it begins with a node name. */
+export function capitalise(words: string): string {
+  return FIRST_WORDS.test(words) ? words.charAt(0).toUpperCase() + words.slice(1) : words;
+}
+
+const FIRST_WORDS = /^(?:a|all|delay|deliver|drop|duplicate|follow|messages|random|that|the) /;
+
+/** Describes an intervention that matched nothing in a run. */
+export function describeNotApplied(one: Intervention): string {
+  const [first, ...more] = one.do === 'steps' ? one.steps : [];
+  if (first) {
+    const others = more.length > 0 ? ` and ${more.length} more` : '';
+    return `The step “${describeStep(first)}”${others} matched nothing in this run.`;
+  }
+  return `The intervention “${describeIntervention(one)}” matched nothing in this run.`;
+}
+
+/** "A>server:put#0~0", "lose A>server:put#0~0", "S1 crashes". Names are spelt as in a run file. */
+export function describeStep(step: Step): string {
+  if ('fault' in step) return describeFault(step.fault);
+  return step.fate ? `${step.fate} ${step.take}` : step.take;
+}
+
+function describeStepList({ steps, smallest, goesOn }: Steps): string {
+  const of = smallest ? ' of the minimal model' : '';
+  const then = goesOn ? 'then continue without faults' : 'then stop';
+  return `follow ${count(steps.length, 'step')}${of}, ${then}`;
+}
+
+function describePartition(partition: Partition | RandomPartition): string {
+  switch (partition.type) {
+    case 'groups':
+      return describeSides(partition.groups);
+    case 'oneWay':
+      return `a one-way partition from ${joinNodes(partition.from)} to ${joinNodes(partition.to)}`;
+    case 'isolate':
+      return `a partition around ${describeNode(partition.node)}`;
+    case 'bridge':
+      return `${describeSides(partition.sides)}, with ${describeNode(partition.node)} as a bridge`;
+    case 'majorityRing':
+      return `a partition in which each of ${joinNodes(partition.ring)} sees a different majority`;
+    case 'drawn':
+      return describeRandomPartition(partition);
+    default:
+      return unreachable(partition);
+  }
+}
+
+function describeSides(sides: readonly (readonly NodeId[])[]): string {
+  return `a partition between ${sides.map(joinNodes).join(' and ')}`;
+}
+
+function describeRandomPartition({ shape, of, node = '' }: RandomPartition): string {
+  const among = `of ${joinNodes(of)}`;
+  switch (shape) {
+    case 'isolate':
+      return `a random partition around one ${among}`;
+    case 'halves':
+      return `a random partition between two halves ${among}`;
+    case 'bridge':
+      return `a random partition with one ${among} as a bridge`;
+    case 'majorityRing':
+      return `a random partition in which each ${among} sees a different majority`;
+    case 'reaches':
+      return `a random one-way partition from ${describeNode(node)} to some ${among}`;
+    default:
+      return unreachable(shape);
+  }
+}
+
+type NodeFault = Extract<Fault, { readonly node: NodeId }>;
+
+function describeNodeFault(fault: NodeFault): string {
+  const node = describeNode(fault.node);
+  switch (fault.type) {
+    case 'crash':
+      return `${node} crashes${describeUnsynced(fault.unsynced)}`;
+    case 'restart':
+      return `${node} restarts${fault.disk ? ' with an empty disk' : ''}`;
+    case 'pause':
+      return `${node} is paused`;
+    case 'resume':
+      return `${node} resumes`;
+    case 'clockStep':
+      return describeClockStep(node, fault.by);
+    case 'clockDrift':
+      return describeDrift(node, fault.ppm);
+    case 'slowSync':
+      return `${node}’s disk takes ${formatRange(fault.range)} to sync`;
+    default:
+      return unreachable(fault);
+  }
+}
+
+function describeClockStep(node: string, by: Micros): string {
+  return `${node}’s clock jumps ${by < 0 ? 'back' : 'forward'} by ${formatTime(Math.abs(by))}`;
+}
+
+function describeDrift(node: string, ppm: number): string {
+  if (ppm === 0) return `${node}’s clock stops drifting`;
+  if (ppm === FROZEN_CLOCK_PPM) return `${node}’s clock stops`;
+  return `${node}’s clock ${ppm < 0 ? 'loses' : 'gains'} ${Math.abs(ppm)} µs per second`;
+}
+
+function describeUnsynced(unsynced: 'lost' | 'torn' | undefined): string {
+  if (unsynced === undefined) return '';
+  return unsynced === 'lost' ? ', losing its unsynced writes' : ', tearing its unsynced writes';
+}
+
+function describeConditions(rules: readonly string[]): string {
+  return rules.length === 0
+    ? 'the network returns to its initial conditions'
+    : `the network changes: ${rules.join(', ')}`;
+}
+
+function describeSwarm({ kinds, nodes, until }: Extract<Intervention, { do: 'swarm' }>): string {
+  const where = nodes === undefined ? '' : ` on ${joinNodes(nodes)}`;
+  return `random faults until ${formatTime(until)}${where}: ${kinds.join(', ')}`;
+}
+
+function describeInterval({
+  from,
+  until,
+}: {
+  readonly from: Micros;
+  readonly until: Micros;
+}): string {
+  return `from ${formatTime(from)} to ${formatTime(until)}`;
+}
+
+function describeLinks({ from, to }: LinkFilter): string {
+  if (from === undefined && to === undefined) return 'all messages';
+  const source = from === undefined ? '' : ` from ${describeNode(from)}`;
+  return `messages${source}${to === undefined ? '' : ` to ${describeNode(to)}`}`;
+}
+
+function joinNodes(nodes: readonly NodeId[]): string {
+  return nodes.map(describeNode).join(', ');
+}

@@ -1,0 +1,65 @@
+/** Text descriptions of network rules. */
+import { unreachable } from '../base/assert.ts';
+import type { Range, Ratio } from '../base/integers.ts';
+import { formatTime } from '../base/time.ts';
+import type { LinkFilter, Latency, Rule } from '../network/rules.ts';
+
+/** "loss 1 in 50 from A to B" */
+export function describeRule(rule: Rule): string {
+  return `${describeEffect(rule)}${describeScope(rule)}`;
+}
+
+/** "3 in 10" */
+export function formatRatio({ num, of }: Ratio): string {
+  return `${num} in ${of}`;
+}
+
+/** "1 ms to 5 ms" */
+export function formatRange({ low, high }: Range): string {
+  if (high === 0) return '0 ms';
+  return low === high ? formatTime(low) : `${formatTime(low)} to ${formatTime(high)}`;
+}
+
+function describeEffect(rule: Rule): string {
+  switch (rule.type) {
+    case 'latency':
+      return `latency ${describeLatency(rule.latency)}`;
+    case 'offset':
+      return `each link slower by ${formatRange(rule.range)}`;
+    case 'loss':
+      return `loss ${formatRatio(rule.chance)}`;
+    case 'duplication':
+      return `duplication ${formatRatio(rule.chance)}`;
+    case 'reordering':
+      return `reordering ${formatRatio(rule.chance)}`;
+    case 'bandwidth':
+      return `${rule.bytesPerSecond} bytes per second`;
+    case 'capacity':
+      return `at most ${rule.messages} messages in flight`;
+    case 'connection':
+      return `reconnection after ${formatRange(rule.connect)}`;
+    default:
+      return unreachable(rule);
+  }
+}
+
+function describeLatency(latency: Latency): string {
+  switch (latency.shape) {
+    case 'fixed':
+      return formatTime(latency.micros);
+    case 'uniform':
+      return formatRange(latency);
+    case 'exponential':
+      return `at least ${formatTime(latency.least)}, mean ${formatTime(latency.mean)}`;
+    case 'bimodal': {
+      const { usual, tail, chance } = latency;
+      return `${formatRange(usual)}, or ${formatRange(tail)} with probability ${formatRatio(chance)}`;
+    }
+    default:
+      return unreachable(latency);
+  }
+}
+
+function describeScope({ from, to }: LinkFilter): string {
+  return `${from === undefined ? '' : ` from ${from}`}${to === undefined ? '' : ` to ${to}`}`;
+}

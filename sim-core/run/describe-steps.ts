@@ -1,0 +1,231 @@
+/**
+ * Step descriptions. Each step of a run gets one short sentence with its cause and effects. The
+ * sentence is derived from operations and facts, and uses the display names in the trace's guide.
+ *
+ *     S3’s electionTimeout fires: it becomes a candidate in term 1
+ *     S2 votes for S3
+ *     server receives update from A: it stores car = roadster
+ */
+import { assert } from '../base/assert.ts';
+import { getFields, isObject, type Fields } from '../base/fields.ts';
+import type { Json } from '../base/json.ts';
+import { formatList } from '../base/format.ts';
+import type { Names } from '../trace/guide.ts';
+import { displayTimer } from '../trace/display-message.ts';
+import { formatBriefly, shortHash } from '../trace/display-message.ts';
+import { openTrace, type DisplayEvent, type Trace } from '../trace/trace.ts';
+import type { RunResult } from './run.ts';
+import type { Scenario } from './scenario.ts';
+import { extractSteps, type TraceStep } from './extract-steps.ts';
+import { capitalise, describeFault } from './describe-fault.ts';
+
+export interface StepDescription {
+  /** Has no full stop, because it appears in a list. */
+  readonly sentence: string;
+  /** Index of the step's first event. The events up to the next step are its effects. */
+  readonly event: number;
+}
+
+/**
+ * @param trace includes the family's guide if its display names should be used
+ * @param maxSteps the maximum number of steps; a run may continue beyond its scripted steps
+ */
+export function describeSteps(trace: Trace, maxSteps = Infinity): StepDescription[] {
+  const found = extractSteps(trace);
+  return found.slice(0, maxSteps).map((one, position) => {
+    const length = (found[position + 1]?.event ?? trace.length) - one.event - 1;
+    const after = Array.from({ length }, (_, next) => trace.event(one.event + 1 + next));
+    return { sentence: describeStep(trace, one, after.filter(isStepEffect)), event: one.event };
+  });
+}
+
+/** Opens the trace of a recorded run with its family's guide. */
+export function openGuidedTrace({ family }: Scenario, { trace }: RunResult): Trace {
+  assert(trace !== null, 'the run to describe was recorded');
+  return openTrace({ ...trace, ...(family && { guide: family.guide }) });
+}
+
+/** Excludes the end events of operations still open when the run ends. No step causes them. */
+function isStepEffect({ kind, text }: DisplayEvent): boolean {
+  return !(kind === 'end' && text.includes('still open at the end'));
+}
+
+function describeStep(
+  trace: Trace,
+  { step, event }: TraceStep,
+  after: readonly DisplayEvent[],
+): string {
+  if ('fault' in step) {
+    const { fault } = step;
+    const plain = fault.type === 'crash' && fault.unsynced === 'lost';
+    const words = describeFault(plain ? { type: 'crash', node: fault.node } : fault);
+    return capitalise(words.replace(/^a (?:random )?(?:one-way )?partition/, '$& starts'));
+  }
+  const first = trace.event(event);
+  const node = getActor(first);
+  const own = after.filter((one) => one.node === first.node);
+  const guide = trace.data.guide?.steps ?? {};
+  const completed = first.kind === 'deliver' ? own.find(({ kind }) => kind === 'end') : undefined;
+  const named = own.map((one) => (one.kind === 'send' ? findGuidePhrase(guide.sends, one) : null));
+  const action = first.kind === 'deliver' ? (named.find((one) => one !== null) ?? null) : null;
+  if (action !== null) return `${node} ${action}`;
+  const actions = describeActions(own.filter((one) => one !== completed));
+  const cause = completed
+    ? `${node}’s ${describeEnd(completed)}`
+    : describeCause(trace, first, guide.gets);
+  const copy = step.fate === 'duplicate' ? ', and a duplicate is in flight' : '';
+  const subject = cause.startsWith(node) ? 'it' : node;
+  return actions.length === 0
+    ? `${cause}${copy}`
+    : `${cause}${copy}: ${subject} ${formatList(actions)}`;
+}
+
+/** Returns the event's thread if threads are shown separately, and otherwise its node. */
+function getActor({ node, threads }: DisplayEvent): string {
+  return threads?.own ?? node;
+}
+
+function describeCause(trace: Trace, event: DisplayEvent, gets: Names | undefined): string {
+  const { kind, part, peer, type, why } = event;
+  const node = getActor(event);
+  const article = event.copy === 0 ? 'The' : 'A duplicate';
+  const what = `${article} ${getMessageName(event)} from ${peer} to ${node}`;
+  switch (kind) {
+    case 'deliver':
+      if (event.threads?.other) return `${node} receives ${type} from ${event.threads.other}`;
+      if (peer === node) return `${node}’s ${part} receives ${describeMessage(event)}`;
+      return `${node} ${findGuidePhrase(gets, event) ?? `receives ${describeMessage(event)} from ${peer}`}`;
+    case 'lose':
+      return `${what} is lost${LOSS_REASONS[why] ?? ''}`;
+    case 'delay':
+      return `${what} is delayed`;
+    case 'timerFired':
+      return `${node}’s timer ${event.said?.type ?? displayTimer(type)} fires`;
+    case 'synced':
+      return `${node}’s write is synced to disk`;
+    case 'linkUp':
+      return `${node} and ${peer} reconnect`;
+    case 'restart':
+      return `${node} restarts`;
+    default:
+      return `${node} finishes processing ${trace.data.guide?.words?.messages?.[type] || type}`;
+  }
+}
+
+const LOSS_REASONS: Names = {
+  partition: ' in a partition',
+  down: 'because the recipient is down',
+  closed: 'because the recipient is closed',
+};
+
+/** Returns the guide's phrase for sending or receiving this message. */
+function findGuidePhrase(words: Names = {}, event: DisplayEvent): string | null {
+  const name = event.said?.short ?? event.said?.type ?? event.type;
+  return Object.hasOwn(words, name) ? (words[name]?.replace('{peer}', event.peer) ?? null) : null;
+}
+
+function describeMessage(event: DisplayEvent): string {
+  return event.copy === 0 ? getMessageName(event) : `a duplicate ${getMessageName(event)}`;
+}
+
+/** `update`, `ClientRequest (add 1)` */
+function getMessageName({ said: formatValue, type: own }: DisplayEvent): string {
+  const { type, short = '' } = formatValue ?? { type: own };
+  const words = short.startsWith(type) ? short : short === '' ? type : `${type} (${short})`;
+  return words || own;
+}
+
+/** "get returns sedan", "put fails (exists)" */
+function describeEnd({ type, why, data }: DisplayEvent): string {
+  const { value = null, error = null } = getFields(data);
+  if (why === 'fail') return `${type} fails (${formatValue(error)})`;
+  if (why !== 'ok') return `${type} ends with an unknown outcome`;
+  const result = formatValue(value);
+  return result === '' ? `${type} succeeds` : `${type} returns ${result}`;
+}
+
+const MAX_ACTIONS = 2;
+
+/** Lists a node's most significant actions. Falls back to its sends if there are no others. */
+function describeActions(events: readonly DisplayEvent[]): string[] {
+  const described = Object.entries(ACTIONS).flatMap(([name, words]) => {
+    const matching = events.filter(({ kind, type }) => (kind === 'fact' ? type : kind) === name);
+    return matching.map((event) => ({ event, words: words(getFields(event.data), event) }));
+  });
+  // A node that acquires a resource immediately did not wait, so its request is not mentioned.
+  const isGranted = events.some(({ kind, type }) => kind === 'fact' && type === 'holds');
+  const distinct = described.filter((one, position) => {
+    if (isGranted && one.event.type === 'wants') return false;
+    return one.words !== '' && described.findIndex(({ words }) => words === one.words) === position;
+  });
+  const actions = distinct.slice(0, MAX_ACTIONS).sort((a, b) => a.event.index - b.event.index);
+  return mergeVerbs(actions.length > 0 ? actions.map(({ words }) => words) : describeSends(events));
+}
+
+/** Omits a repeated verb: "appends x at 2", "y at 3". */
+function mergeVerbs([first = '', ...others]: readonly string[]): string[] {
+  const verb = first.slice(0, first.indexOf(' ') + 1);
+  const rest = others.map((action) =>
+    action.startsWith(verb) ? action.slice(verb.length) : action,
+  );
+  return first === '' ? [] : [first, ...rest];
+}
+
+function describeSends(events: readonly DisplayEvent[]): string[] {
+  const sent = events.filter(({ kind }) => kind === 'send');
+  return [...new Set(sent.map(describeMessage))].slice(0, MAX_ACTIONS).map((message) => {
+    const to = sent.filter((one) => describeMessage(one) === message).map(({ peer }) => peer);
+    return `sends ${message} to ${formatList([...new Set(to)])}`;
+  });
+}
+
+/** Phrases by fact name or event kind, most significant first. An empty phrase is skipped. */
+const ACTIONS: Readonly<Record<string, (data: Fields, event: DisplayEvent) => string>> = {
+  crash: ({ exit }) => (exit === undefined ? 'crashes' : 'exits'),
+  leads: ({ term }) => `becomes leader in term ${formatValue(term)}`,
+  stands: ({ term }) => `becomes a candidate in term ${formatValue(term)}`,
+  resigns: () => 'steps down',
+  dropped: ({ to }) => (to === '' ? 'drops a message' : `drops a message for ${formatValue(to)}`),
+  committed: ({ key, value = null }) =>
+    value === null
+      ? `removes ${formatValue(key)}`
+      : `stores ${formatValue(key)} = ${formatValue(value)}`,
+  applied: (entry) => (entry['command'] ? `applies ${describeEntry(entry)}` : ''),
+  truncated: ({ index }) => `truncates its log from entry ${formatValue(index)}`,
+  appended: (entry) => (entry['command'] ? `appends ${describeEntry(entry)}` : ''),
+  installed: ({ index }) => `installs a snapshot up to entry ${formatValue(index)}`,
+  holds: ({ by, resource }, { node }) =>
+    by === undefined || by === node
+      ? `acquires ${formatValue(resource)}`
+      : `grants ${formatValue(resource)} to ${formatValue(by)}`,
+  observed: ({ key, value = null }) =>
+    `sees that ${formatValue(key)} is ${formatValue(value) || 'gone'}`,
+  end: (_, { type, why }) => `${why === 'ok' ? 'completes' : 'abandons'} its ${type}`,
+  begin: (_, { type }) => (type === 'call' ? 'makes a call' : `calls ${type}`),
+  wants: ({ by, resource }, { node }) =>
+    by === undefined || by === node
+      ? `requests ${formatValue(resource)}`
+      : `makes ${formatValue(by)} wait`,
+  awaits: ({ of }) => `waits for ${formatValue(of)}`,
+  recalled: () => 'sends a cached reply',
+  adopted: ({ version }) => `adopts version ${formatValue(version)}`,
+};
+
+/** "add 1 at 3" */
+function describeEntry({ command = null, index }: Fields): string {
+  return `${formatValue(getFields(command)['command'] ?? command)} at ${formatValue(index)}`;
+}
+
+/** Longer values are truncated. The diagram shows them in full. */
+const MAX_VALUE_LENGTH = 40;
+
+function formatValue(value: Json | undefined): string {
+  const isPlain = !isObject(value) || 'op' in value;
+  const words = isPlain ? shortHash(formatBriefly(value)) : formatFields(value);
+  return words.length > MAX_VALUE_LENGTH ? `${words.slice(0, MAX_VALUE_LENGTH - 1)}…` : words;
+}
+
+function formatFields(fields: Fields): string {
+  const held = Object.entries(fields).filter(([, value]) => formatValue(value) !== '');
+  return held.map(([field, value]) => `${field} ${formatValue(value)}`).join(', ');
+}

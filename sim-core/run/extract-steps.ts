@@ -1,0 +1,54 @@
+/**
+ * Step extraction from a recorded run. Only random faults and edits become explicit delivery
+ * outcomes. Losses and delays caused by a partition or a crashed recipient recur by themselves.
+ */
+import type { TraceEvent } from '../trace/event.ts';
+import type { Trace } from '../trace/trace.ts';
+import { findChoice, getMessageKey } from './event-choice.ts';
+import type { Step } from './spec.ts';
+
+export interface TraceStep {
+  /**
+   * Includes a time if nothing else determines it, which is the case for faults and delayed
+   * messages.
+   */
+  readonly step: Step;
+  /** Index of the step's first event. The events up to the next step are its effects. */
+  readonly event: number;
+}
+
+/** Lists the steps of a run. Node starts are not steps. */
+export function extractSteps(trace: Trace): TraceStep[] {
+  const found: TraceStep[] = [];
+  const delayed = new Set<string>();
+  for (let index = 0; index < trace.length; index++) {
+    const event = trace.event(index);
+    const step = toStep(trace, event);
+    if (step === null) {
+      if (event.kind === 'delay') delayed.add(getMessageKey(event));
+      continue;
+    }
+    const isTimed = 'fault' in step || delayed.has(step.take);
+    found.push({ step: isTimed ? { ...step, at: event.at } : step, event: index });
+  }
+  return found;
+}
+
+function toStep(trace: Trace, event: TraceEvent): Step | null {
+  const { kind, why } = event;
+  if (kind === 'start' || (kind === 'linkDown' && !isReset(trace, event))) return null;
+  const isStopped = why === 'partition' || why === 'clog' || why === 'down' || why === 'closed';
+  if ((kind === 'delay' || kind === 'lose') && isStopped) return { take: getMessageKey(event) };
+  const choice = findChoice(trace, event);
+  return choice && 'take' in choice && choice.fate === 'deliver' ? { take: choice.take } : choice;
+}
+
+/**
+ * A reset fault notifies both ends. A connection that a lost message breaks is part of that loss.
+ */
+function isReset(trace: Trace, { index, cause }: TraceEvent): boolean {
+  const isLoss = cause >= 0 && cause === index - 1 && trace.kind(cause) === 'lose';
+  const next = index + 1;
+  if (isLoss || next === trace.length || trace.kind(next) !== 'linkDown') return false;
+  return trace.lane(next) === trace.peerLane(index) && trace.peerLane(next) === trace.lane(index);
+}

@@ -1,0 +1,88 @@
+/**
+ * Packing of interventions into one short link field: `2.` followed by the list as canonical JSON,
+ * deflated and base64url-encoded. An intervention on one message is written as a row. Any other is
+ * written as an object:
+ *
+ *   [["delay","A","server","put",0,0,10000],{"at":400000,"do":"fault","fault":{…}}]
+ *
+ * The leading number is the format. Format 1 had only rows. Other formats are rejected.
+ */
+import { decodeBase64url, encodeBase64url } from '../base/base64url.ts';
+import { canonical, type Json } from '../base/json.ts';
+import { err, type Result } from '../base/result.ts';
+import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
+import type { Intervention } from '../kernel/interventions.ts';
+import { deflate, inflate } from './deflate.ts';
+import { MAX_INTERVENTIONS_LENGTH } from './intervention-schema.ts';
+import { parseInterventions, quoted } from './schema.ts';
+
+const FORMAT = 2;
+/** Inflation limit: the maximum number of characters, at three bytes each. */
+const MAX_BYTES = 3 * MAX_INTERVENTIONS_LENGTH;
+
+const DAMAGED = 'The interventions in this link are damaged or cut off. Copy the whole link again.';
+const LARGE = 'The interventions in this link exceed the size limit.';
+
+export function packInterventions(interventions: readonly Intervention[]): string {
+  const bytes = encodeUtf8(canonical(interventions.map(toRow)));
+  return `${FORMAT}.${encodeBase64url(deflate(bytes))}`;
+}
+
+export function unpackInterventions(text: string): Result<readonly Intervention[]> {
+  const [, format, packed] = /^(\d{1,9})\.(.*)$/.exec(text) ?? [];
+  if (format === undefined || packed === undefined) return err(DAMAGED);
+  if (Number(format) < 1 || Number(format) > FORMAT) return err(describeUnknownFormat(format));
+  const bytes = decodeBase64url(packed);
+  const plain = bytes === null ? 'damaged' : inflate(bytes, MAX_BYTES);
+  if (plain === 'damaged') return err(DAMAGED);
+  if (plain === 'large') return err(LARGE);
+  const rows = tryParseJson(decodeUtf8(plain));
+  return Array.isArray(rows) ? parseInterventions(rows.map(fromRow)) : err(DAMAGED);
+}
+
+function describeUnknownFormat(format: string): string {
+  return Number(format) > FORMAT
+    ? 'This link was created by a newer version of Lightcone. Its interventions are in format ' +
+        `${format}, and this version reads formats up to ${FORMAT}.`
+    : `The interventions in this link are in the unknown format ${quoted(format)}.`;
+}
+
+/** Name of the field that follows the message identifier in a row. */
+const LAST_FIELD: ReadonlyMap<unknown, string> = new Map([
+  ['delay', 'by'],
+  ['deliver', 'at'],
+]);
+
+function toRow(one: Intervention): Json {
+  switch (one.do) {
+    case 'drop':
+    case 'duplicate':
+    case 'last':
+      return [one.do, one.from, one.to, one.type, one.n, one.copy];
+    case 'delay':
+      return [one.do, one.from, one.to, one.type, one.n, one.copy, one.by];
+    case 'deliver':
+      return [one.do, one.from, one.to, one.type, one.n, one.copy, one.at];
+    default:
+      // Every intervention is plain data.
+      return one as unknown as Json;
+  }
+}
+
+/** Converts a row to an object without validating it. The schema does that afterwards. */
+function fromRow(row: unknown): unknown {
+  if (!Array.isArray(row)) return row;
+  const [what, from, to, type, n, copy, last, ...more] = row as unknown[];
+  const name = { do: what, from, to, type, n, copy };
+  if (last === undefined) return name;
+  const further = more.length > 0 ? { more } : {};
+  return { ...name, [LAST_FIELD.get(what) ?? 'more']: last, ...further };
+}
+
+function tryParseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

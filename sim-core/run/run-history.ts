@@ -1,0 +1,132 @@
+/**
+ * Run history for lesson questions: all events in order, with queries to find those of interest.
+ */
+import { getFields } from '../base/fields.ts';
+import type { Verdict } from '../checkers/claim.ts';
+import type { Measurement } from '../checkers/measure.ts';
+import { matchesFields, createMatcher, type Pattern } from '../kernel/pattern.ts';
+import type { Recorder } from '../kernel/recorder.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import type { Parameters } from './scenario.ts';
+
+export interface RunHistory {
+  readonly variant: string;
+  /** All numeric parameters of the lesson, with defaults filled in. */
+  readonly parameters: Parameters;
+  readonly events: readonly TraceEvent[];
+  /** Empty while the run is in progress. */
+  readonly verdicts: readonly Verdict[];
+  readonly measured: readonly Measurement[];
+  /** Returns the event that matches the pattern, including `nth` and `after`, or null. */
+  first(pattern: Pattern): TraceEvent | null;
+  /** Returns all matching events in order, ignoring `nth`. */
+  all(pattern: Pattern): readonly TraceEvent[];
+  last(pattern: Pattern): TraceEvent | null;
+  /** Returns the prefix of the run before this event. */
+  before(event: TraceEvent): RunHistory;
+}
+
+/** Longer runs get no question. */
+const MAX_EVENTS = 50_000;
+
+/** The data of a run other than its events. */
+type RunSummary = Pick<RunHistory, 'variant' | 'parameters' | 'verdicts' | 'measured'>;
+
+export interface HistoryRecorder extends Recorder {
+  /** Call this after the run ends. Returns null if the run was too long. */
+  played(summary: RunSummary): RunHistory | null;
+}
+
+export function recordRunHistory(): HistoryRecorder {
+  const events: TraceEvent[] = [];
+  const entered = new Map<number, readonly string[]>();
+  let isLong = false;
+  return {
+    event(event, states) {
+      if (events.length === MAX_EVENTS) isLong = true;
+      if (isLong) return;
+      events.push(event);
+      if (states && states.length > 0) entered.set(event.index, states);
+    },
+    played: (summary) => (isLong ? null : createRunHistory(summary, events, entered)),
+  };
+}
+
+type EnteredStates = ReadonlyMap<number, readonly string[]>;
+
+function createRunHistory(
+  summary: RunSummary,
+  events: readonly TraceEvent[],
+  entered: EnteredStates,
+): RunHistory {
+  const all = (pattern: Pattern): readonly TraceEvent[] => {
+    const earlier = pattern.after ? first(pattern.after) : null;
+    if (pattern.after && !earlier) return [];
+    const from = earlier ? earlier.index : -1;
+    return events.filter((event) => {
+      return event.index > from && matchesFields(pattern, event, entered.get(event.index));
+    });
+  };
+  const first = (pattern: Pattern): TraceEvent | null => {
+    const watch = createMatcher(pattern);
+    return events.find((event) => watch(event, entered.get(event.index))) ?? null;
+  };
+  return {
+    ...summary,
+    events,
+    first,
+    all,
+    last: (pattern) => all(pattern).at(-1) ?? null,
+    before: ({ index }) => {
+      const soFar = { ...summary, verdicts: [], measured: [] };
+      return createRunHistory(soFar, events.slice(0, index), entered);
+    },
+  };
+}
+
+/**
+ * Returns a field of an event's data or of its operation's arguments as text, such as `roadster`.
+ * Returns '' if there is no such field.
+ */
+export function getField(event: TraceEvent | null, field: string): string {
+  const data = getFields(event?.data ?? null);
+  const value = data[field] ?? getFields(data['args'] ?? null)[field] ?? null;
+  return value === null ? '' : typeof value === 'object' ? JSON.stringify(value) : String(value);
+}
+
+/**
+ * Formats the time between two events: "1.6 ms", "12.4 s" from ten seconds on, and one significant
+ * digit below 0.1 ms ("0.04 ms"). The result can always precede "before", "after" or "later", even
+ * for simultaneous events.
+ */
+export function formatGap(from: TraceEvent | null, until: TraceEvent | null): string {
+  const micros = Math.abs((until?.at ?? 0) - (from?.at ?? 0));
+  if (micros >= 10_000_000) return `${Math.round(micros / 100_000) / 10} s`;
+  if (micros === 0) return 'less than 0.001 ms';
+  const step = micros >= 95 ? 100 : micros >= 10 ? 10 : 1;
+  return `${(Math.round(micros / step) * step) / 1000} ms`;
+}
+
+/** Describes one event relative to another: "1.6 ms before", "at the same moment, just before". */
+export function beforeOrAfter(event: TraceEvent | null, other: TraceEvent | null): string {
+  const side = (event?.index ?? 0) < (other?.index ?? 0) ? 'before' : 'after';
+  return event?.at === other?.at
+    ? `at the same moment, just ${side}`
+    : `${formatGap(event, other)} ${side}`;
+}
+
+/** Returns the signed time between two events in microseconds, or null if either is missing. */
+export function timeFrom(from: TraceEvent | null, until: TraceEvent | null): number | null {
+  return from && until ? until.at - from.at : null;
+}
+
+/** Returns the event at which a claim's violation is detected, or null if there is none. */
+export function findViolation(run: RunHistory, claim: string): TraceEvent | null {
+  const verdict = run.verdicts.find((one) => one.claim === claim && one.outcome === 'violated');
+  return run.events[verdict?.witness.at(-1) ?? -1] ?? null;
+}
+
+/** Returns the earlier event, or null if both are missing. */
+export function pickEarlier(one: TraceEvent | null, other: TraceEvent | null): TraceEvent | null {
+  return (one?.index ?? Infinity) < (other?.index ?? Infinity) ? one : other;
+}

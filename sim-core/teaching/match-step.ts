@@ -1,0 +1,87 @@
+/**
+ * Matching of runs and answers to course steps. A course may use a lesson several times with
+ * different variants, seeds or parameters, and each such step is answered separately.
+ */
+import { canonical } from '../base/json.ts';
+import type { LessonCard } from '../run/lesson.ts';
+import type { RunSpec } from '../run/spec.ts';
+import type { StudentAnswer, LessonAnswer } from './answer.ts';
+import type { LessonStep, Step } from './pack.ts';
+
+/** The run fields of a step. Omitted fields take the lesson's defaults. */
+export type StepRun = Pick<LessonStep, 'variant' | 'seed' | 'parameters'>;
+export type RunIdentity = Pick<RunSpec, 'variant' | 'seed' | 'parameters'>;
+
+type LessonDefaults = Pick<LessonCard, 'variants' | 'seed' | 'parameters'>;
+
+/**
+ * Returns the index of the step that best matches a run, or -1 if there are no steps. A run that
+ * was changed after it was opened still belongs to its step.
+ * @param steps steps that all use the same lesson
+ */
+export function findNearestStep(
+  steps: readonly StepRun[],
+  run: RunIdentity,
+  lesson: LessonDefaults,
+): number {
+  const fits = steps.map((step) => scoreMatch(resolveRun(step, lesson), run));
+  return fits.indexOf(Math.max(...fits));
+}
+
+/** Returns the answer to this step, ignoring answers to other steps with the same lesson. */
+export function findStepAnswer(
+  step: LessonStep,
+  steps: readonly Step[],
+  lesson: LessonDefaults,
+  answers: readonly StudentAnswer[],
+): LessonAnswer | null {
+  const lessonSteps = steps.flatMap((one) =>
+    'lesson' in one && one.lesson === step.lesson ? [one] : [],
+  );
+  const own = resolveRun(step, lesson);
+  const candidates = answers.flatMap((answer) => {
+    if (!('lesson' in answer) || answer.lesson !== step.lesson) return [];
+    const asked = lessonSteps.filter((one) => matchesStep(answer, one, lesson));
+    const nearest = asked[findNearestStep(asked, answer, lesson)];
+    // If a course has the same step twice, one answer counts for both.
+    const isMeant = nearest && canonical(resolveRun(nearest, lesson)) === canonical(own);
+    return isMeant ? [{ answer, fit: scoreMatch(own, answer) }] : [];
+  });
+  const best = Math.max(...candidates.map(({ fit }) => fit));
+  return candidates.findLast(({ fit }) => fit === best)?.answer ?? null;
+}
+
+function resolveRun(
+  { variant, seed, parameters = {} }: StepRun,
+  lesson: LessonDefaults,
+): RunIdentity {
+  const overrides = Object.entries(parameters).filter(([name, value]) => {
+    return lesson.parameters.find((known) => known.name === name)?.usual !== value;
+  });
+  return {
+    variant: variant ?? lesson.variants[0]?.id ?? '',
+    seed: seed ?? lesson.seed,
+    parameters: Object.fromEntries(overrides),
+  };
+}
+
+/** True if a run has every value that the step specifies. */
+export function matchesStep(run: RunIdentity, step: StepRun, lesson: LessonDefaults): boolean {
+  const { variant = run.variant, seed = run.seed } = step;
+  return variant === run.variant && seed === run.seed && hasAll(run, resolveRun(step, lesson));
+}
+
+/** Scores a match by variant first, then by seed, then by the number of matching parameters. */
+function scoreMatch(step: RunIdentity, run: RunIdentity): number {
+  const parameterScore = hasAll(run, step) ? 1 + Object.keys(step.parameters).length : 0;
+  return (
+    10_000 * Number(step.variant === run.variant) +
+    1000 * Number(step.seed === run.seed) +
+    parameterScore
+  );
+}
+
+/** A run may have more parameters than its step, because some questions set their own. */
+function hasAll(run: RunIdentity, { parameters }: RunIdentity): boolean {
+  return Object.entries(parameters).every(([name, value]) => run.parameters[name] === value);
+}

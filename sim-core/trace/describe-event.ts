@@ -1,0 +1,77 @@
+/** Describes an event in full, as part of a sentence: "at 7.204 ms, server handles put". */
+import { getFields } from '../base/fields.ts';
+import { formatTime } from '../base/time.ts';
+import type { EventKind, TraceEvent } from './event.ts';
+
+export function describeTraceEvent(event: TraceEvent): string {
+  return `at ${formatTime(event.at)}, ${DESCRIBERS[event.kind](event)}${describeData(event)}`;
+}
+
+type Describer = (event: TraceEvent) => string;
+
+const DESCRIBERS: Readonly<Record<EventKind, Describer>> = {
+  start: ({ node }) => `${node} starts`,
+  crash: ({ node }) => `${node} crashes`,
+  restart: ({ node }) => `${node} restarts`,
+  pause: ({ node }) => `${node} is paused`,
+  resume: ({ node }) => `${node} resumes`,
+  take: (event) => `${formatLocation(event)} starts processing ${event.type}`,
+  step: (event) => `${formatLocation(event)} handles ${event.type}`,
+  call: (event) => `${formatLocation(event)} passes ${event.type} to ${event.peerPart}`,
+  send: (event) => `${event.node} sends ${formatMessage(event)} to ${event.peer}`,
+  deliver: (event) => `${event.node} receives ${formatMessage(event)} from ${event.peer}`,
+  lose: (event) =>
+    `${formatInFlight(event)} is ${event.why === 'you' ? 'dropped' : 'lost'} ` +
+    `${describeReason(event)}`,
+  duplicate: (event) => `${formatInFlight(event)} is duplicated`,
+  delay: (event) => `${formatInFlight(event)} is delayed ${describeReason(event)}`,
+  timerSet: (event) => `${formatLocation(event)} sets its timer ${event.type}`,
+  timerFired: (event) => `the timer ${event.type} of ${formatLocation(event)} fires`,
+  timerCancelled: (event) => `${formatLocation(event)} cancels its timer ${event.type}`,
+  persist: (event) => `${formatLocation(event)} writes to disk`,
+  synced: (event) => `the write of ${formatLocation(event)} is synced to disk`,
+  open: (event) => `${formatLocation(event)} is opened`,
+  close: (event) => `${formatLocation(event)} is closed`,
+  begin: ({ node, type }) => `${node} calls ${type}`,
+  end: ({ node, type, why }) => `${node}’s ${type} ends: ${why}`,
+  fact: (event) => `${formatLocation(event)} reports ${event.type}`,
+  note: (event) => `${formatLocation(event)} logs a note`,
+  partition: () => 'a partition starts',
+  heal: () => 'all partitions heal',
+  clog: () => 'links are clogged',
+  unclog: () => 'links are unclogged',
+  linkDown: ({ node, peer }) => `the connection between ${node} and ${peer} breaks`,
+  linkUp: ({ node, peer }) => `${node} and ${peer} reconnect`,
+  weather: () => 'the network conditions change',
+  clock: ({ node }) => `the clock of ${node} changes`,
+  slowSync: ({ node }) => `the disk of ${node} changes speed`,
+  liveness: () => 'the core nodes recover, and all other faults become permanent',
+  blocked: (event) => `${formatLocation(event)} blocks in ${event.type}`,
+  unblocked: (event) => `${formatLocation(event)} is unblocked`,
+  bound: ({ why }) => `the run is cut off (${why})`,
+};
+
+function formatLocation({ node, part }: TraceEvent): string {
+  return part === '' ? node : `${node}/${part}`;
+}
+
+/** "put 1", "put 1, copy 2". Message numbers are shown from 1. */
+function formatMessage({ type, n, copy }: TraceEvent): string {
+  return `${type} ${n + 1}${copy === 0 ? '' : `, copy ${copy}`}`;
+}
+
+function formatInFlight(event: TraceEvent): string {
+  return `${formatMessage(event)} from ${event.peer} to ${event.node}`;
+}
+
+function describeData({ kind, data, text }: TraceEvent): string {
+  const { length, ...others } = getFields(data);
+  if (kind === 'timerSet' && typeof length === 'number' && Object.keys(others).length === 0) {
+    return ` for ${formatTime(length)}`;
+  }
+  return text === '' || text === '{}' ? '' : ` ${text}`;
+}
+
+function describeReason({ why }: TraceEvent): string {
+  return why === 'you' ? 'by hand' : `(${why})`;
+}

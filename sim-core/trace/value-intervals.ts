@@ -1,0 +1,78 @@
+/** Intervals during which a node held each value, such as `car = roadster`. */
+import type { Json } from '../base/json.ts';
+import { listMachineChanges } from './states.ts';
+import type { TraceData } from './columns.ts';
+
+/** The location and label of a value. */
+export interface ValueLocation {
+  readonly name: string;
+  readonly part: string;
+  /** Path in the part's context. */
+  readonly path: readonly string[];
+  readonly nodes?: readonly string[];
+}
+
+export interface ValueInterval {
+  readonly lane: number;
+  /** The step that wrote the value. `until` is the step that replaced it, or -1 if none did. */
+  readonly from: number;
+  readonly until: number;
+  /** `car = roadster` */
+  readonly text: string;
+}
+
+/** Lists the intervals in step order. An empty or missing value has no interval. */
+export function findValueIntervals(
+  data: TraceData,
+  location: ValueLocation,
+): readonly ValueInterval[] {
+  const { part, path, nodes } = location;
+  const [field = '', ...inside] = path;
+  const found: { -readonly [Field in keyof ValueInterval]: ValueInterval[Field] }[] = [];
+  const open = new Map<number, (typeof found)[number]>();
+  for (const change of listMachineChanges(data, new Set([field]))) {
+    const name = data.nodes[change.lane]?.name ?? '';
+    if (change.part !== part || change.field !== field || !(nodes?.includes(name) ?? true))
+      continue;
+    const text = formatLabel(location, valueAt(change.value, inside));
+    const before = open.get(change.lane);
+    if (before?.text === text) continue;
+    if (before) before.until = change.step;
+    open.delete(change.lane);
+    if (text === '') continue;
+    const interval = { lane: change.lane, from: change.step, until: -1, text };
+    open.set(change.lane, interval);
+    found.push(interval);
+  }
+  return found;
+}
+
+/** The index `-1` selects the last item of a list. */
+function valueAt(value: Json, path: readonly string[]): Json {
+  let here: Json | undefined = value;
+  for (const step of path) {
+    if (Array.isArray(here)) here = here.at(Number(step)) as Json | undefined;
+    else if (typeof here === 'object' && here !== null) {
+      here = (here as { readonly [field: string]: Json })[step];
+    } else return null;
+  }
+  return here ?? null;
+}
+
+function formatLabel({ name }: ValueLocation, value: Json): string {
+  const words = formatValue(value);
+  return words === '' || name === '' ? words : `${name} = ${words}`;
+}
+
+/** Empty values yield '', so that lanes do not show them. */
+function formatValue(value: Json): string {
+  if (value === null) return '';
+  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  if (Array.isArray(value)) return value.map(formatValue).join(', ');
+  if (typeof value === 'object') {
+    return Object.entries(value)
+      .map(([field, one]) => `${field} ${formatValue(one)}`)
+      .join(', ');
+  }
+  return String(value);
+}
