@@ -39,7 +39,7 @@ export default defineConfig({
   testDir: 'e2e',
   outputDir: 'test-results',
   // No platform suffix: the screenshots of marks match on all platforms, within a tolerance.
-  snapshotPathTemplate: '{testDir}/pictures/{arg}{ext}',
+  snapshotPathTemplate: '{testDir}/screenshots/{arg}{ext}',
   // One more than the cores that `npm test` assumes, because a page often waits for its worker.
   workers: 3,
   retries: 0,

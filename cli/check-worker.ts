@@ -4,7 +4,7 @@ import { assert } from '../sim-core/base/assert.ts';
 import { tallyRuns, type Tally } from '../sim-core/explore/tally.ts';
 import type { Job } from './worker-pool.ts';
 import { guardFamily } from './family-guard.ts';
-import { getFamilyFolder, scenariosLike } from './library.ts';
+import { getFamilyFolder, loadMatchingScenarios } from './library.ts';
 
 const port = parentPort;
 assert(port !== null, 'a worker has a parent port');
@@ -15,7 +15,7 @@ port.on('message', (job: Job) => {
 });
 
 async function runJob({ scenario: id, seeds, ...lot }: Job): Promise<Tally> {
-  const scenario = (await scenariosLike(id)).find(({ lesson }) => lesson.id === id);
+  const scenario = (await loadMatchingScenarios(id)).find(({ lesson }) => lesson.id === id);
   assert(scenario !== undefined, `a job names a known lesson: ${id}`);
   return tallyRuns(scenario, lot, seeds);
 }

@@ -2,26 +2,26 @@
 import { assert } from '../sim-core/base/assert.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { lessonRows, listBatches } from '../sim-core/explore/lesson-rows.ts';
-import type { CheckRow } from '../sim-core/run/check-row.ts';
+import type { CheckRow } from '../sim-core/lesson/check-row.ts';
 import { NO_RUNS, type Tally } from '../sim-core/explore/tally.ts';
 import {
   sumTallies,
   serializeTally,
   type SerializedTally,
 } from '../sim-core/explore/serialized-tally.ts';
-import { describeCoverageLimits, type Coverage } from '../sim-core/run/coverage.ts';
+import { describeCoverageLimits, type Coverage } from '../sim-core/lesson/coverage.ts';
 import { DEFAULT_CHECK_SEEDS, withCoverage } from '../sim-core/run/claim-coverage.ts';
-import type { Lesson } from '../sim-core/run/lesson.ts';
-import { resolveSpec } from '../sim-core/run/resolve.ts';
-import { isNamed, selectLessons } from '../sim-core/run/select-lessons.ts';
-import { parseSpec } from '../sim-core/run/schema.ts';
-import type { RunSpec } from '../sim-core/run/spec.ts';
+import type { Lesson } from '../sim-core/lesson/lesson.ts';
+import { resolveSpec } from '../sim-core/lesson/resolve.ts';
+import { isNamed, selectLessons } from '../sim-core/lesson/select-lessons.ts';
+import { parseSpec } from '../sim-core/spec/schema.ts';
+import type { RunSpec } from '../sim-core/spec/spec.ts';
 import { commandResult, toJson, inputError, type CommandResult } from './command-result.ts';
 import { readCount, readArguments, type Arguments } from './arguments.ts';
 import { formatChoiceTable } from './choice-table.ts';
 import { splitIntoJobs, tallyJobs, type ScenarioBatch } from './worker-pool.ts';
 import { describeVerdict } from './describe-verdict.ts';
-import { scenariosLike } from './library.ts';
+import { loadMatchingScenarios } from './library.ts';
 import {
   isInShard,
   LESSONS_CHANGED,
@@ -124,7 +124,7 @@ async function buildRows(
     tally: tallies[index] ?? NO_RUNS,
   }));
   const each = selected.map(async ({ lesson: { id } }) => {
-    const scenario = (await scenariosLike(id)).find(({ lesson }) => lesson.id === id);
+    const scenario = (await loadMatchingScenarios(id)).find(({ lesson }) => lesson.id === id);
     assert(scenario !== undefined, 'every checked lesson has a scenario');
     const own = batches.filter((batch) => batch.scenario === id);
     return withCoverage(lessonRows(scenario.lesson, own), scenario);

@@ -2,7 +2,7 @@
 import { canonical } from '../sim-core/base/json.ts';
 import { compareNames } from '../sim-core/base/names.ts';
 import type { Result } from '../sim-core/base/result.ts';
-import type { Lesson } from '../sim-core/run/lesson.ts';
+import type { Lesson } from '../sim-core/lesson/lesson.ts';
 import type { StudentAnswer } from '../sim-core/teaching/answer.ts';
 import type { ChallengeCard } from '../sim-core/teaching/challenge.ts';
 import type { MarkedAnswer } from '../sim-core/teaching/mark.ts';

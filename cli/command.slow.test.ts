@@ -7,9 +7,9 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
-import { toParameterCard } from '../sim-core/run/lesson.ts';
-import { writeLink } from '../sim-core/run/link.ts';
-import type { Intervention } from '../sim-core/run/spec.ts';
+import { toParameterCard } from '../sim-core/lesson/lesson.ts';
+import { writeLink } from '../sim-core/spec/link.ts';
+import type { Intervention } from '../sim-core/spec/spec.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 
 interface ProcessOutput {

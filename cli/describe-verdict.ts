@@ -1,7 +1,7 @@
 /** Verdict text for a claim with no violation, shared by `check` and `explore`. */
 import { formatNumber } from '../sim-core/base/format.ts';
 import type { ClaimKind } from '../sim-core/checkers/claim.ts';
-import type { Coverage } from '../sim-core/run/coverage.ts';
+import type { Coverage } from '../sim-core/lesson/coverage.ts';
 
 /** States what was found and with what coverage: "never happens (model-checked, 68 states)". */
 export function describeVerdict(kind: ClaimKind, coverage: Coverage): string {

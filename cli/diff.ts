@@ -4,11 +4,11 @@ import { isObject } from '../sim-core/base/fields.ts';
 import { formatTime } from '../sim-core/base/time.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { explainCorrection } from '../sim-core/run/explain-correction.ts';
-import { writeLink } from '../sim-core/run/link.ts';
+import { writeLink } from '../sim-core/spec/link.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
-import { compareReplay } from '../sim-core/run/replay.ts';
+import { compareReplay } from '../sim-core/spec/replay.ts';
 import { runCluster, type RunResult } from '../sim-core/run/run.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import {
   describeDifference,
   firstDifference,

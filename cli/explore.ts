@@ -9,7 +9,7 @@ import {
 } from '../sim-core/explore/states/report.ts';
 import { searchStates, type StateSearch } from '../sim-core/explore/states/search.ts';
 import { whyNotModelChecked } from '../sim-core/run/claim-coverage.ts';
-import type { Scenario, MinimalModel } from '../sim-core/run/scenario.ts';
+import type { Scenario, MinimalModel } from '../sim-core/lesson/scenario.ts';
 import { commandResult, toJson, inputError, type CommandResult } from './command-result.ts';
 import { readArguments, type Arguments } from './arguments.ts';
 import {

@@ -10,12 +10,12 @@ import { entryStore } from '../sim-core/checkers/models/entry-store.ts';
 import { toAnyModel } from '../sim-core/checkers/models/all.ts';
 import { parseHistory } from '../sim-core/exchange/history-file.ts';
 import { reviewHistory } from '../sim-core/exchange/history-warnings.ts';
-import type { Variant } from '../sim-core/run/lesson.ts';
-import type { Intervention, RunSpec } from '../sim-core/run/spec.ts';
+import type { Variant } from '../sim-core/lesson/lesson.ts';
+import type { Intervention, RunSpec } from '../sim-core/spec/spec.ts';
 import type { NodeSpec } from '../sim-core/kernel/part.ts';
 import { buildCluster, run as runScenario } from '../sim-core/run/run.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
-import { writeLink } from '../sim-core/run/link.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
+import { writeLink } from '../sim-core/spec/link.ts';
 import { replayLink } from './replay.ts';
 import { run } from './run.ts';
 import type { Terminal } from './terminal.ts';
@@ -154,14 +154,14 @@ function arbitrarySpecs(
   scenarios: readonly Scenario[],
   isSelected: (nodes: readonly NodeSpec[]) => boolean = () => true,
 ) {
-  const built = scenarios.flatMap((scenario) =>
+  const cluster = scenarios.flatMap((scenario) =>
     scenario.lesson.variants.filter(checksLinearizability).map(({ id }) => {
       const spec = { ...PLAIN, scenario: scenario.lesson.id, variant: id };
       const { nodes } = buildCluster(scenario, spec);
       return { scenario, spec, nodes };
     }),
   );
-  return built
+  return cluster
     .filter(({ nodes }) => isSelected(nodes))
     .map(({ scenario, spec, nodes }) =>
       fc

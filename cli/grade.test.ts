@@ -7,7 +7,7 @@ import { CATALOGUE } from '../scenarios/catalogue.ts';
 import { CHALLENGES } from '../scenarios/challenges/all.ts';
 import { gradeSubmission } from '../scenarios/challenges/load.ts';
 import { loadScenariosFor } from '../scenarios/load.ts';
-import { writeLink } from '../sim-core/run/link.ts';
+import { writeLink } from '../sim-core/spec/link.ts';
 import type { StudentAnswer } from '../sim-core/teaching/answer.ts';
 import {
   writeAnswersLink,

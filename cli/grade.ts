@@ -5,7 +5,7 @@
 import { COURSES } from '../scenarios/courses/all.ts';
 import { printable } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import type { StudentAnswer } from '../sim-core/teaching/answer.ts';
 import type { AttemptResult } from '../sim-core/teaching/challenge.ts';
 import { createLessonMarker, markAttempt, markCustom } from '../sim-core/teaching/mark.ts';

@@ -10,8 +10,8 @@ import { loadAllScenarios, loadScenariosFor } from '../scenarios/load.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { validateFamily } from '../sim-core/run/validate-family.ts';
-import type { Lesson } from '../sim-core/run/lesson.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Lesson } from '../sim-core/lesson/lesson.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 
 const FOLDER = 'LIGHTCONE_FAMILY';
 
@@ -40,13 +40,13 @@ export async function loadKnownLessons(): Promise<readonly Lesson[]> {
 }
 
 /** Loads the scenarios of the family that has this id, or all scenarios if no family has it. */
-export async function scenariosLike(id: string): Promise<readonly Scenario[]> {
+export async function loadMatchingScenarios(id: string): Promise<readonly Scenario[]> {
   const outside = await loadOutsideScenarios();
   if (outside.some(({ lesson }) => lesson.id === id)) return outside;
   return [...(await loadScenariosFor(id)), ...outside];
 }
 
-export async function allScenarios(): Promise<readonly Scenario[]> {
+export async function loadEveryScenario(): Promise<readonly Scenario[]> {
   return [...(await loadAllScenarios()), ...(await loadOutsideScenarios())];
 }
 

@@ -1,9 +1,9 @@
 /** `lightcone list`: lists lessons with their variants and parameters. */
-import { describeChoices, toParameterCard } from '../sim-core/run/lesson.ts';
-import type { Lesson, Parameter } from '../sim-core/run/lesson.ts';
+import { describeChoices, toParameterCard } from '../sim-core/lesson/lesson.ts';
+import type { Lesson, Parameter } from '../sim-core/lesson/lesson.ts';
 import { commandResult, toJson, inputError, type CommandResult } from './command-result.ts';
 import { readArguments } from './arguments.ts';
-import { selectLessons } from '../sim-core/run/select-lessons.ts';
+import { selectLessons } from '../sim-core/lesson/select-lessons.ts';
 import { indent, formatTable, type Terminal } from './terminal.ts';
 
 export function list(

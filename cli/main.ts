@@ -5,7 +5,7 @@
 import { quoted } from '../sim-core/base/quoted.ts';
 import { suggest } from '../sim-core/base/nearest.ts';
 import { ok, type Result } from '../sim-core/base/result.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { inputError, type CommandResult } from './command-result.ts';
 import { countAvailableCores } from './available-cores.ts';
 import { COMMANDS } from './help.js';
@@ -87,15 +87,15 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
       return judge(args, process.stdin, terminal, () => performance.now());
     }
     case 'grade': {
-      const { scenariosLike } = await import('./library.ts');
+      const { loadMatchingScenarios } = await import('./library.ts');
       const { CHALLENGES: challenges } = await import('../scenarios/challenges/all.ts');
       const { gradeSubmission } = await import('../scenarios/challenges/load.ts');
       const catalogue = { lessons: await loadLessons(), challenges };
-      const library = { ...catalogue, load: scenariosLike, grade: gradeSubmission };
+      const library = { ...catalogue, load: loadMatchingScenarios, grade: gradeSubmission };
       return (await import('./grade.ts')).grade(args, library, terminal);
     }
     case 'merge': {
-      const { scenariosLike: load } = await import('./library.ts');
+      const { loadMatchingScenarios: load } = await import('./library.ts');
       return (await import('./merge.ts')).merge(
         args,
         { lessons: await loadLessons(), load },
@@ -127,11 +127,11 @@ async function withScenarios(
   args: readonly string[],
   answer: (scenarios: readonly Scenario[]) => Promise<CommandResult>,
 ): Promise<CommandResult> {
-  const { allScenarios, scenariosLike } = await import('./library.ts');
+  const { loadEveryScenario, loadMatchingScenarios } = await import('./library.ts');
   const [named] = args.flatMap((arg) => /(?<![\w./])[a-z][\w-]*\/[\w-]+/.exec(arg) ?? []);
-  const first = named === undefined ? null : await answer(await scenariosLike(named));
+  const first = named === undefined ? null : await answer(await loadMatchingScenarios(named));
   const isRejected = first === null || (first.exit === 2 && first.out === '');
-  return isRejected ? answer(await allScenarios()) : first;
+  return isRejected ? answer(await loadEveryScenario()) : first;
 }
 
 function describeUnknownCommand(command: string): string {

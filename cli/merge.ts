@@ -2,8 +2,8 @@
 import { unreachable } from '../sim-core/base/assert.ts';
 import { printable } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
-import type { Lesson } from '../sim-core/run/lesson.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Lesson } from '../sim-core/lesson/lesson.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { inputError, type CommandResult } from './command-result.ts';
 import { readArguments } from './arguments.ts';
 import { mergeCheck, type CheckWork } from './check.ts';

@@ -2,8 +2,8 @@
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { runCluster } from '../sim-core/run/run.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
-import { PARAMETER, parseSpec, quoted, type PartialSpec } from '../sim-core/run/schema.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
+import { PARAMETER, parseSpec, quoted, type PartialSpec } from '../sim-core/spec/schema.ts';
 import { inputError, type CommandResult } from './command-result.ts';
 import { parseNumber, readArguments, type Arguments } from './arguments.ts';
 import { OUTPUT_FORMATS, chooseFormat, needsTrace, report } from './report.ts';

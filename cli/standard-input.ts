@@ -2,7 +2,7 @@
 import { readSync } from 'node:fs';
 import { detectBomEncoding, NOT_TEXT_ERROR } from '../sim-core/base/encoding.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
-import { MAX_RUN_FILE_SIZE } from '../sim-core/run/run-file.ts';
+import { MAX_RUN_FILE_SIZE } from '../sim-core/spec/run-file.ts';
 
 /** A character takes at most three bytes, and so does a byte order mark. */
 const MAX_BYTES = 3 * MAX_RUN_FILE_SIZE + 3;

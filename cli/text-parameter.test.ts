@@ -3,7 +3,7 @@ import { expect, it, test } from 'vitest';
 import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
 import { randomSpec } from '../scripts/soak/random-spec.ts';
 import { createPicker } from '../scripts/soak/pick.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { diffLinks } from './diff.ts';
 import { replayLink } from './replay.ts';
 import { run } from './run.ts';
@@ -22,9 +22,9 @@ const scenario: Scenario = {
     ],
   },
   build(variant, parameters, { who = '' }) {
-    const { nodes, ...built } = counter.build(variant, parameters, {});
+    const { nodes, ...cluster } = counter.build(variant, parameters, {});
     return {
-      ...built,
+      ...cluster,
       nodes: nodes.map((node, at) => (at > 0 ? node : { ...node, name: who || 'A' })),
     };
   },

@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { replayLink } from '../cli/replay.ts';
 import type { Terminal } from '../cli/terminal.ts';
 import { SCENARIOS } from '../scenarios/all.ts';
-import { CORRECTIONS } from '../sim-core/run/corrections.ts';
-import { writeLink } from '../sim-core/run/link.ts';
-import type { Intervention } from '../sim-core/run/spec.ts';
+import { CORRECTIONS } from '../sim-core/lesson/corrections.ts';
+import { writeLink } from '../sim-core/spec/link.ts';
+import type { Intervention } from '../sim-core/spec/spec.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 1000, progress: () => undefined };

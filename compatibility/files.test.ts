@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { ROOT } from '../scripts/command.ts';
 import { readRecording } from '../sim-core/exchange/recording/read.ts';
 import { writeRecording } from '../sim-core/exchange/recording/write.ts';
-import { readRunFile } from '../sim-core/run/run-file.ts';
+import { readRunFile } from '../sim-core/spec/run-file.ts';
 import { readAnswers } from '../sim-core/teaching/read-answers.ts';
 import { readPack } from '../sim-core/teaching/read-pack.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { findCauses } from '../sim-core/run/explain-correction.ts';
-import { parseLink } from '../sim-core/run/link.ts';
+import { parseLink } from '../sim-core/spec/link.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { runCluster } from '../sim-core/run/run.ts';
 

@@ -2,12 +2,12 @@
  * Conversions between the library's types and the engine's. They have a file of their own so that
  * the engine's types stay out of the published declarations.
  */
-import type { Lesson } from '../sim-core/run/lesson.ts';
-import { parseLink, writeLink, type ParsedLink } from '../sim-core/run/link.ts';
-import { compareReplay } from '../sim-core/run/replay.ts';
+import type { Lesson } from '../sim-core/lesson/lesson.ts';
+import { parseLink, writeLink, type ParsedLink } from '../sim-core/spec/link.ts';
+import { compareReplay } from '../sim-core/spec/replay.ts';
 import type { RunResult } from '../sim-core/run/run.ts';
-import { parseSpec } from '../sim-core/run/schema.ts';
-import { flagVerdict } from '../sim-core/run/verdict-flags.ts';
+import { parseSpec } from '../sim-core/spec/schema.ts';
+import { flagVerdict } from '../sim-core/lesson/verdict-flags.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import { unwrap } from './input-error.ts';
 import type { Run, RunSpec } from './runs.ts';

@@ -4,13 +4,13 @@ import { quoted } from '../sim-core/base/quoted.ts';
 import type { Intervention, Step } from '../sim-core/kernel/interventions.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { runCluster } from '../sim-core/run/run.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { findSteps, withSteps } from '../sim-core/run/steps.ts';
 import {
   describeIntervention,
   describeStep,
   describeNotApplied,
-} from '../sim-core/run/describe-fault.ts';
+} from '../sim-core/lesson/describe-fault.ts';
 import { toLink, toRun } from './convert.ts';
 import { InputError, unwrap } from './input-error.ts';
 import { loadScenarios } from './load.ts';

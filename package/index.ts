@@ -9,7 +9,7 @@
  *     import { run } from 'lightcone';
  *     const { verdicts, link } = await run({ scenario: 'store/counter', seed: 7 });
  */
-import type { CheckRow } from '../sim-core/run/check-row.ts';
+import type { CheckRow } from '../sim-core/lesson/check-row.ts';
 import type { Followed, FollowOptions } from './follow.ts';
 import { judgeHistory, type History, type JudgeOptions, type Judgement } from './judging.ts';
 import { listLessons, type Lesson } from './lessons.ts';

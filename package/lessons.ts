@@ -1,7 +1,7 @@
 /** Public metadata of a lesson. The page offers the same fields to scripts. */
 import type { Claim } from '../sim-core/checkers/claim.ts';
-import { toParameterCard } from '../sim-core/run/lesson.ts';
-import type { LessonCard, ParameterCard, Variant } from '../sim-core/run/lesson.ts';
+import { toParameterCard } from '../sim-core/lesson/lesson.ts';
+import type { LessonCard, ParameterCard, Variant } from '../sim-core/lesson/lesson.ts';
 import { loadLessons } from './load.ts';
 
 export interface Lesson extends Pick<LessonCard, 'id' | 'title' | 'theme' | 'source' | 'seed'> {

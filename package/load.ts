@@ -1,6 +1,6 @@
 /** Lazy loading of lessons and state machines, so that programs that need neither skip the cost. */
-import type { Lesson } from '../sim-core/run/lesson.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Lesson } from '../sim-core/lesson/lesson.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 
 export async function loadLessons(): Promise<readonly Lesson[]> {
   return (await import('../scenarios/catalogue.ts')).CATALOGUE;

@@ -5,9 +5,9 @@ import { searchLesson } from '../sim-core/explore/search-lesson.ts';
 import { searchAll } from '../sim-core/explore/states/search.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
 import { assert } from '../sim-core/base/assert.ts';
-import { describeCoverageLimits } from '../sim-core/run/coverage.ts';
+import { describeCoverageLimits } from '../sim-core/lesson/coverage.ts';
 import { computeCoverage, withCoverage } from '../sim-core/run/claim-coverage.ts';
-import type { Scenario, MinimalModel } from '../sim-core/run/scenario.ts';
+import type { Scenario, MinimalModel } from '../sim-core/lesson/scenario.ts';
 import { SCENARIOS } from './all.ts';
 
 describe('the stored search results (`npm run update`)', () => {

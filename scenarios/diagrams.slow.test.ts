@@ -1,7 +1,7 @@
 /** Diagram hints. The messages and values that a lesson highlights must occur in its runs. */
 import { describe, expect, it } from 'vitest';
 import { run } from '../sim-core/run/run.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { findValueIntervals } from '../sim-core/trace/value-intervals.ts';
 import { SCENARIOS } from './all.ts';
 

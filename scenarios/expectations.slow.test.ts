@@ -1,8 +1,8 @@
 /** Checks that apply to all lessons. Each family tests its own expectations in `<family>/`. */
 import { describe, expect, it } from 'vitest';
-import { parseLink, writeLink } from '../sim-core/run/link.ts';
+import { parseLink, writeLink } from '../sim-core/spec/link.ts';
 import { run } from '../sim-core/run/run.ts';
-import { watchStory } from '../sim-core/run/story.ts';
+import { watchStory } from '../sim-core/lesson/story.ts';
 import { SCENARIOS } from './all.ts';
 import { CATALOGUE } from './catalogue.ts';
 

@@ -1,9 +1,9 @@
 /** Family manifests: the generated lists are current, and validation reports each mistake. */
 import { describe, expect, it } from 'vitest';
 import { validateFamily } from '../sim-core/run/validate-family.ts';
-import type { Family } from '../sim-core/run/family.ts';
-import type { Lesson } from '../sim-core/run/lesson.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Family } from '../sim-core/lesson/family.ts';
+import type { Lesson } from '../sim-core/lesson/lesson.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { findStale } from '../scripts/update/files.ts';
 import { findMistakes } from '../scripts/update/lessons.ts';
 import { generateFamilyLists, generateLessonLists } from '../scripts/update/lists.ts';

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { needsIntervention, watchGoal } from '../sim-core/run/goal.ts';
 import { buildCluster, runCluster } from '../sim-core/run/run.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
-import type { RunSpec } from '../sim-core/run/spec.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../sim-core/spec/spec.ts';
 import { SCENARIOS } from './all.ts';
 import { drop } from './vocabulary.ts';
 
@@ -65,7 +65,7 @@ function isSolved(scenario: Scenario, change: Partial<RunSpec>): boolean {
   const spec: RunSpec = { ...none, ...change };
   const watch = watchGoal(scenario.lesson, spec);
   if (!watch) return false;
-  const built = buildCluster(scenario, spec);
-  const { verdicts } = runCluster(built, spec, { recorder: { event: watch.see } });
-  return watch.isReached(verdicts) && needsIntervention(scenario.lesson, built, spec);
+  const cluster = buildCluster(scenario, spec);
+  const { verdicts } = runCluster(cluster, spec, { recorder: { event: watch.see } });
+  return watch.isReached(verdicts) && needsIntervention(scenario.lesson, cluster, spec);
 }

@@ -2,7 +2,7 @@
  * Lazy loading of scenarios, one family at a time. Only this file and the challenge loader are
  * asynchronous. All code is loaded before a run starts, never during it.
  */
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { LOADERS } from './loaders.ts';
 
 /**

@@ -9,7 +9,7 @@ import { getLimits } from '../sim-core/explore/limits.ts';
 import type { SearchReport } from '../sim-core/explore/states/report.ts';
 import { searchAll, searchStates } from '../sim-core/explore/states/search.ts';
 import { createScheduler } from '../sim-core/kernel/enumerate-interleavings.ts';
-import type { Variant } from '../sim-core/run/lesson.ts';
+import type { Variant } from '../sim-core/lesson/lesson.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import {
   getExceededBound,
@@ -17,8 +17,8 @@ import {
   runCluster,
   type RunOptions,
 } from '../sim-core/run/run.ts';
-import type { Cluster, Scenario } from '../sim-core/run/scenario.ts';
-import type { RunSpec } from '../sim-core/run/spec.ts';
+import type { Cluster, Scenario } from '../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../sim-core/spec/spec.ts';
 import { MemoryChecker } from '../sim-core/testing/memory-checker.ts';
 import type { TraceEvent } from '../sim-core/trace/event.ts';
 import { SCENARIOS } from './all.ts';
@@ -55,7 +55,7 @@ describe.each(SCENARIOS)('the memories of $lesson.id', (scenario) => {
   it.each(scenario.lesson.variants)('give the same verdicts as their claims: $id', (variant) => {
     const spec = createSpec(scenario, variant);
     const pick = createPicker(1, `${spec.scenario} ${spec.variant}`);
-    const checker = new Court(buildCluster(scenario, spec));
+    const checker = new MemoryCheckerHarness(buildCluster(scenario, spec));
     for (let seed = 1; seed <= RUNS; seed++) {
       checker.try({ ...spec, seed });
       checker.try(withRandomFaults(scenario, { ...spec, seed }, pick));
@@ -72,7 +72,7 @@ describe.each(SCENARIOS)('the memories of $lesson.id', (scenario) => {
 
     const smallest = scenario.smallest?.(variant.id);
     if (!smallest) return;
-    const small = new Court(smallest);
+    const small = new MemoryCheckerHarness(smallest);
     const limits = { ...getLimits(smallest), eager: () => false };
     for (let run = 0; run < 3 * RUNS; run++) {
       let steps = 0;
@@ -132,11 +132,11 @@ function withRandomFaults(scenario: Scenario, spec: RunSpec, pick: Picker): RunS
 }
 
 /** Compares memory and monitor for each claim of a cluster that has a memory. */
-class Court {
+class MemoryCheckerHarness {
   private readonly trials = new Map<string, MemoryChecker>();
 
-  constructor(private readonly built: Cluster) {
-    for (const claim of built.claims) {
+  constructor(private readonly cluster: Cluster) {
+    for (const claim of cluster.claims) {
       const { name, memory = NEEDS_TIME } = claim;
       if (memory !== NEEDS_TIME) this.trials.set(name, new MemoryChecker(claim, memory));
     }
@@ -145,7 +145,7 @@ class Court {
   try(spec: RunSpec, options: RunOptions = {}): void {
     const events: TraceEvent[] = [];
     const recorder = { event: (event: TraceEvent) => void events.push(event) };
-    const unjudged = { ...this.built, claims: [] };
+    const unjudged = { ...this.cluster, claims: [] };
     const result = runCluster(unjudged, spec, { ...options, recorder, skipFingerprint: true });
     const problems = [...this.trials].flatMap(([claim, trial]) => {
       const problem = trial.findProblem(events, getExceededBound(result) !== null);
@@ -155,7 +155,7 @@ class Court {
   }
 
   violates(spec: RunSpec, claims: readonly string[]): boolean {
-    const { verdicts } = runCluster(this.built, spec, { skipFingerprint: true });
+    const { verdicts } = runCluster(this.cluster, spec, { skipFingerprint: true });
     return verdicts.some(({ claim, outcome }) => outcome === 'violated' && claims.includes(claim));
   }
 

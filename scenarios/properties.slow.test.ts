@@ -12,8 +12,8 @@ import { runWorld } from '../sim-core/kernel/run-world.ts';
 import { BOUNDS } from '../sim-core/kernel/world.ts';
 import { matchesLink, type LinkFilter, type Network } from '../sim-core/network/rules.ts';
 import { buildCluster, run, runCluster } from '../sim-core/run/run.ts';
-import type { Cluster, Scenario } from '../sim-core/run/scenario.ts';
-import type { Intervention, RunSpec } from '../sim-core/run/spec.ts';
+import type { Cluster, Scenario } from '../sim-core/lesson/scenario.ts';
+import type { Intervention, RunSpec } from '../sim-core/spec/spec.ts';
 import { lightCone, relation, type LightCone } from '../sim-core/trace/causality.ts';
 import { isInTransit, type TraceEvent } from '../sim-core/trace/event.ts';
 import { openTrace, type Trace } from '../sim-core/trace/trace.ts';
@@ -77,8 +77,8 @@ describe.each(SCENARIOS)('a run of $lesson.id', (tested) => {
   it('does not depend on the declaration order of nodes, parts and keys', () => {
     fc.assert(
       fc.property(specs(tested), fc.nat(5), ({ scenario, spec }, rotation) => {
-        const built = buildCluster(scenario, spec);
-        const other = { ...built, nodes: permuteNodes(built.nodes, rotation) };
+        const cluster = buildCluster(scenario, spec);
+        const other = { ...cluster, nodes: permuteNodes(cluster.nodes, rotation) };
         const stepper = withPermutedKeys(standardStepper(), rotation);
         const [one, two] = [runTwice(scenario, spec), runCluster(other, spec, { stepper })];
         expect(two.fingerprint).toBe(one.fingerprint);
@@ -182,9 +182,9 @@ describe('adding a message of a new type that gets no reply', () => {
   it.each(WITH_MESSAGES)('changes no other delivery: $lesson.id', (tested) => {
     fc.assert(
       fc.property(specs(tested), ({ scenario, spec }) => {
-        const built = withDatagrams(buildCluster(scenario, { ...spec, parameters: {} }));
-        const plain = runDeliveries(built, keyedRng(spec.seed));
-        const chatty = runDeliveries(withGossip(built), keyedRng(spec.seed));
+        const cluster = withDatagrams(buildCluster(scenario, { ...spec, parameters: {} }));
+        const plain = runDeliveries(cluster, keyedRng(spec.seed));
+        const chatty = runDeliveries(withGossip(cluster), keyedRng(spec.seed));
         const others = chatty.filter(({ type }) => type !== 'gossip');
         expect(others.map(formatDelivery)).toEqual(plain.map(formatDelivery));
       }),
@@ -356,13 +356,13 @@ function findUnexplained(
 
 // Gossip: messages that every node ignores.
 
-function withDatagrams(built: Cluster): Cluster {
-  const network: Network = { ...built.network, links: 'unordered' };
-  return { ...built, network };
+function withDatagrams(cluster: Cluster): Cluster {
+  const network: Network = { ...cluster.network, links: 'unordered' };
+  return { ...cluster, network };
 }
 
-function withGossip(built: Cluster): Cluster {
-  return { ...built, nodes: built.nodes.map((node) => addGossipPart(node, built.nodes)) };
+function withGossip(cluster: Cluster): Cluster {
+  return { ...cluster, nodes: cluster.nodes.map((node) => addGossipPart(node, cluster.nodes)) };
 }
 
 function addGossipPart(node: NodeSpec, nodes: readonly NodeSpec[]): NodeSpec {
@@ -393,14 +393,14 @@ function addGossipPart(node: NodeSpec, nodes: readonly NodeSpec[]): NodeSpec {
 
 /** Returns every delivery in the first 300 ms of a run. */
 function runDeliveries(
-  built: Cluster,
+  cluster: Cluster,
   choices: Choices,
   interventions: readonly Intervention[] = [],
 ): TraceEvent[] {
   const deliveries: TraceEvent[] = [];
   runWorld({
-    nodes: built.nodes,
-    network: built.network,
+    nodes: cluster.nodes,
+    network: cluster.network,
     script: [],
     interventions,
     bounds: { ...BOUNDS, time: ms(300) },
@@ -421,19 +421,19 @@ function formatDelivery({ at, peer, node, type, n }: TraceEvent): string {
 
 /** Returns the percentage of deliveries that added gossip leaves unchanged, over 50 seeds. */
 function rateAfterAdding(rng: (seed: number) => Choices): number {
-  return computeUnchangedRate((built, seed) => ({
-    before: runDeliveries(built, rng(seed)),
-    after: runDeliveries(withGossip(built), rng(seed)),
+  return computeUnchangedRate((cluster, seed) => ({
+    before: runDeliveries(cluster, rng(seed)),
+    after: runDeliveries(withGossip(cluster), rng(seed)),
   }));
 }
 
 /** Returns the percentage of other deliveries that one drop leaves unchanged, over 50 seeds. */
 function rateAfterDropping(rng: (seed: number) => Choices): number {
-  return computeUnchangedRate((built, seed) => {
-    const before = runDeliveries(built, rng(seed));
+  return computeUnchangedRate((cluster, seed) => {
+    const before = runDeliveries(cluster, rng(seed));
     const dropped = pick(before, seed);
     const rest = before.filter((delivery) => delivery !== dropped);
-    return { before: rest, after: runDeliveries(built, rng(seed), [drop(dropped)]) };
+    return { before: rest, after: runDeliveries(cluster, rng(seed), [drop(dropped)]) };
   });
 }
 
@@ -442,14 +442,14 @@ interface RunPair {
   readonly after: readonly TraceEvent[];
 }
 
-function computeUnchangedRate(runPair: (built: Cluster, seed: number) => RunPair): number {
-  const built = withDatagrams(
+function computeUnchangedRate(runPair: (cluster: Cluster, seed: number) => RunPair): number {
+  const cluster = withDatagrams(
     buildCluster(SCENARIOS[0]!, { variant: 'both-update', parameters: {} }),
   );
   let all = 0;
   let same = 0;
   for (let seed = 1; seed <= 50; seed++) {
-    const { before, after } = runPair(built, seed);
+    const { before, after } = runPair(cluster, seed);
     const present = new Set(after.map(formatDelivery));
     all += before.length;
     same += before.filter((delivery) => present.has(formatDelivery(delivery))).length;

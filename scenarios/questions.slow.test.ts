@@ -5,8 +5,8 @@ import {
   withQuestionParameters,
   poseQuestion,
   type PosedQuestion,
-} from '../sim-core/run/question.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+} from '../sim-core/lesson/question.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { SCENARIOS } from './all.ts';
 import { FAMILIES } from './families.ts';
 

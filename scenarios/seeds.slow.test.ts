@@ -6,7 +6,7 @@ import { checkRows } from '../sim-core/explore/check.ts';
 import { pairRows } from '../sim-core/explore/pairs.ts';
 import { tallyRuns, type Tally } from '../sim-core/explore/tally.ts';
 import { run } from '../sim-core/run/run.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { SCENARIOS } from './all.ts';
 
 /** A variant with longer runs gets fewer seeds. `npm run soak -- --each` tries thousands. */

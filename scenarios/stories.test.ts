@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { Intervention } from '../sim-core/kernel/interventions.ts';
 import { ms } from '../sim-core/base/time.ts';
 import { run } from '../sim-core/run/run.ts';
-import type { RunSpec } from '../sim-core/run/spec.ts';
-import { watchStory } from '../sim-core/run/story.ts';
+import type { RunSpec } from '../sim-core/spec/spec.ts';
+import { watchStory } from '../sim-core/lesson/story.ts';
 import { SCENARIOS } from './all.ts';
 
 type Change = Partial<Pick<RunSpec, 'parameters' | 'interventions'>>;

@@ -1,5 +1,5 @@
 /** Gallery themes, in display order. */
-import type { ThemeInfo } from '../sim-core/run/lesson.ts';
+import type { ThemeInfo } from '../sim-core/lesson/lesson.ts';
 
 export const THEMES: readonly ThemeInfo[] = [
   { theme: 'conflicts', title: 'Conflicts', about: 'Two clients write the same key.' },

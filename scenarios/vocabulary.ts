@@ -3,13 +3,18 @@ import { ratio, type Range } from '../sim-core/base/integers.ts';
 import type { NodeId } from '../sim-core/base/names.ts';
 import type { Claim } from '../sim-core/checkers/claim.ts';
 import { assert } from '../sim-core/base/assert.ts';
-import type { Expectation, Lesson } from '../sim-core/run/lesson.ts';
+import type { Expectation, Lesson } from '../sim-core/lesson/lesson.ts';
 import { ms } from '../sim-core/base/time.ts';
 import type { Network } from '../sim-core/network/rules.ts';
-import type { Cluster, MinimalModel } from '../sim-core/run/scenario.ts';
+import type { Cluster, MinimalModel } from '../sim-core/lesson/scenario.ts';
 
-export type { Beat, Lesson, Variant } from '../sim-core/run/lesson.ts';
-export type { Answer, QuestionPrompt, RateQuestion, Question } from '../sim-core/run/question.ts';
+export type { Beat, Lesson, Variant } from '../sim-core/lesson/lesson.ts';
+export type {
+  Answer,
+  QuestionPrompt,
+  RateQuestion,
+  Question,
+} from '../sim-core/lesson/question.ts';
 
 /** The claim is never violated. */
 export const holds: Expectation = { is: 'holds' };
@@ -90,12 +95,12 @@ type ModelOptions = Partial<Omit<MinimalModel, 'claims'>> & {
 
 /** Builds a minimal model with few enough states to check, but too many interleavings to run. */
 export function minimalModel(
-  built: Cluster,
+  cluster: Cluster,
   { but = [], ...limits }: ModelOptions = {},
 ): MinimalModel {
   return {
-    ...built,
-    claims: getSafetyClaims(built.claims, ...but),
+    ...cluster,
+    claims: getSafetyClaims(cluster.claims, ...but),
     onlyStates: true,
     disabled: [],
     ...limits,

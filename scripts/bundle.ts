@@ -7,7 +7,7 @@ import { build } from 'vite';
 import { ROOT } from './command.ts';
 
 export async function bundle(entry: string, format: 'iife' | 'es'): Promise<string> {
-  const built = await build({
+  const cluster = await build({
     configFile: false,
     root: ROOT,
     logLevel: 'error',
@@ -21,7 +21,7 @@ export async function bundle(entry: string, format: 'iife' | 'es'): Promise<stri
       rolldownOptions: { external: /^node:/, output: { codeSplitting: false } },
     },
   });
-  const [first] = [built].flat();
+  const [first] = [cluster].flat();
   if (!first || !('output' in first)) throw new Error(`The build of ${entry} produced no output.`);
   const [script, ...more] = first.output;
   if (more.length > 0) throw new Error(`The build of ${entry} produced more than one script.`);

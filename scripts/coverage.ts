@@ -5,7 +5,7 @@
  */
 import { SCENARIOS } from '../scenarios/all.ts';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
-import { selectLessons } from '../sim-core/run/select-lessons.ts';
+import { selectLessons } from '../sim-core/lesson/select-lessons.ts';
 import { writeFiles } from './update/files.ts';
 import { generateLessonLists } from './update/lists.ts';
 import { searchLessons } from './update/searches.ts';

@@ -8,7 +8,7 @@
  *     npm run test:engines -- raft --update      writes their fingerprints.txt, if all agree
  */
 import { SCENARIOS } from '../scenarios/all.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { findDifferingSpecs, describeDivergence } from './engines/agreement.ts';
 import { bundleProgram } from './engines/bundle.ts';
 import { loadEngine, type Engine, type EngineLauncher } from './engines/engine.ts';

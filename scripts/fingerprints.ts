@@ -6,8 +6,8 @@
  *     fingerprints.ts      random specs that a user could create
  */
 import { run } from '../sim-core/run/run.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
-import type { RunSpec } from '../sim-core/run/spec.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../sim-core/spec/spec.ts';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { listVariantRuns, type RunFingerprint } from './engines/specs.ts';
 import { createPicker } from './soak/pick.ts';

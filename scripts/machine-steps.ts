@@ -8,8 +8,8 @@
  */
 import { listMachines } from '../sim-core/run/inspect-machines.ts';
 import { buildCluster, runCluster } from '../sim-core/run/run.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
-import type { RunSpec } from '../sim-core/run/spec.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../sim-core/spec/spec.ts';
 import type { TraceEvent } from '../sim-core/trace/event.ts';
 import { SCENARIOS } from '../scenarios/all.ts';
 
@@ -39,16 +39,16 @@ process.stdout.write(JSON.stringify(runs));
 function findSteps(scenario: Scenario, variant: string): RunSteps {
   const { id, seed } = scenario.lesson;
   const spec: RunSpec = { scenario: id, variant, parameters: {}, seed, interventions: [] };
-  const built = buildCluster(scenario, spec);
+  const cluster = buildCluster(scenario, spec);
   const machines = new Map(
-    listMachines(built).map(({ node, picture }) => [
+    listMachines(cluster).map(({ node, picture }) => [
       `${node}/${picture.part}`,
       JSON.stringify(picture),
     ]),
   );
   if (includesAll) seen.clear();
   const events: TraceEvent[] = [];
-  runCluster(built, spec, { recorder: { event: (event) => void events.push(event) } });
+  runCluster(cluster, spec, { recorder: { event: (event) => void events.push(event) } });
   const steps: PartStep[] = [];
   let first: PartStep | undefined;
   for (const { index, node, part } of listOpenPartSteps(events)) {

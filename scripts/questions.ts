@@ -4,8 +4,8 @@
  */
 import { LOADERS } from '../scenarios/loaders.ts';
 import { sampleOutcomes, findQuestion } from '../sim-core/explore/outcome-rates.ts';
-import { withQuestionParameters } from '../sim-core/run/question.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import { withQuestionParameters } from '../sim-core/lesson/question.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 
 const SEEDS = 200;
 

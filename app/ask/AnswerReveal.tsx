@@ -5,7 +5,7 @@ import { AnswersNotice } from '../panels/notices/AnswersNotice.tsx';
 import { Prose } from '../panels/story/Prose.tsx';
 import type { QuestionState } from '../run/question-state.ts';
 import type { OpenRun } from '../run/open-run.ts';
-import type { NextQuestion } from '../../sim-core/run/question.ts';
+import type { NextQuestion } from '../../sim-core/lesson/question.ts';
 import { intervene } from '../session/visit.ts';
 import controls from '../style/controls.module.css';
 import styles from './ask.module.css';

@@ -1,10 +1,10 @@
 /** Dot plot of runs. Each dot links to its run, and the arrow keys move between dots. */
 import { useRef, useState, type KeyboardEvent } from 'react';
-import type { RateQuestion } from '../../sim-core/run/question.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
-import { writeLink } from '../../sim-core/run/link.ts';
+import type { RateQuestion } from '../../sim-core/lesson/question.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { writeLink } from '../../sim-core/spec/link.ts';
 import { formatMeasure, type DotLayout, type RunDot } from './dot-layout.ts';
-import { stripMarkup } from '../words/strip-markup.ts';
+import { stripMarkup } from '../text/strip-markup.ts';
 import styles from './often.module.css';
 
 export interface DotsProps extends DotLayout {

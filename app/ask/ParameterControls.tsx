@@ -1,7 +1,7 @@
 /** Parameter controls of the outcome-rate view, and the choice of a parameter to sweep. */
 import { useState } from 'react';
-import { formatSetting, type Lesson, type NumberParameter } from '../../sim-core/run/lesson.ts';
-import type { Settings } from '../../sim-core/run/spec.ts';
+import { formatSetting, type Lesson, type NumberParameter } from '../../sim-core/lesson/lesson.ts';
+import type { Settings } from '../../sim-core/spec/spec.ts';
 import styles from './often.module.css';
 
 export interface ParameterControlsProps {

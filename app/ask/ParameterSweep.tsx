@@ -1,8 +1,8 @@
 /** Parameter sweep. Plots the outcome rate of 100 runs for several values of one parameter. */
 import { useMemo } from 'react';
-import type { RateQuestion } from '../../sim-core/run/question.ts';
-import { formatSetting, type NumberParameter } from '../../sim-core/run/lesson.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { RateQuestion } from '../../sim-core/lesson/question.ts';
+import { formatSetting, type NumberParameter } from '../../sim-core/lesson/lesson.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { Prose } from '../panels/story/Prose.tsx';
 import controls from '../style/controls.module.css';
 import { countOutcomes } from './count.ts';

@@ -1,5 +1,5 @@
 /** Header of the prediction view. It does not reveal the outcome. */
-import type { Lesson } from '../../sim-core/run/lesson.ts';
+import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import { Breadcrumb } from '../controls/Breadcrumb.tsx';
 import { ScreenIcon } from '../controls/icons.tsx';
 import { ThemeSwitch } from '../controls/ThemeSwitch.tsx';

@@ -9,7 +9,7 @@
 import { ticks } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { SeedOutcome } from '../../sim-core/explore/outcome-rates.ts';
-import type { RateQuestion } from '../../sim-core/run/question.ts';
+import type { RateQuestion } from '../../sim-core/lesson/question.ts';
 
 export interface RunDot {
   readonly seed: number;

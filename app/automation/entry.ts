@@ -1,7 +1,7 @@
 /** Catalogue entries of the automation API. They expose only the stable fields of a lesson. */
 import type { ClaimInfo } from '../../sim-core/checkers/claim.ts';
-import { toParameterCard } from '../../sim-core/run/lesson.ts';
-import type { LessonCard, ParameterCard, Variant } from '../../sim-core/run/lesson.ts';
+import { toParameterCard } from '../../sim-core/lesson/lesson.ts';
+import type { LessonCard, ParameterCard, Variant } from '../../sim-core/lesson/lesson.ts';
 
 export interface CatalogueEntry extends Pick<
   LessonCard,

@@ -1,6 +1,6 @@
 /** Canvas colour palette, read from the theme's CSS custom properties. */
 import { unreachable } from '../../sim-core/base/assert.ts';
-import type { Tone } from '../words/tone.ts';
+import type { Tone } from '../text/tone.ts';
 
 /** Colour tokens, with the fallback values used when no theme is loaded. */
 const TOKENS = {

@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import { computeHighlights } from '../run/highlights.ts';
 import { openRun } from '../run/open-run.ts';
 import { Timeline } from '../timeline/Timeline.tsx';
-import { describeTimedEvent } from '../words/sentences.ts';
+import { describeTimedEvent } from '../text/sentences.ts';
 import type { TimeView } from '../axis/view.ts';
 import type { RunPayload } from '../worker/messages.ts';
 import styles from './challenges.module.css';

@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent } from 'react';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
 import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
 import { describeTools } from '../../sim-core/teaching/player-actions.ts';
-import { writeLink } from '../../sim-core/run/link.ts';
+import { writeLink } from '../../sim-core/spec/link.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { Prose } from '../panels/story/Prose.tsx';
 import { current } from '../session/current.ts';

@@ -3,7 +3,7 @@ import { useState, type DragEvent } from 'react';
 import type { Option, PlayMode } from '../../sim-core/teaching/challenge.ts';
 import { Prose } from '../panels/story/Prose.tsx';
 import controls from '../style/controls.module.css';
-import { stripMarkup } from '../words/strip-markup.ts';
+import { stripMarkup } from '../text/strip-markup.ts';
 import styles from './challenges.module.css';
 
 export interface TilesProps {

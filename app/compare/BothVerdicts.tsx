@@ -1,7 +1,7 @@
 /** Verdicts of both compared runs, claim by claim. */
 import { Popover } from 'radix-ui';
 import type { OpenRun } from '../run/open-run.ts';
-import { formatOutcome, type DisplayVerdict } from '../words/tone.ts';
+import { formatOutcome, type DisplayVerdict } from '../text/tone.ts';
 import { showVerdict } from '../session/navigate.ts';
 import { ToneIcon } from '../panels/verdicts/VerdictChip.tsx';
 import { swapRuns } from '../session/comparison.ts';

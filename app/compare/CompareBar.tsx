@@ -15,7 +15,7 @@ import {
   type RunPair,
   verdictRows,
 } from '../session/pair.ts';
-import { describeCounts, describeDivergence } from './words.ts';
+import { describeCounts, describeDivergence } from './compare-text.ts';
 import styles from './compare.module.css';
 import controls from '../style/controls.module.css';
 

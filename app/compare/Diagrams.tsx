@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { load } from '../page/loads.ts';
 import { PendingLoad } from '../page/PendingLoad.tsx';
 import { OverlayBoundary } from '../failures/Section.tsx';
-import { Diagram } from '../picture/Diagram.tsx';
+import { Diagram } from '../diagram/Diagram.tsx';
 import { stopComparing } from '../session/comparison.ts';
 import { current } from '../session/current.ts';
 import type { OpenRun } from '../run/open-run.ts';

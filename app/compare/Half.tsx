@@ -2,16 +2,16 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { count as counted } from '../../sim-core/base/format.ts';
-import { Diagram, type ComparedDiagram } from '../picture/Diagram.tsx';
+import { Diagram, type ComparedDiagram } from '../diagram/Diagram.tsx';
 import { VerdictChip } from '../panels/verdicts/VerdictChip.tsx';
 import { setView, setOtherView, player } from '../session/player.ts';
 import { swapRuns } from '../session/comparison.ts';
 import type { OpenRun } from '../run/open-run.ts';
-import { computeMinHeight } from '../timeline/sheet/plot.ts';
-import { getTraceIndex } from '../survey/trace-index.ts';
+import { computeMinHeight } from '../timeline/plot/plot.ts';
+import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { findCounterpart, type RunPair, type HalfName } from '../session/pair.ts';
 import { getMergedRun, sharedTimeScale } from '../session/shared-time-scale.ts';
-import { describeEdits, describeRun } from './words.ts';
+import { describeEdits, describeRun } from './compare-text.ts';
 import styles from './compare.module.css';
 
 export interface HalfProps {
@@ -106,14 +106,14 @@ function useHalf(pair: RunPair, place: HalfName): ComparedDiagram {
   const there = useStore(player, ({ apart }) => apart && other);
   const view = useStore(player, (state) => (there ? state.viewThere : state.view));
   const axis = useStore(player, (state) => state.axis);
-  const pace = useMemo(() => sharedTimeScale(pair, place, axis), [pair, place, axis]);
+  const timeScale = useMemo(() => sharedTimeScale(pair, place, axis), [pair, place, axis]);
   const span = getMergedRun(pair);
   return useMemo(
     () => ({
       selected,
       view,
       differs,
-      pace,
+      pace: timeScale,
       span,
       isActive: looked,
       onView: (next) => player.setState(there ? setOtherView(next) : setView(next)),
@@ -121,6 +121,6 @@ function useHalf(pair: RunPair, place: HalfName): ComparedDiagram {
         if (other) swapRuns(selected);
       },
     }),
-    [selected, view, differs, pace, span, looked, there, other],
+    [selected, view, differs, timeScale, span, looked, there, other],
   );
 }

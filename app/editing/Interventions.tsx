@@ -1,7 +1,7 @@
 /** List of the run's interventions. The user can jump to, change, remove, undo and redo them. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { describeNotApplied } from '../../sim-core/run/describe-fault.ts';
+import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
 import { goTo, player } from '../session/player.ts';
 import { current } from '../session/current.ts';
 import type { Intervention } from '../session/history.ts';

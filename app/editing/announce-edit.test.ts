@@ -1,7 +1,7 @@
 /** Tests of edit announcements, effect lookup and the numeric fields of interventions. */
 import { describe, expect, it } from 'vitest';
-import type { Intervention } from '../../sim-core/run/spec.ts';
-import { parseSpec } from '../../sim-core/run/schema.ts';
+import type { Intervention } from '../../sim-core/spec/spec.ts';
+import { parseSpec } from '../../sim-core/spec/schema.ts';
 import { SAMPLE, sampleRun } from '../testing/sample-run.ts';
 import { findEffectEvent } from './find-effect.ts';
 import { describeEdit, describeListChange } from './announce-edit.ts';

@@ -1,7 +1,7 @@
 /** Effect lookup. Finds the first event of a run that shows an intervention's effect. */
 import { canonical, type Json } from '../../sim-core/base/json.ts';
 import { unreachable } from '../../sim-core/base/assert.ts';
-import type { Fault, MessageName, TimerName } from '../../sim-core/run/spec.ts';
+import type { Fault, MessageName, TimerName } from '../../sim-core/spec/spec.ts';
 import type { EventKind, TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Intervention } from '../session/history.ts';

@@ -1,6 +1,6 @@
 /** Editable numeric parameters of an intervention. Most of them are times. */
 import type { Micros } from '../../sim-core/base/time.ts';
-import type { Fault } from '../../sim-core/run/spec.ts';
+import type { Fault } from '../../sim-core/spec/spec.ts';
 import type { Intervention } from '../session/history.ts';
 
 /** A numeric field. The user types a time in milliseconds or a rate in parts per million. */
@@ -14,7 +14,7 @@ export interface NumberField {
   readonly with: (value: number) => Intervention;
 }
 
-/** Largest time that a run spec accepts, in microseconds. Matches `run/field-schemas.ts`. */
+/** Largest time that a run spec accepts, in microseconds. Matches `spec/field-schemas.ts`. */
 const MAX_TIME: Micros = 36_000_000_000;
 const MAX_DRIFT = 500_000;
 /** Maximum width of a range, because a random draw has 32 bits. */

@@ -8,8 +8,8 @@ import { isShown } from '../axis/steps.ts';
 import { ABSENT, compareRuns, SAME, type Comparison } from '../run/comparison.ts';
 import { current } from '../session/current.ts';
 import type { OpenRun } from '../run/open-run.ts';
-import type { DisplayVerdict } from '../words/tone.ts';
-import type { PreviousRun } from '../timeline/sheet/drawing.ts';
+import type { DisplayVerdict } from '../text/tone.ts';
+import type { PreviousRun } from '../timeline/plot/drawing.ts';
 
 export interface PreviousRunDiff {
   readonly ghost: PreviousRun;
@@ -59,8 +59,12 @@ function compareWithPrevious(previous: OpenRun, run: OpenRun): PreviousRunDiff {
   const cached = cache.get(run);
   if (cached?.left === previous) return cached.before;
   const comparison = compareRuns(previous.trace, run.trace);
-  const ghost = { trace: previous.trace, spans: previous.spans, differs: comparison.differsA };
-  const before = { ghost, comparison };
+  const previousRun = {
+    trace: previous.trace,
+    spans: previous.spans,
+    differs: comparison.differsA,
+  };
+  const before = { ghost: previousRun, comparison };
   cache.set(run, { left: previous, before });
   return before;
 }

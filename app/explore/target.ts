@@ -1,11 +1,11 @@
 /** Subject of the Explore page: a run and one of its claims. */
 import { assert } from '../../sim-core/base/assert.ts';
-import { writeLink, type LinkView } from '../../sim-core/run/link.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import { writeLink, type LinkView } from '../../sim-core/spec/link.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { findMainClaim } from '../run/race-rates.ts';
 import { findFailedClaim } from '../run/race.ts';
-import type { DisplayVerdict } from '../words/tone.ts';
+import type { DisplayVerdict } from '../text/tone.ts';
 
 export interface ExploreTarget {
   readonly run: OpenRun;

@@ -1,14 +1,14 @@
 /** Gallery card for one lesson, with a live thumbnail of its default run. */
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { LessonCard } from '../../sim-core/run/lesson.ts';
+import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import { count as counted } from '../../sim-core/base/format.ts';
 import { trackPending, FetchError, FETCH_ERROR_HINT } from '../page/loads.ts';
 import { truncateRun } from '../run/question-state.ts';
 import { isSkippingQuestions } from '../session/asking.ts';
 import { hasPlayed, notebook } from '../session/notebook.ts';
 import { requestRun } from '../session/client.ts';
-import { formatClaimId } from '../words/claim-words.ts';
+import { formatClaimId } from '../text/claim-text.ts';
 import { findStoryView } from '../run/story-view.ts';
 import { openRun, type OpenRun } from '../run/open-run.ts';
 import { Miniature } from '../timeline/Miniature.tsx';

@@ -1,7 +1,7 @@
 /** Gallery filters: a search field and theme buttons. */
 import { ToggleGroup } from 'radix-ui';
 import { CARDS } from '../../scenarios/cards.ts';
-import type { Theme } from '../../sim-core/run/lesson.ts';
+import type { Theme } from '../../sim-core/lesson/lesson.ts';
 import { LensIcon } from '../controls/icons.tsx';
 import { listThemes } from '../session/themes.ts';
 import styles from './gallery.module.css';

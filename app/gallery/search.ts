@@ -1,5 +1,5 @@
 /** Lesson search. It is loaded with the first query, so that it does not delay the first render. */
-import type { LessonCard } from '../../sim-core/run/lesson.ts';
+import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import { nearest } from '../../sim-core/base/nearest.ts';
 import { RACE_TERMS, SYNONYMS, DEFAULT_SUGGESTIONS } from './synonyms.ts';
 import { themeTitle } from '../session/themes.ts';

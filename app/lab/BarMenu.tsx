@@ -4,7 +4,7 @@ import { Suspense, useState, type MouseEvent, type ReactNode } from 'react';
 import { Popup } from '../controls/Popup.tsx';
 import { Section } from '../failures/Section.tsx';
 import { Fetching } from '../controls/Fetching.tsx';
-import styles from './picture-bar.module.css';
+import styles from './diagram-bar.module.css';
 import controls from '../style/controls.module.css';
 
 export interface BarMenuProps {

@@ -10,7 +10,7 @@ import { hasSpec, isEditable, type OpenRecording } from '../run/open-run.ts';
 import { PreviousRunChip } from '../editing/PreviousRunChip.tsx';
 import { ToolHint } from '../editing/ToolHint.tsx';
 import { editorStore, getOpenMenu, showCommands } from '../editing/editor-state.ts';
-import styles from './over-picture.module.css';
+import styles from './over-diagram.module.css';
 
 const EditMenu = lazy(load(() => import('../editing/EditMenu.tsx')));
 const Commands = lazy(load(() => import('./keys/Commands.tsx')));

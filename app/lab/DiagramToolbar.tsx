@@ -16,7 +16,7 @@ import { AfterDiagram } from '../controls/AfterDiagram.tsx';
 import { BarMenu } from './BarMenu.tsx';
 import { leaveFocus } from '../page/leave-focus.ts';
 import { hasSpec, isEditable, type OpenRecording } from '../run/open-run.ts';
-import styles from './picture-bar.module.css';
+import styles from './diagram-bar.module.css';
 
 const VIEW_LABELS = { timeline: 'Timeline', topology: 'Topology' } as const;
 const AXIS_LABELS = { physical: 'Time', logical: 'Logical', warped: 'Compressed' } as const;

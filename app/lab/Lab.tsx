@@ -16,7 +16,7 @@ import { presenting } from '../session/presenting.ts';
 import { Magnified } from './Magnified.tsx';
 import { Footer } from './Footer.tsx';
 import { Header } from './header/Header.tsx';
-import { Diagram } from '../picture/Diagram.tsx';
+import { Diagram } from '../diagram/Diagram.tsx';
 import { startKeys } from './keys/keys.ts';
 import { PANELS, panels, type Panels } from './keys/panels.ts';
 import { DiagramToolbar } from './DiagramToolbar.tsx';

@@ -5,13 +5,13 @@ import { lazyComponent } from '../controls/lazy-component.tsx';
 import { Section } from '../failures/Section.tsx';
 import { keyName } from '../page/key-name.ts';
 import { Prose } from '../panels/story/Prose.tsx';
-import { Diagram } from '../picture/Diagram.tsx';
+import { Diagram } from '../diagram/Diagram.tsx';
 import type { OpenRun } from '../run/open-run.ts';
 import { togglePlay } from '../session/navigate.ts';
 import { player } from '../session/player.ts';
 import { present } from '../session/presenting.ts';
 import { stepAt, stepInStory, getStorySteps } from '../session/story-steps.ts';
-import { hasChangingMembers } from '../survey/logs/members.ts';
+import { hasChangingMembers } from '../trace-index/logs/members.ts';
 import controls from '../style/controls.module.css';
 import styles from './presented.module.css';
 

@@ -2,7 +2,7 @@
  * Diagram settings of a lesson. The lesson names the messages that matter and the values to show on
  * the lanes. Other messages are background traffic until the user asks for everything.
  */
-import type { DiagramOptions } from '../../sim-core/run/lesson.ts';
+import type { DiagramOptions } from '../../sim-core/lesson/lesson.ts';
 import { hasSpec, type OpenRecording } from './open-run.ts';
 
 /** @param everything true to draw background traffic like any other message */

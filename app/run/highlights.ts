@@ -2,7 +2,7 @@
 import type { EvidenceOrder } from '../../sim-core/checkers/evidence.ts';
 import { lightCone, type LightCone } from '../../sim-core/trace/causality.ts';
 import type { OpenRun } from './open-run.ts';
-import type { Tone } from '../words/tone.ts';
+import type { Tone } from '../text/tone.ts';
 
 export interface Highlights {
   /** Witness events of the open verdict. */

@@ -8,7 +8,7 @@ import type {
 import { openMoments } from '../../sim-core/trace/moment.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
-import { sortBySeverity, type Tone } from '../words/tone.ts';
+import { sortBySeverity, type Tone } from '../text/tone.ts';
 import type { OpenRecording } from './open-run.ts';
 
 /** @param name the file name, used if the recording has no title */

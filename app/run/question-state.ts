@@ -6,7 +6,7 @@
  */
 import { cutTrace } from '../../sim-core/trace/cut.ts';
 import { openMoments } from '../../sim-core/trace/moment.ts';
-import type { PosedQuestion } from '../../sim-core/run/question.ts';
+import type { PosedQuestion } from '../../sim-core/lesson/question.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import type { Confidence } from '../../sim-core/teaching/answer.ts';

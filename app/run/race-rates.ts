@@ -1,5 +1,5 @@
 /** Race rates as text. Uses the rates that the lesson states, so it needs no run. */
-import type { LessonCard } from '../../sim-core/run/lesson.ts';
+import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 
 type CardVariant = LessonCard['variants'][number];
 

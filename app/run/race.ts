@@ -2,7 +2,7 @@
  * Race detection for lessons. Decides whether a run shows the behaviour that its lesson is about.
  */
 import type { ClaimInfo, Verdict } from '../../sim-core/checkers/claim.ts';
-import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
+import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
 import { findMainClaim } from './race-rates.ts';
 import type { LocatedBeat } from '../worker/messages.ts';
 import type { OpenRun } from './open-run.ts';

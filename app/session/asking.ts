@@ -6,7 +6,7 @@
  * inspector and the URL cannot reveal the outcome. The worker derives the question and its answer
  * from the run.
  */
-import type { PosedQuestion } from '../../sim-core/run/question.ts';
+import type { PosedQuestion } from '../../sim-core/lesson/question.ts';
 import { truncateRun, viewForQuestion, viewForAnswer } from '../run/question-state.ts';
 import type { QuestionState, GivenChoice } from '../run/question-state.ts';
 import type { OpenRun } from '../run/open-run.ts';

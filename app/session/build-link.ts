@@ -1,5 +1,5 @@
 /** Link generation. A link restores exactly what is on the screen. */
-import { writeLink, type Link, type LinkView, type ParsedLink } from '../../sim-core/run/link.ts';
+import { writeLink, type Link, type LinkView, type ParsedLink } from '../../sim-core/spec/link.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { isSameData } from '../page/merge.ts';

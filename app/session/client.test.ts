@@ -1,6 +1,6 @@
 /** Worker client, tested with a fake worker. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { WorkerRequest, WorkerResponse } from '../worker/messages.ts';
 
 const spec: RunSpec = {
@@ -41,7 +41,7 @@ it('matches responses to requests in any order', async () => {
 
 it('requests a run’s state machines and the transitions of its steps', async () => {
   const { requestMachines, requestSteps } = await import('./client.ts');
-  const charts = requestMachines(spec);
+  const machines = requestMachines(spec);
   const steps = requestSteps(spec, [3, 8]);
   expect(workers[0]!.heard).toEqual([
     { ask: 'charts', id: 1, spec },
@@ -50,7 +50,7 @@ it('requests a run’s state machines and the transitions of its steps', async (
   const step = { step: 3, microsteps: [], input: null };
   workers[0]!.say({ tell: 'steps', id: 2, steps: [step] });
   workers[0]!.say({ tell: 'charts', id: 1, charts: [] });
-  expect(await charts.answer).toEqual({ ok: true, value: [] });
+  expect(await machines.answer).toEqual({ ok: true, value: [] });
   expect(await steps.answer).toEqual({ ok: true, value: [step] });
 });
 

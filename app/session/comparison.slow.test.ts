@@ -1,7 +1,7 @@
 /** Loading, updating and cancelling the compared run, and its errors. */
 import { beforeEach, expect, it, vi } from 'vitest';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { player, START } from './player.ts';
 import { buildLink } from './build-link.ts';
 import { sampleRun, shownSample } from '../testing/sample-run.ts';

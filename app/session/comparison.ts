@@ -2,8 +2,8 @@
  * Run comparison. The compared run is stored as its differences from the active run, so that a new
  * seed or edit applies to both.
  */
-import type { ComparedRun } from '../../sim-core/run/schema.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { ComparedRun } from '../../sim-core/spec/schema.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { player, START, type PlayerChange } from './player.ts';
 import { requestRun, type PendingRequest } from './client.ts';
 import { applyCourseHiding } from './course.ts';

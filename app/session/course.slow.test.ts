@@ -1,7 +1,7 @@
 /** A lesson's position in the open course, and the step after it. */
 import { beforeEach, expect, test } from 'vitest';
 import { CARDS } from '../../scenarios/cards.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 import { SAMPLE, sampleRun, shownSample } from '../testing/sample-run.ts';
 import { current } from './current.ts';

@@ -4,8 +4,8 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { CARDS } from '../../scenarios/cards.ts';
-import { startsWithQuestion, parseLink } from '../../sim-core/run/link.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import { startsWithQuestion, parseLink } from '../../sim-core/spec/link.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { HiddenSection, Pack, Step } from '../../sim-core/teaching/pack.ts';
 import { writeChallengeLink, writeStepLink } from '../../sim-core/teaching/pack.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';

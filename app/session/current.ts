@@ -1,9 +1,9 @@
 /** Session store: the current route, the open run, and the notices about it. */
 import { createStore } from 'zustand/vanilla';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
-import type { Link } from '../../sim-core/run/link.ts';
-import type { Replay } from '../../sim-core/run/replay.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { Link } from '../../sim-core/spec/link.ts';
+import type { Replay } from '../../sim-core/spec/replay.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { reportPageError } from '../failures/page-error.ts';
 import type { ComparedSpec } from './comparison.ts';
 import { NO_HISTORY, type EditHistory } from './history.ts';

@@ -4,7 +4,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { quoted } from '../../sim-core/base/quoted.ts';
-import type { Theme } from '../../sim-core/run/lesson.ts';
+import type { Theme } from '../../sim-core/lesson/lesson.ts';
 import { THEMES } from '../../scenarios/cards.ts';
 
 export interface GalleryFilter {

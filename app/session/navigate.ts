@@ -22,7 +22,7 @@ import {
 } from '../axis/steps.ts';
 import { current } from './current.ts';
 import { type OpenRecording, hasSpec } from '../run/open-run.ts';
-import { isMarked } from '../words/tone.ts';
+import { isMarked } from '../text/tone.ts';
 import { seedAfter } from './seeds.ts';
 import { vary } from './visit.ts';
 import { getTimeScale } from '../axis/time-scale.ts';

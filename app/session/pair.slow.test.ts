@@ -17,7 +17,7 @@ import {
   verdictRows,
   type RunPair,
 } from './pair.ts';
-import { describeCounts, describeRun } from '../compare/words.ts';
+import { describeCounts, describeRun } from '../compare/compare-text.ts';
 
 const PUT = sampleRun({ variant: 'both-put' });
 const SWAP = sampleRun({ variant: 'compare-and-swap' });

@@ -7,11 +7,11 @@ import { goTo, player, type Player } from './player.ts';
 import { isShown, type Direction } from '../axis/steps.ts';
 import { swapRuns } from './comparison.ts';
 import { ABSENT, compareRuns, SAME, type Comparison } from '../run/comparison.ts';
-import { formatClaimName } from '../words/claim-words.ts';
+import { formatClaimName } from '../text/claim-text.ts';
 import { current, type SessionState } from './current.ts';
 import { memoize } from '../page/memoize.ts';
 import { type OpenRun, hasSpec } from '../run/open-run.ts';
-import type { DisplayVerdict } from '../words/tone.ts';
+import type { DisplayVerdict } from '../text/tone.ts';
 
 export type HalfName = 'upper' | 'lower';
 

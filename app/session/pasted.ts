@@ -2,9 +2,9 @@
 import { CARDS } from '../../scenarios/cards.ts';
 import { canonical } from '../../sim-core/base/json.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
-import { parseLink } from '../../sim-core/run/link.ts';
-import { resolveLink } from '../../sim-core/run/resolve.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import { parseLink } from '../../sim-core/spec/link.ts';
+import { resolveLink } from '../../sim-core/lesson/resolve.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { diffSpecs, type ComparedSpec } from './comparison.ts';
 
 /** Both runs must have the same nodes, so they need the same lesson and parameters. */

@@ -5,7 +5,7 @@ import { hasField } from '../../sim-core/trace/columns.ts';
 import type { StateTableSpec } from '../../sim-core/trace/guide.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { memoize } from '../page/memoize.ts';
-import { hasChangingMembers } from '../survey/logs/members.ts';
+import { hasChangingMembers } from '../trace-index/logs/members.ts';
 import { TABS, type Player, type Tab } from './player.ts';
 
 /** Returns the stored data that has a tab, or null. */

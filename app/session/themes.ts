@@ -1,6 +1,6 @@
 /** Lesson themes, which are the gallery's sections. */
 import { THEMES } from '../../scenarios/cards.ts';
-import type { LessonCard, Theme, ThemeInfo } from '../../sim-core/run/lesson.ts';
+import type { LessonCard, Theme, ThemeInfo } from '../../sim-core/lesson/lesson.ts';
 
 export interface ThemeGroup extends ThemeInfo {
   readonly lessons: readonly LessonCard[];

@@ -2,7 +2,7 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
 import type { Result } from '../../sim-core/base/result.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { editorStore, getOpenMenu, openMenu } from '../editing/editor-state.ts';
 import { withIntervention } from '../editing/offers/interventions.ts';
 import { player, START } from './player.ts';

@@ -7,13 +7,13 @@
  */
 import { CARDS } from '../../scenarios/cards.ts';
 import { err, type Result } from '../../sim-core/base/result.ts';
-import type { LessonCard } from '../../sim-core/run/lesson.ts';
-import { startsWithQuestion, parseLink, type Link } from '../../sim-core/run/link.ts';
+import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
+import { startsWithQuestion, parseLink, type Link } from '../../sim-core/spec/link.ts';
 import { nearest } from '../../sim-core/base/nearest.ts';
-import { compareReplay, type Replay } from '../../sim-core/run/replay.ts';
-import { findLesson, resolveLink, resolveSpec } from '../../sim-core/run/resolve.ts';
-import type { ComparedRun } from '../../sim-core/run/schema.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import { compareReplay, type Replay } from '../../sim-core/spec/replay.ts';
+import { findLesson, resolveLink, resolveSpec } from '../../sim-core/lesson/resolve.ts';
+import type { ComparedRun } from '../../sim-core/spec/schema.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { followGallery, isGallery } from './gallery-filter.ts';
 import { parseExploreHash, parsePageRoute } from './routes.ts';
 import { prefersReducedMotion } from '../page/motion.ts';

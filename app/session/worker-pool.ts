@@ -4,7 +4,7 @@
  * as they arrive, so that they can be drawn early.
  */
 import type { SeedRange } from '../../sim-core/explore/tally.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { trackPending } from '../page/loads.ts';
 import type { WorkerRequest, WorkerResponse } from '../worker/messages.ts';
 import { nextWorker } from '../worker/start-worker.ts';

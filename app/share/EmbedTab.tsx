@@ -3,7 +3,7 @@
  */
 import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { writeLink, type LinkView } from '../../sim-core/run/link.ts';
+import { writeLink, type LinkView } from '../../sim-core/spec/link.ts';
 import { player } from '../session/player.ts';
 import { current } from '../session/current.ts';
 import type { OpenRun } from '../run/open-run.ts';

@@ -1,5 +1,5 @@
 /** File tab of the Share dialog. Exports and opens run files. */
-import { writeRunFile } from '../../sim-core/run/write-run-file.ts';
+import { writeRunFile } from '../../sim-core/spec/write-run-file.ts';
 import { player } from '../session/player.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { CopyField } from './CopyField.tsx';

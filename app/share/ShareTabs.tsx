@@ -1,7 +1,7 @@
 /** Tabs of the Share dialog: link, embed, image, transcript and file. */
 import { Tabs } from 'radix-ui';
 import type { ReactNode } from 'react';
-import { MAX_LINK_LENGTH, writeLink } from '../../sim-core/run/link.ts';
+import { MAX_LINK_LENGTH, writeLink } from '../../sim-core/spec/link.ts';
 import { transcript } from '../../sim-core/trace/transcript.ts';
 import { player } from '../session/player.ts';
 import { hasSpec, getFileNameParts, type OpenRun, type OpenRecording } from '../run/open-run.ts';

@@ -5,10 +5,10 @@
 import { getDiagramSettings as lessonPicture } from '../run/diagram-settings.ts';
 import type { Player } from '../session/player.ts';
 import { computeHighlights } from '../run/highlights.ts';
-import { describeVerdict } from '../words/claim-words.ts';
+import { describeVerdict } from '../text/claim-text.ts';
 import { hasSpec, type OpenRecording } from '../run/open-run.ts';
 import { fillBox, type Brush } from '../canvas/brush.ts';
-import { DEFAULT_DISPLAY } from '../timeline/sheet/drawing.ts';
+import { DEFAULT_DISPLAY } from '../timeline/plot/drawing.ts';
 import { computeLayout } from '../timeline/layout.ts';
 import { buildLegend } from '../timeline/legend.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
@@ -16,8 +16,8 @@ import { paint } from '../timeline/paint.ts';
 import type { Palette } from '../canvas/palette.ts';
 import { paintPlayhead, layOutPlayhead } from '../timeline/marks/playhead.ts';
 import type { Scene } from '../timeline/scene.ts';
-import { computeMinHeight } from '../timeline/sheet/plot.ts';
-import { getTraceIndex } from '../survey/trace-index.ts';
+import { computeMinHeight } from '../timeline/plot/plot.ts';
+import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { fit } from '../axis/view.ts';
 import { legendHeight, paintLegend, placeLegend } from './swatches.ts';
 import type { TimeScale } from '../axis/axis.ts';
@@ -83,19 +83,19 @@ function layOutScene(
   run: OpenRecording,
   state: Player,
   { of }: ImageOptions,
-  { pace, differs }: ComparisonHalf,
+  { pace: timeScale, differs }: ComparisonHalf,
 ): Scene {
   const { trace, spans } = run;
   const { lanes: arrangement } = state;
   const index = getTraceIndex(trace, spans);
-  const view = (of === 'screen' ? state.view : null) ?? fit(pace);
+  const view = (of === 'screen' ? state.view : null) ?? fit(timeScale);
   const height = Math.max(400, Math.round(computeMinHeight(index, arrangement) * 1.6));
   const frame = {
     width: WIDTH,
     height,
     view,
     furniture: 'whole',
-    timeScale: pace,
+    timeScale,
     arrangement,
   } as const;
   const highlights = {

@@ -1,7 +1,7 @@
 /** File import. Detects and opens a run, a recording, a course or a student's answers. */
 import { detectBomEncoding } from '../../sim-core/base/encoding.ts';
-import { startsWithQuestion, writeLink, type ParsedLink } from '../../sim-core/run/link.ts';
-import { MAX_RUN_FILE_SIZE } from '../../sim-core/run/write-run-file.ts';
+import { startsWithQuestion, writeLink, type ParsedLink } from '../../sim-core/spec/link.ts';
+import { MAX_RUN_FILE_SIZE } from '../../sim-core/spec/write-run-file.ts';
 import { err, type Result } from '../../sim-core/base/result.ts';
 import { MAX_SUBMISSION_SIZE } from '../../sim-core/teaching/submission.ts';
 import { MAX_PACK_SIZE } from '../../sim-core/teaching/pack.ts';
@@ -95,4 +95,4 @@ function withoutQuestion(link: ParsedLink): ParsedLink {
     : link;
 }
 
-const fetchReader = load(() => import('../../sim-core/run/run-file.ts'));
+const fetchReader = load(() => import('../../sim-core/spec/run-file.ts'));

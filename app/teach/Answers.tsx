@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { CARDS } from '../../scenarios/cards.ts';
 import { count } from '../../sim-core/base/format.ts';
-import { writeLink } from '../../sim-core/run/link.ts';
+import { writeLink } from '../../sim-core/spec/link.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
 import { readAnswersInLink } from '../../sim-core/teaching/read-answers.ts';
 import { SafeText as Quoting } from '../controls/SafeText.tsx';

@@ -2,8 +2,8 @@
 import { useEffect, useState } from 'react';
 import { CARDS } from '../../scenarios/cards.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
-import { parseLink } from '../../sim-core/run/link.ts';
-import { resolveLink } from '../../sim-core/run/resolve.ts';
+import { parseLink } from '../../sim-core/spec/link.ts';
+import { resolveLink } from '../../sim-core/lesson/resolve.ts';
 import { reportPageError } from '../failures/page-error.ts';
 import { requestCorrection } from '../session/client.ts';
 import styles from './teach.module.css';

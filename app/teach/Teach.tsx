@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Result } from '../../sim-core/base/result.ts';
-import { trimPunctuation } from '../../sim-core/run/link.ts';
+import { trimPunctuation } from '../../sim-core/spec/link.ts';
 import type { ParsedPack } from '../../sim-core/teaching/read-pack.ts';
 import { Logo } from '../controls/icons.tsx';
 import { ThemeSwitch } from '../controls/ThemeSwitch.tsx';

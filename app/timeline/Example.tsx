@@ -7,7 +7,7 @@ import type { Brush } from '../canvas/brush.ts';
 import { Layer } from '../canvas/Layer.tsx';
 import { onPalette, palette } from '../canvas/palette.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
-import { getTraceIndex } from '../survey/trace-index.ts';
+import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { fit } from '../axis/view.ts';
 import { useSize, type Size } from '../page/use-size.ts';
 import { computeLayout } from './layout.ts';
@@ -15,7 +15,7 @@ import { buildLegend } from './legend.ts';
 import { Entry } from './Legend.tsx';
 import { paint } from './paint.ts';
 import type { Scene } from './scene.ts';
-import { DEFAULT_DISPLAY } from './sheet/drawing.ts';
+import { DEFAULT_DISPLAY } from './plot/drawing.ts';
 import styles from './example.module.css';
 
 /** Explanations by legend kind, in reading order. */

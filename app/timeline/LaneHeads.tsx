@@ -9,9 +9,9 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
 import { moveLane } from './arranging.ts';
 import type { Scene } from './scene.ts';
-import type { Row } from './sheet/plot.ts';
-import { findTerms } from '../words/terms.ts';
-import { getSocketLabel } from '../survey/socket-states.ts';
+import type { Row } from './plot/plot.ts';
+import { findTerms } from '../text/terms.ts';
+import { getSocketLabel } from '../trace-index/socket-states.ts';
 import { useLaneDrag, type LaneDrag } from './use-lane-drag.ts';
 import styles from './lane-heads.module.css';
 

@@ -2,7 +2,7 @@
 import { DropdownMenu } from 'radix-ui';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
-import { findTerms } from '../words/terms.ts';
+import { findTerms } from '../text/terms.ts';
 import { listLaneEdits } from './arranging.ts';
 import styles from './lane-heads.module.css';
 

@@ -1,7 +1,7 @@
 /** Legend: a swatch and a label for each kind of visible mark. */
 import type { LegendItem } from './legend.ts';
 import { toCssProperty } from '../canvas/palette.ts';
-import type { SwatchPath } from './sheet/legend-entry.ts';
+import type { SwatchPath } from './plot/legend-entry.ts';
 import styles from './timeline.module.css';
 
 export interface LegendProps {

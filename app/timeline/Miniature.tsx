@@ -8,7 +8,7 @@ import { computeLayout } from './layout.ts';
 import { paint } from './paint.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { onPalette, palette } from '../canvas/palette.ts';
-import { getTraceIndex } from '../survey/trace-index.ts';
+import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { useSize, type Size } from '../page/use-size.ts';
 import { fit, type TimeView } from '../axis/view.ts';
 import styles from './timeline.module.css';

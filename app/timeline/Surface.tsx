@@ -20,7 +20,7 @@ import { load } from '../page/loads.ts';
 import { paintForeground } from './paint.ts';
 import { onPalette, palette, type Palette } from '../canvas/palette.ts';
 import { paintPlayhead, layOutPlayhead } from './marks/playhead.ts';
-import type { MinimapBackground } from './sheet/footer.ts';
+import type { MinimapBackground } from './plot/footer.ts';
 import type { Scene } from './scene.ts';
 import { ScrollHint } from './ScrollHint.tsx';
 import { isWhole, type TimeView } from '../axis/view.ts';

@@ -1,7 +1,7 @@
 /** Lane arrangement edits: fold, pin, move and hide. Each returns a new arrangement. */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { ArrangedLane, Arrangement } from '../run/arrangement.ts';
-import { getStrands } from '../survey/strands.ts';
+import { getStrands } from '../trace-index/strands.ts';
 
 /** An action in the lane menu. */
 export interface LaneEdit {

@@ -5,12 +5,12 @@ import { openTrace } from '../../sim-core/trace/trace.ts';
 import { computeLayout } from './layout.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { layOutPlayhead } from './marks/playhead.ts';
-import { createPlot } from './sheet/plot.ts';
+import { createPlot } from './plot/plot.ts';
 import { calls } from './testing/calls.ts';
 import { buildTrace, buildIndex } from './testing/build-trace.ts';
 import { formatScene } from './testing/sketch.ts';
 import { repeatTrace, syntheticTrace } from './testing/synthetic.ts';
-import type { TraceIndex } from '../survey/trace-index.ts';
+import type { TraceIndex } from '../trace-index/trace-index.ts';
 import { fit, fitTo, pan, zoom, type TimeView } from '../axis/view.ts';
 import { AXES, type Axis } from '../axis/axis.ts';
 

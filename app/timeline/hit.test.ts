@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DEFAULT_DISPLAY } from './sheet/drawing.ts';
+import { DEFAULT_DISPLAY } from './plot/drawing.ts';
 import { hitTest } from './hit.ts';
 import { computeLayout } from './layout.ts';
 import { getTimeScale } from '../axis/time-scale.ts';

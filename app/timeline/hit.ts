@@ -1,7 +1,7 @@
 /** Hit testing. It uses only the scene, so it needs no canvas. */
 import type { Point } from '../canvas/geometry.ts';
 import { MARKS, type Scene } from './scene.ts';
-import type { DiagramRace } from './sheet/drawing.ts';
+import type { DiagramRace } from './plot/drawing.ts';
 
 export type Hit =
   | { readonly on: 'event'; readonly event: number }

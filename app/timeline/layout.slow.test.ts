@@ -1,21 +1,21 @@
 import { expect, it } from 'vitest';
-import type { DisplayVerdict } from '../words/tone.ts';
+import type { DisplayVerdict } from '../text/tone.ts';
 import { lightCone } from '../../sim-core/trace/causality.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { hitTest } from './hit.ts';
 import { computeLayout } from './layout.ts';
-import { DEFAULT_DISPLAY } from './sheet/drawing.ts';
+import { DEFAULT_DISPLAY } from './plot/drawing.ts';
 import { buildLegend } from './legend.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { labelBox } from '../canvas/label-placer.ts';
-import { computeMinHeight } from './sheet/plot.ts';
+import { computeMinHeight } from './plot/plot.ts';
 import { calls } from './testing/calls.ts';
 import { buildTrace, buildIndex, type EventSpec } from './testing/build-trace.ts';
 import { formatScene } from './testing/sketch.ts';
 import { repeatTrace, syntheticTrace } from './testing/synthetic.ts';
 import { allFaults } from './testing/all-faults.ts';
-import { getTraceIndex, type TraceIndex } from '../survey/trace-index.ts';
+import { getTraceIndex, type TraceIndex } from '../trace-index/trace-index.ts';
 import { fit, type TimeView } from '../axis/view.ts';
 
 const NO_BOX = { left: Infinity, right: -Infinity } as const;

@@ -5,10 +5,10 @@
  * mark queries it for the visible range. If that is too much, the mark draws only the longest
  * intervals or a density profile, and the diagram reports what it omitted.
  */
-import { createDrawing, DEFAULT_DISPLAY, type DisplayState } from './sheet/drawing.ts';
+import { createDrawing, DEFAULT_DISPLAY, type DisplayState } from './plot/drawing.ts';
 import { MARKS, type MarkLayouts, type Scene } from './scene.ts';
-import { createPlot, type PlotOptions } from './sheet/plot.ts';
-import type { TraceIndex } from '../survey/trace-index.ts';
+import { createPlot, type PlotOptions } from './plot/plot.ts';
+import type { TraceIndex } from '../trace-index/trace-index.ts';
 
 export function computeLayout(
   traceIndex: TraceIndex,

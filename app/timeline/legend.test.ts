@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DEFAULT_DISPLAY } from './sheet/drawing.ts';
+import { DEFAULT_DISPLAY } from './plot/drawing.ts';
 import { findNextMark, ENTRIES, LEGEND_ORDER, buildLegend } from './legend.ts';
 import { FIXTURES, layOutFixture, type Fixture } from './testing/fixtures.ts';
 import { buildIndex } from './testing/build-trace.ts';

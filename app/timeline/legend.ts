@@ -1,9 +1,9 @@
 /** Legend model. It lists only the visible kinds of mark, and finds the next mark of each kind. */
-import type { LegendEntry } from './sheet/legend-entry.ts';
-import type { DisplayState } from './sheet/drawing.ts';
+import type { LegendEntry } from './plot/legend-entry.ts';
+import type { DisplayState } from './plot/drawing.ts';
 import { MARKS, type Scene } from './scene.ts';
-import type { TraceIndex } from '../survey/trace-index.ts';
-import type { Tone } from '../words/tone.ts';
+import type { TraceIndex } from '../trace-index/trace-index.ts';
+import type { Tone } from '../text/tone.ts';
 
 export interface LegendItem extends LegendEntry<Scene> {
   readonly tone: Tone | null;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { lightCone } from '../../sim-core/trace/causality.ts';
-import { DEFAULT_DISPLAY } from './sheet/drawing.ts';
+import { DEFAULT_DISPLAY } from './plot/drawing.ts';
 import { computeLayout } from './layout.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { paint } from './paint.ts';

@@ -4,13 +4,13 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Spans } from '../../sim-core/trace/spans.ts';
 import type { TimeView } from '../axis/view.ts';
 import type { LightCone } from '../../sim-core/trace/causality.ts';
-import type { DisplayVerdict, Tone } from '../words/tone.ts';
+import type { DisplayVerdict, Tone } from '../text/tone.ts';
 import type { EvidenceOrder } from '../../sim-core/checkers/evidence.ts';
 import type { Axis, TimeScale } from '../axis/axis.ts';
 import type { Arrangement } from '../run/arrangement.ts';
-import type { DecidedEvent, PreviousRun, DiagramRace } from './sheet/drawing.ts';
-import type { Plot } from './sheet/plot.ts';
-import type { DiagramOptions } from '../../sim-core/run/lesson.ts';
+import type { DecidedEvent, PreviousRun, DiagramRace } from './plot/drawing.ts';
+import type { Plot } from './plot/plot.ts';
+import type { DiagramOptions } from '../../sim-core/lesson/lesson.ts';
 import type { TargetKind } from './aim.ts';
 
 export interface TimelineProps {

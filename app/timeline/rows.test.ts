@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readArrangement } from '../run/arrangement.ts';
 import { computeLayout } from './layout.ts';
-import { computeMinHeight, createPlot } from './sheet/plot.ts';
+import { computeMinHeight, createPlot } from './plot/plot.ts';
 import { buildTrace, buildIndex, type EventSpec } from './testing/build-trace.ts';
 import { formatScene } from './testing/sketch.ts';
 import { fit } from '../axis/view.ts';

@@ -31,7 +31,7 @@ import { races } from './marks/races.ts';
 import { readRounds } from './marks/strips/read-rounds.ts';
 import { requestPath } from './marks/request-path.ts';
 import { rings } from './marks/rings.ts';
-import type { Plot } from './sheet/plot.ts';
+import type { Plot } from './plot/plot.ts';
 import { ticks } from './marks/ticks.ts';
 import { verdicts } from './marks/verdicts.ts';
 import { partitions } from './marks/partitions.ts';

@@ -1,6 +1,6 @@
 /** Memoizes the diagram's display state, so that its identity changes only when a field does. */
 import { useMemo } from 'react';
-import type { DisplayState } from './sheet/drawing.ts';
+import type { DisplayState } from './plot/drawing.ts';
 import type { TimelineProps } from './props.ts';
 
 const NONE: readonly never[] = [];

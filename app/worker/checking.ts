@@ -1,8 +1,8 @@
 /** Check requests. Checks a scenario's expectations in batches of seeds and reports progress. */
 import { withCoverage } from '../../sim-core/run/claim-coverage.ts';
 import { findScenario } from '../../sim-core/run/prepare.ts';
-import { formatListOrNone } from '../../sim-core/run/resolve.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+import { formatListOrNone } from '../../sim-core/lesson/resolve.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { lessonRows, listBatches, type TalliedBatch } from '../../sim-core/explore/lesson-rows.ts';
 import { addTallies, NO_RUNS, tallyRuns, type Tally } from '../../sim-core/explore/tally.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';

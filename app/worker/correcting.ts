@@ -1,7 +1,7 @@
 /** Correction requests. Explains a link to a corrected run, and searches for a seed in chunks. */
 import { explainIncrementally } from '../../sim-core/run/explain-correction.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';
 
 export function* explainLink(

@@ -7,7 +7,7 @@ import { exploreRaces } from '../../sim-core/explore/races.ts';
 import { createSeedSampler } from '../../sim-core/explore/seeds.ts';
 import type { Stepwise } from '../../sim-core/explore/stepwise.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';
 
 export function* exploreInChunks(

@@ -5,8 +5,8 @@
 import type { Result } from '../../sim-core/base/result.ts';
 import { listMachines, explainSteps } from '../../sim-core/run/inspect-machines.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import { parseSpec } from '../../sim-core/run/schema.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import { parseSpec } from '../../sim-core/spec/schema.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';
 
 type MachinesRequest = Extract<WorkerRequest, { ask: 'charts' }>;

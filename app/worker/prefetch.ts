@@ -5,9 +5,9 @@
 import { loadScenariosFor } from '../../scenarios/load.ts';
 import { canonical, type LooseJson } from '../../sim-core/base/json.ts';
 import { ok, type Result } from '../../sim-core/base/result.ts';
-import { startsWithQuestion, parseLink } from '../../sim-core/run/link.ts';
-import { findLesson, resolveSpec } from '../../sim-core/run/resolve.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import { startsWithQuestion, parseLink } from '../../sim-core/spec/link.ts';
+import { findLesson, resolveSpec } from '../../sim-core/lesson/resolve.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { RunPayload } from './messages.ts';
 import { buildRunPayload } from './run-payload.ts';
 

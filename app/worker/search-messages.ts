@@ -9,8 +9,8 @@ import type {
   SearchOptions,
   SearchReport,
 } from '../../sim-core/explore/states/report.ts';
-import type { Budgets } from '../../sim-core/run/budgets.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { Budgets } from '../../sim-core/lesson/budgets.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { RunPayload } from './messages.ts';
 
 /** Search kinds. Every request also has a run spec. */

@@ -10,13 +10,13 @@ import { getConfiguration } from '../../sim-core/explore/states/configuration.ts
 import { measureCoverage } from '../../sim-core/explore/states/coverage.ts';
 import type { SearchReport } from '../../sim-core/explore/states/report.ts';
 import { searchStates } from '../../sim-core/explore/states/search.ts';
-import { NO_FAULTS } from '../../sim-core/run/budgets.ts';
+import { NO_FAULTS } from '../../sim-core/lesson/budgets.ts';
 import { getStoredDoubts, whyNotModelChecked } from '../../sim-core/run/claim-coverage.ts';
-import { isObservation } from '../../sim-core/run/observation.ts';
+import { isObservation } from '../../sim-core/lesson/observation.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { createSeedRunner } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { describeSteps } from '../../sim-core/run/describe-steps.ts';
 import { findSteps, withSteps } from '../../sim-core/run/steps.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';

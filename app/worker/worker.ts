@@ -7,7 +7,7 @@ import { sampleOutcomes } from '../../sim-core/explore/outcome-rates.ts';
 import { tallyRuns } from '../../sim-core/explore/tally.ts';
 import { computeCoverage } from '../../sim-core/run/claim-coverage.ts';
 import { findScenario, prepareRun } from '../../sim-core/run/prepare.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { getBuffers } from '../../sim-core/trace/columns.ts';
 import { checkInChunks } from './checking.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';

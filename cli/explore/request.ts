@@ -8,10 +8,10 @@ import {
   type Configuration,
 } from '../../sim-core/explore/states/configuration.ts';
 import { MEGABYTE, type SearchOptions } from '../../sim-core/explore/states/report.ts';
-import type { Budgets } from '../../sim-core/run/budgets.ts';
+import type { Budgets } from '../../sim-core/lesson/budgets.ts';
 import { whyNotModelChecked } from '../../sim-core/run/claim-coverage.ts';
 import { findScenario } from '../../sim-core/run/prepare.ts';
-import type { Scenario, MinimalModel } from '../../sim-core/run/scenario.ts';
+import type { Scenario, MinimalModel } from '../../sim-core/lesson/scenario.ts';
 import { parseNumber, type Arguments, type OptionSpec } from '../arguments.ts';
 
 /** All inputs that determine the result, as plain data. */

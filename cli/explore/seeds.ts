@@ -3,9 +3,9 @@ import { formatNumber } from '../../sim-core/base/format.ts';
 import { measureCoverage } from '../../sim-core/explore/states/coverage.ts';
 import { RUNS_PER_POINT, type CoverageReport } from '../../sim-core/explore/states/report.ts';
 import { addTallies, NO_RUNS, tallyRuns, type Tally } from '../../sim-core/explore/tally.ts';
-import { describeObservation, isObservation } from '../../sim-core/run/observation.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { VerdictFlags } from '../../sim-core/run/verdict-flags.ts';
+import { describeObservation, isObservation } from '../../sim-core/lesson/observation.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { VerdictFlags } from '../../sim-core/lesson/verdict-flags.ts';
 import { toJson, type CommandResult } from '../command-result.ts';
 import { describeVerdict } from '../describe-verdict.ts';
 import { indent, formatTable, type Terminal } from '../terminal.ts';
@@ -95,9 +95,9 @@ function formatRow(one: SampledClaim, seeds: number, { ink }: Terminal) {
 
 function describeVisited(
   { seeds, states, known, isFull }: CoverageReport,
-  isSmallest: boolean,
+  isMinimalModel: boolean,
 ): string {
-  const of = isSmallest ? ' of the minimal model' : '';
+  const of = isMinimalModel ? ' of the minimal model' : '';
   const runs = `${formatNumber(seeds)} ${seeds === 1 ? 'run' : 'runs'}${of}`;
   const full = isFull ? ' Counting stopped at the memory limit.' : '';
   if (known === null) return `${runs} visited ${formatNumber(states)} states.${full}`;

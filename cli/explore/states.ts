@@ -7,14 +7,14 @@ import { describeVacuity, MISSED_BY_SEARCH } from '../../sim-core/explore/states
 import { MEGABYTE, MAX_BYTES } from '../../sim-core/explore/states/report.ts';
 import type { Finding, SearchResult, SearchReport } from '../../sim-core/explore/states/report.ts';
 import { findSymmetricGroups } from '../../sim-core/explore/states/symmetry.ts';
-import { describeBudgets, type Budgets } from '../../sim-core/run/budgets.ts';
+import { describeBudgets, type Budgets } from '../../sim-core/lesson/budgets.ts';
 import { getStoredDoubts } from '../../sim-core/run/claim-coverage.ts';
-import { writeLink } from '../../sim-core/run/link.ts';
-import { describeObservation, isObservation } from '../../sim-core/run/observation.ts';
+import { writeLink } from '../../sim-core/spec/link.ts';
+import { describeObservation, isObservation } from '../../sim-core/lesson/observation.ts';
 import { runCluster } from '../../sim-core/run/run.ts';
 import { describeSteps } from '../../sim-core/run/describe-steps.ts';
 import { withSteps } from '../../sim-core/run/steps.ts';
-import type { VerdictFlags } from '../../sim-core/run/verdict-flags.ts';
+import type { VerdictFlags } from '../../sim-core/lesson/verdict-flags.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { toJson, type CommandResult } from '../command-result.ts';

@@ -64,7 +64,7 @@ it('accepts only runs with the challenge’s lesson, variant, seed and parameter
 
 it('accepts only the tools that the challenge allows', async () => {
   // A is paused at 20 ms, and resumes at 300 ms.
-  const { writeLink } = await import('../../sim-core/run/link.ts');
+  const { writeLink } = await import('../../sim-core/spec/link.ts');
   const fault = (at, type) => ({ do: 'fault', at, fault: { type, node: 'A' } });
   const interventions = [fault(20_000, 'pause'), fault(300_000, 'resume')];
   const spec = {

@@ -5,7 +5,7 @@
 import { formatList } from '../../sim-core/base/format.ts';
 import { holds, violated, type Claim } from '../../sim-core/checkers/claim.ts';
 import { readFact } from '../../sim-core/checkers/stated.ts';
-import type { Beat, Source } from '../../sim-core/run/lesson.ts';
+import type { Beat, Source } from '../../sim-core/lesson/lesson.ts';
 import { forEachClient } from '../store/two-clients.ts';
 
 export const COUNTER = 'counter';

@@ -1,7 +1,7 @@
 /** Lazy loading of challenge graders. Grading an attempt loads only that challenge's family. */
 import { assert } from '../../sim-core/base/assert.ts';
 import type { Result } from '../../sim-core/base/result.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import {
   createEditChallenge,
   getScenarioId,

@@ -4,9 +4,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
-import { parseLink, writeLink } from '../../sim-core/run/link.ts';
+import { parseLink, writeLink } from '../../sim-core/spec/link.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
-import type { Intervention } from '../../sim-core/run/spec.ts';
+import type { Intervention } from '../../sim-core/spec/spec.ts';
 import type { EditChallenge } from '../../sim-core/teaching/edit-challenge.ts';
 import type { AttemptResult, ToolId } from '../../sim-core/teaching/challenge.ts';
 import { SCENARIOS } from '../all.ts';

@@ -3,9 +3,9 @@
  * them and shows a run that fails.
  */
 import type { Claim } from '../../sim-core/checkers/claim.ts';
-import type { Family } from '../../sim-core/run/family.ts';
-import type { Beat, Lesson, Source } from '../../sim-core/run/lesson.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../sim-core/run/scenario.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
+import type { Beat, Lesson, Source } from '../../sim-core/lesson/lesson.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../sim-core/lesson/scenario.ts';
 import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
 import type { Trial } from '../../sim-core/teaching/grade-rule.ts';
 import { holds } from '../vocabulary.ts';

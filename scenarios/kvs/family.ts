@@ -1,5 +1,5 @@
 /** The `kvs` lesson family: its description, lessons and display guide. */
-import type { Family } from '../../sim-core/run/family.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {

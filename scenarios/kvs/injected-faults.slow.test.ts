@@ -9,8 +9,8 @@ import { crash, restart, type Fault } from '../../sim-core/network/faults.ts';
 import { EACH_COMMIT_ANSWERED_ONCE } from '../../sim-core/protocols/kvs/claim-words.ts';
 import { OTHERS_ARE_CUT_OFF } from '../../sim-core/protocols/kvs/outage-claim-words.ts';
 import { getExceededBound, buildCluster, run } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { SCENARIOS } from './scenarios.ts';
 

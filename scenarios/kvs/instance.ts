@@ -3,7 +3,7 @@ import { ms } from '../../sim-core/base/time.ts';
 import type { Range } from '../../sim-core/base/integers.ts';
 import { CONTRACT } from '../../sim-core/protocols/kvs/claim-words.ts';
 import type { Network, Rule } from '../../sim-core/network/rules.ts';
-import type { Expectation, HeldValue } from '../../sim-core/run/lesson.ts';
+import type { Expectation, HeldValue } from '../../sim-core/lesson/lesson.ts';
 import { holds } from '../vocabulary.ts';
 
 /** Expects every claim of the KVS contract to hold in every run. */

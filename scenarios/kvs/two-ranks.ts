@@ -16,7 +16,7 @@ import {
   type NotificationKind,
 } from '../../sim-core/protocols/kvs/programs/reload.ts';
 import { notifier } from '../../sim-core/protocols/program/index.ts';
-import type { Cluster } from '../../sim-core/run/scenario.ts';
+import type { Cluster } from '../../sim-core/lesson/scenario.ts';
 import { createTreeNetwork } from './instance.ts';
 
 /** All times are in ms. */

@@ -1,5 +1,5 @@
 /** Family definition: title, lessons and trace guide. */
-import type { Family } from '../../sim-core/run/family.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
 import { DECISION, PYTHON, RWLOCK } from './documents.ts';
 import { LESSONS } from './lessons.ts';
 

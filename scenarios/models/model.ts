@@ -8,7 +8,7 @@
  */
 import type { Range } from '../../sim-core/base/integers.ts';
 import { ms } from '../../sim-core/base/time.ts';
-import type { MinimalModel } from '../../sim-core/run/scenario.ts';
+import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, within } from '../vocabulary.ts';
 
 export interface Model {

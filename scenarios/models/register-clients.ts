@@ -10,7 +10,7 @@ import { toAnyModel } from '../../sim-core/checkers/models/all.ts';
 import { register } from '../../sim-core/checkers/models/register.ts';
 import { begin, defineMachine, end, send } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../sim-core/kernel/part.ts';
-import type { MinimalModel } from '../../sim-core/run/scenario.ts';
+import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
 import { numberedNames, MODEL_DEFAULTS } from './model.ts';
 import { isNotEnabled, NOT_ENABLED } from './not-enabled.ts';
 

@@ -3,8 +3,8 @@ import { countRequired } from '../../sim-core/conditions/required-count.ts';
 import { parseCondition, type EventExpression } from '../../sim-core/conditions/condition.ts';
 import type { Peers } from '../../sim-core/conditions/register-table.ts';
 import { parseEvent } from '../../sim-core/conditions/parse-event.ts';
-import type { TextParameter } from '../../sim-core/run/lesson.ts';
-import type { Texts } from '../../sim-core/run/scenario.ts';
+import type { TextParameter } from '../../sim-core/lesson/lesson.ts';
+import type { Texts } from '../../sim-core/lesson/scenario.ts';
 
 export const CONDITION: TextParameter = {
   name: 'condition',

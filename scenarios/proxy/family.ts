@@ -1,5 +1,5 @@
 /** The `proxy` lesson family: its description, lessons and trace guide. */
-import type { Family } from '../../sim-core/run/family.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
 import { COMMUNICATION, SOURCE } from './documents.ts';
 import { LESSONS } from './lessons.ts';

@@ -1,6 +1,6 @@
 /** State-space reduction for minimal models. Connection setup is not the race under test. */
 import type { NodeId } from '../../sim-core/base/names.ts';
-import type { MinimalModel } from '../../sim-core/run/scenario.ts';
+import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
 import { MASTER } from './cluster.ts';
 
 type Reduction = Pick<MinimalModel, 'disabled' | 'whenIdle' | 'eager' | 'keepsEager'>;

@@ -1,5 +1,5 @@
 /** Family definition: title, sources, lessons and display names. */
-import type { Family } from '../../sim-core/run/family.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
 import { LESSONS } from './lessons.ts';
 

@@ -1,5 +1,5 @@
 /** Manifest and trace guide of the FlowKit family. */
-import type { Family } from '../../sim-core/run/family.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
 import type { Names } from '../../sim-core/trace/guide.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
 import { DECISION, FLOWKIT } from './documents.ts';

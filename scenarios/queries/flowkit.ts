@@ -13,7 +13,7 @@ import {
   type Step,
 } from '../../sim-core/protocols/flowkit/index.ts';
 import { postgres } from '../../sim-core/protocols/postgres/index.ts';
-import type { MinimalModel } from '../../sim-core/run/scenario.ts';
+import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
 import { minimalModel, within } from '../vocabulary.ts';
 
 export const REDIS = 'Redis';

@@ -1,5 +1,5 @@
 /** Formatting of intervals between events. Queries last for seconds. */
-import { formatGap } from '../../sim-core/run/run-history.ts';
+import { formatGap } from '../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** The Raft family: its lessons, sources and display names. */
-import type { Family } from '../../sim-core/run/family.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
 import { DOCUMENT } from '../ring/document.ts';
 import { RAFT_SAYS, RAFT_STEPS, RAFT_TIMERS, RAFT_VALUES } from '../raft-words.ts';
 import { LESSONS } from './lessons.ts';

@@ -1,5 +1,5 @@
 /** Server logs, reconstructed from facts for the Raft questions. */
-import type { RunHistory } from '../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 
 export interface Entry {

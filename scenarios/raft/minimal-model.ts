@@ -9,12 +9,12 @@ import { ms } from '../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../sim-core/kernel/part.ts';
 import { raftClient, raftServer, register } from '../../sim-core/protocols/raft/index.ts';
 import type { ClientOptions, RaftOptions } from '../../sim-core/protocols/raft/index.ts';
-import type { Budgets } from '../../sim-core/run/budgets.ts';
+import type { Budgets } from '../../sim-core/lesson/budgets.ts';
 import {
   upgradeModelFields,
   type Cluster,
   type MinimalModel,
-} from '../../sim-core/run/scenario.ts';
+} from '../../sim-core/lesson/scenario.ts';
 import { getSafetyClaims, within } from '../vocabulary.ts';
 import { datagrams, serverNames, DEFAULT_TIMES } from './cluster.ts';
 

@@ -1,6 +1,6 @@
 /** Expectations and sources shared by the Raft lessons. */
 import { SAFETY } from '../../sim-core/protocols/raft/claims/claim-words.ts';
-import type { Expectation, Source } from '../../sim-core/run/lesson.ts';
+import type { Expectation, Source } from '../../sim-core/lesson/lesson.ts';
 import { holds } from '../vocabulary.ts';
 
 /** Expects the five safety properties of Figure 3 to hold in every run. */

@@ -25,14 +25,14 @@ function countLeaders({ low, high }: Range, seed: number): number {
   const servers = serverNames(5);
   const electionTimeout = { low: ms(low), high: ms(high) };
   const options = { servers, electionTimeout, heartbeat: ms(100), machine: register() };
-  const built = {
+  const cluster = {
     ...election.build('five', { travel: 100 }, {}),
     nodes: servers.map((name) => raftServer(name, options)),
     ends: ms(3000),
   };
   const spec = { scenario: '', variant: 'five', parameters: {}, seed, interventions: [] };
   let won = 0;
-  runCluster(built, spec, {
+  runCluster(cluster, spec, {
     recorder: {
       event({ kind, type }) {
         if (kind === 'fact' && type === 'leads') won++;

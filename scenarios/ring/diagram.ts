@@ -1,5 +1,5 @@
 /** Diagram settings shared by the ring lessons. */
-import type { HeldValue } from '../../sim-core/run/lesson.ts';
+import type { HeldValue } from '../../sim-core/lesson/lesson.ts';
 
 /**
  * The member list that a member is using. It hides the state labels on a lane, so use it only in

@@ -1,5 +1,5 @@
 /** Source document of the ring lessons. */
-import type { Source } from '../../sim-core/run/lesson.ts';
+import type { Source } from '../../sim-core/lesson/lesson.ts';
 
 export const DOCUMENT = 'Summary of My Explorative Work on the RPC Library';
 

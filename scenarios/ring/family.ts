@@ -1,5 +1,5 @@
 /** Family definition: title, lessons and trace guide. */
-import type { Family } from '../../sim-core/run/family.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
 import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
 import { DOCUMENT } from './document.ts';
 import { LESSONS } from './lessons.ts';

@@ -11,7 +11,7 @@ import {
   TWELVE_HOURS,
   type RingOptions,
 } from '../../sim-core/protocols/ring/index.ts';
-import type { MinimalModel } from '../../sim-core/run/scenario.ts';
+import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
 import { within } from '../vocabulary.ts';
 
 export const THREE = ['A', 'B', 'C'];

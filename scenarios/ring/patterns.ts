@@ -1,7 +1,7 @@
 /** Event patterns and queries shared by the ring questions. */
 import type { Pattern } from '../../sim-core/kernel/pattern.ts';
 import { MASTER } from '../../sim-core/protocols/ring/index.ts';
-import type { RunHistory } from '../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../sim-core/lesson/run-history.ts';
 
 /** The Master’s first message of a resize. */
 export const RESIZE_STARTS: Pattern = {

@@ -1,6 +1,6 @@
 /** Event patterns and helpers shared by this family's questions. */
 import type { Pattern } from '../../sim-core/kernel/pattern.ts';
-import { getField } from '../../sim-core/run/run-history.ts';
+import { getField } from '../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 
 /** Matches a server executing a request. */

@@ -1,5 +1,5 @@
 /** Arrival helpers for this family's questions. They find when a request reached the server. */
-import type { RunHistory } from '../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 
 /** Returns the client's first delivered request (of `types`, if given), or null. */

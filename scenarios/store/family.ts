@@ -1,5 +1,5 @@
 /** Manifest of the `store` family: its lessons, and the guide to reading its traces. */
-import type { Family } from '../../sim-core/run/family.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {

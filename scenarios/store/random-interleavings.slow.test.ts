@@ -12,7 +12,7 @@ import { matchTimers } from '../../sim-core/kernel/enumerate-interleavings.ts';
 import { createScheduler } from '../../sim-core/kernel/enumerate-interleavings.ts';
 import { standardStepper } from '../../sim-core/kernel/stepper.ts';
 import { runCluster } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { scenario as migrationHole } from './migration-hole/scenario.ts';
 import { scenario as oneCopy } from './one-copy/scenario.ts';
 import { scenario as replicaRead } from './replica-read/scenario.ts';
@@ -67,14 +67,14 @@ function findViolations(
   variant: string,
   whenIdle: readonly string[],
 ): string[] {
-  const built = build(variant, {});
-  const claims = built.claims.filter(({ name, kind }) => {
+  const cluster = build(variant, {});
+  const claims = cluster.claims.filter(({ name, kind }) => {
     return kind !== 'eventually' && !NEEDS_TIME.includes(name);
   });
   const stepper = standardStepper();
   const found = Array.from({ length: RUNS }, (_, seed) => {
     const spec = { scenario: '', variant, parameters: {}, seed, interventions: [] };
-    const { verdicts } = runCluster({ ...built, claims }, spec, {
+    const { verdicts } = runCluster({ ...cluster, claims }, spec, {
       stepper,
       order: createScheduler(randomChooser(seed), {
         disabled: () => false,

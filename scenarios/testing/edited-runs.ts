@@ -10,8 +10,8 @@ import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import { crash, restart } from '../../sim-core/network/faults.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { Fault, Intervention, MessageName, RunSpec } from '../../sim-core/run/spec.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { Fault, Intervention, MessageName, RunSpec } from '../../sim-core/spec/spec.ts';
 
 /** Number of messages to drop per variant, one in each run. */
 const MESSAGES = 6;

@@ -1,7 +1,7 @@
 /** Search for a lesson's failing run. */
 import { createSeedRunner } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 
 const SEEDS = Array.from({ length: 60 }, (_, index) => index + 1);
 

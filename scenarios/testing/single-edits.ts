@@ -4,8 +4,8 @@
  */
 import { ms, type Micros } from '../../sim-core/base/time.ts';
 import { run } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { Intervention, MessageName, RunSpec, TimerName } from '../../sim-core/run/spec.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { Intervention, MessageName, RunSpec, TimerName } from '../../sim-core/spec/spec.ts';
 import type { ToolId } from '../../sim-core/teaching/challenge.ts';
 
 /** The interventions that make up one player action. */

@@ -1,5 +1,5 @@
 /** Test fixture: the counter lesson with a choice parameter and an outcome table. */
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { scenario as counter } from '../store/counter/scenario.ts';
 
 const { lesson } = counter;

@@ -39,7 +39,7 @@ export async function createCopies(): Promise<string> {
 }
 
 const FAMILY = `/** Copies of lessons under other names, to measure the cost of many lessons. */
-import type { Family } from '../../sim-core/run/family.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
 import { FAMILY as kvs } from '../kvs/family.ts';
 import { FAMILY as raft } from '../raft/family.ts';
 import { FAMILY as store } from '../store/family.ts';
@@ -58,7 +58,7 @@ export const FAMILY: Family = {
 `;
 
 const SCENARIOS = `/** The copies are never run. */
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 
 export const SCENARIOS: readonly Scenario[] = [];
 `;

@@ -7,7 +7,7 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { findFailingRun } from '../../scenarios/testing/failing.ts';
 import { shrink } from '../../sim-core/explore/shrink.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { median, printFigures } from './figure.ts';
 
 interface Timing {

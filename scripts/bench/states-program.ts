@@ -9,7 +9,7 @@ import type { Model } from '../../scenarios/models/model.ts';
 import { paxos } from '../../scenarios/models/paxos.ts';
 import { twoPhase } from '../../scenarios/models/two-phase.ts';
 import { searchAll, searchStates } from '../../sim-core/explore/states/search.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { cpuStopwatch, median, printFigures, type Figures } from './figure.ts';
 
 const ROUNDS = 7;

@@ -1,7 +1,7 @@
 /** Engine comparison reports the run and the event at which two engines diverge. */
 import { expect, it } from 'vitest';
 import { run } from '../../sim-core/run/run.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { findDifferingSpecs, describeDivergence } from './agreement.ts';

@@ -5,8 +5,8 @@ import {
   type ComparableRun,
 } from '../../sim-core/trace/difference.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
-import { writeLink } from '../../sim-core/run/link.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { writeLink } from '../../sim-core/spec/link.ts';
 import type { Engine } from './engine.ts';
 import type { RunFingerprint } from './specs.ts';
 

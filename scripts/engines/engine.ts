@@ -1,5 +1,5 @@
 /** Common interface to JavaScript engines, independent of how each is driven. */
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { EngineProgram } from './program.ts';
 import type { RunFingerprint } from './specs.ts';

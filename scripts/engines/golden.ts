@@ -5,7 +5,7 @@
  */
 import { Hash64 } from '../../sim-core/base/hash.ts';
 import { run } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import { readText, type GeneratedFiles } from '../update/files.ts';
 import { findFamilies } from '../update/lists.ts';

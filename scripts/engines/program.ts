@@ -4,8 +4,8 @@
  */
 import { assert } from '../../sim-core/base/assert.ts';
 import { run } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import type { RunFingerprint } from './specs.ts';

@@ -4,11 +4,11 @@
  */
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import { standardStepper } from '../../sim-core/kernel/stepper.ts';
-import { checkInterventions } from '../../sim-core/run/check-script.ts';
-import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
+import { checkInterventions } from '../../sim-core/lesson/check-script.ts';
+import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
 import { buildCluster, runCluster, type RunResult } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { createPicker, type Picker } from './pick.ts';
 import { findBrokenGuarantees, emptiesDisks, listGuarantees } from './guarantees.ts';
 import { randomFaults } from './random-faults.ts';
@@ -64,14 +64,14 @@ const BATCH = 25;
 
 /** Yields runs with their own seeds and faults. Throws if the run without faults throws. */
 function* runBatch(scenario: Scenario, plain: RunSpec, pick: Picker): Generator<RunResult> {
-  const built = buildCluster(scenario, plain);
+  const cluster = buildCluster(scenario, plain);
   const options = { stepper: standardStepper(), skipFingerprint: true };
   const contents = scanRun(scenario, plain);
   if (contents === null) throw new Error(`This run throws: ${JSON.stringify(plain)}`);
   for (let n = 0; n < BATCH; n++) {
     const interventions = randomFaults(contents, pick);
     if (interventions.length === 0 || emptiesDisks(interventions)) continue;
-    if (!checkInterventions(interventions, built.nodes, built.script).ok) continue;
-    yield runCluster(built, { ...plain, seed: pick.below(2 ** 32), interventions }, options);
+    if (!checkInterventions(interventions, cluster.nodes, cluster.script).ok) continue;
+    yield runCluster(cluster, { ...plain, seed: pick.below(2 ** 32), interventions }, options);
   }
 }

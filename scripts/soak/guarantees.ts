@@ -1,8 +1,8 @@
 /** Guarantees: the claims that must hold in a random run. */
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import type { ScriptedFault } from '../../sim-core/kernel/script.ts';
-import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
-import type { Intervention, RunSpec } from '../../sim-core/run/spec.ts';
+import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
+import type { Intervention, RunSpec } from '../../sim-core/spec/spec.ts';
 
 /**
  * Claims that must hold under any network fault or crash: Raft's five safety properties (Ongaro and

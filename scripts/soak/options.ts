@@ -4,8 +4,8 @@ import { SHARD_OPTIONS, parseSharding, type Sharding } from '../../cli/shard-fil
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
 import { formatList } from '../../sim-core/base/format.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
-import { selectLessons } from '../../sim-core/run/select-lessons.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+import { selectLessons } from '../../sim-core/lesson/select-lessons.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 
 const STAGES = ['charts', 'states', 'seeds', 'orders', 'walks', 'runs'] as const;
 export type StageName = (typeof STAGES)[number];

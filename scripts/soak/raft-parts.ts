@@ -12,8 +12,8 @@ import { SAFETY } from '../../sim-core/protocols/raft/claims/claim-words.ts';
 import { safety } from '../../sim-core/protocols/raft/claims/claims.ts';
 import { raftClient, raftServer, register } from '../../sim-core/protocols/raft/index.ts';
 import { getSettingOptions, SWITCHES } from '../../sim-core/protocols/raft/testing/switches.ts';
-import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
-import type { Cluster, Parameters, Scenario } from '../../sim-core/run/scenario.ts';
+import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
+import type { Cluster, Parameters, Scenario } from '../../sim-core/lesson/scenario.ts';
 
 /** Linearizability of quorum reads, which holds under any clock error. */
 const READS_ARE_CURRENT: ClaimInfo = {

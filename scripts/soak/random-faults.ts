@@ -15,7 +15,7 @@ import type {
   Rule,
   TimerName,
   Partition,
-} from '../../sim-core/run/spec.ts';
+} from '../../sim-core/spec/spec.ts';
 import type { Picker } from './pick.ts';
 
 /** The possible targets in a run. */

@@ -1,10 +1,10 @@
 /** Checks of one random run: its guarantees, and its replay from a link. */
 import { canonical, type LooseJson } from '../../sim-core/base/json.ts';
-import { MAX_LINK_LENGTH, parseLink, writeLink } from '../../sim-core/run/link.ts';
+import { MAX_LINK_LENGTH, parseLink, writeLink } from '../../sim-core/spec/link.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { buildCluster, runCluster, type RunResult } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import { findBrokenGuarantees } from './guarantees.ts';
 
@@ -24,10 +24,10 @@ export function checkSpec(
 ): RandomRun {
   const bare = writeLink({ spec, view: {} });
   try {
-    const built = buildCluster(scenario, spec);
-    const first = runCluster(built, spec);
+    const cluster = buildCluster(scenario, spec);
+    const first = runCluster(cluster, spec);
     const link = createLink(first);
-    const violations = findBrokenGuarantees(scenario.lesson, spec, built.script, first.verdicts);
+    const violations = findBrokenGuarantees(scenario.lesson, spec, cluster.script, first.verdicts);
     const broken = violations.map(
       ({ claim, sentence }) => `Guarantee ${claim} was violated: ${sentence}`,
     );

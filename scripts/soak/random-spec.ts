@@ -3,11 +3,11 @@
  * `random-faults.ts`.
  */
 import type { Recorder } from '../../sim-core/kernel/recorder.ts';
-import type { Lesson } from '../../sim-core/run/lesson.ts';
+import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { Picker } from './pick.ts';
 import { randomFaults, type RunContents } from './random-faults.ts';
 
@@ -25,12 +25,14 @@ export function randomPlainSpec(lesson: Lesson, pick: Picker): RunSpec {
     name,
     pick([usual, least + pick.below(most - least + 1)]),
   ]);
-  const usual = new Map(numbers.map(({ name, usual }) => [name, usual]));
+  const defaultValue = new Map(numbers.map(({ name, usual }) => [name, usual]));
   return {
     scenario: lesson.id,
     variant: pick(lesson.variants).id,
     // Omit default values, as a link does.
-    parameters: Object.fromEntries(values.filter(([name, value]) => usual.get(name) !== value)),
+    parameters: Object.fromEntries(
+      values.filter(([name, value]) => defaultValue.get(name) !== value),
+    ),
     seed: pick.below(2 ** 32),
     interventions: [],
   };

@@ -10,9 +10,9 @@ import {
 } from '../../sim-core/explore/check-interleavings.ts';
 import { lessonRows, listBatches } from '../../sim-core/explore/lesson-rows.ts';
 import { tallyRuns } from '../../sim-core/explore/tally.ts';
-import { writeLink } from '../../sim-core/run/link.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import { writeLink } from '../../sim-core/spec/link.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { findBrowser } from '../browser.ts';
 import { ROOT, tool } from '../command.ts';
 import { formatFailure, type TaskResult, type Stage, type Task } from './tasks.ts';

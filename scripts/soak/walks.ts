@@ -1,7 +1,7 @@
 /** Random walks of every state machine of every scenario, in batches of steps. */
 import { assert } from '../../sim-core/base/assert.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { learnMachines } from '../../sim-core/testing/learned.ts';
 import { walk, type Divergence } from '../../sim-core/testing/walk.ts';
 import { createPicker } from './pick.ts';

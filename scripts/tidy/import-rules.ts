@@ -19,7 +19,7 @@ const ENGINE = [
 const PAGE_BASE = ['app/page', 'app/style', 'app/failures', 'react', 'zustand'];
 
 /** A run's data and its wording. */
-const RUN = ['app/words', 'app/axis', 'app/survey', 'app/run'];
+const RUN = ['app/text', 'app/axis', 'app/trace-index', 'app/run'];
 
 /** Imports allowed for a panel, which shows information about the open run beside the diagram. */
 const PANEL = [...ENGINE, ...PAGE_BASE, ...RUN, 'app/controls', 'app/session', 'radix-ui'];
@@ -100,31 +100,31 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // The worker, which executes and checks runs and describes state machines. See `messages.ts`.
   'app/worker': ['sim-core/*', 'scenarios'],
   // Wording of events, messages, claims and verdicts.
-  'app/words': ENGINE,
+  'app/text': ENGINE,
   // Mapping between time and x: axes, idle intervals, the visible window and stepping.
   'app/axis': ['sim-core/trace', 'app/page', 'd3-array', 'd3-scale'],
   // Trace index, computed once: intervals, states, requests and the owner of each event.
-  'app/survey': [...ENGINE, 'app/page', 'app/words', 'app/axis'],
+  'app/trace-index': [...ENGINE, 'app/page', 'app/text', 'app/axis'],
   // The page's representation of a run, and comparison of two runs.
   'app/run': [
     ...ENGINE,
     'sim-core/exchange',
     'app/page',
-    'app/words',
+    'app/text',
     'app/axis',
     'app/worker/messages.ts',
   ],
   // Canvas drawing: brush, palette, geometry, label placement and layers.
-  'app/canvas': [...PAGE_BASE, 'sim-core/base', 'app/words'],
+  'app/canvas': [...PAGE_BASE, 'sim-core/base', 'app/text'],
   // Plot area: positions of lanes and times, and the input to each mark's layout.
-  'app/timeline/sheet': [...ENGINE, ...RUN, 'app/page', 'app/canvas'],
+  'app/timeline/plot': [...ENGINE, ...RUN, 'app/page', 'app/canvas'],
   // Marks, one per file, each with its layout, painting and legend entry.
   'app/timeline/marks': [
     ...ENGINE,
     ...RUN,
     'app/page',
     'app/canvas',
-    'app/timeline/sheet',
+    'app/timeline/plot',
     'd3-array',
   ],
   // The space-time diagram: `scene.ts` lists the marks, `layout.ts` is pure, `paint.ts` paints.
@@ -133,7 +133,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     ...RUN,
     ...PAGE_BASE,
     'app/canvas',
-    'app/timeline/sheet',
+    'app/timeline/plot',
     'app/timeline/marks',
     'radix-ui',
     'd3-selection',
@@ -154,9 +154,9 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // The edits available at a position in a run, as interventions.
   'app/editing/offers': [...ENGINE, ...RUN, 'app/session', 'app/timeline'],
   // Editing tools, menus, the list of edits and the previous run.
-  'app/editing': [...PANEL, 'app/timeline', 'app/timeline/sheet', 'app/editing/offers'],
+  'app/editing': [...PANEL, 'app/timeline', 'app/timeline/plot', 'app/editing/offers'],
   // The diagram of the open run.
-  'app/picture': [...PANEL, 'app/timeline', 'app/editing', 'app/editing/offers'],
+  'app/diagram': [...PANEL, 'app/timeline', 'app/editing', 'app/editing/offers'],
   // Verdict summary.
   'app/panels/verdicts': PANEL,
   // Notices above the run, and screen reader announcements.
@@ -186,9 +186,9 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // Two runs on one axis, and where they diverge.
   'app/compare': [
     ...PANEL,
-    'app/timeline/sheet',
+    'app/timeline/plot',
     'app/editing/offers',
-    'app/picture',
+    'app/diagram',
     'app/panels/verdicts',
   ],
   // Sharing as links, files, images and embedded frames.
@@ -197,7 +197,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'app/canvas',
     'sim-core/exchange',
     'app/timeline',
-    'app/timeline/sheet',
+    'app/timeline/plot',
     'app/timeline/marks',
   ],
   // The gallery of lessons.
@@ -213,7 +213,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     ...PANEL,
     'app/panels/notices',
     'app/panels/story',
-    'app/picture',
+    'app/diagram',
     'app/panels/verdicts',
     'scenarios/cards.ts',
     'd3-array',
@@ -237,7 +237,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'app/panels/notices',
     'app/panels/story',
     'app/timeline',
-    'app/picture',
+    'app/diagram',
     'app/worker/messages.ts',
     'scenarios/cards.ts',
     'scenarios/challenges/all.ts',
@@ -248,7 +248,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     ...PANEL,
     'app/canvas',
     'app/timeline',
-    'app/timeline/sheet',
+    'app/timeline/plot',
     'app/timeline/marks',
     'app/panels/notices',
     'app/panels/verdicts',
@@ -276,7 +276,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     ...PANEL,
     'app/timeline',
     'app/editing',
-    'app/picture',
+    'app/diagram',
     'app/panels/*',
     'app/compare',
     'app/share',

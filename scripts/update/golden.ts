@@ -3,10 +3,10 @@
  * verdicts and the events that its story points to. The fingerprint covers the other events, and
  * `node lightcone run <lesson> --transcript` prints them.
  */
-import type { Variant } from '../../sim-core/run/lesson.ts';
+import type { Variant } from '../../sim-core/lesson/lesson.ts';
 import { run } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import { watchStory } from '../../sim-core/run/story.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import { watchStory } from '../../sim-core/lesson/story.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { printEvent } from '../../sim-core/trace/transcript.ts';

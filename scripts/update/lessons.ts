@@ -2,7 +2,7 @@
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { FAMILIES } from '../../scenarios/families.ts';
 import { validateFamily } from '../../sim-core/run/validate-family.ts';
-import { isNamed } from '../../sim-core/run/select-lessons.ts';
+import { isNamed } from '../../sim-core/lesson/select-lessons.ts';
 import {
   computeFingerprints,
   describeChanges,

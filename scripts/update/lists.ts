@@ -6,7 +6,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Family } from '../../sim-core/run/family.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
 import { ROOT } from '../command.ts';
 import { formatSource, readText, type GeneratedFiles } from './files.ts';
 
@@ -92,8 +92,8 @@ function printScenarios(family: string, unsorted: readonly string[]): string {
   });
   const rows = searched.map((name) => `'${family}/${name}': ${toIdentifier(name, 'Search')}`);
   return `/** The family's scenarios with their stored search results. ${GENERATED}. */
-import { scenariosOf } from '../../sim-core/run/scenario.ts';
-import type { SearchedLessons } from '../../sim-core/run/stored-search.ts';
+import { scenariosOf } from '../../sim-core/lesson/scenario.ts';
+import type { SearchedLessons } from '../../sim-core/lesson/stored-search.ts';
 import { FAMILY } from './family.ts';
 ${printImports(names, 'scenario', 'Scenario')}
 ${imports.join('')}

@@ -1,9 +1,9 @@
 /** Each lesson's `searched.json`: the stored result of model checking its minimal models. */
 import { isDeepStrictEqual } from 'node:util';
 import { isExpectedToFail, type SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
-import { isVacuous, type Coverage } from '../../sim-core/run/coverage.ts';
+import { isVacuous, type Coverage } from '../../sim-core/lesson/coverage.ts';
 import { computeCoverage } from '../../sim-core/run/claim-coverage.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { formatSource, writeFiles } from './files.ts';
 import { openSearchPool } from './search-pool.ts';
 

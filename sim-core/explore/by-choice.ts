@@ -2,9 +2,9 @@
  * Outcome table of a lesson: how often its claim is violated for each choice of a parameter. A
  * check always runs the default choice. The other choices need extra runs.
  */
-import type { ChoiceRow } from '../run/check-row.ts';
-import type { Lesson, NumberParameter } from '../run/lesson.ts';
-import type { Settings } from '../run/spec.ts';
+import type { ChoiceRow } from '../lesson/check-row.ts';
+import type { Lesson, NumberParameter } from '../lesson/lesson.ts';
+import type { Settings } from '../spec/spec.ts';
 import { NO_OUTCOMES, type Tally } from './tally.ts';
 
 /** Returns the parameter settings to run: the defaults first, then each other choice. */

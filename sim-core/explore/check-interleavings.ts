@@ -12,8 +12,8 @@ import { memoizeStepper } from '../kernel/memoized-stepper.ts';
 import { standardStepper } from '../kernel/stepper.ts';
 import { enumerateInterleavings } from '../kernel/enumerate-interleavings.ts';
 import { runCluster } from '../run/run.ts';
-import type { Lesson } from '../run/lesson.ts';
-import type { Scenario } from '../run/scenario.ts';
+import type { Lesson } from '../lesson/lesson.ts';
+import type { Scenario } from '../lesson/scenario.ts';
 import { getLimits } from './limits.ts';
 
 export interface InterleavingResults {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import type { Verdict } from '../checkers/claim.ts';
-import type { Expectation } from '../run/lesson.ts';
+import type { Expectation } from '../lesson/lesson.ts';
 import { checkRows } from './check.ts';
 import { judgeRow } from './expectations.ts';
 import { NO_RUNS, addTallies, tallyVerdicts, tallyRuns, type Tally } from './tally.ts';

@@ -3,8 +3,8 @@
  * seeds (in batches or on several cores), then `addTallies`, then `checkRows`.
  */
 import { unreachable } from '../base/assert.ts';
-import type { Expectation, Lesson } from '../run/lesson.ts';
-import type { CheckRow } from '../run/check-row.ts';
+import type { Expectation, Lesson } from '../lesson/lesson.ts';
+import type { CheckRow } from '../lesson/check-row.ts';
 import { judgeRow } from './expectations.ts';
 import { NO_OUTCOMES, type Outcomes, type Tally } from './tally.ts';
 

@@ -7,8 +7,8 @@ import { isExercised, type Claim, type Verdict } from '../checkers/claim.ts';
 import { NEEDS_TIME } from '../checkers/memory.ts';
 import { standardStepper } from '../kernel/stepper.ts';
 import { buildCluster, runCluster, type RunOptions } from '../run/run.ts';
-import type { Cluster, Scenario } from '../run/scenario.ts';
-import type { RunSpec } from '../run/spec.ts';
+import type { Cluster, Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 
 /** `untested` means that the claim holds but its premise was never met. */
 export type ClaimOutcome = Verdict['outcome'] | 'untested';

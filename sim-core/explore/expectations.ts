@@ -8,7 +8,7 @@
  */
 import { unreachable } from '../base/assert.ts';
 import type { Ratio } from '../base/integers.ts';
-import type { Expectation } from '../run/lesson.ts';
+import type { Expectation } from '../lesson/lesson.ts';
 import type { Outcomes } from './tally.ts';
 
 export interface RowJudgement {

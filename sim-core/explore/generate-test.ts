@@ -3,10 +3,10 @@
  * `package/index.ts`.
  */
 import type { Json } from '../base/json.ts';
-import { writeLink } from '../run/link.ts';
+import { writeLink } from '../spec/link.ts';
 import { run } from '../run/run.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec, Steps } from '../run/spec.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec, Steps } from '../spec/spec.ts';
 import { describeSteps, openGuidedTrace } from '../run/describe-steps.ts';
 import { findSteps } from '../run/steps.ts';
 import { findSafeVariants } from './shrink/safe-variants.ts';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { scenario as counter } from '../../scenarios/store/counter/scenario.ts';
 import { withChoices } from '../../scenarios/testing/with-choices.ts';
-import type { Scenario } from '../run/scenario.ts';
+import type { Scenario } from '../lesson/scenario.ts';
 import { run } from '../run/run.ts';
 import { lessonRows, listBatches } from './lesson-rows.ts';
 import { tallyRuns } from './tally.ts';

@@ -1,9 +1,9 @@
 /**
  * Check of a whole lesson: the runs that it needs, and the result rows computed from their tallies.
  */
-import type { CheckRow } from '../run/check-row.ts';
-import type { Lesson } from '../run/lesson.ts';
-import type { Settings } from '../run/spec.ts';
+import type { CheckRow } from '../lesson/check-row.ts';
+import type { Lesson } from '../lesson/lesson.ts';
+import type { Settings } from '../spec/spec.ts';
 import { choiceRows, settingsToCheck } from './by-choice.ts';
 import { checkRows } from './check.ts';
 import { pairRows } from './pairs.ts';

@@ -2,7 +2,7 @@
  * Scheduling limits of a minimal model: which steps are disabled, eager, or taken only when idle.
  */
 import { matchNames, type NameTest } from '../kernel/enumerate-interleavings.ts';
-import type { MinimalModel } from '../run/scenario.ts';
+import type { MinimalModel } from '../lesson/scenario.ts';
 
 export interface Limits {
   readonly disabled: NameTest;

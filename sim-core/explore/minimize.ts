@@ -4,10 +4,10 @@
  */
 import { count, formatNumber } from '../base/format.ts';
 import { ok, type Result } from '../base/result.ts';
-import { describeBudgets } from '../run/budgets.ts';
+import { describeBudgets } from '../lesson/budgets.ts';
 import { run } from '../run/run.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec, Step } from '../run/spec.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec, Step } from '../spec/spec.ts';
 import { findSteps, withSteps } from '../run/steps.ts';
 import {
   startShrinking,

@@ -1,9 +1,9 @@
 /** Outcome rates. Evaluates a lesson's question for many seeds. */
-import { recordRunHistory, type RunHistory } from '../run/run-history.ts';
-import { poseQuestion, type PosedQuestion } from '../run/question.ts';
+import { recordRunHistory, type RunHistory } from '../lesson/run-history.ts';
+import { poseQuestion, type PosedQuestion } from '../lesson/question.ts';
 import { buildCluster, getParameters, runCluster } from '../run/run.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec } from '../run/spec.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 import { standardStepper } from '../kernel/stepper.ts';
 import type { SeedRange } from './tally.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
-import type { Lesson } from '../run/lesson.ts';
+import type { Lesson } from '../lesson/lesson.ts';
 import { pairRows } from './pairs.ts';
 import { NO_RUNS, type Tally } from './tally.ts';
 

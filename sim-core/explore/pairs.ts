@@ -1,7 +1,7 @@
 /** Paired claims. Checks, seed by seed, that a measure is lower in one variant than in another. */
 import { formatMeasurement } from '../checkers/measure.ts';
-import type { CheckRow } from '../run/check-row.ts';
-import type { Lesson, PairedClaim } from '../run/lesson.ts';
+import type { CheckRow } from '../lesson/check-row.ts';
+import type { Lesson, PairedClaim } from '../lesson/lesson.ts';
 import { createRow } from './check.ts';
 import { NO_OUTCOMES, type OutcomeCount, type Tally } from './tally.ts';
 

@@ -18,8 +18,8 @@
 import type { Choices } from '../base/choices.ts';
 import { keyedRng } from '../base/rng.ts';
 import { ok, type Result } from '../base/result.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec } from '../run/spec.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 import { recordDraws, type Draws } from './draws.ts';
 import { createClaimRunner, type ClaimRunner } from './claim-runner.ts';
 import type { WorkProgress, Stepwise } from './stepwise.ts';

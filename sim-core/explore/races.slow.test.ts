@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { buildCluster, run } from '../run/run.ts';
-import type { RunSpec } from '../run/spec.ts';
+import type { RunSpec } from '../spec/spec.ts';
 import { extractSteps } from '../run/extract-steps.ts';
 import { withSteps } from '../run/steps.ts';
 import { lightCone, relation } from '../trace/causality.ts';

@@ -5,9 +5,9 @@
  * find the violation.
  */
 import { expectedSafetyClaims } from '../run/claim-coverage.ts';
-import type { Lesson } from '../run/lesson.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { Doubt, StoredSearch, SearchesByVariant } from '../run/stored-search.ts';
+import type { Lesson } from '../lesson/lesson.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { Doubt, StoredSearch, SearchesByVariant } from '../lesson/stored-search.ts';
 import { isModelCheckable } from './states/findings.ts';
 import type { SearchReport } from './states/report.ts';
 import { searchAll } from './states/search.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { buildCluster, run, runCluster } from '../run/run.ts';
-import type { Scenario } from '../run/scenario.ts';
+import type { Scenario } from '../lesson/scenario.ts';
 import { getClaimOutcome } from './claim-runner.ts';
 import { sampleOutcomes } from './outcome-rates.ts';
 import { createSeedSampler } from './seeds.ts';

@@ -2,9 +2,9 @@
  * Seed sampling: the outcome of one claim for each seed, with the measure of the lesson's question.
  */
 import { ok, type Result } from '../base/result.ts';
-import { poseQuestion, type RateQuestion } from '../run/question.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec } from '../run/spec.ts';
+import { poseQuestion, type RateQuestion } from '../lesson/question.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 import { getClaimOutcome, createClaimRunner, type ClaimOutcome } from './claim-runner.ts';
 import { createSeedPlayer } from './outcome-rates.ts';
 import type { SeedRange } from './tally.ts';

@@ -1,8 +1,8 @@
 /** Swapping two deliveries at one node, so that the second arrives first. */
 import type { FollowedSteps, TakenStep } from '../kernel/world.ts';
 import { runCluster } from '../run/run.ts';
-import type { Cluster } from '../run/scenario.ts';
-import type { Intervention, RunSpec } from '../run/spec.ts';
+import type { Cluster } from '../lesson/scenario.ts';
+import type { Intervention, RunSpec } from '../spec/spec.ts';
 import { lightCone } from '../trace/causality.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Race } from './races.ts';

@@ -4,8 +4,8 @@
  */
 import { isExercised, type Verdict } from '../checkers/claim.ts';
 import { createSeedRunner } from '../run/run.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec } from '../run/spec.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 
 /** An inclusive range of seeds. */
 export interface SeedRange {

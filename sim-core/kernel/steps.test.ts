@@ -169,11 +169,11 @@ describe('an instance', () => {
 
 describe('two identical triggered faults', () => {
   it('draw independently', () => {
-    const chart = machineSetup.createMachine({
+    const machine = machineSetup.createMachine({
       context: {},
       on: { go: { actions: emitFact('said') } },
     });
-    const nodes = [defineNode('A', 'all', [createPart('a', chart)]), createSender('A/a', 'go')];
+    const nodes = [defineNode('A', 'all', [createPart('a', machine)]), createSender('A/a', 'go')];
     const jump = when({ kind: 'fact' }, clockStep, { chance: ratio(1, 2) });
     const jumps = Array.from({ length: 40 }, (_, seed) => {
       const { events } = runTiny({ nodes, script: [jump, jump], seed });

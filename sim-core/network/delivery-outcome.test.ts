@@ -187,13 +187,13 @@ describe('an intervention', () => {
 
 describe('the RNG', () => {
   it('is not used by a disabled fault or a fixed latency', () => {
-    const usual = { low: 5, high: 5 };
+    const defaultValue = { low: 5, high: 5 };
     const off: Rule[] = [
       { type: 'loss', chance: never },
       { type: 'duplication', chance: never },
       { type: 'reordering', chance: never, by: { low: 1, high: 2 } },
       { type: 'latency', latency: { shape: 'fixed', micros: 1000 } },
-      { type: 'offset', range: usual },
+      { type: 'offset', range: defaultValue },
     ];
     expect(outcomeFor(datagrams(...off), { rng: throwingRng })).toEqual({ type: 'pass' });
     expect(travel(datagrams(...off), throwingRng)).toBe(1000);

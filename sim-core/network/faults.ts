@@ -2,7 +2,7 @@
  * Faults as data: things that an operator or a failure does to a run at one instant. Lasting
  * network behaviour, such as latency and loss, is set by rules, which a `weather` fault overrides
  * temporarily. A fault comes from a scenario's script or a spec's interventions, and its schema is
- * in `run/fault-schema.ts`.
+ * in `spec/fault-schema.ts`.
  */
 import type { Range } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';

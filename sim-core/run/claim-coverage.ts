@@ -6,13 +6,13 @@
  */
 import type { Claim } from '../checkers/claim.ts';
 import { NEEDS_TIME } from '../checkers/memory.ts';
-import { NO_FAULTS, type Budgets } from './budgets.ts';
-import type { CheckRow } from './check-row.ts';
-import { isVacuous, type Coverage } from './coverage.ts';
-import type { Lesson } from './lesson.ts';
+import { NO_FAULTS, type Budgets } from '../lesson/budgets.ts';
+import type { CheckRow } from '../lesson/check-row.ts';
+import { isVacuous, type Coverage } from '../lesson/coverage.ts';
+import type { Lesson } from '../lesson/lesson.ts';
 import { buildCluster } from './run.ts';
-import type { Scenario, MinimalModel } from './scenario.ts';
-import type { Doubt, StoredSearch } from './stored-search.ts';
+import type { Scenario, MinimalModel } from '../lesson/scenario.ts';
+import type { Doubt, StoredSearch } from '../lesson/stored-search.ts';
 
 /** Coverage by claim name. */
 export type CoverageByClaim = { readonly [claim: string]: Coverage };

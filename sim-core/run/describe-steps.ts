@@ -15,9 +15,9 @@ import { displayTimer } from '../trace/display-message.ts';
 import { formatBriefly, shortHash } from '../trace/display-message.ts';
 import { openTrace, type DisplayEvent, type Trace } from '../trace/trace.ts';
 import type { RunResult } from './run.ts';
-import type { Scenario } from './scenario.ts';
+import type { Scenario } from '../lesson/scenario.ts';
 import { extractSteps, type TraceStep } from './extract-steps.ts';
-import { capitalise, describeFault } from './describe-fault.ts';
+import { capitalise, describeFault } from '../lesson/describe-fault.ts';
 
 export interface StepDescription {
   /** Has no full stop, because it appears in a list. */

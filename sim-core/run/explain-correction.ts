@@ -7,13 +7,13 @@
  */
 import { createMatcher } from '../kernel/pattern.ts';
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
-import { findCorrections, RELEASES, type Correction } from './corrections.ts';
-import { writeLink, type LinkView, type ParsedLink } from './link.ts';
+import { findCorrections, RELEASES, type Correction } from '../lesson/corrections.ts';
+import { writeLink, type LinkView, type ParsedLink } from '../spec/link.ts';
 import { findBug, findNearestSeed, seedsAround, violates, type Bug } from './nearest-seed.ts';
 import { prepareRun, type PreparedRun } from './prepare.ts';
 import { run, runCluster, type RunResult } from './run.ts';
-import type { Scenario } from './scenario.ts';
-import type { RunSpec } from './spec.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 import { findSteps } from './steps.ts';
 
 export interface CorrectionReport {

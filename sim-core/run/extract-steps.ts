@@ -5,7 +5,7 @@
 import type { TraceEvent } from '../trace/event.ts';
 import type { Trace } from '../trace/trace.ts';
 import { findChoice, getMessageKey } from './event-choice.ts';
-import type { Step } from './spec.ts';
+import type { Step } from '../spec/spec.ts';
 
 export interface TraceStep {
   /**

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { scenario as counter } from '../../scenarios/store/counter/scenario.ts';
 import { watchGoal } from './goal.ts';
-import type { Goal } from './lesson.ts';
-import type { Settings } from './spec.ts';
+import type { Goal } from '../lesson/lesson.ts';
+import type { Settings } from '../spec/spec.ts';
 
 it.each<readonly [Goal['by'], Settings, boolean]>([
   ['text', {}, false],

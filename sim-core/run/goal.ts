@@ -3,11 +3,11 @@
  * required result.
  */
 import type { Verdict } from '../checkers/claim.ts';
-import type { Goal, Lesson } from './lesson.ts';
+import type { Goal, Lesson } from '../lesson/lesson.ts';
 import { runCluster } from './run.ts';
-import type { Cluster } from './scenario.ts';
-import type { RunSpec } from './spec.ts';
-import { watchStory, type StoryWatcher } from './story.ts';
+import type { Cluster } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
+import { watchStory, type StoryWatcher } from '../lesson/story.ts';
 
 export interface GoalWatcher {
   readonly see: StoryWatcher['see'];

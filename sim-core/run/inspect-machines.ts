@@ -16,8 +16,8 @@ import {
 } from '../kernel/state-diagram.ts';
 import { standardStepper, type Stepper, type StepToExplain } from '../kernel/stepper.ts';
 import { runCluster } from './run.ts';
-import type { Cluster } from './scenario.ts';
-import type { RunSpec } from './spec.ts';
+import type { Cluster } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 
 export type {
   DiagramAction,

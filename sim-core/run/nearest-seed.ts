@@ -1,9 +1,9 @@
 /** Search for a seed that shows a lesson's bug, outward from a link's seed. */
 import { MAX_SEED } from '../base/rng.ts';
-import type { Lesson, Variant } from './lesson.ts';
+import type { Lesson, Variant } from '../lesson/lesson.ts';
 import { createSeedRunner, type RunResult } from './run.ts';
-import type { Scenario } from './scenario.ts';
-import type { RunSpec } from './spec.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 
 /** The search is limited by distance and event count, so every machine gets the same result. */
 const MAX_DISTANCE = 500;

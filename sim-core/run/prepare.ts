@@ -3,12 +3,12 @@
  * the cluster.
  */
 import { ok, err, type Result } from '../base/result.ts';
-import { checkInterventions, checkScript } from './check-script.ts';
-import { findLesson, resolveSpec } from './resolve.ts';
+import { checkInterventions, checkScript } from '../lesson/check-script.ts';
+import { findLesson, resolveSpec } from '../lesson/resolve.ts';
 import { buildCluster } from './run.ts';
-import type { Cluster, Scenario } from './scenario.ts';
-import type { PartialSpec } from './schema.ts';
-import type { RunSpec } from './spec.ts';
+import type { Cluster, Scenario } from '../lesson/scenario.ts';
+import type { PartialSpec } from '../spec/schema.ts';
+import type { RunSpec } from '../spec/spec.ts';
 import { findStaleEdits, type SkippedEdit } from './stale-edits.ts';
 import { findSteps } from './steps.ts';
 

@@ -10,8 +10,8 @@ import { anyNetwork, gossips } from '../testing/gossip.ts';
 import { openTrace } from '../trace/trace.ts';
 import { prepareRun } from './prepare.ts';
 import { getParameters, run, runCluster, createSeedRunner } from './run.ts';
-import type { Cluster, Scenario } from './scenario.ts';
-import type { RunSpec } from './spec.ts';
+import type { Cluster, Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 
 describe('a run', () => {
   it('is the same with or without a trace and a recorder', () => {

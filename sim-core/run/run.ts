@@ -26,8 +26,8 @@ import type { Bounds, EndReason, FollowedSteps, RunOutcome, World } from '../ker
 import type { NodeInfo, TraceData } from '../trace/columns.ts';
 import { recordFingerprint } from '../trace/fingerprint.ts';
 import { nodeInfo, recordTrace } from '../trace/record.ts';
-import type { Cluster, Parameters, Scenario, MinimalModel, Texts } from './scenario.ts';
-import type { RunSpec } from './spec.ts';
+import type { Cluster, Parameters, Scenario, MinimalModel, Texts } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 import { findSteps, withSteps } from './steps.ts';
 
 export interface RunOptions {

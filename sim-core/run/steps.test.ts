@@ -8,13 +8,13 @@ import { crash, heal, isolate, restart } from '../network/faults.ts';
 import { anySteps } from '../testing/any-intervention.ts';
 import { pingPong } from '../testing/ping-pong.ts';
 import { runTiny, type TinyWorld } from '../testing/tiny.ts';
-import { parseLink, writeLink } from './link.ts';
+import { parseLink, writeLink } from '../spec/link.ts';
 import { prepareRun } from './prepare.ts';
 import { run } from './run.ts';
-import { parseInterventions } from './schema.ts';
-import type { RunSpec, Step, Steps } from './spec.ts';
+import { parseInterventions } from '../spec/schema.ts';
+import type { RunSpec, Step, Steps } from '../spec/spec.ts';
 import { withSteps } from './steps.ts';
-import { describeNotApplied } from './describe-fault.ts';
+import { describeNotApplied } from '../lesson/describe-fault.ts';
 
 const SERVE = { take: 'A>B:ball#0~0' };
 const RETURN = { take: 'B>A:ball#0~0' };

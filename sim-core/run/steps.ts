@@ -1,6 +1,6 @@
 /** Specs for step-by-step runs, which follow a list of steps instead of the clock. */
 import type { Intervention, Step, Steps } from '../kernel/interventions.ts';
-import type { RunSpec } from './spec.ts';
+import type { RunSpec } from '../spec/spec.ts';
 
 /**
  * Returns the spec with these steps in place of its interventions. Crashes in the middle of a step

@@ -4,12 +4,12 @@
  */
 import { suggest } from '../base/nearest.ts';
 import type { StateTableSpec } from '../trace/guide.ts';
-import type { Family } from './family.ts';
-import type { Goal, Lesson, OutcomeTable, Parameter, Variant } from './lesson.ts';
+import type { Family } from '../lesson/family.ts';
+import type { Goal, Lesson, OutcomeTable, Parameter, Variant } from '../lesson/lesson.ts';
 
 import { buildCluster } from './run.ts';
-import type { Scenario } from './scenario.ts';
-import { MAX_TEXT_LENGTH, validateText } from './typed-text.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import { MAX_TEXT_LENGTH, validateText } from '../spec/typed-text.ts';
 
 /** @param others previously loaded families; lesson ids must be unique across all of them */
 export function validateFamily(

@@ -2,7 +2,7 @@
  * Student answers, as plain data. They are stored on the device, submitted as a file or link, and
  * graded again by the teacher's `lightcone grade`.
  */
-import type { Settings } from '../run/spec.ts';
+import type { Settings } from '../spec/spec.ts';
 import type { Attempt } from './challenge.ts';
 
 export type StudentAnswer = LessonAnswer | ChallengeAnswer | CustomAnswer;

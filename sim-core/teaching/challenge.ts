@@ -3,8 +3,8 @@
  * outcome. The card shown on the page is plain data. An attempt is graded by running it.
  */
 import type { Result } from '../base/result.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec } from '../run/spec.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 
 export interface Challenge {
   readonly card: ChallengeCard;

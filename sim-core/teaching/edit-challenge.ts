@@ -4,13 +4,13 @@
  */
 import { ok, err, type Result } from '../base/result.ts';
 import type { Verdict } from '../checkers/claim.ts';
-import type { Beat } from '../run/lesson.ts';
-import { parseLink } from '../run/link.ts';
+import type { Beat } from '../lesson/lesson.ts';
+import { parseLink } from '../spec/link.ts';
 import { prepareRun, type PreparedRun } from '../run/prepare.ts';
 import { getExceededBound, runCluster } from '../run/run.ts';
-import type { Scenario } from '../run/scenario.ts';
-import { watchStory } from '../run/story.ts';
-import { describeNotApplied } from '../run/describe-fault.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import { watchStory } from '../lesson/story.ts';
+import { describeNotApplied } from '../lesson/describe-fault.ts';
 import type { Attempt, Challenge, ChallengeCard, AttemptResult, PlayMode } from './challenge.ts';
 import { toPlayerActions, type PlayerAction } from './player-actions.ts';
 import { gradeUnsolved, gradeSolved } from './grade.ts';

@@ -8,8 +8,8 @@ import { checkInterleavings } from '../explore/check-interleavings.ts';
 import { memoizeStepper } from '../kernel/memoized-stepper.ts';
 import { standardStepper } from '../kernel/stepper.ts';
 import { buildCluster, runCluster } from '../run/run.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { Settings } from '../run/spec.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { Settings } from '../spec/spec.ts';
 import type { ChallengeCard, AttemptResult, FailingRun } from './challenge.ts';
 import { gradeUnsolved, gradeSolved } from './grade.ts';
 

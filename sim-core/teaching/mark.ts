@@ -5,11 +5,11 @@
 import { canonical } from '../base/json.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { findQuestion } from '../explore/outcome-rates.ts';
-import { writeLink } from '../run/link.ts';
-import type { PosedQuestion } from '../run/question.ts';
-import { resolveSpec } from '../run/resolve.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec } from '../run/spec.ts';
+import { writeLink } from '../spec/link.ts';
+import type { PosedQuestion } from '../lesson/question.ts';
+import { resolveSpec } from '../lesson/resolve.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 import type { ChallengeAnswer, LessonAnswer, CustomAnswer } from './answer.ts';
 import type { ChallengeCard, AttemptResult } from './challenge.ts';
 import { writeChallengeLink, type CustomQuestion, type Solution } from './pack.ts';

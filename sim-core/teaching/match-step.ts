@@ -3,8 +3,8 @@
  * different variants, seeds or parameters, and each such step is answered separately.
  */
 import { canonical } from '../base/json.ts';
-import type { LessonCard } from '../run/lesson.ts';
-import type { RunSpec } from '../run/spec.ts';
+import type { LessonCard } from '../lesson/lesson.ts';
+import type { RunSpec } from '../spec/spec.ts';
 import type { StudentAnswer, LessonAnswer } from './answer.ts';
 import type { LessonStep, Step } from './pack.ts';
 

@@ -4,8 +4,8 @@
  *
  * The reader is in `read-pack.ts`, which the page loads only when a pack is opened.
  */
-import { writeLink } from '../run/link.ts';
-import type { PartialSpec } from '../run/schema.ts';
+import { writeLink } from '../spec/link.ts';
+import type { PartialSpec } from '../spec/schema.ts';
 
 export const PACK_FORMAT = 'lightcone-pack';
 export const PACK_VERSION = 1;

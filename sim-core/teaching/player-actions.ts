@@ -4,8 +4,8 @@
  */
 import { ok, err, type Result } from '../base/result.ts';
 import type { Micros } from '../base/time.ts';
-import type { Fault, Intervention } from '../run/spec.ts';
-import { capitalise, describeIntervention } from '../run/describe-fault.ts';
+import type { Fault, Intervention } from '../spec/spec.ts';
+import { capitalise, describeIntervention } from '../lesson/describe-fault.ts';
 import type { ToolId } from './challenge.ts';
 
 export interface PlayerAction {

@@ -8,8 +8,8 @@ import type { Json } from '../base/json.ts';
 import { MAX_SEED } from '../base/rng.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
-import { oneOf, text, integer, word } from '../run/field-schemas.ts';
-import { parseSpec } from '../run/schema.ts';
+import { oneOf, text, integer, word } from '../spec/field-schemas.ts';
+import { parseSpec } from '../spec/schema.ts';
 import {
   CONFIDENCE_LEVELS,
   type ChallengeAnswer,

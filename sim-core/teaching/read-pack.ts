@@ -4,9 +4,9 @@ import { coerceInteger, isObject, type Fields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
-import { listOf, text, integer } from '../run/field-schemas.ts';
-import { isReserved } from '../run/link.ts';
-import { parseSpec } from '../run/schema.ts';
+import { listOf, text, integer } from '../spec/field-schemas.ts';
+import { isReserved } from '../spec/link.ts';
+import { parseSpec } from '../spec/schema.ts';
 import {
   HIDEABLE,
   MAX_PACK_SIZE,

@@ -9,7 +9,7 @@ import type { Fault } from '../network/faults.ts';
 import type { Latency, Rule } from '../network/rules.ts';
 import { SWARM_KINDS } from '../network/swarm.ts';
 import type { RandomPartition, Partition } from '../network/partitions.ts';
-import { MAX_RANGE_WIDTH } from '../run/field-schemas.ts';
+import { MAX_RANGE_WIDTH } from '../spec/field-schemas.ts';
 
 const LONG = 36_000_000_000;
 
@@ -77,7 +77,7 @@ const rule: fc.Arbitrary<Rule> = fc.oneof(
   sparseRecord<Rule>({ type: is('connection'), connect: range, patience: micros, ...between }),
 );
 
-const wall: fc.Arbitrary<Partition | RandomPartition> = fc.oneof(
+const partition: fc.Arbitrary<Partition | RandomPartition> = fc.oneof(
   fc.record({ type: is('groups'), groups: fc.integer({ min: 2, max: 4 }).chain(disjointLists) }),
   fc.record({ type: is('oneWay'), from: names(), to: names() }),
   fc.record({ type: is('isolate'), node: anyName }),
@@ -94,7 +94,7 @@ const wall: fc.Arbitrary<Partition | RandomPartition> = fc.oneof(
 );
 
 const anyFault: fc.Arbitrary<Fault> = fc.oneof(
-  fc.record({ type: is('partition'), wall }),
+  fc.record({ type: is('partition'), wall: partition }),
   fc.record({ type: is('heal') }),
   sparseRecord<Fault>({ type: fc.constantFrom('clog', 'unclog'), ...between }),
   fc.record({ type: is('swizzle'), nodes: names(), over: micros }),

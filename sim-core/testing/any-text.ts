@@ -1,6 +1,6 @@
 /** Arbitrary valid text parameters, often with characters that are special in links or shells. */
 import fc from 'fast-check';
-import { MAX_TEXT_LENGTH, validateText } from '../run/typed-text.ts';
+import { MAX_TEXT_LENGTH, validateText } from '../spec/typed-text.ts';
 
 const character = fc.constantFrom(
   ...' :.-_%&=?#/+,;()"\'$`!\\^~*<>|@t7A'.split(''),

@@ -41,13 +41,13 @@ export function judgeEvents(
   const open = new Map<string, number>();
   const counts = new Map<string, number>();
   builders.forEach((build, index) => {
-    const built = build(index);
-    const { node, kind } = built;
+    const cluster = build(index);
+    const { node, kind } = cluster;
     if (kind === 'begin') {
       counts.set(node, (counts.get(node) ?? -1) + 1);
-      open.set(built.request, counts.get(node) ?? 0);
+      open.set(cluster.request, counts.get(node) ?? 0);
     }
-    monitor.see({ ...built, n: open.get(built.request) ?? 0 });
+    monitor.see({ ...cluster, n: open.get(cluster.request) ?? 0 });
   });
   return monitor.verdict({ events: builders.length, cut });
 }

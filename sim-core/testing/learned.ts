@@ -10,8 +10,8 @@ import { canonical, type LooseJson } from '../base/json.ts';
 import type { PartInput } from '../kernel/part.ts';
 import { standardStepper, type Input, type Stepper } from '../kernel/stepper.ts';
 import { buildCluster, runCluster } from '../run/run.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec } from '../run/spec.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 import type { Draw, Walker } from './walk.ts';
 
 /** Maximum number of distinct inputs stored per state machine. */
@@ -27,10 +27,10 @@ export interface LearnedMachine {
 /** Returns every state machine of the scenario, with the inputs that it received in these runs. */
 export function learnMachines(scenario: Scenario, specs: readonly RunSpec[]): LearnedMachine[] {
   const walkers = learnWalkers(scenario, specs);
-  const names = new Set(walkers.map(({ chart }) => chart));
+  const names = new Set(walkers.map(({ chart: machine }) => machine));
   return [...names].map((name) => ({
     name,
-    walkers: walkers.filter(({ chart }) => chart === name),
+    walkers: walkers.filter(({ chart: machine }) => machine === name),
   }));
 }
 

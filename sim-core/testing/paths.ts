@@ -24,9 +24,9 @@ import { describeNode } from '../kernel/saved/describe-node.ts';
 import { getOwner } from '../kernel/saved/node.ts';
 import { describeEnvironment, isEnvironmentAction } from '../kernel/saved/environment.ts';
 import { standardStepper } from '../kernel/stepper.ts';
-import { NO_FAULTS, type Budgets } from '../run/budgets.ts';
+import { NO_FAULTS, type Budgets } from '../lesson/budgets.ts';
 import { runCluster } from '../run/run.ts';
-import type { MinimalModel } from '../run/scenario.ts';
+import type { MinimalModel } from '../lesson/scenario.ts';
 
 /** The number of runs, and the number that violate each claim. */
 export type Counts = { runs: number; violated: Record<string, number> };

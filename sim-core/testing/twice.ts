@@ -6,8 +6,8 @@ import { expect } from 'vitest';
 import { freezeStepper } from '../kernel/frozen.ts';
 import { standardStepper } from '../kernel/stepper.ts';
 import { run, type RunOptions, type RunResult } from '../run/run.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec } from '../run/spec.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 import { runTiny, type TinyWorld, type ObservedRun } from './tiny.ts';
 
 /** Options that can be reused for two runs, which excludes recorders and schedulers. */

@@ -19,7 +19,7 @@ describe('a message span', () => {
         expect(messages.map(({ from }) => from)).toEqual(numbered('send', 'duplicate'));
         const ends = messages.flatMap(({ until }) => (until < 0 ? [] : [until]));
         expect(ends.toSorted((a, b) => a - b)).toEqual(numbered('deliver', 'lose'));
-        const delays = messages.flatMap((journey) => journey.delays);
+        const delays = messages.flatMap((span) => span.delays);
         expect(delays.toSorted((a, b) => a - b)).toEqual(numbered('delay'));
       }),
       { numRuns: 12 },

@@ -200,13 +200,13 @@ class SpanReader {
   }
 
   private raise(index: number): void {
-    const wall: Open<PartitionSpan> = {
+    const partition: Open<PartitionSpan> = {
       started: index,
       healed: -1,
       wall: this.trace.event(index).data,
     };
-    this.partitions.push(wall);
-    this.standing.push(wall);
+    this.partitions.push(partition);
+    this.standing.push(partition);
   }
 
   /** Heals the partition that the event names, or all partitions if it names none. */
@@ -214,7 +214,7 @@ class SpanReader {
     const { data, text } = this.trace.event(index);
     const isHealed = ({ started }: PartitionSpan) =>
       data === null || this.trace.event(started).text === text;
-    for (const wall of this.standing) if (isHealed(wall)) wall.healed = index;
+    for (const partition of this.standing) if (isHealed(partition)) partition.healed = index;
     this.standing = this.standing.filter(({ healed }) => healed < 0);
   }
 

@@ -164,7 +164,7 @@ export function openValues(
 ): (ref: number) => Json {
   const { refs, starts } = values;
   const inRow = (ref: number) => refs.subarray(starts[ref >> 2], starts[(ref >> 2) + 1]);
-  const read = boundedCache(make, weightOf);
+  const read = boundedCache(make, estimateSize);
   function make(ref: number): Json {
     if ((ref & 3) === SCALAR) return JSON.parse(text(ref >> 2)) as Json;
     const parts = Array.from(inRow(ref), read);
@@ -176,6 +176,6 @@ export function openValues(
   return read;
 }
 
-function weightOf(value: Json): number {
+function estimateSize(value: Json): number {
   return typeof value === 'object' && value !== null && isList(value) ? value.length : 1;
 }

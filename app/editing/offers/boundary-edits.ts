@@ -1,6 +1,6 @@
 /** Crashes triggered by an event, either in the middle of a step or whenever a pattern matches. */
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import type { Intervention } from '../../../sim-core/run/spec.ts';
+import type { Intervention } from '../../../sim-core/spec/spec.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { edit, type Edit } from './edit.ts';

@@ -1,7 +1,7 @@
 /** Edit context. Resolves the target of an edit to its event, its nodes and their state. */
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { formatTime, type Micros } from '../../../sim-core/base/time.ts';
-import type { MessageName } from '../../../sim-core/run/spec.ts';
+import type { MessageName } from '../../../sim-core/spec/spec.ts';
 import type { Moment } from '../../../sim-core/trace/moment.ts';
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';

@@ -1,7 +1,7 @@
 /** Edits that the user can make to a run. Each has a label and a list of interventions. */
 import type { Micros } from '../../../sim-core/base/time.ts';
-import type { Fault, Intervention } from '../../../sim-core/run/spec.ts';
-import { capitalise, describeIntervention } from '../../../sim-core/run/describe-fault.ts';
+import type { Fault, Intervention } from '../../../sim-core/spec/spec.ts';
+import { capitalise, describeIntervention } from '../../../sim-core/lesson/describe-fault.ts';
 
 export interface Edit {
   /** Kind of edit, used by shortcuts and tools: `drop`, `crash`. */

@@ -3,11 +3,11 @@
  * opportunity.
  */
 import { formatTime, type Micros } from '../../../sim-core/base/time.ts';
-import type { MessageName, TimerName } from '../../../sim-core/run/spec.ts';
+import type { MessageName, TimerName } from '../../../sim-core/spec/spec.ts';
 import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { OpenRun } from '../../run/open-run.ts';
-import { getTraceIndex } from '../../survey/trace-index.ts';
+import { getTraceIndex } from '../../trace-index/trace-index.ts';
 import { edit, type Edit, type EditGroup } from './edit.ts';
 import { formatIntervention } from './interventions.ts';
 import { messageAt } from './message.ts';

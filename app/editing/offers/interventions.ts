@@ -1,8 +1,8 @@
 /** Intervention list. Adds, removes and describes the user's interventions. */
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { LinkKind, MessageIntervention, MessageName } from '../../../sim-core/run/spec.ts';
-import { capitalise, describeIntervention } from '../../../sim-core/run/describe-fault.ts';
+import type { LinkKind, MessageIntervention, MessageName } from '../../../sim-core/spec/spec.ts';
+import { capitalise, describeIntervention } from '../../../sim-core/lesson/describe-fault.ts';
 import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import type { Intervention, Interventions } from '../../session/history.ts';
 

@@ -1,7 +1,7 @@
 /** Edits of the link between two nodes, or between two groups of lanes. */
 import { ms, formatTime } from '../../../sim-core/base/time.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import type { Fault } from '../../../sim-core/run/spec.ts';
+import type { Fault } from '../../../sim-core/spec/spec.ts';
 import { faultEdit, type Edit, type EditGroup } from './edit.ts';
 import { FAULT_DURATION } from './node-edits.ts';
 import { allNodes, type EditContext } from './edit-context.ts';

@@ -1,6 +1,6 @@
 /** Edits of one message. */
 import { ms, formatTime } from '../../../sim-core/base/time.ts';
-import type { MessageName } from '../../../sim-core/run/spec.ts';
+import type { MessageName } from '../../../sim-core/spec/spec.ts';
 import { edit, type Edit, type EditGroup } from './edit.ts';
 import { DELAY, getDelay, formatIntervention, isForMessage } from './interventions.ts';
 import type { TargetMessage, EditContext } from './edit-context.ts';

@@ -1,9 +1,9 @@
 /** Message lookup by event. */
-import type { MessageName } from '../../../sim-core/run/spec.ts';
+import type { MessageName } from '../../../sim-core/spec/spec.ts';
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { OpenRun } from '../../run/open-run.ts';
-import { findSpanByEvent } from '../../survey/trace-index.ts';
+import { findSpanByEvent } from '../../trace-index/trace-index.ts';
 
 /** Returns the name of the message that an event sent, delivered or lost, or null. */
 export function messageAt(trace: Trace, index: number): MessageName | null {

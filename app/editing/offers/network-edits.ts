@@ -1,7 +1,7 @@
 /** Edits of the whole network. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { RandomPartition, Intervention } from '../../../sim-core/run/spec.ts';
+import type { RandomPartition, Intervention } from '../../../sim-core/spec/spec.ts';
 import { edit, faultEdit, type Edit, type EditGroup } from './edit.ts';
 import { conditionsEdit } from './link-edits.ts';
 import { allNodes, formatSince, type EditContext } from './edit-context.ts';

@@ -1,7 +1,7 @@
 /** Edits of one node at a given time: its process, timers, clock and disk. */
 import { ms, formatTime } from '../../../sim-core/base/time.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import type { Fault, Intervention } from '../../../sim-core/run/spec.ts';
+import type { Fault, Intervention } from '../../../sim-core/spec/spec.ts';
 import { edit, faultEdit, type Edit, type EditGroup } from './edit.ts';
 import { formatIntervention } from './interventions.ts';
 import { boundaryEdits } from './boundary-edits.ts';

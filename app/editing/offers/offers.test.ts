@@ -1,6 +1,6 @@
 /** Tests that the edits cover everything that the engine accepts, and nothing that it rejects. */
 import { expect, it } from 'vitest';
-import type { Fault, Intervention, Rule } from '../../../sim-core/run/spec.ts';
+import type { Fault, Intervention, Rule } from '../../../sim-core/spec/spec.ts';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { SAMPLE, sampleRun } from '../../testing/sample-run.ts';

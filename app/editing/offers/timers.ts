@@ -1,5 +1,5 @@
 /** Names of armed timers, for the edits that fire a timer early. */
-import type { TimerName } from '../../../sim-core/run/spec.ts';
+import type { TimerName } from '../../../sim-core/spec/spec.ts';
 import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import { displayTimer } from '../../../sim-core/trace/display-message.ts';
 import type { TimerSpan } from '../../../sim-core/trace/spans.ts';

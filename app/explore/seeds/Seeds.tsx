@@ -2,23 +2,18 @@
 import { useMemo } from 'react';
 import { formatNumber } from '../../../sim-core/base/format.ts';
 import type { SeedSamples } from '../../../sim-core/explore/seeds.ts';
-import type { RunSpec } from '../../../sim-core/run/spec.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { findSteps } from '../../../sim-core/run/steps.ts';
 import { CoverageIcon } from '../../panels/verdicts/CoverageIcon.tsx';
 import controls from '../../style/controls.module.css';
-import { stripMarkup } from '../../words/strip-markup.ts';
+import { stripMarkup } from '../../text/strip-markup.ts';
 import page from '../explore.module.css';
 import { labLink, type ExploreTarget } from '../target.ts';
 import { Finding, Progress } from '../Finding.tsx';
 import { formatPercent } from '../percent.ts';
 import { Dots } from './Dots.tsx';
 import { ENDINGS, groupRuns } from './groups.ts';
-import {
-  describeConfidence,
-  countEndings,
-  describeEnding,
-  formatSeedsTitle,
-} from './seed-words.ts';
+import { describeConfidence, countEndings, describeEnding, formatSeedsTitle } from './seed-text.ts';
 import styles from './seeds.module.css';
 import { ALL_SEEDS, useEndings, type SeedResults } from './use-endings.ts';
 

@@ -1,6 +1,6 @@
 /** Grouping of runs by the deciding measure of the lesson's question. */
 import type { SeedSamples, SeedSample } from '../../../sim-core/explore/seeds.ts';
-import { formatDuration } from '../../words/labels.ts';
+import { formatDuration } from '../../text/labels.ts';
 
 export interface Group {
   /** Empty if there is only one group. */

@@ -4,7 +4,7 @@ import type { SeedSamples, SeedSample } from '../../../sim-core/explore/seeds.ts
 import { formatPercent } from '../percent.ts';
 import { getCentre, moveDot, findDot, layOutField, type Dot } from './field.ts';
 import { groupRuns } from './groups.ts';
-import { describeConfidence, formatSeedsTitle } from './seed-words.ts';
+import { describeConfidence, formatSeedsTitle } from './seed-text.ts';
 
 const NONE = { violated: 0, unknown: 0, holds: 0, untested: 0 };
 

@@ -1,7 +1,7 @@
 /** Hook that collects one claim's outcome for each seed from the worker pool. */
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { SeedSamples, SeedSample } from '../../../sim-core/explore/seeds.ts';
-import type { RunSpec } from '../../../sim-core/run/spec.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { runSeeds } from '../../session/worker-pool.ts';
 import { enqueueTask } from '../task-queue.ts';
 

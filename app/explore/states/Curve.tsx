@@ -5,7 +5,7 @@ import { scaleLinear, scaleSymlog } from 'd3-scale';
 import { useRef } from 'react';
 import { formatNumber } from '../../../sim-core/base/format.ts';
 import { useSize } from '../../page/use-size.ts';
-import type { CoverageBatch } from './coverage-words.ts';
+import type { CoverageBatch } from './coverage-text.ts';
 import styles from './states.module.css';
 
 export interface CurveProps {

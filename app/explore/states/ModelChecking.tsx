@@ -1,11 +1,11 @@
 /** Model checking section: exhaustive search, depth-bounded search or sampling of a variant. */
 import { useMemo, useRef, useState } from 'react';
 import type { SearchOptions } from '../../../sim-core/explore/states/report.ts';
-import type { RunSpec } from '../../../sim-core/run/spec.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { ModelSummary, SearchRequest } from '../../worker/search-messages.ts';
 import type { ExploreTarget } from '../target.ts';
 import { Finding } from '../Finding.tsx';
-import { useSearch } from '../shortest/use-search.ts';
+import { useSearch } from '../counterexample/use-search.ts';
 import { VariantSelect } from '../VariantSelect.tsx';
 import { SamplingResults } from './SamplingResults.tsx';
 import { SearchResults } from './SearchResults.tsx';

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { Guide } from '../../../sim-core/trace/guide.ts';
 import { NoticedIcon, UntestedIcon, ViolatedIcon } from '../../controls/icons.tsx';
 import { CoverageIcon } from '../../panels/verdicts/CoverageIcon.tsx';
-import { formatClaimName } from '../../words/claim-words.ts';
+import { formatClaimName } from '../../text/claim-text.ts';
 import type { ModelSummary } from '../../worker/search-messages.ts';
 import { describeResult, formatHeading, type ClaimResult } from './results.ts';
 import styles from './states.module.css';

@@ -1,7 +1,7 @@
 /** Sampling as an alternative to model checking. It covers the full lesson but proves nothing. */
 import { formatNumber } from '../../../sim-core/base/format.ts';
-import { describeCoverageLimits } from '../../../sim-core/run/coverage.ts';
-import type { RunSpec } from '../../../sim-core/run/spec.ts';
+import { describeCoverageLimits } from '../../../sim-core/lesson/coverage.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import controls from '../../style/controls.module.css';
 import { labLink } from '../target.ts';
 import { Progress } from '../Finding.tsx';

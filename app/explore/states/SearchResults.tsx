@@ -2,8 +2,8 @@
 import { useState } from 'react';
 import { count } from '../../../sim-core/base/format.ts';
 import { MISSED_BY_SEARCH, type SearchReport } from '../../../sim-core/explore/states/report.ts';
-import { describeBudgets } from '../../../sim-core/run/budgets.ts';
-import { describeCoverageLimits } from '../../../sim-core/run/coverage.ts';
+import { describeBudgets } from '../../../sim-core/lesson/budgets.ts';
+import { describeCoverageLimits } from '../../../sim-core/lesson/coverage.ts';
 import controls from '../../style/controls.module.css';
 import type {
   ModelSummary,
@@ -11,8 +11,8 @@ import type {
   CounterexampleRun,
 } from '../../worker/search-messages.ts';
 import { Progress } from '../Finding.tsx';
-import { ShortRunView } from '../shortest/ShortRunView.tsx';
-import { useSearch } from '../shortest/use-search.ts';
+import { ShortRunView } from '../counterexample/ShortRunView.tsx';
+import { useSearch } from '../counterexample/use-search.ts';
 import { getSearchResults, describeEnd, getCoverage, listAssumptions } from './results.ts';
 import { markObservations, describeProgress, listCaveats } from './results.ts';
 import { findSelectedResult, ResultView, formatStatus, type CheckSubject } from './ResultView.tsx';

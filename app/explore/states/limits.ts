@@ -2,7 +2,7 @@
 import { MEGABYTE, type SearchOptions } from '../../../sim-core/explore/states/report.ts';
 import { DEFAULT_SEARCH_BYTES, type ModelSummary } from '../../worker/search-messages.ts';
 import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
-import { formatTimerName } from '../../words/format-data.ts';
+import { formatTimerName } from '../../text/format-data.ts';
 import { toMegabytes } from './results.ts';
 
 export interface Limit {
@@ -28,11 +28,11 @@ export function getLimits(
     timer.replace(/[^/]+$/, (name) => formatTimerName(name, words));
   const { '*': others = null, ...named } = budgets.timeouts;
   const timers = Object.entries(named);
-  const budget = (name: string, title: string, usual: number | null): Limit => {
+  const budget = (name: string, title: string, defaultValue: number | null): Limit => {
     return {
       name,
       title,
-      initial: usual,
+      initial: defaultValue,
       min: 0,
       max: 99,
       empty: name.startsWith(TIMER) ? 'any' : null,

@@ -8,12 +8,12 @@ import type { ClaimKind } from '../../../sim-core/checkers/claim.ts';
 import { describeVacuity, MISSED_BY_SEARCH } from '../../../sim-core/explore/states/report.ts';
 import { MEGABYTE, type SearchReport } from '../../../sim-core/explore/states/report.ts';
 import type { Tally } from '../../../sim-core/explore/tally.ts';
-import type { Coverage } from '../../../sim-core/run/coverage.ts';
-import { describeObservation } from '../../../sim-core/run/observation.ts';
-import { capitalise } from '../../words/claim-words.ts';
-import { describeCheckedClaim } from '../../words/coverage-words.ts';
+import type { Coverage } from '../../../sim-core/lesson/coverage.ts';
+import { describeObservation } from '../../../sim-core/lesson/observation.ts';
+import { capitalise } from '../../text/claim-text.ts';
+import { describeCheckedClaim } from '../../text/coverage-text.ts';
 import type { ModelSummary } from '../../worker/search-messages.ts';
-import { describeConfidence } from '../seeds/seed-words.ts';
+import { describeConfidence } from '../seeds/seed-text.ts';
 
 export type ClaimResult = { readonly claim: string } &
   /** If `atRest` is true, the result covers only runs that terminate. */
@@ -77,8 +77,8 @@ export function getSampleResults(tallies: readonly Tally[]): readonly ClaimResul
     if (seeds === 0)
       return { claim, is: 'not judged', why: 'Its checker returned unknown for every run.' };
     const why = describeConfidence({ holds: seeds, violated: 0, unknown: 0, untested: 0 }) ?? '';
-    const footing = { on: 'seeds', seeds, why } as const;
-    return { claim, is: 'never', footing, atRest: false };
+    const coverage = { on: 'seeds', seeds, why } as const;
+    return { claim, is: 'never', footing: coverage, atRest: false };
   });
 }
 

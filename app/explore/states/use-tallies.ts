@@ -1,7 +1,7 @@
 /** Hook that tallies the outcomes of all claims over many seeds as the runs finish. */
 import { useEffect, useState } from 'react';
 import type { Tally } from '../../../sim-core/explore/tally.ts';
-import type { RunSpec } from '../../../sim-core/run/spec.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { runSeeds } from '../../session/worker-pool.ts';
 
 export const SEEDS = 10_000;

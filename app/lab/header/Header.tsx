@@ -1,7 +1,7 @@
 /** Lab header: lesson, variant, seed, parameters and verdict. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
+import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { findSteps } from '../../../sim-core/run/steps.ts';
 import { Breadcrumb } from '../../controls/Breadcrumb.tsx';
 import { themeTitle } from '../../session/themes.ts';

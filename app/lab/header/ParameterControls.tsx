@@ -4,8 +4,8 @@
  */
 import { Slider } from 'radix-ui';
 import { useState } from 'react';
-import { formatSetting, type NumberParameter } from '../../../sim-core/run/lesson.ts';
-import type { RunSpec } from '../../../sim-core/run/spec.ts';
+import { formatSetting, type NumberParameter } from '../../../sim-core/lesson/lesson.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { ignoreSyntheticPress } from '../../page/capture-pointer.ts';
 import { vary } from '../../session/visit.ts';
 import type { ParametersProps } from './Parameters.tsx';

@@ -1,7 +1,7 @@
 /** Parameters button and its popover. */
 import { Popover } from 'radix-ui';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import type { RunSpec } from '../../../sim-core/run/spec.ts';
+import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { lazyComponent } from '../../controls/lazy-component.tsx';
 import { vary } from '../../session/visit.ts';
 import { SlidersIcon } from '../../controls/icons.tsx';

@@ -1,7 +1,7 @@
 /** Field for a text parameter. Escape restores the previous value. Invalid text shows an error. */
 import { useState } from 'react';
-import type { TextParameter } from '../../../sim-core/run/lesson.ts';
-import type { RunSpec } from '../../../sim-core/run/spec.ts';
+import type { TextParameter } from '../../../sim-core/lesson/lesson.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { setText } from '../../session/visit.ts';
 import styles from './parameters.module.css';
 

@@ -1,6 +1,6 @@
 /** Variant switch. Switching keeps the seed, so that designs can be compared. */
 import { RadioGroup } from 'radix-ui';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
+import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { leaveFocus } from '../../page/leave-focus.ts';
 import { vary } from '../../session/visit.ts';
 import styles from './header.module.css';

@@ -6,7 +6,7 @@ import { showVerdict } from '../../session/navigate.ts';
 import { present } from '../../session/presenting.ts';
 import { openTab, player, setAxis, setViewKind, VIEW_KINDS } from '../../session/player.ts';
 import { listTabs, tabTitle } from '../../session/tabs.ts';
-import { describeVerdict } from '../../words/claim-words.ts';
+import { describeVerdict } from '../../text/claim-text.ts';
 import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
 import { findFailedClaim } from '../../run/race.ts';
 import { explore, redoLast, undo, vary } from '../../session/visit.ts';

@@ -12,13 +12,13 @@ import { Interventions } from '../../editing/Interventions.tsx';
 import { clearSelection, inspectedEvent, player } from '../../session/player.ts';
 import { hasSpec, isEditable, type OpenRecording } from '../../run/open-run.ts';
 import { AboutEvent } from './about/AboutEvent.tsx';
-import { MachinePlaceholder } from './chart/MachinePlaceholder.tsx';
+import { MachinePlaceholder } from './machine/MachinePlaceholder.tsx';
 import { Fold } from '../../controls/Fold.tsx';
 import { VerdictDetails } from './VerdictDetails.tsx';
 import { NodeState } from './NodeState.tsx';
-import { describeEvent } from '../../words/sentences.ts';
-import { findTerms } from '../../words/terms.ts';
-import { formatKind } from '../../words/format-data.ts';
+import { describeEvent } from '../../text/sentences.ts';
+import { findTerms } from '../../text/terms.ts';
+import { formatKind } from '../../text/format-data.ts';
 import { Why } from './Why.tsx';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
@@ -53,7 +53,7 @@ export function Inspector({ run }: { readonly run: OpenRecording }) {
             about={index}
           >
             <Suspense fallback={<MachinePlaceholder />}>
-              <ChartSection run={openRun} event={index} />
+              <MachineSection run={openRun} event={index} />
             </Suspense>
           </Fold>
         )}
@@ -72,7 +72,7 @@ export function Inspector({ run }: { readonly run: OpenRecording }) {
  * Loaded lazily, because the state machine view and its layout engine are large and the space-time
  * diagram does not need them.
  */
-const ChartSection = lazy(load(() => import('./chart/MachineSection.tsx')));
+const MachineSection = lazy(load(() => import('./machine/MachineSection.tsx')));
 
 interface HeadProps {
   readonly run: OpenRecording;

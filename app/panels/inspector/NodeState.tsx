@@ -7,9 +7,9 @@ import type { Micros } from '../../../sim-core/base/time.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { TimerSpan } from '../../../sim-core/trace/spans.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { findInputRange, partsAfter, type PartView } from '../../survey/changes.ts';
+import { findInputRange, partsAfter, type PartView } from '../../trace-index/changes.ts';
 import { Tree } from './context/Tree.tsx';
-import { getFields, formatShortTime, formatTimerName, joinUnits } from '../../words/format-data.ts';
+import { getFields, formatShortTime, formatTimerName, joinUnits } from '../../text/format-data.ts';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
 

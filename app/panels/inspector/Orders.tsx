@@ -9,7 +9,7 @@ import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import { goTo, player, showOrder } from '../../session/player.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { BackIcon, CloseIcon, ForwardIcon } from '../../controls/icons.tsx';
-import { getFirstListed, formatOrderHeading } from '../../words/order-words.ts';
+import { getFirstListed, formatOrderHeading } from '../../text/order-text.ts';
 import styles from './orders.module.css';
 import controls from '../../style/controls.module.css';
 

@@ -3,12 +3,12 @@ import { useStore } from 'zustand';
 import { CounterexampleButton } from '../verdicts/ExploreButton.tsx';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
 import { goTo, player } from '../../session/player.ts';
-import { describeCorrectStore, LINEARIZABLE, describeVerdict } from '../../words/claim-words.ts';
+import { describeCorrectStore, LINEARIZABLE, describeVerdict } from '../../text/claim-text.ts';
 import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
 import { lazyComponent } from '../../controls/lazy-component.tsx';
 import { Timestamp } from '../../controls/Timestamp.tsx';
 import { Orders } from './Orders.tsx';
-import { describeEvent } from '../../words/sentences.ts';
+import { describeEvent } from '../../text/sentences.ts';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
 

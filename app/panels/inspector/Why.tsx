@@ -6,8 +6,8 @@ import { goTo, goToCause, player, toggleCone } from '../../session/player.ts';
 import { listVisibleEvents } from '../../axis/steps.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Timestamp } from '../../controls/Timestamp.tsx';
-import { describeEvent } from '../../words/sentences.ts';
-import { describeNoCause, findCauses, countCone } from '../../survey/causes.ts';
+import { describeEvent } from '../../text/sentences.ts';
+import { describeNoCause, findCauses, countCone } from '../../trace-index/causes.ts';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
 

@@ -6,8 +6,8 @@ import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { listMachines, type StateDiagram } from '../../../sim-core/run/inspect-machines.ts';
 import { buildCluster } from '../../../sim-core/run/run.ts';
-import { formatMachine, formatTransition } from './chart/machine-text.ts';
-import { buildGraph, buildScene } from './chart/graph.ts';
+import { formatMachine, formatTransition } from './machine/machine-text.ts';
+import { buildGraph, buildScene } from './machine/graph.ts';
 import { findRule, type RuleUse } from './source/find-rule.ts';
 import { loadProtocolFiles } from './source/protocol-files.ts';
 

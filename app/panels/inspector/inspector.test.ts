@@ -6,9 +6,9 @@ import { clearSelection, goTo, goToCause, START } from '../../session/player.ts'
 import { listVisibleEvents } from '../../axis/steps.ts';
 import { dropAt, sampleRun } from '../../testing/sample-run.ts';
 import { buildTrace } from '../../timeline/testing/build-trace.ts';
-import { formatState, findInputRange, partsAfter } from '../../survey/changes.ts';
-import { findCauses, countCone } from '../../survey/causes.ts';
-import { formatData, getFields, formatFields } from '../../words/format-data.ts';
+import { formatState, findInputRange, partsAfter } from '../../trace-index/changes.ts';
+import { findCauses, countCone } from '../../trace-index/causes.ts';
+import { formatData, getFields, formatFields } from '../../text/format-data.ts';
 
 const { trace, spans } = sampleRun();
 const shown = listVisibleEvents(trace, false);

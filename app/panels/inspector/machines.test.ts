@@ -8,9 +8,9 @@ import {
 } from '../../../sim-core/run/inspect-machines.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
-import { formatMachine, formatTransition, withTimerNames } from './chart/machine-text.ts';
-import { pickDefaultRule, listRuleUses } from './chart/rule-uses.ts';
-import { findInputSteps } from '../../survey/changes.ts';
+import { formatMachine, formatTransition, withTimerNames } from './machine/machine-text.ts';
+import { pickDefaultRule, listRuleUses } from './machine/rule-uses.ts';
+import { findInputSteps } from '../../trace-index/changes.ts';
 import { findRule } from './source/find-rule.ts';
 import { FAMILIES } from '../../../scenarios/families.ts';
 import { loadProtocolFiles } from './source/protocol-files.ts';
@@ -49,7 +49,7 @@ it('reports the deciding vote of an election and the transition to leader', () =
   const steps = findInputSteps(trace, leads);
   const [step] = explainSteps(built, spec, steps);
   const { node } = trace.event(leads);
-  const { picture } = listMachines(built).find((chart) => chart.node === node)!;
+  const { picture } = listMachines(built).find((machine) => machine.node === node)!;
   expect(step!.step).toBe(trace.cause(leads));
   expect(
     step!.microsteps.map((one) =>

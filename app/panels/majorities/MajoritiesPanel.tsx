@@ -8,7 +8,7 @@ import { formatTime } from '../../../sim-core/base/time.ts';
 import { leaveFocus } from '../../page/leave-focus.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { currentEvent, goTo, player } from '../../session/player.ts';
-import { findInputRange } from '../../survey/changes.ts';
+import { findInputRange } from '../../trace-index/changes.ts';
 import { findFirstDisjoint } from './disjoint.ts';
 import { RADIUS, SMALL_RADIUS, HEIGHT, WIDTH } from './layout.ts';
 import { computeMajorities, type Contender, type Majorities } from './majorities-at.ts';
@@ -18,7 +18,7 @@ import {
   summarizeMajorities,
   hasDisjointMajorities,
   describeContender,
-} from './majority-words.ts';
+} from './majority-text.ts';
 import {
   buildScene,
   type DrawnContender,
@@ -66,7 +66,8 @@ function useMajorities({ trace, spans, momentAt }: OpenRecording) {
   const until = event < 0 ? event : findInputRange(trace, event).last;
   return useMemo(() => {
     const majorities = computeMajorities(trace, until);
-    const partitions = until < 0 ? [] : momentAt(until).partitions.map(({ wall }) => wall);
+    const partitions =
+      until < 0 ? [] : momentAt(until).partitions.map(({ wall: partition }) => partition);
     return { majorities, partitions, scene: buildScene(spans, majorities, partitions) };
   }, [trace, spans, momentAt, until]);
 }

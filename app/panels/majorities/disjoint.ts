@@ -1,9 +1,9 @@
 /** Search for the first moment in a run at which two majorities are disjoint. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../page/memoize.ts';
-import { findConfigurationSlots } from '../../survey/logs/members.ts';
+import { findConfigurationSlots } from '../../trace-index/logs/members.ts';
 import { computeMajorities } from './majorities-at.ts';
-import { hasDisjointMajorities } from './majority-words.ts';
+import { hasDisjointMajorities } from './majority-text.ts';
 
 /** Only the start of a long run is searched, so that the panel opens quickly. */
 const MAX_STEPS = 2000;

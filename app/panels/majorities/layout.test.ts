@@ -64,7 +64,7 @@ it('draws two disjoint majorities on opposite sides of the partition', () => {
   ]);
   const across = Object.fromEntries(servers.map(({ name, at }) => [name, at.x]));
   expect(partitions).toHaveLength(1);
-  const wall = partitions[0]!.from.x;
-  expect([across['S1']! < wall, across['S4']! < wall]).toEqual([true, true]);
-  expect([across['S2']! > wall, across['S3']! > wall]).toEqual([true, true]);
+  const partition = partitions[0]!.from.x;
+  expect([across['S1']! < partition, across['S4']! < partition]).toEqual([true, true]);
+  expect([across['S2']! > partition, across['S3']! > partition]).toEqual([true, true]);
 });

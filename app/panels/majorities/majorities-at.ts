@@ -13,11 +13,11 @@ import {
   getPartFields,
   getFirstIndex,
   findLogPart,
-} from '../../survey/logs/log-parts.ts';
-import { findConfigurationSlots } from '../../survey/logs/members.ts';
-import { describePendingReads } from '../../survey/logs/pending-reads.ts';
-import { findTerm } from '../../survey/terms.ts';
-import { getFields, type DataFields } from '../../words/format-data.ts';
+} from '../../trace-index/logs/log-parts.ts';
+import { findConfigurationSlots } from '../../trace-index/logs/members.ts';
+import { describePendingReads } from '../../trace-index/logs/pending-reads.ts';
+import { findTerm } from '../../trace-index/terms.ts';
+import { getFields, type DataFields } from '../../text/format-data.ts';
 
 export interface Majorities {
   readonly servers: readonly ServerStatus[];

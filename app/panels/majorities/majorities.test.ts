@@ -1,11 +1,11 @@
 /** Majorities at each moment of a run that ends with two disjoint majorities. */
 import { describe, expect, it } from 'vitest';
-import { hasChangingMembers } from '../../survey/logs/members.ts';
+import { hasChangingMembers } from '../../trace-index/logs/members.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { buildTrace } from '../../timeline/testing/build-trace.ts';
 import { findFirstDisjoint } from './disjoint.ts';
 import { computeMajorities } from './majorities-at.ts';
-import { formatContender, summarizeMajorities, describeContender } from './majority-words.ts';
+import { formatContender, summarizeMajorities, describeContender } from './majority-text.ts';
 import { membershipBug } from './testing/membership-bug.ts';
 
 const bug = membershipBug();

@@ -1,6 +1,6 @@
 /** Scene of the majorities diagram: every shape and label with its position. */
 import type { Json } from '../../../sim-core/base/json.ts';
-import { separates, type Partition } from '../../../sim-core/run/spec.ts';
+import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 import type { Point } from '../../canvas/geometry.ts';
 import { memoize } from '../../page/memoize.ts';
@@ -15,7 +15,7 @@ import {
   placeLabel,
 } from './layout.ts';
 import type { Contender, Majorities, ServerStatus } from './majorities-at.ts';
-import { formatContender, formatSupport } from './majority-words.ts';
+import { formatContender, formatSupport } from './majority-text.ts';
 
 export interface MajoritiesScene {
   readonly servers: readonly PlacedServer[];

@@ -3,16 +3,16 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import { describeEdit } from '../../editing/announce-edit.ts';
 import { getDiagramSettings } from '../../run/diagram-settings.ts';
-import { describeValueChange } from '../../survey/lane-values.ts';
-import { getTraceIndex } from '../../survey/trace-index.ts';
-import { describeEventFully } from '../../words/sentences.ts';
+import { describeValueChange } from '../../trace-index/lane-values.ts';
+import { getTraceIndex } from '../../trace-index/trace-index.ts';
+import { describeEventFully } from '../../text/sentences.ts';
 import { player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import {
   describeCorrectStore,
   describeSolution,
   describeVerdictFully,
-} from '../../words/claim-words.ts';
+} from '../../text/claim-text.ts';
 import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
 
 export function Announcement({ run }: { readonly run: OpenRecording }) {

@@ -2,7 +2,7 @@
 import { hashToId, type Arc } from '../../../sim-core/base/circle.ts';
 import { listMachineChanges } from '../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { formatState } from '../../survey/changes.ts';
+import { formatState } from '../../trace-index/changes.ts';
 import { memoize } from '../../page/memoize.ts';
 import { getRange, type EntryRow } from './entries.ts';
 import type { StoreNode, StoreStep } from './store-step.ts';

@@ -1,7 +1,7 @@
 /** Each storage node's state before and after the event at the playhead. */
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
-import { findInputRange } from '../../survey/changes.ts';
-import { getFields, type DataFields } from '../../words/format-data.ts';
+import { findInputRange } from '../../trace-index/changes.ts';
+import { getFields, type DataFields } from '../../text/format-data.ts';
 import { findStorageLanes } from '../../session/tabs.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 

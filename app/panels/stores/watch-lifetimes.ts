@@ -3,7 +3,7 @@ import { errorName } from '../../../sim-core/base/errno.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getFields } from '../../words/format-data.ts';
+import { getFields } from '../../text/format-data.ts';
 import { memoize } from '../../page/memoize.ts';
 
 /** A watcher is a part instance on its rank, which lives from being opened until it is closed. */

@@ -13,9 +13,9 @@ import {
   LINEARIZABLE,
   splitVerdict,
   describeVerdict,
-} from '../../words/claim-words.ts';
+} from '../../text/claim-text.ts';
 import type { OpenRun } from '../../run/open-run.ts';
-import { findNewTerms } from '../../words/terms.ts';
+import { findNewTerms } from '../../text/terms.ts';
 import { HoldsIcon } from '../../controls/icons.tsx';
 import { selectKeyVerdicts } from './key-verdicts.ts';
 import { Prose } from './Prose.tsx';

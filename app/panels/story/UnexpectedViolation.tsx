@@ -1,7 +1,7 @@
 /** Warning for a run that violates a claim that its lesson expects to hold. */
 import type { OpenRun } from '../../run/open-run.ts';
 import { findUnexpectedViolations } from '../../run/race.ts';
-import { formatMarkLabel } from '../../words/claim-words.ts';
+import { formatMarkLabel } from '../../text/claim-text.ts';
 import { Prose } from './Prose.tsx';
 import styles from './story.module.css';
 

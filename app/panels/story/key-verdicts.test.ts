@@ -1,6 +1,6 @@
 /** Tests of the verdicts that summarise a run, including edited runs. */
 import { expect, it } from 'vitest';
-import { formatMarkLabel } from '../../words/claim-words.ts';
+import { formatMarkLabel } from '../../text/claim-text.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { selectKeyVerdicts } from './key-verdicts.ts';
 import { findUnexpectedViolations } from '../../run/race.ts';

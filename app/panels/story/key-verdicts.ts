@@ -1,6 +1,6 @@
 /** Selection of the verdicts that summarise a run. */
-import { describeVerdict } from '../../words/claim-words.ts';
-import { isMarked, type DisplayVerdict } from '../../words/tone.ts';
+import { describeVerdict } from '../../text/claim-text.ts';
+import { isMarked, type DisplayVerdict } from '../../text/tone.ts';
 
 /**
  * Returns all violations, or else the most severe conflict outcome, plus one claim that holds.

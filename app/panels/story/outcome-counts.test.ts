@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { withChoices } from '../../../scenarios/testing/with-choices.ts';
 import { addTallies, NO_RUNS, tallyVerdicts } from '../../../sim-core/explore/tally.ts';
-import type { RunSpec } from '../../../sim-core/run/spec.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { current } from '../../session/current.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import type { WorkerRequest, WorkerResponse } from '../../worker/messages.ts';

@@ -5,13 +5,13 @@ import { count as counted, formatNumber } from '../../../sim-core/base/format.ts
 import { formatTime } from '../../../sim-core/base/time.ts';
 import { chooseEvent } from '../../editing/apply-edit.ts';
 import { Timestamp } from '../../controls/Timestamp.tsx';
-import { describeEvent, getSubject } from '../../words/sentences.ts';
+import { describeEvent, getSubject } from '../../text/sentences.ts';
 import { inspectedEvent, player, toggleAll } from '../../session/player.ts';
 import { countUpTo } from '../../axis/steps.ts';
 import type { DisplayEvent } from '../../../sim-core/trace/trace.ts';
 import { getDiagramSettings } from '../../run/diagram-settings.ts';
-import { describeValueChange } from '../../survey/lane-values.ts';
-import { getTraceIndex } from '../../survey/trace-index.ts';
+import { describeValueChange } from '../../trace-index/lane-values.ts';
+import { getTraceIndex } from '../../trace-index/trace-index.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { parseQuery, type Query } from './query.ts';
 import { FindField } from './FindField.tsx';
@@ -73,8 +73,8 @@ export function EventsTable({ run }: { readonly run: OpenRecording }) {
 
 /** Returns the event's sentence, plus the node's new stored value if the lesson shows one. */
 function describeRow(run: OpenRecording, event: DisplayEvent): string {
-  const survey = getTraceIndex(run.trace, run.spans);
-  return `${describeEvent(event)}${describeValueChange(survey, getDiagramSettings(run, false), event.index)}`;
+  const traceIndex = getTraceIndex(run.trace, run.spans);
+  return `${describeEvent(event)}${describeValueChange(traceIndex, getDiagramSettings(run, false), event.index)}`;
 }
 
 /** Selecting another event restarts the search only if the query refers to the selection. */

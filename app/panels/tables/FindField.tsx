@@ -2,7 +2,7 @@
 import { Popover } from 'radix-ui';
 import { useId, useRef, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { MAX_SEARCH_LENGTH } from '../../../sim-core/run/schema.ts';
+import { MAX_SEARCH_LENGTH } from '../../../sim-core/spec/schema.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { findEvents, player } from '../../session/player.ts';
 import { getCompletions, type Completion } from './completions.ts';

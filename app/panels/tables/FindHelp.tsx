@@ -1,6 +1,6 @@
 /** Search help with clickable examples. */
 import { Popover } from 'radix-ui';
-import { formatListOrNone } from '../../../sim-core/run/resolve.ts';
+import { formatListOrNone } from '../../../sim-core/lesson/resolve.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { findEvents, player } from '../../session/player.ts';
 import { FIELDS, quoteValue } from './query.ts';

@@ -6,7 +6,7 @@ import { formatTime } from '../../../sim-core/base/time.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { Timestamp } from '../../controls/Timestamp.tsx';
-import { formatResult, displayOperation, formatArguments } from '../../words/format-data.ts';
+import { formatResult, displayOperation, formatArguments } from '../../text/format-data.ts';
 import { currentEvent, goTo, player } from '../../session/player.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Grid } from '../../controls/grid/Grid.tsx';

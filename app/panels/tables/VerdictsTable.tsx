@@ -1,7 +1,7 @@
 /** Table of claims and verdicts. Each row leads to its witness. */
 import { useStore } from 'zustand';
 import { player } from '../../session/player.ts';
-import { labelVerdict } from '../../words/claim-words.ts';
+import { labelVerdict } from '../../text/claim-text.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { showVerdict } from '../../session/navigate.ts';
 import { Grid } from '../../controls/grid/Grid.tsx';

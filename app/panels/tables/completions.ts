@@ -11,7 +11,7 @@ import {
   quoteValue,
   type NameField,
 } from './query.ts';
-import { formatKind } from '../../words/format-data.ts';
+import { formatKind } from '../../text/format-data.ts';
 import { getNodeNames } from './search.ts';
 
 export interface Completion {

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it, test } from 'vitest';
 import { lightCone, relation } from '../../../sim-core/trace/causality.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { describeEvent } from '../../words/sentences.ts';
+import { describeEvent } from '../../text/sentences.ts';
 import { isShown } from '../../axis/steps.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { calls } from '../../timeline/testing/calls.ts';

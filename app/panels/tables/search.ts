@@ -10,7 +10,7 @@ import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import type { NarrowArray } from '../../../sim-core/trace/columns.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { openTexts } from '../../../sim-core/trace/texts.ts';
-import { describeEvent } from '../../words/sentences.ts';
+import { describeEvent } from '../../text/sentences.ts';
 import { isShown } from '../../axis/steps.ts';
 import { isSameName, type Comparator, type Query, type NameField, type Term } from './query.ts';
 

@@ -2,8 +2,8 @@
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
-import { formatState } from '../../survey/changes.ts';
-import { formatData, getFields } from '../../words/format-data.ts';
+import { formatState } from '../../trace-index/changes.ts';
+import { formatData, getFields } from '../../text/format-data.ts';
 import { isShown } from '../../axis/steps.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 

@@ -6,8 +6,8 @@ import {
   type LogCell,
   type LogRow,
   type RowSnapshot,
-} from '../../survey/logs/log-table.ts';
-import { snapshotName, describeSnapshot } from '../../survey/logs/snapshots.ts';
+} from '../../trace-index/logs/log-table.ts';
+import { snapshotName, describeSnapshot } from '../../trace-index/logs/snapshots.ts';
 import styles from './log.module.css';
 import terms from '../../style/terms.module.css';
 import controls from '../../style/controls.module.css';

@@ -3,11 +3,11 @@
  */
 import type { CSSProperties } from 'react';
 import { handlePointer } from '../../editing/apply-edit.ts';
-import { describeEvent } from '../../words/sentences.ts';
+import { describeEvent } from '../../text/sentences.ts';
 import { count as counted } from '../../../sim-core/base/format.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { inspect } from './edits.ts';
-import { describeProgress } from './node-words.ts';
+import { describeProgress } from './node-text.ts';
 import type { MessageMark, Traffic } from './scene.ts';
 import { useLongPress } from './use-long-press.ts';
 import styles from './topology.module.css';

@@ -13,7 +13,7 @@ import {
   getNodeCaption,
   describeTimer,
   type NodeCaption,
-} from './node-words.ts';
+} from './node-text.ts';
 import { moveNode, getArrangementKey } from './arrangement.ts';
 import { getQueueMarks } from './queues.ts';
 import type { Stage, TimerMark } from './scene.ts';

@@ -4,8 +4,8 @@
  */
 import { useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { findInputRange } from '../../survey/changes.ts';
-import { hasLogs } from '../../survey/logs/log-parts.ts';
+import { findInputRange } from '../../trace-index/changes.ts';
+import { hasLogs } from '../../trace-index/logs/log-parts.ts';
 import { leaveFocus } from '../../page/leave-focus.ts';
 import { currentEvent, player } from '../../session/player.ts';
 import type { OpenRecording } from '../../run/open-run.ts';

@@ -3,7 +3,7 @@ import { openMoments } from '../../../sim-core/trace/moment.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import { buildTrace, type EventSpec } from '../../timeline/testing/build-trace.ts';
 import { layOutNodes } from './layout.ts';
-import { describeNode, getNodeCaption } from './node-words.ts';
+import { describeNode, getNodeCaption } from './node-text.ts';
 import { computeGround, type Stage } from './scene.ts';
 import { getCommunication } from './communication.ts';
 

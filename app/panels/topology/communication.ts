@@ -4,7 +4,7 @@
  */
 import type { MessageSpan, Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getFields } from '../../words/format-data.ts';
+import { getFields } from '../../text/format-data.ts';
 import { countUpTo } from '../../axis/steps.ts';
 import { memoize } from '../../page/memoize.ts';
 
@@ -47,10 +47,10 @@ function computeCommunication(trace: Trace, spans: Spans): Communication {
   };
 }
 
-function countPairs(trace: Trace, { messages: journeys }: Spans): LanePair[] {
+function countPairs(trace: Trace, { messages: spans }: Spans): LanePair[] {
   const count = trace.nodes.length;
   const messages = new Map<number, number>();
-  for (const { sent } of journeys) {
+  for (const { sent } of spans) {
     const [lane, peer] = [trace.lane(sent), trace.peerLane(sent)];
     if (lane < 0 || peer < 0 || lane === peer) continue;
     const key = Math.min(lane, peer) * count + Math.max(lane, peer);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Partition } from '../../../sim-core/run/spec.ts';
+import type { Partition } from '../../../sim-core/spec/spec.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import {
   crosses,

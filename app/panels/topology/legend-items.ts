@@ -1,6 +1,6 @@
 /** Legend items of the topology panel at one moment. */
 import type { StatusInterval } from '../../../sim-core/trace/spans.ts';
-import { formatTimerName } from '../../words/format-data.ts';
+import { formatTimerName } from '../../text/format-data.ts';
 import { getQueueMarks } from './queues.ts';
 import { computeTraffic, type Stage, type TimerMark } from './scene.ts';
 
@@ -28,7 +28,7 @@ export function computeLegend(stage: Stage, at: number | null): TopologyLegendIt
   const { messages, losses, timers } = computeTraffic(stage, at ?? trace.at(Math.max(0, event)));
   const isPlaying = at === null;
   const has = (kind: StatusInterval['kind']) =>
-    moment.intervals.some((stretch) => stretch.kind === kind);
+    moment.intervals.some((interval) => interval.kind === kind);
   const queues = getQueueMarks(stage);
   const items: readonly (readonly [boolean, LegendMark, string])[] = [
     [isPlaying || messages.some(({ shape }) => shape === 'request'), 'request', 'message'],

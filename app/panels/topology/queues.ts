@@ -5,8 +5,8 @@
 import { count } from '../../../sim-core/base/format.ts';
 import type { Label, Point } from '../../canvas/geometry.ts';
 import { memoize } from '../../page/memoize.ts';
-import { findLastQueueChange } from '../../survey/socket-steps.ts';
-import { isFilled, socketsAt, type Queue } from '../../survey/sockets.ts';
+import { findLastQueueChange } from '../../trace-index/socket-steps.ts';
+import { isFilled, socketsAt, type Queue } from '../../trace-index/sockets.ts';
 import { getCurve } from './link-curves.ts';
 import type { Stage } from './scene.ts';
 import { pointOn } from './curve.ts';

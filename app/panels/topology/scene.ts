@@ -7,13 +7,13 @@ import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Moment } from '../../../sim-core/trace/moment.ts';
 import type { MessageSpan, Spans, TimerSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getFields } from '../../words/format-data.ts';
+import { getFields } from '../../text/format-data.ts';
 import { countUpTo } from '../../axis/steps.ts';
 import { memoize } from '../../page/memoize.ts';
 import type { Point } from '../../canvas/geometry.ts';
 import { getTimeScale } from '../../axis/time-scale.ts';
-import { findSpanByEvent, getTraceIndex } from '../../survey/trace-index.ts';
-import { getDelayLabel, getLossLabel, getMessageLabels } from '../../words/labels.ts';
+import { findSpanByEvent, getTraceIndex } from '../../trace-index/trace-index.ts';
+import { getDelayLabel, getLossLabel, getMessageLabels } from '../../text/labels.ts';
 import {
   crosses,
   computeCuts,
@@ -106,8 +106,8 @@ export interface Stage {
 export function computeGround(stage: Stage): Ground {
   const { trace, talk, layout, moment } = stage;
   const names = trace.nodes.map(({ name }) => name);
-  const partitions = moment.partitions.flatMap(({ started, wall }) =>
-    computeCuts(wall, getCutContext(stage)).map((cut) => ({ ...cut, event: started })),
+  const partitions = moment.partitions.flatMap(({ started, wall: partition }) =>
+    computeCuts(partition, getCutContext(stage)).map((cut) => ({ ...cut, event: started })),
   );
   const links = talk.pairs.flatMap(({ lanes }): LinkMark[] => {
     const [a, b] = [layout.at[lanes[0]], layout.at[lanes[1]]];
@@ -153,15 +153,15 @@ function stopAtPartition(stage: Stage, event: number): number {
   const { trace, spans, layout } = stage;
   const context = getCutContext(stage);
   const [lane, peer] = [trace.peerLane(event), trace.lane(event)];
-  const wall = spans.partitions.find(
+  const partition = spans.partitions.find(
     ({ started, healed, wall: one }) =>
       started < event &&
       (healed < 0 || event < healed) &&
       isBlocked(one, context.names, lane, peer),
   );
   const [from, to] = [layout.at[lane], layout.at[peer]];
-  if (!wall || !from || !to) return 0.5;
-  const met = computeCuts(wall.wall, context).filter((cut) => crosses(cut, from, to));
+  if (!partition || !from || !to) return 0.5;
+  const met = computeCuts(partition.wall, context).filter((cut) => crosses(cut, from, to));
   const fractions = met.map((cut) => getCutFraction(cut, from, to));
   return fractions.length === 0 ? 0.5 : Math.max(0.1, Math.min(...fractions) - 0.05);
 }
@@ -208,11 +208,11 @@ const labelCache = new WeakMap<MessageSpan, MessageLabels>();
 /** A message's labels do not change in flight, so they are cached. */
 function getLabels(trace: Trace, spans: Spans, span: MessageSpan): MessageLabels {
   return memoize(labelCache, span, () => {
-    const survey = getTraceIndex(trace, spans);
-    const number = survey.spanByEvent[span.from] ?? -1;
+    const traceIndex = getTraceIndex(trace, spans);
+    const number = traceIndex.spanByEvent[span.from] ?? -1;
     const event = trace.event(span.sent);
     const { type, data, short } = event.said ?? { ...event, short: undefined };
-    const shape = survey.replies[number] === 1 ? 'reply' : 'request';
+    const shape = traceIndex.replies[number] === 1 ? 'reply' : 'request';
     return { event: span.from, shape, words: getMessageLabels(type, data, short) };
   });
 }
@@ -224,12 +224,12 @@ const MAX_LOSSES = 40;
 /** Returns recent losses. Keeps only the last per direction, because it would cover the others. */
 function listLosses(stage: Stage, at: number): LossMark[] {
   const { trace, talk, moment } = stage;
-  const pace = getTimeScale(trace);
-  const whole = LINGERS * pace.toAxis(trace.ends);
+  const timeScale = getTimeScale(trace);
+  const whole = LINGERS * timeScale.toAxis(trace.ends);
   const last = countUpTo(talk.lostBy, moment.event);
   const shown = new Map<number, LossMark>();
   for (const span of talk.lost.slice(Math.max(0, last - MAX_LOSSES), last)) {
-    const age = pace.toAxis(at) - pace.toAxis(trace.at(span.until));
+    const age = timeScale.toAxis(at) - timeScale.toAxis(trace.at(span.until));
     if (age >= whole) continue;
     const [lane, peer] = [trace.lane(span.sent), trace.peerLane(span.sent)];
     const mark = createLossMark(stage, span, whole === 0 ? 1 : 1 - age / whole);
@@ -288,7 +288,7 @@ function linkState(
   [a, b]: readonly [number, number],
 ): LinkMark['state'] {
   const isShut = moment.partitions.some(
-    ({ wall }) => isBlocked(wall, names, a, b) || isBlocked(wall, names, b, a),
+    ({ wall: partition }) => isBlocked(partition, names, a, b) || isBlocked(partition, names, b, a),
   );
   if (isShut) return 'closed';
   for (const { kind, from } of moment.intervals) {

@@ -2,7 +2,7 @@
  * Coverage icon: closed if exhaustive, cut off if depth-bounded, threads if sampled. Always show it
  * with a text label.
  */
-import type { Coverage } from '../../../sim-core/run/coverage.ts';
+import type { Coverage } from '../../../sim-core/lesson/coverage.ts';
 
 export function CoverageIcon({ on }: Pick<Coverage, 'on'>) {
   return (

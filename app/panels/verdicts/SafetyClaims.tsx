@@ -3,13 +3,13 @@ import {
   describeCoverageLimits,
   isVacuous,
   type Coverage,
-} from '../../../sim-core/run/coverage.ts';
+} from '../../../sim-core/lesson/coverage.ts';
 import { UntestedIcon } from '../../controls/icons.tsx';
 import type { OpenRun } from '../../run/open-run.ts';
 import controls from '../../style/controls.module.css';
-import { formatClaimName } from '../../words/claim-words.ts';
-import { describeCheckedClaim } from '../../words/coverage-words.ts';
-import type { DisplayVerdict } from '../../words/tone.ts';
+import { formatClaimName } from '../../text/claim-text.ts';
+import { describeCheckedClaim } from '../../text/coverage-text.ts';
+import type { DisplayVerdict } from '../../text/tone.ts';
 import { CoverageIcon } from './CoverageIcon.tsx';
 import styles from './nevers.module.css';
 import { useCoverage } from './use-coverage.ts';
@@ -25,8 +25,8 @@ export interface SafetyClaimsProps {
 export function SafetyClaims({ run, claims }: SafetyClaimsProps) {
   const coverages = useCoverage(run.spec);
   const rows = run.verdicts.flatMap((verdict) => {
-    const footing = claims.includes(verdict.claim) && coverages[verdict.claim];
-    return footing && verdict.outcome !== 'violated' ? [{ verdict, footing }] : [];
+    const coverage = claims.includes(verdict.claim) && coverages[verdict.claim];
+    return coverage && verdict.outcome !== 'violated' ? [{ verdict, footing: coverage }] : [];
   });
   if (rows.length === 0) return null;
   return (

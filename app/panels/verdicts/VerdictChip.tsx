@@ -3,9 +3,9 @@
  * Clicking it shows the witness.
  */
 import { unreachable } from '../../../sim-core/base/assert.ts';
-import { describeSolution, splitVerdict, describeVerdict } from '../../words/claim-words.ts';
+import { describeSolution, splitVerdict, describeVerdict } from '../../text/claim-text.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import type { Tone } from '../../words/tone.ts';
+import type { Tone } from '../../text/tone.ts';
 import {
   AbsentIcon,
   HoldsIcon,

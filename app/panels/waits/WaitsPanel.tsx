@@ -5,8 +5,8 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { jumpTo } from '../../session/navigate.ts';
 import { currentEvent, player } from '../../session/player.ts';
-import { findInputRange } from '../../survey/changes.ts';
-import { formatDuration } from '../../words/labels.ts';
+import { findInputRange } from '../../trace-index/changes.ts';
+import { formatDuration } from '../../text/labels.ts';
 import {
   getBoxSize,
   arrowPath,
@@ -24,7 +24,7 @@ import {
   type WaitVertex,
   type WaitsView,
 } from './waits-at.ts';
-import { summarizeWaits, describeWaits } from './waits-words.ts';
+import { summarizeWaits, describeWaits } from './waits-text.ts';
 import beside from '../../style/beside.module.css';
 import styles from './waits.module.css';
 

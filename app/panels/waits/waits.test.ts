@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { getBoxSize, placeVertices, HEIGHT, WIDTH } from './layout.ts';
 import { listVertices, computeWaits } from './waits-at.ts';
-import { summarizeWaits, describeWaits } from './waits-words.ts';
+import { summarizeWaits, describeWaits } from './waits-text.ts';
 
 const describeAt = ({ trace }, event = trace.length - 1) => {
   const waits = computeWaits(trace, event);

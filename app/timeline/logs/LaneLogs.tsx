@@ -1,11 +1,11 @@
 /** Each server's replicated log at the playhead, drawn at the right end of its lane. */
 import { memo, useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { logStepAt, type LogCell } from '../../survey/logs/log-table.ts';
-import type { LogLoss } from '../../survey/logs/losses.ts';
-import { snapshotName, describeSnapshot } from '../../survey/logs/snapshots.ts';
+import { logStepAt, type LogCell } from '../../trace-index/logs/log-table.ts';
+import type { LogLoss } from '../../trace-index/logs/losses.ts';
+import { snapshotName, describeSnapshot } from '../../trace-index/logs/snapshots.ts';
 import { layOutLaneLogs, type LaneLog, type LaneSnapshot, type LogColumn } from './lane-logs.ts';
-import type { Row } from '../sheet/plot.ts';
+import type { Row } from '../plot/plot.ts';
 import styles from './lane-logs.module.css';
 import controls from '../../style/controls.module.css';
 import terms from '../../style/terms.module.css';

@@ -3,14 +3,14 @@
  * last entry that any server has.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getLogLosses, type LogLoss } from '../../survey/logs/losses.ts';
+import { getLogLosses, type LogLoss } from '../../trace-index/logs/losses.ts';
 import {
   logTableAt,
   type LogCell,
   type LogRow,
   type RowSnapshot,
-} from '../../survey/logs/log-table.ts';
-import { snapshotName } from '../../survey/logs/snapshots.ts';
+} from '../../trace-index/logs/log-table.ts';
+import { snapshotName } from '../../trace-index/logs/snapshots.ts';
 
 export interface LaneLogs {
   readonly columns: readonly LogColumn[];

@@ -1,11 +1,11 @@
 /** Message labels, placed along or beside their arrows. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../page/memoize.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import { between, crossesBox, longestSegment } from '../../canvas/geometry.ts';
 import type { Box, Label, Polyline, Point } from '../../canvas/geometry.ts';
 import { findFirst, labelBox, type LabelAnchor } from '../../canvas/label-placer.ts';
-import { isErrorReply, getMessageLabels } from '../../words/labels.ts';
+import { isErrorReply, getMessageLabels } from '../../text/labels.ts';
 
 /** A message to label. */
 export interface ArrowToLabel {

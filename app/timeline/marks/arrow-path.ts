@@ -3,7 +3,7 @@
  * to the point where the message was lost. If either lane is hidden, the path is a short stub.
  */
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import { clipX, distance, pointAtX, towards } from '../../canvas/geometry.ts';
 import type { Polyline, Point } from '../../canvas/geometry.ts';
 import { pathToQuestion } from './cover.ts';

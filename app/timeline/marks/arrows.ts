@@ -11,17 +11,17 @@ import { placeArrowLabel } from './arrow-labels.ts';
 import { fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
 import { drawLabel, type Brush, type Pen } from '../../canvas/brush.ts';
 import type { Dots } from './dots.ts';
-import { getEmphasis, type Drawing } from '../sheet/drawing.ts';
+import { getEmphasis, type Drawing } from '../plot/drawing.ts';
 import { between, boxAround, distance, distanceTo } from '../../canvas/geometry.ts';
 import { line, longestSegment, type Label, type Point } from '../../canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
-import { nearest } from '../sheet/nearest.ts';
-import { boxPath, discPath, type LegendEntry } from '../sheet/legend-entry.ts';
+import { nearest } from '../plot/nearest.ts';
+import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { labelBox } from '../../canvas/label-placer.ts';
-import { getBackground } from '../../survey/background.ts';
-import type { TraceIndex } from '../../survey/trace-index.ts';
-import { getDelayLabel, getLossLabel } from '../../words/labels.ts';
+import { getBackground } from '../../trace-index/background.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import { getDelayLabel, getLossLabel } from '../../text/labels.ts';
 
 export interface ArrowMark extends ArrowPath {
   readonly message: number;
@@ -228,7 +228,7 @@ function layOutArrow(drawing: Drawing, number: number, quiet: boolean): ArrowMar
   const path = message && computeArrowPath(drawing, message);
   if (!path) return null;
   const weight = getEmphasis(drawing, message.sent, message.until);
-  const byViewer = isEditedByUser(traceIndex.trace, message);
+  const byUser = isEditedByUser(traceIndex.trace, message);
   const inBackground = getBackground(traceIndex, drawing.picture)?.messages[number] === 1;
   return {
     message: number,
@@ -242,9 +242,9 @@ function layOutArrow(drawing: Drawing, number: number, quiet: boolean): ArrowMar
     end: path.end,
     fades: path.fades,
     delays: path.delays,
-    isBackground: inBackground && weight !== 'lit' && !byViewer,
+    isBackground: inBackground && weight !== 'lit' && !byUser,
     weight,
-    isEdited: byViewer,
+    isEdited: byUser,
     label: null,
     reason: null,
   };

@@ -6,9 +6,9 @@ import { drawLabel, type Brush } from '../../canvas/brush.ts';
 import type { Label } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
-import { countAttempts, summariseAttempts, describeAttempts } from '../../survey/attempts.ts';
-import type { Drawing } from '../sheet/drawing.ts';
-import type { Row, Plot } from '../sheet/plot.ts';
+import { countAttempts, summariseAttempts, describeAttempts } from '../../trace-index/attempts.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import type { Row, Plot } from '../plot/plot.ts';
 
 interface AttemptsMark {
   readonly attempts: Label | null;

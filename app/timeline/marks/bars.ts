@@ -5,7 +5,7 @@
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 import { getCornerRadius, fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
 import { drawLabel, type Brush } from '../../canvas/brush.ts';
-import { getIntervalEmphasis, type Drawing } from '../sheet/drawing.ts';
+import { getIntervalEmphasis, type Drawing } from '../plot/drawing.ts';
 import {
   contains,
   type Box,
@@ -16,11 +16,11 @@ import {
 import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import { order, getOccupiedRange } from './order.ts';
 import { getRoute, type Route } from './order-route.ts';
-import { BAR, type LegendEntry } from '../sheet/legend-entry.ts';
+import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, LINE_HEIGHT, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
-import { barBox } from '../sheet/plot.ts';
-import { getOperationLabels } from '../../words/labels.ts';
+import { barBox } from '../plot/plot.ts';
+import { getOperationLabels } from '../../text/labels.ts';
 
 export interface BarMark extends Box {
   readonly operation: number;

@@ -8,10 +8,10 @@
 import { fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
 import type { Point, Polyline } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { getBatches, type Batch } from '../../survey/batches.ts';
-import type { Drawing } from '../sheet/drawing.ts';
-import { discPath, type LegendEntry } from '../sheet/legend-entry.ts';
-import { barBox } from '../sheet/plot.ts';
+import { getBatches, type Batch } from '../../trace-index/batches.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
+import { barBox } from '../plot/plot.ts';
 import { arrows } from './arrows.ts';
 
 export interface BatchMark {

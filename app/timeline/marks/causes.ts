@@ -4,9 +4,9 @@
  */
 import { arrowHead } from './arrow-path.ts';
 import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import { between, clipX, type Polyline, type Point } from '../../canvas/geometry.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 
 export interface CausesMark {
@@ -65,7 +65,7 @@ export const causes = {
       label: 'causal chain',
       swatch: [{ path: 'M2 11L10 4l6 5 8-6', color: 'past', width: 3 }],
       isPresent: ({ causes }) => causes !== null,
-      findEvents: (_survey, { causes, selection }) => [
+      findEvents: (_traceIndex, { causes, selection }) => [
         ...causes,
         ...(selection === null ? [] : [selection]),
       ],

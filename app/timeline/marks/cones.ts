@@ -3,9 +3,9 @@
  * selected event. Each region's edge connects its frontier events from lane to lane.
  */
 import { fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import type { Point, Label } from '../../canvas/geometry.ts';
-import { BAR, type LegendEntry } from '../sheet/legend-entry.ts';
+import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst } from '../../canvas/label-placer.ts';
 

@@ -11,7 +11,7 @@ import { fillBox, fillDisc, strokePath, drawLabel, type Brush } from '../../canv
 import { clipX, line, type Box, type Point, type Polyline } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, textWidth } from '../../canvas/label-placer.ts';
-import type { Plot } from '../sheet/plot.ts';
+import type { Plot } from '../plot/plot.ts';
 import type { Arrows } from './arrows.ts';
 
 export interface CoverMark {

@@ -3,8 +3,8 @@ import { fillDisc, strokePath, drawLabel, type Brush } from '../../canvas/brush.
 import { line, type Label, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst } from '../../canvas/label-placer.ts';
-import type { Drawing } from '../sheet/drawing.ts';
-import { discPath, type LegendEntry } from '../sheet/legend-entry.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 
 export interface DecidedMark extends Point {
   readonly event: number;

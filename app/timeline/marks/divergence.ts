@@ -2,12 +2,12 @@
 import { isShown } from '../../axis/steps.ts';
 import { fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import type { Dots } from './dots.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import { line, type Label, type Point } from '../../canvas/geometry.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
-import type { Row, Plot } from '../sheet/plot.ts';
+import type { Row, Plot } from '../plot/plot.ts';
 
 export interface DivergenceMark extends Point {
   readonly event: number;
@@ -66,7 +66,7 @@ export const divergence = {
       swatch: [{ path: 'M13 1.5l5.5 5.5-5.5 5.5-5.5-5.5z', color: 'accent', fill: 'accent' }],
       isPresent: ({ divergence, dots }) =>
         divergence !== null || dots.some(({ differs }) => differs),
-      findEvents: (_survey, { differs }) =>
+      findEvents: (_traceIndex, { differs }) =>
         [...(differs ?? [])].flatMap((one, event) => (one === 1 ? event : [])),
     },
   ] satisfies readonly LegendEntry<Divergence & Dots>[],

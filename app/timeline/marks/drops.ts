@@ -11,11 +11,11 @@ import { boxAround, distance, line, type Label, type Point } from '../../canvas/
 import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
-import { getDrops, type Drop } from '../../survey/drops.ts';
-import { getEmphasis, type Drawing } from '../sheet/drawing.ts';
-import { boxPath, type LegendEntry } from '../sheet/legend-entry.ts';
-import { nearest } from '../sheet/nearest.ts';
-import type { Row } from '../sheet/plot.ts';
+import { getDrops, type Drop } from '../../trace-index/drops.ts';
+import { getEmphasis, type Drawing } from '../plot/drawing.ts';
+import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
+import { nearest } from '../plot/nearest.ts';
+import type { Row } from '../plot/plot.ts';
 import { getTagSide } from './executions.ts';
 
 export interface DropMark extends Point {

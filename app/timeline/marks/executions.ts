@@ -5,15 +5,15 @@
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
 import { drawLabel, type Brush } from '../../canvas/brush.ts';
-import { getEmphasis, type Drawing } from '../sheet/drawing.ts';
-import { getExecutions, type Execution } from '../../survey/executions.ts';
+import { getEmphasis, type Drawing } from '../plot/drawing.ts';
+import { getExecutions, type Execution } from '../../trace-index/executions.ts';
 import { boxAround, distance, type Label, type Point } from '../../canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
-import { nearest } from '../sheet/nearest.ts';
-import { boxPath, type LegendEntry } from '../sheet/legend-entry.ts';
+import { nearest } from '../plot/nearest.ts';
+import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
-import type { Row, Plot } from '../sheet/plot.ts';
+import type { Row, Plot } from '../plot/plot.ts';
 
 export interface ExecutionMark extends Point {
   readonly event: number;

@@ -5,15 +5,15 @@
  *     S1  ────────────────────────────
  */
 import { fillBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
-import type { FaultSpan } from '../../survey/outages.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import type { FaultSpan } from '../../trace-index/outages.ts';
 import { contains, line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
-import type { MinimapFault } from '../sheet/footer.ts';
-import { FAULT_ROW } from '../sheet/plot.ts';
-import type { TraceIndex } from '../../survey/trace-index.ts';
+import type { MinimapFault } from '../plot/footer.ts';
+import { FAULT_ROW } from '../plot/plot.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
 
 export interface FaultMark extends Box {
   readonly event: number;

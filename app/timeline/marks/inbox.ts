@@ -7,16 +7,16 @@
  *                 ▭▭▭▭▭▭▭▭  +12
  */
 import { fillBox, strokeBox, drawLabel, type Brush } from '../../canvas/brush.ts';
-import { getThreadActivity } from '../../survey/thread-activity.ts';
-import { getEmphasis, type Drawing } from '../sheet/drawing.ts';
+import { getThreadActivity } from '../../trace-index/thread-activity.ts';
+import { getEmphasis, type Drawing } from '../plot/drawing.ts';
 import type { Box, Label, Point } from '../../canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
-import { nearest } from '../sheet/nearest.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import { nearest } from '../plot/nearest.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { labelBox } from '../../canvas/label-placer.ts';
-import type { Row } from '../sheet/plot.ts';
-import type { Wait } from '../../survey/waits.ts';
+import type { Row } from '../plot/plot.ts';
+import type { Wait } from '../../trace-index/waits.ts';
 
 export interface InboxMark {
   readonly tiles: readonly TileMark[];

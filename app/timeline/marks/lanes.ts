@@ -1,10 +1,10 @@
 /** Lanes. Each row is a band that spans the run, with gaps while its node is down. */
 import { fillBox, type Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import type { Box } from '../../canvas/geometry.ts';
 import { findLaneGaps } from './outages.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Row } from '../sheet/plot.ts';
+import type { Row } from '../plot/plot.ts';
 
 export interface LaneMark extends Row {
   /** Horizontal extent: the run's duration, clipped to the plot area. */

@@ -8,10 +8,10 @@ import { fillBox, hatch, strokeBox, drawLabel, type Brush } from '../../canvas/b
 import type { Box, Label } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, textWidth } from '../../canvas/label-placer.ts';
-import { getResources, type HoldInterval, type WaitInterval } from '../../survey/resources.ts';
-import type { Drawing } from '../sheet/drawing.ts';
-import { BAR, boxPath, type LegendEntry } from '../sheet/legend-entry.ts';
-import type { Row } from '../sheet/plot.ts';
+import { getResources, type HoldInterval, type WaitInterval } from '../../trace-index/resources.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { BAR, boxPath, type LegendEntry } from '../plot/legend-entry.ts';
+import type { Row } from '../plot/plot.ts';
 import { intervalBox, findVisibleIntervals } from './bands.ts';
 
 export interface LockMarks {

@@ -1,11 +1,11 @@
 /** Minimap layout: event density, faults and verdicts for the whole run, and the visible range. */
-import { isMarked, type DisplayVerdict } from '../../words/tone.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import { isMarked, type DisplayVerdict } from '../../text/tone.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import { layOutMinimapFaults } from './faults.ts';
 import type { Box } from '../../canvas/geometry.ts';
-import { computeDensity } from '../sheet/profile.ts';
-import { COLUMN_WIDTH, type MinimapBackground, type MinimapMark } from '../sheet/footer.ts';
-import type { TraceIndex } from '../../survey/trace-index.ts';
+import { computeDensity } from '../plot/profile.ts';
+import { COLUMN_WIDTH, type MinimapBackground, type MinimapMark } from '../plot/footer.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import { fit, isWhole, createFullScale } from '../../axis/view.ts';
 import type { TimeScale } from '../../axis/axis.ts';
 

@@ -17,11 +17,11 @@
  */
 import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
 import { memoize } from '../../page/memoize.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import type { Box } from '../../canvas/geometry.ts';
 import { after, before } from '../../axis/intervals.ts';
-import { barBox, type Plot } from '../sheet/plot.ts';
-import type { TraceIndex } from '../../survey/trace-index.ts';
+import { barBox, type Plot } from '../plot/plot.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
 
 /** The visible steps of an order, plus one beyond each edge. */
 export interface Route {

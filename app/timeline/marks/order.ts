@@ -12,14 +12,14 @@ import {
   drawLabel,
   type Brush,
 } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import { boxAround, line } from '../../canvas/geometry.ts';
 import type { Box, Label, Polyline, Point } from '../../canvas/geometry.ts';
 import { getRoute, type RouteStop } from './order-route.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import { toneColor, type Palette } from '../../canvas/palette.ts';
 import { findFirst, LINE_HEIGHT, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
-import type { Tone } from '../../words/tone.ts';
+import type { Tone } from '../../text/tone.ts';
 
 export interface OrderMark {
   /** The line from tick to tick, drawn behind the bars. */
@@ -89,7 +89,7 @@ export const order = {
       label: 'call order',
       swatch: [{ path: 'M1 10h12V3h12M4 7v6M22 0v6' }],
       isPresent: ({ order }) => order !== null && order.steps.length > 0,
-      findEvents: (_survey, { order }) => order?.steps.map(({ begun }) => begun) ?? [],
+      findEvents: (_traceIndex, { order }) => order?.steps.map(({ begun }) => begun) ?? [],
     },
     {
       kind: 'stuck',
@@ -100,7 +100,7 @@ export const order = {
       ],
       isPresent: ({ order }) => order !== null && order.stuck !== null,
       getTone: ({ order }) => order?.stuck?.tone ?? null,
-      findEvents: (_survey, { order }) => (order?.stuck ? [order.stuck.begun] : []),
+      findEvents: (_traceIndex, { order }) => (order?.stuck ? [order.stuck.begun] : []),
     },
   ] satisfies readonly LegendEntry<OrderMarks>[],
 };

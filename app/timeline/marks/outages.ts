@@ -1,13 +1,13 @@
 /** Outages. A crashed process has a gap in its lane, and a paused process has a faded interval. */
 import { fillBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import { eventsOfKind } from './dots.ts';
-import type { Drawing } from '../sheet/drawing.ts';
-import type { Outage } from '../../survey/outages.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import type { Outage } from '../../trace-index/outages.ts';
 import { line, type Box, type Label } from '../../canvas/geometry.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, textWidth } from '../../canvas/label-placer.ts';
-import { formatDuration } from '../../words/labels.ts';
+import { formatDuration } from '../../text/labels.ts';
 
 export interface OutageMark extends Box {
   readonly kind: Outage['kind'];

@@ -10,7 +10,7 @@ import {
   type MinimapFault,
   type MinimapBackground,
   type MinimapMark,
-} from '../sheet/footer.ts';
+} from '../plot/footer.ts';
 
 export function paintMinimapBackground(
   brush: Brush,
@@ -20,7 +20,7 @@ export function paintMinimapBackground(
   const { left, top, bottom, rows, partitions, faults, breaks } = background;
   fillBox(brush, background, palette.lane, 4);
   const pen = { color: palette.wall, width: 1 };
-  for (const wall of partitions) hatch(brush, { ...background, ...wall }, pen, 5);
+  for (const partition of partitions) hatch(brush, { ...background, ...partition }, pen, 5);
   brush.fillStyle = palette.message;
   const pitch = rowHeight(background);
   rows.forEach((row, lane) => {

@@ -5,16 +5,16 @@
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import { separates, type Partition } from '../../../sim-core/run/spec.ts';
+import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
 import type { PartitionSpan } from '../../../sim-core/trace/spans.ts';
 import { memoize } from '../../page/memoize.ts';
 import { fillPath, hatch, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import { contains, line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst } from '../../canvas/label-placer.ts';
-import type { Row, Plot } from '../sheet/plot.ts';
+import type { Row, Plot } from '../plot/plot.ts';
 
 export interface PartitionMark extends Box {
   readonly event: number;

@@ -10,7 +10,7 @@ import type { Arrows } from './arrows.ts';
 import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches.ts';
 import type { Cones } from './cones.ts';
 import type { OrderMarks } from './order.ts';
-import type { Plot } from '../sheet/plot.ts';
+import type { Plot } from '../plot/plot.ts';
 import type { Verdicts } from './verdicts.ts';
 
 /** The parts of the scene that the playhead needs. */

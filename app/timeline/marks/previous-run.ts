@@ -5,17 +5,17 @@
  */
 import { parseLocation } from '../../../sim-core/trace/locations.ts';
 import { memoize } from '../../page/memoize.ts';
-import { getTraceIndex, type TraceIndex } from '../../survey/trace-index.ts';
+import { getTraceIndex, type TraceIndex } from '../../trace-index/trace-index.ts';
 import { arrowHead, type ArrowPath } from './arrow-path.ts';
 import { fillPath, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
-import type { Drawing, PreviousRun } from '../sheet/drawing.ts';
+import type { Drawing, PreviousRun } from '../plot/drawing.ts';
 import { clipX, line, towards } from '../../canvas/geometry.ts';
 import type { Box, Polyline, Point } from '../../canvas/geometry.ts';
 import { after, before } from '../../axis/intervals.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { barBox, type Row, type Plot } from '../sheet/plot.ts';
-import { findStrand } from '../../survey/strands.ts';
+import { barBox, type Row, type Plot } from '../plot/plot.ts';
+import { findStrand } from '../../trace-index/strands.ts';
 
 export interface PreviousRunMark {
   readonly arrows: readonly Pick<ArrowPath, 'points' | 'end'>[];

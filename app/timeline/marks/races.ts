@@ -9,9 +9,9 @@
 import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import { boxAround, diamond, distance, type Label, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Drawing, DiagramRace } from '../sheet/drawing.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
-import type { Row, Plot } from '../sheet/plot.ts';
+import type { Drawing, DiagramRace } from '../plot/drawing.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
+import type { Row, Plot } from '../plot/plot.ts';
 
 export interface RaceMarks {
   readonly diamonds: readonly Point[];
@@ -74,7 +74,7 @@ export const races = {
         { path: 'M5 7l3 3-3 3-3-3zM21 7l3 3-3 3-3-3z', color: 'bad', fill: 'bad' },
       ],
       isPresent: ({ races: { diamonds } }) => diamonds.length > 0,
-      findEvents: (_survey, shown) => shown.races.flatMap(raceEvents),
+      findEvents: (_traceIndex, shown) => shown.races.flatMap(raceEvents),
     },
   ] satisfies readonly LegendEntry<Races>[],
 };

@@ -7,11 +7,11 @@
  *     S1  ────●═══════●═══●────     executes, sends the cached reply
  */
 import { strokePath, type Brush } from '../../canvas/brush.ts';
-import { findHighlightedRequest, type Drawing } from '../sheet/drawing.ts';
+import { findHighlightedRequest, type Drawing } from '../plot/drawing.ts';
 import { line, type Polyline } from '../../canvas/geometry.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Row } from '../sheet/plot.ts';
+import type { Row } from '../plot/plot.ts';
 import { arrows } from './arrows.ts';
 
 export interface RequestPathMark {

@@ -1,11 +1,11 @@
 /** Rings around the selected event and around each witness event of the open verdict. */
 import { arrows } from './arrows.ts';
 import type { Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import type { Point } from '../../canvas/geometry.ts';
-import { discPath, type LegendEntry } from '../sheet/legend-entry.ts';
+import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { toneColor, type Palette } from '../../canvas/palette.ts';
-import type { Tone } from '../../words/tone.ts';
+import type { Tone } from '../../text/tone.ts';
 
 export interface RingMark extends Point {
   readonly event: number;
@@ -49,7 +49,7 @@ export const rings = {
       swatch: [{ path: discPath(13, 5.2) }],
       isPresent: ({ rings }) => rings.some(({ kind }) => kind === 'witness'),
       getTone: ({ rings }) => rings.find(({ kind }) => kind === 'witness')?.tone ?? null,
-      findEvents: (_survey, { witness }) => witness,
+      findEvents: (_traceIndex, { witness }) => witness,
     },
     {
       kind: 'selection',

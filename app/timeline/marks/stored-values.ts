@@ -10,10 +10,10 @@ import { fillBox, strokeBox, strokePath, drawLabel, type Brush } from '../../can
 import { line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
-import { getLaneValues, type ValueInterval } from '../../survey/lane-values.ts';
-import type { Drawing } from '../sheet/drawing.ts';
-import { BAR, type LegendEntry } from '../sheet/legend-entry.ts';
-import type { Row } from '../sheet/plot.ts';
+import { getLaneValues, type ValueInterval } from '../../trace-index/lane-values.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
+import type { Row } from '../plot/plot.ts';
 import { intervalBox, findVisibleIntervals } from './bands.ts';
 
 export interface StoredValueMark extends Box {

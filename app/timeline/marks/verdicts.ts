@@ -5,9 +5,9 @@
  *       silent conflict            the second row of names
  *     ──────────────▲● store is linearizable ──── axis
  */
-import { formatMarkLabel } from '../../words/claim-words.ts';
-import { isMarked, type Tone, type DisplayVerdict } from '../../words/tone.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import { formatMarkLabel } from '../../text/claim-text.ts';
+import { isMarked, type Tone, type DisplayVerdict } from '../../text/tone.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import { boxAround, distance, type Label, type Point } from '../../canvas/geometry.ts';
 import {
   findFirst,
@@ -16,8 +16,8 @@ import {
   textWidth,
   type LabelAnchor,
 } from '../../canvas/label-placer.ts';
-import { boxPath, discPath, type LegendEntry } from '../sheet/legend-entry.ts';
-import type { VerdictMark } from '../sheet/footer.ts';
+import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
+import type { VerdictMark } from '../plot/footer.ts';
 
 export interface Verdicts {
   readonly verdicts: readonly VerdictMark[];
@@ -47,42 +47,42 @@ export const verdicts = {
       label: 'violated',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'bad', fill: 'bad' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'violated'),
-      findEvents: (_survey, { verdicts }) => lastWitnessEvents(verdicts, 'violated'),
+      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'violated'),
     },
     {
       kind: 'undecided',
       label: 'verdict unknown',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'unknown' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'unknown'),
-      findEvents: (_survey, { verdicts }) => lastWitnessEvents(verdicts, 'unknown'),
+      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'unknown'),
     },
     {
       kind: 'noticed',
       label: 'conflict noticed',
       swatch: [{ path: 'M13 1l6 6-6 6-6-6z', color: 'unknown', fill: 'unknown' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'noticed'),
-      findEvents: (_survey, { verdicts }) => lastWitnessEvents(verdicts, 'noticed'),
+      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'noticed'),
     },
     {
       kind: 'refused',
       label: 'conflict rejected',
       swatch: [{ path: boxPath(8, 2, [10, 10]), color: 'fail', fill: 'fail' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'refused'),
-      findEvents: (_survey, { verdicts }) => lastWitnessEvents(verdicts, 'refused'),
+      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'refused'),
     },
     {
       kind: 'observed',
       label: 'observed',
       swatch: [{ path: 'M13 1l6 6-6 6-6-6z', color: 'unknown', fill: 'unknown' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'observed'),
-      findEvents: (_survey, { verdicts }) => lastWitnessEvents(verdicts, 'observed'),
+      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'observed'),
     },
     {
       kind: 'holds',
       label: 'holds',
       swatch: [{ path: discPath(13, 4), color: 'ok', fill: 'ok' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'holds'),
-      findEvents: (_survey, { verdicts }) => lastWitnessEvents(verdicts, 'holds'),
+      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'holds'),
     },
   ] satisfies readonly LegendEntry<Verdicts>[],
 };

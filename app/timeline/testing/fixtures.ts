@@ -3,7 +3,7 @@
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../../run/arrangement.ts';
-import { DEFAULT_DISPLAY, type DisplayState } from '../sheet/drawing.ts';
+import { DEFAULT_DISPLAY, type DisplayState } from '../plot/drawing.ts';
 import { computeLayout } from '../layout.ts';
 import { getTimeScale } from '../../axis/time-scale.ts';
 import type { Scene } from '../scene.ts';

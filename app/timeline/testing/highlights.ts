@@ -2,7 +2,7 @@
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { lightCone } from '../../../sim-core/trace/causality.ts';
-import type { DisplayState } from '../sheet/drawing.ts';
+import type { DisplayState } from '../plot/drawing.ts';
 import type { Fixture } from './fixtures.ts';
 import { buildTrace, buildIndex, type EventSpec } from './build-trace.ts';
 

@@ -1,7 +1,7 @@
 /** Timing shared by the challenges that keep pairs in a store with only single-entry operations. */
 import type { StepTiming } from '../../../sim-core/protocols/store/programs/steps.ts';
 import type { Network } from '../../../sim-core/network/rules.ts';
-import type { Source } from '../../../sim-core/run/lesson.ts';
+import type { Source } from '../../../sim-core/lesson/lesson.ts';
 import { reliableNetwork, within } from '../../vocabulary.ts';
 import type { BuildMode } from '../player-scenario.ts';
 

@@ -1,5 +1,5 @@
 /** Repair challenge. A trigger overtakes the data that it announces. */
-import type { Settings } from '../../../sim-core/run/spec.ts';
+import type { Settings } from '../../../sim-core/spec/spec.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../kvs/family.ts';

@@ -1,6 +1,6 @@
 /** Repair challenge. An entry is used as a lock while owners crash and replies are lost. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Beat } from '../../../sim-core/run/lesson.ts';
+import type { Beat } from '../../../sim-core/lesson/lesson.ts';
 import { forEachClient } from '../../store/two-clients.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';

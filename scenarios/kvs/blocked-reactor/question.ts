@@ -1,5 +1,5 @@
 /** Question: how many requests complete when two services call each other? */
-import { formatGap, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {

@@ -12,7 +12,7 @@ import {
   fluxInstance,
   type WaitingStyle,
 } from '../../../sim-core/protocols/flux/index.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, drop } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

@@ -18,7 +18,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, drop, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -87,7 +87,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: drop('A', 'rank3', 'kvs.commit') },
   build,
-  smallest,
+  smallest: buildMinimalModel,
 };
 
 function build(variant: string, parameters: Parameters): Cluster {
@@ -115,7 +115,7 @@ function build(variant: string, parameters: Parameters): Cluster {
 }
 
 /** Minimal model: only A, with one page. The broker may crash and restart at any point. */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   const cluster = build(variant, {});
   const { failed = '' } = VARIANTS[variant] ?? {};
   return minimalModel(cluster, {

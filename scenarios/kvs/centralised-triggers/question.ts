@@ -5,7 +5,7 @@ import {
   timeFrom,
   findViolation,
   type RunHistory,
-} from '../../../sim-core/run/run-history.ts';
+} from '../../../sim-core/lesson/run-history.ts';
 import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 import { adopts, believes } from '../patterns.ts';
 

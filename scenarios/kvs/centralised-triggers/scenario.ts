@@ -24,7 +24,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -41,7 +41,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`Two watches on two logs, over two moves, have more states than a browser tab
     can search in 20 seconds.`,
 };
@@ -76,7 +76,7 @@ function build(variant: string, { gap = 0, late = 0 }: Parameters): Cluster {
 /**
  * Minimal model: two watches and the two moves that can be missed. A rank's local work is eager.
  */
-function smallest(variant: string): MinimalModel | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant === 'scattered-append') return null;
   return minimalModel(build(variant, {}), {
     eager: [

@@ -1,5 +1,5 @@
 /** Question: how many distinct queue positions do four clients get? */
-import { getField, findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { getField, findViolation, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 import { commits } from '../patterns.ts';

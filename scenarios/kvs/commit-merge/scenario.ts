@@ -15,7 +15,7 @@ import {
   FIRST_IN_QUEUE,
   invalidCustomer,
 } from '../../../sim-core/protocols/kvs/programs/tickets.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

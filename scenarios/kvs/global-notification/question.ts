@@ -1,5 +1,5 @@
 /** Question: how many messages does it take to notify all brokers? */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {

@@ -18,7 +18,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -26,7 +26,7 @@ import { createTreeNetwork } from '../instance.ts';
 
 const VARIANTS: Readonly<Record<string, Announcement>> = { watches: 'key', event: 'event' };
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   const by = lookUp(VARIANTS, variant);
@@ -53,6 +53,6 @@ function build(variant: string, parameters: Parameters): Cluster {
 }
 
 /** Minimal model for the KVS contract. The event variant does not use the KVS. */
-function smallest(variant: string): MinimalModel | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   return variant === 'event' ? null : minimalModel(build(variant, {}));
 }

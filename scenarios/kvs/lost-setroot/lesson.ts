@@ -2,7 +2,7 @@
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   RANKS_CATCH_UP,
-  WATCHER_NEVER_TOLD,
+  WATCHER_NEVER_NOTIFIED,
 } from '../../../sim-core/protocols/kvs/gap-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { contractHolds, VERSION_HELD } from '../instance.ts';
@@ -77,7 +77,7 @@ export const lesson: Lesson = {
     ],
     holds: [VERSION_HELD],
   },
-  claims: [WATCHER_NEVER_TOLD, RANKS_CATCH_UP, ...CONTRACT],
+  claims: [WATCHER_NEVER_NOTIFIED, RANKS_CATCH_UP, ...CONTRACT],
   variants: [
     {
       id: 'log-only',

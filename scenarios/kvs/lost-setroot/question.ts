@@ -1,5 +1,5 @@
 /** Question: which clients learn of a change whose setroot is lost? */
-import { getField } from '../../../sim-core/run/run-history.ts';
+import { getField } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 import { believes, commits } from '../patterns.ts';
 

@@ -6,7 +6,7 @@ import { when } from '../../../sim-core/kernel/script.ts';
 import type { Fault } from '../../../sim-core/network/faults.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
-import { ranksCatchUp, watcherNeverTold } from '../../../sim-core/protocols/kvs/gap-claims.ts';
+import { ranksCatchUp, watcherNeverNotified } from '../../../sim-core/protocols/kvs/gap-claims.ts';
 import { kvsModules, type WatchFlag } from '../../../sim-core/protocols/kvs/index.ts';
 import {
   admin,
@@ -20,7 +20,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
 import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
@@ -41,7 +41,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`This depends on a script that breaks the connection during one particular
     setroot. A later break would also lose a commit or a response.`,
 };
@@ -78,7 +78,7 @@ function build(variant: string, parameters: Parameters): Cluster {
     network: createTreeNetwork(['logger', 'admin', 'governor']),
     script: [when(newLimit, connectionReset, { chance: ratio(1, 3) })],
     claims: selectClaims(lesson, variant, [
-      watcherNeverTold('governor', LIMIT),
+      watcherNeverNotified('governor', LIMIT),
       ranksCatchUp(2),
       ...contract(),
     ]),
@@ -89,7 +89,7 @@ function build(variant: string, parameters: Parameters): Cluster {
  * Minimal model for the KVS contract. The connection may break at any point after that setroot, so
  * it may also lose a commit or a response that the watch needs.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return minimalModel(build(variant, {}), {
     script: [when(newLimit, connectionReset)],
     eager: ['rank0>logger', 'rank1>admin', 'rank1>governor', 'kvs/check', 'kvs/store'],

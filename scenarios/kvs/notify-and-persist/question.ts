@@ -1,5 +1,5 @@
 /** Question: which workers learn of an announcement? */
-import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 import { adopts, believes } from '../patterns.ts';
 

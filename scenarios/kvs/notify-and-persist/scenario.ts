@@ -19,7 +19,7 @@ import {
   itIsAnnounced,
   lateJoinerNeverKnows,
 } from '../../../sim-core/protocols/kvs/maintenance-claims.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';

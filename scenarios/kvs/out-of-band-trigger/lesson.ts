@@ -3,7 +3,7 @@ import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   ACTED_BEFORE_THE_DATA,
   ENDS_WITH_THE_NEW,
-  LOOKS_WHEN_TOLD,
+  READS_WHEN_NOTIFIED,
 } from '../../../sim-core/protocols/kvs/follower-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { contractHolds, VERSION_HELD } from '../instance.ts';
@@ -101,7 +101,7 @@ export const lesson: Lesson = {
     ],
     holds: [VERSION_HELD],
   },
-  claims: [ACTED_BEFORE_THE_DATA, ENDS_WITH_THE_NEW, LOOKS_WHEN_TOLD, ...CONTRACT],
+  claims: [ACTED_BEFORE_THE_DATA, ENDS_WITH_THE_NEW, READS_WHEN_NOTIFIED, ...CONTRACT],
   variants: [
     {
       id: 'trigger-only',

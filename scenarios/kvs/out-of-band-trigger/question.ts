@@ -1,5 +1,5 @@
 /** Question: which configuration does B end up with? */
-import { formatGap, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { formatGap, getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { adopts, believes } from '../patterns.ts';
 

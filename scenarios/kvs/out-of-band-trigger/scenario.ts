@@ -2,12 +2,12 @@
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import {
   ENDS_WITH_THE_NEW,
-  LOOKS_WHEN_TOLD,
+  READS_WHEN_NOTIFIED,
 } from '../../../sim-core/protocols/kvs/follower-claim-words.ts';
 import { actedBeforeTheData } from '../../../sim-core/protocols/kvs/follower-claims.ts';
 import { readsAValue, learnsTheLast } from '../../../sim-core/protocols/kvs/order-claims.ts';
 import type { NotificationKind } from '../../../sim-core/protocols/kvs/programs/reload.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -51,7 +51,7 @@ function build(
     claims: selectClaims(lesson, variant, [
       actedBeforeTheData(),
       learnsTheLast(polledConfig, ENDS_WITH_THE_NEW),
-      readsAValue(polledConfig, LOOKS_WHEN_TOLD),
+      readsAValue(polledConfig, READS_WHEN_NOTIFIED),
       ...contract(),
     ]),
   };

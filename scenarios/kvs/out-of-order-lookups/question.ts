@@ -4,7 +4,7 @@ import {
   getField,
   timeFrom,
   type RunHistory,
-} from '../../../sim-core/run/run-history.ts';
+} from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 

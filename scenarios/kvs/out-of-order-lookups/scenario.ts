@@ -19,7 +19,7 @@ import {
   watchman,
   type ResponseOrder,
 } from '../../../sim-core/protocols/kvs/programs/door.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';

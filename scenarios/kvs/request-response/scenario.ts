@@ -24,7 +24,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, prose } from '../../vocabulary.ts';
 import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
@@ -37,7 +37,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: 56_000, fault: crash('clerk') } },
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`This depends on elapsed time. A clerk that restarted before its last commit
     arrived would serve the request again.`,
 };
@@ -71,7 +71,7 @@ function build(variant: string, { think = 0 }: Parameters): Cluster {
  * Minimal model: only A, and the clerk may crash at any point. Model checking ignores how long a
  * restart takes, so the clerk may restart before its last commit arrives and serve A again.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   const cluster = build(variant, {});
   return minimalModel(cluster, {
     nodes: cluster.nodes.filter(({ name }) => name !== 'B'),

@@ -1,5 +1,5 @@
 /** Question: how long does a short request wait? */
-import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 

@@ -21,7 +21,7 @@ import {
   workingService,
   type WorkingStyle,
 } from '../../../sim-core/protocols/flux/index.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims } from '../../vocabulary.ts';
 import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';

@@ -1,5 +1,5 @@
 /** Question: what do the writer and a client on another machine read? */
-import { formatGap, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { formatGap, getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { adopts } from '../patterns.ts';
 

@@ -4,7 +4,7 @@ import { ENDS_WITH_THE_NEW } from '../../../sim-core/protocols/kvs/follower-clai
 import { readOlderThanAcknowledged } from '../../../sim-core/protocols/kvs/follower-claims.ts';
 import { learnsTheLast } from '../../../sim-core/protocols/kvs/order-claims.ts';
 import type { NotificationKind } from '../../../sim-core/protocols/kvs/programs/reload.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

@@ -1,5 +1,5 @@
 /** Question: what does a client see first when it watches a key that it has just written? */
-import { formatGap, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { formatGap, getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { believes } from '../patterns.ts';
 

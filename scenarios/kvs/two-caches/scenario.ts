@@ -17,7 +17,7 @@ import {
   INITIAL_SETTING,
   settingWatcher,
 } from '../../../sim-core/protocols/kvs/programs/setting.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';

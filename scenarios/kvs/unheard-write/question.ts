@@ -1,5 +1,5 @@
 /** Question: how many watchers learn of a change? */
-import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { getField, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 import { believes, commits } from '../patterns.ts';
 

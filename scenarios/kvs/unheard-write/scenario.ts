@@ -17,7 +17,7 @@ import {
   WATCH_FLAGS,
 } from '../../../sim-core/protocols/kvs/unheard-claim-words.ts';
 import { changeMissed, valueChanges } from '../../../sim-core/protocols/kvs/unheard-claims.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';

@@ -4,7 +4,7 @@ import {
   getField,
   timeFrom,
   type RunHistory,
-} from '../../../sim-core/run/run-history.ts';
+} from '../../../sim-core/lesson/run-history.ts';
 import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 import { believes, commits } from '../patterns.ts';
 

@@ -1,5 +1,5 @@
 /** Question: the result when two threads add 1 and write one at a time. */
-import { beforeOrAfter, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { beforeOrAfter, getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const RESULTS = ['12', '11', '10'];

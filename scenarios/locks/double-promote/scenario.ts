@@ -8,7 +8,7 @@ import {
   type LockKind,
   type UpgradeConfig,
 } from '../../../sim-core/protocols/locks/index.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

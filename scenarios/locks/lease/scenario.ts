@@ -17,7 +17,7 @@ import {
   type HolderConfig,
 } from '../../../sim-core/protocols/lease/index.ts';
 import { redisServer } from '../../../sim-core/protocols/redis/index.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

@@ -1,5 +1,5 @@
 /** Question: do both threads finish if they acquire two locks in opposite order? */
-import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 

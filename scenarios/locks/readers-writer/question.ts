@@ -1,5 +1,5 @@
 /** Question: the result of a read that starts halfway through a write. */
-import { formatGap, getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, getField, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 

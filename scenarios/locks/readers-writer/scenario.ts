@@ -15,7 +15,7 @@ import {
   writer,
   type LockKind,
 } from '../../../sim-core/protocols/locks/index.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

@@ -1,5 +1,5 @@
 /** Question: when does B get the lock if A acquires it twice? */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {

@@ -1,5 +1,5 @@
 /** Question: the state of the task when the master's call returns. */
-import { formatGap } from '../../../sim-core/run/run-history.ts';
+import { formatGap } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {

@@ -7,7 +7,7 @@ import type { Message, Version } from '../../../sim-core/protocols/maro/messages
 import { workerExits } from '../../../sim-core/protocols/maro/process-claims.ts';
 import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

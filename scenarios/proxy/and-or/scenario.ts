@@ -17,7 +17,7 @@ import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatchi
 import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { training } from '../../../sim-core/protocols/maro/programs/training.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Cluster, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, Texts } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

@@ -1,5 +1,5 @@
 /** Question: how many of two processes that call each other get a reply. */
-import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const asks = { kind: 'send', type: 'question' } as const;

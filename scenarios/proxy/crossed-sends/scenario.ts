@@ -7,7 +7,7 @@ import type { Part } from '../../../sim-core/kernel/part.ts';
 import { allAsk, deadlock, waitsForever } from '../../../sim-core/protocols/maro/call-claims.ts';
 import { component } from '../../../sim-core/protocols/maro/index.ts';
 import { asking, type WaitStrategy } from '../../../sim-core/protocols/maro/programs/asking.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

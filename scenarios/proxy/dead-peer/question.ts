@@ -1,5 +1,5 @@
 /** Question: which two of three listed workers the master picks when one is dead. */
-import { getField } from '../../../sim-core/run/run-history.ts';
+import { getField } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {

@@ -16,7 +16,7 @@ import {
   type StepResults,
 } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
 import { MASTER, nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';

@@ -1,6 +1,6 @@
 /** Question: the master's reaction to a late worker or an extra one. */
-import { formatGap, timeFrom } from '../../../sim-core/run/run-history.ts';
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, timeFrom } from '../../../sim-core/lesson/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const found = { kind: 'end', node: 'master', type: 'Proxy' } as const;

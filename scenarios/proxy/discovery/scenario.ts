@@ -18,7 +18,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import {
   reliableNetwork,
   selectClaims,
@@ -57,7 +57,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: drop('worker_3', MASTER, 'check_in') },
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest,
 };
 
@@ -109,7 +109,7 @@ function build(variant: string, { late = 1700 }: Parameters): Cluster {
  * Minimal model. Each process polls Redis at most twice and gets the reply immediately. Sockets
  * connect immediately. Giving up depends on elapsed time, so that claim is excluded.
  */
-function smallest(variant: string): MinimalModel | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant === 'one-too-many') return null;
   const workers = nodeNames(2);
   const answers = [MASTER, ...workers].map((name) => `redis>${name}`);

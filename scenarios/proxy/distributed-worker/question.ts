@@ -1,5 +1,5 @@
 /** Question: the manual's example receives two requests. */
-import { formatGap } from '../../../sim-core/run/run-history.ts';
+import { formatGap } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const request = { kind: 'deliver', node: 'worker_1', type: 'rollout' } as const;

@@ -11,7 +11,7 @@ import {
 } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
 import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { createCluster, MASTER, nodeNames } from '../cluster.ts';
 import { eagerConnections } from '../reductions.ts';

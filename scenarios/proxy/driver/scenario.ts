@@ -11,7 +11,7 @@ import {
 } from '../../../sim-core/protocols/maro/process-claims.ts';
 import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { createCluster, MASTER, nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';

@@ -1,5 +1,5 @@
 /** Question: the number of workers that three updates come from. */
-import { timeFrom } from '../../../sim-core/run/run-history.ts';
+import { timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { formatList, getMessages } from '../trace-helpers.ts';
 

@@ -11,7 +11,7 @@ import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatchi
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import { training } from '../../../sim-core/protocols/maro/programs/training.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Cluster, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, Texts } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { createCluster, MASTER, nodeNames, groupPeers } from '../cluster.ts';
 import { getCondition } from '../condition.ts';

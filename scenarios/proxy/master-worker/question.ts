@@ -1,5 +1,5 @@
 /** Question: whether three workers do their tasks in parallel. */
-import { formatGap } from '../../../sim-core/run/run-history.ts';
+import { formatGap } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const task = { kind: 'send', node: 'master', type: 'sum' } as const;

@@ -1,5 +1,5 @@
 /** Question: whether the call waits for a reply to a notification. */
-import { formatGap } from '../../../sim-core/run/run-history.ts';
+import { formatGap } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const notifies = { kind: 'send', node: 'master', type: 'news' } as const;

@@ -12,7 +12,7 @@ import * as calls from '../../../sim-core/protocols/maro/calls.ts';
 import { inOrder, rests, works } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import type { PartCall } from '../../../sim-core/kernel/effects.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { createCluster, MASTER, nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';

@@ -1,5 +1,5 @@
 /** Question: whether a task that is sent after a “stop” broadcast gets done. */
-import { formatGap, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { formatGap, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const stops = { kind: 'deliver', node: 'worker_1', type: 'stop' } as const;

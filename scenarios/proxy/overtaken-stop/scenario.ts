@@ -8,7 +8,7 @@ import {
 import { ibroadcast, isend, iscatter } from '../../../sim-core/protocols/maro/calls.ts';
 import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { createCluster, MASTER, nodeNames } from '../cluster.ts';
 import { ONLINE, eagerConnections, tasksTo } from '../reductions.ts';

@@ -1,5 +1,5 @@
 /** Question: the outcome of tasks for a worker that is temporarily down. */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Answer, type QuestionPrompt, type Question } from '../../vocabulary.ts';
 
 const leaves = { kind: 'crash', node: 'worker_1' } as const;

@@ -15,7 +15,7 @@ import {
 } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { endsAfter } from '../../../sim-core/protocols/maro/programs/operator.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
 import { nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';

@@ -1,5 +1,5 @@
 /** Question: how many times a percentage of the workers is reached. */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { getMessages } from '../trace-helpers.ts';
 

@@ -12,7 +12,7 @@ import { iscatter } from '../../../sim-core/protocols/maro/calls.ts';
 import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Cluster, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, Texts } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { createCluster, nodeNames, groupPeers } from '../cluster.ts';
 import { getRequiredCount, getCondition } from '../condition.ts';

@@ -1,5 +1,5 @@
 /** Question: how many workers get the first broadcast after the sleep. */
-import { formatGap, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { formatGap, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const WORKERS = ['worker_1', 'worker_2'];

@@ -8,7 +8,7 @@ import { greeting } from '../../../sim-core/protocols/maro/programs/greeting.ts'
 import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import type { Claim } from '../../../sim-core/checkers/claim.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { createCluster, MASTER, nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';

@@ -1,5 +1,5 @@
 /** Question: the round that the third reply counts for, when two are enough. */
-import { timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { getBody, getMessages } from '../trace-helpers.ts';

@@ -10,7 +10,7 @@ import { clearTable, isend, iscatter } from '../../../sim-core/protocols/maro/ca
 import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { createCluster, MASTER, nodeNames, groupPeers } from '../cluster.ts';
 import { ONLINE, eagerConnections, tasksTo } from '../reductions.ts';

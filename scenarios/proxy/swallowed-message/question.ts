@@ -1,5 +1,5 @@
 /** Question: a message arrives while the master waits for another one. */
-import { timeFrom } from '../../../sim-core/run/run-history.ts';
+import { timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const checksIn = { kind: 'deliver', node: 'master', type: 'check_in' } as const;

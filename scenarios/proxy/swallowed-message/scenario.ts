@@ -11,7 +11,7 @@ import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatchi
 import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { createCluster, MASTER, nodeNames, groupPeers } from '../cluster.ts';
 import { ONLINE, eagerConnections } from '../reductions.ts';

@@ -7,7 +7,7 @@ import { component } from '../../../sim-core/protocols/maro/index.ts';
 import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
 import { training } from '../../../sim-core/protocols/maro/programs/training.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Cluster, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, Texts } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { MASTER } from '../cluster.ts';
 import { getCondition } from '../condition.ts';

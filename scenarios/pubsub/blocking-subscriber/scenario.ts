@@ -14,7 +14,7 @@ import {
   publisher,
   type Listening,
 } from '../../../sim-core/protocols/pubsub/index.ts';
-import type { Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

@@ -17,7 +17,7 @@ import {
   type SubscriberOptions,
 } from '../../../sim-core/protocols/pubsub/index.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

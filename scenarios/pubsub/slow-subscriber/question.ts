@@ -1,5 +1,5 @@
 /** Question: what happens to new messages when a queue is full? */
-import { formatGap, getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, getField, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 

@@ -15,7 +15,7 @@ import {
   type ClaimantsOptions,
 } from '../../../sim-core/protocols/flowkit/index.ts';
 import { postgres } from '../../../sim-core/protocols/postgres/index.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

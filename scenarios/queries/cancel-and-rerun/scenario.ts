@@ -11,7 +11,7 @@ import {
   failedThoughThere,
   oldOwnerEndsNewRun,
 } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -23,7 +23,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest:
     'This claim depends on elapsed time: without it, a query could be cancelled before it is ' +
     'stored.',
@@ -66,7 +66,7 @@ function build(variant: string): Cluster {
  * Minimal model without broken connections. Without elapsed time, a query could be cancelled before
  * it is stored.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   const timeouts = { ...POLL_ONCE, 'colleague/poll': 1 };
   return minimalModel(build(variant), {
     script: [],

@@ -1,6 +1,6 @@
 /** Question: can a query appear to be neither running nor queued? */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import { pickEarlier } from '../../../sim-core/run/run-history.ts';
+import { pickEarlier } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { formatLongGap } from '../format-gap.ts';
 

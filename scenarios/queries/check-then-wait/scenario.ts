@@ -10,7 +10,7 @@ import {
   returnedWithoutResult,
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import {
   eagerRedisReplies,

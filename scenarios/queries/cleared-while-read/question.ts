@@ -1,5 +1,5 @@
 /** Question: what happens when B reads a table that a cleaner wants to drop? */
-import { timeFrom } from '../../../sim-core/run/run-history.ts';
+import { timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { formatLongGap } from '../format-gap.ts';
 

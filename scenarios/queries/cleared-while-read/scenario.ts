@@ -9,7 +9,7 @@ import {
   isAccepted,
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

@@ -1,5 +1,5 @@
 /** Question: how many jobs finish if they share a few connections and each needs a second one? */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const JOBS = 3;

@@ -12,7 +12,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { flowRedis, query } from '../../../sim-core/protocols/flowkit/index.ts';
 import { oldOwnerEndsNewRun } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

@@ -6,7 +6,7 @@ import { clientHasTheResult } from '../../../sim-core/protocols/flowkit/http-cla
 import { flowApi, query } from '../../../sim-core/protocols/flowkit/index.ts';
 import { NEVER_RUN_AGAIN } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { acceptedAndNeverRun } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

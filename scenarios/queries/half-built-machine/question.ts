@@ -1,5 +1,5 @@
 /** Question: does a new query run if two processes race to write its entry non-atomically? */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 import { formatLongGap } from '../format-gap.ts';
 

@@ -8,7 +8,7 @@ import {
   acceptedAndNeverRun,
   twoOwners,
 } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import {
   eagerRedisReplies,

@@ -1,5 +1,5 @@
 /** Question: what happens when a second user needs a query that is waiting for a thread? */
-import { getField, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { formatLongGap } from '../format-gap.ts';
 

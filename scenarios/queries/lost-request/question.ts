@@ -1,5 +1,5 @@
 /** Question: does a client get a reply if the server restarts around the time of the request? */
-import { pickEarlier, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { pickEarlier, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const CRASH = { kind: 'crash', node: 'A' } as const;

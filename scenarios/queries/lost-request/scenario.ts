@@ -9,7 +9,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { clientHasTheResult } from '../../../sim-core/protocols/flowkit/http-claims.ts';
 import { flowApi, flowBroker, query } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
 import { flowKit, forSeconds, LAN, step } from '../flowkit.ts';
 import { API, client } from '../http.ts';
@@ -44,7 +44,7 @@ function build(variant: string): Cluster {
   const config = lookUp(CONFIGS, variant);
   const { down, asksAgain } = config;
   const hasBroker = asksAgain === 'a broker';
-  const patience = asksAgain === 'FlowAPI' ? { patience: TIMEOUT } : {};
+  const timeout = asksAgain === 'FlowAPI' ? { patience: TIMEOUT } : {};
   const machine = {
     queries: { Q: query(within(300, 500)) },
     users: { analyst: [step('store', 'Q', 0, 100)] },
@@ -53,7 +53,7 @@ function build(variant: string): Cluster {
   return {
     nodes: [
       client('C', within(2000, 2010)),
-      flowApi(API, { flowmachines: [hasBroker ? BROKER : 'A'], ...patience }),
+      flowApi(API, { flowmachines: [hasBroker ? BROKER : 'A'], ...timeout }),
       ...(hasBroker ? [flowBroker(BROKER, 'A', TIMEOUT)] : []),
       ...flowKit({ A: machine }),
     ],

@@ -1,5 +1,5 @@
 /** Question: what happens when a second user wants the same result? */
-import { timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { formatLongGap } from '../format-gap.ts';
 

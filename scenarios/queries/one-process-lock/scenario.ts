@@ -16,7 +16,7 @@ import {
   type Step,
 } from '../../../sim-core/protocols/flowkit/index.ts';
 import { postgres } from '../../../sim-core/protocols/postgres/index.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import {
   eagerRedisReplies,

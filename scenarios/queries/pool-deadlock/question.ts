@@ -1,6 +1,6 @@
 /** Question: when does a query run if the queries that need it may hold every thread? */
 import { count } from '../../../sim-core/base/format.ts';
-import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { getField, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const THREAD = { resource: 'a thread of A' };

@@ -7,7 +7,7 @@ import {
   paidTwice,
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query, type Queries } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { flowKit, forSeconds, withSinglePoll, LAN, searchSettings, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';

@@ -1,5 +1,5 @@
 /** Question: what does B do if it needs A's query after the registry is lost? */
-import { timeFrom } from '../../../sim-core/run/run-history.ts';
+import { timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { formatLongGap } from '../format-gap.ts';
 

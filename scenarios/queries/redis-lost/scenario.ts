@@ -10,7 +10,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { flowRedis, query, type Step } from '../../../sim-core/protocols/flowkit/index.ts';
 import { twoOwners } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, prose } from '../../vocabulary.ts';
 import { flowKit, forSeconds, REDIS, LAN, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';

@@ -12,7 +12,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { flowMachineOf2018, query } from '../../../sim-core/protocols/flowkit/index.ts';
 import { postgres } from '../../../sim-core/protocols/postgres/index.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, within } from '../../vocabulary.ts';
 import { DATABASE, flowKit, forSeconds, LAN, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';
@@ -28,7 +28,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant) => buildCluster(variant, PEOPLE),
-  smallest,
+  smallest: buildMinimalModel,
 };
 
 function buildCluster(variant: string, all: People): Cluster {
@@ -43,7 +43,7 @@ function buildCluster(variant: string, all: People): Cluster {
 }
 
 /** Minimal model with one user per process. A user polls only when nothing else can happen. */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return minimalModel(buildCluster(variant, { A: ['user1'], B: ['user4'] }), {
     whenIdle: ['user1/poll', 'user4/poll', 'job/poll', 'job/poll2'],
   });

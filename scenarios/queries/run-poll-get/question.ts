@@ -1,5 +1,5 @@
 /** Question: which process can report a query's status? */
-import { getField } from '../../../sim-core/run/run-history.ts';
+import { getField } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const POLL = { kind: 'begin', node: 'C', type: 'get' } as const;

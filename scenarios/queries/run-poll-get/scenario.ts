@@ -9,7 +9,7 @@ import {
   twoJobs,
 } from '../../../sim-core/protocols/flowkit/http-claims.ts';
 import { flowApi, query } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { flowKit, forSeconds, POLL_ONCE, LAN } from '../flowkit.ts';
 import { API, client } from '../http.ts';
@@ -29,7 +29,7 @@ const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'in-redis': { clients: ['C'], machines: ['A', 'B'], isKeptInProcess: false },
 };
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string): Cluster {
   const config = lookUp(CONFIGS, variant);
@@ -63,7 +63,7 @@ function build(variant: string): Cluster {
  * The full scenario, except that a client polls at most three times. With two clients, each polls
  * once.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   const polls = variant === 'equal-requests' ? 0 : 2;
   return minimalModel(build(variant), {
     budgets: { timeouts: { ...POLL_ONCE, 'program/poll': polls } },

@@ -1,5 +1,5 @@
 /** Question: S3 has not heard from a leader for a while. Who leads once it contacts the others? */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 
 const REMOVED = { kind: 'end', node: 'O' } as const;

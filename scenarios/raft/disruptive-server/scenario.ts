@@ -17,7 +17,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, prose, within } from '../../vocabulary.ts';
 import { datagrams, FOREVER, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -53,7 +53,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`This claim depends on elapsed time: the others reject S3 only while
     heartbeats reach them within their timeout.`,
 };
@@ -106,7 +106,7 @@ function build(variant: string, parameters: Parameters): Cluster {
  * Minimal model for the five safety properties. Each follower's leader timeout may fire once, at
  * any point.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   const timeouts = { 'raft/leaderTimeout': 1 };
   return smallCluster(build(variant, {}), {
     ...SUCCESSION,

@@ -6,12 +6,12 @@ import { scenario as duplicateCommand } from './scenario.ts';
 const { id, variants, parameters = [] } = duplicateCommand.lesson;
 
 it.each(variants)('a command commits with A’s longest timeout: $id', ({ id: variant }) => {
-  const patience = parameters.find(({ name }) => name === 'patience')?.most ?? 0;
+  const timeout = parameters.find(({ name }) => name === 'patience')?.most ?? 0;
   const outcomes = [18, 19, 20].map((seed) => {
     const spec = {
       scenario: id,
       variant,
-      parameters: { timeout: patience },
+      parameters: { timeout },
       seed,
       interventions: [],
     };

@@ -13,7 +13,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { datagrams, losses, serverNames, DEFAULT_TIMES } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -31,7 +31,7 @@ const DEFAULT_TIMEOUT = 100;
 /** By default, one in this many of A's messages is lost. */
 const DEFAULT_LOSS_ONE_IN = 10;
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   const sessions = lookUp(SESSIONS, variant);
@@ -68,7 +68,7 @@ function build(variant: string, parameters: Parameters): Cluster {
  * Minimal model. A acquires the lock and may time out once, then retries at the old leader or a new
  * one.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     ...CHAIN,
     clients: [submitsOnce('A', ['S1', 'S2'], ACQUIRE, { key: 'lock', patience: ms(100) })],

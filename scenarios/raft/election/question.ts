@@ -1,5 +1,5 @@
 /** Question: does the first candidate win? */
-import { formatGap, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const FIRST = { term: 1 };

@@ -16,7 +16,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, prose } from '../../vocabulary.ts';
 import { datagrams, serverNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -37,7 +37,13 @@ const CLUSTERS: Readonly<Record<string, ClusterConfig>> = {
   five: { servers: 5, timeouts: { low: 150, high: 300 } },
 };
 
-export const scenario: Scenario = { lesson, question, build, smallest, whyNoSmallest };
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest: buildMinimalModel,
+  whyNoSmallest,
+};
 
 function build(variant: string, parameters: Parameters): Cluster {
   const cluster = lookUp(CLUSTERS, variant);
@@ -71,14 +77,14 @@ function build(variant: string, parameters: Parameters): Cluster {
  * Minimal model: two candidates, one election each. With more than three servers only the votes are
  * modelled: no entry is delivered, so the claims about logs are not checked.
  */
-function smallest(variant: string): MinimalModel | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant === 'equal') return null;
-  const built = build(variant, {});
-  const names = built.nodes.map(({ name }) => name);
+  const cluster = build(variant, {});
+  const names = cluster.nodes.map(({ name }) => name);
   const limits = { stands: { S1: 1, S2: 1 }, symmetric: [names.slice(0, 2), names.slice(2)] };
-  if (names.length === 3) return smallCluster(built, { ...limits, but: ['split-vote'] });
+  if (names.length === 3) return smallCluster(cluster, { ...limits, but: ['split-vote'] });
   return {
-    ...smallCluster(built, { ...limits, disabled: ['>:AppendEntries'] }),
+    ...smallCluster(cluster, { ...limits, disabled: ['>:AppendEntries'] }),
     claims: [electionSafety()],
   };
 }

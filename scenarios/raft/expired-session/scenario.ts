@@ -22,7 +22,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { datagrams, serverNames, DEFAULT_TIMES } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -41,7 +41,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest:
     'This claim depends on elapsed time: sessions expire by a clock, and clocks do not ' +
     'advance in model checking.',
@@ -88,7 +88,7 @@ function build(variant: string, parameters: Parameters): Cluster {
  * Minimal model for the five safety properties. A registers and adds, and a second leader is
  * elected. No session expires.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     ...CHAIN,
     clients: [submitsOnce('A', ['S1'], { op: 'add', by: 1 }, { registers: true })],

@@ -1,5 +1,5 @@
 /** Question: an entry is on three of five servers. Is it safe? */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import {

@@ -17,7 +17,7 @@ import {
   register,
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, drop, lookUp } from '../../vocabulary.ts';
 import { datagrams, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -41,7 +41,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 930, change: drop('S2', 'S4', 'RequestVoteReply') },
   build,
-  smallest,
+  smallest: buildMinimalModel,
 };
 
 function build(variant: string): Cluster {
@@ -75,7 +75,7 @@ function build(variant: string): Cluster {
  * own entry at the same index. They cannot reach each other, so S3 loses elections until its term
  * is ahead.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant), {
     servers: threeServers(RULES[variant] ?? {}),
     clients: [writesOnce('A', 'S1'), writesOnce('B', 'S3')],

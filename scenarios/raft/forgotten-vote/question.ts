@@ -1,5 +1,5 @@
 /** Question: a server votes, crashes and restarts at once. Does its vote still count? */
-import { getField } from '../../../sim-core/run/run-history.ts';
+import { getField } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const VOTE = { kind: 'send', type: 'RequestVoteReply', data: { voteGranted: true } } as const;

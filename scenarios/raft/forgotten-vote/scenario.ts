@@ -18,7 +18,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { datagrams, serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -29,7 +29,7 @@ const PERSISTS: Readonly<Record<string, boolean>> = { 'in-memory': false, 'on-th
 
 const CRASHES = 20;
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   const persistsVotes = lookUp(PERSISTS, variant);
@@ -71,7 +71,7 @@ function build(variant: string, parameters: Parameters): Cluster {
  * Minimal model: two candidates and a voter that may crash once. There is no client, so the logs
  * hold only the leaders' no-ops.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     stands: { S1: 1, S3: 1 },
     crashes: 1,

@@ -21,7 +21,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { datagrams, FOREVER, serverNames, DEFAULT_TIMES } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -53,7 +53,7 @@ const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   },
 };
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   const config = lookUp(VARIANTS, variant);
@@ -90,10 +90,10 @@ function build(variant: string, parameters: Parameters): Cluster {
  * Minimal model for the five safety properties: one write, and S2 campaigns after a timeout or on
  * request.
  */
-function smallest(variant: string): MinimalModel {
-  const built = build(variant, {});
-  const operators = built.nodes.filter(({ name }) => name === 'Operator');
-  return smallCluster(built, {
+function buildMinimalModel(variant: string): MinimalModel {
+  const cluster = build(variant, {});
+  const operators = cluster.nodes.filter(({ name }) => name === 'Operator');
+  return smallCluster(cluster, {
     ...CHAIN,
     clients: [submitsOnce('A', ['S1'], { op: 'add', by: 1 }), ...operators],
     disabled: [...CHAIN.disabled, 'A>S2', 'Operator>S2'],

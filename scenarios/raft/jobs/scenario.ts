@@ -15,7 +15,7 @@ import {
 } from '../../../sim-core/protocols/raft/claims/job-claims.ts';
 import { jobs as jobsInTheLog, raftServer } from '../../../sim-core/protocols/raft/index.ts';
 import { master, worker } from '../../../sim-core/protocols/raft/jobs/workers.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { datagrams, serverNames, DEFAULT_TIMES } from '../cluster.ts';
 import { lesson } from './lesson.ts';

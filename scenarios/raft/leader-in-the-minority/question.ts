@@ -1,5 +1,5 @@
 /** Question: a leader is partitioned into a minority. What does it reply to its client? */
-import { formatGap } from '../../../sim-core/run/run-history.ts';
+import { formatGap } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {

@@ -26,7 +26,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { datagrams, FOREVER, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -54,7 +54,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest:
     'This claim depends on the fault script: it is about what happens during the lesson’s ' +
     'partition.',
@@ -97,7 +97,7 @@ function build(variant: string, parameters: Parameters): Cluster {
  * and a follower's leader timeout may each fire once. The other claims need the partition, which
  * this model lacks.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   const { first: _, ...rules } = VARIANTS[variant] ?? {};
   const limits = {
     ...CHAIN,

@@ -1,7 +1,7 @@
 /**
  * Question: two leaders on opposite sides of a partition remove each other. Which side can commit?
  */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const SECOND_PARTITION = { kind: 'partition', nth: 2 } as const;

@@ -27,7 +27,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
 import { datagrams, serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -47,7 +47,13 @@ const ELECTION_TIMEOUTS: Readonly<Record<string, Range>> = {
 };
 const OTHERS = within(250, 300);
 
-export const scenario: Scenario = { lesson, question, build, smallest, whyNoSmallest };
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest: buildMinimalModel,
+  whyNoSmallest,
+};
 
 function build(variant: string, parameters: Parameters): Cluster {
   const changes = lookUp(CHANGES, variant);
@@ -111,7 +117,7 @@ function build(variant: string, parameters: Parameters): Cluster {
  * campaigns again. Omitted are messages between S1 and S3, each leader's entries for the other, and
  * replies to operators.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   const removes = (name: string, leader: string, oldServer: string) =>
     submitsOnce(name, [leader], { op: 'RemoveServer', oldServer });
   return smallCluster(build(variant, {}), {

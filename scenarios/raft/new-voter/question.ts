@@ -2,7 +2,7 @@
  * Question: a fourth server has just joined, and one of the first three crashes. How long does A
  * wait?
  */
-import { formatGap, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 

@@ -19,7 +19,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { datagrams, serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -38,7 +38,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest:
     'This claim depends on elapsed time: how long the log takes to reach the new server.',
 };
@@ -93,7 +93,7 @@ function build(variant: string, parameters: Parameters): Cluster {
  * Minimal model for the five safety properties. S3 is down from the start, S4 is added, and S2 may
  * campaign.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     clients: [submitsOnce('O', ['S1'], { op: 'AddServer', newServer: 'S4' })],
     stands: { S1: 1, S2: 1 },

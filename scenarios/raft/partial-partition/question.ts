@@ -1,5 +1,5 @@
 /** Question: links between servers have broken while one of them is leader. What happens next? */
-import { timeFrom, findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { timeFrom, findViolation, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 
 const BROKEN = { kind: 'partition' } as const;

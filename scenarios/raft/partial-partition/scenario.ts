@@ -21,7 +21,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { datagrams, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -54,7 +54,7 @@ const BROKEN: readonly (readonly (readonly (readonly string[])[])[])[] = [
 
 const BREAKS_AT = seconds(1);
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   const rules = lookUp(RULES, variant);
@@ -88,7 +88,7 @@ function build(variant: string, parameters: Parameters): Cluster {
  * Minimal model for the five safety properties: three servers in a chain. A leader's quorum timeout
  * and a follower's leader timeout may each fire once.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     ...CHAIN,
     servers: threeServers(RULES[variant] ?? {}),

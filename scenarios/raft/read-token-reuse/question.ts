@@ -2,7 +2,7 @@
  * Question: a read is pending at a deposed leader. What reply does the client get when the
  * partition heals?
  */
-import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { getField, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 

@@ -23,7 +23,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -50,7 +50,7 @@ const network: Network = {
 
 const REPLY_TO_A: Pattern = { kind: 'send', node: 'S1', peer: 'A', type: 'ClientReply' };
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string, { patience = 320 }: Parameters): Cluster {
   const rounds = lookUp(ROUNDS, variant);
@@ -93,7 +93,7 @@ function build(variant: string, { patience = 320 }: Parameters): Cluster {
  * retries once. A heartbeat triggers the second confirmation of its first round. No client follows
  * a leader hint.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     ...CHAIN,
     clients: [readsOnce('A', 'S1'), readsOnce('B', 'S1'), writesOnce('C', 'S2')],

@@ -20,7 +20,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { datagrams, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -35,7 +35,7 @@ const MATCHES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
 /** Start of the partition: after the reply to A's first write and before its second is sent. */
 const PARTITION_AT = ms(390);
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string, { wall = 400 }: Parameters): Cluster {
   const matches = lookUp(MATCHES, variant);
@@ -73,7 +73,7 @@ function build(variant: string, { wall = 400 }: Parameters): Cluster {
  * leader, which then sends its commit index to the old one. Only A gets a reply, and it follows no
  * leader hint.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     clients: [writesOnce('A', 'S1'), writesOnce('B', 'S2')],
     stands: { S1: 1, S2: 1 },

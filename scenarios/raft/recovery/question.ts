@@ -2,7 +2,7 @@
  * Question: a write is on two servers. One restarts and the other crashes. Which servers have it at
  * the end?
  */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { replayLogs, serversWith, type Entry } from '../logs.ts';

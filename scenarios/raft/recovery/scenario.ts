@@ -28,7 +28,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
 import { datagrams, serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -76,7 +76,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`This claim depends on elapsed time: an empty disk also loses the vote, so a
     late candidate of that term would get it again.`,
 };
@@ -140,12 +140,12 @@ function build(variant: string, parameters: Parameters): Cluster {
  * campaigns twice. An empty disk also loses the vote, and only timing prevents a late request from
  * getting it again.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   const { disk = null, options = {} } = VARIANTS[variant] ?? {};
-  const built = build(variant, {});
-  if (disk === null) return replacementModel(built);
+  const cluster = build(variant, {});
+  if (disk === null) return replacementModel(cluster);
   const isEmpty = disk === 'empty';
-  return smallCluster(built, {
+  return smallCluster(cluster, {
     servers: threeServers(options.snapshotAfter ? { snapshotAfter: 1 } : {}),
     clients: [writesOnce('A', 'S1')],
     stands: { S1: 1, S3: 2 },
@@ -159,9 +159,9 @@ function smallest(variant: string): MinimalModel {
 }
 
 /** Minimal model in which S2 is down from the start. S4 replaces it and may campaign. */
-function replacementModel(built: Cluster): MinimalModel {
-  const operators = built.nodes.filter(({ name }) => name === 'O');
-  return smallCluster(built, {
+function replacementModel(cluster: Cluster): MinimalModel {
+  const operators = cluster.nodes.filter(({ name }) => name === 'O');
+  return smallCluster(cluster, {
     clients: operators,
     stands: { S1: 1, S4: 1 },
     timeouts: { 'client/think': REPLACEMENT.length },

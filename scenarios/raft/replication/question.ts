@@ -1,5 +1,5 @@
 /** Question: the leader acknowledges a write and crashes. Does the next leader have it? */
-import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { getField, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { replayLogs, serversWriting } from '../logs.ts';
 

@@ -20,7 +20,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { datagrams, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
@@ -33,7 +33,7 @@ const ACKNOWLEDGE: Readonly<Record<string, NonNullable<RaftOptions['acknowledgeA
   'after-all': 'all',
 };
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   const acknowledgeAfter = lookUp(ACKNOWLEDGE, variant);
@@ -61,7 +61,7 @@ function build(variant: string, parameters: Parameters): Cluster {
 }
 
 /** Minimal model: three servers, one write and a second leader. */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, { servers: 3 }), SUCCESSION);
 }
 

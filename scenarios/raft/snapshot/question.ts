@@ -1,5 +1,5 @@
 /** Question: S3 needs entries that have been discarded. What does it receive? */
-import { getField } from '../../../sim-core/run/run-history.ts';
+import { getField } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { replayLogs } from '../logs.ts';
 

@@ -30,7 +30,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
 import { datagrams, serverNames, DEFAULT_TIMES } from '../cluster.ts';
 import { smallCluster, SUCCESSION, threeServers } from '../minimal-model.ts';
@@ -59,7 +59,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`This claim needs a retried command, a late snapshot and a second leader,
     which is millions of states.`,
 };
@@ -107,7 +107,7 @@ function build(variant: string, parameters: Parameters): Cluster {
  * may arrive after the next entry. No server rejoins, so PreVote is off. No command is retried, so
  * sessions are not checked.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     ...SUCCESSION,
     servers: threeServers({ ...MISTAKES[variant], snapshotAfter: 1 }),

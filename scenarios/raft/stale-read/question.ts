@@ -1,5 +1,5 @@
 /** Question: a partitioned leader is asked for a value that the other side is changing. */
-import { timeFrom, findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { timeFrom, findViolation, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 

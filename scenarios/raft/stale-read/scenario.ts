@@ -32,7 +32,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { datagrams, FOREVER, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { CHAIN, readsOnce, smallCluster, writesOnce } from '../minimal-model.ts';
@@ -59,7 +59,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest:
     'This claim depends on elapsed time: a lease must expire before another server can be elected.',
 };
@@ -96,7 +96,7 @@ function build(variant: string, parameters: Parameters): Cluster {
  * Minimal model. A reads at the old leader, B writes at the new one, and neither follows a leader
  * hint. Leases never expire here, so lease reads are not checked.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     ...CHAIN,
     clients: [readsOnce('A', 'S1'), writesOnce('B', 'S2')],

@@ -2,7 +2,7 @@
  * Question: an old message arrives at a server whose log extends beyond it. What is in the log
  * afterwards?
  */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { replayLogs, type Entry } from '../logs.ts';

@@ -23,7 +23,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { datagrams, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { smallCluster, SUCCESSION } from '../minimal-model.ts';
@@ -46,7 +46,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 24, change: LATE },
   build,
-  smallest,
+  smallest: buildMinimalModel,
 };
 
 function build(variant: string, { late = 200 }: Parameters): Cluster {
@@ -77,6 +77,6 @@ function build(variant: string, { late = 200 }: Parameters): Cluster {
  * Minimal model: one write, whose AppendEntries may overtake that of the leader's no-op, and a
  * second leader.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), SUCCESSION);
 }

@@ -1,5 +1,5 @@
 /** Question: the behaviour of a member that is partitioned from the Master. */
-import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { syncToA } from '../four-members.ts';
 

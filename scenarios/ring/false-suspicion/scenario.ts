@@ -17,7 +17,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, dropsD } from '../four-members.ts';
 import { lesson } from './lesson.ts';
@@ -36,7 +36,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`It depends on timing: a dropped member must stop before the others resume
     without it.`,
 };
@@ -62,7 +62,7 @@ function build(variant: string, parameters: Parameters): Cluster {
 /**
  * Checks only the recorded results. The moment at which a dropped member stops depends on timing.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return {
     ...minimalModel(build(variant, {}), dropsD(VARIANTS[variant])),
     claims: [resultRecordedTwice(null)],

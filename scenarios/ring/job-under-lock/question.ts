@@ -1,6 +1,6 @@
 /** Question: the time that a new list waits for a job that is reading the old one. */
 import { ms } from '../../../sim-core/base/time.ts';
-import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const wants = { kind: 'fact', node: 'B', type: 'wants', data: { mode: 'exclusive' } } as const;

@@ -10,7 +10,7 @@ import {
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
 import type { ThreadOptions } from '../../../sim-core/protocols/ring/threaded.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS } from '../four-members.ts';
 import { lesson } from './lesson.ts';

@@ -1,5 +1,5 @@
 /** Question: is a completed job run again when its member leaves? */
-import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { getField, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { RESUMES } from '../patterns.ts';
 

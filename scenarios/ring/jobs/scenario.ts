@@ -25,7 +25,7 @@ import {
   stoppedTime,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, FOUR, JOBS, THREE } from '../four-members.ts';
 import { lesson } from './lesson.ts';
@@ -71,7 +71,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`Dropping a member with three Raft servers produces too many states.
     ring/false-suspicion model-checks it with one server.`,
 };
@@ -100,7 +100,7 @@ function build(variant: string): Cluster {
  * D leaves A with three jobs. In the variants with a client, there is only the client's job, and
  * the client times out once and requests its result once.
  */
-function smallest(variant: string): MinimalModel | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   const { options, clients } = VARIANTS[variant] ?? {};
   if (options?.repairs) return null;
   const leaves = { ...D_JOINS_A, members: ['A', 'D'], to: ['A'], jobs: clients ? 0 : 3 };

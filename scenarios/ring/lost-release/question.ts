@@ -1,5 +1,5 @@
 /** Question: the behaviour of a member whose SYNC 3 may be lost. */
-import { formatGap } from '../../../sim-core/run/run-history.ts';
+import { formatGap } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { syncToA } from '../four-members.ts';
 import { RESUMES } from '../patterns.ts';

@@ -12,7 +12,7 @@ import {
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS, NO_SUSPICION, syncToA } from '../four-members.ts';
 import { lesson } from './lesson.ts';
@@ -42,7 +42,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: dropResend },
   build,
-  smallest,
+  smallest: buildMinimalModel,
 };
 
 function build(variant: string): Cluster {
@@ -65,7 +65,7 @@ function build(variant: string): Cluster {
  * The connection is reset at any moment after SYNC 3. The Master resends it only when nothing else
  * can happen.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return minimalModel(build(variant), {
     nodes: ring({ ...D_JOINS_A, ...VARIANTS[variant] }),
     script: [when(syncToA(3), { type: 'reset', between: [MASTER, 'A'] })],

@@ -1,5 +1,5 @@
 /** Question: who commands the members when the Master has crashed or is partitioned? */
-import { formatGap, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Answer, type QuestionPrompt, type Question } from '../../vocabulary.ts';
 import { RESIZE_STARTS } from '../patterns.ts';
 

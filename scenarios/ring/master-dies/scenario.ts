@@ -14,7 +14,7 @@ import {
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS, NO_SUSPICION } from '../four-members.ts';
 import { lesson } from './lesson.ts';
@@ -53,7 +53,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 4, change: { do: 'fault', at: ms(1500), fault: crash('R1') } },
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`It depends on timing: the standby takes over after a timeout, and the
     Master’s heartbeats never end.`,
 };
@@ -82,7 +82,7 @@ function build(variant: string): Cluster {
  * at any moment. One server stores the record, because the three Raft servers behave like one as
  * seen from the ring.
  */
-function smallest(variant: string): MinimalModel | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   const options = VARIANTS[variant]?.options;
   if (variant === 'as-written') return minimalModel(build(variant), { nodes: ring(D_JOINS_A) });
   if (variant === 'standby') return null;

@@ -1,5 +1,5 @@
 /** Question: when do the others resume if a member crashes during a resize? */
-import { formatGap, getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, getField, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { RESIZE_STARTS, RESUMES, isLeftStopped } from '../patterns.ts';
 

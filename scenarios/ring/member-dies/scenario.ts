@@ -17,7 +17,7 @@ import {
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS } from '../four-members.ts';
 import { lesson } from './lesson.ts';
@@ -36,7 +36,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: ms(2500), fault: crash('B') } },
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest:
     'It depends on timing: health checks distinguish crashed from slow members by how long ' +
     'they are silent.',
@@ -67,7 +67,7 @@ function build(variant: string): Cluster {
  * A crashes at any moment. Failure detection depends on time, so only the variant without it has a
  * minimal model.
  */
-function smallest(variant: string): MinimalModel | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant !== 'nothing') return null;
   return minimalModel(build(variant), { nodes: ring(D_JOINS_A) });
 }

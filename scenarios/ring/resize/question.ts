@@ -1,6 +1,6 @@
 /** Question: which members resume if a message to one of them may be lost? */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
-import { getField } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
+import { getField } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { FOUR } from '../four-members.ts';
 import { RESIZE_STARTS, RESUMES, isLeftStopped } from '../patterns.ts';

@@ -20,7 +20,7 @@ import {
   stoppedTime,
   theResizeBegins,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, NO_SUSPICION, syncToA } from '../four-members.ts';
 import { lesson } from './lesson.ts';

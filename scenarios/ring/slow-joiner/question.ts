@@ -1,5 +1,5 @@
 /** Question: how many of the four members reply to SYNC 1? */
-import { formatGap, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { formatGap, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { RESIZE_STARTS, RESUMES } from '../patterns.ts';
 

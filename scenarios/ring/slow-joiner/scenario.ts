@@ -9,7 +9,7 @@ import {
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS } from '../four-members.ts';
 import { lesson } from './lesson.ts';

@@ -19,7 +19,7 @@ import {
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
 import { SECOND_ROUND_JOBS, secondRound, minimalSecondRound } from './second-round.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS, NO_SUSPICION, syncToA } from '../four-members.ts';
@@ -57,7 +57,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`It depends on timing: only A’s replies are duplicated, and every other
     message arrives within 10 ms.`,
 };
@@ -91,7 +91,7 @@ function oneResize(config: Partial<RingOptions>): Pick<Cluster, 'nodes' | 'netwo
  * The Master times out once, at any moment, and a connection reset may drop SYNC 2 to A.
  * Connections delay replies but never duplicate them, so the bug in `any-answer` would not appear.
  */
-function smallest(variant: string): MinimalModel | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant === 'any-answer') return null;
   if (variant === 'two-rounds') return minimalSecondRound(build(variant));
   return minimalModel(build(variant), {

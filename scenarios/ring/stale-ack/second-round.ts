@@ -12,7 +12,7 @@ import {
   TWELVE_HOURS,
   type RingOptions,
 } from '../../../sim-core/protocols/ring/index.ts';
-import type { Cluster, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { minimalModel, within } from '../../vocabulary.ts';
 import { D_JOINS, D_JOINS_A, NO_SUSPICION, syncToA } from '../four-members.ts';
 

@@ -1,5 +1,5 @@
 /** Question: how does a call end if its server restarts? */
-import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { EXECUTED, isOpen } from '../events.ts';
 

@@ -7,7 +7,7 @@ import {
   waitsForever,
 } from '../../../sim-core/protocols/rpc/claims.ts';
 import { rpcPeer, type PeerOptions } from '../../../sim-core/protocols/rpc/index.ts';
-import type { Cluster, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

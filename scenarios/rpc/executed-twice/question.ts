@@ -1,5 +1,5 @@
 /** Question: how many times does the server execute a job? */
-import { getField, findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { getField, findViolation, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 import { EXECUTED } from '../events.ts';

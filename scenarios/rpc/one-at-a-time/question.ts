@@ -1,5 +1,5 @@
 /** Question: does a short request have to wait for a long one? */
-import { formatGap, findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, findViolation, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 
 /** In microseconds. Longer than a short request's own work plus the delay of all its messages. */

@@ -19,7 +19,7 @@ import {
   type Work,
 } from '../../../sim-core/protocols/rpc/index.ts';
 import { proxy } from '../../../sim-core/protocols/zeromq/proxy.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../../sim-core/protocols/rpc/auth-claims.ts';
 import { rpcClient, rpcServer } from '../../../sim-core/protocols/rpc/index.ts';
 import type { SocketOptions } from '../../../sim-core/protocols/zeromq/index.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -43,7 +43,7 @@ const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   },
 };
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string): Cluster {
   const config = lookUp(VARIANTS, variant);
@@ -81,7 +81,7 @@ function build(variant: string): Cluster {
  * The minimal model is the unchanged scenario. `wrong-key` has none, because its client would
  * reconnect forever and has no guarantee to check.
  */
-function smallest(variant: string): MinimalModel | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   return variant === 'wrong-key' ? null : minimalModel(build(variant));
 }
 

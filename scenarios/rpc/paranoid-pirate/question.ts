@@ -1,5 +1,5 @@
 /** Question: what happens to a job that a queue gives to its workers? */
-import { findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { findViolation, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import {
   prose,
   type Answer,

@@ -26,7 +26,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -61,7 +61,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`The claim depends on elapsed time: a worker gives up on the queue after a
     period of silence, and the heartbeats never stop.`,
 };
@@ -145,7 +145,7 @@ function upTo(millis: number): Range {
  * which model checking ignores. For the same reason, neither side's liveness expires in the other
  * models.
  */
-function smallest(variant: string): MinimalModel | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   const config = getConfig(variant);
   const common = {
     network: reliableNetwork,
@@ -187,9 +187,12 @@ function threeJobs(config: VariantConfig): ModelSetup {
 
 /** A may time out once, at any point. */
 function oneJobRetried(config: VariantConfig): ModelSetup {
-  const patience = [upTo(100), upTo(100)];
+  const timeout = [upTo(100), upTo(100)];
   return {
-    nodes: [client('A', { think: upTo(100), patience }), ...createPool(config, POOL.workers)],
+    nodes: [
+      client('A', { think: upTo(100), patience: timeout }),
+      ...createPool(config, POOL.workers),
+    ],
     script: [],
     whenIdle: ['client/think'],
     eager: ['Q>A', 'A>Q'],

@@ -1,5 +1,5 @@
 /** Question: after a client abandons a request, which reply does it get to the next one? */
-import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { getRequestNumber } from '../events.ts';
 

@@ -10,7 +10,7 @@ import {
   responseAfterReconnect,
   sentAfterGivingUp,
 } from '../../../sim-core/protocols/rpc/retry-claims.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { connectAtOnce } from '../reductions.ts';
 import { lesson } from './lesson.ts';

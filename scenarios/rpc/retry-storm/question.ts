@@ -1,5 +1,5 @@
 /** Question: how many clients get a reply if all call at once? */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { EXECUTED } from '../events.ts';
 

@@ -13,7 +13,7 @@ import {
   LAZY_PIRATE,
   rpcClient,
   rpcServer,
-  DOUBLED,
+  DOUBLING_BACKOFF,
 } from '../../../sim-core/protocols/rpc/index.ts';
 import type { ClientOptions } from '../../../sim-core/protocols/rpc/index.ts';
 import { longestCall, timesWorked } from '../../../sim-core/protocols/rpc/measures.ts';
@@ -26,14 +26,14 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 const VARIANTS: Readonly<Record<string, Pick<ClientOptions, 'patience' | 'saysUntil'>>> = {
   fixed: { patience: LAZY_PIRATE },
-  backoff: { patience: DOUBLED },
+  backoff: { patience: DOUBLING_BACKOFF },
   jitter: { patience: BACKOFF },
   deadline: { patience: LAZY_PIRATE, saysUntil: true },
 };
@@ -42,7 +42,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`The claim depends on elapsed time: the clients’ timeouts, compared with the
     time that the server needs for all of them.`,
 };
@@ -75,7 +75,7 @@ function build(variant: string, parameters: Parameters): Cluster {
  * One client, which may time out at any point. The claims about whether it has to time out depend
  * on elapsed time, and are omitted.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return minimalModel(build(variant, { clients: 1 }), {
     but: ['client-gives-up', 'done-too-late'],
   });

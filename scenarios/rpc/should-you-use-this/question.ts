@@ -1,5 +1,5 @@
 /** Question: what is the worst effect of a restart on ten clients? */
-import { getField, findViolation, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { getField, findViolation, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { isOpen } from '../events.ts';
 

@@ -25,7 +25,7 @@ import {
   neverDone,
 } from '../../../sim-core/protocols/rpc/measures.ts';
 import { noneExecutedTwice } from '../../../sim-core/protocols/rpc/retry-claims.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -87,7 +87,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`The claim depends on elapsed time: Raft replies only after an undisturbed
     election, and its timers never stop firing.`,
 };
@@ -117,7 +117,7 @@ function build(variant: string): Cluster {
  * One client, and S may crash once. Raft elects at most two leaders, and its client makes two
  * attempts.
  */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   const buildCluster = build(variant);
   const nodes = buildCluster.nodes.filter(({ name }) => name === 'C1' || !CLIENTS.includes(name));
   if (variant !== 'raft-with-sessions')

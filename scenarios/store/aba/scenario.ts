@@ -6,7 +6,7 @@ import { scriptedCalls } from '../../../sim-core/protocols/store/programs/script
 import { lookAndTake } from '../../../sim-core/protocols/store/programs/look-and-take.ts';
 import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
 import { fooled } from '../../../sim-core/protocols/store/check-then-act-claims.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

@@ -1,6 +1,6 @@
 /** Question: after three writes in a row, does the entry hold the last one sent? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { formatGap, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { formatGap, getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { drop, type Question } from '../../vocabulary.ts';
 import { arrivals } from '../arrivals.ts';
 

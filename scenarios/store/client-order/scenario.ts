@@ -17,7 +17,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -51,13 +51,13 @@ const FIRST_PRICE: { readonly [client: string]: number } = { A: 501, B: 601 };
 /** Covers more calls than any client makes. */
 const HANDLES = [1, 2, 3, 4, 5];
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   return buildCluster(variant, getConfig(variant).prices, parameters);
 }
 
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return {
     ...buildCluster(variant, getConfig(variant).fewest, {}),
     disabled: ['store/timeout', ...HANDLES.map((key) => `handle#${key}/timeout`)],

@@ -7,7 +7,7 @@ import {
   EVERY_LOSS_IS_NOTICED,
   LOST_SILENTLY,
   STORE_IS_LINEARIZABLE,
-  SESSIONS_ARE_KEPT,
+  SESSION_GUARANTEES_HOLD,
   EXACTLY_ONCE,
   UPDATE_LOST,
 } from '../../../sim-core/protocols/store/claim-words.ts';
@@ -73,7 +73,7 @@ export const lesson: Lesson = {
     CAS_LOOP_ENDS,
     EVERYBODY_COUNTS,
     STORE_IS_LINEARIZABLE,
-    SESSIONS_ARE_KEPT,
+    SESSION_GUARANTEES_HOLD,
     EXACTLY_ONCE,
   ],
   measures: [ATTEMPTS],

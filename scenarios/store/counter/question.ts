@@ -1,6 +1,6 @@
 /** Question: do two increments take the counter from 10 to 12? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { beforeOrAfter, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { beforeOrAfter, getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
 import { firstArrival, otherClient } from '../arrivals.ts';
 

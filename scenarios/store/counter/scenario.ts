@@ -3,7 +3,7 @@ import { ms } from '../../../sim-core/base/time.ts';
 import {
   callsAreExactlyOnce,
   conflictRefused,
-  sessionsAreKept,
+  sessionGuaranteesHold,
   storeIsLinearizable,
 } from '../../../sim-core/protocols/store/claims.ts';
 import {
@@ -19,7 +19,7 @@ import {
   lostSilently,
   updateLost,
 } from '../../../sim-core/protocols/store/update-claims.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -59,7 +59,7 @@ function build(variant: string, parameters: Parameters): Cluster {
       casLoopEnds(clients),
       everybodyCounts(clients),
       storeIsLinearizable(contents),
-      sessionsAreKept(),
+      sessionGuaranteesHold(),
       callsAreExactlyOnce(),
     ]),
     measures: [attempts()],

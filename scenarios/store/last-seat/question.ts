@@ -1,6 +1,6 @@
 /** Question: two clients may both see the seat as free. How many of them get it? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { beforeOrAfter, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { beforeOrAfter, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { drop, prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 import { firstArrival, arrivals, laterEvent, otherClient } from '../arrivals.ts';

@@ -15,7 +15,7 @@ import {
   bookedTwice,
   refusedByOwnBooking,
 } from '../../../sim-core/protocols/store/check-then-act-claims.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';

@@ -6,7 +6,7 @@ import {
   EVERYBODY_IS_ANSWERED,
   NO_REPLY_IS_NO_FAILURE,
   RETRY_UNDOES_ANOTHER,
-  TOLD_EXISTS_BY_OWN_PUT,
+  REJECTED_BY_OWN_PUT,
 } from '../../../sim-core/protocols/store/reply-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
@@ -87,7 +87,7 @@ export const lesson: Lesson = {
   ],
   picture: { holds: [{ name: 'car', part: 'store', path: ['entries', 'car', 'content'] }] },
   claims: [
-    TOLD_EXISTS_BY_OWN_PUT,
+    REJECTED_BY_OWN_PUT,
     CLIENT_KNOWS_IN_THE_END,
     RETRY_UNDOES_ANOTHER,
     NO_REPLY_IS_NO_FAILURE,

@@ -1,5 +1,5 @@
 /** Question: A asks for the car and gets no reply. Who owns it, and does A know? */
-import { beforeOrAfter, getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { beforeOrAfter, getField, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { firstArrival } from '../arrivals.ts';

@@ -17,7 +17,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
 import { CHECK_INTERVAL, NO_SUSPICION, ONE_BACKOFF, within } from '../hive.ts';
 import { lesson } from './lesson.ts';
@@ -41,7 +41,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: 66_000, fault: crash('N1') } },
   build,
-  smallest,
+  smallest: buildMinimalModel,
 };
 
 function build(variant: string, parameters: Parameters): Cluster {
@@ -73,6 +73,6 @@ function build(variant: string, parameters: Parameters): Cluster {
 }
 
 /** The same cluster, without neighbour checks. */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   return minimalModel(build(variant, {}), { disabled: NO_SUSPICION, budgets: ONE_BACKOFF });
 }

@@ -1,5 +1,5 @@
 /** Question: two nodes crash in turn. Is the entry still there? */
-import { formatGap, getField } from '../../../sim-core/run/run-history.ts';
+import { formatGap, getField } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const FIXED_REASONS: Readonly<Record<string, string>> = {

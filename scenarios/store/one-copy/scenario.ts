@@ -15,7 +15,7 @@ import {
 } from '../../../sim-core/protocols/store/hive-claims.ts';
 import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
 import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, prose } from '../../vocabulary.ts';
 import { within } from '../hive.ts';
 import { lesson } from './lesson.ts';

@@ -1,6 +1,6 @@
 /** Question: each client changes a different price. Do both changes survive? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { beforeOrAfter, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { beforeOrAfter, getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { drop, prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 import { firstArrival, otherClient } from '../arrivals.ts';
 

@@ -1,5 +1,5 @@
 /** Question: one client holds the lock. When does the other get it? */
-import { formatGap, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 import { otherClient } from '../arrivals.ts';
 

@@ -18,7 +18,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';

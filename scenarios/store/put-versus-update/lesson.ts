@@ -7,7 +7,7 @@ import {
   OVERWRITES_ONLY_WHAT_IT_SAW,
   SILENT_CONFLICT,
   STORE_IS_LINEARIZABLE,
-  SESSIONS_ARE_KEPT,
+  SESSION_GUARANTEES_HOLD,
   EXACTLY_ONCE,
 } from '../../../sim-core/protocols/store/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson, type Variant } from '../../vocabulary.ts';
@@ -150,7 +150,7 @@ export const lesson: Lesson = {
   claims: [
     SILENT_CONFLICT,
     STORE_IS_LINEARIZABLE,
-    SESSIONS_ARE_KEPT,
+    SESSION_GUARANTEES_HOLD,
     EXACTLY_ONCE,
     ONE_SUCCESSFUL_PUT,
     CONFLICT_REFUSED,

@@ -1,6 +1,6 @@
 /** Question: a node restarts with a stale copy. What does a client read? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { formatGap, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { formatGap, getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {

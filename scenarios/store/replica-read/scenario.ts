@@ -14,7 +14,7 @@ import {
   type ReadsReplicas,
 } from '../../../sim-core/protocols/store/index.ts';
 import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, drop, lookUp, prose } from '../../vocabulary.ts';
 import { within } from '../hive.ts';
 import { lesson } from './lesson.ts';

@@ -1,6 +1,6 @@
 /** Durability. Shows whether an acknowledged write survives a power failure. */
 import {
-  SESSIONS_ARE_KEPT,
+  SESSION_GUARANTEES_HOLD,
   STORE_IS_LINEARIZABLE,
 } from '../../../sim-core/protocols/store/claim-words.ts';
 import {
@@ -90,7 +90,7 @@ export const lesson: Lesson = {
     REFUSED_WRITE_NEVER_APPEARS,
     ANSWERED_IN_THE_END,
     STORE_IS_LINEARIZABLE,
-    SESSIONS_ARE_KEPT,
+    SESSION_GUARANTEES_HOLD,
   ],
   variants: [
     {

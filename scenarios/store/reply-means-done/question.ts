@@ -1,5 +1,5 @@
 /** Question: the store acknowledges a write and then fails. Does the write survive? */
-import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { firstArrival } from '../arrivals.ts';

@@ -5,7 +5,10 @@ import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
-import { sessionsAreKept, storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
+import {
+  sessionGuaranteesHold,
+  storeIsLinearizable,
+} from '../../../sim-core/protocols/store/claims.ts';
 import {
   acknowledgedWriteLost,
   answeredInTheEnd,
@@ -21,7 +24,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -52,7 +55,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 4, change: { do: 'fault', at: 20_000, fault: crash('server') } },
   build,
-  smallest,
+  smallest: buildMinimalModel,
 };
 
 function build(variant: string, parameters: Parameters): Cluster {
@@ -74,7 +77,7 @@ function build(variant: string, parameters: Parameters): Cluster {
       refusedWriteNeverAppears(),
       answeredInTheEnd(['A', 'B']),
       storeIsLinearizable({}),
-      sessionsAreKept(),
+      sessionGuaranteesHold(),
     ]),
   };
 }
@@ -84,13 +87,13 @@ function build(variant: string, parameters: Parameters): Cluster {
  * Timeouts are disabled, so a request in flight during a crash never gets a reply. The liveness
  * claim is therefore only sampled.
  */
-function smallest(variant: string): MinimalModel | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   const { care, times } = getDaemon(variant);
   // With only one client nothing is evicted, and this variant loses nothing otherwise.
   if (care.disk === 'transient') return null;
-  const { claims, ...built } = build(variant, { sync: 1 });
+  const { claims, ...cluster } = build(variant, { sync: 1 });
   return {
-    ...built,
+    ...cluster,
     nodes: [
       puttingClient('A', 0, { alias: 'car', content: 'roadster' }),
       storeServer('server', {}, care),

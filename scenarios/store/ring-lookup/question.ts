@@ -1,5 +1,5 @@
 /** Question: an entry keeps changing owner. How often is the client's request rejected? */
-import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { getField, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 

@@ -17,7 +17,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
 import { hiveNetwork, CHECK_INTERVAL, NO_SUSPICION, ONE_BACKOFF, within } from '../hive.ts';
 import { lesson } from './lesson.ts';
@@ -46,7 +46,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`It depends on timing: the ring has to stabilise during the client’s backoff
     or between two attempts.`,
 };
@@ -85,7 +85,7 @@ function build(variant: string, parameters: Parameters): Cluster {
 }
 
 /** One read, at most two new nodes and no neighbour checks. `three-strikes` depends on timing. */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   const timeouts = { ...ONE_BACKOFF.timeouts, 'program/pause': 1, 'N5/ring/join': 0 };
   const but = variant === 'stable' ? [] : ['three-strikes'];
   return minimalModel(build(variant, {}), { disabled: NO_SUSPICION, budgets: { timeouts }, but });

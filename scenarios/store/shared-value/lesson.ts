@@ -5,7 +5,7 @@ import {
   READS_THE_NEWEST,
   SILENT_CONFLICT,
   STORE_IS_LINEARIZABLE,
-  SESSIONS_ARE_KEPT,
+  SESSION_GUARANTEES_HOLD,
   EXACTLY_ONCE,
 } from '../../../sim-core/protocols/store/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
@@ -69,7 +69,7 @@ export const lesson: Lesson = {
     SILENT_CONFLICT,
     READS_THE_NEWEST,
     STORE_IS_LINEARIZABLE,
-    SESSIONS_ARE_KEPT,
+    SESSION_GUARANTEES_HOLD,
     EXACTLY_ONCE,
     BOTH_READ_BACK,
   ],

@@ -4,7 +4,7 @@ import {
   getField,
   timeFrom,
   type RunHistory,
-} from '../../../sim-core/run/run-history.ts';
+} from '../../../sim-core/lesson/run-history.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
 import { firstArrival, laterEvent, otherClient } from '../arrivals.ts';

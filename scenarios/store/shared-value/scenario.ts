@@ -6,10 +6,10 @@ import {
   silentConflict,
   storeIsLinearizable,
   callsAreExactlyOnce,
-  sessionsAreKept,
+  sessionGuaranteesHold,
 } from '../../../sim-core/protocols/store/claims.ts';
 import { storeServer, writingClient, type Write } from '../../../sim-core/protocols/store/index.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -39,7 +39,7 @@ function build(variant: string, parameters: Parameters): Cluster {
       silentConflict(),
       readsTheNewest(),
       storeIsLinearizable({}),
-      sessionsAreKept(),
+      sessionGuaranteesHold(),
       callsAreExactlyOnce(),
       bothClientsReadBack(['A', 'B']),
     ]),

@@ -1,5 +1,5 @@
 /** Question: clients on both sides of a partition want the lock. Which one is rejected? */
-import type { RunHistory } from '../../../sim-core/run/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { otherClient } from '../arrivals.ts';
 

@@ -22,7 +22,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
 import { within } from '../hive.ts';
 import { lesson } from './lesson.ts';
@@ -43,7 +43,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: 0, fault: partition(['N1'], ['N2'], ['N3']) } },
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest: prose`It needs a partition that heals and two rings that merge, which has too many
     states.`,
 };
@@ -92,7 +92,7 @@ function build(variant: string, parameters: Parameters): Cluster {
 }
 
 /** A permanent partition from the start. Each node checks twice, and each client puts once. */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   const cutLinks = ['N1', 'N2'].flatMap((name) => [`${name}>N3`, `N3>${name}`]);
   return minimalModel(build(variant, {}), {
     script: [],

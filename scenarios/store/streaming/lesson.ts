@@ -1,7 +1,7 @@
 /** Streaming a large entry in chunks, an exception to the store's guarantees. */
 import {
   EXACTLY_ONCE,
-  SESSIONS_ARE_KEPT,
+  SESSION_GUARANTEES_HOLD,
   STORE_IS_LINEARIZABLE,
 } from '../../../sim-core/protocols/store/claim-words.ts';
 import {
@@ -86,7 +86,7 @@ export const lesson: Lesson = {
     REOPEN_COMPLETES,
     STREAM_ENDS,
     STORE_IS_LINEARIZABLE,
-    SESSIONS_ARE_KEPT,
+    SESSION_GUARANTEES_HOLD,
     EXACTLY_ONCE,
   ],
   variants: [

@@ -1,6 +1,6 @@
 /** Question: a film is replaced while it plays. What does the client end up seeing? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { pickEarlier, getField } from '../../../sim-core/run/run-history.ts';
+import { pickEarlier, getField } from '../../../sim-core/lesson/run-history.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
 import { firstArrival, arrivals, laterEvent } from '../arrivals.ts';
 

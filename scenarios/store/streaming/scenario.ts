@@ -2,7 +2,7 @@
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   callsAreExactlyOnce,
-  sessionsAreKept,
+  sessionGuaranteesHold,
   storeIsLinearizable,
 } from '../../../sim-core/protocols/store/claims.ts';
 import {
@@ -20,7 +20,7 @@ import {
   reopenCompletes,
   streamEnds,
 } from '../../../sim-core/protocols/store/stream-claims.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -65,7 +65,7 @@ function build(variant: string, parameters: Parameters): Cluster {
       reopenCompletes(),
       streamEnds(),
       storeIsLinearizable({ film }),
-      sessionsAreKept(),
+      sessionGuaranteesHold(),
       callsAreExactlyOnce(),
     ]),
   };

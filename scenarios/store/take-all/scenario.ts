@@ -15,7 +15,7 @@ import {
   post,
   type EmptyStrategy,
 } from '../../../sim-core/protocols/store/programs/mailbox.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, drop, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';

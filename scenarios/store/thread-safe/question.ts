@@ -1,5 +1,5 @@
 /** Question: thread safety isolates single calls. Does it also isolate a read and a write? */
-import { beforeOrAfter, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { beforeOrAfter, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 /** Explanations for runs in which the next thread also read 10. */

@@ -21,7 +21,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -42,14 +42,14 @@ const VARIANTS: Readonly<Record<string, VariantConfig>> = {
 
 const contents = { counter: '10' };
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string, { think = 0 }: Parameters): Cluster {
   return buildCluster(variant, ['T1', 'T2'], ms(think));
 }
 
 /** With two processes, each has only one thread. More threads give too many interleavings. */
-function smallest(variant: string): MinimalModel {
+function buildMinimalModel(variant: string): MinimalModel {
   const { mutex, processes } = getConfig(variant);
   const isAlone = processes.length === 1;
   return {

@@ -1,6 +1,6 @@
 /** Question: two entries are written in turn and read in turn. Which pair does the reader get? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { getField, type RunHistory } from '../../../sim-core/run/run-history.ts';
+import { getField, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { drop, prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 import { arrivals, laterEvent } from '../arrivals.ts';

@@ -15,7 +15,7 @@ import { invoke } from '../../../sim-core/protocols/store/programs/calls.ts';
 import { oneByOne } from '../../../sim-core/protocols/store/programs/one-by-one.ts';
 import * as pairs from '../../../sim-core/protocols/store/programs/pairs.ts';
 import { readPair } from '../../../sim-core/protocols/store/programs/read-pair.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

@@ -1,6 +1,6 @@
 /** Question: one call changes many entries. Is the change atomic? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { formatGap } from '../../../sim-core/run/run-history.ts';
+import { formatGap } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
 import { laterEvent } from '../arrivals.ts';

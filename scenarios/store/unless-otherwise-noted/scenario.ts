@@ -20,7 +20,7 @@ import type {
   Parameters,
   Scenario,
   MinimalModel,
-} from '../../../sim-core/run/scenario.ts';
+} from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
 import { CHECK_INTERVAL, NO_SUSPICION, ONE_BACKOFF, within } from '../hive.ts';
 import { lesson } from './lesson.ts';
@@ -63,7 +63,7 @@ const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   },
 };
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   const config = lookUp(VARIANTS, variant);
@@ -93,7 +93,7 @@ function build(variant: string, parameters: Parameters): Cluster {
 }
 
 /** B reads twice. Neighbour checks are off, so `remove-all` with its crash has no minimal model. */
-function smallest(variant: string): MinimalModel | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant === 'remove-all') return null;
   const budgets = { timeouts: { ...ONE_BACKOFF.timeouts, 'B/program/pause': 2 } };
   return minimalModel(build(variant, {}), { disabled: NO_SUSPICION, budgets });

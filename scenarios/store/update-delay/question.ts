@@ -1,6 +1,6 @@
 /** Question: A buys at a price that it read earlier. Is that price still current? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { formatGap, getField, timeFrom } from '../../../sim-core/run/run-history.ts';
+import { formatGap, getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
 import { firstArrival, arrivals } from '../arrivals.ts';
 

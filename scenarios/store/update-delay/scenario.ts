@@ -10,7 +10,7 @@ import { storeClient, storeServer } from '../../../sim-core/protocols/store/inde
 import { buy, type Purchase } from '../../../sim-core/protocols/store/programs/buy.ts';
 import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
 import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
-import type { Cluster, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';

@@ -371,13 +371,13 @@ function hasCycle(story: readonly EventBuilder[]): boolean {
   const holder = new Map<string, string>();
   const wanted = new Map<string, string>();
   story.forEach((build, index) => {
-    const built = build(index);
+    const cluster = build(index);
     const fact =
-      readFact(built, 'wants') ?? readFact(built, 'holds') ?? readFact(built, 'releases');
-    if (built.type === 'wants') wanted.set(built.node, fact?.resource ?? '');
-    if (built.type === 'holds') wanted.delete(built.node);
-    if (built.type === 'holds') holder.set(fact?.resource ?? '', built.node);
-    if (built.type === 'releases') holder.delete(fact?.resource ?? '');
+      readFact(cluster, 'wants') ?? readFact(cluster, 'holds') ?? readFact(cluster, 'releases');
+    if (cluster.type === 'wants') wanted.set(cluster.node, fact?.resource ?? '');
+    if (cluster.type === 'holds') wanted.delete(cluster.node);
+    if (cluster.type === 'holds') holder.set(fact?.resource ?? '', cluster.node);
+    if (cluster.type === 'releases') holder.delete(fact?.resource ?? '');
   });
   const who = ['P0', 'P1', 'P2', 'P3', 'P4'];
   return isCyclic(who, (one) => [holder.get(wanted.get(one) ?? '') ?? '']);

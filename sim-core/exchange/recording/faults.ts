@@ -3,7 +3,7 @@
  * draws a partition assumes valid data.
  */
 import type { Json } from '../../base/json.ts';
-import { fault } from '../../run/fault-schema.ts';
+import { fault } from '../../spec/fault-schema.ts';
 import type { EventKind } from '../../trace/event.ts';
 import { coerceInteger, isObject, type Fields } from '../../base/fields.ts';
 import { integerToText } from '../event-file.ts';
@@ -55,8 +55,8 @@ function findAlias(name: Json, aliases: Map<string, string>): Json {
 
 /** Converts an event's data to a fault, by event kind. */
 const FAULTS: { readonly [Kind in EventKind]?: (data: Fields, node: string) => object } = {
-  partition: (wall) => ({ type: 'partition', wall }),
-  heal: (wall) => ({ type: 'partition', wall }),
+  partition: (partition) => ({ type: 'partition', wall: partition }),
+  heal: (partition) => ({ type: 'partition', wall: partition }),
   clog: (data) => ({ ...data, type: 'clog' }),
   unclog: (data) => ({ ...data, type: 'unclog' }),
   weather: (data) => ({ ...data, type: 'weather' }),

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { classifyConflict } from '../../checkers/claim.ts';
-import { isObservation } from '../../run/observation.ts';
+import { isObservation } from '../../lesson/observation.ts';
 import { buildCluster, runCluster } from '../../run/run.ts';
 import { toRecording } from './from-run.ts';
 

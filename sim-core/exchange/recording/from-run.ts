@@ -1,9 +1,9 @@
 /** Conversion of a lesson's run to a recording. Only the lesson data needed for display is kept. */
 import type { Verdict } from '../../checkers/claim.ts';
 import type { Measurement } from '../../checkers/measure.ts';
-import type { Lesson } from '../../run/lesson.ts';
-import { isObservation } from '../../run/observation.ts';
-import type { LinkKind } from '../../run/spec.ts';
+import type { Lesson } from '../../lesson/lesson.ts';
+import { isObservation } from '../../lesson/observation.ts';
+import type { LinkKind } from '../../spec/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import type { RecordedVerdict, Recording } from './recording.ts';
 

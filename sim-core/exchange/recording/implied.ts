@@ -41,8 +41,8 @@ const NO_MESSAGE = -2;
 
 function collectReceipts({ events, causes }: Log): Receipts {
   const repeats = new Map<number, number[]>();
-  const first = Int32Array.from(events, ({ kind, underway }) => {
-    return kind === 'send' && underway !== true ? NONE : NO_MESSAGE;
+  const first = Int32Array.from(events, ({ kind, underway: inFlight }) => {
+    return kind === 'send' && inFlight !== true ? NONE : NO_MESSAGE;
   });
   events.forEach(({ kind, copy = 0 }, event) => {
     if ((kind !== 'deliver' && kind !== 'lose') || copy !== 0) return;

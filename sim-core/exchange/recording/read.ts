@@ -9,7 +9,7 @@ import { quoted } from '../../base/quoted.ts';
 import { ok, err, type Result } from '../../base/result.ts';
 import { formatTime, type Micros } from '../../base/time.ts';
 import type { Measurement } from '../../checkers/measure.ts';
-import type { LinkKind } from '../../run/spec.ts';
+import type { LinkKind } from '../../spec/spec.ts';
 import type { NodeInfo } from '../../trace/columns.ts';
 import { isObject, type Fields } from '../../base/fields.ts';
 import { readEventFile, type FileLayout } from '../event-file.ts';

@@ -4,7 +4,7 @@
  */
 import type { ConflictOutcome, Verdict } from '../../checkers/claim.ts';
 import type { Measurement } from '../../checkers/measure.ts';
-import type { LinkKind } from '../../run/spec.ts';
+import type { LinkKind } from '../../spec/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 
 export const FORMAT = 'lightcone-recording';

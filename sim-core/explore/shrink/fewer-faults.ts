@@ -9,7 +9,7 @@
  */
 import { withoutRandomFaults } from '../../kernel/follow-steps.ts';
 import type { RunResult } from '../../run/run.ts';
-import type { Intervention } from '../../run/spec.ts';
+import type { Intervention } from '../../spec/spec.ts';
 import { extractSteps } from '../../run/extract-steps.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';

@@ -6,8 +6,8 @@
 import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { buildCluster, runCluster } from '../../run/run.ts';
-import type { Scenario } from '../../run/scenario.ts';
-import type { RunSpec } from '../../run/spec.ts';
+import type { Scenario } from '../../lesson/scenario.ts';
+import type { RunSpec } from '../../spec/spec.ts';
 import { findSteps } from '../../run/steps.ts';
 import { isSafe } from '../check-interleavings.ts';
 

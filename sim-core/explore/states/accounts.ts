@@ -1,5 +1,5 @@
 /** Budget accounting. The amount of each budget that a run has spent is one piece of its state. */
-import type { Budgets } from '../../run/budgets.ts';
+import type { Budgets } from '../../lesson/budgets.ts';
 import { ValueMap, type Values } from './values.ts';
 
 /** `FREE` is the account of a move that costs nothing. `USED_UP` marks an exhausted budget. */

@@ -21,7 +21,7 @@ import {
 import type { ScheduledChoice } from '../../kernel/scheduler.ts';
 import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
-import type { MinimalModel } from '../../run/scenario.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { getLimits } from '../limits.ts';
 import { replayPath } from './replay-path.ts';

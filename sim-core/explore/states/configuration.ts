@@ -1,7 +1,7 @@
 /** Selection of the configuration to search for a lesson. */
 import { buildCluster } from '../../run/run.ts';
-import type { Scenario, MinimalModel } from '../../run/scenario.ts';
-import type { RunSpec } from '../../run/spec.ts';
+import type { Scenario, MinimalModel } from '../../lesson/scenario.ts';
+import type { RunSpec } from '../../spec/spec.ts';
 
 export interface Configuration {
   readonly config: MinimalModel;

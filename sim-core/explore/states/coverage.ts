@@ -14,8 +14,8 @@ import { describeEnvironment, isEnvironmentAction } from '../../kernel/saved/env
 import { standardStepper } from '../../kernel/stepper.ts';
 import type { World } from '../../kernel/world.ts';
 import { buildCluster, runCluster } from '../../run/run.ts';
-import type { Cluster, Scenario, MinimalModel } from '../../run/scenario.ts';
-import type { RunSpec } from '../../run/spec.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../lesson/scenario.ts';
+import type { RunSpec } from '../../spec/spec.ts';
 import { getLimits, type Limits } from '../limits.ts';
 import { MEGABYTE, RUNS_PER_POINT, type Coverage, type CoverageReport } from './report.ts';
 import { HashSet } from './rows.ts';

@@ -11,8 +11,8 @@ import { describeMessage } from '../../kernel/saved/message.ts';
 import { getOwner, type Entry } from '../../kernel/saved/node.ts';
 import { describeEnvironmentAction } from '../../kernel/saved/environment.ts';
 import type { NodeState } from '../../kernel/world.ts';
-import type { Budgets } from '../../run/budgets.ts';
-import type { Fault } from '../../run/spec.ts';
+import type { Budgets } from '../../lesson/budgets.ts';
+import type { Fault } from '../../spec/spec.ts';
 import type { Limits } from '../limits.ts';
 import { FREE, type Accounts } from './accounts.ts';
 

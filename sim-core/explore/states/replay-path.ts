@@ -11,7 +11,7 @@ import type { ScheduledChoice } from '../../kernel/scheduler.ts';
 import { getActionName } from '../../kernel/perform.ts';
 import { standardStepper, type Stepper } from '../../kernel/stepper.ts';
 import type { World } from '../../kernel/world.ts';
-import type { MinimalModel } from '../../run/scenario.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { identifyAction, type Move } from './moves.ts';
 import { toAction, executeAction, createUntimedWorld } from './untimed-world.ts';

@@ -7,7 +7,7 @@ import type { Claim } from '../../checkers/claim.ts';
 import { getEventKinds } from '../../checkers/deprecated-fields.ts';
 import type { ScheduledChoice } from '../../kernel/scheduler.ts';
 import { runCluster } from '../../run/run.ts';
-import type { MinimalModel } from '../../run/scenario.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
 import { withSteps } from '../../run/steps.ts';
 import type { SearchResult } from './report.ts';
 import { searchStates } from './search.ts';

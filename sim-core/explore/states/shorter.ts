@@ -5,10 +5,10 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { Step } from '../../kernel/interventions.ts';
-import type { Budgets } from '../../run/budgets.ts';
+import type { Budgets } from '../../lesson/budgets.ts';
 import { buildCluster } from '../../run/run.ts';
-import type { Scenario, MinimalModel } from '../../run/scenario.ts';
-import type { Fault, RunSpec } from '../../run/spec.ts';
+import type { Scenario, MinimalModel } from '../../lesson/scenario.ts';
+import type { Fault, RunSpec } from '../../spec/spec.ts';
 import { findSteps } from '../../run/steps.ts';
 import type { Search, SearchOptions } from './report.ts';
 import { searchStates } from './search.ts';

@@ -10,8 +10,8 @@
  * machine.
  */
 import type { Claim } from '../../checkers/claim.ts';
-import type { Budgets } from '../../run/budgets.ts';
-import type { MinimalModel } from '../../run/scenario.ts';
+import type { Budgets } from '../../lesson/budgets.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { Limits } from '../limits.ts';
 import { Accounts, FREE, USED_UP } from './accounts.ts';
 import { Memories } from './memories.ts';

@@ -36,7 +36,7 @@ import {
 } from '../../kernel/saved/environment.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { BOUNDS, type NodeState, type World } from '../../kernel/world.ts';
-import type { Cluster } from '../../run/scenario.ts';
+import type { Cluster } from '../../lesson/scenario.ts';
 import type { Move, Moves } from './moves.ts';
 import { toAction, executeAction, affectsBehaviour, createUntimedWorld } from './untimed-world.ts';
 import { ValueMap, type Values } from './values.ts';

@@ -9,8 +9,8 @@ import type { Recorder } from '../../kernel/recorder.ts';
 import { newWorld } from '../../kernel/run-world.ts';
 import type { Stepper } from '../../kernel/stepper.ts';
 import { BOUNDS, type Bounds, type World } from '../../kernel/world.ts';
-import type { Cluster, MinimalModel } from '../../run/scenario.ts';
-import type { Fault } from '../../run/spec.ts';
+import type { Cluster, MinimalModel } from '../../lesson/scenario.ts';
+import type { Fault } from '../../spec/spec.ts';
 
 export interface WorldOptions {
   readonly seed: number;

@@ -4,8 +4,8 @@
  */
 import { assert } from '../../base/assert.ts';
 import { getEventKinds } from '../../checkers/deprecated-fields.ts';
-import { NO_FAULTS } from '../../run/budgets.ts';
-import type { MinimalModel } from '../../run/scenario.ts';
+import { NO_FAULTS } from '../../lesson/budgets.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
 
 export function validateModel({ nodes, claims, budgets = {}, symmetric = [] }: MinimalModel): void {
   const known = Object.keys(NO_FAULTS);

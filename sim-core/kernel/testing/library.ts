@@ -58,12 +58,12 @@ const program = defineMachine<Program, ProgramInput>()('tick').createMachine({
 
 /** The client: a program and two libraries on one thread. */
 export function reader(name: string): NodeSpec {
-  const patience = { low: 20_000, high: 20_000 };
+  const timeout = { low: 20_000, high: 20_000 };
   const tick = { low: 3000, high: 3000 };
   return defineNode(name, 'readers', [
     definePart({ name: 'program', machine: program, timers: { tick }, durable: [] }),
     ...['left', 'right'].map((part) =>
-      definePart({ name: part, machine: library, timers: { patience }, durable: [] }),
+      definePart({ name: part, machine: library, timers: { patience: timeout }, durable: [] }),
     ),
   ]);
 }

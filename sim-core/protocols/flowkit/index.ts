@@ -165,9 +165,9 @@ export function flowApi(name: NodeId, { flowmachines, patience }: FlowApiOptions
 }
 
 /** Creates a broker in front of FlowMachine. @param patience the redelivery timeout */
-export function flowBroker(name: NodeId, flowmachine: NodeId, patience: Range): NodeSpec {
+export function flowBroker(name: NodeId, flowmachine: NodeId, timeout: Range): NodeSpec {
   return defineNode(name, 'queues', [
-    broker(patience),
+    broker(timeout),
     simplifiedSocket('router', 'ROUTER'),
     simplifiedSocket('req', 'REQ', { connects: [address(flowmachine, 'router')] }),
   ]);

@@ -8,7 +8,7 @@
  */
 import { call, defineMachine, close, open, update, when } from '../../kernel/machine.ts';
 import type { Close, Open, PartCall } from '../../kernel/effects.ts';
-import { recvFrom, sendTo, type Received, type Sent } from '../zeromq/index.ts';
+import { recvFrom, sendTo, type Received, type SentInput } from '../zeromq/index.ts';
 
 type Server = {
   readonly actions: number;
@@ -27,7 +27,7 @@ interface ActionFinished {
   readonly state: string;
 }
 
-const { createMachine } = defineMachine<Server, Received | Sent | ActionFinished>()();
+const { createMachine } = defineMachine<Server, Received | SentInput | ActionFinished>()();
 
 const onRunFinished = [
   {

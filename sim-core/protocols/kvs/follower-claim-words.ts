@@ -24,7 +24,7 @@ export const ENDS_WITH_THE_NEW: ClaimInfo = {
   source: `${GUIDE}: followers are eventually consistent`,
 };
 
-export const LOOKS_WHEN_TOLD: ClaimInfo = {
+export const READS_WHEN_NOTIFIED: ClaimInfo = {
   name: 'looks-when-told',
   kind: 'eventually',
   sentence: 'A client that is notified of a change looks up the key and gets a value.',

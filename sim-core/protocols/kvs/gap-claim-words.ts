@@ -1,7 +1,7 @@
 /** Descriptions of the claims about a missed setroot, which `gap-claims.ts` checks. */
 import type { ClaimInfo } from '../../checkers/claim.ts';
 
-export const WATCHER_NEVER_TOLD: ClaimInfo = {
+export const WATCHER_NEVER_NOTIFIED: ClaimInfo = {
   name: 'watcher-never-told',
   kind: 'never',
   sentence: 'A key changes, but a client that watches it keeps the old value.',

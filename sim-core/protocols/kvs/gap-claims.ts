@@ -5,12 +5,12 @@ import { serializeState } from '../../checkers/monitor-state.ts';
 import { judgeMissing } from '../../checkers/progress/eventually.ts';
 import { readFact } from '../../checkers/stated.ts';
 import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
-import { RANKS_CATCH_UP, WATCHER_NEVER_TOLD } from './gap-claim-words.ts';
+import { RANKS_CATCH_UP, WATCHER_NEVER_NOTIFIED } from './gap-claim-words.ts';
 
 /** @param watcher a client that reports its view of the key in `believes` facts */
-export function watcherNeverTold(watcher: string, key: string): Claim {
+export function watcherNeverNotified(watcher: string, key: string): Claim {
   return {
-    ...WATCHER_NEVER_TOLD,
+    ...WATCHER_NEVER_NOTIFIED,
     memory: { eventKinds: [...WRITE_EVENTS, 'believes'], isAboutTheEnd: true },
     monitor() {
       let current = { value: '', event: -1 };

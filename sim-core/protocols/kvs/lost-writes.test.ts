@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Claim } from '../../checkers/claim.ts';
 import { crashes, reports } from '../../testing/request-events.ts';
 import { judgeEvents } from '../../testing/event-builder.ts';
-import { watcherNeverTold } from './gap-claims.ts';
+import { watcherNeverNotified } from './gap-claims.ts';
 import { learnsTheLast } from './order-claims.ts';
 import { latestKnown } from './stream-claims.ts';
 import { knowsInTheEnd } from './trigger-claims.ts';
@@ -26,7 +26,7 @@ const trigger = { writer: 'A', follower: 'W', points: [LIMIT], about: LIMIT, fir
 
 const CLAIMS: readonly Claim[] = [
   changeMissed(words!, 'W', changing),
-  watcherNeverTold('W', LIMIT),
+  watcherNeverNotified('W', LIMIT),
   learnsTheLast({ key: LIMIT, looker: 'W', values: ['10', '20'] }),
   latestKnown({ key: LIMIT, watcher: 'W' }),
   knowsInTheEnd(trigger),

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import type { Claim } from '../../checkers/claim.ts';
 import { begins, ends, sends, reports } from '../../testing/request-events.ts';
 import { judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
-import { watcherNeverTold } from './gap-claims.ts';
+import { watcherNeverNotified } from './gap-claims.ts';
 import { earlyBirdNeverKnows, lateJoinerNeverKnows } from './maintenance-claims.ts';
 import { everyStateInOrder, statesMissed } from './notification-claims.ts';
 import { historyInferred, valueNeverSeen } from './stream-claims.ts';
@@ -33,7 +33,7 @@ const announced = [begins('A', 'A#1', 'commit'), ends('A', 'A#1')];
 
 /** Each claim with a run in which W has not been notified yet. */
 const CASES: readonly (readonly [Claim, readonly EventBuilder[]])[] = [
-  [watcherNeverTold('W', 'limit'), [believes('W', '10'), committed]],
+  [watcherNeverNotified('W', 'limit'), [believes('W', '10'), committed]],
   [
     changeMissed(words!, 'W', { key: 'limit', value: '20', writer: 'A' }),
     [believes('W', '10'), believes('A', '20')],

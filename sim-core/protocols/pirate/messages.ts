@@ -9,7 +9,7 @@
  *     a worker, a REQ          the same, after an empty frame that its socket adds
  */
 import type { Micros } from '../../base/time.ts';
-import type { Received, Sent } from '../zeromq/index.ts';
+import type { Received, SentInput } from '../zeromq/index.ts';
 
 /** `PPP_READY` and `LRU_READY`, the frame `\x01`: the worker is alive and idle. */
 export const READY = 1;
@@ -24,7 +24,7 @@ export type Pattern = 'simple' | 'paranoid';
 export type Job = Pick<Received, 'as' | 'envelope' | 'body' | 'about'>;
 
 /** Input of a queue or a worker: a socket event or a poll timeout. */
-export type PirateInput = (Sent | Received | { readonly type: 'poll' }) & TimedInput;
+export type PirateInput = (SentInput | Received | { readonly type: 'poll' }) & TimedInput;
 
 /** Any input, with the node's local clock. */
 export type TimedInput = { readonly type: string; readonly clock: Micros };

@@ -3,7 +3,7 @@
  * jobs and expiring silent workers.
  */
 import type { PartCall } from '../../kernel/effects.ts';
-import { recvFrom, sendTo, type Received, type Sent } from '../zeromq/index.ts';
+import { recvFrom, sendTo, type Received, type SentInput } from '../zeromq/index.ts';
 import { HEARTBEAT_INTERVAL, HEARTBEAT_LIVENESS } from './defaults.ts';
 import { getReturnAddress } from './keys.ts';
 import { HEARTBEAT, toJob, type TimedInput, type Job } from './messages.ts';
@@ -127,11 +127,14 @@ export function purge({ listed }: Queue, { clock }: TimedInput): Partial<Queue> 
 }
 
 /** True if `ROUTER_MANDATORY` reported a message that a ROUTER would otherwise drop silently. */
-export function isUnreachable(_queue: Queue, { error }: Sent): boolean {
+export function isUnreachable(_queue: Queue, { error }: SentInput): boolean {
   return error === 'EHOSTUNREACH';
 }
 
-export function requeueJobs({ listed, given, held }: Queue, { to = '' }: Sent): Partial<Queue> {
+export function requeueJobs(
+  { listed, given, held }: Queue,
+  { to = '' }: SentInput,
+): Partial<Queue> {
   const returned = given.filter(({ worker }) => worker === to).map(({ job }) => job);
   return {
     listed: without(listed, to),

@@ -97,7 +97,7 @@ export function programPart<Memory extends object, Input extends Typed>({
 }: Program<Memory, Input>): Part {
   const { createMachine } = defineMachine<Record<string, unknown>, Input>()(...Object.keys(timers));
   // XState infers a machine's type from its literal, and a compiled table has no literal.
-  const machine = (createMachine as unknown as (chart: object) => AnyStateMachine)({
+  const machine = (createMachine as unknown as (machine: object) => AnyStateMachine)({
     id: 'program',
     context: ({ input }: { readonly input: PartInput }) => ({ ...memory, ...input.opened }),
     initial: begins,

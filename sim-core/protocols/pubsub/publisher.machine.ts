@@ -10,7 +10,7 @@
 import { begin, call, defineMachine, end, update } from '../../kernel/machine.ts';
 import type { Begin, End, PartCall } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
-import { callSocket, recvFrom, sendTo, type Received, type Sent } from '../zeromq/index.ts';
+import { callSocket, recvFrom, sendTo, type Received, type SentInput } from '../zeromq/index.ts';
 import { resultFor } from './calls.ts';
 import type { OpenCall, PublishCall, SubscriptionCall } from './messages.ts';
 
@@ -21,7 +21,7 @@ type Publisher = {
   readonly caller: string;
 };
 
-type Input = OpenCall | PublishCall | SubscriptionCall | Sent | Received;
+type Input = OpenCall | PublishCall | SubscriptionCall | SentInput | Received;
 
 export const publisherMachine = defineMachine<Publisher, Input>()().createMachine({
   id: 'publisher',

@@ -130,8 +130,8 @@ function hasMore({ waiting }: Library): boolean {
 }
 
 function startNextCommand({ sequenceNum, waiting }: Library): Partial<Library> {
-  const [underway = null, ...others] = waiting;
-  return { sequenceNum: sequenceNum + 1, underway, waiting: others, asked: 0 };
+  const [inFlight = null, ...others] = waiting;
+  return { sequenceNum: sequenceNum + 1, underway: inFlight, waiting: others, asked: 0 };
 }
 
 function clearCommand(): Partial<Library> {
@@ -144,14 +144,17 @@ function countAttempt({ asked }: Library): Partial<Library> {
   return { asked: asked + 1 };
 }
 
-function createOperation(key: string, { self, sequenceNum, underway }: Library): Begin {
-  const { op, ...args } = (underway?.command ?? {}) as Payload;
+function createOperation(key: string, { self, sequenceNum, underway: inFlight }: Library): Begin {
+  const { op, ...args } = (inFlight?.command ?? {}) as Payload;
   const request = requestId({ clientId: self, sequenceNum, command: null });
   return { operation: String(op), key, args, request };
 }
 
-function requestTo(part: string, { self, sequenceNum, underway, server }: Library): Outgoing {
-  const command: Command = { clientId: self, sequenceNum, command: underway?.command ?? null };
+function requestTo(
+  part: string,
+  { self, sequenceNum, underway: inFlight, server }: Library,
+): Outgoing {
+  const command: Command = { clientId: self, sequenceNum, command: inFlight?.command ?? null };
   const to = address(server, part);
   return { to, type: 'ClientRequest', payload: command, request: requestId(command) };
 }
@@ -178,9 +181,9 @@ function isHint(library: Library, reply: Delivered<ClientReply>): boolean {
   return isAwaited(library, reply) && reply.status === 'NOT_LEADER' && reply.leaderHint !== null;
 }
 
-function deliverResponse({ underway }: Library, { response }: ClientReply): PartCall {
-  const command = underway?.command ?? null;
-  return { part: underway?.part ?? '', type: 'answered', payload: { command, response } };
+function deliverResponse({ underway: inFlight }: Library, { response }: ClientReply): PartCall {
+  const command = inFlight?.command ?? null;
+  return { part: inFlight?.part ?? '', type: 'answered', payload: { command, response } };
 }
 
 function ok(_library: Library, { response }: ClientReply): End {
@@ -192,9 +195,9 @@ function unknown(): End {
 }
 
 /** Reports an unknown outcome: the command may have been executed, or may still be. */
-function gaveUp({ underway }: Library): PartCall {
-  const command = underway?.command ?? null;
-  return { part: underway?.part ?? '', type: 'unanswered', payload: { command } };
+function gaveUp({ underway: inFlight }: Library): PartCall {
+  const command = inFlight?.command ?? null;
+  return { part: inFlight?.part ?? '', type: 'unanswered', payload: { command } };
 }
 
 function initialLibrary(servers: readonly NodeId[], { self, restored }: PartInput): Library {

@@ -18,7 +18,7 @@ import type { Recorder } from '../../kernel/recorder.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { SWARM_KINDS } from '../../network/swarm.ts';
 import { runCluster } from '../../run/run.ts';
-import type { Cluster } from '../../run/scenario.ts';
+import type { Cluster } from '../../lesson/scenario.ts';
 import { safety } from './claims/claims.ts';
 import { counter, raftClient, raftServer, type RaftOptions } from './index.ts';
 
@@ -66,11 +66,11 @@ it('does not converge if a server that receives nothing deposes every leader', (
 
 it('keeps its leader under every partition with PreVote and CheckQuorum', () => {
   const withPartitions = { ...swarm, kinds: SWARM_KINDS };
-  const deposed = (built: Cluster) =>
+  const deposed = (cluster: Cluster) =>
     seeds(RUNS).filter((seed) => {
-      return runWith(seed, [withPartitions, healed], built).deposed > 0;
+      return runWith(seed, [withPartitions, healed], cluster).deposed > 0;
     });
-  expect(deposed(BUILT).length).toBeGreaterThan(0);
+  expect(deposed(CLUSTER).length).toBeGreaterThan(0);
   expect(deposed(cluster({ preVote: 'full', stepsDownWithoutQuorum: true }))).toEqual([]);
 });
 
@@ -82,7 +82,7 @@ function seeds(count: number): number[] {
  * Returns the number of acks after healing, the number of leaders deposed after the cluster had
  * time to settle, and the verdicts that do not hold.
  */
-function runWith(seed: number, interventions: readonly Intervention[], built = BUILT) {
+function runWith(seed: number, interventions: readonly Intervention[], cluster = CLUSTER) {
   let answers = 0;
   let deposed = 0;
   const spec = { scenario: '', variant: '', parameters: {}, seed, interventions };
@@ -92,7 +92,7 @@ function runWith(seed: number, interventions: readonly Intervention[], built = B
       if (kind === 'fact' && type === 'resigns' && at > HEALED + ms(1000)) deposed++;
     },
   };
-  const { verdicts } = runCluster(built, spec, { stepper, recorder });
+  const { verdicts } = runCluster(cluster, spec, { stepper, recorder });
   return { answers, deposed, wrong: verdicts.filter(({ outcome }) => outcome !== 'holds') };
 }
 
@@ -151,5 +151,5 @@ function hasLeader(): SettledCondition {
   };
 }
 
-const BUILT = cluster();
+const CLUSTER = cluster();
 const stepper = standardStepper();

@@ -12,7 +12,7 @@ import { at, type ScriptedFault } from '../../kernel/script.ts';
 import { crash, heal, restart } from '../../network/faults.ts';
 import type { Network } from '../../network/rules.ts';
 import { runCluster } from '../../run/run.ts';
-import type { Cluster } from '../../run/scenario.ts';
+import type { Cluster } from '../../lesson/scenario.ts';
 import { safety } from './claims/claims.ts';
 import { appliedTwice } from './claims/client-claims.ts';
 import { aCommandCommits } from './claims/commit-claims.ts';

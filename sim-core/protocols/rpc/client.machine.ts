@@ -73,7 +73,7 @@ export function createClientMachine(settings: ClientSettings) {
       ? [callSocket('req', 'close'), callSocket('req', 'open')]
       : [recvFrom('req', NON_BLOCKING)];
 
-  const patience = hasTimeout
+  const timeout = hasTimeout
     ? {
         after: {
           patience: [
@@ -98,7 +98,7 @@ export function createClientMachine(settings: ClientSettings) {
       },
       waiting: {
         entry: call(listen),
-        ...patience,
+        ...timeout,
         on: {
           received: [
             { guard: when(isRejectedEarly), target: 'asking' },
@@ -107,7 +107,7 @@ export function createClientMachine(settings: ClientSettings) {
           ],
         },
       },
-      deaf: patience,
+      deaf: timeout,
       done: {},
     },
   });

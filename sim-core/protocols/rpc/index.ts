@@ -62,7 +62,9 @@ export const LAZY_PIRATE: readonly Range[] = Array.from({ length: REQUEST_RETRIE
 );
 
 /** Exponential backoff, which the author suggests as an addition. The figures are ours. */
-export const DOUBLED: readonly Range[] = [1, 2, 4].map((times) => exactly(REQUEST_TIMEOUT * times));
+export const DOUBLING_BACKOFF: readonly Range[] = [1, 2, 4].map((times) =>
+  exactly(REQUEST_TIMEOUT * times),
+);
 
 /**
  * Exponential backoff with up to 25% jitter either way, which spreads out clients that started
@@ -79,7 +81,7 @@ export function rpcClient(name: NodeId, options: ClientOptions): NodeSpec {
   const { renews = true, compares = true, saysUntil = false } = options;
   const getTimeout = ({ sends }: Client) => patience[sends - 1] ?? exactly(REQUEST_TIMEOUT);
   const machine = getClientMachine({ requests, renews, compares, saysUntil, patience });
-  const timers = { think, patience: (context: object) => getTimeout(context as Client) };
+  const timers = { think, timeout: (context: object) => getTimeout(context as Client) };
   const connects = servers.map((to) => (to.includes('/') ? to : `${to}/rep`));
   return defineNode(name, 'clients', [
     definePart({

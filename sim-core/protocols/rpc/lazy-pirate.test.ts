@@ -137,8 +137,8 @@ describe('the Lazy Pirate', () => {
   });
 
   it('makes three attempts at once and gives up if its timeout is 0', () => {
-    const patience = [0, 0, 0].map((low) => ({ low, high: low }));
-    const { sends, outcome, at: gaveUp } = runClient(serverTaking(1), [], { patience });
+    const timeout = [0, 0, 0].map((low) => ({ low, high: low }));
+    const { sends, outcome, at: gaveUp } = runClient(serverTaking(1), [], { patience: timeout });
     expect({ sends, outcome, gaveUp }).toEqual({ sends: 3, outcome: 'abandoned', gaveUp: 0 });
   });
 });

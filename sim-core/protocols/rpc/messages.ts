@@ -1,6 +1,6 @@
 /** Request and reply types of the RPC library. They are sent as the bodies of ZeroMQ messages. */
 import type { Json } from '../../base/json.ts';
-import type { Received, Sent } from '../zeromq/index.ts';
+import type { Received, SentInput } from '../zeromq/index.ts';
 
 /**
  * A retry keeps its `client` and `number`, so that a server can distinguish it from a new request.
@@ -22,7 +22,7 @@ export type Reply = {
 };
 
 /** A socket's response to the part that called it. */
-export type SocketResult = Sent | Received;
+export type SocketResult = SentInput | Received;
 
 /**
  * Returns an id such as `C#3`, for C's third request. All copies and retries of a request share it.

@@ -18,7 +18,7 @@ import { call, defineMachine, close, fact, open, update, when } from '../../kern
 import type { Close, Open, PartCall, Payload } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
-import { recvFrom, sendTo, type Received, type Sent } from '../zeromq/index.ts';
+import { recvFrom, sendTo, type Received, type SentInput } from '../zeromq/index.ts';
 import { requestId, getRequest, type Reply, type Request } from './messages.ts';
 import * as serving from './server-rules.ts';
 
@@ -37,7 +37,7 @@ interface ThreadResult {
   readonly reply: Reply;
 }
 
-const listener = defineMachine<Listener, Received | Sent | ThreadResult>()();
+const listener = defineMachine<Listener, Received | SentInput | ThreadResult>()();
 
 /** @param remembers if true, a retry of a finished request gets the cached reply */
 export function createListenerMachine(remembers: boolean) {
@@ -101,7 +101,7 @@ export type Thread = {
   readonly random: number;
 };
 
-const worker = defineMachine<Thread, Sent>()('work');
+const worker = defineMachine<Thread, SentInput>()('work');
 
 /** @param sharesSocket if true, the thread writes its reply directly to the socket */
 export function createThreadMachine(sharesSocket: boolean) {

@@ -21,7 +21,7 @@ export const EXACTLY_ONCE: ClaimInfo = {
   source: 'Birrell and Nelson, Implementing Remote Procedure Calls (1984), section 1.2',
 };
 
-export const SESSIONS_ARE_KEPT: ClaimInfo = {
+export const SESSION_GUARANTEES_HOLD: ClaimInfo = {
   name: 'sessions-are-kept',
   kind: 'always',
   sentence:

@@ -27,7 +27,7 @@ import {
   ONE_SUCCESSFUL_PUT,
   OVERWRITES_ONLY_WHAT_IT_SAW,
   READS_THE_NEWEST,
-  SESSIONS_ARE_KEPT,
+  SESSION_GUARANTEES_HOLD,
   SILENT_CONFLICT,
   STORE_IS_LINEARIZABLE,
   WAIT_FOR_PUT,
@@ -44,8 +44,8 @@ export function callsAreExactlyOnce(): Claim {
 }
 
 /** Versions are counted per alias. */
-export function sessionsAreKept(): Claim {
-  return sessionGuarantees(SESSIONS_ARE_KEPT);
+export function sessionGuaranteesHold(): Claim {
+  return sessionGuarantees(SESSION_GUARANTEES_HOLD);
 }
 
 /** Each removal starts a new lifetime of the alias. Puts are compared within one, by commit. */

@@ -9,7 +9,7 @@ import type { NodeReading } from '../../kernel/recorder.ts';
 import { standardStepper, type Stepper } from '../../kernel/stepper.ts';
 import { runCluster } from '../../run/run.ts';
 import { openTrace } from '../../trace/trace.ts';
-import { oneSuccessfulPutPerAlias, sessionsAreKept, storeIsLinearizable } from './claims.ts';
+import { oneSuccessfulPutPerAlias, sessionGuaranteesHold, storeIsLinearizable } from './claims.ts';
 import type { Versions } from './hive-messages.ts';
 import type { Migration } from './hive.ts';
 import { neverTwoSuccessfulPuts } from './hive-claims.ts';
@@ -26,12 +26,12 @@ describe(`in ${RUNS} random runs, a hive converges after`, () => {
     ['nodes join', { options: {} }],
     ['nodes copy their entries and join', { options: handover }],
     ['a node leaves', { options: { replication: 2 }, faults: 'one leaves' }],
-    ['a node crashes, with three copies', withFaults(3, 'one death')],
-    ['a node crashes, with four copies', withFaults(4, 'one death')],
-    ['nodes crash and restart', { options: {}, faults: 'deaths' }],
-    ['nodes with replicas crash and restart', withFaults(3, 'deaths')],
-    ['partitions, with two copies', withFaults(2, 'walls')],
-    ['partitions, with three copies', withFaults(3, 'walls')],
+    ['a node crashes, with three copies', withFaults(3, 'one crash')],
+    ['a node crashes, with four copies', withFaults(4, 'one crash')],
+    ['nodes crash and restart', { options: {}, faults: 'crashes' }],
+    ['nodes with replicas crash and restart', withFaults(3, 'crashes')],
+    ['partitions, with two copies', withFaults(2, 'partitions')],
+    ['partitions, with three copies', withFaults(3, 'partitions')],
   ])('%s', (_, config) => {
     const stepper = standardStepper();
     for (let seed = 1; seed <= RUNS; seed++) expectConverged({ ...config, seed }, stepper);
@@ -107,7 +107,7 @@ function watchDisks() {
   return { event: () => undefined, settled, clear, lost, left: () => left };
 }
 
-const oneCrash = { faults: 'one death', founders: 4, newcomers: 0 } as const;
+const oneCrash = { faults: 'one crash', founders: 4, newcomers: 0 } as const;
 
 describe('clients cannot distinguish a hive from a single server', () => {
   it.each<[string, Omit<RandomHiveConfig, 'seed'>]>([
@@ -136,7 +136,7 @@ describe('clients cannot distinguish a hive from a single server', () => {
 function findViolations(config: Omit<RandomHiveConfig, 'seed'>): Record<string, string> {
   const claims = [
     storeIsLinearizable(CONTENTS),
-    sessionsAreKept(),
+    sessionGuaranteesHold(),
     oneSuccessfulPutPerAlias(),
     neverTwoSuccessfulPuts(CONTENTS),
   ];

@@ -64,9 +64,9 @@ function play(nodes: readonly NodeSpec[]) {
     if (kind === 'end') answers.push({ error, content: value });
     if (kind === 'fact' && type === 'committed') held.set(key, [...(held.get(key) ?? []), value]);
   };
-  const built = { nodes, network: NETWORK, script: [], claims: [], ends: 60_000_000 };
+  const cluster = { nodes, network: NETWORK, script: [], claims: [], ends: 60_000_000 };
   const spec = { scenario: '', variant: '', parameters: {}, seed: 1, interventions: [] };
-  runCluster(built, spec, { recorder: { event: see } });
+  runCluster(cluster, spec, { recorder: { event: see } });
   return { answers, held };
 }
 

@@ -3,7 +3,7 @@ import type { ClaimInfo } from '../../checkers/claim.ts';
 
 const MANUAL = 'wrpme manual, Concurrency';
 
-export const TOLD_EXISTS_BY_OWN_PUT: ClaimInfo = {
+export const REJECTED_BY_OWN_PUT: ClaimInfo = {
   name: 'told-exists-by-own-put',
   kind: 'never',
   sentence: 'A client’s put is rejected because of its own earlier put.',

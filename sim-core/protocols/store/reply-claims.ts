@@ -19,11 +19,11 @@ import {
   EVERYBODY_IS_ANSWERED,
   NO_REPLY_IS_NO_FAILURE,
   RETRY_UNDOES_ANOTHER,
-  TOLD_EXISTS_BY_OWN_PUT,
+  REJECTED_BY_OWN_PUT,
 } from './reply-claim-words.ts';
 
 /** Also used for the same mistake with a lock or a seat. */
-export function refusedByOwnPut(words: ClaimInfo = TOLD_EXISTS_BY_OWN_PUT): Claim {
+export function refusedByOwnPut(words: ClaimInfo = REJECTED_BY_OWN_PUT): Claim {
   return {
     ...words,
     memory: { eventKinds: ['begin', 'end', 'committed', 'executed'] },

@@ -20,7 +20,7 @@ import {
 } from './socket.ts';
 import { getSocketMachine } from './socket.machine.ts';
 
-export type { Received, Sent, SocketError } from './messages.ts';
+export type { Received, SentInput, SocketError } from './messages.ts';
 export type { SocketType } from './socket.ts';
 
 /** `thread` is the thread on which the socket runs. It can be omitted if the node has only one. */

@@ -80,7 +80,7 @@ export type SocketError =
   | 'ENOTSOCK';
 
 /** The result of `send`. */
-export interface Sent {
+export interface SentInput {
   readonly type: 'sent';
   readonly socket: string;
   readonly error: SocketError;

@@ -8,9 +8,9 @@
 import { call, defineMachine } from '../../kernel/machine.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
-import { recvFrom, sendTo, simplifiedSocket, type Received, type Sent } from './index.ts';
+import { recvFrom, sendTo, simplifiedSocket, type Received, type SentInput } from './index.ts';
 
-const { createMachine } = defineMachine<object, Sent | Received>()();
+const { createMachine } = defineMachine<object, SentInput | Received>()();
 
 const proxyMachine = createMachine({
   id: 'proxy',
@@ -42,7 +42,7 @@ function forward(_proxy: object, { socket: from, ...message }: Received): PartCa
  * Receives again only after the send completes, so the next request stays queued while there is no
  * worker.
  */
-function listenAgain(_proxy: object, { socket: to }: Sent): PartCall {
+function listenAgain(_proxy: object, { socket: to }: SentInput): PartCall {
   return recvFrom(otherSocket(to));
 }
 

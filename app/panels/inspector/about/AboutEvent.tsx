@@ -4,10 +4,10 @@ import { useStore } from 'zustand';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { goTo, player } from '../../../session/player.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
-import { diffValues } from '../../../survey/difference.ts';
+import { diffValues } from '../../../trace-index/difference.ts';
 import { Tree } from '../context/Tree.tsx';
 import { Fold } from '../../../controls/Fold.tsx';
-import { getFields, joinUnits } from '../../../words/format-data.ts';
+import { getFields, joinUnits } from '../../../text/format-data.ts';
 import { getEventDetails, type DetailGroup, type DetailRow } from './rows.ts';
 import styles from './about.module.css';
 

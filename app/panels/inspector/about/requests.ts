@@ -4,7 +4,7 @@
  */
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { memoize } from '../../../page/memoize.ts';
-import { getFields } from '../../../words/format-data.ts';
+import { getFields } from '../../../text/format-data.ts';
 
 export interface RequestThread {
   /** Send events, including retries. */

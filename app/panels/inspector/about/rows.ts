@@ -9,10 +9,10 @@ import type { MessageSpan, Operation, TimerSpan } from '../../../../sim-core/tra
 import { displayValues } from '../../../../sim-core/trace/display-message.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
-import { countAttempts, describeAttempts } from '../../../survey/attempts.ts';
-import { requestEvents } from '../../../survey/requests.ts';
-import { findSpanByEvent } from '../../../survey/trace-index.ts';
-import { describeReason, getSubject } from '../../../words/sentences.ts';
+import { countAttempts, describeAttempts } from '../../../trace-index/attempts.ts';
+import { requestEvents } from '../../../trace-index/requests.ts';
+import { findSpanByEvent } from '../../../trace-index/trace-index.ts';
+import { describeReason, getSubject } from '../../../text/sentences.ts';
 import {
   formatResult,
   displayOperation,
@@ -20,7 +20,7 @@ import {
   getFields,
   formatFields,
   formatTimerName,
-} from '../../../words/format-data.ts';
+} from '../../../text/format-data.ts';
 import { findThread } from './requests.ts';
 
 export interface DetailRow {

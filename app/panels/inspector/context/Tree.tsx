@@ -2,8 +2,8 @@
  * Expandable tree view of a value, with keyboard navigation. Marks the changes that an event made.
  */
 import { useMemo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
-import { formatData } from '../../../words/format-data.ts';
-import type { DifferenceBranch } from '../../../survey/difference.ts';
+import { formatData } from '../../../text/format-data.ts';
+import type { DifferenceBranch } from '../../../trace-index/difference.ts';
 import { buildRows, type ListLengths, type ExpandedPaths, type ContextRow } from './rows.ts';
 import styles from './tree.module.css';
 import controls from '../../../style/controls.module.css';

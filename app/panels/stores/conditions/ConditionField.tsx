@@ -8,7 +8,7 @@ import { hasSpec, type OpenRecording } from '../../../run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
 import { setText } from '../../../session/visit.ts';
 import type { PushedMessage, TableView } from './conditions-at.ts';
-import { listSenders, describeNoFiring } from './conditions-words.ts';
+import { listSenders, describeNoFiring } from './conditions-text.ts';
 import controls from '../../../style/controls.module.css';
 import styles from './conditions.module.css';
 

@@ -22,8 +22,8 @@ import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { memoize } from '../../../page/memoize.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
 import { findStorageLanes } from '../../../session/tabs.ts';
-import { findArrival, getBatches } from '../../../survey/batches.ts';
-import { getFields } from '../../../words/format-data.ts';
+import { findArrival, getBatches } from '../../../trace-index/batches.ts';
+import { getFields } from '../../../text/format-data.ts';
 
 interface Message extends TableMessage {
   readonly message_id: string;

@@ -1,9 +1,9 @@
 /** Register table panel: units, queues, batches and the title. */
 import { expect, it } from 'vitest';
-import { findInputRange } from '../../../survey/changes.ts';
+import { findInputRange } from '../../../trace-index/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
 import { computeTables } from './conditions-at.ts';
-import { describeBatch, summarizeTable, listSenders } from './conditions-words.ts';
+import { describeBatch, summarizeTable, listSenders } from './conditions-text.ts';
 
 function runWith(condition = '', seed = 3) {
   const parameters = condition === '' ? {} : { condition };

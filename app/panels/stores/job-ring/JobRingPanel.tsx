@@ -6,8 +6,8 @@ import { useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import { findInputRange } from '../../../survey/changes.ts';
-import { findLastChange } from '../../../survey/field-steps.ts';
+import { findInputRange } from '../../../trace-index/changes.ts';
+import { findLastChange } from '../../../trace-index/field-steps.ts';
 import type { CirclePoint } from '../circle/circle.ts';
 import { BAND, DIAL, layOutDial, getJobState, type Dial, type JobState } from './dial.ts';
 import { computeJobRing, type JobRing, type MemberView, type RingParts } from './job-ring.ts';
@@ -17,7 +17,7 @@ import {
   formatMaster,
   describeMember,
   formatStatus,
-} from './ring-words.ts';
+} from './ring-text.ts';
 import beside from '../../../style/beside.module.css';
 import styles from './job-ring.module.css';
 

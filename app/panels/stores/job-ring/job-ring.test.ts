@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { findOwner, TWELVE_HOURS } from '../../../../sim-core/protocols/ring/clock.ts';
 import type { OpenRun } from '../../../run/open-run.ts';
-import { findInputRange } from '../../../survey/changes.ts';
+import { findInputRange } from '../../../trace-index/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
 import { layOutDial, getJobState } from './dial.ts';
 import { computeJobRing, type Job, type JobRing } from './job-ring.ts';
-import { summarizeRing, describeJob } from './ring-words.ts';
+import { summarizeRing, describeJob } from './ring-text.ts';
 
 const PARTS = { master: 'master', member: 'member' };
 const TWO_LISTS = sampleRun({ scenario: 'ring/resize', variant: 'first-only-lossy', seed: 2 });

@@ -9,9 +9,9 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Moment } from '../../../../sim-core/trace/moment.ts';
 import type { PartSnapshot } from '../../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { getExecutions } from '../../../survey/executions.ts';
-import { getFieldChanges } from '../../../survey/field-steps.ts';
-import type { DataFields } from '../../../words/format-data.ts';
+import { getExecutions } from '../../../trace-index/executions.ts';
+import { getFieldChanges } from '../../../trace-index/field-steps.ts';
+import type { DataFields } from '../../../text/format-data.ts';
 
 export interface JobRing {
   readonly hours: number;

@@ -7,9 +7,9 @@ import type { SlotsSpec, StatesTableSpec } from '../../../../sim-core/trace/guid
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
 import { findStorageLanes } from '../../../session/tabs.ts';
-import { buildWaitGraph } from '../../../survey/wait-graph.ts';
-import { getFields } from '../../../words/format-data.ts';
-import { storeFacts } from '../../../survey/store-facts.ts';
+import { buildWaitGraph } from '../../../trace-index/wait-graph.ts';
+import { getFields } from '../../../text/format-data.ts';
+import { storeFacts } from '../../../trace-index/store-facts.ts';
 
 /** All times in this file are in microseconds. */
 export interface ItemView {

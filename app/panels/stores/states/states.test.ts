@@ -3,29 +3,29 @@ import { describe, expect, it } from 'vitest';
 import { FAMILY } from '../../../../scenarios/queries/family.ts';
 import { TRANSITIONS } from '../../../../sim-core/protocols/flowkit/query-state.ts';
 import type { OpenRun } from '../../../run/open-run.ts';
-import { findInputRange } from '../../../survey/changes.ts';
+import { findInputRange } from '../../../trace-index/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
 import { layOutBoxes, layOutLines, HEIGHT, WIDTH } from './layout.ts';
 import { computeStates } from './states-at.ts';
-import { summarizeStates, formatSlots } from './states-words.ts';
+import { summarizeStates, formatSlots } from './states-text.ts';
 
-const KEPT = FAMILY.guide.keeps?.find(({ shape }) => shape === 'states');
+const PANEL = FAMILY.guide.keeps?.find(({ shape }) => shape === 'states');
 const STUCK = sampleRun({ scenario: 'queries/pool-deadlock', variant: 'any-order', seed: 1 });
 
 function at(run: OpenRun, event = run.trace.length - 1) {
-  return computeStates(run, event, KEPT);
+  return computeStates(run, event, PANEL);
 }
 
 it('draws FlowKit’s transitions, except those of a failed reset', () => {
   const real = Object.values(TRANSITIONS).flatMap((targets) => Object.entries(targets));
   const drawn = real.filter((ends) => !ends.includes('reset_failed'));
-  expect(KEPT.moves.toSorted()).toEqual(drawn.toSorted());
-  expect(layOutLines(KEPT)).toHaveLength(drawn.length);
+  expect(PANEL.moves.toSorted()).toEqual(drawn.toSorted());
+  expect(layOutLines(PANEL)).toHaveLength(drawn.length);
 });
 
 it('fits every state in the diagram without overlap', () => {
-  const boxes = layOutBoxes(KEPT);
-  expect(boxes.map(({ state }) => state)).toEqual(KEPT.rows.flat());
+  const boxes = layOutBoxes(PANEL);
+  expect(boxes.map(({ state }) => state)).toEqual(PANEL.rows.flat());
   for (const { x, y, width, height } of boxes) {
     expect(x >= 0 && y >= 0 && x + width <= WIDTH && y + height <= HEIGHT).toBe(true);
     const on = boxes.filter((one) => {
@@ -38,7 +38,7 @@ it('fits every state in the diagram without overlap', () => {
 it('narrates a pool deadlock in its titles', () => {
   const { trace } = STUCK;
   const titles = Array.from({ length: trace.length }, (_, event) => {
-    return summarizeStates(at(STUCK, findInputRange(trace, event).last), KEPT);
+    return summarizeStates(at(STUCK, findInputRange(trace, event).last), PANEL);
   });
   expect(titles.filter((title, place) => title !== titles[place - 1])).toMatchInlineSnapshot(`
     [

@@ -1,6 +1,6 @@
 /** Formats a scene as text, for golden files. */
 import type { Point } from '../../../canvas/geometry.ts';
-import { describeNode, getNodeCaption } from '../node-words.ts';
+import { describeNode, getNodeCaption } from '../node-text.ts';
 import { computeGround, computeTraffic, type Stage } from '../scene.ts';
 
 export function formatScene(world: Stage, at: number): string {

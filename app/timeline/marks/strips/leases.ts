@@ -10,9 +10,9 @@
 import { fillBox, strokeBox, type Brush } from '../../../canvas/brush.ts';
 import type { Point } from '../../../canvas/geometry.ts';
 import type { Palette } from '../../../canvas/palette.ts';
-import { getLeases } from '../../../survey/logs/leases.ts';
-import type { Drawing } from '../../sheet/drawing.ts';
-import { boxPath, type LegendEntry } from '../../sheet/legend-entry.ts';
+import { getLeases } from '../../../trace-index/logs/leases.ts';
+import type { Drawing } from '../../plot/drawing.ts';
+import { boxPath, type LegendEntry } from '../../plot/legend-entry.ts';
 import { findVisibleIntervals } from '../bands.ts';
 import { findStripEvent, layOutStrip, paintStripLabels, type Strip } from './strip.ts';
 

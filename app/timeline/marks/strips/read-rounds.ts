@@ -8,9 +8,9 @@
 import { fillBox, strokeBox, type Brush } from '../../../canvas/brush.ts';
 import type { Point } from '../../../canvas/geometry.ts';
 import type { Palette } from '../../../canvas/palette.ts';
-import { getReadRounds } from '../../../survey/logs/read-rounds.ts';
-import type { Drawing } from '../../sheet/drawing.ts';
-import { boxPath, type LegendEntry } from '../../sheet/legend-entry.ts';
+import { getReadRounds } from '../../../trace-index/logs/read-rounds.ts';
+import type { Drawing } from '../../plot/drawing.ts';
+import { boxPath, type LegendEntry } from '../../plot/legend-entry.ts';
 import { findStripEvent, layOutStrip, paintStripLabels, type Strip } from './strip.ts';
 
 export interface ReadRoundMark extends Strip {

@@ -2,7 +2,7 @@
 import { drawLabel, type Brush } from '../../../canvas/brush.ts';
 import { contains, type Box, type Label, type Point } from '../../../canvas/geometry.ts';
 import type { Palette } from '../../../canvas/palette.ts';
-import type { Drawing } from '../../sheet/drawing.ts';
+import type { Drawing } from '../../plot/drawing.ts';
 import { intervalBox } from '../bands.ts';
 
 export interface Strip extends Box {

@@ -11,7 +11,7 @@ import type { Address } from '../../../base/names.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { programPart, type ProgramState } from '../../program/index.ts';
-import { callSocket, recvFrom, sendTo, type Received, type Sent } from '../../zeromq/index.ts';
+import { callSocket, recvFrom, sendTo, type Received, type SentInput } from '../../zeromq/index.ts';
 import type { Endpoint } from '../http.machine.ts';
 import { getStatus, pollStatus, RUN_STATUS, type ReportedState } from '../http.ts';
 
@@ -37,14 +37,14 @@ const INITIAL_MEMORY: Memory = {
 };
 
 /** Permission to see a result depends on the query's parameters, so they are fetched first. */
-function needsPermission({ endpoint, isAllowed }: Memory, received: Received | Sent): boolean {
+function needsPermission({ endpoint, isAllowed }: Memory, received: Received | SentInput): boolean {
   const isKnown = received.type === 'received' && readState(received) !== 'awol';
   return endpoint !== 'POST run' && !isAllowed && isKnown;
 }
 
 /** @param patience the timeout for FlowMachine's reply, or null to wait forever as FlowAPI does */
-export function apiRequest(patience: Range | null): Part {
-  const waiting: ProgramState<Memory, Received | Sent> = {
+export function apiRequest(timeout: Range | null): Part {
+  const waiting: ProgramState<Memory, Received | SentInput> = {
     asks: ({ key }) => recvFrom(`req#${key}`),
     on: {
       received: [
@@ -52,16 +52,16 @@ export function apiRequest(patience: Range | null): Part {
         { go: 'answered', asks: respond },
       ],
     },
-    ...(patience ? { waits: { patience: 'renewing' } } : {}),
+    ...(timeout ? { waits: { patience: 'renewing' } } : {}),
   };
-  const part = programPart<Memory, Received | Sent>({
+  const part = programPart<Memory, Received | SentInput>({
     memory: INITIAL_MEMORY,
     begins: 'asking',
-    timers: patience ? { patience } : {},
+    timers: timeout ? { patience: timeout } : {},
     states: {
       asking: { asks: sendAction, on: { sent: 'waiting' } },
       waiting,
-      ...(patience
+      ...(timeout
         ? {
             renewing: {
               asks: [

@@ -11,15 +11,15 @@ import type { Range } from '../../../base/integers.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { programPart } from '../../program/index.ts';
-import { callSocket, recvFrom, sendTo, type Received, type Sent } from '../../zeromq/index.ts';
+import { callSocket, recvFrom, sendTo, type Received, type SentInput } from '../../zeromq/index.ts';
 
 type Memory = { readonly message: Pick<Received, 'as' | 'body' | 'envelope' | 'about'> };
 
-export function broker(patience: Range): Part {
-  const part = programPart<Memory, Received | Sent>({
+export function broker(timeout: Range): Part {
+  const part = programPart<Memory, Received | SentInput>({
     memory: { message: { as: '', body: null, envelope: [], about: '' } },
     begins: 'reading',
-    timers: { patience },
+    timers: { patience: timeout },
     states: {
       reading: {
         asks: () => recvFrom('router'),

@@ -13,7 +13,7 @@ import { ms, type Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits, type ProgramState } from '../../program/index.ts';
-import { recvFrom, sendTo, type Received, type Sent } from '../../zeromq/index.ts';
+import { recvFrom, sendTo, type Received, type SentInput } from '../../zeromq/index.ts';
 import { nextSubscription, openPublisher, publish } from '../calls.ts';
 import type { Result } from '../messages.ts';
 
@@ -44,7 +44,7 @@ type Memory = {
   readonly said: number;
 };
 
-type Input = Result | Received | Sent;
+type Input = Result | Received | SentInput;
 type States = Readonly<Record<string, ProgramState<Memory, Input>>>;
 
 /** The topics. */

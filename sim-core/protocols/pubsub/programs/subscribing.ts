@@ -9,7 +9,7 @@
 import type { Micros } from '../../../base/time.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits, type Path } from '../../program/index.ts';
-import { recvFrom, sendTo, type Received, type Sent } from '../../zeromq/index.ts';
+import { recvFrom, sendTo, type Received, type SentInput } from '../../zeromq/index.ts';
 import { openSubscriber, receive } from '../calls.ts';
 import type { Result } from '../messages.ts';
 import { HELLO, READY } from './publishing.ts';
@@ -24,7 +24,7 @@ export interface Subscribing {
 }
 
 type Memory = { readonly hasReported: boolean };
-type Input = Result | Received | Sent;
+type Input = Result | Received | SentInput;
 
 export function subscribing({ reports, start, work }: Subscribing): Part {
   const greeted: readonly Path<Memory, Result>[] =

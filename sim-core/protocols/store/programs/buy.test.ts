@@ -18,7 +18,7 @@ it('decides at the same time however often it polls', () => {
 function getDecisionTime(seed: number, how: BuyStrategy, poll: number): number {
   const program = buy({ alias: 'offer', how, poll: ms(poll), decide: ms(200) });
   const nodes = [storeClient('A', 'server', [program]), storeServer('server', { offer: '501' })];
-  const built = {
+  const cluster = {
     nodes,
     network: { links: 'ordered', rules: [] },
     script: [],
@@ -29,6 +29,6 @@ function getDecisionTime(seed: number, how: BuyStrategy, poll: number): number {
   const event = ({ kind, type, at }: { kind: string; type: string; at: number }) => {
     if (kind === 'timerFired' && type === 'decide') moment = at;
   };
-  runCluster(built, spec, { recorder: { event } });
+  runCluster(cluster, spec, { recorder: { event } });
   return moment;
 }

@@ -9,7 +9,7 @@ import type { Claim } from '../../../checkers/claim.ts';
 import type { NodeSpec } from '../../../kernel/part.ts';
 import { at, type ScriptedFault } from '../../../kernel/script.ts';
 import { crash, heal, partition, restart } from '../../../network/faults.ts';
-import type { Cluster } from '../../../run/scenario.ts';
+import type { Cluster } from '../../../lesson/scenario.ts';
 import { hiveClient, hiveNode, type HiveOptions } from '../hive.ts';
 import type { StoreRequest } from '../messages.ts';
 import { scriptedCalls, type ScriptedCall } from '../programs/scripted-calls.ts';
@@ -17,7 +17,7 @@ import { scriptedCalls, type ScriptedCall } from '../programs/scripted-calls.ts'
 export interface RandomHiveConfig {
   readonly seed: number;
   readonly options: Partial<HiveOptions>;
-  readonly faults?: 'one leaves' | 'one death' | 'deaths' | 'walls';
+  readonly faults?: 'one leaves' | 'one crash' | 'crashes' | 'partitions';
   readonly founders?: number;
   readonly newcomers?: number;
   /** Start time of the new nodes. */
@@ -64,7 +64,7 @@ export function buildRandomHive(config: RandomHiveConfig, claims: readonly Claim
     ...options,
   };
   const script =
-    faults === undefined ? [] : FAULTS[faults](faults === 'one death' ? removable : all, draw);
+    faults === undefined ? [] : FAULTS[faults](faults === 'one crash' ? removable : all, draw);
   return {
     nodes: [
       ...founders.map((name) => hiveNode(name, hive)),
@@ -111,7 +111,12 @@ function drawRequest(content: string, draw: Draw): StoreRequest {
 }
 
 /** Leaving is not a scripted fault. Its time is one of the hive's options. */
-const FAULTS = { 'one leaves': () => [], 'one death': oneCrash, crashesAndRestarts, partitions };
+const FAULTS = {
+  'one leaves': () => [],
+  'one crash': oneCrash,
+  crashes: crashesAndRestarts,
+  partitions,
+};
 
 function pickLeaver(all: readonly string[], draw: Draw): Readonly<Record<string, Range>> {
   const moment = ms(100 + draw(400));

@@ -1,0 +1,163 @@
+/**
+ * The diagram, connected to the player store. It passes the view state to `Timeline` and writes the
+ * user's navigation back.
+ *
+ * A lesson names the messages and values that matter. The values are drawn on the lanes, and other
+ * messages are dimmed until the user turns on "Show all".
+ */
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { usePreviousRun } from '../editing/previous-run.ts';
+import { getSelectedToolEdit, handlePointer } from '../editing/apply-edit.ts';
+import { editorStore } from '../editing/editor-state.ts';
+import type { EditTarget } from '../editing/offers/edit-context.ts';
+import { findTool } from '../editing/tools.ts';
+import { describeTimedEvent } from '../text/sentences.ts';
+import { arrange, clearSelection, goTo, setView, player, seek } from '../session/player.ts';
+import { current } from '../session/current.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
+import { computeHighlights } from '../run/highlights.ts';
+import { getDiagramSettings } from '../run/diagram-settings.ts';
+import { ShowAllToggle } from './ShowAllToggle.tsx';
+import { hasSpec, type OpenRecording } from '../run/open-run.ts';
+import { isDefaultArrangement, type Arrangement } from '../run/arrangement.ts';
+import { describeValueChange } from '../trace-index/lane-values.ts';
+import { getTraceIndex } from '../trace-index/trace-index.ts';
+import { Timeline } from '../timeline/Timeline.tsx';
+import type { TimeView } from '../axis/view.ts';
+import { showVerdict } from '../session/navigate.ts';
+import type { TimeScale, TimedRun } from '../axis/axis.ts';
+import type { ClientPoint } from '../timeline/props.ts';
+
+const NO_EVENTS: readonly number[] = [];
+const NO_VERDICTS: OpenRecording['verdicts'] = [];
+
+export interface DiagramProps {
+  readonly run: OpenRecording;
+  /** Set if this diagram is one of two compared runs. */
+  readonly half?: ComparedDiagram | null;
+}
+
+export interface ComparedDiagram {
+  readonly selected: number | null;
+  readonly view: TimeView | null;
+  readonly onView: (view: TimeView | null) => void;
+  readonly differs: Uint8Array | null;
+  /** This run's scale on the shared axis. */
+  readonly pace: TimeScale;
+  /** The combined time span of both runs. */
+  readonly span: TimedRun;
+  /** True for the active run, whose light cone is shown. */
+  readonly isActive: boolean;
+  /** Makes this run the active one. Called before any other action. */
+  readonly activate: () => void;
+}
+
+export function Diagram({ run, half = null }: DiagramProps) {
+  const { trace, spans, verdicts } = run;
+  const at = useStore(player, (state) => state.at);
+  const stepped = useStore(player, (state) => state.stepped);
+  const view = useStore(player, (state) => (half ? half.view : state.view));
+  const selected = useStore(player, (state) =>
+    validEvent(half ? half.selected : state.selected, trace.length),
+  );
+  const cone = useStore(player, (state) => state.cone && (half?.isActive ?? true));
+  const causes = useStore(player, (state) => (half?.isActive === false ? NO_EVENTS : state.causes));
+  const claim = useStore(player, (state) => state.claim);
+  const order = useStore(player, (state) => state.order);
+  const axis = useStore(player, (state) => state.axis);
+  const all = useStore(player, (state) => state.all);
+  const lanes = useStore(player, (state) => state.lanes);
+  const argument = useMemo(
+    () => computeHighlights(run, { selected, claim, order, cone }),
+    [run, selected, claim, order, cone],
+  );
+  const handlers = useMemo(() => createHandlers(run, half), [run, half]);
+  const before = usePreviousRun(half || !hasSpec(run) ? null : run);
+  const { covered, decided, pace: timeScale } = usePrediction(run);
+  const aim = useStore(editorStore, (state) => findTool(state.tool)?.aim ?? null);
+  return (
+    <Timeline
+      trace={trace}
+      spans={spans}
+      view={view}
+      playhead={at}
+      stepped={half && !half.isActive ? null : stepped}
+      selection={selected}
+      // Verdicts would give away the outcome.
+      verdicts={covered ? NO_VERDICTS : verdicts}
+      {...argument}
+      axis={axis}
+      timeScale={half?.pace ?? timeScale}
+      covered={covered}
+      decided={decided}
+      arrangement={lanes?.lanes.length === trace.nodes.length ? lanes : null}
+      previousRun={before?.ghost ?? null}
+      picture={getDiagramSettings(run, all)}
+      differs={half?.differs ?? before?.comparison.differsB ?? null}
+      causes={causes}
+      aim={aim}
+      {...handlers}
+    >
+      {getDiagramSettings(run, false)?.messages && <ShowAllToggle />}
+    </Timeline>
+  );
+}
+
+function createHandlers(run: OpenRecording, half: ComparedDiagram | null) {
+  const { trace, verdicts } = run;
+  return {
+    onSelect: (event: number | null) => {
+      half?.activate();
+      player.setState(event === null ? clearSelection() : goTo(event, trace));
+    },
+    onView: half?.onView ?? ((view: TimeView | null) => player.setState(setView(view))),
+    onSeek: (at: number) => player.setState(seek(at, half?.span ?? trace)),
+    onVerdict: (claim: string) => {
+      half?.activate();
+      const verdict = verdicts.find((candidate) => candidate.claim === claim);
+      if (verdict) showVerdict(verdict);
+    },
+    onArrange: (lanes: Arrangement) =>
+      player.setState(arrange(isDefaultArrangement(lanes, trace) ? null : lanes)),
+    onTools: (target: EditTarget, at: ClientPoint) => {
+      half?.activate();
+      handlePointer(run, target, at);
+    },
+    describeEdit: (target: EditTarget) =>
+      getSelectedToolEdit(run, target)?.title ?? 'Nothing to do here.',
+    describe: (event: number) => {
+      const now = describeValueChange(
+        getTraceIndex(trace, run.spans),
+        getDiagramSettings(run, false),
+        event,
+      );
+      return `${describeTimedEvent(trace.event(event))}${now}`;
+    },
+  };
+}
+
+/**
+ * Returns the prediction state: whether the rest of the run is hidden and, once the answer is
+ * revealed, the deciding event.
+ */
+function usePrediction(run: OpenRecording) {
+  const asking = useStore(current, (state) => (state.place === 'lab' ? state.asking : null));
+  const axis = useStore(player, (state) => state.axis);
+  return useMemo(() => {
+    if (!asking) return { covered: null, decided: null, pace: null };
+    const { whole, given, isRevealed, question } = asking;
+    const { decides, label = '' } = question.answer;
+    const covered = isRevealed ? null : given ? ('played' as const) : ('asked' as const);
+    return {
+      covered,
+      decided: isRevealed && decides !== null ? { event: decides, words: label } : null,
+      // Use the whole run's scale, so that nothing moves when the rest is revealed.
+      pace: run.trace === whole.trace ? null : getTimeScale(whole.trace, axis),
+    };
+  }, [asking, axis, run]);
+}
+
+function validEvent(event: number | null, length: number): number | null {
+  return event !== null && event < length ? event : null;
+}

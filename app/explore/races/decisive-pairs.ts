@@ -1,0 +1,107 @@
+/** Decisive pairs of one claim, with their letters and sentences. */
+import { count, formatNumber } from '../../../sim-core/base/format.ts';
+import { isExercised, type Verdict } from '../../../sim-core/checkers/claim.ts';
+import type { DecisiveRace, RaceReport } from '../../../sim-core/explore/races.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { DiagramRace } from '../../timeline/plot/drawing.ts';
+import { summariseMessage } from '../../text/sentences.ts';
+import { labLink, type ExploreTarget } from '../target.ts';
+import { fitViewToEvents } from './focus.ts';
+
+export interface DecisivePair extends DiagramRace {
+  /** The swap: "If S1 receives put from A before get from B". */
+  readonly swap: string;
+  /** The claim's outcome after the swap: "it does not happen". */
+  readonly outcome: string;
+  /** The verdict's sentence after the swap. */
+  readonly verdictSentence: string;
+  /** Note on other events that overtake the delayed message. Empty for a pure swap. */
+  readonly note: string;
+  /** Link to a comparison of both runs. */
+  readonly link: string;
+}
+
+const LETTERS = 'abcdef';
+
+/** Returns the pairs in run order. The closest get letters, at most one per delayed message. */
+export function findDecisivePairs(
+  { run, verdict }: ExploreTarget,
+  races: RaceReport | null,
+): readonly DecisivePair[] {
+  const { trace, spec } = run;
+  const { claim } = verdict;
+  const own = (races?.decisive ?? []).filter(({ changed }) => {
+    return changed.some((one) => one.claim === claim);
+  });
+  const nearest = own.toSorted((a, b) => a.between - b.between || byTime(a, b));
+  const lettered = nearest
+    .filter((race) => nearest.find(({ first }) => first === race.first) === race)
+    .slice(0, LETTERS.length)
+    .sort(byTime);
+  return own.toSorted(byTime).map((race) => {
+    const { first, second, interventions, changed } = race;
+    const other = { ...verdict, ...changed.find((one) => one.claim === claim) };
+    const outcome = describeSwappedOutcome(other);
+    const turned = describeSwap(trace, race);
+    const seen = fitViewToEvents(trace, [trace.cause(first), trace.cause(second), second], 0.8);
+    const view = { from: Math.max(0, Math.floor(seen.from)), until: Math.ceil(seen.until) };
+    return {
+      first,
+      second,
+      swap: turned,
+      outcome,
+      verdictSentence: other.sentence,
+      note: describeSideEffects(race),
+      letter: LETTERS[lettered.indexOf(race)] ?? null,
+      sentence: `${turned}, ${outcome}. ${other.sentence}`,
+      link: labLink(spec, { ...view, at: second, cone: false, claim, against: { interventions } }),
+    };
+  });
+}
+
+/** "108 pairs of messages could have been reordered. 4 change the verdict." */
+export function formatRacesTitle(races: RaceReport | null, deciding: number): string {
+  if (!races) return 'Which messages could have been reordered?';
+  if (races.races === 0) return 'No two messages could have been reordered.';
+  const pairs = races.races === 1 ? '1 pair' : `${formatNumber(races.races)} pairs`;
+  const could = `${pairs} of messages could have been reordered.`;
+  const change = `${deciding === 1 ? 'changes' : 'change'} the verdict`;
+  const found = deciding === 0 ? 'none changes the verdict' : `${formatNumber(deciding)} ${change}`;
+  if (races.tried < races.races)
+    return `${could} Of ${formatNumber(races.tried)} tested, ${found}.`;
+  return `${could} ${found.charAt(0).toUpperCase()}${found.slice(1)}.`;
+}
+
+/** Explains which pairs could not be swapped. Returns '' if all could. */
+export function describeUnswapped({ races, unturned, inLine }: RaceReport): string {
+  const why = 'while the first message was delayed, it was lost or the second did not arrive first';
+  const more = `${formatNumber(inLine)} ${races > 0 ? 'more ' : ''}${inLine === 1 ? 'pair' : 'pairs'}`;
+  return [
+    ...(unturned > 0 ? [`${count(unturned, 'pair')} could not be reordered: ${why}.`] : []),
+    ...(inLine > 0 ? [`${more} used a single connection, which keeps messages in order.`] : []),
+  ].join(' ');
+}
+
+function byTime(a: DecisiveRace, b: DecisiveRace): number {
+  return a.first - b.first || a.second - b.second;
+}
+
+function describeSwap(trace: Trace, { first, second }: DecisiveRace): string {
+  const [early, late] = [trace.event(first), trace.event(second)];
+  const [one, other] = [late, early].map((it) => `${summariseMessage(it)} from ${it.peer}`);
+  const before = one === other ? 'the previous one' : other;
+  return `If ${late.node} receives ${one} before ${before}`;
+}
+
+function describeSwappedOutcome({ kind, outcome, premises }: Verdict): string {
+  if (outcome === 'unknown') return 'the verdict is unknown';
+  if (!isExercised({ outcome, premises })) return 'the claim is not exercised';
+  if (kind === 'always') return outcome === 'holds' ? 'the claim holds' : 'the claim is violated';
+  return (kind === 'never') === (outcome === 'violated') ? 'it happens' : 'it does not happen';
+}
+
+function describeSideEffects({ between }: DecisiveRace): string {
+  if (between === 0) return '';
+  const others = between === 1 ? 'message or timer' : 'messages or timers';
+  return `Not a pure swap: the delayed message is also overtaken by ${between} more ${others}.`;
+}

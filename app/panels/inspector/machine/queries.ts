@@ -1,0 +1,75 @@
+/**
+ * Cached worker queries about a run's state machines. The machines arrive as data: the worker sends
+ * their structure and, for a selected step, the transitions that it took.
+ */
+import { useEffect, useReducer } from 'react';
+import { assert } from '../../../../sim-core/base/assert.ts';
+import type { NodeMachine, ExplainedStep } from '../../../../sim-core/run/inspect-machines.ts';
+import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
+import { useReportError } from '../../../failures/Section.tsx';
+import { requestMachines, requestSteps, type PendingRequest } from '../../../session/client.ts';
+
+/** Returns the state machines of every node, or null while loading. */
+export function useMachines({
+  scenario,
+  variant,
+  parameters,
+}: RunSpec): readonly NodeMachine[] | null {
+  // A machine's structure does not depend on the seed or on edits.
+  return useQuery(machines, { scenario, variant, parameters, seed: 1, interventions: [] });
+}
+
+/** Returns the transitions that these steps took, or null while loading. */
+export function useSteps(
+  spec: RunSpec,
+  events: readonly number[],
+): readonly ExplainedStep[] | null {
+  const answer = useQuery(steps, events.length === 0 ? null : { spec, events });
+  return events.length === 0 ? NO_STEPS : answer;
+}
+
+interface QueryCache<Query, T> {
+  readonly results: Map<string, T>;
+  readonly send: (query: Query) => PendingRequest<T>;
+}
+
+interface StepsQuery {
+  readonly spec: RunSpec;
+  readonly events: readonly number[];
+}
+
+const machines: QueryCache<RunSpec, readonly NodeMachine[]> = {
+  results: new Map(),
+  send: requestMachines,
+};
+const steps: QueryCache<StepsQuery, readonly ExplainedStep[]> = {
+  results: new Map(),
+  send: ({ spec, events }) => requestSteps(spec, events),
+};
+
+const NO_STEPS: readonly ExplainedStep[] = [];
+
+/** The cache is cleared when it reaches this size. */
+const MAX_CACHED = 200;
+
+function useQuery<Query, T>(cache: QueryCache<Query, T>, query: Query | null) {
+  const [, redraw] = useReducer((count: number) => count + 1, 0);
+  const fail = useReportError();
+  const key = JSON.stringify(query);
+  useEffect(() => {
+    const { results, send } = cache;
+    const parsed = JSON.parse(key) as Query | null;
+    if (parsed === null || results.has(key)) return;
+    const pending = send(parsed);
+    pending.answer
+      .then((answer) => {
+        assert(answer.ok, 'queries about an existing run succeed');
+        if (results.size >= MAX_CACHED) results.clear();
+        results.set(key, answer.value);
+        redraw();
+      })
+      .catch(fail);
+    return () => pending.stop();
+  }, [cache, key, fail]);
+  return cache.results.get(key) ?? null;
+}

@@ -1,0 +1,131 @@
+/** Text for the job ring panel. */
+import { count } from '../../../../sim-core/base/format.ts';
+import { formatListOrNone } from '../../../../sim-core/lesson/resolve.ts';
+import { getJobState } from './dial.ts';
+import type { Job, JobRing, MasterView, MemberView } from './job-ring.ts';
+
+/** Returns the diagram's title, which is the most serious finding. */
+export function summarizeRing(ring: JobRing): string {
+  return (
+    describeDuplicates(ring) ??
+    describeOldList(ring) ??
+    describeForgotten(ring) ??
+    describeDown(ring) ??
+    describeStuck(ring) ??
+    describePhase(ring) ??
+    describeProgress(ring)
+  );
+}
+
+function describeDuplicates(ring: JobRing): string | null {
+  const [first, ...others] = ring.jobs.filter((job) => getJobState(job) === 'twice');
+  if (!first) return null;
+  const isOne = others.length === 0;
+  const which = isOne ? `job ${first.number} runs` : `${others.length + 1} jobs run`;
+  if (describeOldList(ring) !== null) return `Two lists are in use, so ${which} twice`;
+  return isOne ? `Job ${first.number} has run twice` : `${others.length + 1} jobs have run twice`;
+}
+
+function describeOldList({ members, lists }: JobRing): string | null {
+  const newest = lists.at(-1)?.members.join();
+  const active = members.filter(({ status }) => status === 'works');
+  const behind = active.filter((member) => member.members.join() !== newest);
+  if (behind.length === 0 || behind.length === active.length) return null;
+  return `${formatMembers(behind)} ${behind.length === 1 ? 'uses' : 'use'} the old list`;
+}
+
+/**
+ * Describes blocked members that will get no further message, because the Master is down or
+ * believes that the resize is over.
+ */
+function describeForgotten({ members, master }: JobRing): string | null {
+  const standing = members.filter(({ status: is, job, hasMessageInFlight }) => {
+    return is === 'stands' && job === 0 && !hasMessageInFlight;
+  });
+  if ((master?.phase ?? 0) !== 0 || standing.length === 0) return null;
+  const verb = standing.length === 1 ? 'is' : 'are';
+  const why = master ? 'the Master does not know' : 'there is no Master';
+  return `${formatMembers(standing)} ${verb} blocked, and ${why}`;
+}
+
+/** A member that crashed before replying holds up all blocked members. */
+function describeDown({ members, lists, master }: JobRing): string | null {
+  const list = lists.at(-1)?.members ?? [];
+  const down = members.filter(({ status, name }) => status === 'down' && list.includes(name));
+  if (down.length === 0) return null;
+  const are = down.length === 1 ? 'is' : 'are';
+  const standing = members.filter((member) => member.status === 'stands');
+  const isAwaited = down.some(({ name }) => !master?.heard.includes(name));
+  if (master && master.phase > 0 && isAwaited && standing.length > 0) {
+    const verb = standing.length === 1 ? 'is' : 'are';
+    return `${formatMembers(standing)} ${verb} blocked by ${formatMembers(down)}, which ${are} down`;
+  }
+  return `${formatMembers(down)} ${are} down but still in the list`;
+}
+
+/** The ring is stuck if no message is in flight and no awaited member is running a job. */
+function describeStuck({ members, lists, master }: JobRing): string | null {
+  if (!master || master.phase === 0 || members.some(({ hasMessageInFlight }) => hasMessageInFlight))
+    return null;
+  const list = lists.at(-1)?.members ?? [];
+  const isAwaited = ({ name }: MemberView) => list.includes(name) && !master.heard.includes(name);
+  const awaited = members.filter(isAwaited);
+  if (awaited.length === 0 || awaited.some(({ job }) => job > 0)) return null;
+  const others = members.filter((one) => one.status === 'stands' && !isAwaited(one));
+  const verb = others.length === 1 ? 'is' : 'are';
+  const wait =
+    others.length === 0 ? 'The Master is blocked' : `${formatMembers(others)} ${verb} blocked`;
+  const have = awaited.length === 1 ? 'has' : 'have';
+  return `${wait} by ${formatMembers(awaited)}, which ${have} not replied`;
+}
+
+function describePhase({ master }: JobRing): string | null {
+  if (!master || master.phase === 0) return null;
+  const { phase, syncTo, heard } = master;
+  const what = ['', 'members stop', `the old list applies up to job ${syncTo}`, 'members resume'];
+  const replies = heard.length === 0 ? 'no reply yet' : `${formatNames(heard)} replied`;
+  return `Phase ${phase}, ${what[phase]}: ${replies}`;
+}
+
+function describeProgress({ jobs, members }: JobRing): string {
+  const done = jobs.filter((job) => getJobState(job) === 'done').length;
+  if (done === jobs.length) return `All ${jobs.length} jobs are done, each once`;
+  const active = members.filter(({ status }) => status === 'works');
+  const who = `${count(active.length, 'member')} ${active.length === 1 ? 'is' : 'are'}`;
+  return `${done} of ${jobs.length} jobs are done; ${who} active`;
+}
+
+export function formatMaster({ phase }: MasterView): string {
+  return `phase ${phase}`;
+}
+
+/** Returns "A: uses A B C, job 14 again". */
+export function describeMember(member: MemberView, ring: JobRing): string {
+  const { name, members } = member;
+  return `${name}: uses ${members.join(' ') || 'no list'}, ${formatStatus(member, ring)}`;
+}
+
+/** Returns a member's status, such as "job 14", "job 14 again" or "idle". */
+export function formatStatus({ job, status, phase }: MemberView, { jobs }: JobRing): string {
+  if (status === 'down') return 'down';
+  const known = jobs[job - 1];
+  if (known) return `job ${job}${known.done.length > 0 ? ' again' : ''}`;
+  if (status === 'stands') return `blocked, phase ${phase}`;
+  return status === 'out' ? 'not in the list' : 'idle';
+}
+
+/** "Job 14: run by D and by A" */
+export function describeJob({ number, runs, done }: Job): string {
+  const ran = done.length === 0 ? [] : [`run by ${formatListOrNone(done)}`];
+  const parts = [...ran, ...(runs === '' ? [] : [`running on ${runs}`])];
+  return `Job ${number}: ${parts.join(', ') || 'pending'}`;
+}
+
+/** Lists up to six names, and counts longer lists. */
+function formatNames(names: readonly string[]): string {
+  return names.length > 6 ? count(names.length, 'member') : formatListOrNone(names);
+}
+
+function formatMembers(members: readonly MemberView[]): string {
+  return formatNames(members.map(({ name }) => name));
+}

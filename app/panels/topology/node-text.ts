@@ -1,0 +1,138 @@
+/** Node captions: the state, the stored value, and whether the node can run. */
+import type { Json } from '../../../sim-core/base/json.ts';
+import { count as counted } from '../../../sim-core/base/format.ts';
+import { formatTime } from '../../../sim-core/base/time.ts';
+import type { Moment, NodeMoment } from '../../../sim-core/trace/moment.ts';
+import type { Operation, StatusInterval } from '../../../sim-core/trace/spans.ts';
+import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
+import { formatState } from '../../trace-index/changes.ts';
+import { findTerm } from '../../trace-index/terms.ts';
+import { getMessageLabels } from '../../text/labels.ts';
+import { formatData, getFields, formatShortTime, formatTimerName } from '../../text/format-data.ts';
+import type { Names, DisplayNames } from '../../../sim-core/trace/guide.ts';
+
+export interface NodeCaption {
+  /** The node's term, if any. Shown inside the node. */
+  readonly term: number | null;
+  /** Shown below the name: `leader`, `down`, `waiting`. */
+  readonly state: string;
+  /** The stored value or the pending call. Shown below the state if there is room. */
+  readonly holds: string;
+  readonly condition: NodeCondition;
+  /** Determines the outline of a leader or candidate. */
+  readonly role: 'leader' | 'candidate' | null;
+}
+
+/** Node status, most serious first. */
+type NodeCondition = 'down' | 'paused' | 'blocked' | 'busy' | 'up';
+
+/** @param names display names of states */
+export function getNodeCaption(moment: Moment, lane: number, names: Names = {}): NodeCaption {
+  const node = moment.nodes[lane];
+  const condition = getCondition(moment, lane);
+  const parts = node?.state?.parts ?? [];
+  const machines = parts.filter(({ value }) => value !== null);
+  const call = moment.operations.find((operation) => operation.lane === lane);
+  return {
+    term: findTerm(parts),
+    state: describeNodeState(
+      node,
+      machines.map((part) => applyDisplayName(part, names)),
+      condition,
+    ),
+    holds: call ? `${formatCall(call)} …` : formatStored(machines),
+    condition,
+    role: machines.map(({ value }) => value).find(isRole) ?? null,
+  };
+}
+
+/** Formats a pending call: "put car=roadster". */
+function formatCall({ name, args }: Operation): string {
+  return getMessageLabels(name, args)[0] ?? name;
+}
+
+/** Describes a node in full, for the tooltip and for screen readers. */
+export function describeNode(name: string, words: NodeCaption, more: readonly string[]): string {
+  const { term, state, holds } = words;
+  const what = term === null ? state : `${state}, term ${term}`;
+  return [`${name}: ${what}`, holds, ...more].filter((part) => part !== '').join('; ');
+}
+
+/** Returns "timer electionTimeout due in 57.6 ms". Omits the time during playback. */
+export function describeTimer(name: string, left: number | null, words?: DisplayNames): string {
+  const due =
+    left === null ? 'running' : `due in ${formatShortTime(Math.max(0, Math.round(left)))}`;
+  return `timer ${formatTimerName(name, words)} ${due}`;
+}
+
+export function describeInbox(waiting: number): string {
+  return waiting === 0 ? '' : `${counted(waiting, 'message')} queued`;
+}
+
+/** Returns "40% of the way, 12.4 ms to go". */
+export function describeProgress(fraction: number, left: number | null): string {
+  const progress = `${Math.round(fraction * 100)}% of the way`;
+  return left === null
+    ? progress
+    : `${progress}, ${formatTime(Math.max(0, Math.round(left)))} to go`;
+}
+
+function getCondition({ nodes, intervals }: Moment, lane: number): NodeCondition {
+  const node = nodes[lane];
+  if (node?.down) return 'down';
+  if (node?.paused) return 'paused';
+  const is = (kind: StatusInterval['kind']) =>
+    intervals.some((interval) => interval.kind === kind && interval.lane === lane);
+  if (is('blocked')) return 'blocked';
+  return is('busy') ? 'busy' : 'up';
+}
+
+/** Applies a state's display name. An empty name means idle. */
+function applyDisplayName(part: PartSnapshot, names: Names): PartSnapshot {
+  const name = typeof part.value === 'string' ? names[part.value] : undefined;
+  return name === undefined ? part : { ...part, value: name === '' ? 'idle' : name };
+}
+
+function describeNodeState(
+  node: NodeMoment | undefined,
+  machines: readonly PartSnapshot[],
+  condition: NodeCondition,
+): string {
+  if (!node?.state && condition === 'up') return 'not started';
+  if (condition === 'down') return 'down';
+  const [first] = machines.filter(({ value }) => !isResting(value));
+  const doing = first ?? machines[0];
+  const words = doing ? `${formatState(doing.value)}${formatVotes(doing)}` : 'up';
+  return condition === 'up' ? words : `${words} · ${condition}`;
+}
+
+/** Returns the vote count in "candidate 2/5". Only voters count. */
+function formatVotes({ value, context }: PartSnapshot): string {
+  const { votesGranted, configuration, servers } = context;
+  const { voters = servers } = getFields(configuration ?? null);
+  if (value !== 'candidate' || !Array.isArray(votesGranted) || !Array.isArray(voters)) return '';
+  return ` ${voters.filter((voter) => votesGranted.includes(voter)).length}/${voters.length}`;
+}
+
+const RESTING = new Set<Json>(['idle', 'ready', 'done', 'over', 'finished', 'stopped']);
+
+function isResting(value: Json): boolean {
+  return RESTING.has(value);
+}
+
+function isRole(value: Json): value is 'leader' | 'candidate' {
+  return value === 'leader' || value === 'candidate';
+}
+
+/** Returns a store's first entry and the number of others. */
+function formatStored(machines: readonly PartSnapshot[]): string {
+  for (const { context } of machines) {
+    const [first, ...others] = Object.entries(getFields(context['entries'] ?? null));
+    if (!first) continue;
+    const [key, entry] = first;
+    const { content } = getFields(entry);
+    const more = others.length === 0 ? '' : ` +${others.length}`;
+    return `${key}=${formatData(content ?? entry)}${more}`;
+  }
+  return '';
+}

@@ -1,0 +1,111 @@
+/**
+ * Verdict tones. A tone says what an outcome means in the lesson. Rejected and noticed conflicts
+ * have their own tones. An optional event that does not occur is not an alarm. An unexercised claim
+ * never counts as holding.
+ */
+import { isExercised, type Verdict } from '../../sim-core/checkers/claim.ts';
+import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
+import { isObservationIn } from '../../sim-core/lesson/observation.ts';
+import type { Guide } from '../../sim-core/trace/guide.ts';
+
+export type Tone =
+  | 'violated'
+  | 'unknown'
+  | 'noticed'
+  | 'refused'
+  | 'observed'
+  | 'holds'
+  | 'absent'
+  | 'untested';
+
+export interface DisplayVerdict extends Verdict {
+  readonly tone: Tone;
+  /** The claim is not a safety property of this variant. */
+  readonly isObservation?: boolean;
+  /** The family's description of a violation. */
+  readonly happened?: string | undefined;
+  /** The family's description of a `never` claim that holds. */
+  readonly didNotHappen?: string | undefined;
+  /** The family's display name for the claim. */
+  readonly words?: string | undefined;
+}
+
+/** Tones from most to least severe. */
+const ORDER: readonly Tone[] = [
+  'violated',
+  'unknown',
+  'noticed',
+  'refused',
+  'observed',
+  'holds',
+  'absent',
+  'untested',
+];
+
+/**
+ * Adds tones and display text to verdicts. Sorts by severity, then in the lesson's order.
+ * @param guide the trace's guide, for the display text
+ */
+export function annotateVerdicts(
+  verdicts: readonly Verdict[],
+  lesson: Pick<Lesson, 'claims'>,
+  variant: Pick<Variant, 'expect'>,
+  guide: Pick<Guide, 'happened' | 'didNotHappen' | 'claims'> = {},
+): readonly DisplayVerdict[] {
+  return sortBySeverity(
+    verdicts.map((verdict) => ({
+      ...verdict,
+      tone: getTone(verdict, lesson, variant),
+      isObservation: isObservationIn(lesson, variant, verdict.claim),
+      happened: guide.happened?.[verdict.claim],
+      didNotHappen: guide.didNotHappen?.[verdict.claim],
+      words: guide.claims?.[verdict.claim],
+    })),
+  );
+}
+
+export function sortBySeverity(verdicts: readonly DisplayVerdict[]): readonly DisplayVerdict[] {
+  return verdicts.toSorted((a, b) => ORDER.indexOf(a.tone) - ORDER.indexOf(b.tone));
+}
+
+/**
+ * True if the verdict gets a mark on the axis: alarms, conflict outcomes and `always` witnesses.
+ */
+export function isMarked({ tone, kind, witness }: DisplayVerdict): boolean {
+  if (tone === 'violated' || tone === 'unknown' || tone === 'observed') return true;
+  return witness.length > 0 && (tone === 'noticed' || tone === 'refused' || kind === 'always');
+}
+
+/** Returns the outcome as a short label: "happened" for `never`, "holds" for `always`. */
+export function formatOutcome({ tone, kind }: Pick<DisplayVerdict, 'tone' | 'kind'>): string {
+  const words = OUTCOMES[tone];
+  return typeof words === 'string' ? words : words[kind];
+}
+
+const OUTCOMES = {
+  violated: { never: 'happened', always: 'violated', eventually: 'did not happen' },
+  holds: { never: 'did not happen', always: 'holds', eventually: 'happened' },
+  noticed: 'noticed',
+  refused: 'rejected',
+  unknown: 'unknown',
+  observed: 'observed',
+  absent: 'did not occur',
+  untested: 'not exercised',
+} as const;
+
+function getTone(
+  { claim, kind, outcome, premises }: Verdict,
+  lesson: Pick<Lesson, 'claims'>,
+  variant: Pick<Variant, 'expect'>,
+): Tone {
+  const conflict = lesson.claims.find(({ name }) => name === claim)?.conflict;
+  const shown = conflict?.when === outcome && premises > 0 ? conflict.is : null;
+  if (shown === 'noticed' || shown === 'refused') return shown;
+  if (!isExercised({ outcome, premises })) return 'untested';
+  if (outcome === 'violated' && isObservationIn(lesson, variant, claim)) {
+    return kind === 'eventually' ? 'absent' : 'observed';
+  }
+  // If the event is never expected in this variant, its absence is the violation to show.
+  const isOptional = kind === 'eventually' && variant.expect[claim]?.is === 'sometimes';
+  return outcome === 'violated' && isOptional ? 'absent' : outcome;
+}

@@ -1,0 +1,41 @@
+/** Omitted marks. During layout, each mark records the items in view that it does not draw. */
+import { formatNumber } from '../../../sim-core/base/format.ts';
+import { formatListOrNone } from '../../../sim-core/lesson/resolve.ts';
+
+export interface Omission {
+  readonly number: number;
+  readonly noun: string;
+  readonly which?: string;
+}
+
+export class Omissions {
+  private profiled = 0;
+  private absent: readonly Omission[] = [];
+
+  /** Prepends the items, because messages are laid out last and are the largest group. */
+  note(...absent: readonly Omission[]): void {
+    this.absent = [...absent.filter(({ number }) => number > 0), ...this.absent];
+  }
+
+  /** @param events number of events drawn as a density profile instead of dots */
+  noteProfiled(events: number): void {
+    this.profiled += events;
+  }
+
+  /** Returns a summary, or '' if nothing was omitted. */
+  sentence(): string {
+    const { profiled, absent } = this;
+    const isSingular = absent.length === 1 && absent[0]?.number === 1;
+    const parts = [
+      ...(profiled > 0 ? [`${formatNumber(profiled)} events are drawn as density profiles`] : []),
+      ...(absent.length > 0
+        ? [`${formatListOrNone(absent.map(formatOmission))} ${isSingular ? 'is' : 'are'} not drawn`]
+        : []),
+    ];
+    return parts.length === 0 ? '' : `${parts.join('; ')}: zoom in`;
+  }
+}
+
+function formatOmission({ number, noun, which = '' }: Omission): string {
+  return `${formatNumber(number)} ${noun}${number === 1 ? '' : 's'} ${which}`.trimEnd();
+}

@@ -1,0 +1,312 @@
+/**
+ * Plot geometry: the positions of rows and times. A variable's name shows which of four coordinate
+ * spaces it is in:
+ *
+ *   time    microseconds of the run       `at`, `from`, `until`
+ *   lane    the index of a node           `lane`
+ *   row     0 for the top row, 1 ...      `row`
+ *   css px  pointer coordinates           `x`, `y`
+ *
+ * Only the canvas layer uses device pixels.
+ */
+import type { Arrangement } from '../../run/arrangement.ts';
+import type { Box } from '../../canvas/geometry.ts';
+import { getTimeScale } from '../../axis/time-scale.ts';
+import { getRowAssignment, type RowSpec, type RowAssignment } from './rows.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import type { TimeView } from '../../axis/view.ts';
+import type { Axis, TimeScale } from '../../axis/axis.ts';
+
+export interface Plot {
+  readonly width: number;
+  readonly height: number;
+  readonly area: Box;
+  readonly view: TimeView;
+  readonly timeScale: TimeScale;
+  /**
+   * Time range of everything visible. It can exceed the view, because the logical axis spreads out
+   * simultaneous events.
+   */
+  readonly visible: TimeView;
+  /** Microseconds per pixel. Anything shorter is narrower than a pixel everywhere in the plot. */
+  readonly pixel: number;
+  /** Half the height of an unfolded row's band. */
+  readonly half: number;
+  /** Rows from top to bottom. A hidden node has none, and an unfolded node has several. */
+  readonly rows: readonly Row[];
+  /** Indices of the hidden nodes. */
+  readonly hidden: readonly number[];
+  /** Scale factor for bar heights. Less than 1 when lanes are crowded. */
+  readonly barScale: number;
+  /** The radius of an event's dot. */
+  readonly dot: number;
+  /** Top of the fault strip above the lanes. */
+  readonly strip: number;
+  /** The x at which the run stops for a question, or null if it does not. */
+  readonly stop: number | null;
+  readonly axis: number | null;
+  readonly minimap: Box | null;
+  x(at: number): number;
+  at(x: number): number;
+  /** Returns an event's x. Simultaneous events may have distinct positions. */
+  xOf(event: number): number;
+  /** Returns an event's row, or null for hidden nodes and network-wide events. */
+  rowOf(event: number): Row | null;
+  /** Returns the row of an event's peer. */
+  peerRowOf(event: number): Row | null;
+  /** Returns all rows of a node, from top to bottom. */
+  rowsOf(lane: number): readonly Row[];
+}
+
+export interface Row extends RowSpec {
+  readonly row: number;
+  /** The y of the row's centre. */
+  readonly y: number;
+  /** Half the height of the row's band. */
+  readonly half: number;
+  /** Top of the space that the row and its bars occupy. The last row has its bars below it. */
+  readonly ceiling: number;
+}
+
+/** `whole` includes labels, the axis and the minimap. `bare` draws only the marks. */
+export type Furniture = 'whole' | 'bare';
+
+export interface PlotOptions {
+  readonly width: number;
+  readonly height: number;
+  readonly view: TimeView;
+  readonly furniture: Furniture;
+  /** Width reserved for lane names on the left. */
+  readonly gutter: number;
+  /** Defaults to every lane, in the run's order. */
+  readonly arrangement?: Arrangement | null;
+  /** Defaults to physical time. */
+  readonly axis?: Axis;
+  /** Defaults to the run's own scale. */
+  readonly timeScale?: TimeScale | null;
+  /** Vertical scroll offset. Pinned rows stay at the top. */
+  readonly scrolled?: number;
+  /** True if the run stops for a question. */
+  readonly hasQuestion?: boolean;
+}
+
+const BAR_HEIGHT = 22;
+/** Distance from a lane's centre to the near edge of its first bar. */
+const BAR_LIFT = 17;
+const ROW_PITCH = BAR_HEIGHT + 4;
+
+/** Footer heights: verdict labels in two rows or one, tick labels, and the minimap. */
+const VERDICT_ROWS = 38;
+const VERDICT_ROW = 22;
+const TICK_LABELS = 24;
+const MINIMAP = 22;
+const EDGE = 8;
+
+/** Height of a row of network faults above the lanes: one line of text. */
+export const FAULT_ROW = 18;
+
+/** Preferred and minimum height of a lane. */
+const LANE = { fair: 36, least: 26 } as const;
+/** Scale factor for bars at each of those heights. */
+const BARS = { fair: 0.8, least: 0.5 } as const;
+
+/** Space above the first lane and below the last, as a fraction of the gap between lanes. */
+const EDGE_FRACTION = 0.32;
+/** Half the height of a folded lane's line, and the space that it needs as a fraction of a lane. */
+const FOLDED = 1.5;
+const FOLDED_WEIGHT = 0.45;
+/** Space for the later rows of an unfolded node, which stay close to the first. */
+const STRAND_WEIGHT = 0.75;
+/** Maximum fraction of the height for bars. The rest is for messages. */
+const MAX_BAR_FRACTION = 0.5;
+
+export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
+  const { width, height, view, furniture, gutter, arrangement = null, scrolled = 0 } = options;
+  const timeScale = options.timeScale ?? getTimeScale(traceIndex.trace, options.axis ?? 'physical');
+  const whole = furniture === 'whole';
+  const assignment = getRowAssignment(traceIndex, arrangement);
+  const footer = layOutFooter(traceIndex, options, assignment);
+  const side = whole ? 16 : 0;
+  const area = {
+    left: gutter,
+    right: Math.max(gutter + 1, width - side),
+    top: whole ? EDGE + stripHeight(traceIndex) : 0,
+    bottom: Math.max(1, height - footer.height),
+  };
+  const minimap = { ...area, top: height - EDGE - MINIMAP, bottom: height - EDGE };
+  const { rows, half, barScale } = positionRows(area, assignment.specs, whole ? 1 : 0.5);
+  const visibleRows = keepPinned(rows, scrolled);
+  const scale = createScale(traceIndex, timeScale, view, area);
+  return {
+    width,
+    height,
+    area,
+    view,
+    timeScale,
+    half,
+    barScale,
+    ...scale,
+    rows: visibleRows.filter((row) => row !== null),
+    ...createRowLookup(traceIndex, assignment, visibleRows),
+    hidden: assignment.hidden,
+    dot: whole ? 3 : 2,
+    strip: EDGE,
+    stop: options.hasQuestion ? scale.x(traceIndex.trace.ends) : null,
+    axis: whole ? Math.floor(area.bottom + footer.verdicts) + 0.5 : null,
+    minimap: footer.minimap > 0 ? minimap : null,
+  };
+}
+
+type Scale = Pick<Plot, 'x' | 'at' | 'xOf' | 'visible' | 'pixel'>;
+
+function createScale(
+  { trace }: TraceIndex,
+  timeScale: TimeScale,
+  view: TimeView,
+  { left, right }: Box,
+): Scale {
+  const [start, end] = [timeScale.toAxis(view.from), timeScale.toAxis(view.until)];
+  const scale = (right - left) / (end - start);
+  const [first, beyond] = [timeScale.firstEvent(start), timeScale.firstEvent(end)];
+  const seen = {
+    from: first < trace.length ? Math.min(view.from, trace.at(first)) : view.from,
+    until: beyond > 0 ? Math.max(view.until, trace.at(beyond - 1)) : view.until,
+  };
+  return {
+    x: (at) => left + (timeScale.toAxis(at) - start) * scale,
+    at: (x) => timeScale.at(start + (x - left) / scale),
+    xOf: (event) => left + (timeScale.position(event) - start) * scale,
+    visible: seen,
+    pixel: timeScale.axis === 'physical' ? 1 / scale : 0,
+  };
+}
+
+type RowLookup = Pick<Plot, 'rowOf' | 'peerRowOf' | 'rowsOf'>;
+
+/** @param rows by row spec, with null for rows that are not visible */
+function createRowLookup(
+  { trace, trackByPlace }: TraceIndex,
+  { rowByTrack }: RowAssignment,
+  rows: readonly (Row | null)[],
+): RowLookup {
+  const { place, peer } = trace.data;
+  const rowAt = (one: number | undefined): Row | null =>
+    rows[rowByTrack[trackByPlace[one ?? 0] ?? -1] ?? -1] ?? null;
+  return {
+    rowOf: (event) => rowAt(place[event]),
+    peerRowOf: (event) => rowAt(peer[event]),
+    rowsOf: (lane) => rows.filter((row) => row !== null).filter((row) => row.lane === lane),
+  };
+}
+
+/** Keeps pinned rows at the top and hides the rows that are scrolled behind them. */
+function keepPinned(rows: readonly Row[], scrolled: number): readonly (Row | null)[] {
+  const pinned = rows.filter((row) => row.pinned);
+  const last = pinned.at(-1);
+  if (!last || scrolled === 0) return rows;
+  const next = rows[pinned.length]?.y ?? last.y;
+  const edge = scrolled + last.y + (next - last.y) / 2;
+  let number = 0;
+  return rows.map((row) => {
+    if (!row.pinned && row.y < edge) return null;
+    const by = row.pinned ? scrolled : 0;
+    return { ...row, row: number++, y: row.y + by, ceiling: row.ceiling + by };
+  });
+}
+
+/** Returns the minimum height for the lanes and the axis. Below it, the plot scrolls. */
+export function computeMinHeight(
+  traceIndex: TraceIndex,
+  arrangement: Arrangement | null = null,
+): number {
+  const { specs } = getRowAssignment(traceIndex, arrangement);
+  return lanesHeight(traceIndex, specs, 'least') + VERDICT_ROW + TICK_LABELS + 2 * EDGE;
+}
+
+interface Footer {
+  readonly verdicts: number;
+  readonly minimap: number;
+  readonly height: number;
+}
+
+/** A short plot omits the minimap first, and then the second row of verdict labels. */
+function layOutFooter(
+  traceIndex: TraceIndex,
+  { height, furniture }: PlotOptions,
+  { specs }: RowAssignment,
+): Footer {
+  if (furniture === 'bare') return { verdicts: 0, minimap: 0, height: 0 };
+  const fair = lanesHeight(traceIndex, specs, 'fair') + VERDICT_ROWS + TICK_LABELS + 2 * EDGE;
+  const minimap = height >= fair + MINIMAP ? MINIMAP : 0;
+  const verdicts = height >= fair - LANE.fair ? VERDICT_ROWS : VERDICT_ROW;
+  return { verdicts, minimap, height: verdicts + TICK_LABELS + minimap + EDGE };
+}
+
+function lanesHeight(
+  traceIndex: TraceIndex,
+  specs: readonly RowSpec[],
+  space: keyof typeof LANE,
+): number {
+  const bars = specs.reduce((sum, spec) => sum + headroom(spec.bars), 0);
+  const lanes = specs.reduce((sum, spec) => sum + rowWeight(spec), 0);
+  return stripHeight(traceIndex) + Math.max(1, lanes) * LANE[space] + bars * BARS[space];
+}
+
+function stripHeight({ faults }: TraceIndex): number {
+  return FAULT_ROW * Math.max(0, ...faults.map(({ row }) => row + 1));
+}
+
+type Rows = Pick<Plot, 'half' | 'rows' | 'barScale'>;
+
+/**
+ * Divides the height left by the bars among the rows. The outer margins are smaller than the gaps.
+ */
+function positionRows(area: Box, specs: readonly RowSpec[], maxScale: number): Rows {
+  const barHeights = specs.map(({ bars }) => headroom(bars) * maxScale);
+  const needed = barHeights.reduce((sum, one) => sum + one, 0);
+  const space = area.bottom - area.top;
+  const scale = Math.min(1, (MAX_BAR_FRACTION * space) / Math.max(needed, 1));
+  const weights = specs.map(gapWeight);
+  const gaps = weights.slice(1).reduce((sum, weight) => sum + weight, 0) + 2 * EDGE_FRACTION;
+  const gap = (space - needed * scale) / Math.max(gaps, 1);
+  const half = Math.max(2, Math.min(8, gap * 0.14));
+  let y = area.top + EDGE_FRACTION * gap;
+  const rows = specs.map((spec, row): Row => {
+    const above = hasBarsBelow(row, specs.length) ? 0 : (barHeights[row] ?? 0) * scale;
+    y += (row === 0 ? 0 : (weights[row] ?? 1) * gap) + above;
+    return { ...spec, row, y, half: spec.folded ? FOLDED : half, ceiling: y - above };
+  });
+  return { half, rows, barScale: maxScale * scale };
+}
+
+/** Returns the relative gap above a row: the mean of its weight and its neighbour's. */
+function gapWeight(spec: RowSpec, row: number, specs: readonly RowSpec[]): number {
+  return (rowWeight(spec) + rowWeight(specs[row - 1] ?? spec)) / 2;
+}
+
+/** Returns the space that a row needs, as a fraction of a lane. */
+function rowWeight({ folded, first }: RowSpec): number {
+  return folded ? FOLDED_WEIGHT : first ? 1 : STRAND_WEIGHT;
+}
+
+/** No messages pass below the last row, so its bars go there. */
+function hasBarsBelow(row: number, rows: number): boolean {
+  return row > 0 && row === rows - 1;
+}
+
+function headroom(rows: number): number {
+  return rows === 0 ? 0 : BAR_LIFT + rows * ROW_PITCH;
+}
+
+/** Returns the vertical extent of a bar at this stacking level. */
+export function barBox(
+  { barScale, rows }: Plot,
+  { row, y }: Row,
+  level: number,
+): Pick<Box, 'top' | 'bottom'> {
+  const near = (BAR_LIFT + level * ROW_PITCH) * barScale;
+  const far = near + BAR_HEIGHT * barScale;
+  return hasBarsBelow(row, rows.length)
+    ? { top: y + near, bottom: y + far }
+    : { top: y - far, bottom: y - near };
+}

@@ -1,0 +1,90 @@
+/**
+ * Row assignment. A row is a node, or one strand of an unfolded node. A strand is a thread, or a
+ * part if all parts share one thread. An event belongs to the row of its node and part.
+ *
+ *     pinned      A
+ *                 S1
+ *     unfolded    S2  ── raft
+ *                     ── jobs
+ *     folded      S3
+ *     hidden                       no row: its messages are stubs
+ */
+import { memoize } from '../../page/memoize.ts';
+import { defaultArrangement, type ArrangedLane, type Arrangement } from '../../run/arrangement.ts';
+import { getStrands } from '../../trace-index/strands.ts';
+import type { TraceIndex, Track } from '../../trace-index/trace-index.ts';
+
+/** A row before it is positioned. */
+export interface RowSpec {
+  /** Index of the node. */
+  readonly lane: number;
+  /** A thread or part of the node, or null for the whole node. */
+  readonly strand: string | null;
+  /** The node's name. */
+  readonly name: string;
+  readonly group: string;
+  /** A folded row is thin and has no labels. */
+  readonly folded: boolean;
+  readonly pinned: boolean;
+  /** True for the node's top row. */
+  readonly first: boolean;
+  /** Number of stacked operation bars. */
+  readonly bars: number;
+  /** The tracks of events in this row. */
+  readonly tracks: readonly Track[];
+}
+
+export interface RowAssignment {
+  readonly specs: readonly RowSpec[];
+  /** Row index for each track of the trace index, or -1 if it is hidden. */
+  readonly rowByTrack: Int16Array;
+  /** Indices of the hidden nodes. */
+  readonly hidden: readonly number[];
+}
+
+const cache = new WeakMap<TraceIndex, WeakMap<Arrangement, RowAssignment>>();
+const defaultArrangements = new WeakMap<TraceIndex, Arrangement>();
+
+/** @param arrangement null for the default arrangement */
+export function getRowAssignment(
+  traceIndex: TraceIndex,
+  arrangement: Arrangement | null,
+): RowAssignment {
+  const effective =
+    arrangement ??
+    memoize(defaultArrangements, traceIndex, () => defaultArrangement(traceIndex.trace));
+  const assignments = memoize(cache, traceIndex, () => new WeakMap<Arrangement, RowAssignment>());
+  return memoize(assignments, effective, () => assignRows(traceIndex, effective));
+}
+
+function assignRows(traceIndex: TraceIndex, { lanes }: Arrangement): RowAssignment {
+  const shown = lanes.filter(({ hidden }) => !hidden);
+  const inOrder = [...shown.filter(({ pinned }) => pinned), ...shown.filter((one) => !one.pinned)];
+  const specs = inOrder.flatMap((lane) => createRowSpecs(traceIndex, lane));
+  const rowByTrack = Int16Array.from(traceIndex.tracks, (track) => {
+    return specs.findIndex(({ tracks }) => tracks.includes(track));
+  });
+  return {
+    specs,
+    rowByTrack,
+    hidden: lanes.filter(({ hidden }) => hidden).map(({ lane }) => lane),
+  };
+}
+
+function createRowSpecs(
+  { trace, tracks }: TraceIndex,
+  { lane, folded, pinned, unfolded }: ArrangedLane,
+) {
+  const node = trace.nodes[lane];
+  if (!node) return [];
+  const { name, group } = node;
+  const own = tracks.filter((track) => track.lane === lane);
+  const isSplit = unfolded && !folded && getStrands(node).length > 0;
+  const sharing = isSplit ? own.map((track) => [track]) : [own];
+  return sharing.map((together, number): RowSpec => {
+    const bars = folded ? 0 : Math.max(0, ...together.map((track) => track.bars));
+    const strand = isSplit ? (together[0]?.strand ?? null) : null;
+    const fields = { lane, strand, name, group, folded, pinned, first: number === 0 };
+    return { ...fields, bars, tracks: together };
+  });
+}

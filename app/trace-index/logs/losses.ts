@@ -1,0 +1,126 @@
+/**
+ * Lost log entries. A server loses an entry when another leader overwrites it, when it crashes
+ * before the entry is on disk, or when it installs a conflicting snapshot. Computed once per run.
+ */
+import { readFact } from '../../../sim-core/checkers/stated.ts';
+import type { Json } from '../../../sim-core/base/json.ts';
+import { listMachineChanges } from '../../../sim-core/trace/states.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { memoize } from '../../page/memoize.ts';
+import { formatMembershipChange, formatEntryName, getFields } from '../../text/format-data.ts';
+import { hasLogs } from './log-parts.ts';
+
+export interface LogLoss {
+  readonly lane: number;
+  /** The step that removed the entry. */
+  readonly step: number;
+  readonly index: number;
+  readonly term: number;
+  /** Short name of the command: `a`. */
+  readonly name: string;
+  /** True if the server considered the entry committed. */
+  readonly committed: boolean;
+}
+
+const cache = new WeakMap<Trace, readonly LogLoss[]>();
+
+/** Returns the losses in step order. */
+export function getLogLosses(trace: Trace): readonly LogLoss[] {
+  return memoize(cache, trace, () => (hasLogs(trace) ? computeLosses(trace) : []));
+}
+
+/** Field in which a recording may give the end of the snapshot, as Figure 13 does. */
+const INCLUDED = 'lastIncludedIndex';
+
+const FIELDS: ReadonlySet<string> = new Set([
+  'log',
+  'commitIndex',
+  'firstIndex',
+  'snapshot',
+  INCLUDED,
+]);
+
+/** The log state of one server. */
+interface LogState {
+  readonly log: readonly Json[];
+  readonly commitIndex: number;
+  /** Index of `log[0]`. */
+  readonly firstIndex: number;
+  /** Snapshot that replaces all entries up to some index. */
+  readonly snapshot: Json;
+}
+
+const EMPTY_LOG: LogState = { log: [], commitIndex: 0, firstIndex: 1, snapshot: null };
+
+function computeLosses(trace: Trace): LogLoss[] {
+  const servers = new Map<number, LogState>();
+  const losses: LogLoss[] = [];
+  // A crashed server has no state. Its losses appear when it restarts.
+  const changes = listMachineChanges(trace.data, FIELDS).filter(({ field, value }) => {
+    return FIELDS.has(field) && value !== null;
+  });
+  for (let from = 0, next = 0; from < changes.length; from = next) {
+    const { lane, step } = changes[from]!;
+    while (changes[next]?.lane === lane && changes[next]?.step === step) next++;
+    const before = servers.get(lane) ?? EMPTY_LOG;
+    const changed = changes.slice(from, next).map(({ field, value }) => {
+      return field === INCLUDED ? ['firstIndex', Number(value) + 1] : [field, value];
+    });
+    // The field names match `LogState`.
+    const after = { ...before, ...Object.fromEntries(changed) } as LogState;
+    servers.set(lane, after);
+    for (const loss of findLostEntries(trace, before, after)) losses.push({ lane, step, ...loss });
+  }
+  return losses;
+}
+
+type LostEntry = Omit<LogLoss, 'lane' | 'step'>;
+
+/** Scans backwards. By the Log Matching Property, the logs are equal up to the first match. */
+function findLostEntries(trace: Trace, before: LogState, after: LogState): LostEntry[] {
+  const lost: LostEntry[] = [];
+  for (let offset = before.log.length - 1; offset >= 0; offset--) {
+    const index = before.firstIndex + offset;
+    const entry = getFields(before.log[offset] ?? null);
+    const term = Number(entry['term']);
+    const now = after.log[index - after.firstIndex];
+    const isKept =
+      index < after.firstIndex
+        ? index <= before.commitIndex || isInSnapshot(trace, after, { index, term })
+        : getFields(now ?? null)['term'] === term;
+    if (isKept) break;
+    const committed = index <= before.commitIndex;
+    const name = formatMembershipChange(entry) ?? formatEntryName(entry['command']);
+    lost.unshift({ index, term, name, committed });
+  }
+  return lost;
+}
+
+/**
+ * True if the snapshot includes the entry. It does if it ends in the entry's term, because one
+ * leader wrote both. An entry of an older term is included if any server applied it.
+ */
+function isInSnapshot(
+  trace: Trace,
+  { snapshot }: LogState,
+  { index, term }: { readonly index: number; readonly term: number },
+): boolean {
+  return (
+    getFields(snapshot)['lastTerm'] === term || getAppliedEntries(trace).has(`${index} ${term}`)
+  );
+}
+
+const applied = new WeakMap<Trace, ReadonlySet<string>>();
+
+/** Returns `index term` for every entry that a server reported as applied. */
+function getAppliedEntries(trace: Trace): ReadonlySet<string> {
+  return memoize(applied, trace, () => {
+    const all = new Set<string>();
+    for (let event = 0; event < trace.length; event++) {
+      if (trace.kind(event) !== 'fact' || trace.type(event) !== 'applied') continue;
+      const entry = readFact(trace.event(event), 'applied');
+      if (entry) all.add(`${entry.index} ${entry.term}`);
+    }
+    return all;
+  });
+}

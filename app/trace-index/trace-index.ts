@@ -1,0 +1,252 @@
+/**
+ * Trace index. Sorts a trace once per run: events by lane, and intervals by length and start
+ * (`intervals.ts`).
+ *
+ * The cost of a frame then depends on what is visible, even with 100,000 events. A layout queries
+ * what overlaps the window. If that is too much, it queries the longest intervals or a density
+ * profile, and the diagram says what it omitted.
+ */
+import { parseLocation } from '../../sim-core/trace/locations.ts';
+import type { MessageSpan, Operation, Spans } from '../../sim-core/trace/spans.ts';
+import { EVENT_KINDS, type EventKind } from '../../sim-core/trace/event.ts';
+import type { Trace } from '../../sim-core/trace/trace.ts';
+import { memoize } from '../page/memoize.ts';
+import { findIdle, type IdleFlags } from './idle.ts';
+import { indexIntervals, filterIntervals, type Intervals } from '../axis/intervals.ts';
+import { findFaultSpans, findOutages, type FaultSpan, type Outage } from './outages.ts';
+import { findStrand, getStrands } from './strands.ts';
+import { computeStateIntervals, type StateInterval } from './state-intervals.ts';
+
+export interface TraceIndex {
+  readonly trace: Trace;
+  readonly spans: Spans;
+  /** Ordered by lane, then by strand. */
+  readonly tracks: readonly Track[];
+  /** For each location in the trace, the index of its track, or -1 for the network. */
+  readonly trackByPlace: Int16Array;
+  readonly messages: Intervals;
+  /** The message spans that are not idle. */
+  readonly significant: Intervals;
+  readonly idle: IdleFlags;
+  /** For each message span, 1 if it is a reply. */
+  readonly replies: Uint8Array;
+  /** For each event, the index of the message span that it starts or ends, or -1. */
+  readonly spanByEvent: Int32Array;
+  /** For each message span, 1 if it is between servers in a run that also has clients. */
+  readonly quiet: Uint8Array;
+  readonly operations: Intervals;
+  /** For each operation, the row of its bar above the lane. */
+  readonly rows: Uint8Array;
+  readonly states: readonly StateInterval[];
+  readonly stateIntervals: Intervals;
+  /** Intervals in which processes were down or paused. */
+  readonly outages: readonly Outage[];
+  /** Network-wide faults. */
+  readonly faults: readonly FaultSpan[];
+}
+
+/** The events of one strand, or of a node that has only one. */
+export interface Track {
+  readonly lane: number;
+  /** '' if the node has only one strand. */
+  readonly strand: string;
+  /** Events that have their own mark, in order. */
+  readonly events: Uint32Array;
+  /** Number of rows needed for the track's concurrent operations, at most `MAX_ROWS`. */
+  readonly bars: number;
+}
+
+/** Event kinds that get a mark. Internal steps and their bookkeeping do not. */
+const MARKED: ReadonlySet<EventKind> = new Set<EventKind>([
+  ...(['start', 'send', 'deliver', 'timerFired', 'crash', 'restart', 'pause', 'resume'] as const),
+  ...(['linkDown', 'linkUp', 'clock', 'slowSync'] as const),
+]);
+const IS_MARKED = Uint8Array.from(EVENT_KINDS, (kind) => (MARKED.has(kind) ? 1 : 0));
+
+const MAX_ROWS = 5;
+
+const cache = new WeakMap<Spans, TraceIndex>();
+
+export function getTraceIndex(trace: Trace, spans: Spans): TraceIndex {
+  return memoize(cache, spans, () => buildTraceIndex(trace, spans));
+}
+
+/** Returns the span of the message or copy that an event sent, delayed, lost or delivered. */
+export function findSpanByEvent(trace: Trace, spans: Spans, event: number): MessageSpan | null {
+  return spans.messages[getTraceIndex(trace, spans).spanByEvent[event] ?? -1] ?? null;
+}
+
+function buildTraceIndex(trace: Trace, spans: Spans): TraceIndex {
+  const stays = computeStateIntervals(trace.data);
+  const rows = assignRows(spans.operations);
+  const end = (event: number): number => (event < 0 ? trace.ends : trace.at(event));
+  const found = buildTracks(trace);
+  const journeys = indexBy(
+    spans.messages,
+    ({ sent }) => trace.at(sent),
+    ({ until }) => end(until),
+  );
+  const idle = findIdle(trace, spans);
+  return {
+    trace,
+    spans,
+    tracks: withBars(trace, found, spans.operations, rows),
+    trackByPlace: found.trackByPlace,
+    messages: journeys,
+    idle,
+    significant: filterIntervals(journeys, (number) => idle.messages[number] === 0),
+    replies: flagReplies(trace, spans),
+    quiet: flagQuiet(trace, spans),
+    spanByEvent: mapEventsToSpans(trace, spans),
+    operations: indexBy(
+      spans.operations,
+      ({ begun }) => trace.at(begun),
+      ({ ended }) => end(ended),
+    ),
+    rows,
+    states: stays,
+    stateIntervals: indexBy(
+      stays,
+      ({ from }) => from,
+      ({ until }) => until,
+    ),
+    outages: findOutages(trace, spans),
+    faults: findFaultSpans(trace, spans),
+  };
+}
+
+function indexBy<T>(
+  items: readonly T[],
+  from: (item: T) => number,
+  until: (item: T) => number,
+): Intervals {
+  return indexIntervals(Float64Array.from(items, from), Float64Array.from(items, until));
+}
+
+type Tracks = Pick<TraceIndex, 'tracks' | 'trackByPlace'>;
+
+function buildTracks({ nodes, data, length }: Trace): Tracks {
+  const strands = nodes.flatMap((node, lane) => {
+    const own = getStrands(node);
+    return (own.length > 0 ? own : ['']).map((strand) => ({ lane, strand }));
+  });
+  const lanes = new Map(nodes.map(({ name }, lane) => [name, lane]));
+  const trackOf = Int16Array.from(data.places, (name) => {
+    const { node, part } = parseLocation(name);
+    const lane = lanes.get(node) ?? -1;
+    const info = nodes[lane];
+    const strand = info ? findStrand(info, part) : '';
+    const exact = strands.findIndex((one) => one.lane === lane && one.strand === strand);
+    return exact < 0 ? strands.findIndex((one) => one.lane === lane) : exact;
+  });
+  const marked = groupMarkedEvents({ nodes, data, length }, trackOf, strands.length);
+  const tracks = strands.map((one, track) => {
+    return { ...one, events: marked[track] ?? new Uint32Array(), bars: 0 };
+  });
+  return { tracks, trackByPlace: trackOf };
+}
+
+/** Returns each track's marked events. Counts them first, so that no array has to grow. */
+function groupMarkedEvents(
+  { data, length }: Pick<Trace, 'nodes' | 'data' | 'length'>,
+  trackOf: Int16Array,
+  tracks: number,
+): Uint32Array[] {
+  const { kind, place } = data;
+  const trackAt = (event: number): number =>
+    IS_MARKED[kind[event] ?? 0] === 1 ? (trackOf[place[event] ?? 0] ?? -1) : -1;
+  const sizes = new Uint32Array(tracks);
+  for (let event = 0; event < length; event++) {
+    const track = trackAt(event);
+    if (track >= 0) sizes[track] = (sizes[track] ?? 0) + 1;
+  }
+  const events = Array.from(sizes, (size) => new Uint32Array(size));
+  const filled = new Uint32Array(tracks);
+  for (let event = 0; event < length; event++) {
+    const track = trackAt(event);
+    const place = filled[track] ?? 0;
+    if (track < 0) continue;
+    events[track]![place] = event;
+    filled[track] = place + 1;
+  }
+  return events;
+}
+
+function withBars(
+  { data }: Trace,
+  { tracks, trackByPlace }: Tracks,
+  operations: readonly Operation[],
+  rows: Uint8Array,
+): Track[] {
+  const bars = new Uint8Array(tracks.length);
+  operations.forEach(({ begun }, number) => {
+    const track = trackByPlace[data.place[begun] ?? 0] ?? -1;
+    if (track >= 0) bars[track] = Math.max(bars[track] ?? 0, (rows[number] ?? 0) + 1);
+  });
+  return tracks.map((track, number) => ({ ...track, bars: bars[number] ?? 0 }));
+}
+
+/**
+ * Assigns each operation the lowest row that is free when it begins. The last row takes any
+ * overflow.
+ */
+function assignRows(operations: readonly Operation[]): Uint8Array {
+  const free = new Map<number, number[]>();
+  return Uint8Array.from(operations, ({ lane, begun, ended }) => {
+    const ends = free.get(lane) ?? [];
+    free.set(lane, ends);
+    const found = ends.findIndex((end) => end <= begun);
+    const row = Math.min(found < 0 ? ends.length : found, MAX_ROWS - 1);
+    ends[row] = ended < 0 ? Infinity : ended;
+    return row;
+  });
+}
+
+/** The send of a duplicated message maps to the original and not to a copy. */
+function mapEventsToSpans(trace: Trace, { messages }: Spans): Int32Array {
+  const found = new Int32Array(trace.length).fill(-1);
+  messages.forEach(({ from, until, delays }, number) => {
+    found[from] = number;
+    if (until >= 0) found[until] = number;
+    for (const event of delays) found[event] = number;
+  });
+  return found;
+}
+
+/** Flags messages within one group of nodes, if the run has more than one group. */
+function flagQuiet({ nodes, lane, peerLane }: Trace, { messages }: Spans): Uint8Array {
+  const groups = nodes.map(({ group }) => group);
+  const some = new Set(groups).size > 1;
+  const quiet = ({ sent }: MessageSpan): boolean => groups[lane(sent)] === groups[peerLane(sent)];
+  return flagSpans(messages, (span) => some && quiet(span));
+}
+
+/** Matches message types that are named as replies. */
+const REPLY = /(?:^r|R)eply$/;
+
+/** The first sender of a request id is the requester. A message back with that id is a reply. */
+function flagReplies(trace: Trace, { messages }: Spans): Uint8Array {
+  const { types, type } = trace.data;
+  const named = types.map((name) => REPLY.test(name));
+  const requesters = new Map<number, number>();
+  return flagSpans(messages, ({ sent }) => {
+    if (named[type[sent] ?? 0]) return true;
+    const request = trace.requestNumber(sent);
+    if (request === 0) return false;
+    const lane = trace.lane(sent);
+    const requester = requesters.get(request);
+    if (requester === undefined) requesters.set(request, lane);
+    return requester !== undefined && requester === trace.peerLane(sent) && requester !== lane;
+  });
+}
+
+function flagSpans(
+  spans: readonly MessageSpan[],
+  predicate: (span: MessageSpan) => boolean,
+): Uint8Array {
+  const found = new Uint8Array(spans.length);
+  spans.forEach((span, number) => {
+    if (predicate(span)) found[number] = 1;
+  });
+  return found;
+}

@@ -1,0 +1,99 @@
+/**
+ * Spec resolution. Fills in a lesson's defaults, and rejects unknown names and invalid values with
+ * an error message that suggests a correction.
+ */
+import { coerceInteger } from '../base/fields.ts';
+import { suggest } from '../base/nearest.ts';
+import { formatList } from '../base/format.ts';
+import { ok, err, type Result } from '../base/result.ts';
+import { describeChoices, type LessonCard, type Parameter } from './lesson.ts';
+import type { Link, ParsedLink } from '../spec/link.ts';
+import { quoted, type PartialSpec } from '../spec/schema.ts';
+import type { RunSpec, Settings } from '../spec/spec.ts';
+import { validateText } from '../spec/typed-text.ts';
+
+/** A link that has been validated against its lesson. */
+export interface ResolvedLink {
+  readonly link: Link;
+  readonly lesson: LessonCard;
+}
+
+export function resolveLink(
+  link: ParsedLink,
+  lessons: readonly LessonCard[],
+): Result<ResolvedLink> {
+  const lesson = findLesson(link.spec.scenario, lessons);
+  if (!lesson.ok) return lesson;
+  const spec = resolveSpec(link.spec, lesson.value);
+  return spec.ok ? ok({ link: { ...link, spec: spec.value }, lesson: lesson.value }) : spec;
+}
+
+export function findLesson<L extends { readonly id: string }>(
+  id: string,
+  lessons: readonly L[],
+): Result<L> {
+  const found = lessons.find((lesson) => lesson.id === id);
+  if (found) return ok(found);
+  const ids = lessons.map((lesson) => lesson.id);
+  const family = ids.filter((one) => one.startsWith(`${id}/`));
+  const hint = suggest(id, family.length > 0 ? family : ids);
+  return err(`Unknown lesson ${quoted(id)}. ${hint} Run “lightcone list” to see all.`);
+}
+
+/** Omits parameters that have their default value, so that each run has exactly one spec. */
+export function resolveSpec(spec: PartialSpec, lesson: LessonCard): Result<RunSpec> {
+  const variants = lesson.variants.map(({ id }) => id);
+  const variant = spec.variant ?? variants[0] ?? '';
+  if (!variants.includes(variant)) {
+    return err(`${lesson.id} has no variant ${quoted(variant)}. ${suggest(variant, variants)}`);
+  }
+  const parameters = resolveParameters(spec.parameters, lesson);
+  if (!parameters.ok) return parameters;
+  return ok({
+    scenario: lesson.id,
+    variant,
+    parameters: parameters.value,
+    seed: spec.seed ?? lesson.seed,
+    interventions: spec.interventions,
+  });
+}
+
+/** Returns "a, b and c", or "none". */
+export function formatListOrNone(names: readonly string[]): string {
+  return names.length === 0 ? 'none' : formatList(names);
+}
+
+function resolveParameters(parameters: Settings, lesson: LessonCard): Result<Settings> {
+  const overrides: Record<string, number | string> = {};
+  for (const [name, given] of Object.entries(parameters)) {
+    const parameter = lesson.parameters.find((known) => known.name === name);
+    if (!parameter) return err(describeUnknownParameter(name, lesson));
+    // Only the lesson knows whether "80" in a file is a number or text.
+    const value = parameter.unit === 'text' ? given : coerceInteger(given);
+    const error = validateValue(parameter, value);
+    if (error !== null) return err(`“${name}” (${parameter.title}) ${error}.`);
+    if (value !== parameter.usual) overrides[name] = value;
+  }
+  return ok(overrides);
+}
+
+/** Returns the reason why a value is invalid for a parameter, or null if it is valid. */
+function validateValue(parameter: Parameter, value: number | string): string | null {
+  const isText = typeof value === 'string';
+  if (parameter.unit === 'text') {
+    return isText ? validateText(value, parameter.most) : `should be text, not the number ${value}`;
+  }
+  const { least, most, unit, choices } = parameter;
+  if (!isText && value >= least && value <= most && Number.isInteger(value)) return null;
+  const given = isText ? `the text ${quoted(value)}` : value;
+  const expected = choices
+    ? `one of ${formatListOrNone(describeChoices(parameter))}`
+    : `a whole number from ${least} to ${most} ${unit}`;
+  return `should be ${expected}, not ${given}`;
+}
+
+function describeUnknownParameter(name: string, lesson: LessonCard): string {
+  const names = lesson.parameters.map((known) => known.name);
+  const hint = suggest(name, names) || 'This lesson has no parameters.';
+  return `${lesson.id} has no parameter ${quoted(name)}. ${hint}`;
+}

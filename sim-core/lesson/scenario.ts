@@ -1,0 +1,166 @@
+/** Scenario: a lesson together with the state machines that are needed to run it. */
+import type { Range } from '../base/integers.ts';
+import type { NodeId } from '../base/names.ts';
+import type { Micros } from '../base/time.ts';
+import type { Claim } from '../checkers/claim.ts';
+import type { Measure } from '../checkers/measure.ts';
+import type { NodeSpec } from '../kernel/part.ts';
+import type { ScriptedFault } from '../kernel/script.ts';
+import type { Bounds } from '../kernel/world.ts';
+import type { Network } from '../network/rules.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import type { Budgets } from './budgets.ts';
+import type { Family } from './family.ts';
+import type { Lesson } from './lesson.ts';
+import type { Question } from './question.ts';
+import type { SearchesByLesson, SearchesByVariant } from './stored-search.ts';
+import type { Intervention } from '../spec/spec.ts';
+
+export interface Scenario {
+  readonly lesson: Lesson;
+  /** Omitted for a standalone scenario, as in a test. */
+  readonly family?: Family;
+  /** The prediction question. Every built-in lesson has one. */
+  readonly question?: Question;
+  /** A known solution, for a challenge that is solved by an edit or a text. */
+  readonly solution?:
+    | { readonly seed: number; readonly change: Intervention }
+    | { readonly seed: number; readonly texts: Texts };
+  /**
+   * Builds the cluster for a variant. The variant is always valid, and all the lesson's parameters
+   * are given (see `buildCluster`).
+   */
+  build(variant: string, parameters: Parameters, texts: Texts): Cluster;
+  /**
+   * Returns a variant's minimal model, or null if it has none. All states of the model can be
+   * enumerated, and so can all its interleavings unless it sets `onlyStates`.
+   */
+  readonly smallest?: (variant: string) => MinimalModel | null;
+  /**
+   * A sentence that explains why a safety claim is only sampled. Used if a variant has no minimal
+   * model, or if the model omits the claim.
+   */
+  readonly whyNoSmallest?: string | ((variant: string, claim: string) => string | null);
+  /** Stored model checking results, if there are any. */
+  readonly searched?: SearchesByVariant;
+}
+
+export interface MinimalModel extends Cluster {
+  /**
+   * The state space is finite within the budgets, but the interleavings are infinite or too many.
+   */
+  readonly onlyStates?: true;
+  /**
+   * Timers that never fire during a search, in which no time passes: `part/timer`. Also messages
+   * that never arrive: a type on one link (`S1>S2:ping`) or on all links (`>:ping`).
+   */
+  readonly disabled: readonly string[];
+  /**
+   * Steps that run as early as possible, because their order cannot affect other nodes: messages on
+   * a link (`server>B`), one type on a link (`server>B:ready`), timers (`part/timer`), and calls
+   * between a node's threads (`call server`). Do not list messages that a fault could affect.
+   */
+  readonly eager?: readonly string[];
+  /**
+   * By default, model checking also tries other orders of the `eager` steps, so it does not assume
+   * that their order is irrelevant. Set this if that is too expensive. The result then says so.
+   */
+  readonly keepsEager?: true;
+  /** Timers that fire only when nothing else can happen. They model very long waits. */
+  readonly whenIdle?: readonly string[];
+  /** Fault budgets for model checking. Defaults to `NO_FAULTS`. */
+  readonly budgets?: Partial<Budgets>;
+  /** Groups of symmetric nodes. They differ only in their names, and no claim names any of them. */
+  readonly symmetric?: readonly (readonly NodeId[])[];
+  /**
+   * Message semantics. By default, delivery consumes a message.
+   *
+   * `kept`: messages form a set that only grows, as in most TLA+ specifications, so each can arrive
+   * any number of times.
+   *
+   * `queued`: an ordered link is a queue that exists from the start, so its connection status does
+   * not distinguish states. Do not use this if a connection can break.
+   */
+  readonly messages?: 'kept' | 'queued';
+  /**
+   * For ports of a specification. Model checking discards any step with an event for which this
+   * returns true, as if the step were not enabled or violated a state constraint. The step's
+   * message stays in flight.
+   */
+  readonly stateConstraint?: (event: TraceEvent) => boolean;
+}
+
+/** Former names of a minimal model's fields, which outside families may still use. */
+const RENAMED_MODEL_FIELDS = {
+  endless: 'disabled',
+  prompt: 'eager',
+  keepsPrompt: 'keepsEager',
+  patient: 'whenIdle',
+  alike: 'symmetric',
+  takesBack: 'stateConstraint',
+} as const;
+
+/**
+ * Attaches the family to its scenarios and sorts them in lesson order. `validateFamily` reports
+ * missing and unlisted scenarios.
+ * @param searched the stored search results, by lesson
+ * @public
+ */
+export function scenariosOf(
+  family: Family,
+  scenarios: readonly Scenario[],
+  searched: SearchesByLesson = {},
+): readonly Scenario[] {
+  const getIndex = ({ lesson }: Scenario) => family.lessons.indexOf(lesson);
+  return scenarios
+    .map(acceptDeprecatedFields)
+    .map((scenario) => ({ ...scenario, family, searched: searched[scenario.lesson.id] ?? {} }))
+    .sort((a, b) => getIndex(a) - getIndex(b));
+}
+
+function acceptDeprecatedFields(scenario: Scenario): Scenario {
+  if (!scenario.smallest) return scenario;
+  return {
+    ...scenario,
+    smallest(variant) {
+      const model = scenario.smallest?.(variant);
+      return model ? upgradeModelFields(model) : null;
+    },
+  };
+}
+
+/** Copies each deprecated field of a minimal model, or of its options, to the current name. */
+export function upgradeModelFields<Model extends object>(model: Model): Model {
+  const renamed = Object.entries(RENAMED_MODEL_FIELDS)
+    .filter(([former]) => former in model)
+    .map(([former, current]) => [current, Reflect.get(model, former)]);
+  return { ...model, ...Object.fromEntries(renamed) };
+}
+
+/** Numeric parameters by name. Each is an integer within the lesson's bounds. */
+export type Parameters = { readonly [name: string]: number };
+
+/** Text parameters by name, exactly as typed. */
+export type Texts = { readonly [name: string]: string };
+
+export interface Cluster {
+  /** Nodes in lane order. */
+  readonly nodes: readonly NodeSpec[];
+  readonly network: Network;
+  /** Timed and triggered faults. */
+  readonly script: readonly ScriptedFault[];
+  readonly claims: readonly Claim[];
+  /** One entry for each measure that the lesson names. */
+  readonly measures?: readonly Measure[];
+  readonly bounds?: Partial<Bounds>;
+  /**
+   * End time, for a run that does not end by itself. Such a run counts as complete, not as cut off.
+   */
+  readonly ends?: Micros;
+  /** Minimum duration. The run continues even if it is idle, and blocked callers keep waiting. */
+  readonly lasts?: Micros;
+  /** Duration of a disk sync. Defaults to zero. */
+  readonly disks?: Range;
+  /** If true, simultaneous events are ordered at random. By default they are ordered by name. */
+  readonly ties?: boolean;
+}
