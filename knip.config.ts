@@ -4,7 +4,11 @@
  * tag `@public` keeps an export that families outside this repository may import, and `@internal`
  * one that exists for a test.
  */
+import { readFileSync } from 'node:fs';
 import type { KnipConfig } from 'knip';
+
+const RELEASED_PATHS =
+  readFileSync('compatibility/testdata/released-names.txt', 'utf8').match(/^\S+\.ts\b/gm) ?? [];
 
 export default ({ production }: { readonly production?: boolean }): KnipConfig => ({
   entry: [
@@ -18,6 +22,7 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'scripts/update/search-worker.ts!',
     // All of its exports are public API for outside families.
     'scenarios/vocabulary.ts!',
+    ...RELEASED_PATHS.filter(isDeprecatedPath).map((path) => `${path}!`),
     // No lesson uses the sequential-consistency and convergence checkers yet. Planned ones will.
     'sim-core/checkers/sequentially-consistent.ts!',
     'sim-core/checkers/progress/converges.ts!',
@@ -43,4 +48,9 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
 function extractCssImports(css: string): string {
   const references = css.matchAll(/(?:@import |\bfrom |\burl\()('[.@][^']+')/g);
   return [...references].map(([, specifier]) => `import ${specifier};`).join('\n');
+}
+
+/** True for a file that only re-exports a moved module. Only outside families import it. */
+function isDeprecatedPath(path: string): boolean {
+  return /^\/\*\*[\s*]+Deprecated path/.test(readFileSync(path, 'utf8'));
 }

@@ -106,3 +106,11 @@ export function minimalModel(
     ...limits,
   };
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export {
+  reliableNetwork as calmConnections,
+  selectClaims as claimsOf,
+  minimalModel as inStates,
+  getSafetyClaims as neversOf,
+};

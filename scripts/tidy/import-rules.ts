@@ -6,10 +6,13 @@ import type { Finding } from './finding.ts';
 import { isSource, isTest } from './finding.ts';
 import { parseImports, type Import } from './imports.ts';
 
+/** Run specs, lessons, and the code that runs them. */
+const RUNS = ['sim-core/spec', 'sim-core/lesson', 'sim-core/run'];
+
 /** The engine folders that the page may import: base types, runs, traces, verdicts and teaching. */
 const ENGINE = [
   'sim-core/base',
-  'sim-core/run',
+  ...RUNS,
   'sim-core/trace',
   'sim-core/checkers',
   'sim-core/teaching',
@@ -43,40 +46,56 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/checkers',
     'xstate',
   ],
+  'sim-core/spec': [
+    'sim-core/base',
+    'sim-core/network',
+    'sim-core/kernel',
+    'sim-core/trace',
+    'zod',
+    'fflate',
+  ],
+  'sim-core/lesson': [
+    'sim-core/base',
+    'sim-core/network',
+    'sim-core/kernel',
+    'sim-core/trace',
+    'sim-core/checkers',
+    'sim-core/spec',
+  ],
   'sim-core/run': [
     'sim-core/base',
     'sim-core/network',
     'sim-core/kernel',
     'sim-core/trace',
     'sim-core/checkers',
-    'zod',
-    'fflate',
+    'sim-core/spec',
+    'sim-core/lesson',
   ],
   'sim-core/explore': [
     'sim-core/base',
     'sim-core/kernel',
     'sim-core/trace',
     'sim-core/checkers',
-    'sim-core/run',
+    ...RUNS,
   ],
   'sim-core/teaching': [
     'sim-core/base',
     'sim-core/kernel',
     'sim-core/trace',
     'sim-core/checkers',
-    'sim-core/run',
+    ...RUNS,
     'sim-core/explore',
     'zod',
     'fflate',
   ],
-  'sim-core/exchange': ['sim-core/base', 'sim-core/trace', 'sim-core/checkers', 'sim-core/run'],
+  'sim-core/exchange': ['sim-core/base', 'sim-core/trace', 'sim-core/checkers', ...RUNS],
   scenarios: [
     'sim-core/base',
     'sim-core/network',
     'sim-core/kernel',
     'sim-core/trace',
     'sim-core/checkers',
-    'sim-core/run',
+    ...RUNS,
     'sim-core/protocols',
     'sim-core/conditions',
     'sim-core/explore',

@@ -58,3 +58,6 @@ export function uniformBetween(range: Range, draw: number): Micros {
 export function majoritySize(count: number): number {
   return Math.floor(count / 2) + 1;
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { isDrawHit as happens, majoritySize as majorityOf };

@@ -49,3 +49,6 @@ function formatDecimal(integer: number, digits: number): string {
   const rest = padded.slice(-digits).replace(/0+$/, '');
   return `${padded.slice(0, -digits)}${rest === '' ? '' : `.${rest}`}`;
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { formatTime as timeWords };

@@ -225,3 +225,6 @@ function explainIgnored(
   const words = `${received} and crashed at ${formatTime(crash.at)}`;
   return { words, witness: [decided, crash.event] };
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { type ExecutionScope as Where, noReplyBeforeExecution as noneAnsweredUnexecuted };

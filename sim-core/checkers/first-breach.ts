@@ -50,3 +50,6 @@ export function firstBreach(
     },
   };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { type EventCheck as Breach };

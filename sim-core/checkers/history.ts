@@ -142,3 +142,6 @@ function finish(operation: HistoryOperation, { why, data, index }: TraceEvent): 
   operation.error = error ?? '';
   if (why !== 'info') operation.ended = index;
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { createHistoryRecorder as gatherHistory };

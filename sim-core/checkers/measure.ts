@@ -122,3 +122,14 @@ export function longestWait(
     },
   };
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export {
+  type MeasureInfo as MeasureWords,
+  type Measurement as Measured,
+  createGauges as gaugeAll,
+  timeBetween as howLong,
+  eventCount as howMany,
+  notApplicable as leftOut,
+  formatMeasurement as measuredWords,
+};

@@ -81,3 +81,15 @@ export function replayClaim(
 export function isViolationFinal({ memory }: Claim): boolean {
   return typeof memory === 'object' && !memory.isAboutTheEnd;
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export {
+  type ClaimMemory as Memory,
+  type ReplayResult as Recalled,
+  checkedAtEnd as aboutTheEnd,
+  timeDependent as aboutTime,
+  isObserved as isLookedAt,
+  isViolationFinal as isSettledOnTheWay,
+  replayClaim as recall,
+  normalizeEvent as timeless,
+};

@@ -192,3 +192,6 @@ function setClient(record: RequestRecord, client: NodeId, event: number): void {
   record.client = client;
   record.asked = event;
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { RequestLedger as Requests };

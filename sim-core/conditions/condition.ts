@@ -124,3 +124,6 @@ function formatPython(value: Json): string {
 function quote(value: Json): string {
   return typeof value === 'string' ? `"${value}"` : formatPython(value);
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { type EventExpression as EventWritten, parseCondition as conditionOf };

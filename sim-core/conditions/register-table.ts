@@ -301,3 +301,6 @@ function isFrom({ peers, rules }: Table<TableMessage>, sender: string, source: s
 function prefixLength(source: string): number {
   return source === '*' ? 0 : source.length;
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { DEFAULT_RULES as USUAL_RULES };

@@ -105,3 +105,6 @@ export function resume(node: NodeId): Fault {
 export function clockDrift(node: NodeId, ppm: number): Fault {
   return { type: 'clockDrift', node, ppm };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { FROZEN_CLOCK_PPM as STANDING_STILL };

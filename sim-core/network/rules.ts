@@ -76,3 +76,6 @@ export function matchesLink(
 ): boolean {
   return (from ?? link.from) === link.from && (to ?? link.to) === link.to;
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { type LinkFilter as Between, matchesLink as concerns };

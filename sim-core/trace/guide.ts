@@ -166,3 +166,11 @@ export interface SlotsSpec {
   /** The field that names each item. */
   readonly name: string;
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export {
+  type StateTableSpec as Kept,
+  type DisplayNames as PlainWords,
+  type SlotsSpec as SlotsKept,
+  type StatesTableSpec as StatesKept,
+};

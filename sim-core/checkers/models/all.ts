@@ -39,3 +39,6 @@ export function toAnyModel<State extends Json>(model: Model<State>): AnyModel {
     holds: (value): value is Json => model.holds(value),
   };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { toAnyModel as anyModel };

@@ -123,3 +123,6 @@ export function judgeMissing(
   const seen = witness.length > 0 || events === 0 ? witness : [events - 1];
   return cut ? unknown(sentence, seen) : violated(sentence, seen, Math.max(1, premises));
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { judgeMissing as notYet };

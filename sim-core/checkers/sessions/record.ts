@@ -154,3 +154,6 @@ function widen(spans: Map<string, VersionRange>, { key, version }: Versioned, ev
     high: high.version < version ? stamp : high,
   });
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { createSessionRecorder as gatherSessions };

@@ -383,3 +383,6 @@ class Table<Entry extends FactOrigin> {
     if (entries?.size === 0) this.rows.delete(row);
   }
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { RESOURCE_EVENTS as SHARING, WaitForGraph as WaitFor };

@@ -232,3 +232,6 @@ export function flowRedis(name: NodeId, options: RedisOptions & MachineOptions =
   const { isNumbered = false, isInRedis = false, ...redis } = options;
   return redisServer(name, { ...redis, scripts: queryScripts({ isNumbered, isInRedis }) });
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { type MachinePiece as Piece } from './programs/maker.ts';

@@ -14,3 +14,6 @@ export const RANKS_CATCH_UP: ClaimInfo = {
   sentence: 'Every rank eventually has the latest version.',
   source: 'flux-core, KVS guide: each version is a complete snapshot',
 };
+
+/** @deprecated Former name, kept for outside families. @public */
+export { WATCHER_NEVER_NOTIFIED as WATCHER_NEVER_TOLD };

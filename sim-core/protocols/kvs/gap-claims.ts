@@ -63,3 +63,6 @@ export function ranksCatchUp(ranks: number): Claim {
     },
   };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { watcherNeverNotified as watcherNeverTold };

@@ -140,3 +140,6 @@ export function messages(): Measure {
 export function propagationTime(): Measure {
   return timeBetween(PROPAGATION_TIME, ({ kind }) => kind === 'begin', isBelief);
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { notifiedWithoutValue as toldThatAndNotWhat, propagationTime as untilTheLastKnew };

@@ -83,3 +83,6 @@ function onCommits(
     },
   };
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { badCommitRejected as badCommitRefused, validCommitRejected as refusedForAnother };

@@ -87,3 +87,6 @@ function onObservations(
     },
   };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { readsAValue as isAnswered };

@@ -125,3 +125,6 @@ export function allIsWritten(last: Readonly<Record<string, string>>): Claim {
   };
   return eventually(ALL_IS_WRITTEN, shown, 'At least one final value was never written.');
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { committedWithoutAck as doneAndNotTold };

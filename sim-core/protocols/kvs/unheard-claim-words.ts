@@ -19,3 +19,6 @@ export const VALUE_CHANGES: ClaimInfo = {
   sentence: 'The new value is in the KVS.',
   source: 'guards against the other claims holding vacuously',
 };
+
+/** @deprecated Former name, kept for outside families. @public */
+export { MISSED_BY_FLAG as UNHEARD };

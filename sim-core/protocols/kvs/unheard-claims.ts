@@ -79,3 +79,6 @@ export function valueChanges({ key, value, writer }: KeyChange): Claim {
     },
   };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { changeMissed as unheard };

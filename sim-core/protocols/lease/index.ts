@@ -47,3 +47,12 @@ export function storageServer(name: NodeId, checks: TokenChecks): NodeSpec {
     }),
   ]);
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { type TokenChecks as Checks } from './storage.machine.ts';
+
+/** @deprecated Former names, kept for outside families. @public */
+export {
+  type HolderConfig as Holding,
+  type HolderTimings as HoldingPace,
+} from './programs/holder.ts';

@@ -121,3 +121,6 @@ export function tornRead(): Claim {
     };
   });
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { tornRead as halfAFile, othersWaitForever as othersWaitForEver };

@@ -73,3 +73,6 @@ export const ALL_ASK: ClaimInfo = {
   sentence: 'Each process sends a request and waits for a reply.',
   source: 'guards against the other claims holding vacuously',
 };
+
+/** @deprecated Former name, kept for outside families. @public */
+export { WAITS_FOREVER as WAITS_FOR_EVER };

@@ -269,3 +269,6 @@ export function worksAfterStop(late: string): Claim {
     'No worker started a task that was sent after the stop message.',
   );
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { waitsForever as waitsForEver };

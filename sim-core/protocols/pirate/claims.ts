@@ -204,3 +204,6 @@ export function workersWaitForever(pool: Pool): Claim {
     },
   };
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { jobGivenToADeadWorker as jobGivenToAGhost, workersWaitForever as workersWaitForEver };

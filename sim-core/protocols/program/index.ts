@@ -200,3 +200,9 @@ function mapByType<Memory, Input extends Typed, Out>(
 ) {
   return mapValues(on as Readonly<Record<string, Targets<Memory, Input>>>, make);
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { type CallFactory as Asking };
+
+/** @deprecated Former names, kept for outside families. @public */
+export { notify as tell, notifier as word } from './notifier.ts';

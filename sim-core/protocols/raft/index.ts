@@ -275,3 +275,6 @@ export function resolveSettings(options: RaftOptions): Settings {
     mistake,
   };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { resolveSettings as settingsOf };

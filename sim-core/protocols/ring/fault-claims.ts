@@ -157,3 +157,6 @@ function observeSuspicions(): Observer<{
     },
   };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { submittedOnceRunTwice as handedInOnceRunTwice };

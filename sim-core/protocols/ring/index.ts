@@ -91,3 +91,6 @@ function withTimings(work: Range, subscribe: Range = { low: 0, high: 0 }) {
       ? { ...part, service: { work }, timers: { ...part.timers, subscribe } }
       : part;
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { submitJobs as handIn } from './programs/submit-jobs.ts';

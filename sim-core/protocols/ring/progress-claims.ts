@@ -249,3 +249,10 @@ function formatJobs(jobs: readonly number[]): string {
   }
   return jobs.length === 1 ? `Job ${ranges[0]} was` : `Jobs ${formatList(ranges)} were`;
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export {
+  memberStoppedForever as memberStandsForEver,
+  ringStoppedForever as ringStoppedForEver,
+  stoppedTime as stoodStill,
+};

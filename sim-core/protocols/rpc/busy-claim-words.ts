@@ -26,3 +26,6 @@ export const LONGEST_WAIT: MeasureInfo = {
   title: 'Longest wait of a short request',
   unit: 'µs',
 };
+
+/** @deprecated Former name, kept for outside families. @public */
+export { REPLY_FOR_ANOTHER as ANSWER_FOR_ANOTHER };

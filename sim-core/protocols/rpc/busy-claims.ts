@@ -99,3 +99,6 @@ export function replyForAnother(): Claim {
     },
   };
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { replyForAnother as answerForAnother, longestClientWait as longestWaitOf };

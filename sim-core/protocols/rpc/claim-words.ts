@@ -149,3 +149,6 @@ export const DONE_TWICE: MeasureInfo = {
   title: 'Requests executed twice',
   unit: 'request',
 };
+
+/** @deprecated Former name, kept for outside families. @public */
+export { WAITS_FOREVER as WAITS_FOR_EVER };

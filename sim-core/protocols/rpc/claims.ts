@@ -311,3 +311,6 @@ export function threeSendsAtMost(limit = 3): Claim {
     },
   };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { waitsForever as waitsForEver };

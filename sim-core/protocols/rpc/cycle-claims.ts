@@ -32,3 +32,6 @@ export function bothCall(services: readonly NodeId[]): Claim {
   };
   return eventually(BOTH_ASK, createObserver, 'One of them never called the other.');
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { bothCall as bothAsk };

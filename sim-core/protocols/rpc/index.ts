@@ -256,3 +256,9 @@ export function rpcThreads(name: NodeId, options: ThreadsOptions): NodeSpec {
 function exactly(micros: Micros): Range {
   return { low: micros, high: micros };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { DOUBLING_BACKOFF as DOUBLED };
+
+/** @deprecated Former name, kept for outside families. @public */
+export { getWorkDuration as timeFor } from './server-rules.ts';

@@ -121,3 +121,6 @@ export const WAIT_FOR_PUT: MeasureInfo = {
   title: 'Longest wait for the reply to a put',
   unit: 'µs',
 };
+
+/** @deprecated Former name, kept for outside families. @public */
+export { SESSION_GUARANTEES_HOLD as SESSIONS_ARE_KEPT };

@@ -311,3 +311,6 @@ export function getVersion(event: TraceEvent): number {
 function isRemoval(event: TraceEvent): boolean {
   return isFact(event, 'committed') && getValue(event) === null;
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { sessionGuaranteesHold as sessionsAreKept };

@@ -44,3 +44,6 @@ export function ageAtUse(buyer: string): Measure {
 export function priceReads(): Measure {
   return eventCount(LOOKS, ({ kind, type }) => kind === 'begin' && type === 'get');
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { priceReads as looks };

@@ -134,3 +134,6 @@ function library(server: string, timeout: Micros = TIMEOUT) {
     durable: [],
   });
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { type StorageOptions as Care } from './durability.ts';

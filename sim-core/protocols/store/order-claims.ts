@@ -127,3 +127,6 @@ export function untilAllWritten(): Measure {
     (event) => event.kind === 'end' && isWrite(event),
   );
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { everybodyReads as everybodyLooks };

@@ -108,3 +108,6 @@ export function callSocket(
 ): PartCall {
   return { part, type, ...(overrides ? { payload: { ...overrides } } : {}) };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { type SentInput as Sent } from './messages.ts';

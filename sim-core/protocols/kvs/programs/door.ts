@@ -131,3 +131,6 @@ const ONE_BY_ONE: States = {
 function reportValue(_memory: Watchman, { value }: HandleResult): Fact {
   return believes(String(value));
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { type ResponseOrder as AnswerOrder, INITIAL_DOOR as DOOR_AT_FIRST };

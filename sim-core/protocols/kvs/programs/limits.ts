@@ -84,3 +84,6 @@ export function governor(flags: readonly WatchFlag[]): Part {
 function believes(value: string): Fact {
   return { fact: 'believes', about: LIMIT, value };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { INITIAL_LIMIT as LIMIT_AT_FIRST };

@@ -223,3 +223,6 @@ function reportValue(_memory: Memory, { value }: HandleResult): Fact {
 function believes(value: string): Fact {
   return { fact: 'believes', about: CONFIG, value };
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { INITIAL_CONFIG as CONFIG_AT_FIRST, type NotificationKind as Saying };

@@ -97,3 +97,6 @@ function callClerk(): PartCall {
 function isOk(_memory: unknown, { outcome }: HandleResult): boolean {
   return outcome === 'ok';
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { type RequestTrigger as Touching };

@@ -119,3 +119,6 @@ export function selfWatcher(pause: Micros): Part {
 function reportWatchEnd(_memory: unknown, { errnum }: Response): Fact {
   return { fact: 'noticed', about: `watch of ${SETTING}`, value: errorName(errnum) };
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { INITIAL_SETTING as SETTING_AT_FIRST, settingWatcher as watcherOf };

@@ -104,3 +104,6 @@ function reportValues(_memory: NoMemory, response: Response): readonly Fact[] {
 function believes(value: string): Fact {
   return { fact: 'believes', about: SUBMITTED, value };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { counter as counting };

@@ -122,3 +122,6 @@ function isQuiet(_memory: Memory, { value }: Result): boolean {
 function isReply(_memory: Memory, { value }: Result): boolean {
   return (value as Message).tag === 'answer';
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { type WaitStrategy as Manner };

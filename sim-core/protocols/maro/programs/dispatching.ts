@@ -178,3 +178,6 @@ function pushToTable({ message }: Loop): PartCall {
 function storeBatches(_loop: Loop, { value }: Result): Partial<Loop> {
   return { batches: value as unknown as readonly Batch<Message>[] };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { type DispatchOptions as Dispatching };

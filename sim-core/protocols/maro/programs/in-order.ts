@@ -96,3 +96,6 @@ function createState(name: string, step: Step, next: NextStep): ProgramState<Ste
   const ends = step.on === undefined ? {} : { ends: () => ({ outcome: 'ok' }) as const };
   return { waits: { [name]: { ...ends, ...next } } };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { type StepResults as Known };

@@ -256,3 +256,6 @@ class CommitsWithBrokenConnections implements Monitor {
     return judgeMissing(sentence, run, { witness: [first], premises: this.sent.size });
   }
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { leadsForeverWithoutAMajority as leadsForEverWithoutAMajority };

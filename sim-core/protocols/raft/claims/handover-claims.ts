@@ -57,3 +57,6 @@ export function longestClientWait(client: string): Measure {
     },
   };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { longestClientWait as longestWaitOf };

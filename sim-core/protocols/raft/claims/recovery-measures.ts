@@ -67,3 +67,6 @@ class FirstCrash {
     this.committed = Math.max(this.committed, getNumber(event, 'index'));
   }
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { logRecoveryTime as untilTheLogIsBack };

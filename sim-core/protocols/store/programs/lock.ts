@@ -94,3 +94,6 @@ function countRejection({ refused }: Memory): Partial<Memory> {
 function nextTurn({ turn }: Memory): Partial<Memory> {
   return { turn: turn + 1, refused: 0 };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { type LockOptions as Locking };

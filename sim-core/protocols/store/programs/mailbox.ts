@@ -111,3 +111,6 @@ function getRequests(
 function storeContent(_memory: Memory, { content }: StoreResult): Partial<Memory> {
   return { seen: content };
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { type EmptyStrategy as Emptying };

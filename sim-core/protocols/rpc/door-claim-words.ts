@@ -1,0 +1,3 @@
+/** Deprecated path, kept for outside families. Import from `./auth-claim-words.ts`. */
+export * from './auth-claim-words.ts';
+export { REJECTED_SILENTLY as REFUSED_IN_SILENCE } from './auth-claim-words.ts';

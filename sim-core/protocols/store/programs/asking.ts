@@ -1,0 +1,2 @@
+/** Deprecated path, kept for outside families. Import from `./calls.ts`. */
+export * from './calls.ts';

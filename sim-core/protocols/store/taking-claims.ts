@@ -1,0 +1,2 @@
+/** Deprecated path, kept for outside families. Import from `./check-then-act-claims.ts`. */
+export * from './check-then-act-claims.ts';

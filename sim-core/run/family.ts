@@ -1,0 +1,2 @@
+/** Deprecated path, kept for outside families. Import from `../lesson/family.ts`. */
+export * from '../lesson/family.ts';

@@ -1,0 +1,11 @@
+/** Deprecated path, kept for outside families. Import from `../lesson/run-history.ts`. */
+export * from '../lesson/run-history.ts';
+export {
+  type RunHistory as Played,
+  type HistoryRecorder as PlayedRecorder,
+  formatGap as apart,
+  pickEarlier as earlierOf,
+  recordRunHistory as recordPlayed,
+  getField as saidIn,
+  findViolation as violationIn,
+} from '../lesson/run-history.ts';

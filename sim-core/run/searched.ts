@@ -1,0 +1,3 @@
+/** Deprecated path, kept for outside families. Import from `../lesson/stored-search.ts`. */
+export * from '../lesson/stored-search.ts';
+export { type SearchesByLesson as SearchedLessons } from '../lesson/stored-search.ts';
