@@ -114,3 +114,9 @@ export {
   minimalModel as inStates,
   getSafetyClaims as neversOf,
 };
+
+/** @deprecated Former names, kept for outside families. @public */
+export type {
+  QuestionPrompt as Asked,
+  RateQuestion as HowOften,
+} from '../sim-core/lesson/question.ts';

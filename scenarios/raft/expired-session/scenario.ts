@@ -31,7 +31,7 @@ import { submitsOnce, CHAIN, smallCluster } from '../minimal-model.ts';
 
 const MISTAKES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'own-clocks': { mistake: 'expires sessions by its own clock' },
-  'a-new-session': { mistake: 'recreates expired sessions' },
+  'a-new-session': { mistake: 'makes sessions anew' },
   'by-the-log': {},
 };
 

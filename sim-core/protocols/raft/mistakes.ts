@@ -18,4 +18,4 @@ export type Mistake =
   /** Each server expires sessions by its own clock, and then treats their clients as new. */
   | 'expires sessions by its own clock'
   /** A command from an expired session is executed in a new session. */
-  | 'recreates expired sessions';
+  | 'makes sessions anew';

@@ -87,7 +87,7 @@ describe('a command', () => {
 
   it('is executed again by servers that treat its client as new', () => {
     const log = [...BOTH, '10 A adds 1', '511 B adds 1', '520 A adds 1'];
-    expect(applyLog(log, { mistake: 'recreates expired sessions' })).toBe('3 OK');
+    expect(applyLog(log, { mistake: 'makes sessions anew' })).toBe('3 OK');
   });
 });
 

@@ -53,7 +53,7 @@ export function getCommandStatus(
 /** A command may start its own session if sessions never expire. */
 function canStartSession({ timeout, mistake }: SessionRules): boolean {
   const recreatesSessions =
-    mistake === 'recreates expired sessions' || mistake === 'expires sessions by its own clock';
+    mistake === 'makes sessions anew' || mistake === 'expires sessions by its own clock';
   return timeout === null || recreatesSessions;
 }
 

@@ -81,7 +81,7 @@ export function rpcClient(name: NodeId, options: ClientOptions): NodeSpec {
   const { renews = true, compares = true, saysUntil = false } = options;
   const getTimeout = ({ sends }: Client) => patience[sends - 1] ?? exactly(REQUEST_TIMEOUT);
   const machine = getClientMachine({ requests, renews, compares, saysUntil, patience });
-  const timers = { think, timeout: (context: object) => getTimeout(context as Client) };
+  const timers = { think, patience: (context: object) => getTimeout(context as Client) };
   const connects = servers.map((to) => (to.includes('/') ? to : `${to}/rep`));
   return defineNode(name, 'clients', [
     definePart({

@@ -116,3 +116,6 @@ function inOrder(...aliases: readonly string[]) {
 function isOdd(version: string | undefined): boolean {
   return Number(version) % 2 === 1;
 }
+
+/** @deprecated Former names, kept for outside families. @public */
+export { afterNotification as onceToldSo, type PairProtocol as PairWay };
