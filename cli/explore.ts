@@ -94,7 +94,8 @@ function runSearch(config: MinimalModel, options: SearchOptions, terminal: Termi
 }
 
 function describeProgress({ states, depth, bytes, expected }: SearchReport, milliseconds: number) {
-  const progress = `${formatNumber(states)} states, depth ${depth}, ${Math.ceil(bytes / MEGABYTE)} MB`;
+  const progress =
+    `${formatNumber(states)} states, depth ${depth}, ` + `${Math.ceil(bytes / MEGABYTE)} MB`;
   if (expected === null) return `${progress}; no time estimate yet`;
   const seconds = Math.ceil(((expected - states) / states) * (milliseconds / 1000));
   return `${progress}; about ${count(seconds, 'second')} left`;

@@ -215,7 +215,8 @@ function describeStates(
   const steps = count(depth, 'step');
   if (reach === 'all')
     return `${formatNumber(states)}, all explored; the deepest is ${steps} from the start`;
-  const explored = `${formatNumber(states)}, in all runs of up to ${steps}; longer runs were not explored`;
+  const explored =
+    `${formatNumber(states)}, in all runs of up to ` + `${steps}; longer runs were not explored`;
   if (reach !== 'memory') return explored;
   const limit = (asked.options.mostBytes ?? MAX_BYTES) / MEGABYTE;
   const why = varying

@@ -44,7 +44,7 @@ export async function gradeSubmission(attempt: unknown): Promise<Result<AttemptR
 /** Cache of loaded challenges. A prediction memoizes the results of its runs. */
 const loaded = new Map<string, Challenge>();
 
-/** Loads all challenges, in list order. @internal */
+/** Loads all challenges, in list order. */
 export async function loadAllChallenges(): Promise<readonly Challenge[]> {
   return Promise.all(CHALLENGES.map(({ id }) => loadChallenge(id)));
 }

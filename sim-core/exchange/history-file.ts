@@ -27,7 +27,8 @@ export const VERSION = 1;
 
 /** Maximum size, both in bytes of the file and in characters of its text. */
 export const MAX_HISTORY_BYTES = 16_777_216;
-export const HISTORY_TOO_LARGE = `This history is larger than the limit of ${MAX_HISTORY_BYTES} bytes.`;
+export const HISTORY_TOO_LARGE =
+  'This history is larger than the limit of ' + `${MAX_HISTORY_BYTES} bytes.`;
 
 export const MAX_EVENTS = 200_000;
 

@@ -66,7 +66,8 @@ function judgeSometimes(rate: Ratio, outcomes: Outcomes, runs: number): RowJudge
     const few = runs * rate.num < MIN_EXPECTED_FOR_VIOLATION * rate.of;
     return {
       ok: few,
-      sentence: `${describeUnexercised(runs)} The expected rate is ${formatRate(rate.num, rate.of)}.`,
+      sentence:
+        `${describeUnexercised(runs)} The expected rate is ` + `${formatRate(rate.num, rate.of)}.`,
     };
   }
   if (violations === 0) {

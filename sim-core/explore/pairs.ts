@@ -45,7 +45,8 @@ function pairRow(lesson: Lesson, pair: PairedClaim, less: Values, more: Values):
   );
   return {
     ...row,
-    sentence: `${row.sentence} The median is ${lessMedian}, against ${moreMedian} for ${pair.than}.`,
+    sentence:
+      `${row.sentence} The median is ${lessMedian}, ` + `against ${moreMedian} for ${pair.than}.`,
   };
 }
 

@@ -26,13 +26,6 @@ interface SearchExtent {
   readonly exercised?: false;
 }
 
-/** Returns "in all 4,172 states", "up to depth 15" or "in 10,000 seeds". */
-export function describeCoverage(coverage: Coverage): string {
-  if (coverage.on === 'all states') return `in all ${formatNumber(coverage.states)} states`;
-  if (coverage.on === 'depth') return `up to depth ${formatNumber(coverage.depth)}`;
-  return `in ${formatNumber(coverage.seeds)} seeds`;
-}
-
 export function isVacuous(coverage: Coverage): boolean {
   return coverage.on !== 'seeds' && coverage.exercised === false;
 }
@@ -45,5 +38,7 @@ export function describeCoverageLimits(coverage: Coverage): string {
     ...(coverage.besides ?? []),
   ].join(' ');
   if (coverage.on === 'all states') return budgets;
-  return `${budgets} Checked ${formatNumber(coverage.states)} states. Longer runs were not checked.`;
+  return (
+    `${budgets} Checked ${formatNumber(coverage.states)} ` + 'states. Longer runs were not checked.'
+  );
 }

@@ -53,7 +53,10 @@ function describeLatency(latency: Latency): string {
       return `at least ${formatTime(latency.least)}, mean ${formatTime(latency.mean)}`;
     case 'bimodal': {
       const { usual, tail, chance } = latency;
-      return `${formatRange(usual)}, or ${formatRange(tail)} with probability ${formatRatio(chance)}`;
+      return (
+        `${formatRange(usual)}, or ${formatRange(tail)} with ` +
+        `probability ${formatRatio(chance)}`
+      );
     }
     default:
       return unreachable(latency);

@@ -119,7 +119,8 @@ function Minimality({ verdict, report, isRunning }: MinimalityProps) {
 function OriginalRun({ run, verdict, report }: ExploreTarget & { readonly report: Report }) {
   const marked = report.keptEvents.length > 0 ? report.keptEvents : verdict.witness;
   const { trace, spec } = run;
-  const label = `${nameRun(verdict)}: ${formatNumber(trace.length)} events, as ticks on their lanes.`;
+  const label =
+    `${nameRun(verdict)}: ${formatNumber(trace.length)} ` + 'events, as ticks on their lanes.';
   return (
     <figure className={styles['whole']}>
       <Strips trace={trace} marked={marked} label={label} />

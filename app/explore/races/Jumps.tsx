@@ -72,7 +72,8 @@ function describeCurve(
     if (isObservation) return 'Every run ended the same way, from every starting point.';
     return `${end === 1 ? 'Every' : 'No'} run violated the claim, from any starting point.`;
   }
-  const summary = `The probability starts at ${formatPercent(start)} and ends at ${formatPercent(end)}.`;
+  const summary =
+    `The probability starts at ${formatPercent(start)} ` + `and ends at ${formatPercent(end)}.`;
   if (jumps.length > 0 || !isOver) return summary;
   return `${summary} No single event changes it by more than the sampling error.`;
 }

@@ -125,7 +125,8 @@ function reportStarvation(
   rest: string,
 ): Judgement {
   const asked = `${by} requested ${resource} at ${formatTime(at)}`;
-  const sentence = `${asked}; ${formatHolders(overtakers)} requested it later but got it first${rest}.`;
+  const sentence =
+    `${asked}; ${formatHolders(overtakers)} requested ` + `it later but got it first${rest}.`;
   return violated(sentence, [event, ...overtakers.map((hold) => hold.event)]);
 }
 

@@ -90,7 +90,8 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
         verdict({ cut }) {
           const all = `${formatEach(asked, 'request', 'completed')}.`;
           if (!open) return holds(asked === 0 ? 'There was no request.' : all, asked);
-          const sentence = `${getUserName(open)} has waited for a reply since ${formatTime(open.at)}.`;
+          const sentence =
+            `${getUserName(open)} has waited for a reply ` + `since ${formatTime(open.at)}.`;
           return cut ? unknown(sentence, [open.index]) : violated(sentence, [open.index], asked);
         },
       };

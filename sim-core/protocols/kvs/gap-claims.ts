@@ -31,7 +31,8 @@ export function watcherNeverNotified(watcher: string, key: string): Claim {
           if (lost.key() !== null) return holds(describeLostWrite(key), 0);
           if (current.value === believed)
             return holds(`${watcher} knows that ${key} is ${current.value}.`, 1);
-          const sentence = `${watcher} believes that ${key} is ${believed}, but it is ${current.value}.`;
+          const sentence =
+            `${watcher} believes that ${key} is ` + `${believed}, but it is ${current.value}.`;
           return judgeMissing(sentence, run, { witness: [current.event], premises: 1 });
         },
       };

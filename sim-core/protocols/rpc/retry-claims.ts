@@ -210,7 +210,8 @@ export function neverExecuted(): Claim {
             const sentence = `The server received ${request} but never executed it.`;
             return violated(sentence, [event], received.size);
           }
-          const sentence = `${count(received.size, 'request')} reached the server and had an effect.`;
+          const sentence =
+            `${count(received.size, 'request')} reached ` + 'the server and had an effect.';
           return holds(
             received.size === 0 ? 'No request reached the server.' : sentence,
             received.size,

@@ -186,7 +186,8 @@ export function okAndNotDone(contents: Contents, name: string): Claim {
     if (!isRead(call) || !done) return null;
     if (!readsInitialValue(call, contents)) return 'fine';
     const description = `${done.node}'s ${name} returned ok`;
-    const sentence = `${call.node} read the old ${call.key}, ${String(call.value)}, after ${description}.`;
+    const sentence =
+      `${call.node} read the old ${call.key}, ` + `${String(call.value)}, after ${description}.`;
     return { sentence, witness: [done.ended] };
   });
 }

@@ -91,7 +91,8 @@ export function conflictIsReported(): Claim {
       return violated(sentence, [call.ended]);
     },
     fine({ conflicts }) {
-      const summary = `${count(conflicts, 'stream')} got a conflict on the next call after a change.`;
+      const summary =
+        `${count(conflicts, 'stream')} got a conflict on ` + 'the next call after a change.';
       return holds(conflicts === 0 ? 'No entry changed while being read.' : summary, conflicts);
     },
   });

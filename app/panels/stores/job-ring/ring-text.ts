@@ -58,7 +58,9 @@ function describeDown({ members, lists, master }: JobRing): string | null {
   const isAwaited = down.some(({ name }) => !master?.heard.includes(name));
   if (master && master.phase > 0 && isAwaited && standing.length > 0) {
     const verb = standing.length === 1 ? 'is' : 'are';
-    return `${formatMembers(standing)} ${verb} blocked by ${formatMembers(down)}, which ${are} down`;
+    return (
+      `${formatMembers(standing)} ${verb} blocked by ` + `${formatMembers(down)}, which ${are} down`
+    );
   }
   return `${formatMembers(down)} ${are} down but still in the list`;
 }

@@ -30,7 +30,8 @@ export function noLeaderForLong(): Claim {
         if (isFirst) return null;
         if (!isAlone || before === null || at - before.at < MAX_GAP) return 'fine';
         const until = `${before.node} was leader until ${formatTime(before.at)}`;
-        const sentence = `${until}, and the next leader, ${node}, was elected at ${formatTime(at)}.`;
+        const sentence =
+          `${until}, and the next leader, ${node}, was ` + `elected at ${formatTime(at)}.`;
         return violated(sentence, [before.index, event.index]);
       };
     }),

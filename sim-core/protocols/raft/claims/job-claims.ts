@@ -60,7 +60,8 @@ export function executedTwice(): Claim {
           const known = first.get(job);
           if (!known) first.set(job, { client, event: event.index });
           if (!known) return 'fine';
-          const sentence = `${known.client}’s result for ${job} was recorded, and then ${client}’s.`;
+          const sentence =
+            `${known.client}’s result for ${job} was ` + `recorded, and then ${client}’s.`;
           return violated(sentence, [known.event, event.index]);
         },
       };

@@ -70,7 +70,8 @@ class CommittedOnBothSides implements Monitor {
     const first = sides.find((one) => one !== side && one.first)?.first;
     if (!first) return;
     const one = `${first.node} committed ${describeEntry(first)}`;
-    const sentence = `${one}, and ${event.node} committed ${describeEntry(event)} on the other side.`;
+    const sentence =
+      `${one}, and ${event.node} committed ` + `${describeEntry(event)} on the other side.`;
     this.broken ??= violated(sentence, [started, first.index, event.index]);
   }
 }

@@ -108,7 +108,8 @@ function pickFault(
       const others = all.filter((one) => !some.includes(one));
       const healsAt = when + 1 + draw.number('falls', 4000);
       return {
-        description: `a partition from ${when} to ${healsAt}: ${some.join(' ')} | ${others.join(' ')}`,
+        description:
+          `a partition from ${when} to ${healsAt}: ` + `${some.join(' ')} | ${others.join(' ')}`,
         script: [at(ms(when), partition(some, others)), at(ms(healsAt), heal())],
       };
     }
