@@ -69,8 +69,8 @@ export async function check(
       terminal,
     );
   }
-  const asked = { lessons: batches, seeds: seeds.value };
-  const work: CheckWork = { command: 'check', asked, found: tallies.map(serializeTally) };
+  const request = { lessons: batches, seeds: seeds.value };
+  const work: CheckWork = { command: 'check', asked: request, found: tallies.map(serializeTally) };
   return writeShard(sharding.value, work);
 }
 
@@ -82,23 +82,23 @@ export type CheckWork = ShardWork<
 
 /** Merges the results of all shards into the result that a single machine would print. */
 export async function mergeCheck(
-  { asked, found }: { asked: CheckWork['asked']; found: readonly CheckWork['found'][] },
+  { asked: request, found }: { asked: CheckWork['asked']; found: readonly CheckWork['found'][] },
   isJson: boolean,
   lessons: readonly Lesson[],
   terminal: Terminal,
 ): Promise<CommandResult> {
   const selected: SelectedLesson[] = [];
-  for (const id of new Set(asked.lessons.map(({ scenario }) => scenario))) {
+  for (const id of new Set(request.lessons.map(({ scenario }) => scenario))) {
     const lesson = lessons.find((one) => one.id === id);
     if (!lesson) return inputError(describeUnknownLesson(id));
-    const own = asked.lessons.filter(({ scenario }) => scenario === id);
+    const own = request.lessons.filter(({ scenario }) => scenario === id);
     const variants = lesson.variants.map((variant) => variant.id);
     selected.push({ lesson, variants: variants.filter((one) => own.some(hasVariant(one))) });
   }
-  if (JSON.stringify(listScenarioBatches(selected)) !== JSON.stringify(asked.lessons)) {
+  if (JSON.stringify(listScenarioBatches(selected)) !== JSON.stringify(request.lessons)) {
     return inputError(LESSONS_CHANGED);
   }
-  const tallies = asked.lessons.map((_, index) =>
+  const tallies = request.lessons.map((_, index) =>
     sumTallies(found.flatMap((one) => one[index] ?? [])),
   );
   return toResult(await buildRows(selected, tallies), isJson, lessons, terminal);

@@ -52,7 +52,7 @@ export interface GradedStudent extends Student {
 
 /** A wrong answer and the number of students who gave it. */
 export interface Misconception {
-  readonly asked: GradedQuestion;
+  readonly question: GradedQuestion;
   readonly marked: MarkedAnswer;
   readonly students: number;
   /** Number of those students who said that they were sure. */
@@ -153,12 +153,12 @@ function listPackQuestions(
   const all = pack.steps.flatMap((step) => {
     if ('heading' in step) part++;
     const asked = toQuestion(pack, step, catalogue);
-    return asked ? [{ asked, part }] : [];
+    return asked ? [{ question: asked, part }] : [];
   });
   const isAnswered = (asked: GradedQuestion) =>
     students.some(({ answers }) => asked.findAnswer(answers));
-  const begun = new Set(all.filter(({ asked }) => isAnswered(asked)).map((one) => one.part));
-  return all.filter((one) => begun.has(one.part)).map(({ asked }) => asked);
+  const begun = new Set(all.filter(({ question }) => isAnswered(question)).map((one) => one.part));
+  return all.filter((one) => begun.has(one.part)).map(({ question }) => question);
 }
 
 function toQuestion(
@@ -257,7 +257,7 @@ export function findMisconceptions(
       const one = asked[index];
       if (!one || marked?.mark !== 'wrong') continue;
       const key = `${index} ${marked.key}`;
-      const before = found.get(key) ?? { asked: one, marked, students: 0, sure: 0 };
+      const before = found.get(key) ?? { question: one, marked, students: 0, sure: 0 };
       const answer = one.findAnswer(answers);
       const isSure = answer !== null && 'sure' in answer && answer.sure === 'sure';
       const sure = before.sure + Number(isSure);

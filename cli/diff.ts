@@ -50,7 +50,7 @@ function runLink(text: string, scenarios: readonly Scenario[]): Result<LinkedRun
   const { link, where } = named.value;
   const prepared = prepareRun(scenarios, link.spec);
   if (!prepared.ok) return err(prepared.error);
-  const result = runCluster(prepared.value.built, prepared.value.spec, { record: true });
+  const result = runCluster(prepared.value.cluster, prepared.value.spec, { record: true });
   assert(result.trace !== null, 'a run that is to be compared was recorded');
   const replay = compareReplay(link, result.fingerprint, where);
   const correction = replay.same ? null : explainCorrection(link, prepared.value);

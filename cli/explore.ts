@@ -33,13 +33,13 @@ export function explore(
   if (!read.ok) return inputError(read.error);
   const isJson = read.value.switches.has('json');
   if (read.value.names.join() === 'models') return listModels(isJson, terminal);
-  const asked = parseExploreRequest(read.value, scenarios);
-  if (!asked.ok) return inputError(asked.error);
-  const { id, variant, options } = asked.value;
-  const subject = buildTarget(asked.value, scenarios);
-  const context = { asked: asked.value, subject, isJson, terminal };
+  const request = parseExploreRequest(read.value, scenarios);
+  if (!request.ok) return inputError(request.error);
+  const { id, variant, options } = request.value;
+  const subject = buildTarget(request.value, scenarios);
+  const context = { asked: request.value, subject, isJson, terminal };
   if (read.value.values.has('seeds')) return exploreSeeds(read.value, context);
-  if (!subject.isSmallest && options.depth === undefined) {
+  if (!subject.isMinimalModel && options.depth === undefined) {
     const advice = 'Use --depth for a bounded search, or --seeds for sampling.';
     const reasons = subject.scenario
       ? Object.values(whyNotModelChecked(subject.scenario, variant))
@@ -59,24 +59,24 @@ export function explore(
   }
   const { shard } = sharding.value;
   const found = toShardResult(runSearch(subject.config, { ...options, shard }, terminal));
-  return writeShard(sharding.value, { command: 'explore', asked: asked.value, found });
+  return writeShard(sharding.value, { command: 'explore', asked: request.value, found });
 }
 
 export type ExploreWork = ShardWork<ExploreRequest, ShardResult>;
 
 /** Merges the results of all shards into the result that a single machine would print. */
 export function mergeExplore(
-  { asked, found }: { asked: ExploreRequest; found: readonly ShardResult[] },
+  { asked: request, found }: { asked: ExploreRequest; found: readonly ShardResult[] },
   isJson: boolean,
   scenarios: readonly Scenario[],
   terminal: Terminal,
 ): CommandResult {
-  const { id, variant } = asked;
+  const { id, variant } = request;
   const known = [...MODELS, ...scenarios.map(({ lesson }) => lesson)].find((one) => one.id === id);
   if (!known) return inputError(describeUnknownLesson(id));
   if (!known.variants.some((one) => one.id === variant)) return inputError(LESSONS_CHANGED);
-  const subject = buildTarget(asked, scenarios);
-  return reportSearch(mergeShards(found), { asked, subject, isJson, terminal });
+  const subject = buildTarget(request, scenarios);
+  return reportSearch(mergeShards(found), { asked: request, subject, isJson, terminal });
 }
 
 /** Number of states between two progress updates. */

@@ -20,7 +20,7 @@ const LOADER = /[\\/]node_modules[\\/](?:tsx|esbuild)[\\/]/;
 
 const ADVICE = {
   random:
-    "Declare reads: { <input type>: ['random'] } in definePart, and use the seeded random " +
+    'Declare reads: { <input type>: [RANDOM] } in definePart, and use the seeded random ' +
     'number in that field of the input.',
   clock:
     "Declare reads: { <input type>: ['clock'] } in definePart, and use that input's simulated " +

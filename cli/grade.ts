@@ -65,15 +65,20 @@ export async function grade(
   const students = listStudents(handed);
   const warnings = new Set<string>();
   const mark = createMarker(pack.value, await loadAnsweredScenarios(students, library), library);
-  const asked = listQuestions(pack.value, students, library);
+  const questions = listQuestions(pack.value, students, library);
   const graded: GradedStudent[] = [];
   for (const student of students) {
     terminal.progress(`${graded.length} of ${students.length} students`);
-    graded.push(await gradeStudent(student, asked, mark, (warning) => warnings.add(warning)));
+    graded.push(await gradeStudent(student, questions, mark, (warning) => warnings.add(warning)));
   }
   terminal.progress('');
   const title = pack.value?.title ?? null;
-  const whole = { title, asked, students: graded, commonest: findMisconceptions(graded, asked) };
+  const whole = {
+    title,
+    asked: questions,
+    students: graded,
+    commonest: findMisconceptions(graded, questions),
+  };
   const write = (): string => {
     if (switches.has('csv')) return writeGradebook(whole);
     return switches.has('json')
@@ -148,13 +153,13 @@ function createMarker(
 }
 
 function toJsonReport(
-  { title, asked, students, commonest }: GradedClass,
+  { title, asked: questions, students, commonest }: GradedClass,
   unreadable: readonly UnreadableEntry[],
 ) {
   return {
     title,
     engine: ENGINE_FORMAT,
-    questions: asked.map(({ id, variant, title }) => ({ id, variant, title })),
+    questions: questions.map(({ id, variant, title }) => ({ id, variant, title })),
     students: students.map((student) => ({
       name: student.name,
       called: student.called,
@@ -166,7 +171,7 @@ function toJsonReport(
       marks: student.marks.map((marked) => marked?.mark ?? null),
       said: student.marks.map((marked) => marked?.said ?? null),
     })),
-    commonest: commonest.map(({ asked: { id, variant }, marked, students, sure }) => {
+    commonest: commonest.map(({ question: { id, variant }, marked, students, sure }) => {
       const { ask, said, right, link } = marked;
       return { id, variant, ask, said, right, link, students, sure };
     }),

@@ -31,9 +31,9 @@ export function replayLink(
   const { link, where } = named.value;
   const prepared = prepareRun(scenarios, link.spec);
   if (!prepared.ok) return inputError(prepared.error);
-  const { scenario, built, spec, skipped } = prepared.value;
-  const result = runCluster(built, spec, { record: needsTrace(format.value) });
-  const made = { result, lesson: scenario.lesson, links: built.network.links };
+  const { scenario, cluster, spec, skipped } = prepared.value;
+  const result = runCluster(cluster, spec, { record: needsTrace(format.value) });
+  const made = { result, lesson: scenario.lesson, links: cluster.network.links };
   const replay = compareReplay(link, result.fingerprint, where);
   const answer = report(made, format.value, terminal, replay);
   const correction = replay.same ? null : explainCorrection(link, prepared.value);

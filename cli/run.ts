@@ -27,9 +27,9 @@ export function run(
   if (!spec.ok) return inputError(spec.error);
   const prepared = prepareRun(scenarios, spec.value);
   if (!prepared.ok) return inputError(prepared.error);
-  const { scenario, built } = prepared.value;
-  const result = runCluster(built, prepared.value.spec, { record: needsTrace(format.value) });
-  const reported = { result, lesson: scenario.lesson, links: built.network.links };
+  const { scenario, cluster } = prepared.value;
+  const result = runCluster(cluster, prepared.value.spec, { record: needsTrace(format.value) });
+  const reported = { result, lesson: scenario.lesson, links: cluster.network.links };
   return report(reported, format.value, terminal);
 }
 

@@ -13,52 +13,52 @@ import {
 interface Race {
   readonly lesson: string;
   /** The header's verdict for the first variant. */
-  readonly struck: RegExp;
+  readonly violation: RegExp;
   /** The variant in which the race cannot occur. */
   readonly cure: string;
-  readonly spared: RegExp;
+  readonly fixedVerdict: RegExp;
 }
 
 const RACES: readonly Race[] = [
   {
     lesson: 'store/put-versus-update',
-    struck: /^Verdict: A silent conflict occurred/,
+    violation: /^Verdict: A silent conflict occurred/,
     cure: 'both put',
-    spared: /^Verdict: a conflicting call is rejected/,
+    fixedVerdict: /^Verdict: a conflicting call is rejected/,
   },
   {
     lesson: 'kvs/watch-chaining',
-    struck: /^Verdict: A watcher missed a state/,
+    violation: /^Verdict: A watcher missed a state/,
     cure: 'one touch-point',
-    spared: /^Verdict: every (?:exercised )?claim holds/,
+    fixedVerdict: /^Verdict: every (?:exercised )?claim holds/,
   },
   {
     lesson: 'raft/stale-read',
-    struck: /^Verdict: A client read a stale value/,
+    violation: /^Verdict: A client read a stale value/,
     cure: 'ask the others first',
-    spared: /^Verdict: every (?:exercised )?claim holds/,
+    fixedVerdict: /^Verdict: every (?:exercised )?claim holds/,
   },
 ];
 
-for (const { lesson, struck, cure, spared } of RACES) {
+for (const { lesson, violation, cure, fixedVerdict } of RACES) {
   test(`a user inspects the race in ${lesson}, fixes it, and shares both runs`, async ({
     page,
     context,
   }) => {
     await open(page, `#/${lesson}?show`);
-    await verdict(page, struck).click();
+    await verdict(page, violation).click();
     const why = inspector(page).getByRole('region', { name: 'Why?' });
     await why.getByRole('listitem').first().getByRole('button').click();
     await expect(why).toContainText('1 step back from');
     const race = await shareRun(page);
     await choose(page, cure);
-    await expect(verdict(page, spared)).toBeVisible();
+    await expect(verdict(page, fixedVerdict)).toBeVisible();
     const fixedRun = await shareRun(page);
     expect(fixedRun.fingerprint).not.toBe(race.fingerprint);
     const friend = await context.newPage();
     for (const [{ link, fingerprint }, ending] of [
-      [race, struck],
-      [fixedRun, spared],
+      [race, violation],
+      [fixedRun, fixedVerdict],
     ] as const) {
       await friend.goto('about:blank');
       await friend.goto(link);

@@ -57,16 +57,16 @@ export async function followSteps(
   // The Scenario type is private. A family's author gets scenarios from `scenariosOf`.
   const scenarios =
     (among as readonly Scenario[] | undefined) ?? (await loadScenarios(request.scenario));
-  const { built, spec, scenario, skipped } = unwrap(prepareRun(scenarios, request));
-  const { followed, notApplied } = runCluster(built, spec, { fuzzySteps: true });
+  const { cluster, spec, scenario, skipped } = unwrap(prepareRun(scenarios, request));
+  const { followed, notApplied } = runCluster(cluster, spec, { fuzzySteps: true });
   const own = findSteps(spec);
   const found = followed?.taken.flatMap((one) => one?.step ?? []) ?? [];
   const exact = own ? withSteps(spec, found, own) : spec;
-  const result = runCluster(built, exact);
+  const result = runCluster(cluster, exact);
   const run = toRun({ spec: exact, view: {} }, result, scenario.lesson);
   const verdict = result.verdicts.find((one) => one.claim === claim);
   if (!verdict) {
-    const names = built.claims.map(({ name }) => name);
+    const names = cluster.claims.map(({ name }) => name);
     throw new InputError(`Unknown claim ${quoted(claim)}. ${suggest(claim, names)}`);
   }
   const isViolated = verdict.outcome === 'violated';

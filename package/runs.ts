@@ -136,7 +136,7 @@ async function execute(
 ): Promise<{ readonly run: Run; readonly result: RunResult }> {
   const request = toLink(input);
   const prepared = unwrap(prepareRun(await loadScenarios(request.spec.scenario), request.spec));
-  const result = runCluster(prepared.built, prepared.spec, { record });
+  const result = runCluster(prepared.cluster, prepared.spec, { record });
   const run = toRun(request, result, prepared.scenario.lesson);
   const skipped = prepared.skipped.map(({ intervention }) => intervention);
   const causes = run.same === false ? findCauses(request, prepared) : null;

@@ -33,7 +33,7 @@ function replayLink(scenario: Scenario, spec: RunSpec) {
   const link = parseLink(writeLink({ spec, view: {} }));
   const prepared = link.ok ? prepareRun([scenario], link.value.spec) : link;
   if (!prepared.ok) throw new Error(prepared.error);
-  return runCluster(prepared.value.built, prepared.value.spec, { record: true });
+  return runCluster(prepared.value.cluster, prepared.value.spec, { record: true });
 }
 
 function getOutcome({ verdicts }: ReturnType<typeof run>, claim: string) {

@@ -41,9 +41,9 @@ function findSteps(scenario: Scenario, variant: string): RunSteps {
   const spec: RunSpec = { scenario: id, variant, parameters: {}, seed, interventions: [] };
   const cluster = buildCluster(scenario, spec);
   const machines = new Map(
-    listMachines(cluster).map(({ node, picture }) => [
-      `${node}/${picture.part}`,
-      JSON.stringify(picture),
+    listMachines(cluster).map(({ node, diagram }) => [
+      `${node}/${diagram.part}`,
+      JSON.stringify(diagram),
     ]),
   );
   if (includesAll) seen.clear();

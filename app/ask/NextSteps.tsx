@@ -10,17 +10,17 @@ import { EndPresenting } from './EndPresenting.tsx';
 import type { PredictionViewProps } from './PredictionView.tsx';
 import { findLessonPosition } from '../session/next-lesson.ts';
 
-export interface NextStepsProps extends Pick<PredictionViewProps, 'asking' | 'way'> {
+export interface NextStepsProps extends Pick<PredictionViewProps, 'asking' | 'mode'> {
   /** True while the outcome rate is on screen. */
   readonly isRateShown: boolean;
   /** @param guess out of 100 runs, or null if the audience guesses aloud */
   readonly onShowRate: (guess: number | null) => void;
 }
 
-export function NextSteps({ asking, way, isRateShown, onShowRate }: NextStepsProps) {
+export function NextSteps({ asking, mode, isRateShown, onShowRate }: NextStepsProps) {
   const { often } = asking.question;
   const asks = often !== null && !isRateShown;
-  if (way === 'large')
+  if (mode === 'large')
     return <PresenterSteps asking={asking} offersRate={asks} onShowRate={onShowRate} />;
   return (
     <div className={styles['onwards']}>
@@ -38,7 +38,7 @@ function PresenterSteps({
   asking,
   offersRate,
   onShowRate,
-}: Omit<NextStepsProps, 'way' | 'isRateShown'> & RateOffer) {
+}: Omit<NextStepsProps, 'mode' | 'isRateShown'> & RateOffer) {
   const { next } = findLessonPosition(asking.whole.lesson.id);
   return (
     <div className={styles['turns']}>

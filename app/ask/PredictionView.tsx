@@ -32,22 +32,22 @@ export interface PredictionViewProps {
   /** The run up to the current point. */
   readonly run: OpenRun;
   readonly asking: QuestionState;
-  readonly way: DisplayMode;
+  readonly mode: DisplayMode;
   /** Playback controls. */
   readonly transport: ReactNode;
 }
 
-export function PredictionView({ run, asking, way, transport }: PredictionViewProps) {
+export function PredictionView({ run, asking, mode, transport }: PredictionViewProps) {
   const { isRevealed, whole } = asking;
   const [rateRequest, setRateRequest] = useState<RateRequest | null>(null);
   useEffect(listenForPredictionKeys, []);
   return (
-    <div className={styles['room']} data-way={way}>
-      {way === 'whole' && <PredictionHeader lesson={run.lesson} />}
+    <div className={styles['room']} data-way={mode}>
+      {mode === 'whole' && <PredictionHeader lesson={run.lesson} />}
       <Banners />
       <main className={styles['main']}>
         <Section name="The question" about={asking}>
-          {isRevealed ? <AnswerReveal asking={asking} /> : <Question asking={asking} way={way} />}
+          {isRevealed ? <AnswerReveal asking={asking} /> : <Question asking={asking} mode={mode} />}
         </Section>
         {rateRequest === null ? (
           <Section name="The diagram" about={run}>
@@ -64,11 +64,11 @@ export function PredictionView({ run, asking, way, transport }: PredictionViewPr
         )}
       </main>
       <footer className={styles['foot']}>
-        {(way === 'framed' || (way === 'whole' && !isRevealed)) && transport}
-        {isRevealed && way !== 'framed' && (
+        {(mode === 'framed' || (mode === 'whole' && !isRevealed)) && transport}
+        {isRevealed && mode !== 'framed' && (
           <NextSteps
             asking={asking}
-            way={way}
+            mode={mode}
             isRateShown={rateRequest !== null}
             onShowRate={(guess) => setRateRequest({ guess })}
           />

@@ -12,7 +12,7 @@ import { EndPresenting } from './EndPresenting.tsx';
 import type { PredictionViewProps } from './PredictionView.tsx';
 import { choose, chosen, submitAnswer } from './choosing.ts';
 
-export function Question({ asking, way }: Pick<PredictionViewProps, 'asking' | 'way'>) {
+export function Question({ asking, mode }: Pick<PredictionViewProps, 'asking' | 'mode'>) {
   const { question, given, whole } = asking;
   const id = useId();
   const choice = useStore(chosen, (state) => given?.choice ?? state.choice);
@@ -52,7 +52,7 @@ export function Question({ asking, way }: Pick<PredictionViewProps, 'asking' | '
       </fieldset>
       {given ? (
         <Waiting />
-      ) : way === 'large' ? (
+      ) : mode === 'large' ? (
         <ShowOfHands />
       ) : (
         <Confidence canPlay={choice !== null} isRepeat={isRepeat} />

@@ -92,7 +92,7 @@ export function Diagram({ run, half = null }: DiagramProps) {
       covered={covered}
       decided={decided}
       arrangement={lanes?.lanes.length === trace.nodes.length ? lanes : null}
-      previousRun={before?.ghost ?? null}
+      previousRun={before?.previousRun ?? null}
       picture={getDiagramSettings(run, all)}
       differs={half?.differs ?? before?.comparison.differsB ?? null}
       causes={causes}

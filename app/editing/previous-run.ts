@@ -12,7 +12,7 @@ import type { DisplayVerdict } from '../text/tone.ts';
 import type { PreviousRun } from '../timeline/plot/drawing.ts';
 
 export interface PreviousRunDiff {
-  readonly ghost: PreviousRun;
+  readonly previousRun: PreviousRun;
   readonly comparison: Comparison;
 }
 
@@ -64,7 +64,7 @@ function compareWithPrevious(previous: OpenRun, run: OpenRun): PreviousRunDiff {
     spans: previous.spans,
     differs: comparison.differsA,
   };
-  const before = { ghost: previousRun, comparison };
+  const before = { previousRun, comparison };
   cache.set(run, { left: previous, before });
   return before;
 }

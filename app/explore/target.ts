@@ -19,14 +19,14 @@ export function getLessonVerdicts({ lesson, verdicts }: OpenRun): readonly Displ
 }
 
 /**
- * @param asked the claim that the user chose. Defaults to a claim that the run violates, then to
+ * @param requested the claim that the user chose. Defaults to a claim that the run violates, then to
  *   the claim at stake in its variant, then to one at stake in another variant.
  */
-export function selectVerdict(run: OpenRun, asked: string | null): DisplayVerdict {
+export function selectVerdict(run: OpenRun, requested: string | null): DisplayVerdict {
   const { lesson, variant } = run;
   const verdicts = getLessonVerdicts(run);
   const stakes = [variant, ...lesson.variants].map((one) => findMainClaim(lesson, one));
-  const [verdict = verdicts[0]] = [asked, findFailedClaim(run), ...stakes].flatMap((name) =>
+  const [verdict = verdicts[0]] = [requested, findFailedClaim(run), ...stakes].flatMap((name) =>
     verdicts.filter(({ claim }) => claim === name),
   );
   assert(verdict !== undefined, 'a variant must have at least one claim');

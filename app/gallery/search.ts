@@ -64,9 +64,9 @@ function parseTerms(words: string): readonly Term[] {
     );
     const begun = known.map((one) => ({ ...one, length: matchPhrase(rest, one.words.split(' ')) }));
     const longest = Math.max(1, ...begun.map(({ length }) => length));
-    const said = begun.flatMap((one) => (one.length === longest ? one.said : []));
+    const matched = begun.flatMap((one) => (one.length === longest ? one.said : []));
     const term = rest.slice(0, longest).join(' ');
-    if (!STOP_WORDS.has(term)) terms.push([stem(term), ...said]);
+    if (!STOP_WORDS.has(term)) terms.push([stem(term), ...matched]);
     index += longest;
   }
   return terms;
@@ -130,7 +130,7 @@ function getSearchFields(lesson: LessonCard): readonly SearchField[] {
     { text: isRace ? RACE_TERMS : '', weight: 3 },
     { text: themeTitle(theme), weight: 3 },
     { text: source.document, weight: 1 },
-  ].map((said) => ({ ...said, text: ` ${normalize(said.text)}` }));
+  ].map((matched) => ({ ...matched, text: ` ${normalize(matched.text)}` }));
 }
 
 interface Hit {
@@ -138,12 +138,12 @@ interface Hit {
   readonly claim?: LessonCard['claims'][number];
 }
 
-function bestHit(said: readonly SearchField[], term: Term): Hit {
+function bestHit(matched: readonly SearchField[], term: Term): Hit {
   let best: Hit = { weight: 0 };
   for (const [index, words] of term.entries()) {
     // The typed term scores higher than its synonyms.
     const factor = 1 - index / 20;
-    for (const one of said) {
+    for (const one of matched) {
       // An exact match scores higher: "lease" ranks above "lease read".
       const whole = one.text === ` ${words}` ? 1 : 0;
       const weight = (one.weight + whole) * factor;

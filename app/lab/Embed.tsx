@@ -37,7 +37,7 @@ export function Embed({ run }: { readonly run: OpenRecording }) {
       run={run}
       asking={asking}
       transport={transport}
-      way="framed"
+      mode="framed"
     />
   );
 }

@@ -36,7 +36,7 @@ export function Lab({ run }: { readonly run: OpenRecording }) {
       run={run}
       asking={asking}
       transport={transport}
-      way={large ? 'large' : 'whole'}
+      mode={large ? 'large' : 'whole'}
     />
   );
   if (!large) return question ?? <FullLab run={run} />;

@@ -64,17 +64,17 @@ interface EditProps {
 
 function Edit({ edit: { id, label, next }, trace, name, pressed }: EditProps) {
   const moves = id === 'up' || id === 'down';
-  const said = moves ? label : TOGGLES[id];
+  const toggleLabel = moves ? label : TOGGLES[id];
   return (
     <button
       type="button"
       className={styles['edit']}
       disabled={next === null}
-      aria-label={`${said} ${name}`}
+      aria-label={`${toggleLabel} ${name}`}
       aria-pressed={moves ? undefined : pressed[id]}
       onClick={() => next && set(next, trace)}
     >
-      {moves ? ARROWS[id] : said}
+      {moves ? ARROWS[id] : toggleLabel}
     </button>
   );
 }

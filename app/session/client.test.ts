@@ -49,7 +49,7 @@ it('requests a run’s state machines and the transitions of its steps', async (
   ]);
   const step = { step: 3, microsteps: [], input: null };
   workers[0]!.say({ tell: 'steps', id: 2, steps: [step] });
-  workers[0]!.say({ tell: 'charts', id: 1, charts: [] });
+  workers[0]!.say({ tell: 'charts', id: 1, machines: [] });
   expect(await machines.answer).toEqual({ ok: true, value: [] });
   expect(await steps.answer).toEqual({ ok: true, value: [step] });
 });

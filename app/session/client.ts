@@ -72,11 +72,11 @@ export function requestRaces(
 
 /** Estimates the probability of a violation at points along a run. */
 export function requestChances(
-  asked: ExploreRequest,
+  request: ExploreRequest,
   onPartial: (chances: ProbabilityCurve) => void,
 ): PendingRequest<ProbabilityCurve> {
   return sendRequest<ProbabilityCurve>(
-    (id) => ({ ask: 'chances', id, ...asked }),
+    (id) => ({ ask: 'chances', id, ...request }),
     undefined,
     onPartial,
   );
@@ -228,10 +228,10 @@ function handleResponse(response: WorkerResponse): void {
       entry.settle(ok(response.grade));
       break;
     case 'charts':
-      entry.settle(ok(response.charts));
+      entry.settle(ok(response.machines));
       break;
     case 'footings':
-      entry.settle(ok(response.footings));
+      entry.settle(ok(response.coverage));
       break;
     case 'steps':
       entry.settle(ok(response.steps));

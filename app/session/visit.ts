@@ -182,12 +182,12 @@ export function setText(name: string, text: string): Result<RunSpec> {
   const latest = getLatestRequest();
   if (!latest) return err('There is no open run to change.');
   const { spec, left } = latest;
-  const asked = resolveSpec(
+  const requested = resolveSpec(
     { ...spec, parameters: { ...spec.parameters, [name]: text } },
     left.lesson,
   );
-  if (asked.ok) void vary(() => ({ parameters: asked.value.parameters }));
-  return asked;
+  if (requested.ok) void vary(() => ({ parameters: requested.value.parameters }));
+  return requested;
 }
 
 /** Opens another variant from the beginning and without edits, because it has its own story. */
@@ -232,7 +232,7 @@ export function onNavigated(callback: () => void): void {
 }
 
 let notifyNavigated: () => void = () => undefined;
-let asked: PendingRequest<RunPayload> | null = null;
+let requested: PendingRequest<RunPayload> | null = null;
 let correctionRequest: PendingRequest<unknown> | null = null;
 
 interface LatestRequest extends RunRequest {
@@ -285,7 +285,7 @@ async function request(
   dismissPageError();
   current.setState(beginRun(latest));
   const pending = requestRun(latest.spec, asks);
-  asked = pending;
+  requested = pending;
   try {
     receive(await pending.answer, arrive, hash);
   } catch (error) {
@@ -298,7 +298,7 @@ function receive(
   arrive: (run: RunPayload) => void,
   hash: string,
 ): void {
-  asked = null;
+  requested = null;
   if (!response.ok) {
     current.setState(showProblem(toPageProblem(response.error, hash)));
     return;
@@ -309,19 +309,19 @@ function receive(
 
 /** Cancels all pending requests. */
 export function cancelRequests(): void {
-  asked?.stop();
-  asked = null;
+  requested?.stop();
+  requested = null;
   correctionRequest?.stop();
   correctionRequest = null;
 }
 
 function showLinkedRun(shown: RunPayload, link: Link, place: RunRoute): void {
   const whole = openRun(shown);
-  const asked = shown.question && arriveAsking(whole, shown.question, prefersReducedMotion());
-  const { player: arrived, notices } = asked
-    ? { ...asked, notices: [] }
+  const requested = shown.question && arriveAsking(whole, shown.question, prefersReducedMotion());
+  const { player: arrived, notices } = requested
+    ? { ...requested, notices: [] }
     : arriveByLink(whole, link.view, prefersReducedMotion() || place === 'explore');
-  const run = asked?.run ?? whole;
+  const run = requested?.run ?? whole;
   const replay = compareReplay(link, run.fingerprint);
   current.setState({ comparedSpec: link.view.against ? toComparedSpec(link.view.against) : null });
   showNewRun(run, arrived, place);
@@ -330,7 +330,7 @@ function showLinkedRun(shown: RunPayload, link: Link, place: RunRoute): void {
     notices: [...notices, ...collectNotices(run)],
     history: NO_HISTORY,
     embed: link.view.embed === true,
-    asking: asked?.asking ?? null,
+    asking: requested?.asking ?? null,
     challenge: link.view.challenge ?? null,
   });
   theme.setState(fixTheme(link.view.embed ? link.view.theme : undefined));

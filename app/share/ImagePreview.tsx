@@ -7,15 +7,15 @@ import { drawOn } from './render.ts';
 import styles from './share.module.css';
 
 export interface ImagePreviewProps {
-  readonly picture: RunImage;
+  readonly image: RunImage;
   readonly colors: Palette;
 }
 
-export function ImagePreview({ picture, colors }: ImagePreviewProps) {
+export function ImagePreview({ image, colors }: ImagePreviewProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const paint = useCallback(
-    (element: HTMLCanvasElement) => drawOn(element, picture, colors, 1),
-    [picture, colors],
+    (element: HTMLCanvasElement) => drawOn(element, image, colors, 1),
+    [image, colors],
   );
   usePainting(canvas, paint);
   return (
@@ -23,7 +23,7 @@ export function ImagePreview({ picture, colors }: ImagePreviewProps) {
       ref={canvas}
       className={styles['picture']}
       role="img"
-      aria-label={`Diagram of ${picture.title}`}
+      aria-label={`Diagram of ${image.title}`}
     />
   );
 }

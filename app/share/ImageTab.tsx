@@ -23,7 +23,7 @@ export function ImageTab({ run }: { readonly run: OpenRecording }) {
   const [theme, setTheme] = useState<ColourTheme>(page);
   const [choice, setChoice] = useState<ImageOptions>({ of: 'screen', title: true, legend: true });
   const against = useStore(current, (state) => state.against);
-  const picture = useMemo(
+  const image = useMemo(
     () => createComparisonImage(run, against, player.getState(), choice),
     [run, against, choice],
   );
@@ -51,8 +51,8 @@ export function ImageTab({ run }: { readonly run: OpenRecording }) {
         {check('title', 'Title')}
         {check('legend', 'Legend')}
       </div>
-      <ImagePreview picture={picture} colors={colors} />
-      <ExportButtons run={run} picture={picture} colors={colors} />
+      <ImagePreview image={image} colors={colors} />
+      <ExportButtons run={run} picture={image} colors={colors} />
     </>
   );
 }
@@ -63,23 +63,23 @@ interface ExportButtonsProps {
   readonly colors: ReturnType<typeof readPalette>;
 }
 
-function ExportButtons({ run, picture, colors }: ExportButtonsProps) {
+function ExportButtons({ run, picture: image, colors }: ExportButtonsProps) {
   const [scale, setScale] = useState<Scale>('twice');
   const [status, setStatus] = useState('');
   const saveSvg = () => {
     save(
       fileName(getFileNameParts(run), 'svg'),
-      new Blob([renderSvg(picture, colors)], { type: 'image/svg+xml' }),
+      new Blob([renderSvg(image, colors)], { type: 'image/svg+xml' }),
     );
     setStatus('Downloaded the SVG.');
   };
   const savePng = async () => {
-    const png = await renderPng(picture, colors, scale);
+    const png = await renderPng(image, colors, scale);
     if (png) save(fileName(getFileNameParts(run), 'png'), png);
     setStatus(png ? 'Downloaded the PNG.' : 'This browser cannot create an image of that size.');
   };
   const copy = async () => {
-    const done = await copyPng(picture, colors, scale);
+    const done = await copyPng(image, colors, scale);
     setStatus(done ? 'Copied the image.' : 'The browser blocked copying the image.');
   };
   const { button } = controls;

@@ -39,7 +39,7 @@ function createHalfImage(
   const differs = first && (half === 'upper' ? differsA : differsB);
   const halfState = pair.looked === half ? state : getInactiveState(pair, state);
   return createImage(pair[half], halfState, choice, {
-    pace: sharedTimeScale(pair, half, state.axis),
+    timeScale: sharedTimeScale(pair, half, state.axis),
     differs,
   });
 }

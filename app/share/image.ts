@@ -46,7 +46,7 @@ const SMALL_FONT = '12px "Inter Variable", sans-serif';
 
 /** The shared time scale and the differing events, for one of two compared runs. */
 export interface ComparisonHalf {
-  readonly pace: TimeScale;
+  readonly timeScale: TimeScale;
   readonly differs: Uint8Array | null;
 }
 
@@ -54,7 +54,7 @@ export function createImage(
   run: OpenRecording,
   state: Player,
   choice: ImageOptions,
-  half: ComparisonHalf = { pace: getTimeScale(run.trace, state.axis), differs: null },
+  half: ComparisonHalf = { timeScale: getTimeScale(run.trace, state.axis), differs: null },
 ): RunImage {
   const scene = layOutScene(run, state, choice, half);
   const legend = choice.legend ? placeLegend(buildLegend(scene), WIDTH - 2 * EDGE) : [];
@@ -83,7 +83,7 @@ function layOutScene(
   run: OpenRecording,
   state: Player,
   { of }: ImageOptions,
-  { pace: timeScale, differs }: ComparisonHalf,
+  { timeScale, differs }: ComparisonHalf,
 ): Scene {
   const { trace, spans } = run;
   const { lanes: arrangement } = state;

@@ -39,18 +39,18 @@ function computeBackground(
 ) {
   const { type, types, length } = trace.data;
   const isNamed = types.map((name) => named.has(name));
-  const journeys = Uint8Array.from(spans.messages, ({ sent }) => {
+  const messageFlags = Uint8Array.from(spans.messages, ({ sent }) => {
     return isNamed[type[sent] ?? 0] ? 0 : 1;
   });
   // The lesson's list does not apply to a variant that sends none of the listed messages.
-  if (!journeys.includes(0)) return null;
+  if (!messageFlags.includes(0)) return null;
   const events = new Uint8Array(length);
   spans.messages.forEach(({ sent, until }, span) => {
-    if (journeys[span] === 0) return;
+    if (messageFlags[span] === 0) return;
     events[sent] = 1;
     if (until >= 0) events[until] = 1;
   });
   const isSignificant = (span: number): boolean =>
-    journeys[span] === 0 && idle.messages[span] === 0;
-  return { messages: journeys, events, significant: filterIntervals(all, isSignificant) };
+    messageFlags[span] === 0 && idle.messages[span] === 0;
+  return { messages: messageFlags, events, significant: filterIntervals(all, isSignificant) };
 }

@@ -69,7 +69,7 @@ export function findIdle(trace: Trace, { messages }: Spans): IdleFlags {
   const isTransport = createTransportFilter(trace);
   const polls = findIdlePolls(trace, messages, trace.data.guide?.polls ?? []);
   for (const event of polls.events) events[event] = 1;
-  for (const span of polls.journeys) idle[span] = 1;
+  for (const span of polls.messages) idle[span] = 1;
   return {
     events: events.map((one, event) => one | isTransport(event)),
     messages: idle.map((one, number) => one | isTransport(messages[number]?.sent ?? 0)),

@@ -8,12 +8,12 @@ const TIMERS = ['poll', 'poll2'];
 it('marks a poll as idle until its reply changes', () => {
   const run = sampleRun({ scenario: 'queries/lock-too-late', variant: 'queued', seed: 2 });
   const { trace, spans } = run;
-  const { journeys } = findIdlePolls(trace, spans.messages, TIMERS);
+  const { messages } = findIdlePolls(trace, spans.messages, TIMERS);
   const replies = spans.messages.flatMap(({ sent }, index) => {
     const { node, data } = trace.event(sent);
     const { value } = data as { readonly value?: unknown };
     if (node !== 'Redis' || typeof value !== 'string') return [];
-    return [journeys.has(index) ? `(${value})` : value];
+    return [messages.has(index) ? `(${value})` : value];
   });
   expect(replies.join(' ')).toBe(
     'queued (queued) executing (executing) (executing) (executing) completed',
@@ -22,5 +22,5 @@ it('marks a poll as idle until its reply changes', () => {
 
 it('finds nothing if the guide lists no polling timers', () => {
   const { trace, spans } = sampleRun({ scenario: 'queries/pool-deadlock', variant: 'any-order' });
-  expect(findIdlePolls(trace, spans.messages, []).journeys.size).toBe(0);
+  expect(findIdlePolls(trace, spans.messages, []).messages.size).toBe(0);
 });

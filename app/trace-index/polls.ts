@@ -12,11 +12,11 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 /** Indexes of the idle events and message spans. */
 export interface IdlePolls {
   readonly events: ReadonlySet<number>;
-  readonly journeys: ReadonlySet<number>;
+  readonly messages: ReadonlySet<number>;
 }
 
 interface PollRequest {
-  readonly journey: number;
+  readonly message: number;
   /** The timer event that caused the request, or -1 if the program sent it by itself. */
   readonly timer: number;
   readonly key: string;
@@ -29,7 +29,7 @@ export function findIdlePolls(
   timers: readonly string[],
 ): IdlePolls {
   const [events, idle] = [new Set<number>(), new Set<number>()];
-  if (timers.length === 0) return { events, journeys: idle };
+  if (timers.length === 0) return { events, messages: idle };
   const requests = new Map<number, PollRequest>();
   const lastReplies = new Map<string, string>();
   spans.forEach(({ sent, copy }, span) => {
@@ -40,7 +40,7 @@ export function findIdlePolls(
     if (!poll) {
       const says = `${node} ${peer} ${text}`;
       requests.set(request, {
-        journey: span,
+        message: span,
         timer: findCausingTimer(trace, sent, timers),
         key: says,
       });
@@ -50,13 +50,13 @@ export function findIdlePolls(
     lastReplies.set(poll.key, text);
     if (!isUnchanged || poll.timer < 0) return;
     events.add(poll.timer);
-    for (const one of [poll.journey, span]) {
+    for (const one of [poll.message, span]) {
       idle.add(one);
       const { sent: from = 0, until = -1 } = spans[one] ?? {};
       events.add(from).add(until);
     }
   });
-  return { events, journeys: idle };
+  return { events, messages: idle };
 }
 
 /** Returns the listed timer that caused an event on the same node, or -1. */

@@ -223,7 +223,7 @@ function queuedTo(what: 'be sent' | 'be read'): (message: Json) => QueuedMessage
 /** Only application messages have an envelope. Transport messages do not. */
 function findInFlight(
   trace: Trace,
-  { underway: inFlight }: Moment,
+  { inFlight }: Moment,
   from: Socket,
   to: Socket,
 ): QueuedMessage[] {

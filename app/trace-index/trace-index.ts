@@ -81,7 +81,7 @@ function buildTraceIndex(trace: Trace, spans: Spans): TraceIndex {
   const rows = assignRows(spans.operations);
   const end = (event: number): number => (event < 0 ? trace.ends : trace.at(event));
   const found = buildTracks(trace);
-  const journeys = indexBy(
+  const messageIndex = indexBy(
     spans.messages,
     ({ sent }) => trace.at(sent),
     ({ until }) => end(until),
@@ -92,9 +92,9 @@ function buildTraceIndex(trace: Trace, spans: Spans): TraceIndex {
     spans,
     tracks: withBars(trace, found, spans.operations, rows),
     trackByPlace: found.trackByPlace,
-    messages: journeys,
+    messages: messageIndex,
     idle,
-    significant: filterIntervals(journeys, (number) => idle.messages[number] === 0),
+    significant: filterIntervals(messageIndex, (number) => idle.messages[number] === 0),
     replies: flagReplies(trace, spans),
     quiet: flagQuiet(trace, spans),
     spanByEvent: mapEventsToSpans(trace, spans),

@@ -7,8 +7,8 @@ import { describeMachines, describeSteps } from './machines.ts';
 it('returns the state machine of every part of every node', () => {
   const response = describeMachines(SCENARIOS, { ask: 'charts', id: 7, spec: SAMPLE });
   expect(response).toMatchObject({ tell: 'charts', id: 7 });
-  const machines = response.tell === 'charts' ? response.charts : [];
-  expect(machines.map(({ node, picture }) => `${node}/${picture.part}`)).toEqual([
+  const machines = response.tell === 'charts' ? response.machines : [];
+  expect(machines.map(({ node, diagram }) => `${node}/${diagram.part}`)).toEqual([
     'A/program',
     'A/store',
     'server/store',

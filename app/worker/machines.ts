@@ -18,7 +18,7 @@ export function describeMachines(
 ): WorkerResponse {
   const prepared = prepare(scenarios, spec);
   if (!prepared.ok) return { tell: 'wrong', id, error: prepared.error };
-  return { tell: 'charts', id, charts: listMachines(prepared.value.built) };
+  return { tell: 'charts', id, machines: listMachines(prepared.value.cluster) };
 }
 
 export function describeSteps(
@@ -27,8 +27,8 @@ export function describeSteps(
 ): WorkerResponse {
   const prepared = prepare(scenarios, spec);
   if (!prepared.ok) return { tell: 'wrong', id, error: prepared.error };
-  const { built, spec: complete } = prepared.value;
-  return { tell: 'steps', id, steps: explainSteps(built, complete, events) };
+  const { cluster, spec: complete } = prepared.value;
+  return { tell: 'steps', id, steps: explainSteps(cluster, complete, events) };
 }
 
 /** Validates the spec like one from a link. Every spec from the page is untrusted. */

@@ -96,8 +96,8 @@ export type WorkerResponse =
   | { readonly tell: 'races'; readonly id: number; readonly report: RaceReport }
   | { readonly tell: 'chances'; readonly id: number; readonly report: ProbabilityCurve }
   | { readonly tell: 'recording'; readonly id: number; readonly recording: Recording }
-  | { readonly tell: 'charts'; readonly id: number; readonly charts: readonly NodeMachine[] }
-  | { readonly tell: 'footings'; readonly id: number; readonly footings: CoverageByClaim }
+  | { readonly tell: 'charts'; readonly id: number; readonly machines: readonly NodeMachine[] }
+  | { readonly tell: 'footings'; readonly id: number; readonly coverage: CoverageByClaim }
   | { readonly tell: 'steps'; readonly id: number; readonly steps: readonly ExplainedStep[] }
   | {
       readonly tell: 'correction';

@@ -36,7 +36,7 @@ export function buildRunPayload(
   const question = asks ? findQuestion(scenarios, parsed.value) : undefined;
   const prepared = prepareRun(scenarios, withQuestionParameters(question, parsed.value));
   if (!prepared.ok) return prepared;
-  const { scenario, spec, built, skipped } = prepared.value;
+  const { scenario, spec, cluster, skipped } = prepared.value;
   const story = getStory(scenario, spec.variant);
   const watch = watchStory(story);
   const goal = findSteps(spec) ? null : watchGoal(scenario.lesson, spec);
@@ -48,7 +48,7 @@ export function buildRunPayload(
       goal?.see(event, entered);
     },
   };
-  const result = runCluster(built, spec, {
+  const result = runCluster(cluster, spec, {
     record: true,
     // In development, shared data is frozen so that a write to it throws at its source.
     ...(import.meta.env.DEV
@@ -72,9 +72,10 @@ export function buildRunPayload(
       stepsAsBeats(trace, spec) ??
       story.map(({ text }, beat) => ({ text, event: beatEvents[beat] ?? -1 })),
     protocols: scenario.family?.protocols ?? [],
-    links: built.network.links,
+    links: cluster.network.links,
     solved:
-      goal?.isReached(result.verdicts) === true && needsIntervention(scenario.lesson, built, spec),
+      goal?.isReached(result.verdicts) === true &&
+      needsIntervention(scenario.lesson, cluster, spec),
     notApplied: result.notApplied.map(describeNotApplied),
     ...(skipped.length > 0 && { skipped: skipped.map(({ sentence }) => sentence) }),
     question: question && played ? poseQuestion(question, played) : null,

@@ -18,34 +18,34 @@ export interface Searches {
   /** A minimal counterexample for a claim that the run violates. */
   readonly shortest: {
     /** With `isThorough`, only the memory limit ends the search for a shorter run. */
-    readonly asked: { readonly claim: string; readonly isThorough: boolean };
+    readonly request: { readonly claim: string; readonly isThorough: boolean };
     /** `short` is sent when shrinking ends, and again if the search finds a shorter run. */
     readonly found: { readonly report: MinimizeReport; readonly short: CounterexampleRun };
   };
   /** The first seed up to `seeds` that violates the claim. */
   readonly failure: {
-    readonly asked: { readonly claim: string; readonly seeds: number };
+    readonly request: { readonly claim: string; readonly seeds: number };
     readonly found: { readonly tried: number; readonly seed: number };
   };
   /** The model that would be checked for each variant of the lesson. */
   readonly configurations: {
-    readonly asked: object;
+    readonly request: object;
     readonly found: { readonly configurations: readonly ModelSummary[] };
   };
   /** Model checking of the variant. */
   readonly states: {
-    readonly asked: { readonly options: SearchOptions };
+    readonly request: { readonly options: SearchOptions };
     readonly found: ModelCheckProgress;
   };
   /** State coverage of the variant's runs with seeds 1 to `seeds`. */
   readonly coverage: {
-    readonly asked: { readonly seeds: number };
+    readonly request: { readonly seeds: number };
     readonly found: { readonly report: CoverageReport };
   };
 }
 
 export type SearchRequest<Kind extends keyof Searches = keyof Searches> = {
-  [One in Kind]: { readonly for: One; readonly spec: RunSpec } & Searches[One]['asked'];
+  [One in Kind]: { readonly for: One; readonly spec: RunSpec } & Searches[One]['request'];
 }[Kind];
 
 export type SearchUpdate<Kind extends keyof Searches = keyof Searches> = Partial<
@@ -72,7 +72,7 @@ export interface CounterexampleRun {
 export interface ModelSummary {
   readonly variant: string;
   /** False if the variant has no minimal model, so that the lesson's own cluster is used. */
-  readonly isSmallest: boolean;
+  readonly isMinimalModel: boolean;
   readonly nodes: readonly string[];
   readonly budgets: Budgets;
   /**

@@ -106,10 +106,10 @@ function* listModels(
   { spec }: SearchRequest<'configurations'>,
 ): Chunks<'configurations'> {
   const configurations = scenario.lesson.variants.map(({ id: variant }): ModelSummary => {
-    const { config, isSmallest } = getConfiguration(scenario, { ...spec, variant });
+    const { config, isMinimalModel } = getConfiguration(scenario, { ...spec, variant });
     return {
       variant,
-      isSmallest,
+      isMinimalModel,
       hasScript: config.script.length > 0,
       disabled: config.disabled,
       whenIdle: config.whenIdle ?? [],
@@ -130,7 +130,7 @@ function* checkModel(
   scenario: Scenario,
   { spec, options }: SearchRequest<'states'>,
 ): Chunks<'states'> {
-  const { config, isSmallest } = getConfiguration(scenario, spec);
+  const { config, isMinimalModel } = getConfiguration(scenario, spec);
   const startedAt = performance.now();
   const search = searchStates(config, { seed: scenario.lesson.seed, ...options });
   const violations = new Map<string, CounterexampleRun>();
@@ -138,7 +138,11 @@ function* checkModel(
     const previousCount = violations.size;
     for (const finding of findings) {
       if (finding.outcome !== 'violated' || violations.has(finding.claim)) continue;
-      const run = withSteps({ ...spec, seed }, finding.steps, isSmallest ? { smallest: true } : {});
+      const run = withSteps(
+        { ...spec, seed },
+        finding.steps,
+        isMinimalModel ? { smallest: true } : {},
+      );
       violations.set(finding.claim, buildCounterexample(scenario, run, finding.claim));
     }
     return violations.size > previousCount ? { violations: [...violations.values()] } : {};

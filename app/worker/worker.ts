@@ -205,7 +205,7 @@ type CoverageRequest = Extract<WorkerRequest, { ask: 'footings' }>;
 function* coverageWork({ id, spec }: CoverageRequest, scenarios: readonly Scenario[]): Work {
   const scenario = findScenario(spec.scenario, scenarios);
   yield scenario.ok
-    ? { tell: 'footings', id, footings: computeCoverage(scenario.value, spec.variant) }
+    ? { tell: 'footings', id, coverage: computeCoverage(scenario.value, spec.variant) }
     : { tell: 'wrong', id, error: scenario.error };
 }
 

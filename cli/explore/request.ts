@@ -96,7 +96,11 @@ export function buildTarget(
   const { id, variant, size } = request;
   const model = MODELS.find((one) => one.id === id);
   if (model) {
-    return { config: model.build(variant, size ?? undefined), isSmallest: true, scenario: null };
+    return {
+      config: model.build(variant, size ?? undefined),
+      isMinimalModel: true,
+      scenario: null,
+    };
   }
   const scenario = findScenario(id, scenarios);
   if (!scenario.ok) throw new Error(scenario.error);

@@ -40,14 +40,14 @@ export function sampleSeeds(
     return options.claims?.includes(claim) ?? true;
   });
   const conclude = (out: string) => concludeExplore(out, claims.map(classify), options.claims);
-  const seen = { smallest: subject.isSmallest, ...coverage.report() };
+  const seen = { smallest: subject.isMinimalModel, ...coverage.report() };
   const all = { scenario: asked.id, variant, reach: 'seeds', seeds, claims, coverage: seen };
   if (context.isJson) return conclude(toJson(all));
   const rows = claims.map((one) => formatRow(one, seeds, terminal));
   const text = [
     `${asked.id}, ${variant}`,
     indent(formatTable(rows, terminal.width - 2), 2),
-    formatTable([[describeVisited(seen, subject.isSmallest)]], terminal.width),
+    formatTable([[describeVisited(seen, subject.isMinimalModel)]], terminal.width),
     indent(formatTable(formatCurve(seen), terminal.width - 2), 2),
   ];
   return conclude(text.join('\n\n'));

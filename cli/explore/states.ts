@@ -44,7 +44,7 @@ type ClaimReport = Finding &
   };
 
 interface Counterexample {
-  readonly told: readonly string[];
+  readonly lines: readonly string[];
   /** The verdict's explanation. */
   readonly sentence: string;
   readonly witness: readonly number[];
@@ -73,7 +73,7 @@ function formatJson(
   const { id: scenario, variant, size } = context.asked;
   const { reach, states, depth, widths, budgets, isSymmetric, hasReadings, hasPrompt } = found;
   const what = { scenario, variant, ...(size === null ? {} : { size }) };
-  const how = { smallest: context.subject.isSmallest, isSymmetric, hasReadings, hasPrompt };
+  const how = { smallest: context.subject.isMinimalModel, isSymmetric, hasReadings, hasPrompt };
   const { disabled } = context.subject.config;
   const all = { ...what, reach, states, depth, widths, budgets, endless: disabled, ...how, claims };
   return toJson({ ...all, asymmetry: found.asymmetry });
@@ -84,7 +84,7 @@ function buildClaimReport(
   { seed }: SearchOutcome,
   { asked, subject }: ExploreContext,
 ): ClaimReport {
-  const { config, isSmallest, scenario } = subject;
+  const { config, isMinimalModel, scenario } = subject;
   const kind = config.claims.find(({ name }) => name === finding.claim)?.kind ?? 'always';
   const { id, variant } = asked;
   const isObserved = scenario !== null && isObservation(scenario.lesson, variant, finding.claim);
@@ -99,7 +99,7 @@ function buildClaimReport(
     return { ...finding, kind, ...flags, ...(doubt === undefined ? {} : { doubt }) };
   }
   const plain = { scenario: id, variant, parameters: {}, seed, interventions: [] };
-  const spec = withSteps(plain, finding.steps, isSmallest ? { smallest: true } : {});
+  const spec = withSteps(plain, finding.steps, isMinimalModel ? { smallest: true } : {});
   const { trace, verdicts, fingerprint } = runCluster(config, spec, { record: true });
   const verdict = verdicts.find(({ claim }) => claim === finding.claim);
   assert(
@@ -110,7 +110,12 @@ function buildClaimReport(
   const told = describeSteps(openTrace({ ...trace, ...guide })).map(({ sentence }) => sentence);
   const link = scenario && writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
   const sentence = verdict.outcome === 'violated' ? verdict.sentence : ONLY_WITH_STOPPED_CLOCKS;
-  return { ...finding, kind, ...flags, run: { told, sentence, witness: verdict.witness, link } };
+  return {
+    ...finding,
+    kind,
+    ...flags,
+    run: { lines: told, sentence, witness: verdict.witness, link },
+  };
 }
 
 const ONLY_WITH_STOPPED_CLOCKS =
@@ -124,7 +129,7 @@ function formatText(
   const { asked, subject, terminal } = context;
   const { ink, width } = terminal;
   const nodes = formatList(subject.config.nodes.map(({ name }) => name));
-  const smallest = subject.scenario && subject.isSmallest ? 'minimal model with ' : '';
+  const modelName = subject.scenario && subject.isMinimalModel ? 'minimal model with ' : '';
   const facts = describeSearch(found, context).map(([name, words]) => [ink.soft(name), words]);
   const rows = claims.map((one) => formatRow(one, found, terminal));
   const shown = claims.filter(({ observation }) => !observation || asked.options.claims);
@@ -132,7 +137,7 @@ function formatText(
     one.run ? [formatCounterexample(one, one.run, terminal)] : [],
   );
   return [
-    `${asked.id}, ${asked.variant}: ${smallest}${nodes}`,
+    `${asked.id}, ${asked.variant}: ${modelName}${nodes}`,
     indent(formatTable(rows, width - 2), 2),
     indent(formatTable(facts, width - 2), 2),
     ...runs,
@@ -232,7 +237,7 @@ function formatCounterexample(
   run: Counterexample,
   terminal: Terminal,
 ): string {
-  const { told, sentence, link } = run;
+  const { lines: told, sentence, link } = run;
   const { ink, width } = terminal;
   const steps = told.map((step, index) => [ink.soft(String(index + 1).padStart(2)), step]);
   const mark = observation ? ink.soft(' ○') : ink.bad(' ✕');

@@ -1,5 +1,6 @@
 /** Manifest and trace guide of the FlowKit family. */
 import type { Family } from '../../sim-core/lesson/family.ts';
+import { COMPUTED } from '../../sim-core/protocols/flowkit/claim-words.ts';
 import type { Names } from '../../sim-core/trace/guide.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
 import { DECISION, FLOWKIT } from './documents.ts';
@@ -122,7 +123,7 @@ export const FAMILY: Family = {
         renews: 'lease renewal',
         runs: 'query done',
       },
-      values: { 'worked out': 'computed', refused: 'rejected' },
+      values: { [COMPUTED]: 'computed', refused: 'rejected' },
       reads: { key: 'keys[]' },
       fields: {
         ...ZEROMQ_WORDS.fields,

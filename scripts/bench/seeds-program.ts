@@ -25,8 +25,8 @@ if (isMainThread) {
   printFigures(benchRaces());
   printFigures(await benchSeeds());
 } else {
-  const { scenario, spec, built } = prepare(SLOWEST);
-  const endings = createSeedSampler(scenario, spec, built.claims[0]?.name ?? '');
+  const { scenario, spec, cluster } = prepare(SLOWEST);
+  const endings = createSeedSampler(scenario, spec, cluster.claims[0]?.name ?? '');
   if (!endings.ok) throw new Error(endings.error);
   parentPort?.on('message', (seeds: SeedRange) => {
     endings.value(seeds);

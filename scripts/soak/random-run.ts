@@ -53,9 +53,9 @@ function checkReplay(
   if (!parsed.ok) return [`The link was rejected: ${parsed.error}`];
   const prepared = prepareRun(scenarios, parsed.value.spec);
   if (!prepared.ok) return [`The link was rejected: ${prepared.error}`];
-  const { built, spec } = prepared.value;
+  const { cluster, spec } = prepared.value;
   if (serialize(spec) !== serialize(first.spec)) return ['The link parses to a different spec.'];
-  const second = runCluster(built, spec, { record: true });
+  const second = runCluster(cluster, spec, { record: true });
   const wrong: string[] = [];
   if (second.fingerprint !== first.fingerprint) {
     wrong.push(`The replay has fingerprint ${second.fingerprint} instead of ${first.fingerprint}.`);

@@ -93,12 +93,12 @@ function printScenarios(family: string, unsorted: readonly string[]): string {
   const rows = searched.map((name) => `'${family}/${name}': ${toIdentifier(name, 'Search')}`);
   return `/** The family's scenarios with their stored search results. ${GENERATED}. */
 import { scenariosOf } from '../../sim-core/lesson/scenario.ts';
-import type { SearchedLessons } from '../../sim-core/lesson/stored-search.ts';
+import type { SearchesByLesson } from '../../sim-core/lesson/stored-search.ts';
 import { FAMILY } from './family.ts';
 ${printImports(names, 'scenario', 'Scenario')}
 ${imports.join('')}
 // A JSON import widens literal types. The files are written from values of this type.
-const SEARCHED = {${rows.join()}} as SearchedLessons;
+const SEARCHED = {${rows.join()}} as SearchesByLesson;
 
 const ALL = [${names.map((name) => toIdentifier(name, 'Scenario')).join()}];
 

@@ -75,7 +75,7 @@ export function exploreRaces(
   const { followed } = original;
   const getInterventions = (race: Race): readonly Intervention[] =>
     followed
-      ? swapInSteps({ built: cluster, spec, followed }, trace, race)
+      ? swapInSteps({ cluster, spec, followed }, trace, race)
       : swapByDelay(spec, trace, race);
 
   function tryRace(race: Race): void {

@@ -25,7 +25,7 @@ export function swapByDelay(spec: RunSpec, trace: Trace, race: Race): readonly I
 }
 
 export interface StepDrivenRun {
-  readonly built: Cluster;
+  readonly cluster: Cluster;
   readonly spec: RunSpec;
   readonly followed: FollowedSteps;
 }
@@ -36,7 +36,7 @@ export interface StepDrivenRun {
  * shifted, each later step takes the next action of its kind, or is omitted if there is none.
  */
 export function swapInSteps(
-  { built, spec, followed }: StepDrivenRun,
+  { cluster, spec, followed }: StepDrivenRun,
   trace: Trace,
   { first, second }: Race,
 ): readonly Intervention[] {
@@ -52,7 +52,7 @@ export function swapInSteps(
       return one.do === 'steps' ? { ...one, steps: steps.flatMap((it) => it?.step ?? []) } : one;
     });
   const options = { fuzzySteps: true, skipFingerprint: true };
-  const run = runCluster(built, { ...spec, interventions: withSteps(order) }, options);
+  const run = runCluster(cluster, { ...spec, interventions: withSteps(order) }, options);
   return withSteps(run.followed?.taken ?? []);
 }
 

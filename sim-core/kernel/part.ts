@@ -15,6 +15,9 @@ import { isInputType, listStates, type Input } from './stepper.ts';
 /** The range of a timer's duration. The kernel draws from it, never the state machine. */
 export type TimerRange = Range | ((context: { readonly [field: string]: Json }) => Range);
 
+/** Name of the input field that holds a random number. It is hashed, so it cannot change. */
+export const RANDOM = 'luck';
+
 /** Values that a state machine may read as fields of an input. */
 export type Readings = {
   /** The node's wall clock. It can jump forwards or backwards. */
@@ -22,14 +25,8 @@ export type Readings = {
   /** The node's monotonic clock, on which timers run. It drifts but never jumps. */
   readonly steady?: Micros;
   /** A random number. */
-  readonly random?: number;
-  /** @deprecated The former name of `random`, kept for outside families. */
-  readonly luck?: number;
+  readonly [RANDOM]?: number;
 };
-
-export function isRandomReading(name: keyof Readings): boolean {
-  return name !== 'clock' && name !== 'steady';
-}
 
 export interface Part {
   readonly name: string;

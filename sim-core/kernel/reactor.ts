@@ -17,7 +17,7 @@ import type { Effect, Payload } from './effects.ts';
 import { draftForPart, exceededBound, record, setData, countEvent } from './emit.ts';
 import { nextCount, wake } from './inbox.ts';
 import { ACTION_CLASS } from './scheduler.ts';
-import { isRandomReading, type Locks, type Readings } from './part.ts';
+import { RANDOM, type Locks, type Readings } from './part.ts';
 import { recordBlocking, recordNodeState } from './record-state.ts';
 import { isAwaitedInput, statesEntered, type MachineState, type Input } from './stepper.ts';
 import type {
@@ -99,11 +99,10 @@ function takeReadings(
   if (!reads) return null;
   const n = nextCount(node, `reads ${address} ${type}`);
   const { now, choices } = world;
-  const field = reads.find(isRandomReading);
   return {
     ...(reads.includes('clock') ? { clock: wallClock(node.clock, now) } : {}),
     ...(reads.includes('steady') ? { steady: monotonic(node.clock, now) } : {}),
-    ...(field ? { [field]: choices.u32('luck', `${address}:${type}`, n) } : {}),
+    ...(reads.includes(RANDOM) ? { [RANDOM]: choices.u32(RANDOM, `${address}:${type}`, n) } : {}),
   };
 }
 

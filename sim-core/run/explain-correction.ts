@@ -104,7 +104,7 @@ function mayPredate(
 
 /** Executes the run and keeps the corrections whose events occur in it. */
 function runWatching(
-  { built, spec }: PreparedRun,
+  { cluster, spec }: PreparedRun,
   candidates: readonly Correction[],
 ): { readonly result: RunResult; readonly corrections: readonly Correction[] } {
   const seen = new Set(candidates.filter(({ events }) => events === undefined));
@@ -114,7 +114,7 @@ function runWatching(
       sees: createMatcher(pattern),
     }));
   });
-  const result = runCluster(built, spec, {
+  const result = runCluster(cluster, spec, {
     recorder: {
       event(event, entered) {
         for (const { correction, sees } of watchers) if (sees(event, entered)) seen.add(correction);
@@ -147,7 +147,9 @@ function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: PreparedRun):
     const others = findCorrections({ ...spec, ...change });
     if (!own.every((one) => others.includes(one))) return false;
     const other = prepareRun([scenario], { ...spec, ...change });
-    return other.ok && runCluster(other.value.built, other.value.spec).fingerprint === fingerprint;
+    return (
+      other.ok && runCluster(other.value.cluster, other.value.spec).fingerprint === fingerprint
+    );
   });
 }
 

@@ -30,12 +30,12 @@ export type {
 /** The state machine of one part of one node. */
 export interface NodeMachine {
   readonly node: NodeId;
-  readonly picture: StateDiagram;
+  readonly diagram: StateDiagram;
 }
 
 export function listMachines({ nodes }: Pick<Cluster, 'nodes'>): readonly NodeMachine[] {
   return nodes.flatMap(({ name, parts }) =>
-    parts.map((part) => ({ node: name, picture: buildStateDiagram(part) })),
+    parts.map((part) => ({ node: name, diagram: buildStateDiagram(part) })),
   );
 }
 

@@ -15,7 +15,7 @@ import { findSteps } from './steps.ts';
 export interface PreparedRun {
   readonly scenario: Scenario;
   readonly spec: RunSpec;
-  readonly built: Cluster;
+  readonly cluster: Cluster;
   /** Edits of a released link that no longer apply. `spec` does not contain them. */
   readonly skipped: readonly SkippedEdit[];
 }
@@ -45,7 +45,7 @@ export function prepareRun(
   return ok({
     scenario: scenario.value,
     spec: { ...spec.value, interventions: remaining },
-    built: cluster,
+    cluster,
     skipped,
   });
 }

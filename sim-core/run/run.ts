@@ -101,9 +101,9 @@ type ClusterSpec = Pick<RunSpec, 'variant' | 'parameters'> &
  */
 export function buildCluster(scenario: Scenario, spec: ClusterSpec): Cluster {
   if (findSteps(spec)?.smallest) {
-    const smallest = scenario.smallest?.(spec.variant) ?? null;
-    assert(smallest !== null, 'the variant has the minimal model that the steps require');
-    return smallest;
+    const minimalModel = scenario.smallest?.(spec.variant) ?? null;
+    assert(minimalModel !== null, 'the variant has the minimal model that the steps require');
+    return minimalModel;
   }
   return scenario.build(spec.variant, getParameters(scenario, spec), getTexts(scenario, spec));
 }

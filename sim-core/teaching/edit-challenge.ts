@@ -85,10 +85,10 @@ function findSetupMismatch({ spec }: PreparedRun, { spec: start }: PreparedRun):
   return other === undefined ? null : `your run has a different value for “${other}”.`;
 }
 
-function checkGoal({ goal, happened, otherwise }: EditChallenge, { built, spec }: PreparedRun) {
+function checkGoal({ goal, happened, otherwise }: EditChallenge, { cluster, spec }: PreparedRun) {
   const { see, found } = watchStory([{ when: goal, text: '' }]);
-  const bounds = { ...built.bounds, events: MAX_EVENTS };
-  const run = runCluster({ ...built, bounds }, spec, { recorder: { event: see } });
+  const bounds = { ...cluster.bounds, events: MAX_EVENTS };
+  const run = runCluster({ ...cluster, bounds }, spec, { recorder: { event: see } });
   const violation = 'violated' in goal ? run.verdicts.find(isViolationOf(goal.violated)) : null;
   const isReached = violation ? violation.premises > 0 : (found(run.verdicts)[0] ?? -1) >= 0;
   if (isReached) return { isReached, sentence: happened ?? violation?.sentence ?? '' };

@@ -42,8 +42,8 @@ export function createLessonMarker(): LessonMarker {
   };
   return (scenario, answer) => {
     const { variant, seed, parameters, choice } = answer;
-    const asked = { scenario: answer.lesson, variant, seed, parameters, interventions: [] };
-    const spec = resolveSpec(asked, scenario.lesson);
+    const requested = { scenario: answer.lesson, variant, seed, parameters, interventions: [] };
+    const spec = resolveSpec(requested, scenario.lesson);
     if (!spec.ok) return spec;
     const question = getQuestion(scenario, spec.value);
     const said = question?.choices[choice];
@@ -89,11 +89,11 @@ export function markCustom(
   { choice = -1, text = '' }: CustomAnswer,
 ): MarkedAnswer {
   const right = choices?.[solution?.choice ?? -1] ?? solution?.text ?? '';
-  const asked = { ask, right, link: null };
-  if (!choices) return { ...asked, mark: 'unread', said: text, key: text };
+  const requested = { ask, right, link: null };
+  if (!choices) return { ...requested, mark: 'unread', said: text, key: text };
   const said = text === '' ? (choices[choice] ?? '') : text;
   const index = choices.indexOf(said);
   const isKnown = index >= 0 && solution?.choice !== undefined;
   const mark = !isKnown ? 'unread' : index === solution.choice ? 'right' : 'wrong';
-  return { ...asked, mark, said, key: said };
+  return { ...requested, mark, said, key: said };
 }

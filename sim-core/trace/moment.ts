@@ -16,7 +16,7 @@ import type { NodeSnapshot, Trace } from './trace.ts';
 export interface Moment {
   readonly event: number;
   readonly nodes: readonly NodeMoment[];
-  readonly underway: readonly MessageSpan[];
+  readonly inFlight: readonly MessageSpan[];
   readonly operations: readonly Operation[];
   readonly timers: readonly TimerSpan[];
   readonly partitions: readonly PartitionSpan[];
@@ -83,7 +83,7 @@ export function openMoments(trace: Trace, spans: Spans): MomentAt {
         down: is('down', lane),
         paused: is('paused', lane),
       })),
-      underway: messages(event),
+      inFlight: messages(event),
       operations: operations(event),
       timers: timers(event),
       partitions: partitions(event),

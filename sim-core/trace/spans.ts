@@ -85,7 +85,7 @@ type Open<T> = { -readonly [K in keyof T]: T[K] };
 class SpanReader {
   private readonly messages: Open<MessageSpan>[] = [];
   /** Copies in flight, keyed by send event and copy number. */
-  private readonly underway = new Map<number | string, Open<MessageSpan>>();
+  private readonly inFlight = new Map<number | string, Open<MessageSpan>>();
   private readonly operations: Open<Operation>[] = [];
   private readonly open = new Map<string, Open<Operation>>();
   private readonly partitions: Open<PartitionSpan>[] = [];
@@ -147,12 +147,12 @@ class SpanReader {
       delays: [],
     };
     this.messages.push(span);
-    this.underway.set(copyKey(sent, copy), span);
+    this.inFlight.set(copyKey(sent, copy), span);
   }
 
   private recordTransit(index: number): void {
     const key = copyKey(this.trace.cause(index), this.trace.copy(index));
-    const span = this.underway.get(key);
+    const span = this.inFlight.get(key);
     if (!span) return;
     const kind = this.trace.kind(index);
     if (kind === 'delay') {
@@ -162,7 +162,7 @@ class SpanReader {
     span.until = index;
     span.fate = kind === 'deliver' ? 'delivered' : 'lost';
     span.why = this.trace.why(index);
-    this.underway.delete(key);
+    this.inFlight.delete(key);
   }
 
   private begin(event: TraceEvent): void {

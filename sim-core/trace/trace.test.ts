@@ -103,7 +103,7 @@ describe('the snapshot at an event', () => {
         const moments = openMoments(run.trace, computeSpans(run.trace));
         for (const event of [pick % run.events.length, run.events.length - 1]) {
           const moment = moments(event);
-          expect(moment.underway.map(nameOf).toSorted()).toEqual(listInFlight(run, event));
+          expect(moment.inFlight.map(nameOf).toSorted()).toEqual(listInFlight(run, event));
           expect(moment.operations.length).toBe(balance(run, event, ['begin'], ['end']));
           const over = ['timerFired', 'timerCancelled'];
           expect(moment.timers.length).toBe(balance(run, event, ['timerSet'], over));
@@ -121,7 +121,7 @@ describe('the snapshot at an event', () => {
     const run = runTiny(pingPong(300));
     const moments = openMoments(run.trace, computeSpans(run.trace));
     for (const event of [0, 510, 511, 512, 513, 1023, 1024, run.trace.length - 1]) {
-      expect(moments(event).underway.map(nameOf)).toEqual(listInFlight(run, event));
+      expect(moments(event).inFlight.map(nameOf)).toEqual(listInFlight(run, event));
     }
   });
 });

@@ -65,7 +65,7 @@ function findNextArrival(
 /** True if another message is in flight to the same node when this one arrives. */
 function hasConcurrentMessage({ trace, momentAt }: OpenRun, { until }: MessageSpan): boolean {
   const lane = trace.lane(until);
-  return momentAt(until).underway.some(({ sent }) => trace.peerLane(sent) === lane);
+  return momentAt(until).inFlight.some(({ sent }) => trace.peerLane(sent) === lane);
 }
 
 function describeMessage({ type, n, from, to }: MessageName): string {

@@ -13,10 +13,10 @@ import styles from './orders.module.css';
 export interface CurveProps extends ExploreTarget {
   /** Null until the first result arrives. */
   readonly chances: ProbabilityCurve | null;
-  readonly sheet: Plot;
+  readonly plot: Plot;
 }
 
-export function Curve({ run, verdict, chances, sheet: plot }: CurveProps) {
+export function Curve({ run, verdict, chances, plot }: CurveProps) {
   const title = formatCurveTitle(verdict, chances);
   const { left, right } = plot.area;
   const { line = [], levels = [] } = chances ? layOutCurve(chances, plot) : {};

@@ -62,7 +62,7 @@ export function Diagram(props: DiagramProps) {
         picture={getDiagramSettings(run, true)}
         above={(plot) =>
           chances !== undefined && (
-            <Curve run={run} verdict={verdict} chances={chances} sheet={plot} />
+            <Curve run={run} verdict={verdict} chances={chances} plot={plot} />
           )
         }
         onRace={(race) => location.assign(deciding.find((one) => one === race)?.link ?? '')}

@@ -22,20 +22,23 @@ export function formatCurveTitle(
 
 /** "S1 sent vote to S2, and it was in flight for 7.3 ms." */
 export function describeJump(run: Run, { event, drawn }: Jump): string {
-  const told = run.trace.event(event);
-  const what = told.kind === 'send' ? describeSend(run, told) : describeEvent(told);
-  const hidden = new Set(drawn.flatMap((domain) => describeHiddenChoice(told, domain) ?? []));
+  const traceEvent = run.trace.event(event);
+  const what =
+    traceEvent.kind === 'send' ? describeSend(run, traceEvent) : describeEvent(traceEvent);
+  const hidden = new Set(drawn.flatMap((domain) => describeHiddenChoice(traceEvent, domain) ?? []));
   return [`${what}.`, ...hidden].join(' ');
 }
 
 /** Returns a short label for the curve: "S1 sends vote". */
 export function formatJumpLabel({ trace }: Run, { event, drawn }: Jump): string {
   if (drawn.includes('when')) return 'a possible fault';
-  const told = trace.event(event);
-  if (told.kind === 'send') return `${told.node} sends ${told.type}`;
-  if (told.kind === 'lose') return `${told.type} is lost`;
-  if (told.kind === 'deliver') return `${told.node} receives ${told.type}`;
-  return told.kind === 'timerSet' ? `${told.node} sets a timer` : describeEvent(told);
+  const traceEvent = trace.event(event);
+  if (traceEvent.kind === 'send') return `${traceEvent.node} sends ${traceEvent.type}`;
+  if (traceEvent.kind === 'lose') return `${traceEvent.type} is lost`;
+  if (traceEvent.kind === 'deliver') return `${traceEvent.node} receives ${traceEvent.type}`;
+  return traceEvent.kind === 'timerSet'
+    ? `${traceEvent.node} sets a timer`
+    : describeEvent(traceEvent);
 }
 
 function describeSend({ trace, spans }: Run, event: DisplayEvent): string {

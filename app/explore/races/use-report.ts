@@ -61,6 +61,6 @@ export function useReport<Report extends WorkProgress>(
   return { report, trouble, isRunning: most !== null, stop: () => setMost(null), begin: setMost };
 }
 
-function cacheReport<Report>(kept: ReportCache<Report>, name: string, report: Report): void {
-  kept.last = { name, report };
+function cacheReport<Report>(cache: ReportCache<Report>, name: string, report: Report): void {
+  cache.last = { name, report };
 }

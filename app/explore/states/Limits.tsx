@@ -54,7 +54,7 @@ export function Limits(props: LimitsProps) {
       </fieldset>
       <p className={styles['ways']}>
         <button ref={ref} type="submit" className={controls['primary']}>
-          {configuration.isSmallest ? 'Run the model checker' : 'Search to this depth'}
+          {configuration.isMinimalModel ? 'Run the model checker' : 'Search to this depth'}
         </button>
         <button type="button" className={controls['button']} onClick={onSeeds}>
           {`Run ${formatNumber(SEEDS)} seeds instead`}
@@ -65,10 +65,10 @@ export function Limits(props: LimitsProps) {
 }
 
 function describeConfiguration(configuration: ModelSummary, claim: string): string {
-  const { isSmallest, nodes, budgets, leftOut } = configuration;
+  const { isMinimalModel, nodes, budgets, leftOut } = configuration;
   const why = leftOut[claim];
   return [
-    isSmallest
+    isMinimalModel
       ? `The minimal model has ${formatList(nodes)}.`
       : `This variant has no minimal model. The full lesson, with ${formatList(nodes)}, can be ` +
         'searched to a fixed depth.',

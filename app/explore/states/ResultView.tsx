@@ -56,7 +56,7 @@ export function ResultView({
       <ul className={styles['claims']} aria-label="Claims">
         {answers.map((answer) => (
           <li key={answer.claim} data-is={answer.is}>
-            {answer.is === 'never' && <CoverageIcon on={answer.footing.on} />}
+            {answer.is === 'never' && <CoverageIcon on={answer.coverage.on} />}
             {answer.is === 'violated' && <ViolatedIcon />}
             {answer.is === 'observation' && <NoticedIcon />}
             {(answer.is === 'not judged' || answer.is === 'not exercised') && <UntestedIcon />}
@@ -89,7 +89,7 @@ export function findSelectedResult(
 /** Returns why a claim was not checked, or why its result is weaker than it looks. */
 function getCaveat({ doubts }: CheckSubject, answer: ClaimResult): string {
   if ('why' in answer) return answer.why ?? '';
-  const isOnStates = answer.is === 'never' && answer.footing.on !== 'seeds';
+  const isOnStates = answer.is === 'never' && answer.coverage.on !== 'seeds';
   return (isOnStates && doubts[answer.claim]) || '';
 }
 

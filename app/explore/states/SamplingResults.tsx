@@ -20,7 +20,7 @@ export function SamplingResults({ spec, subject, onStop }: SamplingResultsProps)
   const { tallies, isRunning, trouble, stop } = useTallies(spec);
   const answers = markObservations(getSampleResults(tallies), subject.observations);
   const first = findSelectedResult(subject, answers);
-  const limits = first?.is === 'never' ? `${describeCoverageLimits(first.footing)} ` : '';
+  const limits = first?.is === 'never' ? `${describeCoverageLimits(first.coverage)} ` : '';
   return (
     <>
       {isRunning && (

@@ -122,7 +122,7 @@ function Violation({ short, report, configuration }: ViolationProps) {
   if (finding?.outcome === 'violated' && finding.missedBySearch) {
     return <ShortRunView short={short} caption={MISSED_BY_SEARCH} />;
   }
-  const of = configuration.isSmallest ? ' in the minimal model' : '';
+  const of = configuration.isMinimalModel ? ' in the minimal model' : '';
   const ends = finding?.outcome === 'violated' && finding.atRest ? ' among terminating runs' : '';
   const budgets = `${describeBudgets(report.budgets)}${configuration.hasScript ? PLUS_SCRIPT : ''}`;
   const caption = (

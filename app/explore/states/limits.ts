@@ -21,7 +21,7 @@ const DEFAULT_DEPTH = 8;
 const TIMER = 'timer ';
 
 export function getLimits(
-  { budgets, isSmallest }: ModelSummary,
+  { budgets, isMinimalModel }: ModelSummary,
   words?: DisplayNames,
 ): readonly Limit[] {
   const display = (timer: string) =>
@@ -38,7 +38,7 @@ export function getLimits(
       empty: name.startsWith(TIMER) ? 'any' : null,
     };
   };
-  const [depth, empty] = isSmallest ? [null, 'any'] : [DEFAULT_DEPTH, null];
+  const [depth, empty] = isMinimalModel ? [null, 'any'] : [DEFAULT_DEPTH, null];
   const memory = toMegabytes(DEFAULT_SEARCH_BYTES);
   return [
     ...timers.map(([timer, most]) => budget(TIMER + timer, `Timeouts of ${display(timer)}`, most)),

@@ -18,7 +18,7 @@ import { describeConfidence } from '../seeds/seed-text.ts';
 export type ClaimResult = { readonly claim: string } &
   /** If `atRest` is true, the result covers only runs that terminate. */
   (
-    | { readonly is: 'never'; readonly footing: Coverage; readonly atRest: boolean }
+    | { readonly is: 'never'; readonly coverage: Coverage; readonly atRest: boolean }
     /**
      * `how` is text such as "in 8 steps". `seed` is the first violating seed, or null for a search.
      */
@@ -46,7 +46,7 @@ export function getSearchResults(report: SearchReport): readonly ClaimResult[] {
       return { claim, is: 'not exercised', why: describeVacuity(finding.vacuity, finding.hint) };
     }
     if (finding.outcome === 'holds') {
-      return { claim, is: 'never', footing: getCoverage(report), atRest: finding.atRest === true };
+      return { claim, is: 'never', coverage: getCoverage(report), atRest: finding.atRest === true };
     }
     if (finding.outcome === 'not judged') return { claim, is: 'not judged', why: finding.why };
     const how = `in ${count(finding.steps.length, 'step')}`;
@@ -78,7 +78,7 @@ export function getSampleResults(tallies: readonly Tally[]): readonly ClaimResul
       return { claim, is: 'not judged', why: 'Its checker returned unknown for every run.' };
     const why = describeConfidence({ holds: seeds, violated: 0, unknown: 0, untested: 0 }) ?? '';
     const coverage = { on: 'seeds', seeds, why } as const;
-    return { claim, is: 'never', footing: coverage, atRest: false };
+    return { claim, is: 'never', coverage, atRest: false };
   });
 }
 
@@ -106,7 +106,7 @@ export function formatHeading(result: ClaimResult, kind: ClaimKind): string {
   if (result.is === 'observation') return 'An observation, not a safety property';
   return capitalise(
     result.is === 'never'
-      ? describeCheckedClaim(result.footing, kind)
+      ? describeCheckedClaim(result.coverage, kind)
       : describeResult(result, kind),
   );
 }
@@ -116,7 +116,7 @@ export function describeResult(result: ClaimResult, kind: ClaimKind): string {
   if (result.is === 'observation') return describeObservation(kind);
   if (result.is === 'violated') return `${kind === 'never' ? 'happens' : 'violated'} ${result.how}`;
   if (result.is !== 'never') return result.is === 'not judged' ? 'not checked' : result.is;
-  return `${describeCheckedClaim(result.footing, kind)}${result.atRest ? ', at the end of a run' : ''}`;
+  return `${describeCheckedClaim(result.coverage, kind)}${result.atRest ? ', at the end of a run' : ''}`;
 }
 
 /** Describes the progress of a search. Gives the remaining time only if there is an estimate. */

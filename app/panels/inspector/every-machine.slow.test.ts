@@ -20,14 +20,14 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   const machines = new Map(
     scenario.lesson.variants
       .flatMap(({ id }) => listMachines(buildCluster(scenario, { variant: id, parameters: {} })))
-      .map(({ picture }) => [JSON.stringify(picture), picture]),
+      .map(({ diagram }) => [JSON.stringify(diagram), diagram]),
   );
 
   it('has every named rule in its family’s source files', async () => {
     const files = await loadProtocolFiles(scenario.family.protocols);
-    for (const picture of machines.values()) {
-      for (const use of listRules(picture)) {
-        const found = findRule(picture, use, files);
+    for (const diagram of machines.values()) {
+      for (const use of listRules(diagram)) {
+        const found = findRule(diagram, use, files);
         const written = found?.lines[found.line - found.first] ?? '';
         expect(written, `${use.verb}(${use.rule})`).toMatch(new RegExp(`\\b${use.rule}\\b`));
       }
@@ -35,21 +35,21 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   });
 
   it('shows every transition in the text, the overview and the detailed view', async () => {
-    for (const [key, picture] of machines) {
+    for (const [key, diagram] of machines) {
       if (drawn.has(key)) continue;
-      const text = formatMachine(picture);
+      const text = formatMachine(diagram);
       expect(
-        picture.transitions.map(formatTransition).filter((turn) => !text.includes(turn)),
+        diagram.transitions.map(formatTransition).filter((turn) => !text.includes(turn)),
       ).toEqual([]);
       for (const detail of ['afar', 'near'] as const) {
-        const scene = buildScene(picture, detail, await elk.layout(buildGraph(picture, detail)));
+        const scene = buildScene(diagram, detail, await elk.layout(buildGraph(diagram, detail)));
         const labels = [
           ...scene.arrows.flatMap(({ arrow, label }) => (arrow && label ? arrow.labels : [])),
           ...scene.boxes.flatMap(({ box }) => box.rows),
         ];
         const shown = new Set(labels.flatMap(({ turns }) => turns));
-        const missing = picture.transitions.filter((_, number) => !shown.has(number));
-        expect(missing, `${picture.part}, ${detail}`).toEqual([]);
+        const missing = diagram.transitions.filter((_, number) => !shown.has(number));
+        expect(missing, `${diagram.part}, ${detail}`).toEqual([]);
       }
       drawn.add(key);
     }

@@ -49,18 +49,18 @@ it('reports the deciding vote of an election and the transition to leader', () =
   const steps = findInputSteps(trace, leads);
   const [step] = explainSteps(built, spec, steps);
   const { node } = trace.event(leads);
-  const { picture } = listMachines(built).find((machine) => machine.node === node)!;
+  const { diagram } = listMachines(built).find((machine) => machine.node === node)!;
   expect(step!.step).toBe(trace.cause(leads));
   expect(
     step!.microsteps.map((one) =>
-      one.transitions.map((n) => formatTransition(picture.transitions[n]!)),
+      one.transitions.map((n) => formatTransition(diagram.transitions[n]!)),
     ),
   ).toEqual([['RequestVoteReply [isVote]: update(countVote)'], ['always [hasMajority] -> leader']]);
-  expect(step!.microsteps[0]!.rejected.map((n) => picture.transitions[n]!.guard)).toEqual([
+  expect(step!.microsteps[0]!.rejected.map((n) => diagram.transitions[n]!.guard)).toEqual([
     'isNewer',
   ]);
   expect(step!.microsteps[1]).toMatchObject({ left: ['candidate'], entered: ['leader'] });
-  expect(pickDefaultRule(listRuleUses(picture, [step!]))).toEqual({
+  expect(pickDefaultRule(listRuleUses(diagram, [step!]))).toEqual({
     verb: 'update',
     rule: 'countVote',
   });
@@ -97,7 +97,7 @@ function createRun(scenario: string) {
   const { spec, trace } = sampleRun({ scenario, variant: lesson.variants[0]!.id });
   const prepared = prepareRun(SCENARIOS, spec);
   if (!prepared.ok) throw new Error(prepared.error);
-  return { spec, trace, built: prepared.value.built };
+  return { spec, trace, built: prepared.value.cluster };
 }
 
 type Trace = ReturnType<typeof sampleRun>['trace'];
@@ -108,6 +108,6 @@ function indexOf(trace: Trace, is: (event: ReturnType<Trace['event']>) => boolea
 }
 
 function findMachine(lesson: string, part: string): StateDiagram {
-  return listMachines(createRun(lesson).built).find(({ picture }) => picture.part === part)!
-    .picture;
+  return listMachines(createRun(lesson).built).find(({ diagram }) => diagram.part === part)!
+    .diagram;
 }

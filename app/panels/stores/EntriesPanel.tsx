@@ -8,8 +8,8 @@ import type { StorePanelProps } from './store-panel.ts';
 import { computeStoreStep } from './store-step.ts';
 import styles from './stores.module.css';
 
-export function EntriesPanel({ run, event, kept }: StorePanelProps<'entries'>) {
-  const { part, ring: ringPart = '' } = kept;
+export function EntriesPanel({ run, event, table }: StorePanelProps<'entries'>) {
+  const { part, ring: ringPart = '' } = table;
   const turn = useMemo(() => computeStoreStep(run, event, part), [run, event, part]);
   const entries = useMemo(() => computeEntries(run.trace, turn), [run, turn]);
   const ring = useMemo(

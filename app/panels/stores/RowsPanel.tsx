@@ -7,8 +7,8 @@ import type { StorePanelProps } from './store-panel.ts';
 import { computeStoreStep } from './store-step.ts';
 import styles from './stores.module.css';
 
-export function RowsPanel({ run, event, kept }: StorePanelProps<'rows'>) {
-  const { part, field, title, empty = 'Nothing is stored yet.' } = kept;
+export function RowsPanel({ run, event, table }: StorePanelProps<'rows'>) {
+  const { part, field, title, empty = 'Nothing is stored yet.' } = table;
   const rows = useMemo(
     () => computeStoredRows(computeStoreStep(run, event, part), field, run.trace.data.guide?.words),
     [run, event, part, field],

@@ -18,25 +18,25 @@ import { TreePanel } from './TreePanel.tsx';
 
 export default function Stores({ run }: { readonly run: OpenRecording }) {
   const event = useStore(player, (state) => currentEvent(state, run.trace));
-  const kept = findStoredData(run.trace);
-  switch (kept?.shape) {
+  const table = findStoredData(run.trace);
+  switch (table?.shape) {
     case undefined:
       return null;
     case 'entries':
-      return <EntriesPanel run={run} event={event} kept={kept} />;
+      return <EntriesPanel run={run} event={event} table={table} />;
     case 'tree':
-      return <TreePanel run={run} event={event} kept={kept} />;
+      return <TreePanel run={run} event={event} table={table} />;
     case 'rows':
-      return <RowsPanel run={run} event={event} kept={kept} />;
+      return <RowsPanel run={run} event={event} table={table} />;
     case 'sockets':
       return <SocketsPanel run={run} event={event} />;
     case 'ring':
-      return <JobRingPanel run={run} event={event} kept={kept} />;
+      return <JobRingPanel run={run} event={event} table={table} />;
     case 'states':
-      return <StatesPanel run={run} event={event} kept={kept} />;
+      return <StatesPanel run={run} event={event} table={table} />;
     case 'conditions':
-      return <ConditionsPanel run={run} event={event} kept={kept} />;
+      return <ConditionsPanel run={run} event={event} table={table} />;
     default:
-      return unreachable(kept);
+      return unreachable(table);
   }
 }

@@ -14,7 +14,7 @@ import { computeWatchers } from './watchers.ts';
 import { WatchersTable } from './WatchersTable.tsx';
 import styles from './stores.module.css';
 
-export function TreePanel({ run, event, kept: { part } }: StorePanelProps<'tree'>) {
+export function TreePanel({ run, event, table: { part } }: StorePanelProps<'tree'>) {
   const { trace } = run;
   const [chosen, setChosen] = useState('');
   const turn = useMemo(() => computeStoreStep(run, event, part), [run, event, part]);

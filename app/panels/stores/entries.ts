@@ -48,10 +48,10 @@ export function computeEntries(trace: Trace, { keepers, last }: StoreStep): read
   const replicas = holdings.filter(({ of }) => of !== null);
   // A node that migrated an entry still knows its version. The entry counts as removed only if no
   // node has it.
-  const kept = holdings.filter(({ of, content, alias }) => {
+  const stored = holdings.filter(({ of, content, alias }) => {
     return of === null && (content !== null || !holdings.some((one) => isEntryOf(one, alias)));
   });
-  const entries = [...kept, ...findLost(commits, kept)].sort(byAlias);
+  const entries = [...stored, ...findLost(commits, stored)].sort(byAlias);
   const findRow = ({ alias, of }: Holding) =>
     entries.find((entry) => entry.alias === alias && entry.node === of) ??
     entries.find((entry) => entry.alias === alias);
@@ -70,10 +70,13 @@ export function computeEntries(trace: Trace, { keepers, last }: StoreStep): read
 }
 
 /** Returns entries that were written and never removed, but are in no node's memory or disk. */
-function findLost(commits: readonly CommitFact[], kept: readonly HeldEntry[]): readonly Holding[] {
+function findLost(
+  commits: readonly CommitFact[],
+  stored: readonly HeldEntry[],
+): readonly Holding[] {
   const last = new Map(commits.map((commit) => [commit.key, commit]));
   return [...last.values()]
-    .filter(({ key, value }) => value !== null && !kept.some(({ alias }) => alias === key))
+    .filter(({ key, value }) => value !== null && !stored.some(({ alias }) => alias === key))
     .map(({ key: alias, version }) => {
       return { alias, node: '', content: null, version, of: null, isDown: false, changed: false };
     });
@@ -103,7 +106,7 @@ type StoredEntry = Pick<Holding, keyof HeldEntry | 'of'>;
 
 function readEntries(node: NodeMoment, part: string): readonly StoredEntry[] {
   const { entries = {}, copies = {}, versions = {} } = readPartFields(node, part);
-  const kept = (alias: string, fields: DataFields, of: string | null): StoredEntry => {
+  const stored = (alias: string, fields: DataFields, of: string | null): StoredEntry => {
     const { content = null, version } = fields;
     return { alias, node: node.name, content, version: Number(version), of };
   };
@@ -111,11 +114,13 @@ function readEntries(node: NodeMoment, part: string): readonly StoredEntry[] {
     ([alias]) => !Object.hasOwn(getFields(entries), alias),
   );
   return [
-    ...Object.entries(getFields(entries)).map(([alias, one]) => kept(alias, getFields(one), null)),
-    ...removed.map(([alias, version]) => kept(alias, { version }, null)),
+    ...Object.entries(getFields(entries)).map(([alias, one]) =>
+      stored(alias, getFields(one), null),
+    ),
+    ...removed.map(([alias, version]) => stored(alias, { version }, null)),
     ...Object.entries(getFields(copies)).map(([alias, one]) => {
       const { of = null, ...fields } = getFields(one);
-      return kept(alias, fields, String(of));
+      return stored(alias, fields, String(of));
     }),
   ];
 }

@@ -103,10 +103,10 @@ describe('queries have a state, and their threads and connections are counted', 
   it.each(RUNS.filter(([, { trace }]) => findStoredData(trace)?.shape === 'states'))(
     '%s',
     (_id, run) => {
-      const kept = findStoredData(run.trace);
-      if (kept?.shape !== 'states') throw new Error('other shapes are filtered out above');
-      const { things, slots } = computeStates(run, last(run), kept);
-      const states = kept.rows.flat();
+      const table = findStoredData(run.trace);
+      if (table?.shape !== 'states') throw new Error('other shapes are filtered out above');
+      const { things, slots } = computeStates(run, last(run), table);
+      const states = table.rows.flat();
       expect(things.length).toBeGreaterThan(0);
       for (const { state, by } of things) {
         expect(states).toContain(state);
@@ -123,9 +123,9 @@ describe('every message in a register table is batched, queued or unmatched', ()
   it.each(RUNS.filter(([, { trace }]) => findStoredData(trace)?.shape === 'conditions'))(
     '%s',
     (id, run) => {
-      const kept = findStoredData(run.trace);
-      if (kept?.shape !== 'conditions') throw new Error('other shapes are filtered out above');
-      const tables = computeTables(run, last(run), kept.part);
+      const table = findStoredData(run.trace);
+      if (table?.shape !== 'conditions') throw new Error('other shapes are filtered out above');
+      const tables = computeTables(run, last(run), table.part);
       expect(tables.length).toBeGreaterThan(0);
       for (const { events, pushes, batches, unwanted } of tables) {
         expect(events.length).toBeGreaterThan(0);

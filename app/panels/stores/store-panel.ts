@@ -6,5 +6,5 @@ export interface StorePanelProps<Shape extends StateTableSpec['shape']> {
   readonly run: OpenRecording;
   /** The event at the playhead, or -1 before the first. */
   readonly event: number;
-  readonly kept: Extract<StateTableSpec, { shape: Shape }>;
+  readonly table: Extract<StateTableSpec, { shape: Shape }>;
 }

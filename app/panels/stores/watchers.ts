@@ -83,8 +83,14 @@ interface WatchInput {
 
 function buildRow(lifetime: WatchLifetime, { event, commits, watch }: WatchInput): WatcherRow {
   const isOver = lifetime.ended >= 0 && lifetime.ended <= event;
-  const told = (watch?.received ?? []).filter((one) => one.kind === 'observed');
-  const history = { opening: lifetime, isOver, told, commits, start: told[0]?.version ?? null };
+  const notified = (watch?.received ?? []).filter((one) => one.kind === 'observed');
+  const history = {
+    opening: lifetime,
+    isOver,
+    told: notified,
+    commits,
+    start: notified[0]?.version ?? null,
+  };
   const marks = commits.map((commit, place): WatchedCommit => {
     const { version } = commit;
     const notifications = findNotifications(history, commit);
@@ -122,7 +128,7 @@ function classifyCommit(
   place: number,
   notifications: readonly ObservedEvent[],
 ): WatchOutcome {
-  const { opening, isOver, commits, told, start } = history;
+  const { opening, isOver, commits, told: notified, start } = history;
   const commit = commits[place];
   if (!commit) return 'not yet';
   const { version, isNamed } = commit;
@@ -130,13 +136,13 @@ function classifyCommit(
   if (isOverwritten(commit, commits[place + 1])) return 'merged';
   const [first, again] = notifications;
   if (first && again && !isInPieces(history)) return 'told twice';
-  if (first) return told.some((one) => isOvertaking(one, first)) ? 'told late' : 'told';
+  if (first) return notified.some((one) => isOvertaking(one, first)) ? 'told late' : 'told';
   if (start === null ? commit.event < opening.opened : version < start) return 'before';
   if (!isNamed && !has('WATCH_FULL')) return 'not named';
   const compares = has('WATCH_FULL') || has('WATCH_UNIQ');
   const isSame = canonical(commit.value) === canonical(commits[place - 1]?.value);
   if (compares && isSame) return 'same';
-  if (told.some((one) => one.version > version)) return 'left out';
+  if (notified.some((one) => one.version > version)) return 'left out';
   return isOver ? 'over' : 'not yet';
 }
 
@@ -154,12 +160,12 @@ function findNotifications(
   history: WatchHistory,
   { version }: KeyCommit,
 ): readonly ObservedEvent[] {
-  const { told, commits, start } = history;
+  const { told: notified, commits, start } = history;
   const isBefore = start !== null && version <= start;
   const isThere = isBefore && !commits.some((one) => version < one.version && one.version <= start);
   // For an appended value, the first response includes all earlier pieces.
   const isNotified = isThere || (isBefore && isInPieces(history));
-  return told.filter((one) => one.version === (isNotified ? start : version));
+  return notified.filter((one) => one.version === (isNotified ? start : version));
 }
 
 function isInPieces({ opening: { flags } }: WatchHistory): boolean {

@@ -121,7 +121,7 @@ export function computeGround(stage: Stage): Ground {
 /** @param at in microseconds. During playback, it can lie between two events. */
 export function computeTraffic(stage: Stage, at: number): Traffic {
   return {
-    messages: [...stage.moment.underway, ...findJustArrived(stage, at)].flatMap((span) =>
+    messages: [...stage.moment.inFlight, ...findJustArrived(stage, at)].flatMap((span) =>
       createMessageMark(stage, span, at),
     ),
     losses: listLosses(stage, at),

@@ -26,14 +26,14 @@ export function SafetyClaims({ run, claims }: SafetyClaimsProps) {
   const coverages = useCoverage(run.spec);
   const rows = run.verdicts.flatMap((verdict) => {
     const coverage = claims.includes(verdict.claim) && coverages[verdict.claim];
-    return coverage && verdict.outcome !== 'violated' ? [{ verdict, footing: coverage }] : [];
+    return coverage && verdict.outcome !== 'violated' ? [{ verdict, coverage }] : [];
   });
   if (rows.length === 0) return null;
   return (
     <>
       <h3 className={controls['heading']}>Beyond this run</h3>
-      {rows.map(({ verdict, footing }) => (
-        <SafetyClaim key={verdict.claim} verdict={verdict} footing={footing} />
+      {rows.map(({ verdict, coverage }) => (
+        <SafetyClaim key={verdict.claim} verdict={verdict} coverage={coverage} />
       ))}
     </>
   );
@@ -45,13 +45,13 @@ const ON_RECORD =
 
 function SafetyClaim({
   verdict,
-  footing,
+  coverage,
 }: {
   readonly verdict: DisplayVerdict;
-  readonly footing: Coverage;
+  readonly coverage: Coverage;
 }) {
-  const isSampled = footing.on === 'seeds';
-  if (isVacuous(footing)) {
+  const isSampled = coverage.on === 'seeds';
+  if (isVacuous(coverage)) {
     return (
       <details className={styles['never']} data-exercised="false">
         <summary>
@@ -61,23 +61,23 @@ function SafetyClaim({
             <strong>not exercised.</strong> <u>Why?</u>
           </span>
         </summary>
-        <p>{describeCoverageLimits(footing)}</p>
+        <p>{describeCoverageLimits(coverage)}</p>
       </details>
     );
   }
   return (
     <details className={styles['never']}>
       <summary>
-        <CoverageIcon on={footing.on} />
+        <CoverageIcon on={coverage.on} />
         <span>
           {`${formatClaimName(verdict)}: `}
-          <strong>{describeCheckedClaim(footing, verdict.kind)}</strong>
+          <strong>{describeCheckedClaim(coverage, verdict.kind)}</strong>
           {isSampled ? '. ' : ' in the minimal model (on record). '}
           <u>{isSampled ? 'Why only sampled?' : 'Within which budgets?'}</u>
         </span>
       </summary>
       {!isSampled && <p>{ON_RECORD}</p>}
-      <p>{describeCoverageLimits(footing)}</p>
+      <p>{describeCoverageLimits(coverage)}</p>
     </details>
   );
 }

@@ -35,19 +35,19 @@ export function layOutCover(scene: Scene, at: number, hasQuestion: boolean): Cov
   const bottom = plot.axis ?? area.bottom;
   const box = { left, right: area.right, top: 0, bottom };
   if (!hasQuestion || at < ends) return { box, paths: [], questions: [], caption: '' };
-  const ways = scene.arrows
+  const paths = scene.arrows
     .filter(({ end, idle, isBackground, fades }) => {
       return end === 'underway' && !idle && !isBackground && fades === null;
     })
     .map(({ sent }) => pathToQuestion(plot, sent))
     .filter((path) => path !== null);
-  const tips = ways.flatMap((path) => path.at(-1) ?? []);
+  const tips = paths.flatMap((path) => path.at(-1) ?? []);
   const questions = tips.filter(({ y }, index) => tips.findIndex((tip) => tip.y === y) === index);
   const coverWidth = area.right - left;
   const middle = { x: questionX(plot, left), y: (area.top + area.bottom) / 2 };
   return {
     box,
-    paths: ways.map((path) => clipX(path, left, area.right)),
+    paths: paths.map((path) => clipX(path, left, area.right)),
     questions: questions.length > 0 ? questions : [middle],
     caption:
       findFirst(CAPTIONS, (words) =>

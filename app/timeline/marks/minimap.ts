@@ -33,7 +33,7 @@ function createScale({ left, right }: Box, timeScale: TimeScale): (at: number) =
 }
 
 interface CacheEntry {
-  readonly pace: TimeScale;
+  readonly timeScale: TimeScale;
   readonly ground: MinimapBackground;
 }
 
@@ -44,9 +44,9 @@ const cache = new WeakMap<TraceIndex, CacheEntry>();
  */
 function getBackground(traceIndex: TraceIndex, box: Box, timeScale: TimeScale): MinimapBackground {
   const cached = cache.get(traceIndex);
-  if (cached?.pace === timeScale && isSameBox(cached.ground, box)) return cached.ground;
+  if (cached?.timeScale === timeScale && isSameBox(cached.ground, box)) return cached.ground;
   const ground = computeBackground(traceIndex, box, timeScale);
-  cache.set(traceIndex, { pace: timeScale, ground });
+  cache.set(traceIndex, { timeScale, ground });
   return ground;
 }
 

@@ -1,6 +1,7 @@
 /** Question: can a query appear to be neither running nor queued? */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { pickEarlier } from '../../../sim-core/lesson/run-history.ts';
+import { COMPUTED } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { formatLongGap } from '../format-gap.ts';
 
@@ -30,7 +31,7 @@ export const question: Question = {
 
   tell(run) {
     const begins = run.first(BEGINS);
-    const misled = run.first({ kind: 'end', type: 'get', data: { value: 'worked out' } });
+    const misled = run.first({ kind: 'end', type: 'get', data: { value: COMPUTED } });
     const user = misled?.part ?? '';
     const asks = run.first({ kind: 'begin', part: user, type: 'get' });
     return {

@@ -1,5 +1,6 @@
 /** Question: what happens when a second user needs a query that is waiting for a thread? */
 import { getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
+import { COMPUTED } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { formatLongGap } from '../format-gap.ts';
 
@@ -27,7 +28,7 @@ export const question: Question = {
       data: { key: 'Q4-state', value: 'queued' },
     });
     const end = run.first({ kind: 'end', type: 'get' });
-    const isTwice = getField(end, 'value') === 'worked out';
+    const isTwice = getField(end, 'value') === COMPUTED;
     const gap = formatLongGap(lock, asks);
     return {
       right: isTwice ? 1 : end?.why === 'ok' ? 0 : 2,

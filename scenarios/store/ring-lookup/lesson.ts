@@ -3,7 +3,7 @@ import {
   EVERYONE_IS_ANSWERED,
   FOUND,
   RIGHT_NODE_OR_ERROR,
-  THREE_STRIKES,
+  GET_GIVES_UP,
 } from '../../../sim-core/protocols/store/hive-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
@@ -68,7 +68,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'joins-in-a-row',
     by: { gap: [21, 59] },
-    shows: [{ violated: 'three-strikes' }],
+    shows: [{ violated: GET_GIVES_UP.name }],
     why: prose`At this gap the ring still changes during each of A’s attempts. With more time
       between joins, one of the attempts succeeds.`,
   },
@@ -80,14 +80,14 @@ export const lesson: Lesson = {
     messages: ['find_successor', 'successor', 'get', 'reply'],
     holds: [{ name: 'car', part: 'store', path: ['entries', 'car', 'content'] }],
   },
-  claims: [THREE_STRIKES, RIGHT_NODE_OR_ERROR, FOUND, EVERYONE_IS_ANSWERED],
+  claims: [GET_GIVES_UP, RIGHT_NODE_OR_ERROR, FOUND, EVERYONE_IS_ANSWERED],
   variants: [
     {
       id: 'joins-in-a-row',
       title: 'three join in a row',
       ends: 'an error',
       expect: {
-        'three-strikes': sometimes(10),
+        [GET_GIVES_UP.name]: sometimes(10),
         'right-node-or-error': holds,
         'everyone-is-answered': holds,
       },
@@ -95,7 +95,7 @@ export const lesson: Lesson = {
         lookup,
         ...rejections,
         {
-          when: { violated: 'three-strikes' },
+          when: { violated: GET_GIVES_UP.name },
           text: prose`The library gives up after the third failure in a row. A’s program gets an
             error, although \`car\` existed all along.`,
         },
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
       title: 'retry with backoff',
       ends: 'found',
       expect: {
-        'three-strikes': holds,
+        [GET_GIVES_UP.name]: holds,
         'right-node-or-error': holds,
         found: holds,
         'everyone-is-answered': holds,
@@ -128,7 +128,7 @@ export const lesson: Lesson = {
       title: 'one joins',
       ends: 'found on the second try',
       expect: {
-        'three-strikes': holds,
+        [GET_GIVES_UP.name]: holds,
         'right-node-or-error': holds,
         found: holds,
         'everyone-is-answered': holds,
@@ -140,7 +140,7 @@ export const lesson: Lesson = {
       title: 'no node joins',
       ends: 'found',
       expect: {
-        'three-strikes': holds,
+        [GET_GIVES_UP.name]: holds,
         'right-node-or-error': holds,
         found: holds,
         'everyone-is-answered': holds,

@@ -7,7 +7,7 @@ import {
   everyoneIsAnswered,
   found,
   rightNodeOrError,
-  threeStrikes,
+  getGivesUp,
 } from '../../../sim-core/protocols/store/hive-claims.ts';
 import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
 import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
@@ -75,7 +75,7 @@ function build(variant: string, parameters: Parameters): Cluster {
     network: hiveNetwork(['A']),
     script: [],
     claims: selectClaims(lesson, variant, [
-      threeStrikes(contents),
+      getGivesUp(contents),
       rightNodeOrError(contents),
       found(['A']),
       everyoneIsAnswered({ A: 3 }),
@@ -84,7 +84,7 @@ function build(variant: string, parameters: Parameters): Cluster {
   };
 }
 
-/** One read, at most two new nodes and no neighbour checks. `three-strikes` depends on timing. */
+/** One read, at most two new nodes and no neighbour checks. `getGivesUp` depends on timing. */
 function buildMinimalModel(variant: string): MinimalModel {
   const timeouts = { ...ONE_BACKOFF.timeouts, 'program/pause': 1, 'N5/ring/join': 0 };
   const but = variant === 'stable' ? [] : ['three-strikes'];

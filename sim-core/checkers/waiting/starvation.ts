@@ -81,7 +81,7 @@ class StarvationMonitor implements Monitor {
     const requests = graph.pendingRequests.map((request) => {
       const { by, resource, event } = request;
       const later = graph.waitersOf(resource).filter((other) => event < other.event);
-      const holders = graph.holdersOf(resource).filter(({ asked }) => event < asked);
+      const holders = graph.holdersOf(resource).filter(({ asked: request }) => event < request);
       const times = this.overtakers.get(request)?.length ?? 0;
       return [`${by} ${resource}`, [times, parties(later), parties(holders)]] as const;
     });
@@ -124,9 +124,9 @@ function reportStarvation(
   overtakers: Hold[],
   rest: string,
 ): Judgement {
-  const asked = `${by} requested ${resource} at ${formatTime(at)}`;
+  const request = `${by} requested ${resource} at ${formatTime(at)}`;
   const sentence =
-    `${asked}; ${formatHolders(overtakers)} requested ` + `it later but got it first${rest}.`;
+    `${request}; ${formatHolders(overtakers)} requested ` + `it later but got it first${rest}.`;
   return violated(sentence, [event, ...overtakers.map((hold) => hold.event)]);
 }
 

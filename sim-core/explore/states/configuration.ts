@@ -6,7 +6,7 @@ import type { RunSpec } from '../../spec/spec.ts';
 export interface Configuration {
   readonly config: MinimalModel;
   /** False if the variant has no minimal model. Its state space is then unlikely to be finite. */
-  readonly isSmallest: boolean;
+  readonly isMinimalModel: boolean;
 }
 
 /**
@@ -18,7 +18,7 @@ export function getConfiguration(
   { variant, parameters }: Pick<RunSpec, 'variant' | 'parameters'>,
 ): Configuration {
   const model = scenario.smallest?.(variant);
-  if (model) return { config: model, isSmallest: true };
+  if (model) return { config: model, isMinimalModel: true };
   const config = { ...buildCluster(scenario, { variant, parameters }), disabled: [] };
-  return { config, isSmallest: false };
+  return { config, isMinimalModel: false };
 }

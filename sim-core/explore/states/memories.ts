@@ -63,7 +63,7 @@ export class Memories {
   private readonly claims: readonly TrackedClaim[];
   private readonly together = new ValueMap<CombinedMemory>();
   /** A step's events, filtered for each claim to those that it observes. */
-  private readonly told = new ValueMap<readonly (readonly TraceEvent[])[]>();
+  private readonly eventLists = new ValueMap<readonly (readonly TraceEvent[])[]>();
 
   /** @param claims claims that do not depend on time */
   constructor(
@@ -91,9 +91,9 @@ export class Memories {
     const seen = events.filter((event) => this.claims.some((one) => isObserved(one.memory, event)));
     if (seen.length === 0) return NO_EVENTS;
     const value = this.values.of(seen.map(describe));
-    if (this.told.has(value)) return value;
+    if (this.eventLists.has(value)) return value;
     const each = this.claims.map(({ memory }) => seen.filter((event) => isObserved(memory, event)));
-    this.told.set(value, each);
+    this.eventLists.set(value, each);
     this.bytes += 4 * ENTRY_BYTES * (seen.length + each.length);
     return value;
   }
@@ -134,7 +134,7 @@ export class Memories {
   }
 
   private next(index: number, before: MemoryTable, eventsValue: number): MemoryTable {
-    const [one, events = []] = [this.claims[index], this.told.get(eventsValue)[index]];
+    const [one, events = []] = [this.claims[index], this.eventLists.get(eventsValue)[index]];
     if (!one || before.isViolated || events.length === 0) return before;
     const known = before.after?.get(eventsValue);
     if (known) return known;

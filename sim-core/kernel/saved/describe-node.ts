@@ -8,7 +8,7 @@
  */
 import { toMultiset, type LooseJson } from '../../base/json.ts';
 import type { PendingAction } from '../perform.ts';
-import { isRandomReading } from '../part.ts';
+import { RANDOM } from '../part.ts';
 import { readHistory, readState } from '../stepper.ts';
 import type { ThreadCall } from '../thread-calls.ts';
 import type { Mail, NodeState, PartState, SuspendedStep, ThreadState, World } from '../world.ts';
@@ -152,8 +152,7 @@ function affectsState(node: NodeState, counter: string): boolean {
   return listAllParts(node).some(({ address, spec }) => {
     const prefix = `reads ${address} `;
     return (
-      counter.startsWith(prefix) &&
-      spec.reads?.[counter.slice(prefix.length)]?.some(isRandomReading)
+      counter.startsWith(prefix) && spec.reads?.[counter.slice(prefix.length)]?.includes(RANDOM)
     );
   });
 }

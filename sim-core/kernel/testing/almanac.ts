@@ -3,7 +3,7 @@
  * random number on `toss`, and nothing on `read`.
  */
 import { defineMachine, update } from '../machine.ts';
-import { defineNode, definePart, type NodeSpec } from '../part.ts';
+import { RANDOM, defineNode, definePart, type NodeSpec } from '../part.ts';
 
 type AlmanacContext = { readonly clock: number; readonly steady: number; readonly random: number };
 
@@ -11,11 +11,11 @@ interface AlmanacInput {
   readonly type: 'ask' | 'measure' | 'toss' | 'both' | 'read';
   readonly clock?: number;
   readonly steady?: number;
-  readonly random?: number;
+  readonly [RANDOM]?: number;
 }
 
 const machine = defineMachine<AlmanacContext, AlmanacInput>()().createMachine({
-  context: ({ input: { clock = -1, steady = -1, random = -1 } }) => ({
+  context: ({ input: { clock = -1, steady = -1, [RANDOM]: random = -1 } }) => ({
     clock,
     steady,
     random,
@@ -34,8 +34,8 @@ export function almanac(name: string): NodeSpec {
     start: ['clock', 'steady'],
     ask: ['clock'],
     measure: ['steady'],
-    toss: ['random'],
-    both: ['clock', 'random'],
+    toss: [RANDOM],
+    both: ['clock', RANDOM],
   } as const;
   return defineNode(name, 'almanacs', [
     definePart({ name: 'page', machine, timers: {}, durable: [], reads }),
@@ -43,6 +43,9 @@ export function almanac(name: string): NodeSpec {
 }
 
 /** Missing readings are stored as -1. */
-function storeReadings(_: AlmanacContext, { clock = -1, steady = -1, random = -1 }: AlmanacInput) {
+function storeReadings(
+  _: AlmanacContext,
+  { clock = -1, steady = -1, [RANDOM]: random = -1 }: AlmanacInput,
+) {
   return { clock, steady, random };
 }

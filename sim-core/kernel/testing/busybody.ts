@@ -25,7 +25,7 @@ import {
   when,
 } from '../machine.ts';
 import type { Payload } from '../effects.ts';
-import { defineNode, definePart, type NodeSpec, type PartInput } from '../part.ts';
+import { RANDOM, defineNode, definePart, type NodeSpec, type PartInput } from '../part.ts';
 import type { Input } from '../stepper.ts';
 
 type Mouth = {
@@ -44,7 +44,7 @@ interface MouthInput {
   readonly hops: number;
   readonly clock: number;
   readonly steady: number;
-  readonly random: number;
+  readonly [RANDOM]: number;
   readonly key: string;
 }
 
@@ -119,7 +119,7 @@ export function busybody(name: string): NodeSpec {
         remember: { low: 0, high: 9_000 },
       },
       durable: ['asked', 'heard', 'last'],
-      reads: { ask: ['clock', 'steady', 'random'], start: ['random', 'steady'] },
+      reads: { ask: ['clock', 'steady', RANDOM], start: [RANDOM, 'steady'] },
       service: { ask: { low: 0, high: 2_000 }, remember: { low: 100, high: 100 } },
     }),
     definePart({
@@ -140,7 +140,13 @@ export function busybody(name: string): NodeSpec {
   ]);
 }
 
-function initialMouth({ self, peers, restored, random = 0, steady = 0 }: PartInput): Mouth {
+function initialMouth({
+  self,
+  peers,
+  restored,
+  [RANDOM]: random = 0,
+  steady = 0,
+}: PartInput): Mouth {
   const { asked = 0, heard: before = 0, last = '' } = (restored ?? {}) as Partial<Mouth>;
   const others = peers.filter((peer) => peer !== self.node);
   return { self: self.node, others, asked, heard: before, last, told: (random + steady) & 7 };
@@ -177,7 +183,7 @@ function unknownOutcome() {
 
 function heard(
   { heard: before, told }: Mouth,
-  { from, clock = 0, steady = 0, random = 0 }: MouthInput,
+  { from, clock = 0, steady = 0, [RANDOM]: random = 0 }: MouthInput,
 ) {
   return { heard: before + 1, last: from, told: told + ((clock + 2 * steady + random) % 5) };
 }

@@ -2,6 +2,9 @@
 import type { ClaimInfo } from '../../checkers/claim.ts';
 import type { MeasureInfo } from '../../checkers/measure.ts';
 
+/** Result of an operation that computed the query itself. It is hashed, so it cannot change. */
+export const COMPUTED = 'worked out';
+
 const FLOWKIT = 'Flowminder/FlowKit';
 const DECISION = 'Interprocess Communication (IPC) Methods - zeromq and redis';
 

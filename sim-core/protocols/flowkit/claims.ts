@@ -11,6 +11,7 @@ import { readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
+  COMPUTED,
   ANOTHER_ASKS,
   AN_ERROR_FOR_A_RESULT,
   A_RESULT_IS_THERE,
@@ -127,7 +128,7 @@ export function returnedWithoutResult(): Claim {
         if (kind !== 'end' || !began) return null;
         asked.delete(id);
         const [query, store] = [getKey(began), storeBefore(began)];
-        if (value !== 'worked out' || !store) return 'fine';
+        if (value !== COMPUTED || !store) return 'fine';
         const asking = `${getUserName(began)} computed ${query}`;
         const sentence = `${asking}, although it had already been submitted.`;
         return violated(sentence, [store.index, began.index, event.index]);

@@ -31,7 +31,7 @@ const JOB_EVENTS = ['send', 'deliver', 'lose', 'crash', 'executed'] as const;
 class Jobs {
   private readonly left = new Map<NodeId, TraceEvent[]>();
   /** The in-flight job messages to each worker, oldest first. */
-  private readonly underway = new Map<NodeId, TraceEvent[]>();
+  private readonly inFlight = new Map<NodeId, TraceEvent[]>();
   given = 0;
 
   constructor(private readonly pool: Pool) {}
@@ -45,7 +45,7 @@ class Jobs {
     if (isGiven(event, this.pool)) {
       this.given++;
       this.left.set(peer, [...this.of(peer), event]);
-      this.underway.set(peer, [...(this.underway.get(peer) ?? []), event]);
+      this.inFlight.set(peer, [...(this.inFlight.get(peer) ?? []), event]);
     }
     if (kind === 'crash') this.left.delete(node);
     const sent = kind === 'lose' || kind === 'deliver' ? this.arrive(event) : -1;
@@ -56,7 +56,7 @@ class Jobs {
   }
 
   state(): Json {
-    const jobs = projectMap(this.underway, (inFlight, worker) => [
+    const jobs = projectMap(this.inFlight, (inFlight, worker) => [
       inFlight.map(({ request }) => request),
       this.of(worker).map((given) => [given.request, inFlight.indexOf(given)]),
     ]);
@@ -68,7 +68,7 @@ class Jobs {
    * matching send, because connections are FIFO.
    */
   private arrive({ node, peer, request, cause }: TraceEvent): number {
-    const inFlight = peer === this.pool.queue ? (this.underway.get(node) ?? []) : [];
+    const inFlight = peer === this.pool.queue ? (this.inFlight.get(node) ?? []) : [];
     const index = inFlight.findIndex((given) => given.request === request);
     const [oldest] = index < 0 ? [] : inFlight.splice(index, 1);
     return cause >= 0 ? cause : (oldest?.index ?? -1);

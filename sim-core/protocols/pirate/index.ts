@@ -5,7 +5,7 @@
 import type { Range } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
+import { RANDOM, defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
 import type { Work } from '../rpc/index.ts';
 import { simplifiedSocket } from '../zeromq/index.ts';
 import { HEARTBEAT_INTERVAL } from './defaults.ts';
@@ -85,7 +85,7 @@ export function pirateWorker(name: NodeId, options: WorkerOptions): NodeSpec {
       },
       durable: [],
       options: settings,
-      reads: { start: ['clock'], received: ['clock', 'random'], work: ['clock'], sleep: ['clock'] },
+      reads: { start: ['clock'], received: ['clock', RANDOM], work: ['clock'], sleep: ['clock'] },
     }),
     simplifiedSocket('socket', pattern === 'simple' ? 'REQ' : 'DEALER', connection),
   ]);

@@ -3,7 +3,7 @@ import type { Range } from '../../base/integers.ts';
 import type { Micros } from '../../base/time.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import type { PartInput } from '../../kernel/part.ts';
+import { RANDOM, type PartInput } from '../../kernel/part.ts';
 import { requestId, getWorkDuration, type Request, type Work } from '../rpc/index.ts';
 import { callSocket, recvFrom, sendTo, type Received } from '../zeromq/index.ts';
 import { HEARTBEAT_INTERVAL, HEARTBEAT_LIVENESS, INTERVAL_INIT, INTERVAL_MAX } from './defaults.ts';
@@ -85,10 +85,10 @@ export function isJob(_worker: Worker, { envelope }: Received): boolean {
 }
 
 export function startJob(_worker: Worker, received: Received & RandomReading): Partial<Worker> {
-  return { ...resetLiveness(), job: toJob(received), random: received.random };
+  return { ...resetLiveness(), job: toJob(received), random: received[RANDOM] };
 }
 
-type RandomReading = { readonly random: number };
+type RandomReading = { readonly [RANDOM]: number };
 
 /** Returns the duration of the current job. */
 export function getJobDuration({ job, earlier, random }: Worker, work: Work): Range {

@@ -12,10 +12,11 @@
  */
 import type { AnyStateMachine } from 'xstate';
 import { call, defineMachine, fact, update, when } from '../../kernel/machine.ts';
+import { RANDOM } from '../../kernel/part.ts';
 import type { PirateInput, Pattern } from './messages.ts';
 import * as working from './worker-rules.ts';
 
-const worker = defineMachine<working.Worker, PirateInput & { readonly random: number }>()(
+const worker = defineMachine<working.Worker, PirateInput & { readonly [RANDOM]: number }>()(
   'work',
   'sleep',
 );

@@ -4,10 +4,11 @@ import { crashes, reports } from '../../testing/request-events.ts';
 import { judgeEvents } from '../../testing/event-builder.ts';
 import { twoMemberListsAtWork } from './claims.ts';
 import { livingMemberDropped } from './fault-claims.ts';
+import { RING_STOPPED } from './messages.ts';
 import { memberStoppedForever, ringStoppedForever, theRingResumes } from './progress-claims.ts';
 
 const believes = (node, value) => reports(node, { fact: 'believes', about: 'the ring', value });
-const stops = (node) => believes(node, 'stands still');
+const stops = (node) => believes(node, RING_STOPPED);
 const resumes = (node) => believes(node, 'is at work');
 const works = (by, list) => reports(by, { fact: 'holds', resource: list, mode: 'shared' });
 

@@ -17,7 +17,7 @@ import {
   TWO_MEMBER_LISTS_AT_WORK,
 } from './claim-words.ts';
 import { isBelief } from './beliefs.ts';
-import { jobNumber } from './messages.ts';
+import { RING_STOPPED, jobNumber } from './messages.ts';
 
 export function stoppedBeforePhase2(): Claim {
   return firstBreach(
@@ -52,7 +52,7 @@ export function resumedMeetsUnsynchronised(): Claim {
         eventKinds: ['believes', 'crash'],
         state: () => toKeySet(behind),
         see(event) {
-          if (isBelief(event, 'the ring', 'stands still')) behind.set(event.node, event.index);
+          if (isBelief(event, 'the ring', RING_STOPPED)) behind.set(event.node, event.index);
           if (event.kind === 'crash') behind.delete(event.node);
           if (isBelief(event, 'sync_to')) behind.delete(event.node);
           if (!isBelief(event, 'the ring', 'is synchronised')) return null;

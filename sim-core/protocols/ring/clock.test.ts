@@ -1,7 +1,7 @@
 /** Job ownership and the cost of a resize. */
 import { describe, expect, it } from 'vitest';
 import { findOwner, TWELVE_HOURS, type Dial } from './clock.ts';
-import { jobNumber } from './messages.ts';
+import { RING_STOPPED, jobNumber } from './messages.ts';
 import {
   CHANGES,
   runResize,
@@ -97,7 +97,7 @@ function sumStoppedTime({ events }: ResizeRun, change: Change): number {
     events.find(({ node, text }) => node === member && text.includes(`"value":"${value}"`))?.at ??
     0;
   return stay.reduce(
-    (sum, member) => sum + findTime(member, 'is at work') - findTime(member, 'stands still'),
+    (sum, member) => sum + findTime(member, 'is at work') - findTime(member, RING_STOPPED),
     0,
   );
 }

@@ -4,6 +4,7 @@ import type { Outgoing, Payload } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { getHourRange, findNextJob, findOwner, type Clock } from './clock.ts';
 import {
+  RING_STOPPED,
   jobName,
   epochField,
   type MasterSync,
@@ -206,7 +207,7 @@ export function stops(member: Member): Fact {
 }
 
 export function believesStopped(): Fact {
-  return { fact: 'believes', about: 'the ring', value: 'stands still' };
+  return { fact: 'believes', about: 'the ring', value: RING_STOPPED };
 }
 
 export function isSynchronised({ syncTo }: Member): Fact {

@@ -7,6 +7,9 @@ import type { NodeId } from '../../base/names.ts';
 /** Name of the MasterServer's node, which is also its name in SYNC. */
 export const MASTER = 'Master';
 
+/** Value of the `believes` fact that a member emits when it stops for a resize. */
+export const RING_STOPPED = 'stands still';
+
 /** "0: The server is running normally", and the three phases of a resize. */
 export type Phase = 0 | 1 | 2 | 3;
 

@@ -7,6 +7,7 @@ import { readFact } from '../../checkers/stated.ts';
 import { playNodes } from '../zeromq/testing/puppet.ts';
 import { isBelief } from './beliefs.ts';
 import { submitJobs, ring, ringClient, type RingOptions } from './index.ts';
+import { RING_STOPPED } from './messages.ts';
 import { createFault } from './testing/faults.ts';
 import {
   CHANGES,
@@ -45,7 +46,7 @@ it('a Master that waits for subscriptions starts when D subscribes', () => {
 
 it('stops only A and D if only affected members are stopped', () => {
   const { events } = runResize('3 to 4', { stops: 'those concerned' });
-  const stops = events.filter((event) => isBelief(event, 'the ring', 'stands still'));
+  const stops = events.filter((event) => isBelief(event, 'the ring', RING_STOPPED));
   expect(stops.map(({ node }) => node).toSorted()).toEqual(['A', 'D']);
 });
 

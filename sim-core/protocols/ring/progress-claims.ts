@@ -24,7 +24,7 @@ import {
   THE_RESIZE_BEGINS,
   THE_RING_RESUMES,
 } from './claim-words.ts';
-import { jobNumber, MASTER } from './messages.ts';
+import { RING_STOPPED, jobNumber, MASTER } from './messages.ts';
 
 /**
  * Tracks the faults that can make a stop permanent: a lost SYNC or a crash. The witness of a stuck
@@ -61,11 +61,11 @@ export function memberStoppedForever(): Claim {
         see(event) {
           ring.see(event);
           faults.see(event);
-          if (isBelief(event, 'the ring', 'stands still')) stops++;
+          if (isBelief(event, 'the ring', RING_STOPPED)) stops++;
         },
         state: () => ring.state(),
         verdict({ cut }) {
-          const stopped = ring.findBelievers('stands still');
+          const stopped = ring.findBelievers(RING_STOPPED);
           const [first] = stopped;
           if (!first) {
             const sentence = 'Every member that stopped later resumed.';
@@ -94,12 +94,12 @@ export function ringStoppedForever(): Claim {
       return {
         see(event) {
           faults.see(event);
-          if (isBelief(event, 'the ring', 'stands still')) stops++;
+          if (isBelief(event, 'the ring', RING_STOPPED)) stops++;
           if (event.node !== MASTER || event.kind === 'crash') ring.see(event);
         },
         state: () => serializeState([ring, stops > 0]),
         verdict({ cut }) {
-          const stopped = ring.findBelievers('stands still');
+          const stopped = ring.findBelievers(RING_STOPPED);
           const running = ring.findBelievers('is at work');
           if (stops === 0) return holds(NONE_STOPPED, 0);
           if (stopped.length === 0) return holds('No member is stopped at the end.', stops);
@@ -150,7 +150,7 @@ export function masterBelievesAllIsWell(): Claim {
         state: () => ring.state(),
         verdict({ cut }) {
           const master = ring.of(MASTER);
-          const [stopped] = ring.findBelievers('stands still');
+          const [stopped] = ring.findBelievers(RING_STOPPED);
           if (master?.value !== 'is at work')
             return holds('The Master does not believe that the ring is running.', 0);
           if (!stopped) return holds('The ring is running, as the Master believes.', 1);
@@ -203,7 +203,7 @@ export function executedTwice(): Claim {
 
 export function theResizeBegins(): Claim {
   const observer = statelessObserver(['believes'], (event) =>
-    isBelief(event, 'the ring', 'stands still')
+    isBelief(event, 'the ring', RING_STOPPED)
       ? holds(`${event.node} stopped at ${formatTime(event.at)}.`, 1, [event.index])
       : null,
   );
@@ -225,7 +225,7 @@ export function stoppedTime(): Measure {
         see(event) {
           const { node, at } = event;
           if (readFact(event, 'holds')) worked.add(node);
-          if (isBelief(event, 'the ring', 'stands still') && worked.has(node)) since.set(node, at);
+          if (isBelief(event, 'the ring', RING_STOPPED) && worked.has(node)) since.set(node, at);
           if (event.kind !== 'crash' && !isBelief(event, 'the ring', 'is at work')) return;
           sum += at - (since.get(node) ?? at);
           since.delete(node);

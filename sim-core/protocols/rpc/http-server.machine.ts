@@ -7,6 +7,7 @@ import type { Address } from '../../base/names.ts';
 import { defineMachine, fact, persist, reply, setTimer, update } from '../../kernel/machine.ts';
 import type { KeyedTimer, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
+import { RANDOM } from '../../kernel/part.ts';
 import { requestId, type Request } from './messages.ts';
 import * as serving from './server-rules.ts';
 
@@ -21,7 +22,7 @@ export type HttpServer = serving.ServerState & {
 type IncomingRequest = Request & {
   readonly type: 'request';
   readonly replyTo: Address;
-  readonly random: number;
+  readonly [RANDOM]: number;
 };
 
 type WorkTimer = { readonly type: 'work'; readonly key: string };
@@ -33,7 +34,7 @@ export function createHttpServerMachine(work: serving.Work) {
     { taken, threads }: HttpServer,
     request: IncomingRequest,
   ): Partial<HttpServer> => {
-    const { client, number, replyTo, random } = request;
+    const { client, number, replyTo, [RANDOM]: random } = request;
     return {
       taken: taken + 1,
       takes: serving.getWorkDuration(work, taken, random, client),

@@ -7,7 +7,7 @@ import type { Range } from '../../base/integers.ts';
 import { canonical } from '../../base/json.ts';
 import type { Address, NodeId } from '../../base/names.ts';
 import { ms, type Micros } from '../../base/time.ts';
-import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
+import { RANDOM, defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
 import { simplifiedSocket, type SocketOptions } from '../zeromq/index.ts';
 import { createClientMachine, type Client } from './client.machine.ts';
 import { createHttpClientMachine } from './http-client.machine.ts';
@@ -142,7 +142,7 @@ export function rpcServer(name: NodeId, options: ServerOptions): NodeSpec {
       machine: createServerMachine(work, remembers),
       timers: { work: (context) => (context as unknown as Pick<Server, 'takes'>).takes },
       durable: ['effects', 'results'],
-      reads: { received: ['random', 'clock'] },
+      reads: { received: [RANDOM, 'clock'] },
     }),
     simplifiedSocket('rep', 'REP', options.socket),
   ]);
@@ -182,7 +182,7 @@ export function httpServer(name: NodeId, work: Work): NodeSpec {
       machine: createHttpServerMachine(work),
       timers: { work: (context) => (context as unknown as Pick<Server, 'takes'>).takes },
       durable: ['effects'],
-      reads: { request: ['random'] },
+      reads: { request: [RANDOM] },
     }),
   ]);
 }
@@ -247,7 +247,7 @@ export function rpcThreads(name: NodeId, options: ThreadsOptions): NodeSpec {
       timers: { work: (context) => takes(context as unknown as Thread) },
       durable: [],
       instances: true,
-      reads: { start: ['random'] },
+      reads: { start: [RANDOM] },
     }),
     simplifiedSocket('router', 'ROUTER'),
   ]);

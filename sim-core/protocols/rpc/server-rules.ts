@@ -2,7 +2,7 @@
 import { isDrawHit, type Range, type Ratio } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import type { PartInput } from '../../kernel/part.ts';
+import { RANDOM, type PartInput } from '../../kernel/part.ts';
 import type { Received } from '../zeromq/index.ts';
 import { requestId, getRequest, type Reply, type Request } from './messages.ts';
 
@@ -43,7 +43,7 @@ export type ServerState = {
  * A received request with a random number, because state machines have no RNG, and the time, for
  * deadlines.
  */
-export type ReceivedRequest = Received & { readonly random: number; readonly clock: number };
+export type ReceivedRequest = Received & { readonly [RANDOM]: number; readonly clock: number };
 
 /** @param index the number of requests that the server has started since its last restart */
 export function getWorkDuration(work: Work, index: number, random: number, client: string): Range {

@@ -11,6 +11,7 @@
 import { call, defineMachine, fact, persist, update, when } from '../../kernel/machine.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import type { Range } from '../../base/integers.ts';
+import { RANDOM } from '../../kernel/part.ts';
 import { recvFrom, sendTo, type Received } from '../zeromq/index.ts';
 import { getRequest, type SocketResult, type Reply, type Request } from './messages.ts';
 import * as serving from './server-rules.ts';
@@ -30,7 +31,7 @@ const server = defineMachine<Server, SocketResult>()('work');
 export function createServerMachine(work: serving.Work, remembers: serving.DedupPolicy) {
   const startRequest = ({ taken }: Server, received: Received): Partial<Server> => {
     const job = getRequest(received);
-    const { random } = received as serving.ReceivedRequest;
+    const random = (received as serving.ReceivedRequest)[RANDOM];
     return {
       job,
       takes: serving.getWorkDuration(work, taken, random, job.client),

@@ -17,7 +17,7 @@
 import { call, defineMachine, close, fact, open, update, when } from '../../kernel/machine.ts';
 import type { Close, Open, PartCall, Payload } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import type { PartInput } from '../../kernel/part.ts';
+import { RANDOM, type PartInput } from '../../kernel/part.ts';
 import { recvFrom, sendTo, type Received, type SentInput } from '../zeromq/index.ts';
 import { requestId, getRequest, type Reply, type Request } from './messages.ts';
 import * as serving from './server-rules.ts';
@@ -127,7 +127,7 @@ export function createThreadMachine(sharesSocket: boolean) {
   });
 }
 
-function newThread({ key, opened, random = 0 }: PartInput): Thread {
+function newThread({ key, opened, [RANDOM]: random = 0 }: PartInput): Thread {
   const { envelope, request } = opened as Pick<Thread, 'envelope' | 'request'>;
   return { key, envelope, request, random };
 }

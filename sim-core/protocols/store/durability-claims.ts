@@ -62,8 +62,8 @@ class LostMonitor implements Monitor {
   }
 
   verdict(): Judgement {
-    const kept = `${count(this.writes, 'write')} acknowledged, none lost.`;
-    const sentence = this.writes === 0 ? 'No write was acknowledged.' : kept;
+    const summary = `${count(this.writes, 'write')} acknowledged, none lost.`;
+    const sentence = this.writes === 0 ? 'No write was acknowledged.' : summary;
     return this.broken ?? holds(sentence, this.writes);
   }
 

@@ -14,7 +14,7 @@ export const RIGHT_NODE_OR_ERROR: ClaimInfo = {
   source: 'wrpme manual, Concurrency, L24: the client will either find the proper node or fail',
 };
 
-export const THREE_STRIKES: ClaimInfo = {
+export const GET_GIVES_UP: ClaimInfo = {
   name: 'three-strikes',
   kind: 'never',
   sentence: 'A call fails because the ring changed on every attempt, although its entry exists.',

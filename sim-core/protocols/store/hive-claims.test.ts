@@ -14,7 +14,7 @@ import {
   okAndNotDone,
   presentEntryNotFound,
   rightNodeOrError,
-  threeStrikes,
+  getGivesUp,
   writesDoNotWait,
 } from './hive-claims.ts';
 import { calls, ends } from './testing/history-builders.ts';
@@ -51,7 +51,7 @@ describe('a violation is found for the claim that', () => {
     ],
     [
       'no client is rejected three times',
-      threeStrikes(contents),
+      getGivesUp(contents),
       completedCall('A#1', 'get car', '!wrong_peer'),
       [1],
     ],
@@ -142,7 +142,7 @@ describe('a claim holds when', () => {
     ],
     [
       'a ring error is for an entry that never existed',
-      threeStrikes(contents),
+      getGivesUp(contents),
       completedCall('A#1', 'get boat', '!wrong_peer'),
     ],
     [
@@ -255,7 +255,7 @@ it('does not count a timeout as a reply', () => {
 });
 
 it.each([
-  threeStrikes({}),
+  getGivesUp({}),
   presentEntryNotFound({}),
   neverTwoSuccessfulPuts({}),
   acknowledgedUpdateLost(contents),

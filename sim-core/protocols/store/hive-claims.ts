@@ -36,7 +36,7 @@ import {
   OK_AND_NOT_DONE,
   PRESENT_ENTRY_NOT_FOUND,
   RIGHT_NODE_OR_ERROR,
-  THREE_STRIKES,
+  GET_GIVES_UP,
   WRITES_DO_NOT_WAIT,
 } from './hive-claim-words.ts';
 import type { Contents } from './rules.ts';
@@ -73,9 +73,9 @@ function unlessMultiEntry(monitor: Monitor): Monitor {
   };
 }
 
-export function threeStrikes(contents: Contents): Claim {
+export function getGivesUp(contents: Contents): Claim {
   const words = { fine: 'none failed while its entry existed', none: NONE_EXISTED };
-  return checkEachCall(THREE_STRIKES, words, (call, before) => {
+  return checkEachCall(GET_GIVES_UP, words, (call, before) => {
     if (!findEarlierWrite(call, before, contents)) return null;
     if (!RING_ERRORS.includes(call.error)) return 'fine';
     const failed = `${call.node}'s ${call.name} of ${call.key} failed: ${call.error}`;

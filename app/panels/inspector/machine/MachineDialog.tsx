@@ -9,22 +9,22 @@ import styles from './machine.module.css';
 import controls from '../../../style/controls.module.css';
 
 export interface MachineDialogProps {
-  readonly picture: StateDiagram;
+  readonly diagram: StateDiagram;
   readonly lit: Highlights;
   readonly label: string;
 }
 
-export function MachineDialog({ picture, lit, label }: MachineDialogProps) {
+export function MachineDialog({ diagram, lit, label }: MachineDialogProps) {
   return (
     <Dialog.Root>
       <Dialog.Trigger className={controls['link'] ?? ''}>Enlarge</Dialog.Trigger>
-      <Window title={`State machine of ${picture.part}`}>
+      <Window title={`State machine of ${diagram.part}`}>
         <div data-wide>
-          <MachineWindow picture={picture} detail="near" lit={lit} label={label} />
+          <MachineWindow diagram={diagram} detail="near" lit={lit} label={label} />
           <details>
             <summary>As text</summary>
             <pre className={styles['text']} tabIndex={0}>
-              {formatMachine(picture)}
+              {formatMachine(diagram)}
             </pre>
           </details>
         </div>

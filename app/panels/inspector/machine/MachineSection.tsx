@@ -50,7 +50,14 @@ export default function MachineSection({ run, event }: MachineSectionProps) {
     <Tabs.Root value={part} onValueChange={(name) => setChosen({ event, part: name })}>
       {parts.length > 1 && <PartTabs parts={parts} node={node} />}
       <Tabs.Content value={part} tabIndex={-1}>
-        <PartMachine key={part} run={run} event={event} part={part} chart={machine} taken={taken} />
+        <PartMachine
+          key={part}
+          run={run}
+          event={event}
+          part={part}
+          machine={machine}
+          taken={taken}
+        />
       </Tabs.Content>
     </Tabs.Root>
   );
@@ -69,7 +76,7 @@ function findMachine(
   part: string,
 ): NodeMachine | null {
   const name = part.split('#')[0];
-  return machines.find((one) => one.node === node && one.picture.part === name) ?? null;
+  return machines.find((one) => one.node === node && one.diagram.part === name) ?? null;
 }
 
 function PartTabs({ parts, node }: { readonly parts: readonly string[]; readonly node: string }) {
@@ -86,20 +93,14 @@ function PartTabs({ parts, node }: { readonly parts: readonly string[]; readonly
 
 interface PartMachineProps extends MachineSectionProps {
   readonly part: string;
-  readonly chart: NodeMachine;
+  readonly machine: NodeMachine;
   readonly taken: readonly ExplainedStep[] | null;
 }
 
-function PartMachine({
-  run: { trace, protocols },
-  event,
-  part,
-  chart: machine,
-  taken,
-}: PartMachineProps) {
+function PartMachine({ run: { trace, protocols }, event, part, machine, taken }: PartMachineProps) {
   const { node } = machine;
   const words = trace.data.guide?.words;
-  const picture = useMemo(() => withTimerNames(machine.picture, words), [machine, words]);
+  const diagram = useMemo(() => withTimerNames(machine.diagram, words), [machine, words]);
   const lit = useMemo(
     () => getHighlights(trace, event, part, taken ?? []),
     [trace, event, part, taken],
@@ -109,21 +110,21 @@ function PartMachine({
   const label = `State machine of ${node}’s ${part}: in ${formatState(state)}`;
   const mine = taken?.filter(({ step }) => trace.event(step).part === part) ?? null;
   const use =
-    choice.event === event ? choice.use : pickDefaultRule(listRuleUses(picture, mine ?? []));
+    choice.event === event ? choice.use : pickDefaultRule(listRuleUses(diagram, mine ?? []));
   const showRule = (one: RuleUse) => {
     setChoice({ event, use: one });
     openFold('source', true);
   };
   return (
     <>
-      <MachineWindow picture={picture} detail="afar" lit={lit} label={label}>
-        <MachineDialog picture={picture} lit={lit} label={label} />
+      <MachineWindow diagram={diagram} detail="afar" lit={lit} label={label}>
+        <MachineDialog diagram={diagram} lit={lit} label={label} />
       </MachineWindow>
-      <Transitions picture={picture} steps={mine} use={use} onUse={showRule} />
+      <Transitions diagram={diagram} steps={mine} use={use} onUse={showRule} />
       {use && (
         <Fold name="source" title="Source of" of={use.rule} defaultOpen={false}>
           <Suspense fallback={<p className={styles['refused']}>Loading the source …</p>}>
-            <RuleSource protocols={protocols} picture={picture} use={use} />
+            <RuleSource protocols={protocols} diagram={diagram} use={use} />
           </Suspense>
         </Fold>
       )}

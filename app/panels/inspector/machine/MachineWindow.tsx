@@ -22,7 +22,7 @@ import styles from './machine.module.css';
 import controls from '../../../style/controls.module.css';
 
 export interface MachineWindowProps {
-  readonly picture: StateDiagram;
+  readonly diagram: StateDiagram;
   readonly detail: DetailLevel;
   readonly lit: Highlights;
   readonly label: string;
@@ -30,13 +30,13 @@ export interface MachineWindowProps {
   readonly children?: ReactNode;
 }
 
-export function MachineWindow({ picture, detail, ...rest }: MachineWindowProps) {
-  const scene = useScene(picture, detail);
+export function MachineWindow({ diagram, detail, ...rest }: MachineWindowProps) {
+  const scene = useScene(diagram, detail);
   if (!scene) return <MachinePlaceholder />;
-  return <SceneWindow key={picture.part} scene={scene} detail={detail} {...rest} />;
+  return <SceneWindow key={diagram.part} scene={scene} detail={detail} {...rest} />;
 }
 
-interface SceneWindowProps extends Omit<MachineWindowProps, 'picture'> {
+interface SceneWindowProps extends Omit<MachineWindowProps, 'diagram'> {
   readonly scene: MachineScene;
 }
 

@@ -13,7 +13,7 @@ import styles from './machine.module.css';
 import controls from '../../../style/controls.module.css';
 
 export interface TransitionsProps {
-  readonly picture: StateDiagram;
+  readonly diagram: StateDiagram;
   /** Null while loading. */
   readonly steps: readonly ExplainedStep[] | null;
   /** The rule whose source is shown. */
@@ -21,7 +21,7 @@ export interface TransitionsProps {
   readonly onUse: (use: RuleUse) => void;
 }
 
-export function Transitions({ picture, steps, use, onUse }: TransitionsProps) {
+export function Transitions({ diagram, steps, use, onUse }: TransitionsProps) {
   const rows = steps?.flatMap(({ step, microsteps }) =>
     microsteps.map((microstep, place) => ({ key: `${step} ${place}`, microstep })),
   );
@@ -30,7 +30,7 @@ export function Transitions({ picture, steps, use, onUse }: TransitionsProps) {
     <div className={styles['taken']} role="group" aria-label="Transitions taken">
       {rows ? (
         rows.map(({ key, microstep }) => (
-          <MicrostepRow key={key} picture={picture} microstep={microstep} use={use} onUse={onUse} />
+          <MicrostepRow key={key} diagram={diagram} microstep={microstep} use={use} onUse={onUse} />
         ))
       ) : (
         <p className={styles['refused']}>Replaying up to this event …</p>
@@ -40,14 +40,14 @@ export function Transitions({ picture, steps, use, onUse }: TransitionsProps) {
 }
 
 interface MicrostepRowProps {
-  readonly picture: StateDiagram;
+  readonly diagram: StateDiagram;
   readonly microstep: Microstep;
   readonly use: RuleUse | null;
   readonly onUse: (use: RuleUse) => void;
 }
 
 /** One microstep: its transitions with their guards and actions, and the guards that failed. */
-function MicrostepRow({ picture, microstep, use, onUse }: MicrostepRowProps) {
+function MicrostepRow({ diagram, microstep, use, onUse }: MicrostepRowProps) {
   const { transitions, rejected, value, input } = microstep;
   const rule = (of: RuleUse, words: string) => (
     <RuleButton key={words} words={words} of={of} isOpen={isSame(use, of)} onUse={onUse} />
@@ -56,9 +56,9 @@ function MicrostepRow({ picture, microstep, use, onUse }: MicrostepRowProps) {
     <div>
       {transitions.length === 0 && <p>{describeNoTransition(microstep)}</p>}
       {transitions.map((number) => {
-        const transition = picture.transitions[number];
+        const transition = diagram.transitions[number];
         if (!transition) return null;
-        const way =
+        const target =
           transition.to.join() === transition.from || transition.to.length === 0
             ? ''
             : ` → ${transition.to.join(', ')}`;
@@ -67,8 +67,8 @@ function MicrostepRow({ picture, microstep, use, onUse }: MicrostepRowProps) {
             <p>
               took <code>{formatTrigger(transition)}</code> in{' '}
               <code>
-                {transition.from || picture.part}
-                {way}
+                {transition.from || diagram.part}
+                {target}
               </code>
               {transition.guard && (
                 <> with guard {rule({ verb: 'when', rule: transition.guard }, transition.guard)}</>
@@ -78,8 +78,8 @@ function MicrostepRow({ picture, microstep, use, onUse }: MicrostepRowProps) {
           </div>
         );
       })}
-      <StateActions picture={picture} microstep={microstep} rule={rule} />
-      {rejected.length > 0 && <FailedGuards picture={picture} refused={rejected} rule={rule} />}
+      <StateActions diagram={diagram} microstep={microstep} rule={rule} />
+      {rejected.length > 0 && <FailedGuards diagram={diagram} refused={rejected} rule={rule} />}
       {input === 'xstate.init' && <p className={styles['refused']}>in {formatState(value)}</p>}
     </div>
   );
@@ -107,13 +107,13 @@ function Actions({
   );
 }
 
-interface StateActionsProps extends Pick<MicrostepRowProps, 'picture' | 'microstep'> {
+interface StateActionsProps extends Pick<MicrostepRowProps, 'diagram' | 'microstep'> {
   readonly rule: RuleLink;
 }
 
 /** Exit and entry actions, which run regardless of the transition. */
 function StateActions({
-  picture: { root },
+  diagram: { root },
   microstep: { left, entered },
   rule,
 }: StateActionsProps) {
@@ -122,11 +122,11 @@ function StateActions({
     const { entry = [], initialActions = [] } = findState(root, path) ?? {};
     return { way: 'entering', path, acts: [...entry, ...initialActions] };
   });
-  return [...out, ...into].map(({ way, path, acts = [] }) =>
+  return [...out, ...into].map(({ way: target, path, acts = [] }) =>
     acts.length === 0 ? null : (
-      <div key={`${way} ${path}`}>
+      <div key={`${target} ${path}`}>
         <p>
-          {way} <code>{path || root.name}</code>
+          {target} <code>{path || root.name}</code>
         </p>
         <Actions acts={acts} rule={rule} />
       </div>
@@ -134,13 +134,13 @@ function StateActions({
   );
 }
 
-interface FailedGuardsProps extends Pick<MicrostepRowProps, 'picture'> {
+interface FailedGuardsProps extends Pick<MicrostepRowProps, 'diagram'> {
   readonly refused: readonly number[];
   readonly rule: RuleLink;
 }
 
-function FailedGuards({ picture, refused, rule }: FailedGuardsProps) {
-  const guards = new Set(refused.map((number) => picture.transitions[number]?.guard ?? ''));
+function FailedGuards({ diagram, refused, rule }: FailedGuardsProps) {
+  const guards = new Set(refused.map((number) => diagram.transitions[number]?.guard ?? ''));
   return (
     <p className={styles['refused']}>
       failed guards:{' '}

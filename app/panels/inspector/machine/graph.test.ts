@@ -50,9 +50,9 @@ it('labels only triggers in the overview, and everything in the detailed view', 
 });
 
 it('nests states without overlap, with the first state on top', async () => {
-  for (const picture of [findMachine('raft/election', 'raft'), NESTED]) {
+  for (const diagram of [findMachine('raft/election', 'raft'), NESTED]) {
     for (const detail of ['afar', 'near'] as const) {
-      const scene = await layOut(picture, detail);
+      const scene = await layOut(diagram, detail);
       for (const a of scene.boxes) {
         expect(isWithin(a, { x: 0, y: 0, width: scene.width, height: scene.height })).toBe(true);
         for (const b of scene.boxes) {
@@ -120,8 +120,8 @@ it('keeps the active state and the label of the last transition in view', async 
   expect(x + window.width / 2).toBeGreaterThan(state.x + state.width);
 });
 
-async function layOut(picture: StateDiagram, detail: 'afar' | 'near'): Promise<MachineScene> {
-  return buildScene(picture, detail, await new ELK().layout(buildGraph(picture, detail)));
+async function layOut(diagram: StateDiagram, detail: 'afar' | 'near'): Promise<MachineScene> {
+  return buildScene(diagram, detail, await new ELK().layout(buildGraph(diagram, detail)));
 }
 
 /** Finds a part's state machine in the lesson's first variant. */
@@ -129,7 +129,7 @@ function findMachine(id: string, part: string, node?: string): StateDiagram {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id)!;
   const variant = scenario.lesson.variants[0]!.id;
   const machines = listMachines(buildCluster(scenario, { variant, parameters: {} }));
-  return machines.find((one) => one.picture.part === part && (!node || one.node === node))!.picture;
+  return machines.find((one) => one.diagram.part === part && (!node || one.node === node))!.diagram;
 }
 
 /** Compares state paths. The root box has the empty path. */

@@ -47,9 +47,9 @@ export const TAG = ' blocking';
 /** Longer lines are wrapped. */
 const MAX_LINE_LENGTH = 56;
 
-export function buildGraph(picture: StateDiagram, detail: DetailLevel): ElkNode {
-  const root = buildBox(picture, detail);
-  const arrows = groupArrows(picture, detail);
+export function buildGraph(diagram: StateDiagram, detail: DetailLevel): ElkNode {
+  const root = buildBox(diagram, detail);
+  const arrows = groupArrows(diagram, detail);
   const edges = arrows.map((arrow, number) => ({
     id: `arrow ${number}`,
     sources: [nodeId(arrow.from)],
@@ -94,14 +94,14 @@ const OPTIONS = {
 
 /** @param laid this machine's graph, with ELK's coordinates */
 export function buildScene(
-  picture: StateDiagram,
+  diagram: StateDiagram,
   detail: DetailLevel,
   laid: ElkNode,
 ): MachineScene {
   const found = new Map<string, ElkNode>();
   collect(laid, found);
-  const arrows = groupArrows(picture, detail);
-  const root = buildBox(picture, detail);
+  const arrows = groupArrows(diagram, detail);
+  const root = buildBox(diagram, detail);
   return {
     width: laid.width ?? 0,
     height: laid.height ?? 0,

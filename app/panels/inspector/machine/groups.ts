@@ -56,12 +56,12 @@ export function groupArrows({ transitions }: StateDiagram, detail: DetailLevel):
 }
 
 export function buildBox(
-  picture: StateDiagram,
+  diagram: StateDiagram,
   detail: DetailLevel,
-  state = picture.root,
+  state = diagram.root,
 ): StateFrame {
   const { path, name, kind, blocking, initial } = state;
-  const internal = picture.transitions.flatMap((transition, number) =>
+  const internal = diagram.transitions.flatMap((transition, number) =>
     transition.from === path && isInternal(transition) ? [number] : [],
   );
   return {
@@ -70,8 +70,8 @@ export function buildBox(
     kind,
     blocking,
     initial,
-    rows: [...getActionRows(state, detail), ...buildLabels(picture.transitions, internal, detail)],
-    boxes: state.states.map((child) => buildBox(picture, detail, child)),
+    rows: [...getActionRows(state, detail), ...buildLabels(diagram.transitions, internal, detail)],
+    boxes: state.states.map((child) => buildBox(diagram, detail, child)),
   };
 }
 

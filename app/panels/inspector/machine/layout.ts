@@ -13,32 +13,32 @@ import { buildGraph, buildScene, type MachineScene } from './graph.ts';
 import type { DetailLevel } from './groups.ts';
 
 /** Returns null until the layout is ready. The enclosing `Section` shows any failure. */
-export function useScene(picture: StateDiagram, detail: DetailLevel): MachineScene | null {
+export function useScene(diagram: StateDiagram, detail: DetailLevel): MachineScene | null {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const fail = useReportError();
-  const key = `${detail} ${JSON.stringify(picture)}`;
+  const key = `${detail} ${JSON.stringify(diagram)}`;
   useEffect(() => {
     if (scenes.has(key)) return;
-    layOut(picture, detail)
+    layOut(diagram, detail)
       .then((scene) => {
         scenes.set(key, scene);
         redraw();
       })
       .catch(fail);
     // The key includes the machine's structure.
-  }, [key, picture, detail, fail]);
+  }, [key, diagram, detail, fail]);
   return scenes.get(key) ?? null;
 }
 
 const scenes = new Map<string, MachineScene>();
 
-async function layOut(picture: StateDiagram, detail: DetailLevel): Promise<MachineScene> {
+async function layOut(diagram: StateDiagram, detail: DetailLevel): Promise<MachineScene> {
   const stopWaiting = trackPending();
   try {
     engine ??= startEngine();
     const { elk, failed } = engine;
-    const laid = await Promise.race([elk.layout(buildGraph(picture, detail)), failed]);
-    return buildScene(picture, detail, laid);
+    const laid = await Promise.race([elk.layout(buildGraph(diagram, detail)), failed]);
+    return buildScene(diagram, detail, laid);
   } finally {
     stopWaiting();
   }

@@ -9,7 +9,7 @@ import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';
 import { formatTimerName } from '../../../text/format-data.ts';
 
 /** Returns a state machine whose triggers and actions use the display names of timers. */
-export function withTimerNames(picture: StateDiagram, words?: DisplayNames): StateDiagram {
+export function withTimerNames(diagram: StateDiagram, words?: DisplayNames): StateDiagram {
   const renameActions = (acts: readonly DiagramAction[]) =>
     acts.map((act) => ({ ...act, about: formatTimerName(act.about, words) }));
   const renameState = (state: DiagramState): DiagramState => ({
@@ -19,12 +19,12 @@ export function withTimerNames(picture: StateDiagram, words?: DisplayNames): Sta
     exit: renameActions(state.exit),
     states: state.states.map(renameState),
   });
-  const turns = picture.transitions.map(({ on, actions, ...rest }) => ({
+  const turns = diagram.transitions.map(({ on, actions, ...rest }) => ({
     ...rest,
     on: on.kind === 'timer' ? { ...on, name: formatTimerName(on.name, words) } : on,
     actions: renameActions(actions),
   }));
-  return { ...picture, root: renameState(picture.root), transitions: turns };
+  return { ...diagram, root: renameState(diagram.root), transitions: turns };
 }
 
 /** Returns "put", "after think" or "always". */

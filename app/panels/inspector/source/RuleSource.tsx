@@ -8,12 +8,12 @@ import styles from './source.module.css';
 export interface RuleSourceProps {
   /** Folders of the protocols that this run uses. */
   readonly protocols: readonly string[];
-  readonly picture: StateDiagram;
+  readonly diagram: StateDiagram;
   readonly use: RuleUse;
 }
 
-export default function RuleSource({ protocols, picture, use: named }: RuleSourceProps) {
-  const found = findRule(picture, named, use(loadProtocolFiles(protocols)));
+export default function RuleSource({ protocols, diagram, use: named }: RuleSourceProps) {
+  const found = findRule(diagram, named, use(loadProtocolFiles(protocols)));
   if (!found) return <p className={styles['where']}>The source of {named.rule} was not found.</p>;
   const { file, first, line, lines } = found;
   return (

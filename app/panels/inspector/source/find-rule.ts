@@ -30,11 +30,11 @@ export interface RuleUse {
 
 /** Returns the rule's source with its comment, or null if it cannot be identified. */
 export function findRule(
-  picture: StateDiagram,
+  diagram: StateDiagram,
   { verb, rule }: RuleUse,
   files: Files,
 ): RuleText | null {
-  const root = findMachineFile(picture, files);
+  const root = findMachineFile(diagram, files);
   const text = root === null ? undefined : files.get(root);
   if (root === null || text === undefined || !/^\w+$/.test(rule)) return null;
   const near = listReachable(root, files);
@@ -65,8 +65,8 @@ function listReachable(root: string, files: Files): readonly string[] {
 }
 
 /** Finds the file with the most of the machine's identifiers. The smaller vocabulary wins a tie. */
-function findMachineFile(picture: StateDiagram, files: Files): string | null {
-  const words = listMachineWords(picture);
+function findMachineFile(diagram: StateDiagram, files: Files): string | null {
+  const words = listMachineWords(diagram);
   let best: { readonly file: string; readonly score: number; readonly size: number } | null = null;
   for (const [file, known] of getVocabularies(files)) {
     const score = words.filter((word) => known.has(word)).length;

@@ -19,12 +19,12 @@ export interface ConditionsPanelProps {
   readonly run: OpenRecording;
   /** The event at the playhead, or -1 before the first. */
   readonly event: number;
-  readonly kept: Extract<StateTableSpec, { shape: 'conditions' }>;
+  readonly table: Extract<StateTableSpec, { shape: 'conditions' }>;
 }
 
-export function ConditionsPanel({ run, event, kept }: ConditionsPanelProps) {
+export function ConditionsPanel({ run, event, table }: ConditionsPanelProps) {
   const { trace } = run;
-  const { part, title, nouns } = kept;
+  const { part, title, nouns } = table;
   const until = event < 0 ? event : findInputRange(trace, event).last;
   const [now] = useMemo(() => computeTables(run, until, part), [run, until, part]);
   if (!now) return <p className={styles['none']}>There is no table yet.</p>;

@@ -25,17 +25,17 @@ export interface JobRingPanelProps {
   readonly run: OpenRecording;
   /** The event at the playhead, or -1 before the first. */
   readonly event: number;
-  readonly kept: RingParts;
+  readonly table: RingParts;
 }
 
-export function JobRingPanel({ run: { trace, momentAt }, event, kept }: JobRingPanelProps) {
+export function JobRingPanel({ run: { trace, momentAt }, event, table }: JobRingPanelProps) {
   const until = event < 0 ? event : findInputRange(trace, event).last;
   const ring = useMemo(
-    () => computeJobRing(trace, momentAt(until), kept),
-    [trace, momentAt, until, kept],
+    () => computeJobRing(trace, momentAt(until), table),
+    [trace, momentAt, until, table],
   );
   if (ring === null) return null;
-  const at: RingContext = { trace, until, ring, kept };
+  const at: RingContext = { trace, until, ring, table };
   const dial = layOutDial(ring);
   return (
     <section className={beside['panel']} aria-label="Ring">
@@ -54,7 +54,7 @@ interface RingContext {
   readonly trace: Trace;
   readonly until: number;
   readonly ring: JobRing;
-  readonly kept: RingParts;
+  readonly table: RingParts;
 }
 
 function Clock({ at, dial }: { readonly at: RingContext; readonly dial: Dial }) {
@@ -125,10 +125,10 @@ function Bands({ dial: { sectors, bars, barWidth } }: { readonly dial: Dial }) {
 }
 
 function Master({ at }: { readonly at: RingContext }) {
-  const { trace, until, ring, kept } = at;
+  const { trace, until, ring, table } = at;
   const { master } = ring;
   if (!master) return <span className={styles['master']}>no Master</span>;
-  const place = { lane: master.lane, part: kept.master };
+  const place = { lane: master.lane, part: table.master };
   return (
     <button
       type="button"
@@ -212,13 +212,16 @@ function placeAt({ x, y }: CirclePoint): CSSProperties {
 }
 
 /** Returns the event at which the job was last started or completed. */
-function findJobEvent({ trace, until, ring, kept }: RingContext, number: number): number | null {
+function findJobEvent({ trace, until, ring, table }: RingContext, number: number): number | null {
   const job = ring.jobs[number - 1];
   const member = ring.members.find(({ name }) => name === job?.runs);
   if (!member) return job && job.event >= 0 ? job.event : null;
-  return findLastChange(trace, { lane: member.lane, part: kept.member }, 'job', until);
+  return findLastChange(trace, { lane: member.lane, part: table.member }, 'job', until);
 }
 
-function findMemberEvent({ trace, until, kept }: RingContext, { lane }: MemberView): number | null {
-  return findLastChange(trace, { lane, part: kept.member }, '', until);
+function findMemberEvent(
+  { trace, until, table }: RingContext,
+  { lane }: MemberView,
+): number | null {
+  return findLastChange(trace, { lane, part: table.member }, '', until);
 }

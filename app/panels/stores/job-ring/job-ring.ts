@@ -82,7 +82,7 @@ export function computeJobRing(trace: Trace, moment: Moment, parts: RingParts): 
   const members = Object.entries(places).flatMap(([name, hour]): MemberView[] => {
     const lane = trace.nodes.findIndex((node) => node.name === name);
     if (lane < 0) return [];
-    const hasMessageInFlight = moment.underway.some(({ sent }) => {
+    const hasMessageInFlight = moment.inFlight.some(({ sent }) => {
       return trace.peerLane(sent) === lane || trace.lane(sent) === lane;
     });
     return [memberAt(moment, lane, parts.member, { name, hour, hasMessageInFlight })];

@@ -20,17 +20,17 @@ export interface StatesPanelProps {
   readonly run: OpenRecording;
   /** The event at the playhead, or -1 before the first. */
   readonly event: number;
-  readonly kept: StatesTableSpec;
+  readonly table: StatesTableSpec;
 }
 
-export function StatesPanel({ run, event, kept }: StatesPanelProps) {
+export function StatesPanel({ run, event, table }: StatesPanelProps) {
   const { trace } = run;
   const until = event < 0 ? event : findInputRange(trace, event).last;
-  const now = useMemo(() => computeStates(run, until, kept), [run, until, kept]);
+  const now = useMemo(() => computeStates(run, until, table), [run, until, table]);
   return (
-    <section className={beside['panel']} aria-label={kept.title}>
-      <h2>{summarizeStates(now, kept)}</h2>
-      <Machine trace={trace} kept={kept} now={now} />
+    <section className={beside['panel']} aria-label={table.title}>
+      <h2>{summarizeStates(now, table)}</h2>
+      <Machine trace={trace} table={table} now={now} />
       <div className={`${beside['told']} ${styles['told']}`}>
         <div className={styles['rooms']}>
           {now.slots.map((slots) => (
@@ -38,9 +38,9 @@ export function StatesPanel({ run, event, kept }: StatesPanelProps) {
           ))}
         </div>
         <p className={styles['worked']}>
-          {kept.works.title}: <b>{formatDuration(now.worked)}</b>
+          {table.works.title}: <b>{formatDuration(now.worked)}</b>
         </p>
-        {now.things.length > 0 && <ItemTable trace={trace} kept={kept} things={now.things} />}
+        {now.things.length > 0 && <ItemTable trace={trace} table={table} things={now.things} />}
       </div>
     </section>
   );
@@ -48,11 +48,11 @@ export function StatesPanel({ run, event, kept }: StatesPanelProps) {
 
 interface MachineProps {
   readonly trace: Trace;
-  readonly kept: StatesTableSpec;
+  readonly table: StatesTableSpec;
   readonly now: StatesView;
 }
 
-function Machine({ trace, kept, now: { things } }: MachineProps) {
+function Machine({ trace, table, now: { things } }: MachineProps) {
   return (
     <div className={`${beside['picture']} ${styles['picture']}`}>
       <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden>
@@ -69,11 +69,11 @@ function Machine({ trace, kept, now: { things } }: MachineProps) {
             <path className={styles['tip']} d="M0 0L8 4L0 8z" />
           </marker>
         </defs>
-        {layOutLines(kept).map((line) => (
+        {layOutLines(table).map((line) => (
           <path key={line} className={styles['move']} d={line} markerEnd="url(#moves)" />
         ))}
       </svg>
-      {layOutBoxes(kept).map((box) => (
+      {layOutBoxes(table).map((box) => (
         <State
           key={box.state}
           trace={trace}
@@ -147,13 +147,13 @@ function SlotRow({ slots }: { readonly slots: Slots }) {
 
 interface ItemTableProps {
   readonly trace: Trace;
-  readonly kept: StatesTableSpec;
+  readonly table: StatesTableSpec;
   readonly things: readonly ItemView[];
 }
 
 /** Table of each item's last state change. */
-function ItemTable({ trace, kept, things }: ItemTableProps) {
-  const [one, many] = kept.things;
+function ItemTable({ trace, table, things }: ItemTableProps) {
+  const [one, many] = table.things;
   return (
     <table className={styles['movers']} aria-label={`States of ${many}`}>
       <thead>

@@ -46,13 +46,13 @@ export interface StatesView {
 export function computeStates(
   { trace, momentAt }: Pick<OpenRecording, 'trace' | 'momentAt'>,
   until: number,
-  kept: StatesTableSpec,
+  table: StatesTableSpec,
 ): StatesView {
   const { pendingRequests, currentCalls } = buildWaitGraph(trace, until);
   const calls = currentCalls.filter(({ isDone }) => !isDone);
   const waiting = new Set([...pendingRequests, ...calls].map(({ by }) => by));
   const { nodes } = momentAt(until);
-  const slots = kept.slots.flatMap((one) =>
+  const slots = table.slots.flatMap((one) =>
     findStorageLanes(trace, one.part).flatMap((lane): Slots[] => {
       const node = nodes[lane];
       const part = node?.state?.parts.find(({ name }) => name === one.part);
@@ -61,9 +61,9 @@ export function computeStates(
   );
   const marked = slots.map((one) => ({ ...one, taken: one.taken.map(markWaiting(one, waiting)) }));
   return {
-    things: listItems(trace, until, kept),
+    things: listItems(trace, until, table),
     slots: marked,
-    worked: worked(trace, until, kept),
+    worked: worked(trace, until, table),
   };
 }
 
@@ -86,19 +86,19 @@ function listItems(
   return [...items.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-function readSlots(fields: ReturnType<typeof getFields>, kept: SlotsSpec, node: string): Slots {
+function readSlots(fields: ReturnType<typeof getFields>, table: SlotsSpec, node: string): Slots {
   const names = (field: string): readonly string[] => {
     const held = fields[field];
     return Array.isArray(held)
-      ? held.map((one) => shortenName(getFields(one)[kept.name], node))
+      ? held.map((one) => shortenName(getFields(one)[table.name], node))
       : [];
   };
   return {
     node,
-    title: kept.title,
-    size: Number(fields[kept.size] ?? 0),
-    taken: names(kept.taken).map((name) => ({ name, waits: false })),
-    waiting: names(kept.waiting),
+    title: table.title,
+    size: Number(fields[table.size] ?? 0),
+    taken: names(table.taken).map((name) => ({ name, waits: false })),
+    waiting: names(table.waiting),
   };
 }
 

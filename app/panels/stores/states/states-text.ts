@@ -3,12 +3,12 @@ import type { StatesTableSpec } from '../../../../sim-core/trace/guide.ts';
 import type { Slots, StatesView } from './states-at.ts';
 
 /** Returns the diagram's title. */
-export function summarizeStates({ things, slots }: StatesView, kept: StatesTableSpec): string {
-  const [, many] = kept.things;
+export function summarizeStates({ things, slots }: StatesView, table: StatesTableSpec): string {
+  const [, many] = table.things;
   const stuck = slots.find(isStuck);
   if (stuck) return `All ${stuck.title.toLowerCase()} are held by blocked ${many}`;
   if (things.length === 0) return `No ${many} have a state yet`;
-  const states = kept.rows.flat().flatMap((state) => {
+  const states = table.rows.flat().flatMap((state) => {
     const inIt = things.filter((thing) => thing.state === state);
     return inIt.length === 0 ? [] : [{ state, names: inIt.map(({ name }) => name) }];
   });

@@ -13,6 +13,7 @@ import { acquire, release } from '../../locks/index.ts';
 import { connect, disconnect, execute } from '../../postgres/index.ts';
 import { asks, programPart, waits, type Path, type ProgramState } from '../../program/index.ts';
 import { redis } from '../../redis/index.ts';
+import { COMPUTED } from '../claim-words.ts';
 import type { Query } from '../queries.ts';
 import { hasFailed, type Result } from './calls.ts';
 
@@ -109,7 +110,7 @@ function resultFact(by: string, query: string, fact: 'wants' | 'releases') {
 function createTableStates(name: string, { query, takes, by }: ClaimantOptions): States {
   const isLocked = by === 'an RLock';
   const ends = ({ found }: Memory): End => {
-    return { outcome: 'ok', value: found ? 'from its table' : 'worked out' };
+    return { outcome: 'ok', value: found ? 'from its table' : COMPUTED };
   };
   const over: Path<Memory, Result> = { ends, asks: () => disconnect(name), go: 'done' };
   const moment = { low: 0, high: 1000 };

@@ -16,6 +16,7 @@ import type { End } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { connect, disconnect, execute } from '../../postgres/index.ts';
 import { asks, programPart, type Path, type ProgramState } from '../../program/index.ts';
+import { COMPUTED } from '../claim-words.ts';
 import { getDuration, withDependencies, type Queries } from '../queries.ts';
 import { clearStates, resyncStates } from './cache.ts';
 import { hasFailed, readState, sendEvent, parseState, submit, type Result } from './calls.ts';
@@ -154,7 +155,7 @@ function getStates(
     if: and(isOpen, path.if),
     asks: releaseConnection,
   }));
-  const computed = over(() => ({ outcome: 'ok', value: 'worked out' }));
+  const computed = over(() => ({ outcome: 'ok', value: COMPUTED }));
   return {
     opening: asks<Memory, Result>(() => connect(name), {
       learns: () => ({ isOpen: true }),
