@@ -28,7 +28,7 @@ test('the probability is shown, and each of 10,000 dots opens a run', async ({ p
   await expect(orders.getByText(/^The probability starts at \d+% and ends at 100%/)).toBeVisible();
   await expect(orders.getByText(/set its timer/).first()).toBeVisible();
   const seeds = section(page, 'Other seeds');
-  const title = /^A silent conflict occurred: happened in 8,\d{3} of 10,000 runs/;
+  const title = /^A silent conflict occurred \(8,\d{3} of 10,000 runs\)/;
   await expect(seeds.getByRole('heading')).toHaveText(title);
   for (const name of ['Other orders', 'Other seeds']) {
     expect(await findAxeViolations(page, `section[aria-label="${name}"]`)).toEqual([]);

@@ -45,7 +45,7 @@ test('the lane list shows every lane, and resets the arrangement', async ({ page
     'true',
   );
   await list.getByRole('button', { name: 'Hide S1' }).click();
-  await list.getByRole('button', { name: 'Fold S3' }).click();
+  await list.getByRole('button', { name: 'Collapse S3' }).click();
   await list.getByRole('button', { name: 'Move up S5' }).click();
   await expect(laneHeaders(page)).toHaveText(['A', 'S1', 'S3', 'S5', 'S4']);
   await list.getByRole('button', { name: 'Reset' }).click();

@@ -52,7 +52,7 @@ export default function LanesList({ run: { trace } }: { readonly run: OpenRecord
 }
 
 /** Toggle labels, which are the same in both states. */
-const TOGGLES = { fold: 'Fold', unfold: 'Apart', pin: 'Pin', hide: 'Hide' } as const;
+const TOGGLES = { fold: 'Collapse', unfold: 'Split', pin: 'Pin', hide: 'Hide' } as const;
 const ARROWS = { up: '↑', down: '↓' } as const;
 
 interface EditProps {

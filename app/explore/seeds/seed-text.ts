@@ -14,7 +14,7 @@ export function countEndings(runs: readonly SeedSample[]): Counts {
   return counts;
 }
 
-/** "Two servers led in one term: happened in 984 of 10,000 runs" */
+/** "Two servers led in one term (984 of 10,000 runs)" */
 export function formatSeedsTitle(
   verdict: DisplayVerdict,
   { violated, untested }: Counts,
@@ -24,8 +24,12 @@ export function formatSeedsTitle(
   const words = describeEnding(verdict, 'violated');
   const name = capitalise(formatClaimName(verdict));
   if (untested === runs) return `${name}: not exercised ${describeSample(runs)}`;
-  if (violated > 0)
-    return `${name}: ${words} in ${formatNumber(violated)} of ${formatNumber(runs)} runs`;
+  if (violated > 0) {
+    const rate = `${formatNumber(violated)} of ${formatNumber(runs)} runs`;
+    // A name that is already a sentence needs no "happened".
+    const isSentence = verdict.kind === 'never' && /^[A-Z]/.test(verdict.happened ?? '');
+    return isSentence ? `${verdict.happened} (${rate})` : `${name}: ${words} in ${rate}`;
+  }
   if (verdict.didNotHappen) return `${verdict.didNotHappen} ${describeSample(runs)}`;
   return `${name}: ${describeCheckedClaim({ on: 'seeds', seeds: runs, why: '' }, verdict.kind)}`;
 }

@@ -36,7 +36,10 @@ it('titles a sample with the claim first and then its result', () => {
   );
   expect(formatSeedsTitle(named, clean, 200)).toBe('No update was lost (sampled, 200 seeds)');
   expect(formatSeedsTitle(named, { ...NONE, holds: 61, violated: 139 }, 200)).toBe(
-    'An update was lost: happened in 139 of 200 runs',
+    'An update was lost (139 of 200 runs)',
+  );
+  expect(formatSeedsTitle(verdict, { ...NONE, holds: 61, violated: 139 }, 200)).toBe(
+    'Update lost: happened in 139 of 200 runs',
   );
 });
 
