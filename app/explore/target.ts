@@ -19,7 +19,7 @@ export function getLessonVerdicts({ lesson, verdicts }: OpenRun): readonly Displ
 }
 
 /**
- * @param requested the claim that the user chose. Defaults to a claim that the run violates, then to
+ * @param requested the user's choice. Defaults to a claim that the run violates, then to
  *   the claim at stake in its variant, then to one at stake in another variant.
  */
 export function selectVerdict(run: OpenRun, requested: string | null): DisplayVerdict {

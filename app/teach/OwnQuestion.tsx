@@ -88,7 +88,8 @@ function Choices({ pack, question, given }: ChoicesProps) {
         <p role="status" />
       ) : (
         <p role="status" className={styles['solved']}>
-          {shown === correct ? 'Correct.' : `The correct answer is: ${correct}.`} {solution?.text}{' '}
+          {shown === correct ? 'Correct. ' : `The correct answer is: ${correct}. `}
+          {solution?.text}{' '}
           {shown !== given && <strong>{`Your first answer counts: ${given}`}</strong>}
         </p>
       )}

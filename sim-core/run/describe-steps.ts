@@ -91,10 +91,12 @@ function describeCause(trace: Trace, event: DisplayEvent, gets: Names | undefine
   const article = event.copy === 0 ? 'The' : 'A duplicate';
   const what = `${article} ${getMessageName(event)} from ${peer} to ${node}`;
   switch (kind) {
-    case 'deliver':
+    case 'deliver': {
       if (event.threads?.other) return `${node} receives ${type} from ${event.threads.other}`;
       if (peer === node) return `${node}’s ${part} receives ${describeMessage(event)}`;
-      return `${node} ${findGuidePhrase(gets, event) ?? `receives ${describeMessage(event)} from ${peer}`}`;
+      const phrase = findGuidePhrase(gets, event);
+      return `${node} ${phrase ?? `receives ${describeMessage(event)} from ${peer}`}`;
+    }
     case 'lose':
       return `${what} is lost${LOSS_REASONS[why] ?? ''}`;
     case 'delay':

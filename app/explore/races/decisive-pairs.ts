@@ -75,7 +75,8 @@ export function formatRacesTitle(races: RaceReport | null, deciding: number): st
 /** Explains which pairs could not be swapped. Returns '' if all could. */
 export function describeUnswapped({ races, unturned, inLine }: RaceReport): string {
   const why = 'while the first message was delayed, it was lost or the second did not arrive first';
-  const more = `${formatNumber(inLine)} ${races > 0 ? 'more ' : ''}${inLine === 1 ? 'pair' : 'pairs'}`;
+  const noun = inLine === 1 ? 'pair' : 'pairs';
+  const more = `${formatNumber(inLine)} ${races > 0 ? 'more ' : ''}${noun}`;
   return [
     ...(unturned > 0 ? [`${count(unturned, 'pair')} could not be reordered: ${why}.`] : []),
     ...(inLine > 0 ? [`${more} used a single connection, which keeps messages in order.`] : []),

@@ -116,7 +116,9 @@ export function describeResult(result: ClaimResult, kind: ClaimKind): string {
   if (result.is === 'observation') return describeObservation(kind);
   if (result.is === 'violated') return `${kind === 'never' ? 'happens' : 'violated'} ${result.how}`;
   if (result.is !== 'never') return result.is === 'not judged' ? 'not checked' : result.is;
-  return `${describeCheckedClaim(result.coverage, kind)}${result.atRest ? ', at the end of a run' : ''}`;
+  return (
+    describeCheckedClaim(result.coverage, kind) + (result.atRest ? ', at the end of a run' : '')
+  );
 }
 
 /** Describes the progress of a search. Gives the remaining time only if there is an estimate. */

@@ -74,7 +74,10 @@ export function EventsTable({ run }: { readonly run: OpenRecording }) {
 /** Returns the event's sentence, plus the node's new stored value if the lesson shows one. */
 function describeRow(run: OpenRecording, event: DisplayEvent): string {
   const traceIndex = getTraceIndex(run.trace, run.spans);
-  return `${describeEvent(event)}${describeValueChange(traceIndex, getDiagramSettings(run, false), event.index)}`;
+  return (
+    describeEvent(event) +
+    describeValueChange(traceIndex, getDiagramSettings(run, false), event.index)
+  );
 }
 
 /** Selecting another event restarts the search only if the query refers to the selection. */

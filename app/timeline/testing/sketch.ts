@@ -39,18 +39,7 @@ export function formatScene(scene: Scene): string {
       (bar) => `bar ${bar.outcome} ${bar.weight} ${box(bar)}${quoteLabel(bar.label)}`,
     ),
     ...(scene.order ? route(scene.order) : []),
-    ...scene.arrows.map((arrow) => {
-      const extra = [
-        arrow.copy && 'copy',
-        arrow.idle && 'idle',
-        arrow.isBackground && 'aside',
-        arrow.isEdited && 'edited',
-      ];
-      const kind = [arrow.shape, ...extra, arrow.weight, arrow.end];
-      const path = arrow.points.map(point).join(' -> ');
-      const words = `${quoteLabel(arrow.label)}${quoteLabel(arrow.reason)}`;
-      return `arrow ${kind.filter(Boolean).join(' ')} ${path}${words}`;
-    }),
+    ...arrowLines(scene),
     ...(scene.causes ? [`chain ${scene.causes.points.map(point).join(' -> ')}`] : []),
     ...scene.executions.map(
       (mark) => `${mark.kind} ${mark.nth} ${point(mark)} #${mark.event}${quoteLabel(mark.label)}`,
@@ -80,6 +69,21 @@ export function formatScene(scene: Scene): string {
     `axis ${scene.ticks.map(({ x, text }) => `${text} at ${px(x)}`).join(', ')}`,
   ];
   return lines.join('\n');
+}
+
+function arrowLines(scene: Scene): string[] {
+  return scene.arrows.map((arrow) => {
+    const extra = [
+      arrow.copy && 'copy',
+      arrow.idle && 'idle',
+      arrow.isBackground && 'aside',
+      arrow.isEdited && 'edited',
+    ];
+    const kind = [arrow.shape, ...extra, arrow.weight, arrow.end];
+    const path = arrow.points.map(point).join(' -> ');
+    const words = `${quoteLabel(arrow.label)}${quoteLabel(arrow.reason)}`;
+    return `arrow ${kind.filter(Boolean).join(' ')} ${path}${words}`;
+  });
 }
 
 function raceLines({ races: { diamonds, brackets } }: Scene): string[] {

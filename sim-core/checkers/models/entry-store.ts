@@ -39,7 +39,7 @@ export const entryStore: Model<Content> = {
       past: 'swapped',
       hasParentheses: true,
       object: (call) =>
-        `${formatValue(getArgument(call, 'comparand'))} → ${formatValue(getArgument(call, 'content'))}`,
+        ['comparand', 'content'].map((name) => formatValue(getArgument(call, name))).join(' → '),
     },
     remove: nullaryOperation('removed', [MISSING]),
     remove_if: {

@@ -90,14 +90,15 @@ export function createKvsWatchMachine({ namespaces, isBehind }: KvsWatchSettings
 
 const watcherSetup = defineMachine<Watcher, WatcherInput>()();
 
+const onResponse = {
+  response: [
+    { guard: when(watcher.isChunk), actions: update(watcher.saveChunk) },
+    { actions: update(watcher.saveLookupResult) },
+  ],
+};
+
 /** @param hasOwnRoot true if the first lookup uses the module's own root, as it did until 2018 */
 export function createWatcherMachine(hasOwnRoot: boolean) {
-  const onResponse = {
-    response: [
-      { guard: when(watcher.isChunk), actions: update(watcher.saveChunk) },
-      { actions: update(watcher.saveLookupResult) },
-    ],
-  };
   return watcherSetup.createMachine({
     id: 'watcher',
     context: ({ input }) => createWatcher(input),

@@ -66,6 +66,30 @@ const expiry = [
   },
 ];
 
+const onReplicaAck = {
+  actions: [
+    update(rules.recordOffset),
+    reply(rules.replyToSatisfied),
+    update(rules.removeSatisfied),
+  ],
+};
+
+const states = {
+  serving: {
+    always: expiry,
+    on: { 'link.down': { guard: when(rules.isMaster), target: 'deserted' } },
+  },
+  deserted: {
+    after: {
+      failover: {
+        target: 'serving',
+        actions: [update(rules.takeOver), note(rules.describeTakeover)],
+      },
+    },
+    on: { 'link.up': { guard: when(rules.isMaster), target: 'serving' } },
+  },
+};
+
 /**
  * @param isPersistent whether each write is persisted before the reply (`appendfsync always`)
  * @param shebang whether scripts declare that they write, so that a replica rejects them all
@@ -112,13 +136,7 @@ export function createServerMachine(
         actions: [update(applyReplicated), ...persistence],
       },
       'REPLCONF GETACK': { actions: reply(rules.replyWithOffset) },
-      'REPLCONF ACK': {
-        actions: [
-          update(rules.recordOffset),
-          reply(rules.replyToSatisfied),
-          update(rules.removeSatisfied),
-        ],
-      },
+      'REPLCONF ACK': onReplicaAck,
       waited: { actions: [reply(rules.replyToTimedOut), update(rules.removeTimedOut)] },
       expiry: {
         actions: [
@@ -139,20 +157,6 @@ export function createServerMachine(
       ],
       REPLICAOF: { actions: [update(rules.becomeReplica), ...persistence] },
     },
-    states: {
-      serving: {
-        always: expiry,
-        on: { 'link.down': { guard: when(rules.isMaster), target: 'deserted' } },
-      },
-      deserted: {
-        after: {
-          failover: {
-            target: 'serving',
-            actions: [update(rules.takeOver), note(rules.describeTakeover)],
-          },
-        },
-        on: { 'link.up': { guard: when(rules.isMaster), target: 'serving' } },
-      },
-    },
+    states,
   });
 }

@@ -49,6 +49,20 @@ const sendSync = [send(rules.sync), setTimer(() => AGAIN)];
 
 const accepted = (op: RecordCommand['op']) => when(rules.isAccepted(op));
 
+// Transitions for when the record has accepted the decision of a phase.
+const onBegun = [
+  { guard: accepted('begin'), actions: [update(rules.syncWithRecord), ...sendSync] },
+];
+const onCut = [
+  {
+    guard: accepted('cut'),
+    actions: [update(rules.syncWithRecord), fact(plain.syncTo), ...sendSync],
+  },
+];
+const onReleased = [
+  { guard: accepted('release'), actions: [update(rules.syncWithRecord), ...sendSync] },
+];
+
 /** Another Master has taken over, or another round has started. */
 const rejected = {
   guard: when(rules.isRejected),
@@ -89,11 +103,7 @@ export function createRepairedMasterMachine(settings: RepairedSettings, start: R
           restartsRound,
           { guard: allReplied, target: 'cutting', actions: fact(plain.believesStopped) },
         ],
-        on: {
-          answered: [
-            { guard: accepted('begin'), actions: [update(rules.syncWithRecord), ...sendSync] },
-          ],
-        },
+        on: { answered: onBegun },
       },
       cutting: {
         entry: [update(rules.decides('cut')), call(rules.decideCut)],
@@ -101,23 +111,12 @@ export function createRepairedMasterMachine(settings: RepairedSettings, start: R
           restartsRound,
           { guard: allReplied, target: 'releasing', actions: fact(plain.believesSynchronised) },
         ],
-        on: {
-          answered: [
-            {
-              guard: accepted('cut'),
-              actions: [update(rules.syncWithRecord), fact(plain.syncTo), ...sendSync],
-            },
-          ],
-        },
+        on: { answered: onCut },
       },
       releasing: {
         entry: [update(rules.decides('release')), call(rules.decideRelease)],
         ...releasing(own, settings),
-        on: {
-          answered: [
-            { guard: accepted('release'), actions: [update(rules.syncWithRecord), ...sendSync] },
-          ],
-        },
+        on: { answered: onReleased },
       },
       // After a takeover, resend the recorded decision instead of deciding again.
       resuming: { entry: sendSync, ...releasing(own, settings) },

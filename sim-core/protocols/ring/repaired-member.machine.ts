@@ -81,14 +81,7 @@ export function createRepairedMemberMachine(settings: MemberSettings) {
         ],
       },
       resuming: {
-        always: [
-          ...(lease ? [{ guard: when(rules.isLeaseExpired), target: 'suspended' } as const] : []),
-          { guard: when(rules.isBehind), target: 'catchingUp' },
-          { guard: when(rules.isCaughtUp), target: 'settling' },
-          { guard: when(rules.hasWork), target: 'working' },
-          { guard: when(plain.isMember), target: 'idle' },
-          { target: 'out' },
-        ],
+        always: resume(settings),
       },
       working: working(settings),
       idle: {
@@ -130,6 +123,18 @@ export function createRepairedMemberMachine(settings: MemberSettings) {
       ],
     },
   });
+}
+
+/** Transitions that select the state in which a member continues. */
+function resume({ lease }: MemberSettings) {
+  return [
+    ...(lease ? [{ guard: when(rules.isLeaseExpired), target: 'suspended' } as const] : []),
+    { guard: when(rules.isBehind), target: 'catchingUp' },
+    { guard: when(rules.isCaughtUp), target: 'settling' },
+    { guard: when(rules.hasWork), target: 'working' },
+    { guard: when(plain.isMember), target: 'idle' },
+    { target: 'out' },
+  ] as const;
 }
 
 /** Creates the transitions and actions that several states share. */

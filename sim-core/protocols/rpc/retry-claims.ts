@@ -133,7 +133,7 @@ export function doneTooLate(): Claim {
   );
 }
 
-/** @param isViolation true if the event is a violation, given the client that abandoned its request */
+/** @param isViolation tests an event, given the client that abandoned its request */
 function afterGivingUp(
   words: ClaimInfo,
   eventKinds: ClaimMemory['eventKinds'][number],

@@ -21,7 +21,8 @@ function listStates(run) {
     if (trace.lane(event) !== 0) return null;
     const now = tableAt(run, findInputRange(trace, event).last);
     return now
-      ? `${now.events.map(({ tree }) => formatTree(tree)).join()} ${summarizeTable(now, ['update'])}`
+      ? `${now.events.map(({ tree }) => formatTree(tree)).join()} ` +
+          summarizeTable(now, ['update'])
       : null;
   }).filter((one) => one !== null);
   return states.filter((one, place) => one !== states[place - 1]);

@@ -12,7 +12,8 @@ export function formatScene(world: Stage, at: number): string {
     `${layout.shape}, ${layout.size.name} nodes`,
     ...trace.nodes.map(
       (node, lane) =>
-        `  ${formatPoint(layout.at[lane])} ${describeNode(node.name, getNodeCaption(moment, lane), [])}`,
+        `  ${formatPoint(layout.at[lane])} ` +
+        describeNode(node.name, getNodeCaption(moment, lane), []),
     ),
     'links',
     ...ground.links.map(({ lanes: [a, b], state }) => `  ${name(a)} - ${name(b)} ${state}`),

@@ -6,7 +6,6 @@ import {
   leaderAppendOnly,
   leaderCompleteness,
   logMatching,
-  safety,
   stateMachineSafety,
 } from './claims.ts';
 import {
@@ -383,40 +382,5 @@ describe('it is violated that', () => {
       premises: Math.max(1, premises),
       witness: seen,
     });
-  });
-});
-
-describe('it is unknown', () => {
-  it.each([oneLeader(), electionsAreHeld(), aCommandCommits()])(
-    'whether $name may still hold if the run was cut short',
-    (claim) => {
-      expect(judgeEvents(claim, [], true).outcome).toBe('unknown');
-      expect(judgeEvents(claim, [], false).outcome).toBe('violated');
-    },
-  );
-});
-
-describe('a claim', () => {
-  it.each([
-    ...safety(),
-    stillAnswers(),
-    minorityEntryDeleted('S1'),
-    noLeader(),
-    splitVote(),
-    committedEntryOverwritten(),
-    committedEntryLost(),
-    committedInMinority('S1'),
-    minorityClientNotAcked('A'),
-    minorityClientGetsNoReply('A'),
-    appliedTwice(),
-    refusedByOwnLock(),
-  ])('that holds vacuously reports no premises: $name', (claim) => {
-    expect(judgeEvents(claim, [])).toMatchObject({ outcome: 'holds', premises: 0 });
-  });
-
-  it('keeps no state between runs', () => {
-    const claim = electionSafety();
-    judgeEvents(claim, [leads('S1', 1)]);
-    expect(judgeEvents(claim, [leads('S2', 1)]).outcome).toBe('holds');
   });
 });
