@@ -1,6 +1,5 @@
 /** Family definition: title, lessons and trace guide. */
 import type { Family } from '../../sim-core/lesson/family.ts';
-import { RING_STOPPED } from '../../sim-core/protocols/ring/messages.ts';
 import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
 import { DOCUMENT } from './document.ts';
 import { LESSONS } from './lessons.ts';
@@ -59,7 +58,7 @@ export const FAMILY: Family = {
         rest: 'rest of job',
       },
       values: {
-        [RING_STOPPED]: 'is stopped',
+        'stands still': 'is stopped',
         'is at work': 'is running',
         refused: 'rejected',
         known: 'duplicate',

@@ -1,5 +1,4 @@
 /** Family definition: title, sources, lessons and display names. */
-import { RANDOM } from '../../sim-core/kernel/part.ts';
 import type { Family } from '../../sim-core/lesson/family.ts';
 import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
@@ -50,7 +49,7 @@ export const FAMILY: Family = {
       messages: { ...ZEROMQ_WORDS.messages, answer: 'reply' },
       timers: { patience: 'timeout', think: 'think time', again: 'retry', rest: 'pause' },
       values: { 'no answer': 'no reply', 'the server does not know': 'outcome unknown' },
-      fields: { ...ZEROMQ_WORDS.fields, body: '', [RANDOM]: 'random', expiry: 'expires at' },
+      fields: { ...ZEROMQ_WORDS.fields, body: '', luck: 'random', expiry: 'expires at' },
       moments: ['expiry'],
       reads: { number: 'body.number', result: 'body.result' },
     },

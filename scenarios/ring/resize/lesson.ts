@@ -11,7 +11,6 @@ import {
   THE_RESIZE_BEGINS,
   TWO_MEMBER_LISTS_AT_WORK,
 } from '../../../sim-core/protocols/ring/claim-words.ts';
-import { RING_STOPPED } from '../../../sim-core/protocols/ring/messages.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
 
@@ -69,7 +68,7 @@ const dropped: Beat = {
     without it. The others take over its jobs.`,
 };
 
-const stopped: Pattern = { kind: 'fact', type: 'believes', data: { value: RING_STOPPED } };
+const stopped: Pattern = { kind: 'fact', type: 'believes', data: { value: 'stands still' } };
 
 const nothingLost = 'A’s connection did not break in this run, so no SYNC was lost.';
 
